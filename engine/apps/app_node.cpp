@@ -42,7 +42,7 @@ void AppNode::start(base::Instant now) {
     drainEvents(now);
 }
 
-void AppNode::command(base::Instant now, swim::CommandId id, swim::Command command) {
+void AppNode::submitCommand(base::Instant now, swim::CommandId id, swim::Command command) {
     const auto* leave = std::get_if<swim::Leave>(&command);
     if (leave == nullptr || leave->silent) {
         m_node.command(now, id, std::move(command));
@@ -52,13 +52,13 @@ void AppNode::command(base::Instant now, swim::CommandId id, swim::Command comma
     } else {
         m_pendingLeave = id;
         m_leave = *leave;
-        m_node.restrictGossipTo(m_leave.priorityPeers);
+        m_node.restrictGossipTargets(m_leave.priorityPeers);
         m_protocol->beginLeave(now, !m_leave.priorityPeers.empty());
     }
     drainEvents(now);
 }
 
-void AppNode::apply(base::Instant now, AppOutput& outbox) {
+void AppNode::applyOutput(base::Instant now, AppOutput& outbox) {
     std::move(outbox.events.begin(), outbox.events.end(), std::back_inserter(m_events));
     for (swim::Command& command : outbox.commands) {
         m_node.command(now, kInternal, std::move(command));
@@ -85,7 +85,7 @@ void AppNode::drainEvents(base::Instant now) {
             if (!std::holds_alternative<swim::MessageReceived>(event)) {
                 m_events.emplace_back(std::move(event));
             }
-            apply(now, outbox);
+            applyOutput(now, outbox);
         }
     }
 }
@@ -166,7 +166,7 @@ void AppNode::expire(base::Instant now) {
     m_node.expire(now);
     AppOutput outbox;
     m_protocol->expire(now, outbox);
-    apply(now, outbox);
+    applyOutput(now, outbox);
     drainEvents(now);
 }
 

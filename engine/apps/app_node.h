@@ -26,7 +26,7 @@ public:
     /// Submits a command. IDs start at 1; ID 0 is reserved for the protocol's own commands, whose
     /// results are not emitted. For swim::Leave, the protocol's leave sequence runs first, and a
     /// second leave during that time fails.
-    void command(base::Instant now, swim::CommandId id, swim::Command command);
+    void submitCommand(base::Instant now, swim::CommandId id, swim::Command command);
     void takeEvents(std::vector<AnyEvent>& out);
 
     swim::Node& node();
@@ -54,7 +54,7 @@ public:
 private:
     /// Passes node events to the protocol and runs the resulting commands until no events remain.
     void drainEvents(base::Instant now);
-    void apply(base::Instant now, AppOutput& outbox);
+    void applyOutput(base::Instant now, AppOutput& outbox);
 
     std::unique_ptr<AppProtocol> m_protocol;
     swim::Node m_node;

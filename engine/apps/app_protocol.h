@@ -38,8 +38,9 @@ public:
 
     /// Encodes a payload as a user message for a single node, with `wallClock` as its timestamp.
     /// Returns an error if the protocol cannot carry it.
-    virtual base::Result<base::Bytes> wrap(base::BytesView payload, std::string_view contentType,
-                                           std::chrono::system_clock::time_point wallClock) = 0;
+    virtual base::Result<base::Bytes> wrapMessage(
+        base::BytesView payload, std::string_view contentType,
+        std::chrono::system_clock::time_point wallClock) = 0;
     /// Encodes a payload as a broadcast that each receiver rebroadcasts once. The local node
     /// ignores the copies that are gossiped back to it.
     virtual base::Result<swim::Broadcast> wrapBroadcast(
@@ -99,8 +100,8 @@ struct AppOptions {
     std::string swimscopeVersion;
 };
 
-std::unique_ptr<AppProtocol> makePlain(AppOptions options);
-std::unique_ptr<AppProtocol> makeSerf(AppOptions options);
+std::unique_ptr<AppProtocol> makePlainProtocol(AppOptions options);
+std::unique_ptr<AppProtocol> makeSerfProtocol(AppOptions options);
 /// Creates the protocol named "plain" or "serf". Returns null for any other name.
 std::unique_ptr<AppProtocol> makeAppProtocol(std::string_view name, AppOptions options);
 

@@ -18,7 +18,7 @@ bool isDskitPair(base::BytesView payload) {
     return !apps::decodeDskitState(state).empty();
 }
 
-base::Status requireThat(bool condition, base::Phrase error) {
+base::Status errorUnless(bool condition, base::Phrase error) {
     return condition ? base::Status() : base::Status(base::Error{std::move(error)});
 }
 
@@ -55,11 +55,11 @@ base::Status checkMessage(Application application, base::BytesView payload, bool
                 base::phrase("Cannot send: Nomad servers and Consul's WAN pool parse every "
                              "message as Serf protocol.")};
         case Application::Alertmanager:
-            return requireThat(!envelope && apps::decodePart(payload),
+            return errorUnless(!envelope && apps::decodePart(payload),
                                base::phrase("Cannot send: Alertmanager discards every message "
                                             "that is not an encoded state update."));
         case Application::Dskit:
-            return requireThat(!envelope && isDskitPair(payload),
+            return errorUnless(!envelope && isDskitPair(payload),
                                base::phrase("Cannot send: dskit discards every message that is "
                                             "not an encoded key-value pair."));
         case Application::SwimscopeOnSerf:
@@ -74,12 +74,12 @@ base::Status checkMessage(Application application, base::BytesView payload, bool
             break;
     }
     // memberlist does not deliver an empty TCP message.
-    return requireThat(envelope || !payload.empty(),
+    return errorUnless(envelope || !payload.empty(),
                        base::phrase("Cannot send: the message is empty."));
 }
 
 base::Status checkUserEvent(Application application) {
-    return requireThat(
+    return errorUnless(
         application != Application::Nomad && application != Application::ConsulWan,
         base::phrase("Cannot send: Nomad servers and Consul's WAN pool ignore user events."));
 }

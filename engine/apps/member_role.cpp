@@ -8,7 +8,7 @@ namespace swimscope::apps {
 
 namespace {
 
-std::string tag(const Tags& tags, const std::string& key) {
+std::string tagValue(const Tags& tags, const std::string& key) {
     const auto found = tags.find(key);
     return found == tags.end() ? "" : found->second;
 }
@@ -18,19 +18,19 @@ MemberRole describeAgent(const char* product, const char* role, const Tags& tags
     MemberRole member;
     member.product = product;
     member.role = role;
-    member.datacenter = tag(tags, "dc");
-    member.version = tag(tags, "build");
-    member.nodeId = tag(tags, "id");
-    member.expect = tag(tags, "expect");
+    member.datacenter = tagValue(tags, "dc");
+    member.version = tagValue(tags, "build");
+    member.nodeId = tagValue(tags, "id");
+    member.expect = tagValue(tags, "expect");
     return member;
 }
 
 MemberRole describeGeneric(const char* product, const Tags& tags, const std::string& version) {
     MemberRole member;
     member.product = product;
-    member.role = tag(tags, "role");
-    member.datacenter = tag(tags, "dc");
-    member.version = tag(tags, version);
+    member.role = tagValue(tags, "role");
+    member.datacenter = tagValue(tags, "dc");
+    member.version = tagValue(tags, version);
     return member;
 }
 
@@ -79,18 +79,18 @@ MemberRole describeMember(base::BytesView meta) {
         return {};
     }
     const Tags tags = readTags(meta);
-    const std::string role = tag(tags, "role");
+    const std::string role = tagValue(tags, "role");
     if ((role == "consul" || role == "node") && tags.count("dc") != 0) {
         MemberRole member = describeAgent("Consul", role == "consul" ? "server" : "client", tags);
         // Strip the source revision that Consul appends to its version.
         member.version = member.version.substr(0, member.version.find(':'));
-        member.segment = tag(tags, "segment");
-        member.partition = tag(tags, "ap");
+        member.segment = tagValue(tags, "segment");
+        member.partition = tagValue(tags, "ap");
         return member;
     }
     if (role == "nomad" && tags.count("region") != 0) {
         MemberRole member = describeAgent("Nomad", "server", tags);
-        member.region = tag(tags, "region");
+        member.region = tagValue(tags, "region");
         return member;
     }
     return describeGeneric("Serf", tags, "version");

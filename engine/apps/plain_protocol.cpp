@@ -27,8 +27,9 @@ void PlainProtocol::handleEvent(base::Instant, const swim::Event& event, AppOutp
     }
 }
 
-base::Result<base::Bytes> PlainProtocol::wrap(base::BytesView payload, std::string_view contentType,
-                                              std::chrono::system_clock::time_point wallClock) {
+base::Result<base::Bytes> PlainProtocol::wrapMessage(
+    base::BytesView payload, std::string_view contentType,
+    std::chrono::system_clock::time_point wallClock) {
     return apps::encode(makeEnvelope(m_random, m_nodeName, payload, contentType, wallClock));
 }
 
@@ -45,7 +46,7 @@ base::Result<swim::Broadcast> PlainProtocol::wrapBroadcast(
 swim::PayloadLimits PlainProtocol::payloadLimit(const swim::PayloadLimits& capacity,
                                                 std::string_view contentType) const {
     const auto within = [&](std::size_t bytes, bool rebroadcast) {
-        return envelopeLimit(bytes, m_nodeName, contentType, rebroadcast);
+        return maxEnvelopePayload(bytes, m_nodeName, contentType, rebroadcast);
     };
     return {within(capacity.bestEffort, false), within(capacity.datagram, false),
             within(capacity.broadcast, true), within(capacity.reliable, false)};

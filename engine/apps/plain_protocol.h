@@ -17,8 +17,8 @@ public:
     std::string_view name() const override { return "plain"; }
     std::uint8_t delegateVersion() const override { return 0; }
     void handleEvent(base::Instant now, const swim::Event& event, AppOutput& out) override;
-    base::Result<base::Bytes> wrap(base::BytesView payload, std::string_view contentType,
-                                   std::chrono::system_clock::time_point wallClock) override;
+    base::Result<base::Bytes> wrapMessage(base::BytesView payload, std::string_view contentType,
+                                          std::chrono::system_clock::time_point wallClock) override;
     base::Result<swim::Broadcast> wrapBroadcast(
         base::BytesView payload, std::string_view contentType,
         std::chrono::system_clock::time_point wallClock) override;

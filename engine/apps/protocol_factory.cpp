@@ -4,20 +4,20 @@
 
 namespace swimscope::apps {
 
-std::unique_ptr<AppProtocol> makePlain(AppOptions options) {
+std::unique_ptr<AppProtocol> makePlainProtocol(AppOptions options) {
     return std::make_unique<PlainProtocol>(std::move(options));
 }
 
-std::unique_ptr<AppProtocol> makeSerf(AppOptions options) {
+std::unique_ptr<AppProtocol> makeSerfProtocol(AppOptions options) {
     return std::make_unique<SerfProtocol>(std::move(options));
 }
 
 std::unique_ptr<AppProtocol> makeAppProtocol(std::string_view name, AppOptions options) {
     if (name == "plain") {
-        return makePlain(std::move(options));
+        return makePlainProtocol(std::move(options));
     }
     if (name == "serf") {
-        return makeSerf(std::move(options));
+        return makeSerfProtocol(std::move(options));
     }
     return nullptr;
 }

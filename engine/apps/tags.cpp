@@ -17,7 +17,7 @@ bool hasWhitespace(std::string_view text) {
 
 /// Decodes dskit's zone-aware routing metadata: version 1, the role and the length-prefixed zone
 /// (dskit, kv/memberlist/node_meta.go).
-Tags decodeZone(base::BytesView meta) {
+Tags decodeDskitZoneMeta(base::BytesView meta) {
     constexpr std::size_t kHead = 3;
     constexpr std::uint8_t kBridge = 2;
     if (meta.size() <= kHead || meta[0] != 1 || meta.size() != kHead + meta[2]) {
@@ -43,10 +43,10 @@ Tags LocalTags::advertised() const {
 base::Bytes encodeTagMap(const Tags& tags) {
     base::Bytes out{kTagMark};
     Packer packer(out);
-    packer.map(tags.size());
+    packer.writeMapHeader(tags.size());
     for (const auto& [key, value] : tags) {
-        packer.text(key);
-        packer.text(value);
+        packer.writeString(key);
+        packer.writeString(value);
     }
     return out;
 }
@@ -57,7 +57,7 @@ Tags decodeTagMap(base::BytesView meta) {
         return tags;
     }
     Unpacker reader(meta.subspan(1));
-    reader.map([&](std::string_view key) {
+    reader.readMap([&](std::string_view key) {
         std::string value;
         if (!reader.read(value)) {
             return false;
@@ -108,7 +108,7 @@ Tags decodeTagText(base::BytesView meta) {
 }
 
 Tags readTags(base::BytesView meta) {
-    if (Tags zone = decodeZone(meta); !zone.empty()) {
+    if (Tags zone = decodeDskitZoneMeta(meta); !zone.empty()) {
         return zone;
     }
     return !meta.empty() && meta[0] == kTagMark ? decodeTagMap(meta) : decodeTagText(meta);

@@ -24,8 +24,8 @@ bool appendRecords(base::Result<std::vector<Record>> decoded, const std::string&
     return true;
 }
 
-bool decodePartInto(const apps::AlertmanagerPart& part, const apps::AlertmanagerKey& key,
-                    AlertmanagerState& state) {
+bool decodeAndMergePart(const apps::AlertmanagerPart& part, const apps::AlertmanagerKey& key,
+                        AlertmanagerState& state) {
     using Kind = apps::AlertmanagerKey::Kind;
     const auto capacity = [](const auto& records) {
         return apps::kMaxAlertmanagerRecords - records.size();
@@ -44,7 +44,7 @@ bool decodePartInto(const apps::AlertmanagerPart& part, const apps::Alertmanager
     return false;
 }
 
-std::optional<AlertmanagerState> readAlertmanager(base::BytesView bytes) {
+std::optional<AlertmanagerState> readAlertmanagerState(base::BytesView bytes) {
     const auto parts = apps::decodeFullState(bytes);
     if (!parts || parts->empty()) {
         return std::nullopt;
@@ -61,7 +61,7 @@ std::optional<AlertmanagerState> readAlertmanager(base::BytesView bytes) {
                 state.organizations.push_back(key->organization);
             }
         }
-        if (!key || !decodePartInto(part, *key, state)) {
+        if (!key || !decodeAndMergePart(part, *key, state)) {
             state.undecoded.push_back({part.key, part.data.size()});
         }
     }
@@ -103,7 +103,7 @@ UserState decodeUserState(base::BytesView state, std::string_view protocol) {
         }
     }
     if ((any || protocol == "alertmanager") && !state.empty()) {
-        if (auto decoded = readAlertmanager(state)) {
+        if (auto decoded = readAlertmanagerState(state)) {
             return std::move(*decoded);
         }
     }

@@ -37,7 +37,7 @@ public:
     BytesView bytes() const { return {m_bytes.data(), m_size}; }
     bool empty() const { return m_size == 0; }
     /// Returns true if `bytes` equals bytes(). Has a fast path for IPv4.
-    bool hasBytes(BytesView bytes) const {
+    bool equalsBytes(BytesView bytes) const {
         if (bytes.size() == 4 && m_size == 4) {
             return std::memcmp(bytes.data(), m_bytes.data(), 4) == 0;
         }

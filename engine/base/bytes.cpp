@@ -15,7 +15,7 @@ bool isBlank(char c) {
     return c == ' ' || c == '\t' || c == '\n' || c == '\r';
 }
 
-int hexDigit(char c) {
+int hexDigitValue(char c) {
     if (c >= '0' && c <= '9') {
         return c - '0';
     }
@@ -87,7 +87,7 @@ bool fromHex(std::string_view text, Bytes& out) {
         if (isBlank(c) || c == ':') {
             continue;
         }
-        const int digit = hexDigit(c);
+        const int digit = hexDigitValue(c);
         if (digit < 0) {
             out.clear();
             return false;
@@ -159,7 +159,7 @@ std::optional<std::uint64_t> takeVarint(BytesView& bytes) {
     return std::nullopt;
 }
 
-std::size_t utf8Length(BytesView bytes) {
+std::size_t utf8SequenceLength(BytesView bytes) {
     const std::uint8_t lead = bytes[0];
     if (lead < 0x80) {
         return 1;
@@ -179,7 +179,7 @@ std::size_t utf8Length(BytesView bytes) {
     return bad ? 0 : length;
 }
 
-char32_t codePoint(BytesView sequence) {
+char32_t decodeCodePoint(BytesView sequence) {
     if (sequence.size() == 1) {
         return sequence[0];
     }
@@ -190,7 +190,7 @@ char32_t codePoint(BytesView sequence) {
     return code;
 }
 
-bool isDeceptive(char32_t code) {
+bool isDeceptiveCodePoint(char32_t code) {
     // Unicode default-ignorable code points, spaces (except the ideographic space), line
     // separators, annotation characters and private-use areas.
     static constexpr std::array<std::pair<char32_t, char32_t>, 24> kRanges{{
@@ -221,9 +221,9 @@ bool isLatinSpoof(std::string_view text) {
     constexpr char32_t kLatinEnd = 0x250;
     bool found = false;
     for (BytesView rest = asBytes(text); !rest.empty();) {
-        const std::size_t length = utf8Length(rest);
+        const std::size_t length = utf8SequenceLength(rest);
         if (length > 1) {
-            const char32_t code = codePoint(rest.first(length));
+            const char32_t code = decodeCodePoint(rest.first(length));
             const bool isHomoglyph = isLatinHomoglyph(code);
             if (code >= kLatinEnd && !isHomoglyph) {
                 return false;
@@ -244,11 +244,11 @@ std::string escaped(std::string_view text, IsPlain isPlain) {
     std::string out;
     out.reserve(text.size());
     for (BytesView rest = asBytes(text); !rest.empty();) {
-        const std::size_t length = utf8Length(rest);
+        const std::size_t length = utf8SequenceLength(rest);
         const BytesView sequence = rest.first(std::max<std::size_t>(length, 1));
         rest = rest.subspan(sequence.size());
         const bool plain = length > 0 && !isControl(sequence) && sequence[0] != '\n' &&
-                           isPlain(codePoint(sequence));
+                           isPlain(decodeCodePoint(sequence));
         if (plain) {
             out += asText(sequence);
             continue;
@@ -281,7 +281,7 @@ std::string printable(std::string_view text) {
     int marks = 0;
     return escaped(text, [&marks](char32_t code) {
         marks = isCombiningMark(code) ? marks + 1 : 0;
-        return marks <= kMaxCombiningMarks && !isDeceptive(code);
+        return marks <= kMaxCombiningMarks && !isDeceptiveCodePoint(code);
     });
 }
 
@@ -322,7 +322,7 @@ std::string truncateText(std::string_view text, std::size_t max) {
 
 bool isPrintableUtf8(BytesView bytes) {
     while (!bytes.empty()) {
-        const std::size_t length = utf8Length(bytes);
+        const std::size_t length = utf8SequenceLength(bytes);
         if (length == 0 || isControl(bytes.first(length))) {
             return false;
         }

@@ -47,14 +47,14 @@ std::optional<std::uint64_t> takeVarint(BytesView& bytes);
 /// Returns the length of the UTF-8 sequence at the start of `bytes`, which must not be empty, or 0
 /// if the sequence is malformed. Overlong forms, surrogates and values above U+10FFFF are
 /// malformed.
-std::size_t utf8Length(BytesView bytes);
+std::size_t utf8SequenceLength(BytesView bytes);
 
 /// Decodes a well-formed UTF-8 sequence.
-char32_t codePoint(BytesView sequence);
+char32_t decodeCodePoint(BytesView sequence);
 
 /// Returns true for code points that can mislead a reader: invisible characters, space lookalikes,
 /// bidirectional controls and private-use characters.
-bool isDeceptive(char32_t code);
+bool isDeceptiveCodePoint(char32_t code);
 
 /// Returns true for non-Latin characters that resemble a Latin letter.
 bool isLatinHomoglyph(char32_t code);

@@ -53,7 +53,7 @@ void appendTokens(std::string_view line, Tokens& tokens) {
     }
 }
 
-bool isNamePart(char c) {
+bool isIdentifierChar(char c) {
     return c == '_' || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
 }
 
@@ -69,7 +69,7 @@ std::optional<std::string_view> findEncryptValue(std::string_view line) {
         consumePrefix("_key", rest);
         consumePrefix("\"", rest);
         rest = skipLeading(kWhitespace, rest);
-        if ((at == 0 || !isNamePart(line[at - 1])) &&
+        if ((at == 0 || !isIdentifierChar(line[at - 1])) &&
             (consumePrefix("=", rest) || consumePrefix(":", rest))) {
             rest = skipLeading(kWhitespace, rest);
             if (!consumePrefix("\"", rest)) {
@@ -88,7 +88,7 @@ Status addKey(std::string_view word, std::size_t number, std::vector<Bytes>& key
     const bool isBase64 = fromBase64(word, base64);
     bool usable = false;
     for (Bytes* key : {&hex, &base64}) {
-        if (isKeyLength(key->size())) {
+        if (isValidKeyLength(key->size())) {
             usable = true;
             if (std::find(keys.begin(), keys.end(), *key) == keys.end()) {
                 keys.push_back(*key);

@@ -10,7 +10,7 @@
 namespace swimscope::base {
 
 /// Returns true if `bytes` is a valid AES key length.
-constexpr bool isKeyLength(std::size_t bytes) {
+constexpr bool isValidKeyLength(std::size_t bytes) {
     return bytes == 16 || bytes == 24 || bytes == 32;
 }
 

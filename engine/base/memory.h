@@ -20,7 +20,7 @@ void prefault(void* first, std::size_t bytes);
 
 /// Reserves and prefaults storage for a vector that is about to be filled to `size`.
 template <typename T>
-void reserveToFill(std::vector<T>& elements, std::size_t size) {
+void reserveAndPrefault(std::vector<T>& elements, std::size_t size) {
     elements.reserve(size);
     prefault(elements.data(), size * sizeof(T));
 }

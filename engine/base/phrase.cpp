@@ -11,7 +11,7 @@ namespace swimscope::base {
 
 namespace {
 
-bool sameText(const char* a, const char* b) {
+bool isSameText(const char* a, const char* b) {
     return a == b || (a != nullptr && b != nullptr && std::strcmp(a, b) == 0);
 }
 
@@ -122,7 +122,7 @@ std::string Phrase::english() const {
 
 bool Phrase::operator==(const Phrase& other) const {
     return m_data == other.m_data ||
-           (sameText(key(), other.key()) && sameText(data().singular, other.data().singular) &&
+           (isSameText(key(), other.key()) && isSameText(data().singular, other.data().singular) &&
             count() == other.count() && arguments() == other.arguments());
 }
 

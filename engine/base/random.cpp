@@ -35,7 +35,7 @@ std::uint64_t Random::next() {
     return result;
 }
 
-std::uint64_t Random::below(std::uint64_t bound) {
+std::uint64_t Random::nextBelow(std::uint64_t bound) {
     if (bound <= 1) {
         return 0;
     }
@@ -48,7 +48,7 @@ std::uint64_t Random::below(std::uint64_t bound) {
     return value;
 }
 
-double Random::unit() {
+double Random::nextDouble() {
     return static_cast<double>(next() >> 11) * 0x1.0p-53;
 }
 

@@ -14,16 +14,16 @@ public:
 
     std::uint64_t next();
     /// Returns a uniform value in [0, bound), or 0 if `bound` is 0.
-    std::uint64_t below(std::uint64_t bound);
+    std::uint64_t nextBelow(std::uint64_t bound);
     /// Returns a uniform value in [0, 1).
-    double unit();
+    double nextDouble();
     void fill(std::span<std::uint8_t> out);
 
     /// Shuffles `items` in place (Fisher-Yates).
     template <typename T>
     void shuffle(std::span<T> items) {
         for (std::size_t i = items.size(); i > 1; --i) {
-            std::swap(items[i - 1], items[below(i)]);
+            std::swap(items[i - 1], items[nextBelow(i)]);
         }
     }
 

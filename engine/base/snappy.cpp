@@ -11,7 +11,7 @@ namespace {
 constexpr std::size_t kMaxExpansion = 22;
 
 /// Consumes a little-endian integer of `width` bytes. Returns nullopt if the block is truncated.
-std::optional<std::size_t> takeNumber(BytesView& block, std::size_t width) {
+std::optional<std::size_t> readLittleEndian(BytesView& block, std::size_t width) {
     if (block.size() < width) {
         return std::nullopt;
     }
@@ -24,11 +24,11 @@ std::optional<std::size_t> takeNumber(BytesView& block, std::size_t width) {
 }
 
 /// Decodes a literal element. Long literals store their length after the tag.
-bool takeLiteral(std::uint8_t tag, BytesView& block, std::size_t capacity, Bytes& out) {
+bool decodeLiteral(std::uint8_t tag, BytesView& block, std::size_t capacity, Bytes& out) {
     constexpr std::size_t kLong = 60;
     std::size_t length = tag >> 2;
     if (length >= kLong) {
-        const auto written = takeNumber(block, length - kLong + 1);
+        const auto written = readLittleEndian(block, length - kLong + 1);
         if (!written) {
             return false;
         }
@@ -44,10 +44,10 @@ bool takeLiteral(std::uint8_t tag, BytesView& block, std::size_t capacity, Bytes
 }
 
 /// Decodes a back-reference element. The source range may overlap the bytes being written.
-bool takeCopy(std::uint8_t tag, BytesView& block, std::size_t capacity, Bytes& out) {
+bool decodeBackReference(std::uint8_t tag, BytesView& block, std::size_t capacity, Bytes& out) {
     const int kind = tag & 3;
     const std::size_t length = kind == 1 ? 4 + ((tag >> 2) & 7) : 1 + (tag >> 2);
-    auto offset = takeNumber(block, kind == 1 ? 1 : kind == 2 ? 2 : 4);
+    auto offset = readLittleEndian(block, kind == 1 ? 1 : kind == 2 ? 2 : 4);
     if (offset && kind == 1) {
         *offset |= std::size_t{tag} >> 5 << 8;
     }
@@ -73,8 +73,8 @@ std::optional<Bytes> snappyDecompress(BytesView block, std::size_t maxBytes) {
         const std::uint8_t tag = block.front();
         block = block.subspan(1);
         const std::size_t capacity = *size - out.size();
-        if (!((tag & 3) == 0 ? takeLiteral(tag, block, capacity, out)
-                             : takeCopy(tag, block, capacity, out))) {
+        if (!((tag & 3) == 0 ? decodeLiteral(tag, block, capacity, out)
+                             : decodeBackReference(tag, block, capacity, out))) {
             return std::nullopt;
         }
     }

@@ -20,12 +20,12 @@ constexpr std::size_t kChunkSize = 65536;
 constexpr int kPipeRetries = 300;
 constexpr int kPipeRetryMs = 10;
 
-struct Descriptor {
+struct ScopedFd {
     int number;
-    explicit Descriptor(int opened) : number(opened) {}
-    Descriptor(const Descriptor&) = delete;
-    Descriptor& operator=(const Descriptor&) = delete;
-    ~Descriptor() {
+    explicit ScopedFd(int opened) : number(opened) {}
+    ScopedFd(const ScopedFd&) = delete;
+    ScopedFd& operator=(const ScopedFd&) = delete;
+    ~ScopedFd() {
         if (number >= 0) {
             ::close(number);
         }
@@ -61,7 +61,7 @@ Result<std::string> readFile(const std::string& path, std::size_t maxBytes) {
         return Error{phrase("Cannot read {0}: {1}", path, std::string(std::strerror(errno)))};
     };
     // O_NONBLOCK prevents open() from blocking on a pipe that has no writer.
-    const Descriptor file{::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC)};
+    const ScopedFd file{::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC)};
     if (file.number < 0) {
         return failure();
     }

@@ -32,7 +32,7 @@ namespace {
 
 /// Blocks the termination signals and returns a signalfd for them. Call this before starting any
 /// thread, so that all threads inherit the mask.
-int signalDescriptor() {
+int createSignalFd() {
     sigset_t set;
     sigemptyset(&set);
     sigaddset(&set, SIGINT);
@@ -49,7 +49,7 @@ int signalDescriptor() {
 
 using Arguments = std::vector<std::string>;
 
-std::optional<std::string> keysInEnvironment() {
+std::optional<std::string> readKeysFromEnvironment() {
     const char* keys = std::getenv("SWIMSCOPE_KEYS");
     return keys == nullptr ? std::nullopt : std::optional<std::string>(keys);
 }
@@ -75,13 +75,13 @@ int printParseResult(const Parsed& parsed) {
 
 cli::Stdio makeStdio() {
     cli::Stdio stdio;
-    stdio.signals = signalDescriptor();
+    stdio.signals = createSignalFd();
     return stdio;
 }
 
 /// Runs `program`. If a system call fails, prints the reason and returns `failure`.
 template <typename Program>
-int runChecked(int failure, Program program) {
+int runCatchingSystemErrors(int failure, Program program) {
     try {
         return program();
     } catch (const std::system_error& error) {
@@ -90,44 +90,47 @@ int runChecked(int failure, Program program) {
     }
 }
 
-int simulate(Arguments arguments) {
+int runSimulateSubcommand(Arguments arguments) {
     const auto parsed = cli::parseSimulateOptions(std::move(arguments));
     return parsed.options ? cli::runSimulation(*parsed.options, STDOUT_FILENO, STDERR_FILENO)
                           : printParseResult(parsed);
 }
 
-int study(Arguments arguments) {
+int runStudySubcommand(Arguments arguments) {
     const auto parsed = cli::parseStudyCommand(std::move(arguments));
     return parsed.command ? cli::runStudy(*parsed.command, STDOUT_FILENO, STDERR_FILENO)
                           : printParseResult(parsed);
 }
 
-int lab(Arguments arguments) {
-    auto parsed = cli::parseLabOptions(std::move(arguments), keysInEnvironment());
+int runLabSubcommand(Arguments arguments) {
+    auto parsed = cli::parseLabOptions(std::move(arguments), readKeysFromEnvironment());
     return parsed.options
-               ? runChecked(EXIT_FAILURE,
-                            [&] { return cli::runLab(*std::move(parsed.options), makeStdio()); })
+               ? runCatchingSystemErrors(
+                     EXIT_FAILURE,
+                     [&] { return cli::runLab(*std::move(parsed.options), makeStdio()); })
                : printParseResult(parsed);
 }
 
 template <cli::PollSubcommand kSubcommand>
 int runPollSubcommand(Arguments arguments) {
-    auto parsed = cli::parsePollOptions(kSubcommand, std::move(arguments), keysInEnvironment());
+    auto parsed =
+        cli::parsePollOptions(kSubcommand, std::move(arguments), readKeysFromEnvironment());
     if (parsed.options) {
         parsed.options->settings.unackedLeaveDir = unackedLeaveDir();
     }
     // Exit with 3 if a system call fails. Exit code 1 would mean that the cluster was polled and
     // has findings.
-    constexpr int kNotRead = 3;
+    constexpr int kExitUnreachable = 3;
     return parsed.options
-               ? runChecked(kNotRead, [&] { return cli::runPoll(*parsed.options, makeStdio()); })
+               ? runCatchingSystemErrors(kExitUnreachable,
+                                         [&] { return cli::runPoll(*parsed.options, makeStdio()); })
                : printParseResult(parsed);
 }
 
 /// Threshold in bytes for malloc to use mmap and to trim the heap.
 constexpr int kLargeBlock = 16 << 20;
 
-int node(Arguments arguments) {
+int runNodeCommand(Arguments arguments) {
 #ifdef M_ARENA_MAX
     // Use one arena. Per-thread arenas grow a page at a time, and one thread makes nearly all
     // allocations.
@@ -137,13 +140,14 @@ int node(Arguments arguments) {
     mallopt(M_MMAP_THRESHOLD, kLargeBlock);
     mallopt(M_TRIM_THRESHOLD, kLargeBlock);
 #endif
-    auto parsed = cli::parseNodeOptions(std::move(arguments), keysInEnvironment());
+    auto parsed = cli::parseNodeOptions(std::move(arguments), readKeysFromEnvironment());
     if (parsed.options) {
         parsed.options->settings.unackedLeaveDir = unackedLeaveDir();
     }
-    return parsed.options ? runChecked(EXIT_FAILURE,
-                                       [&] { return cli::runNode(*parsed.options, makeStdio()); })
-                          : printParseResult(parsed);
+    return parsed.options
+               ? runCatchingSystemErrors(EXIT_FAILURE,
+                                         [&] { return cli::runNode(*parsed.options, makeStdio()); })
+               : printParseResult(parsed);
 }
 
 /// Entry points in the order of kSubcommands.
@@ -152,9 +156,9 @@ constexpr std::array<int (*)(Arguments), cli::kSubcommands.size()> kPrograms{
     runPollSubcommand<cli::PollSubcommand::Status>,
     runPollSubcommand<cli::PollSubcommand::Connectivity>,
     runPollSubcommand<cli::PollSubcommand::Doctor>,
-    lab,
-    simulate,
-    study,
+    runLabSubcommand,
+    runSimulateSubcommand,
+    runStudySubcommand,
 };
 
 }  // namespace
@@ -165,5 +169,5 @@ int main(int argc, char** argv) {
             return kPrograms[i]({argv + 2, argv + argc});
         }
     }
-    return node({argv + 1, argv + argc});
+    return runNodeCommand({argv + 1, argv + argc});
 }

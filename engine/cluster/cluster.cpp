@@ -56,7 +56,7 @@ OperationResult toOperationResult(const swim::CommandResult& result) {
 struct Cluster::Impl {
     /// Wraps a callback so that the result is passed from the background thread to the dispatching
     /// thread.
-    cluster::MemberThread::Done wrapCallback(Callback callback) {
+    cluster::MemberThread::CompletionCallback wrapCallback(Callback callback) {
         return [this, callback = std::move(callback)](const swim::CommandResult& result) {
             if (callback) {
                 inbox.put(
@@ -142,28 +142,28 @@ std::vector<Member> Cluster::members() const {
 }
 
 void Cluster::join(std::vector<std::string> seeds, Callback callback) {
-    m_impl->member->command(swim::Join{std::move(seeds)},
-                            m_impl->wrapCallback(std::move(callback)));
+    m_impl->member->postCommand(swim::Join{std::move(seeds)},
+                                m_impl->wrapCallback(std::move(callback)));
 }
 
 void Cluster::broadcast(std::string_view bytes, Callback callback) {
-    m_impl->member->command(swim::Broadcast{base::toBytes(bytes)},
-                            m_impl->wrapCallback(std::move(callback)));
+    m_impl->member->postCommand(swim::Broadcast{base::toBytes(bytes)},
+                                m_impl->wrapCallback(std::move(callback)));
 }
 
 void Cluster::send(std::string_view member, std::string_view bytes, Callback callback) {
-    m_impl->member->command(swim::SendReliable{std::string(member), base::toBytes(bytes)},
-                            m_impl->wrapCallback(std::move(callback)));
+    m_impl->member->postCommand(swim::SendReliable{std::string(member), base::toBytes(bytes)},
+                                m_impl->wrapCallback(std::move(callback)));
 }
 
 void Cluster::sendBestEffort(std::string_view member, std::string_view bytes, Callback callback) {
-    m_impl->member->command(swim::SendBestEffort{std::string(member), base::toBytes(bytes)},
-                            m_impl->wrapCallback(std::move(callback)));
+    m_impl->member->postCommand(swim::SendBestEffort{std::string(member), base::toBytes(bytes)},
+                                m_impl->wrapCallback(std::move(callback)));
 }
 
 void Cluster::ping(std::string_view member, Callback callback) {
-    m_impl->member->command(swim::SendPing{std::string(member)},
-                            m_impl->wrapCallback(std::move(callback)));
+    m_impl->member->postCommand(swim::SendPing{std::string(member)},
+                                m_impl->wrapCallback(std::move(callback)));
 }
 
 void Cluster::setMeta(std::string_view meta, Callback callback) {
@@ -174,8 +174,8 @@ bool Cluster::leave(std::chrono::nanoseconds timeout) {
     // swim::Leave treats 0 as no timeout.
     timeout = std::max(timeout, std::chrono::nanoseconds(1));
     std::promise<bool> finished;
-    m_impl->member->command(
-        swim::Leave{timeout, swim::kAnnouncingPushPulls},
+    m_impl->member->postCommand(
+        swim::Leave{timeout, swim::kAnnouncementPushPulls},
         [&finished](const swim::CommandResult& result) { finished.set_value(result.ok); });
     return finished.get_future().get();
 }
@@ -210,7 +210,7 @@ int Cluster::fd() const {
 
 void Cluster::every(std::chrono::nanoseconds interval, std::function<void()> work) {
     if (work) {
-        m_impl->member->every(interval, std::move(work));
+        m_impl->member->runPeriodically(interval, std::move(work));
     }
 }
 

@@ -19,7 +19,8 @@ namespace {
 
 /// Merges two undelivered changes of one member, where `last` is the newer. Returns nullopt if they
 /// cancel out.
-std::optional<MemberChange::Kind> mergeKinds(MemberChange::Kind first, MemberChange::Kind last) {
+std::optional<MemberChange::Kind> mergeChangeKinds(MemberChange::Kind first,
+                                                   MemberChange::Kind last) {
     using Kind = MemberChange::Kind;
     const bool wasMember = first != Kind::Join;
     if (last == Kind::Leave) {
@@ -62,21 +63,21 @@ void Inbox::put(std::vector<Item>& items) {
 void Inbox::put(swim::JoinedBatch arrived) {
     const std::lock_guard lock(m_mutex);
     if (empty()) {
-        m_bulkJoins = std::move(arrived.members);
-        std::reverse(m_bulkJoins.begin(), m_bulkJoins.end());
+        m_batchedJoins = std::move(arrived.members);
+        std::reverse(m_batchedJoins.begin(), m_batchedJoins.end());
         return wake();
     }
     for (swim::Member& member : arrived.members) {
         m_changes.push_back({makeJoin(std::move(member)), ++m_lastSequence});
     }
-    afterAdd(/*wasEmpty=*/false);
+    mergeAndNotify(/*wasEmpty=*/false);
 }
 
-MemberChange Inbox::takeBulkJoin() {
-    MemberChange change = makeJoin(std::move(m_bulkJoins.back()));
-    m_bulkJoins.pop_back();
-    if (m_bulkJoins.empty()) {
-        base::clearForReuse(m_bulkJoins);
+MemberChange Inbox::takeBatchedJoin() {
+    MemberChange change = makeJoin(std::move(m_batchedJoins.back()));
+    m_batchedJoins.pop_back();
+    if (m_batchedJoins.empty()) {
+        base::clearForReuse(m_batchedJoins);
     }
     return change;
 }
@@ -90,14 +91,14 @@ void Inbox::add(Item item) {
     if (auto* change = std::get_if<MemberChange>(&item)) {
         m_changes.push_back({std::move(*change), ++m_lastSequence});
     } else {
-        updateCounters(item, /*afterAdd=*/true);
+        updateCounters(item, /*isAdded=*/true);
         m_otherItems.push_back({std::move(item), ++m_lastSequence});
     }
-    afterAdd(wasEmpty);
+    mergeAndNotify(wasEmpty);
 }
 
-void Inbox::afterAdd(bool wasEmpty) {
-    if (m_changes.size() - m_taken > m_mergeThreshold) {
+void Inbox::mergeAndNotify(bool wasEmpty) {
+    if (m_changes.size() - m_consumedChanges > m_mergeThreshold) {
         mergeChanges();
     }
     if (wasEmpty) {
@@ -115,27 +116,27 @@ std::optional<Inbox::Item> Inbox::next() {
     if (empty()) {
         return std::nullopt;
     }
-    if (!m_bulkJoins.empty()) {
-        return takeBulkJoin();
+    if (!m_batchedJoins.empty()) {
+        return takeBatchedJoin();
     }
     std::optional<Item> item;
-    if (m_otherItems.empty() ||
-        (!m_changes.empty() && m_changes[m_taken].sequence < m_otherItems.front().sequence)) {
-        item = std::move(m_changes[m_taken].value);
-        if (++m_taken > m_changes.size() / 8 * 7) {
-            dropTaken();
+    if (m_otherItems.empty() || (!m_changes.empty() && m_changes[m_consumedChanges].sequence <
+                                                           m_otherItems.front().sequence)) {
+        item = std::move(m_changes[m_consumedChanges].value);
+        if (++m_consumedChanges > m_changes.size() / 8 * 7) {
+            eraseConsumedChanges();
         }
     } else {
         item = std::move(m_otherItems.front().value);
         m_otherItems.pop_front();
-        updateCounters(*item, /*afterAdd=*/false);
+        updateCounters(*item, /*isAdded=*/false);
     }
     return item;
 }
 
 std::size_t Inbox::size() const {
     const std::lock_guard lock(m_mutex);
-    return m_bulkJoins.size() + m_changes.size() - m_taken + m_otherItems.size();
+    return m_batchedJoins.size() + m_changes.size() - m_consumedChanges + m_otherItems.size();
 }
 
 void Inbox::wait(base::Duration timeout) const {
@@ -168,9 +169,9 @@ bool Inbox::hasCapacityFor(const Item& item) const {
     return !std::holds_alternative<Notice>(item) || m_notices < kMaxQueuedNotices;
 }
 
-void Inbox::updateCounters(const Item& item, bool afterAdd) {
-    const auto change = [afterAdd](std::size_t& counter, std::size_t by) {
-        counter = afterAdd ? counter + by : counter - by;
+void Inbox::updateCounters(const Item& item, bool isAdded) {
+    const auto change = [isAdded](std::size_t& counter, std::size_t by) {
+        counter = isAdded ? counter + by : counter - by;
     };
     if (const auto* message = std::get_if<swim::MessageReceived>(&item)) {
         change(m_messages, 1);
@@ -179,16 +180,17 @@ void Inbox::updateCounters(const Item& item, bool afterAdd) {
     change(m_notices, std::holds_alternative<Notice>(item));
 }
 
-void Inbox::dropTaken() {
-    m_changes.erase(m_changes.begin(),
-                    m_changes.begin() + static_cast<std::ptrdiff_t>(std::exchange(m_taken, 0)));
+void Inbox::eraseConsumedChanges() {
+    m_changes.erase(
+        m_changes.begin(),
+        m_changes.begin() + static_cast<std::ptrdiff_t>(std::exchange(m_consumedChanges, 0)));
     if (m_changes.empty()) {
         base::clearForReuse(m_changes);
     }
 }
 
 void Inbox::mergeChanges() {
-    dropTaken();
+    eraseConsumedChanges();
     struct MergeState {
         MemberChange::Kind first;
         std::uint64_t last;
@@ -201,7 +203,7 @@ void Inbox::mergeChanges() {
     std::vector<Entry<MemberChange>> merged;
     for (const auto& [change, sequence] : m_changes) {
         const MergeState& member = seen.at(change.identity->name());
-        const auto kind = mergeKinds(member.first, change.kind);
+        const auto kind = mergeChangeKinds(member.first, change.kind);
         if (member.last == sequence && kind) {
             merged.push_back({MemberChange{change.identity, change.state, *kind}, sequence});
         }

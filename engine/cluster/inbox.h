@@ -71,24 +71,26 @@ private:
     void add(Item item);
     /// Called after items are added. Merges the queued membership changes if there are too many,
     /// and signals the eventfd if `wasEmpty` is true.
-    void afterAdd(bool wasEmpty);
+    void mergeAndNotify(bool wasEmpty);
     bool hasCapacityFor(const Item& item) const;
-    void updateCounters(const Item& item, bool afterAdd);
-    bool empty() const { return m_bulkJoins.empty() && m_changes.empty() && m_otherItems.empty(); }
-    MemberChange takeBulkJoin();
-    void dropTaken();
+    void updateCounters(const Item& item, bool isAdded);
+    bool empty() const {
+        return m_batchedJoins.empty() && m_changes.empty() && m_otherItems.empty();
+    }
+    MemberChange takeBatchedJoin();
+    void eraseConsumedChanges();
     void mergeChanges();
 
     const int m_fd;
     mutable std::mutex m_mutex;
     /// A batch of joins that arrived while the queue was empty, in reverse order. Delivered before
     /// all other items.
-    std::vector<swim::Member> m_bulkJoins;
+    std::vector<swim::Member> m_batchedJoins;
     // Changes are stored separately because they are small and up to 100,000 may be pending.
     std::vector<Entry<MemberChange>> m_changes;
     /// Number of entries at the front of m_changes that have been consumed. Always less than
     /// m_changes.size(), unless m_changes is empty.
-    std::size_t m_taken = 0;
+    std::size_t m_consumedChanges = 0;
     std::deque<Entry<Item>> m_otherItems;
     std::uint64_t m_lastSequence = 0;
     std::size_t m_messages = 0;

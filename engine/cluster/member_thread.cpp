@@ -129,7 +129,7 @@ void MemberThread::run() {
     m_loop.post([this] {
         m_node->start(m_loop.now());
         m_driver->start();
-        joinSeedsIfAlone();
+        joinSeedsIfIsolated();
     });
     const SignalBlocker blocked;
     m_thread = std::thread([this] { m_loop.run(); });
@@ -143,13 +143,13 @@ std::vector<swim::Member> MemberThread::liveMembers() {
     return members;
 }
 
-void MemberThread::command(swim::Command command, Done done) {
+void MemberThread::postCommand(swim::Command command, CompletionCallback done) {
     m_loop.post([this, command = std::move(command), done = std::move(done)]() mutable {
         submit(std::move(command), std::move(done));
     });
 }
 
-void MemberThread::setMeta(std::string meta, Done done) {
+void MemberThread::setMeta(std::string meta, CompletionCallback done) {
     m_loop.post([this, meta = std::move(meta), done = std::move(done)]() mutable {
         if (const base::Status status = checkMeta(meta); !status) {
             return done(swim::CommandResult{0, /*final=*/true, /*ok=*/false, status.error(), {}});
@@ -159,7 +159,7 @@ void MemberThread::setMeta(std::string meta, Done done) {
     });
 }
 
-void MemberThread::every(base::Duration interval, std::function<void()> work) {
+void MemberThread::runPeriodically(base::Duration interval, std::function<void()> work) {
     m_loop.post([this, interval, work = std::make_shared<std::function<void()>>(std::move(work))] {
         scheduleRepeating(interval, work);
     });
@@ -177,7 +177,7 @@ void MemberThread::scheduleRepeating(base::Duration interval,
     });
 }
 
-void MemberThread::submit(swim::Command command, Done done) {
+void MemberThread::submit(swim::Command command, CompletionCallback done) {
     m_callbacks.emplace(++m_lastId, std::move(done));
     m_node->command(m_loop.now(), m_lastId, std::move(command));
     m_driver->flush();
@@ -213,10 +213,10 @@ void MemberThread::handleEvent(swim::Event& event) {
         }
     } else if (auto* died = std::get_if<swim::Died>(&event)) {
         enqueue(Kind::Leave, m_config.onLeave, died->member);
-        joinSeedsIfAlone();
+        joinSeedsIfIsolated();
     } else if (auto* left = std::get_if<swim::Left>(&event)) {
         enqueue(Kind::Leave, m_config.onLeave, left->member);
-        joinSeedsIfAlone();
+        joinSeedsIfIsolated();
     } else if (auto* updated = std::get_if<swim::Updated>(&event)) {
         enqueue(Kind::Update, m_config.onUpdate, updated->member);
     } else if (auto* message = std::get_if<swim::MessageReceived>(&event)) {
@@ -258,7 +258,7 @@ void MemberThread::postNotice(std::string text) {
     }
 }
 
-void MemberThread::joinSeedsIfAlone() {
+void MemberThread::joinSeedsIfIsolated() {
     if (!m_joiningSeeds && !m_config.seeds.empty() && !m_node->hasLeft() &&
         m_node->liveCount() <= 1) {
         m_joiningSeeds = true;
@@ -286,7 +286,7 @@ void MemberThread::handleSeedResult(const swim::CommandResult& result) {
     }
     m_loop.after(m_backoff, [this] {
         m_joiningSeeds = false;
-        joinSeedsIfAlone();
+        joinSeedsIfIsolated();
     });
     m_backoff = std::min(2 * m_backoff, kSeedBackoffMax);
 }

@@ -26,7 +26,7 @@ namespace swimscope::cluster {
 class MemberThread {
 public:
     /// Completion callback, invoked on the background thread.
-    using Done = std::function<void(const swim::CommandResult&)>;
+    using CompletionCallback = std::function<void(const swim::CommandResult&)>;
 
     /// Binds the sockets and starts the thread. `inbox` must outlive the returned object.
     static base::Result<std::unique_ptr<MemberThread>> start(Config config, Inbox& inbox);
@@ -37,9 +37,9 @@ public:
     /// Returns the alive and suspect members, sorted by name. Blocks until the background thread
     /// responds.
     std::vector<swim::Member> liveMembers();
-    void command(swim::Command command, Done done);
-    void setMeta(std::string meta, Done done);
-    void every(base::Duration interval, std::function<void()> work);
+    void postCommand(swim::Command command, CompletionCallback done);
+    void setMeta(std::string meta, CompletionCallback done);
+    void runPeriodically(base::Duration interval, std::function<void()> work);
 
 private:
     struct MetaDelegate final : swim::Delegate {
@@ -59,11 +59,11 @@ private:
     }
 
     // The following methods run on the background thread.
-    void submit(swim::Command command, Done done);
+    void submit(swim::Command command, CompletionCallback done);
     void drain();
     void scheduleRepeating(base::Duration interval,
                            const std::shared_ptr<std::function<void()>>& work);
-    void joinSeedsIfAlone();
+    void joinSeedsIfIsolated();
     void handleSeedResult(const swim::CommandResult& result);
     void handleEvent(swim::Event& event);
     /// Adds an item to the batch, which is flushed to the inbox before drain() returns.
@@ -82,7 +82,7 @@ private:
     std::unique_ptr<net::Driver> m_driver;
     std::vector<swim::Event> m_events;
     std::vector<Inbox::Item> m_batch;
-    std::map<swim::CommandId, Done> m_callbacks;
+    std::map<swim::CommandId, CompletionCallback> m_callbacks;
     swim::CommandId m_lastId = 0;
     /// True while a seed join is in progress or scheduled.
     bool m_joiningSeeds = false;

@@ -12,12 +12,12 @@
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/rules/causes/causes.h"
 #include "engine/diagnosis/rules/checks/consistency_checks.h"
-#include "engine/diagnosis/rules/checks/link_findings.h"
+#include "engine/diagnosis/rules/checks/link_checker.h"
 #include "engine/diagnosis/rules/finding_tracker.h"
 #include "engine/diagnosis/state/member_tracker.h"
 #include "engine/diagnosis/state/poll_cadence.h"
-#include "engine/diagnosis/state/serf_lists.h"
-#include "engine/diagnosis/state/stale_self_entries.h"
+#include "engine/diagnosis/state/serf_status_tracker.h"
+#include "engine/diagnosis/state/stale_self_entry_tracker.h"
 
 namespace swimscope::diagnosis {
 
@@ -47,7 +47,7 @@ MemberTracker::Topology classifyTopology(const Partitions& partitions) {
 struct Analyzer::Impl {
     ViewMatrix matrix;
     ReachabilityTracker reachability;
-    SerfLists serf;
+    SerfStatusTracker serf;
     /// The hash rings from the most recently decoded member view. One copy is enough, because the
     /// rings converge quickly on all nodes.
     RingMembership rings;
@@ -56,15 +56,15 @@ struct Analyzer::Impl {
     AppStateMap states;
     SuspicionTracker suspicions;
     AddressHistory names;
-    LinkFindings links;
+    LinkChecker links;
     ConsistencyChecks checks;
     PollCadence cadence;
     MemberTracker tracker;
     FindingTracker findingTracker;
     std::string self;
-    StaleSelfEntries staleSelfEntries;
+    StaleSelfEntryTracker staleSelfEntries;
     /// Address of another node that uses the local node's name, and when that node last responded.
-    base::Endpoint nameHolder;
+    base::Endpoint nameConflictAddress;
     std::optional<base::Instant> nameConflictSeenAt;
     /// True if nodes were asked to ping this host and no ping arrived.
     bool inboundUdpBlocked = false;
@@ -88,20 +88,20 @@ struct Analyzer::Impl {
     void handle(base::Instant now, const poller::FetchFailed& event) {
         poller::FetchFailed named = event;
         if (named.name.empty()) {
-            named.name = tracker.findSoleMemberAt(event.address);
+            named.name = tracker.findUniqueMemberByAddress(event.address);
         }
         reachability.handleFetchFailure(now, named);
     }
     void handle(base::Instant, const poller::PollProgress& event) { cadence.handleProgress(event); }
     /// Returns true for periodic events: poll progress and the local member list. They require an
     /// evaluation only if changeStamp() changes.
-    bool isPeriodic(const poller::PollerEvent& event) const {
+    bool isPeriodicEvent(const poller::PollerEvent& event) const {
         const auto* answered = std::get_if<poller::FetchSucceeded>(&event);
         return std::holds_alternative<poller::PollProgress>(event) ||
                (answered != nullptr && answered->view && !self.empty() &&
                 answered->view->observer == self);
     }
-    std::tuple<std::uint64_t, bool, bool> changeStamp() const {
+    std::tuple<std::uint64_t, bool, bool> stateVersion() const {
         return {matrix.revision(), cadence.isOneShot(), cadence.hasCompletedRound()};
     }
     void handle(base::Instant now, const poller::GossipReceived& event) {
@@ -189,7 +189,7 @@ void Analyzer::Impl::handle(base::Instant, const poller::FetchSucceeded& event) 
 /// of joins cause one evaluation instead of one per packet.
 void Analyzer::Impl::handleJoins(std::span<const swim::Member> members) {
     for (const swim::Member& member : members) {
-        dirty = suspicions.refute(member.name(), member.incarnation) || dirty;
+        dirty = suspicions.handleAlive(member.name(), member.incarnation) || dirty;
     }
 }
 
@@ -199,7 +199,7 @@ void Analyzer::Impl::handleJoins(std::span<const swim::Member> members) {
 void Analyzer::Impl::handleProbeAck(base::Instant now, const swim::ProbeAnswered& answered) {
     if (answered.node == self) {
         // A node never probes itself, so this ack comes from another node with the same name.
-        if (nameHolder != base::Endpoint{}) {
+        if (nameConflictAddress != base::Endpoint{}) {
             nameConflictSeenAt = now;
             dirty = true;
         }
@@ -233,22 +233,22 @@ void Analyzer::Impl::handleLostProbe(base::Instant now, const std::string& node,
 /// Returns the time before which responses are stale. Without periodic polling, it is relative to
 /// the newest response.
 base::Instant Analyzer::Impl::freshnessCutoff(base::Instant now) const {
-    if (const auto timeout = cadence.staleAfter()) {
-        return std::max(now - *timeout, cadence.awakeSince());
+    if (const auto timeout = cadence.staleTimeout()) {
+        return std::max(now - *timeout, cadence.lastResumeTime());
     }
     base::Instant newest{};
     for (const auto& entry : reachability.all()) {
         newest = std::max(newest, entry.second.fetchedAt.value_or(base::Instant{}));
     }
-    return std::max(newest - PollCadence::kOneShotWindow, cadence.awakeSince());
+    return std::max(newest - PollCadence::kOneShotWindow, cadence.lastResumeTime());
 }
 
 void Analyzer::Impl::updateResponders(base::Instant now) {
     const base::Instant from = freshnessCutoff(now);
-    const auto responders = reachability.referenceNodes();
+    const auto responders = reachability.connectivityCheckNodes();
     const bool connectionLost =
         std::none_of(responders.begin(), responders.end(), [](const auto* responder) {
-            return !responder->second.isSilent() || responder->second.isHostReachable();
+            return !responder->second.isUnresponsive() || responder->second.isHostReachable();
         });
     bool anyPeerResponds = false;
     for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
@@ -257,8 +257,8 @@ void Analyzer::Impl::updateResponders(base::Instant now) {
             continue;
         }
         const Reachability* reach = reachability.find(name);
-        const bool responding = reach && reach->fetchedAt && !reach->isFailing() &&
-                                !reach->isSilent() && *reach->fetchedAt >= from &&
+        const bool responding = reach && reach->fetchedAt && !reach->isFetchFailing() &&
+                                !reach->isUnresponsive() && *reach->fetchedAt >= from &&
                                 !(connectionLost && reachability.isOnThisHost(*reach));
         matrix.setResponding(i, responding);
         anyPeerResponds = anyPeerResponds || responding;
@@ -310,7 +310,7 @@ void Analyzer::Impl::pruneStaleState(base::Instant now) {
             old.push_back(matrix.observers()[i]);
         }
     }
-    const std::vector<std::string> expired = tracker.takeExpired();
+    const std::vector<std::string> expired = tracker.takeExpiredMembers();
     old.insert(old.end(), expired.begin(), expired.end());
     for (const std::string& name : old) {
         matrix.removeObserver(name);
@@ -333,10 +333,10 @@ void Analyzer::Impl::pruneStaleState(base::Instant now) {
 std::optional<base::Instant> Analyzer::Impl::connectionLostSince(base::Instant now) const {
     const base::Instant from = freshnessCutoff(now);
     base::Instant last{};
-    for (const ReachabilityTracker::Entry* responder : reachability.referenceNodes()) {
+    for (const ReachabilityTracker::Entry* responder : reachability.connectivityCheckNodes()) {
         const Reachability& reach = responder->second;
         const auto answer = reach.lastResponse();
-        if (answer && *answer >= from && !reach.isSilent()) {
+        if (answer && *answer >= from && !reach.isUnresponsive()) {
             return std::nullopt;
         }
         last = std::max(last, answer.value_or(base::Instant{}));
@@ -348,7 +348,8 @@ std::vector<base::Endpoint> Analyzer::Impl::unreachableAddresses(base::Instant n
     const base::Instant from = freshnessCutoff(now);
     std::vector<base::Endpoint> addresses;
     for (const auto& [name, reach] : reachability.all()) {
-        if (reach.isFailing() && reach.lastFailureAt >= from && name == reach.address.toString()) {
+        if (reach.isFetchFailing() && reach.lastFailureAt >= from &&
+            name == reach.address.toString()) {
             addresses.push_back(reach.address);
         }
     }
@@ -358,28 +359,29 @@ std::vector<base::Endpoint> Analyzer::Impl::unreachableAddresses(base::Instant n
 std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snapshot,
                                                      const Partitions& partitions) {
     std::vector<Finding> badLinks;
-    links.find(snapshot, partitions, badLinks);
+    links.collectFindings(snapshot, partitions, badLinks);
     suspicions.updateMutualSuspicions(snapshot);
     const RuleContext context{snapshot, partitions,        suspicions, names,
                               badLinks, inboundUdpBlocked, self,       staleSelfEntries};
     Hypotheses hypotheses;
-    proposeAll(context, hypotheses);
+    runAllRules(context, hypotheses);
     std::vector<Finding> compared;
     if (!partitions.areSeparateClusters()) {
-        checks.find(snapshot, partitions.isPartitioned(), compared);
+        checks.collectFindings(snapshot, partitions.isPartitioned(), compared);
     }
     for (Finding& finding : compared) {
-        hypotheses.prove(std::move(finding));
+        hypotheses.addConfirmed(std::move(finding));
     }
     symptoms = collectSymptoms(context);
-    Solution explanation = explain(symptoms, hypotheses.take());
-    std::vector<Finding> plain = reportUnexplained(snapshot, std::move(explanation.unexplained));
+    Solution explanation = explainSymptoms(symptoms, hypotheses.takeAll());
+    std::vector<Finding> plain =
+        reportUnexplainedSymptoms(snapshot, std::move(explanation.unexplained));
     std::vector<Finding> all = std::move(explanation.findings);
     std::move(plain.begin(), plain.end(), std::back_inserter(all));
     if (nameConflictSeenAt && snapshot.now() < *nameConflictSeenAt + kNameConflictTtl) {
         all.push_back(FindingBuilder(CauseCode::DuplicateName, Severity::Warning, self)
                           .text(base::phrase("Duplicate node name: {0} is already used by {1}",
-                                             self, nameHolder.toString()))
+                                             self, nameConflictAddress.toString()))
                           .evidence(base::phrase(
                               "The cluster does not list the local node because of this conflict"))
                           .advice(base::phrase("Join with a different node name."))
@@ -407,10 +409,11 @@ void Analyzer::Impl::addAddressEvidence(const ClusterSnapshot& snapshot, Finding
 
 void Analyzer::Impl::evaluate(base::Instant now) {
     updateResponders(now);
-    const SerfLists::StatusCounts serfCounts = serf.statusCounts([this](const std::string& agent) {
-        const auto column = matrix.findObserver(agent);
-        return column && matrix.isResponding(*column);
-    });
+    const SerfStatusTracker::StatusCounts serfCounts =
+        serf.statusCounts([this](const std::string& agent) {
+            const auto column = matrix.findObserver(agent);
+            return column && matrix.isResponding(*column);
+        });
     for (const auto& entry : serfCounts) {
         matrix.addMember(entry.first);
     }
@@ -438,8 +441,8 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     updateCoverageGap(now);
     for (Finding& finding : findings) {
         finding.since = finding.since == base::Instant{} ? now : finding.since;
-        finding.sinceIsUpperBound =
-            finding.sinceIsUpperBound ||
+        finding.isStartTimeEstimated =
+            finding.isStartTimeEstimated ||
             (finding.since >= coverageGap.from && finding.since <= coverageGap.until);
     }
     findingTracker.update(now, std::move(findings));
@@ -455,9 +458,9 @@ void Analyzer::Impl::evaluate(base::Instant now) {
         }
     }
     next->findings = findingTracker.findings();
-    next->resolvedFindings = findingTracker.resolved();
+    next->resolvedFindings = findingTracker.resolvedFindings();
     next->unreachableAddresses = unreachableAddresses(now);
-    next->undecidedUntil = snapshot.recheckAt();
+    next->undecidedUntil = snapshot.recheckTime();
     matrix.computeSummaries();
     next->matrix = matrix;
     next->headline = makeHeadline(*next);
@@ -492,10 +495,11 @@ Analyzer::Analyzer() : m_impl(std::make_unique<Impl>()) {}
 Analyzer::~Analyzer() = default;
 
 bool Analyzer::handle(base::Instant now, const poller::PollerEvent& event) {
-    const auto before = m_impl->changeStamp();
+    const auto before = m_impl->stateVersion();
     std::visit([&](const auto& payload) { m_impl->handle(now, payload); }, event);
     m_impl->coverageGap.from = std::min(m_impl->coverageGap.from, now);
-    m_impl->dirty = m_impl->dirty || !m_impl->isPeriodic(event) || m_impl->changeStamp() != before;
+    m_impl->dirty =
+        m_impl->dirty || !m_impl->isPeriodicEvent(event) || m_impl->stateVersion() != before;
     return m_impl->dirty;
 }
 
@@ -524,7 +528,7 @@ bool Analyzer::handle(base::Instant now, const swim::Event& event) {
     } else if (const auto* refuted = std::get_if<swim::Refuted>(&event)) {
         recordGossip(refuted->member, {}, poller::GossipKind::Alive);
     } else if (const auto* taken = std::get_if<swim::NameTaken>(&event)) {
-        m_impl->nameHolder = taken->holder;
+        m_impl->nameConflictAddress = taken->holder;
         m_impl->nameConflictSeenAt.reset();
         m_impl->dirty = true;
     } else if (const auto* answered = std::get_if<swim::ProbeAnswered>(&event)) {
@@ -537,7 +541,7 @@ bool Analyzer::handle(base::Instant now, const swim::Event& event) {
 
 void Analyzer::setLocalName(std::string name) {
     m_impl->self = std::move(name);
-    m_impl->nameHolder = {};
+    m_impl->nameConflictAddress = {};
     m_impl->nameConflictSeenAt.reset();
     m_impl->dirty = true;
 }
@@ -548,7 +552,7 @@ void Analyzer::handleLocalLeave(std::string_view address) {
     m_impl->matrix.removeObserver(name);
     m_impl->suspicions.removeSuspecter(m_impl->matrix, name);
     const auto row = m_impl->matrix.findMember(name);
-    const poller::ViewRow* reported = row ? m_impl->matrix.newest(*row) : nullptr;
+    const poller::ViewRow* reported = row ? m_impl->matrix.newestEntry(*row) : nullptr;
     m_impl->reachability.remove(name);
     if (!reported || reported->identity->address().toString() != address) {
         m_impl->tracker.remove(name);
@@ -579,8 +583,8 @@ void Analyzer::syncWallClock(base::Instant instant, std::chrono::system_clock::t
     m_impl->checks.syncWallClock(instant, time);
 }
 
-void Analyzer::handleWakeUp(base::Instant now) {
-    m_impl->cadence.handleWakeUp(now);
+void Analyzer::handleSystemResume(base::Instant now) {
+    m_impl->cadence.handleSystemResume(now);
     m_impl->dirty = true;
 }
 
@@ -608,14 +612,14 @@ std::vector<Change> Analyzer::takeChanges() {
 
 std::vector<SuspectedNode> Analyzer::takeSuspectedNodes() {
     std::vector<SuspectedNode> all;
-    for (std::string& node : m_impl->suspicions.takeChanged()) {
+    for (std::string& node : m_impl->suspicions.takeChangedNodes()) {
         std::vector<SuspicionRecord> open = m_impl->suspicions.openSuspicions(node);
         all.push_back({std::move(node), std::move(open)});
     }
     return all;
 }
 
-std::vector<SavedMember> Analyzer::save() const {
+std::vector<SavedMember> Analyzer::saveMembers() const {
     using std::chrono::duration_cast;
     using SystemDuration = std::chrono::system_clock::duration;
     const auto wall = [this](base::Instant instant) {
@@ -623,24 +627,24 @@ std::vector<SavedMember> Analyzer::save() const {
     };
     std::vector<SavedMember> all;
     for (const MemberStatus& member : m_impl->tracker.members()) {
-        if (!member.isSwimscope() && !(member.acknowledged() && member.reapedSince())) {
+        if (!member.isSwimscopeNode() && !(member.isAcknowledged() && member.reapedSince())) {
             all.push_back({std::string(member.name()), member.address(), member.verdict(),
                            wall(member.since()),
                            wall(member.lastResponse().value_or(member.since())),
-                           member.sinceIsUpperBound()});
+                           member.isStartTimeEstimated()});
         }
     }
     return all;
 }
 
-void Analyzer::restore(base::Instant now, const std::vector<SavedMember>& members) {
+void Analyzer::restoreMembers(base::Instant now, const std::vector<SavedMember>& members) {
     for (const SavedMember& member : members) {
         NodeEvaluation status;
         status.nodeVerdict.verdict = member.verdict;
         // A node that was alive may have been down between the runs, so its uptime restarts now.
         const bool wasAlive = member.verdict == Verdict::Alive;
         status.since = wasAlive ? now : m_impl->toInstant(member.since);
-        status.sinceIsUpperBound = wasAlive || member.sinceIsUpperBound;
+        status.isStartTimeEstimated = wasAlive || member.isStartTimeEstimated;
         m_impl->tracker.restore(
             {wire::Identity::create(member.name, member.address, {}, {}), std::move(status)});
         m_impl->matrix.addMember(member.name);
@@ -649,7 +653,7 @@ void Analyzer::restore(base::Instant now, const std::vector<SavedMember>& member
 }
 
 void Analyzer::setUnconfirmedLeaves(std::vector<UnconfirmedLeave> nodes) {
-    std::vector<StaleSelfEntries::Entry> all;
+    std::vector<StaleSelfEntryTracker::Entry> all;
     for (UnconfirmedLeave& node : nodes) {
         const base::Instant ended = m_impl->toInstant(node.node.since);
         all.push_back({std::move(node), ended});

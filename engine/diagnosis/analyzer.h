@@ -24,7 +24,7 @@ struct SavedMember {
     std::chrono::system_clock::time_point since;
     std::chrono::system_clock::time_point confirmed;
     /// See MemberStatus::sinceIsUpperBound().
-    bool sinceIsUpperBound = false;
+    bool isStartTimeEstimated = false;
 
     bool operator==(const SavedMember&) const = default;
 };
@@ -78,7 +78,7 @@ public:
     /// changes.
     void syncWallClock(base::Instant instant, std::chrono::system_clock::time_point time);
     /// Marks all data as stale because this host was suspended until `now`.
-    void handleWakeUp(base::Instant now);
+    void handleSystemResume(base::Instant now);
     /// Sets or clears the user's acknowledgment that a node is dead. The verdict and the findings
     /// stay as they are; see ClusterStatus::isAcknowledged(). The acknowledgment ends when the node
     /// returns or leaves. Returns false if the node is not dead. When clearing, returns false if
@@ -99,10 +99,10 @@ public:
 
     /// Returns the members to save for the next run. Swimscope nodes are omitted. A dead node is
     /// also omitted if the user has acknowledged it and all observers have reaped it.
-    std::vector<SavedMember> save() const;
+    std::vector<SavedMember> saveMembers() const;
     /// Restores the members saved by an earlier run. Call it after syncWallClock() and before the
     /// first event.
-    void restore(base::Instant now, const std::vector<SavedMember>& members);
+    void restoreMembers(base::Instant now, const std::vector<SavedMember>& members);
     /// Sets the local nodes of earlier runs that exited without a confirmed leave. They may belong
     /// to any cluster. Call it after syncWallClock().
     void setUnconfirmedLeaves(std::vector<UnconfirmedLeave> nodes);

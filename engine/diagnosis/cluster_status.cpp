@@ -75,7 +75,7 @@ bool ClusterStatus::isAcknowledged(const Finding& finding) const {
         const MemberStatus* member = find(finding.nodes[i]);
         const bool isDead = member != nullptr && member->verdict() == Verdict::Dead;
         if ((i < finding.culpritCount || isDead) &&
-            (member == nullptr || !member->acknowledged())) {
+            (member == nullptr || !member->isAcknowledged())) {
             return false;
         }
     }

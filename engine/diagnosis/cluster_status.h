@@ -31,7 +31,7 @@ struct VerdictCounts {
     std::size_t unknown = 0;
 
     void add(const NodeVerdict& nodeVerdict);
-    std::size_t all() const { return alive + suspect + dead + left + disputed + unknown; }
+    std::size_t total() const { return alive + suspect + dead + left + disputed + unknown; }
     bool operator==(const VerdictCounts&) const = default;
 };
 
@@ -47,7 +47,7 @@ struct Headline {
     std::vector<std::string> nodes;
     /// When the condition began. See NodeEvaluation::since for `sinceIsUpperBound`.
     std::optional<base::Instant> since;
-    bool sinceIsUpperBound = false;
+    bool isStartTimeEstimated = false;
 
     bool operator==(const Headline&) const = default;
 };

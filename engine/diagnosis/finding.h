@@ -40,7 +40,7 @@ struct Finding {
     /// When the condition began. If `sinceIsUpperBound` is set, it already existed when first
     /// observed and may have begun earlier.
     base::Instant since{};
-    bool sinceIsUpperBound = false;
+    bool isStartTimeEstimated = false;
     /// When the finding was resolved. Empty while it is active.
     std::optional<base::Instant> until;
 

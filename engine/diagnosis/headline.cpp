@@ -52,7 +52,7 @@ Headline summarizeFinding(const Finding& finding) {
             pageForCause(finding.cause),
             finding.nodes,
             finding.since,
-            finding.sinceIsUpperBound};
+            finding.isStartTimeEstimated};
 }
 
 /// Combines all dead nodes into one headline.
@@ -63,7 +63,7 @@ Headline summarizeDeadNodes(const std::vector<Finding>& findings) {
             headline.nodes.push_back(finding.subject);
             if (!headline.since || finding.since < *headline.since) {
                 headline.since = finding.since;
-                headline.sinceIsUpperBound = finding.sinceIsUpperBound;
+                headline.isStartTimeEstimated = finding.isStartTimeEstimated;
             }
         }
     }
@@ -100,7 +100,7 @@ Headline summarizeFindings(const std::vector<Finding>& findings, std::size_t tot
 
 /// Returns the info finding that reports separate clusters or a node that is down for a restart, or
 /// null if there is none.
-const Finding* findExplanatoryInfo(const ClusterStatus& status) {
+const Finding* findHeadlineInfoFinding(const ClusterStatus& status) {
     std::set<std::string_view> away;
     for (const MemberStatus& member : status.members) {
         if (member.history()->currentAbsence && member.verdict() != Verdict::Left) {
@@ -119,26 +119,26 @@ const Finding* findExplanatoryInfo(const ClusterStatus& status) {
 }
 
 /// Returns true if the node is expected to respond. Left nodes and dead Swimscope nodes are not.
-bool isExpected(const MemberStatus& member) {
+bool isExpectedToRespond(const MemberStatus& member) {
     return member.verdict() != Verdict::Left &&
-           !(member.isSwimscope() && member.verdict() == Verdict::Dead);
+           !(member.isSwimscopeNode() && member.verdict() == Verdict::Dead);
 }
 
-Headline summarizeWithoutProblems(const ClusterStatus& status) {
+Headline summarizeNormalState(const ClusterStatus& status) {
     const auto [responding, expected] = countResponses(status);
     std::size_t swimscopeCount = 0;
     bool agree = true;
     std::vector<std::string> silent;
     std::vector<std::string> departed;
     for (const MemberStatus& member : status.members) {
-        if (isExpected(member)) {
+        if (isExpectedToRespond(member)) {
             // List only the nodes that are currently absent. A node that only its peers report as
             // alive either was not polled or has its own finding.
             if (member.history()->currentAbsence) {
                 silent.emplace_back(member.name());
             }
-            swimscopeCount += member.isSwimscope() ? 1 : 0;
-            agree = agree && member.agreeing() == member.voters();
+            swimscopeCount += member.isSwimscopeNode() ? 1 : 0;
+            agree = agree && member.agreeingObserverCount() == member.observerCount();
         } else if (member.verdict() != Verdict::Left) {
             departed.emplace_back(member.name());
         }
@@ -146,7 +146,7 @@ Headline summarizeWithoutProblems(const ClusterStatus& status) {
     Headline headline;
     if (expected == 0) {
         headline.text = phrase("No nodes discovered yet");
-    } else if (const Finding* explanation = findExplanatoryInfo(status)) {
+    } else if (const Finding* explanation = findHeadlineInfoFinding(status)) {
         headline = summarizeFinding(*explanation);
         headline.healthy = responding == expected;
     } else if (!silent.empty()) {
@@ -190,7 +190,7 @@ ResponseCount countResponses(const ClusterStatus& status) {
     ResponseCount responses;
     for (const MemberStatus& member : status.members) {
         const bool answers = member.verdict() == Verdict::Alive && !member.nodeVerdict().indirect;
-        responses.expected += isExpected(member) ? 1 : 0;
+        responses.expected += isExpectedToRespond(member) ? 1 : 0;
         responses.responding += answers ? 1 : 0;
     }
     return responses;
@@ -208,11 +208,11 @@ Headline makeHeadline(const ClusterStatus& status) {
             headline.severity = Severity::Info;
             headline.text = phrase("Acknowledged: {0}", headline.text);
         }
-        const bool lost = std::any_of(headline.nodes.begin(), headline.nodes.end(),
-                                      [&status](const std::string& name) {
-                                          const MemberStatus* member = status.find(name);
-                                          return member != nullptr && member->isAddressLost();
-                                      });
+        const bool lost = std::any_of(
+            headline.nodes.begin(), headline.nodes.end(), [&status](const std::string& name) {
+                const MemberStatus* member = status.find(name);
+                return member != nullptr && member->isDeadWithoutAddress();
+            });
         // A node without a known address appears in no member list. Link to the Findings page,
         // which offers to look up the address.
         headline.page = lost ? Headline::Page::Findings : headline.page;
@@ -227,7 +227,7 @@ Headline makeHeadline(const ClusterStatus& status) {
                 status.connectionLostSince,
                 false};
     }
-    return summarizeWithoutProblems(status);
+    return summarizeNormalState(status);
 }
 
 }  // namespace swimscope::diagnosis

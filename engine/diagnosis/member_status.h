@@ -58,12 +58,12 @@ struct NodeEvaluation {
     /// When the current verdict began. If `sinceIsUpperBound` is set, the state already existed
     /// when first observed and may have begun earlier.
     base::Instant since{};
-    bool sinceIsUpperBound = false;
+    bool isStartTimeEstimated = false;
     /// Number of responding observers, including the member itself, that agree with the verdict.
-    std::uint32_t agreeing = 0;
+    std::uint32_t agreeingObserverCount = 0;
     /// Number of observers whose member list is recent enough to count (see Analyzer). An observer
     /// that does not list the member agrees with a dead or left verdict.
-    std::uint32_t voters = 0;
+    std::uint32_t observerCount = 0;
     /// Responding observers that report the member suspect or dead, and the suspecters named in
     /// gossip. At most kMaxNamedSuspecters.
     std::vector<std::string> suspectedBy;
@@ -72,17 +72,17 @@ struct NodeEvaluation {
     /// True if a member list has included the member. Otherwise it is known only from an
     /// application's list or an earlier run, and its identity has just a name and possibly an
     /// address.
-    bool hasRecord = false;
+    bool wasEverListed = false;
     base::Shared<apps::MemberRole> role;
     /// The user has acknowledged that the node is dead. The verdict is not affected.
-    bool acknowledged = false;
+    bool isAcknowledged = false;
     /// True for a Swimscope node, which is never reported as faulty.
-    bool isSwimscope = false;
+    bool isSwimscopeNode = false;
     /// The status in Serf's member list: "alive", "leaving", "left" or "failed". Empty if there is
     /// none.
     std::string_view serfStatus;
     /// The member's entries in the hash rings of Loki, Mimir, Tempo or Cortex. See RingMembership.
-    base::Shared<apps::Tags> ring;
+    base::Shared<apps::Tags> ringTags;
     /// Parts of the member's application state that Swimscope cannot decode.
     std::vector<apps::UndecodedPart> undecodedParts;
     /// When the member joined. Empty if it was already there when monitoring began.
@@ -91,15 +91,15 @@ struct NodeEvaluation {
     std::optional<base::Instant> reapedSince;
     /// True if the member was already unlisted when first observed, so it may have been reaped
     /// before `reapedSince`.
-    bool reapedSinceIsUpperBound = false;
+    bool isReapTimeEstimated = false;
     /// Time of the member's last response of any kind.
     std::optional<base::Instant> lastResponse;
     /// Fraction of UDP pings that were lost, from 0 to 1. Empty until there are enough pings.
-    std::optional<double> loss;
+    std::optional<double> lossRate;
     /// Number of times that the member has recovered from suspect or dead since monitoring began.
-    std::uint32_t flaps = 0;
+    std::uint32_t flapCount = 0;
     /// Link failures up to this time are ignored, because the member or this host was down.
-    std::optional<base::Instant> linksValidFrom;
+    std::optional<base::Instant> linkFailureCutoff;
 
     Verdict verdict() const { return nodeVerdict.verdict; }
     bool operator==(const NodeEvaluation&) const;
@@ -126,34 +126,34 @@ public:
     Verdict verdict() const { return m_evaluation->verdict(); }
     const NodeVerdict& nodeVerdict() const { return m_evaluation->nodeVerdict; }
     base::Instant since() const { return m_evaluation->since; }
-    bool sinceIsUpperBound() const { return m_evaluation->sinceIsUpperBound; }
-    std::uint32_t agreeing() const { return m_evaluation->agreeing; }
-    std::uint32_t voters() const { return m_evaluation->voters; }
+    bool isStartTimeEstimated() const { return m_evaluation->isStartTimeEstimated; }
+    std::uint32_t agreeingObserverCount() const { return m_evaluation->agreeingObserverCount; }
+    std::uint32_t observerCount() const { return m_evaluation->observerCount; }
     const std::vector<std::string>& suspectedBy() const { return m_evaluation->suspectedBy; }
     const base::Shared<MemberHistory>& history() const { return m_evaluation->history; }
     std::uint32_t incarnation() const { return m_evaluation->incarnation; }
-    bool hasRecord() const { return m_evaluation->hasRecord; }
+    bool wasEverListed() const { return m_evaluation->wasEverListed; }
     const base::Shared<apps::MemberRole>& role() const { return m_evaluation->role; }
-    bool acknowledged() const { return m_evaluation->acknowledged; }
-    bool isSwimscope() const { return m_evaluation->isSwimscope; }
+    bool isAcknowledged() const { return m_evaluation->isAcknowledged; }
+    bool isSwimscopeNode() const { return m_evaluation->isSwimscopeNode; }
     std::string_view serfStatus() const { return m_evaluation->serfStatus; }
-    const base::Shared<apps::Tags>& ring() const { return m_evaluation->ring; }
+    const base::Shared<apps::Tags>& ringTags() const { return m_evaluation->ringTags; }
     const std::vector<apps::UndecodedPart>& undecodedParts() const {
         return m_evaluation->undecodedParts;
     }
     const std::optional<base::Instant>& joinedAt() const { return m_evaluation->joinedAt; }
     const std::optional<base::Instant>& reapedSince() const { return m_evaluation->reapedSince; }
-    bool reapedSinceIsUpperBound() const { return m_evaluation->reapedSinceIsUpperBound; }
+    bool isReapTimeEstimated() const { return m_evaluation->isReapTimeEstimated; }
     const std::optional<base::Instant>& lastResponse() const { return m_evaluation->lastResponse; }
-    const std::optional<double>& loss() const { return m_evaluation->loss; }
-    std::uint32_t flaps() const { return m_evaluation->flaps; }
-    const std::optional<base::Instant>& linksValidFrom() const {
-        return m_evaluation->linksValidFrom;
+    const std::optional<double>& lossRate() const { return m_evaluation->lossRate; }
+    std::uint32_t flapCount() const { return m_evaluation->flapCount; }
+    const std::optional<base::Instant>& linkFailureCutoff() const {
+        return m_evaluation->linkFailureCutoff;
     }
 
     /// Returns true if the member is dead and its address is unknown, because only an application's
     /// list still has its name.
-    bool isAddressLost() const {
+    bool isDeadWithoutAddress() const {
         return verdict() == Verdict::Dead && m_identity->ipBytes().empty();
     }
     /// Compares the references, not the values. An unchanged member keeps the same references.

@@ -113,7 +113,7 @@ std::string serializeStateFile(const std::vector<SavedMember>& members) {
     std::string text = std::string(kHeader) + "\n";
     for (const SavedMember& member : members) {
         text += std::string(verdictName(member.verdict)) + " " + formatField(member.address) + " " +
-                (member.sinceIsUpperBound ? "<" : "") +
+                (member.isStartTimeEstimated ? "<" : "") +
                 std::to_string(toMilliseconds(member.since)) + " " +
                 std::to_string(toMilliseconds(member.confirmed)) + " " + formatField(member.name) +
                 "\n";

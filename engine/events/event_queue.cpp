@@ -17,7 +17,7 @@ const swim::ProbeAnswered* asRttSample(const EventRecord& record) {
 }
 
 /// Identifies poller events that may be dropped because they are periodic or duplicates.
-struct IsPollerSample {
+struct IsDroppablePollerEvent {
     bool operator()(const poller::PingCompleted&) const { return true; }
     bool operator()(const poller::InputRejected&) const { return true; }
     bool operator()(const poller::PollProgress& progress) const { return !progress.done; }
@@ -29,9 +29,9 @@ struct IsPollerSample {
 };
 
 /// Returns true if the event can be dropped without leaving the consumer in an inconsistent state.
-bool isSample(const EventRecord& record) {
+bool isDroppable(const EventRecord& record) {
     if (const auto* pollerEvent = std::get_if<poller::PollerEvent>(&record.event)) {
-        return std::visit(IsPollerSample(), *pollerEvent);
+        return std::visit(IsDroppablePollerEvent(), *pollerEvent);
     }
     if (std::holds_alternative<PollerMetrics>(record.event)) {
         return true;
@@ -150,17 +150,17 @@ void EventQueue::store(EventRecord record) {
     }
     // Keep all RTT samples for the charts as long as the consumer keeps up.
     const bool halfFull = m_pending.records.size() >= m_capacity / 2;
-    if (halfFull && merge(record)) {
+    if (halfFull && mergeRttSample(record)) {
         return;
     }
     truncatePayload(record);
     if (isFull(estimateSize(record))) {
-        dropSamples();
+        dropNonessentialEvents();
         // Require an eighth of the queue to be free. Otherwise, nearly every put() would scan the
         // whole queue.
         if (isFull(estimateSize(record) + m_maxBytes / 8) ||
             m_pending.records.size() + m_capacity / 8 > m_capacity) {
-            overflow(record);
+            handleOverflow(record);
             return;
         }
     }
@@ -186,7 +186,7 @@ void EventQueue::truncatePayload(EventRecord& record) const {
     *payload.bytes = base::toBytes(base::BytesView(*payload.bytes).first(kTruncatedPayloadSize));
 }
 
-bool EventQueue::merge(EventRecord& record) {
+bool EventQueue::mergeRttSample(EventRecord& record) {
     const auto* sample = asRttSample(record);
     if (!sample) {
         return false;
@@ -204,8 +204,8 @@ bool EventQueue::merge(EventRecord& record) {
     return true;
 }
 
-void EventQueue::dropSamples() {
-    m_pending.dropped += std::erase_if(m_pending.records, isSample);
+void EventQueue::dropNonessentialEvents() {
+    m_pending.dropped += std::erase_if(m_pending.records, isDroppable);
     m_bytes = 0;
     m_status.reset();
     for (std::size_t i = 0; i < m_pending.records.size(); ++i) {
@@ -218,7 +218,7 @@ void EventQueue::dropSamples() {
     m_samples.clear();
 }
 
-void EventQueue::overflow(const EventRecord& last) {
+void EventQueue::handleOverflow(const EventRecord& last) {
     m_pending.dropped += m_pending.records.size() + 1;
     std::optional<EventRecord> status;
     if (m_status) {

@@ -41,12 +41,12 @@ private:
     using SampleKey = std::pair<ObserverId, std::string>;
 
     void store(EventRecord record);
-    bool merge(EventRecord& record);
+    bool mergeRttSample(EventRecord& record);
     bool replaceStatus(EventRecord& record);
     void truncatePayload(EventRecord& record) const;
     bool isFull(std::size_t incomingBytes) const;
-    void dropSamples();
-    void overflow(const EventRecord& last);
+    void dropNonessentialEvents();
+    void handleOverflow(const EventRecord& last);
 
     const std::size_t m_capacity;
     const std::size_t m_maxBytes;

@@ -69,7 +69,7 @@ struct MemoryNetwork::Impl {
     }
     void deliver(Host& host, Input input);
     void drain(Host& host);
-    base::Instant nextInstant() const;
+    base::Instant nextEventTime() const;
     void step();
 
     void perform(Host& from, SendDatagram& send);
@@ -127,7 +127,7 @@ void MemoryNetwork::Impl::drain(Host& host) {
     host.draining = false;
 }
 
-base::Instant MemoryNetwork::Impl::nextInstant() const {
+base::Instant MemoryNetwork::Impl::nextEventTime() const {
     base::Instant next = pending.empty() ? base::Instant::max() : pending.top().when;
     for (const auto& host : hosts) {
         if (host->machine != nullptr && !host->frozen) {
@@ -158,7 +158,7 @@ void MemoryNetwork::Impl::perform(Host& from, SendDatagram& send) {
         network.onPacket(from.address, send.to, send.bytes);
     }
     if (cutDatagrams.contains({from.address, normalize(send.to)}) ||
-        random.below(100) < network.lossPercent) {
+        random.nextBelow(100) < network.lossPercent) {
         return;
     }
     schedule(network.delay,
@@ -370,7 +370,7 @@ bool MemoryNetwork::runUntil(const std::function<bool()>& done, base::Duration t
     const base::Duration longest = (base::Instant::max() - m_impl->now) / 2;
     const base::Instant end = m_impl->now + std::clamp(timeout, base::Duration{}, longest);
     while (!done()) {
-        const base::Instant next = m_impl->nextInstant();
+        const base::Instant next = m_impl->nextEventTime();
         if (next > end) {
             m_impl->now = end;
             return done();

@@ -22,7 +22,7 @@ public:
         const Slot slot{when, ++m_sequence};
         m_byTime.emplace(slot, key);
         m_byKey.emplace(key, slot);
-        findNext();
+        updateNextDeadline();
     }
 
     void cancel(const Key& key) {
@@ -32,7 +32,7 @@ public:
         }
         m_byTime.erase(found->second);
         m_byKey.erase(found);
-        findNext();
+        updateNextDeadline();
     }
 
     bool contains(const Key& key) const { return m_byKey.contains(key); }
@@ -52,14 +52,14 @@ public:
         Key key = m_byTime.begin()->second;
         m_byTime.erase(m_byTime.begin());
         m_byKey.erase(key);
-        findNext();
+        updateNextDeadline();
         return key;
     }
 
 private:
     using Slot = std::pair<base::Instant, std::uint64_t>;
 
-    void findNext() {
+    void updateNextDeadline() {
         m_next = m_byTime.empty() ? std::nullopt
                                   : std::optional<base::Instant>(m_byTime.begin()->first.first);
     }

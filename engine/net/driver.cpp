@@ -17,7 +17,7 @@ namespace {
 
 std::vector<asio::ip::tcp::acceptor> takeAcceptors(Sockets& sockets) {
     std::vector<asio::ip::tcp::acceptor> acceptors;
-    for (BoundSocket& bound : sockets.bound()) {
+    for (BoundSocket& bound : sockets.boundSockets()) {
         acceptors.push_back(std::move(bound.acceptor));
     }
     return acceptors;
@@ -32,16 +32,16 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
           machine(stateMachine),
           onDrained(std::move(drainedCallback)),
           timer(eventLoop.context()),
-          resolver(eventLoop, nameServerFrom(resolvConf)),
+          resolver(eventLoop, makeNameServerProvider(resolvConf)),
           tcpChannel(eventLoop, takeAcceptors(*sockets), *this) {
-        for (BoundSocket& bound : sockets->bound()) {
+        for (BoundSocket& bound : sockets->boundSockets()) {
             withScopeId(bound.local);
             udpChannels.push_back(std::make_unique<UdpChannel>(loop, std::move(bound.udp), *this));
         }
     }
 
     void onDatagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) override;
-    void onDatagramsDone() override { arm(); }
+    void onDatagramBatchEnd() override { armTimer(); }
     void onStreamOpened(io::ExchangeId id) override;
     void onStreamAccepted(io::ExchangeId id, const base::Endpoint& from) override;
     void onStreamData(io::ExchangeId id, base::BytesView bytes) override;
@@ -51,12 +51,12 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
     /// Adds a scope ID to a link-local IPv6 address that lacks one. Peers do not advertise scope
     /// IDs, so the most recently seen scope ID is used.
     base::Endpoint withScopeId(base::Endpoint at);
-    void drainAndArm(base::Instant now);
+    void drainAndArmTimer(base::Instant now);
     void drain(base::Instant now);
     void perform(base::Instant now, io::Action& action);
     void send(base::Instant now, const io::SendDatagram& datagram);
     void resolve(const io::Resolve& request);
-    void arm();
+    void armTimer();
     void expire();
     void postDrain();
 
@@ -87,31 +87,31 @@ void Driver::Impl::onDatagram(base::Instant now, const base::Endpoint& from,
 void Driver::Impl::onStreamOpened(io::ExchangeId id) {
     const base::Instant now = loop.now();
     machine.streamOpened(now, id);
-    drainAndArm(now);
+    drainAndArmTimer(now);
 }
 
 void Driver::Impl::onStreamAccepted(io::ExchangeId id, const base::Endpoint& from) {
     const base::Instant now = loop.now();
     machine.streamAccepted(now, id, withScopeId(from));
-    drainAndArm(now);
+    drainAndArmTimer(now);
 }
 
 void Driver::Impl::onStreamData(io::ExchangeId id, base::BytesView bytes) {
     const base::Instant now = loop.now();
     machine.streamData(now, id, bytes);
-    drainAndArm(now);
+    drainAndArmTimer(now);
 }
 
 void Driver::Impl::onStreamEnded(io::ExchangeId id) {
     const base::Instant now = loop.now();
     machine.streamEnded(now, id);
-    drainAndArm(now);
+    drainAndArmTimer(now);
 }
 
 void Driver::Impl::onStreamFailed(io::ExchangeId id, const io::NetworkError& error) {
     const base::Instant now = loop.now();
     machine.streamFailed(now, id, error);
-    drainAndArm(now);
+    drainAndArmTimer(now);
 }
 
 base::Endpoint Driver::Impl::withScopeId(base::Endpoint at) {
@@ -122,9 +122,9 @@ base::Endpoint Driver::Impl::withScopeId(base::Endpoint at) {
     return at;
 }
 
-void Driver::Impl::drainAndArm(base::Instant now) {
+void Driver::Impl::drainAndArmTimer(base::Instant now) {
     drain(now);
-    arm();
+    armTimer();
 }
 
 /// Performs actions and calls `onDrained` until no actions remain. The callback may submit new
@@ -134,7 +134,7 @@ void Driver::Impl::drain(base::Instant now) {
         return;
     }
     draining = true;
-    for (int round = 0; round < kMaxRounds; ++round) {
+    for (int round = 0; round < kMaxDrainRounds; ++round) {
         machine.takeActions(actions);
         if (actions.empty() && round > 0) {
             break;
@@ -145,7 +145,7 @@ void Driver::Impl::drain(base::Instant now) {
         if (onDrained) {
             onDrained(now);
         }
-        if (round + 1 == kMaxRounds) {
+        if (round + 1 == kMaxDrainRounds) {
             postDrain();
         }
     }
@@ -186,11 +186,11 @@ void Driver::Impl::resolve(const io::Resolve& request) {
                                              const base::LocalizedText& reason) {
                          const base::Instant now = loop.now();
                          machine.resolved(now, id, addresses, reason);
-                         drainAndArm(now);
+                         drainAndArmTimer(now);
                      });
 }
 
-void Driver::Impl::arm() {
+void Driver::Impl::armTimer() {
     const auto deadline = machine.deadline();
     if (deadline == armed) {
         return;
@@ -215,14 +215,14 @@ void Driver::Impl::expire() {
     armed.reset();
     const base::Instant now = loop.now();
     machine.expire(now);
-    drainAndArm(now);
+    drainAndArmTimer(now);
 }
 
 void Driver::Impl::postDrain() {
     loop.post([weak = std::weak_ptr<Impl*>(self)] {
         const auto alive = weak.lock();
         if (alive) {
-            (*alive)->drainAndArm((*alive)->loop.now());
+            (*alive)->drainAndArmTimer((*alive)->loop.now());
         }
     });
 }
@@ -243,7 +243,7 @@ void Driver::start() {
 }
 
 void Driver::flush() {
-    m_impl->drainAndArm(m_impl->loop.now());
+    m_impl->drainAndArmTimer(m_impl->loop.now());
 }
 
 std::uint64_t Driver::droppedPackets() const {
@@ -254,8 +254,8 @@ std::uint64_t Driver::droppedPackets() const {
     return lost;
 }
 
-bool Driver::hasOutboundFrom(const base::Endpoint& from) const {
-    return m_impl->tcpChannel.hasOutboundFrom(from);
+bool Driver::hasOutboundStream(const base::Endpoint& from) const {
+    return m_impl->tcpChannel.hasOutboundStream(from);
 }
 
 bool Driver::isIdle() const {

@@ -33,7 +33,7 @@ public:
     void flush();
     /// Returns true if one of this driver's outbound streams has the local address `from`. Lets an
     /// acceptor in the same process identify the caller.
-    bool hasOutboundFrom(const base::Endpoint& from) const;
+    bool hasOutboundStream(const base::Endpoint& from) const;
     /// Returns true if all stream data has been sent and no stream is open.
     bool isIdle() const;
     /// Returns the number of UDP packets that the kernel dropped because the receive buffer was

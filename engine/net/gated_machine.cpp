@@ -27,7 +27,7 @@ GatedMachine::GatedMachine(io::StateMachine& inner, TrafficGate& gate)
     : m_inner(inner),
       m_gate(gate),
       m_streams(gate, {[this](io::Action action) { m_passed.push_back(std::move(action)); },
-                       [this](std::size_t bytes, Deliver deliver) {
+                       [this](std::size_t bytes, DeliveryCallback deliver) {
                            enqueueInput(bytes, std::move(deliver));
                        },
                        [this](base::Instant, ExchangeId id, const io::NetworkError& error) {
@@ -37,16 +37,16 @@ GatedMachine::GatedMachine(io::StateMachine& inner, TrafficGate& gate)
                        }}) {}
 
 void GatedMachine::setPaused(base::Instant now, bool paused) {
-    setNow(now);
+    setCurrentTime(now);
     m_paused = paused;
     if (!paused) {
-        deliverReady();
+        deliverReadyInputs();
         m_inner.expire(m_now);
     }
 }
 
 void GatedMachine::setBlocked(base::Instant now, bool blocked) {
-    setNow(now);
+    setCurrentTime(now);
     m_blocked = blocked;
     if (blocked) {
         return;
@@ -56,16 +56,16 @@ void GatedMachine::setBlocked(base::Instant now, bool blocked) {
     for (io::Action& action : deferred) {
         route(action);
     }
-    deliverReady();
+    deliverReadyInputs();
 }
 
 void GatedMachine::clearInputDelay(base::Instant now) {
-    setNow(now);
+    setCurrentTime(now);
     m_lastReady = base::Instant{};
     for (Input& input : m_inbox) {
         input.readyAt = base::Instant{};
     }
-    deliverReady();
+    deliverReadyInputs();
 }
 
 GatedMachine::DelayQueue::iterator GatedMachine::find(DelayQueue& queue, std::uint64_t ticket) {
@@ -104,7 +104,7 @@ void GatedMachine::delayPacket(DelayQueue& queue, base::Instant until, DelayedPa
 }
 
 void GatedMachine::datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) {
-    setNow(now);
+    setCurrentTime(now);
     const PacketDecision decision = m_gate.filterIncoming(m_now, from, bytes);
     if (decision.lost) {
         return;
@@ -133,26 +133,26 @@ void GatedMachine::enqueuePacket(const base::Endpoint& from, base::Bytes bytes) 
 
 void GatedMachine::datagramFailed(base::Instant now, const base::Endpoint& to,
                                   const io::NetworkError& error) {
-    setNow(now);
+    setCurrentTime(now);
     enqueueInput(
         0, [this, to, error](base::Instant time) { m_inner.datagramFailed(time, to, error); });
 }
 
 void GatedMachine::streamOpened(base::Instant now, ExchangeId id) {
-    setNow(now);
+    setCurrentTime(now);
     m_streams.handleInput(m_now, id, 0,
                           [this, id](base::Instant time) { m_inner.streamOpened(time, id); });
 }
 
 void GatedMachine::streamAccepted(base::Instant now, ExchangeId id, const base::Endpoint& from) {
-    setNow(now);
+    setCurrentTime(now);
     m_streams.handleAccepted(m_now, id, from, [this, id, from](base::Instant time) {
         m_inner.streamAccepted(time, id, from);
     });
 }
 
 void GatedMachine::streamData(base::Instant now, ExchangeId id, base::BytesView bytes) {
-    setNow(now);
+    setCurrentTime(now);
     if (m_inboxBytes > kMaxBufferedStreamBytes) {
         m_streams.resetStream(
             m_now, id,
@@ -166,13 +166,13 @@ void GatedMachine::streamData(base::Instant now, ExchangeId id, base::BytesView 
 }
 
 void GatedMachine::streamEnded(base::Instant now, ExchangeId id) {
-    setNow(now);
+    setCurrentTime(now);
     m_streams.handleInput(m_now, id, 0,
                           [this, id](base::Instant time) { m_inner.streamEnded(time, id); });
 }
 
 void GatedMachine::streamFailed(base::Instant now, ExchangeId id, const io::NetworkError& error) {
-    setNow(now);
+    setCurrentTime(now);
     m_streams.handleSocketClosed(m_now, id, [this, id, error](base::Instant time) {
         m_inner.streamFailed(time, id, error);
     });
@@ -181,20 +181,20 @@ void GatedMachine::streamFailed(base::Instant now, ExchangeId id, const io::Netw
 void GatedMachine::resolved(base::Instant now, io::ResolveId id,
                             std::span<const base::Endpoint> addresses,
                             const base::LocalizedText& reason) {
-    setNow(now);
+    setCurrentTime(now);
     enqueueInput(0, [this, id, copied = std::vector(addresses.begin(), addresses.end()),
                      reason](base::Instant time) { m_inner.resolved(time, id, copied, reason); });
 }
 
-void GatedMachine::enqueueInput(std::size_t bytes, Deliver deliver) {
+void GatedMachine::enqueueInput(std::size_t bytes, DeliveryCallback deliver) {
     const base::Duration inputDelay = m_gate.inputDelay();
     m_lastReady = std::max(m_lastReady, m_now + inputDelay);
     m_inboxBytes += bytes;
     m_inbox.push_back({m_lastReady, bytes, std::move(deliver)});
-    deliverReady();
+    deliverReadyInputs();
 }
 
-void GatedMachine::deliverReady() {
+void GatedMachine::deliverReadyInputs() {
     while (!m_paused && !m_blocked && !m_inbox.empty() && m_inbox.front().readyAt <= m_now) {
         const Input input = std::move(m_inbox.front());
         m_inbox.pop_front();
@@ -203,7 +203,7 @@ void GatedMachine::deliverReady() {
     }
 }
 
-void GatedMachine::releaseDue() {
+void GatedMachine::releaseDuePackets() {
     while (!m_outgoing.empty() && m_outgoing.begin()->first <= m_now) {
         auto entry = m_outgoing.extract(m_outgoing.begin());
         m_passed.emplace_back(
@@ -216,10 +216,10 @@ void GatedMachine::releaseDue() {
 }
 
 void GatedMachine::expire(base::Instant now) {
-    setNow(now);
-    releaseDue();
-    m_streams.pump(m_now);
-    deliverReady();
+    setCurrentTime(now);
+    releaseDuePackets();
+    m_streams.deliverDueSegments(m_now);
+    deliverReadyInputs();
     if (!m_paused) {
         m_inner.expire(m_now);
     }
@@ -235,7 +235,7 @@ std::optional<base::Instant> GatedMachine::deadline() const {
     if (!m_paused && !m_blocked && !m_inbox.empty()) {
         keepEarliest(soonest, m_inbox.front().readyAt);
     }
-    keepEarliest(soonest, m_streams.next());
+    keepEarliest(soonest, m_streams.nextDeadline());
     return soonest;
 }
 

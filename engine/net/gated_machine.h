@@ -24,7 +24,7 @@ public:
     GatedMachine(io::StateMachine& inner, TrafficGate& gate);
 
     /// Advances the current time. Call before using the inner machine directly.
-    void setNow(base::Instant now) { m_now = std::max(m_now, now); }
+    void setCurrentTime(base::Instant now) { m_now = std::max(m_now, now); }
     /// Simulates a stopped process. Inputs are queued and timers do not fire.
     void setPaused(base::Instant now, bool paused);
     bool paused() const { return m_paused; }
@@ -56,7 +56,7 @@ public:
     void takeActions(std::vector<io::Action>& out) override;
 
 private:
-    using Deliver = GatedStreams::Deliver;
+    using DeliveryCallback = GatedStreams::DeliveryCallback;
     struct DelayedPacket {
         std::uint64_t ticket = 0;
         base::Endpoint peer;
@@ -66,16 +66,16 @@ private:
     struct Input {
         base::Instant readyAt{};
         std::size_t bytes = 0;
-        Deliver deliver;
+        DeliveryCallback deliver;
     };
 
     void delayPacket(DelayQueue& queue, base::Instant until, DelayedPacket datagram);
-    void enqueueInput(std::size_t bytes, Deliver deliver);
+    void enqueueInput(std::size_t bytes, DeliveryCallback deliver);
     void enqueuePacket(const base::Endpoint& from, base::Bytes bytes);
     void route(io::Action& action);
     void sendThroughGate(io::SendDatagram& datagram);
-    void releaseDue();
-    void deliverReady();
+    void releaseDuePackets();
+    void deliverReadyInputs();
     static DelayQueue::iterator find(DelayQueue& queue, std::uint64_t ticket);
 
     io::StateMachine& m_inner;

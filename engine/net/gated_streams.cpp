@@ -12,22 +12,23 @@ using io::ExchangeId;
 
 void GatedStreams::open(base::Instant now, io::OpenStream action) {
     Stream& stream = m_streams[action.id];
-    stream.party = m_gate.identifyPeer(action.to, /*dialed=*/true);
+    stream.peerId = m_gate.identifyPeer(action.to, /*dialed=*/true);
     stream.dialDeadline = now + action.timeout;
     const ExchangeId id = action.id;
-    add(now, id, /*isOutgoing=*/true, 0, [this, action = std::move(action)](base::Instant) mutable {
-        m_streams[action.id].dialDeadline.reset();
-        m_callbacks.toSockets(std::move(action));
-    });
+    enqueueSegment(now, id, /*isOutgoing=*/true, 0,
+                   [this, action = std::move(action)](base::Instant) mutable {
+                       m_streams[action.id].dialDeadline.reset();
+                       m_callbacks.toSockets(std::move(action));
+                   });
 }
 
 void GatedStreams::send(base::Instant now, io::SendOnStream action) {
     const ExchangeId id = action.id;
     const std::size_t bytes = action.bytes.size();
-    add(now, id, /*isOutgoing=*/true, bytes,
-        [this, action = std::move(action)](base::Instant) mutable {
-            m_callbacks.toSockets(std::move(action));
-        });
+    enqueueSegment(now, id, /*isOutgoing=*/true, bytes,
+                   [this, action = std::move(action)](base::Instant) mutable {
+                       m_callbacks.toSockets(std::move(action));
+                   });
 }
 
 void GatedStreams::close(base::Instant now, io::CloseStream action) {
@@ -41,13 +42,13 @@ void GatedStreams::close(base::Instant now, io::CloseStream action) {
 }
 
 void GatedStreams::handleAccepted(base::Instant now, ExchangeId id, const base::Endpoint& from,
-                                  Deliver deliver) {
-    m_streams[id].party = m_gate.identifyPeer(from, /*dialed=*/false);
-    add(now, id, /*isOutgoing=*/false, 0, std::move(deliver));
+                                  DeliveryCallback deliver) {
+    m_streams[id].peerId = m_gate.identifyPeer(from, /*dialed=*/false);
+    enqueueSegment(now, id, /*isOutgoing=*/false, 0, std::move(deliver));
 }
 
 void GatedStreams::handleInput(base::Instant now, ExchangeId id, std::size_t bytes,
-                               Deliver deliver) {
+                               DeliveryCallback deliver) {
     const auto found = m_streams.find(id);
     if (found == m_streams.end()) {
         return;
@@ -58,7 +59,7 @@ void GatedStreams::handleInput(base::Instant now, ExchangeId id, std::size_t byt
         return;
     }
     found->second.bufferedBytes += bytes;
-    add(now, id, /*isOutgoing=*/false, bytes, std::move(deliver));
+    enqueueSegment(now, id, /*isOutgoing=*/false, bytes, std::move(deliver));
 }
 
 void GatedStreams::resetStream(base::Instant now, ExchangeId id, const io::NetworkError& error) {
@@ -68,18 +69,18 @@ void GatedStreams::resetStream(base::Instant now, ExchangeId id, const io::Netwo
     }
 }
 
-void GatedStreams::handleSocketClosed(base::Instant now, ExchangeId id, Deliver deliver) {
+void GatedStreams::handleSocketClosed(base::Instant now, ExchangeId id, DeliveryCallback deliver) {
     const auto found = m_streams.find(id);
     if (found == m_streams.end()) {
         return;
     }
     found->second.socketClosed = true;
     found->second.outgoing.segments.clear();
-    add(now, id, /*isOutgoing=*/false, 0, std::move(deliver));
+    enqueueSegment(now, id, /*isOutgoing=*/false, 0, std::move(deliver));
 }
 
-void GatedStreams::add(base::Instant now, ExchangeId id, bool isOutgoing, std::size_t bytes,
-                       Deliver deliver) {
+void GatedStreams::enqueueSegment(base::Instant now, ExchangeId id, bool isOutgoing,
+                                  std::size_t bytes, DeliveryCallback deliver) {
     const auto found = m_streams.find(id);
     if (found == m_streams.end() || found->second.closed ||
         (isOutgoing && found->second.socketClosed)) {
@@ -94,7 +95,7 @@ void GatedStreams::add(base::Instant now, ExchangeId id, bool isOutgoing, std::s
 }
 
 /// Asks the gate for the delay of each unscheduled segment, in order.
-void GatedStreams::scheduleSegments(base::Instant now, StreamPeerId party, Direction& direction,
+void GatedStreams::scheduleSegments(base::Instant now, StreamPeerId peerId, Direction& direction,
                                     bool isOutgoing) {
     for (Segment& segment : direction.segments) {
         if (segment.readyAt) {
@@ -103,7 +104,7 @@ void GatedStreams::scheduleSegments(base::Instant now, StreamPeerId party, Direc
         if (now < direction.retryAt) {
             return;
         }
-        const auto delay = m_gate.segmentDelay(now, party, isOutgoing, segment.bytes);
+        const auto delay = m_gate.segmentDelay(now, peerId, isOutgoing, segment.bytes);
         if (!delay) {
             direction.retryAt = now + kGateRetry;
             return;
@@ -115,8 +116,8 @@ void GatedStreams::scheduleSegments(base::Instant now, StreamPeerId party, Direc
 
 void GatedStreams::advance(base::Instant now, ExchangeId id) {
     Stream& stream = m_streams[id];
-    scheduleSegments(now, stream.party, stream.outgoing, /*isOutgoing=*/true);
-    scheduleSegments(now, stream.party, stream.incoming, /*isOutgoing=*/false);
+    scheduleSegments(now, stream.peerId, stream.outgoing, /*isOutgoing=*/true);
+    scheduleSegments(now, stream.peerId, stream.incoming, /*isOutgoing=*/false);
     flushOutgoing(now, id, stream);
     flushIncoming(now, stream);
     if (checkFinished(now, id, stream)) {
@@ -127,7 +128,7 @@ void GatedStreams::advance(base::Instant now, ExchangeId id) {
 void GatedStreams::flushOutgoing(base::Instant now, ExchangeId id, Stream& stream) {
     auto& segments = stream.outgoing.segments;
     while (!segments.empty() && segments.front().readyAt && *segments.front().readyAt <= now) {
-        const Deliver deliver = std::move(segments.front().deliver);
+        const DeliveryCallback deliver = std::move(segments.front().deliver);
         segments.pop_front();
         deliver(now);
     }
@@ -164,7 +165,7 @@ bool GatedStreams::checkFinished(base::Instant now, ExchangeId id, Stream& strea
     return closedBeforeDial || (stream.socketClosed && stream.incoming.segments.empty());
 }
 
-void GatedStreams::pump(base::Instant now) {
+void GatedStreams::deliverDueSegments(base::Instant now) {
     std::vector<ExchangeId> ids;
     for (const auto& [id, stream] : m_streams) {
         ids.push_back(id);
@@ -176,7 +177,7 @@ void GatedStreams::pump(base::Instant now) {
     }
 }
 
-std::optional<base::Instant> GatedStreams::next() const {
+std::optional<base::Instant> GatedStreams::nextDeadline() const {
     base::Instant soonest = base::Instant::max();
     for (const auto& [id, stream] : m_streams) {
         for (const Direction* direction : {&stream.outgoing, &stream.incoming}) {

@@ -16,12 +16,12 @@ namespace swimscope::net {
 /// blocked segment is retried, like a TCP retransmission, until the stream is closed or times out.
 class GatedStreams {
 public:
-    using Deliver = std::function<void(base::Instant now)>;
+    using DeliveryCallback = std::function<void(base::Instant now)>;
     /// Destinations for traffic that has passed the gate.
     struct Callbacks {
         std::function<void(io::Action action)> toSockets;
         /// Queues an input of `bytes` bytes for the state machine.
-        std::function<void(std::size_t bytes, Deliver deliver)> toMachine;
+        std::function<void(std::size_t bytes, DeliveryCallback deliver)> toMachine;
         /// Reports a stream that timed out while dialing or was reset.
         std::function<void(base::Instant now, io::ExchangeId id, const io::NetworkError& error)>
             failed;
@@ -37,17 +37,18 @@ public:
 
     // Input from the sockets.
     void handleAccepted(base::Instant now, io::ExchangeId id, const base::Endpoint& from,
-                        Deliver deliver);
-    void handleInput(base::Instant now, io::ExchangeId id, std::size_t bytes, Deliver deliver);
+                        DeliveryCallback deliver);
+    void handleInput(base::Instant now, io::ExchangeId id, std::size_t bytes,
+                     DeliveryCallback deliver);
     /// Closes the stream locally and reports `error` to the state machine.
     void resetStream(base::Instant now, io::ExchangeId id, const io::NetworkError& error);
     /// Handles a failed socket. Data that arrived earlier is still delivered.
-    void handleSocketClosed(base::Instant now, io::ExchangeId id, Deliver deliver);
+    void handleSocketClosed(base::Instant now, io::ExchangeId id, DeliveryCallback deliver);
 
     /// Delivers all segments that are due.
-    void pump(base::Instant now);
+    void deliverDueSegments(base::Instant now);
     /// Returns when pump() must be called next, or nullopt if nothing is pending.
-    std::optional<base::Instant> next() const;
+    std::optional<base::Instant> nextDeadline() const;
     std::size_t size() const { return m_streams.size(); }
 
 private:
@@ -55,7 +56,7 @@ private:
         std::size_t bytes = 0;
         /// Delivery time, or nullopt while the gate blocks the segment.
         std::optional<base::Instant> readyAt;
-        Deliver deliver;
+        DeliveryCallback deliver;
     };
     struct Direction {
         std::deque<Segment> segments;
@@ -63,7 +64,7 @@ private:
         base::Instant retryAt{};
     };
     struct Stream {
-        StreamPeerId party = 0;
+        StreamPeerId peerId = 0;
         Direction outgoing;
         Direction incoming;
         /// Deadline for the dial to pass the gate. Cleared once it has passed.
@@ -76,9 +77,9 @@ private:
         bool socketClosed = false;
     };
 
-    void add(base::Instant now, io::ExchangeId id, bool isOutgoing, std::size_t bytes,
-             Deliver deliver);
-    void scheduleSegments(base::Instant now, StreamPeerId party, Direction& direction,
+    void enqueueSegment(base::Instant now, io::ExchangeId id, bool isOutgoing, std::size_t bytes,
+                        DeliveryCallback deliver);
+    void scheduleSegments(base::Instant now, StreamPeerId peerId, Direction& direction,
                           bool isOutgoing);
     void advance(base::Instant now, io::ExchangeId id);
     void flushOutgoing(base::Instant now, io::ExchangeId id, Stream& stream);

@@ -21,7 +21,7 @@ inline constexpr int kUdpKernelBufferMin = 64 << 10;
 
 /// Maximum number of inbound connections. A new one evicts the connection that has been idle
 /// longest, or waits in the listen queue if all are active.
-inline constexpr std::size_t kMaxAccepted = 512;
+inline constexpr std::size_t kMaxInboundConnections = 512;
 /// A connection counts as active for this long after it was accepted or received data. A client
 /// that opens hundreds of connections may not send until all are established.
 inline constexpr base::Duration kIdleGracePeriod = std::chrono::milliseconds(500);
@@ -31,7 +31,7 @@ inline constexpr base::Duration kAcceptBackoffMax = std::chrono::seconds(1);
 /// reader can consume.
 inline constexpr std::size_t kMaxQueuedPerStream = 96u << 20;
 /// Maximum number of queued buffers passed to one gather write.
-inline constexpr std::size_t kMaxGather = 16;
+inline constexpr std::size_t kMaxGatherBuffers = 16;
 /// Time allowed for a closed stream to flush its remaining bytes to the kernel.
 inline constexpr base::Duration kFlushTimeout = std::chrono::seconds(30);
 /// Time to wait for the peer to close after the local shutdown. Closing earlier could reset the
@@ -39,7 +39,7 @@ inline constexpr base::Duration kFlushTimeout = std::chrono::seconds(30);
 inline constexpr base::Duration kLinger = std::chrono::seconds(2);
 
 /// Maximum number of addresses that a node listens on.
-inline constexpr std::size_t kMaxBound = 16;
+inline constexpr std::size_t kMaxBindAddresses = 16;
 /// Number of attempts to find a port that is free for both UDP and TCP.
 inline constexpr int kBindTries = 10;
 
@@ -64,6 +64,6 @@ inline constexpr std::size_t kMaxBufferedStreamBytes = 32u << 20;
 inline constexpr base::Duration kGateRetry = std::chrono::milliseconds(200);
 
 /// Maximum rounds of actions and events per input before yielding to the loop.
-inline constexpr int kMaxRounds = 16;
+inline constexpr int kMaxDrainRounds = 16;
 
 }  // namespace swimscope::net

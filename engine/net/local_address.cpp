@@ -28,7 +28,7 @@ std::optional<base::IpAddress> fromSockaddr(const sockaddr* address) {
     return std::nullopt;
 }
 
-int rank(const base::IpAddress& ip) {
+int addressSortRank(const base::IpAddress& ip) {
     if (ip.isLoopback()) {
         return 2;
     }
@@ -60,13 +60,14 @@ std::vector<InterfaceAddress> listInterfaceAddresses() {
         }
     }
     freeifaddrs(list);
-    std::stable_sort(found.begin(), found.end(),
-                     [](const auto& a, const auto& b) { return rank(a.ip) < rank(b.ip); });
+    std::stable_sort(found.begin(), found.end(), [](const auto& a, const auto& b) {
+        return addressSortRank(a.ip) < addressSortRank(b.ip);
+    });
     return found;
 }
 
-base::IpAddress pickInterface(const std::vector<base::IpAddress>& interfaces, bool onlyV4,
-                              const std::optional<base::IpAddress>& destination) {
+base::IpAddress pickInterfaceAddress(const std::vector<base::IpAddress>& interfaces, bool onlyV4,
+                                     const std::optional<base::IpAddress>& destination) {
     const bool onlyV6 = destination && !destination->isV4();
     const base::IpAddress* firstPublic = nullptr;
     for (const base::IpAddress& ip : interfaces) {
@@ -85,7 +86,7 @@ base::IpAddress pickInterface(const std::vector<base::IpAddress>& interfaces, bo
                        : base::IpAddress::v4(127, 0, 0, 1);
 }
 
-std::optional<base::IpAddress> sourceAddressFor(const base::IpAddress& peer) {
+std::optional<base::IpAddress> findSourceAddress(const base::IpAddress& peer) {
     constexpr std::uint16_t kAnyPort = 9;
     const auto address = toAsio(peer);
     if (!address) {
@@ -111,7 +112,7 @@ base::IpAddress chooseAdvertiseAddress(const base::IpAddress& bound,
     const bool wantsV4 = bound.isV4();
     const auto defaultRouteProbe = base::IpAddress::parse(wantsV4 ? "192.0.2.1" : "2001:db8::1");
     for (const auto& destination : {peer, defaultRouteProbe}) {
-        const auto source = destination ? sourceAddressFor(*destination) : std::nullopt;
+        const auto source = destination ? findSourceAddress(*destination) : std::nullopt;
         if (source && !source->isLoopback() && (source->isV4() || !wantsV4)) {
             return *source;
         }
@@ -120,7 +121,7 @@ base::IpAddress chooseAdvertiseAddress(const base::IpAddress& bound,
     for (const InterfaceAddress& entry : listInterfaceAddresses()) {
         interfaces.push_back(entry.ip);
     }
-    return pickInterface(interfaces, wantsV4, wantsV4 ? std::nullopt : peer);
+    return pickInterfaceAddress(interfaces, wantsV4, wantsV4 ? std::nullopt : peer);
 }
 
 }  // namespace swimscope::net

@@ -23,12 +23,12 @@ std::vector<InterfaceAddress> listInterfaceAddresses();
 /// Returns the first private address in `interfaces`, else the first public one, else loopback.
 /// Link-local addresses are skipped. IPv6 addresses are skipped if `onlyV4` is set, and IPv4
 /// addresses are skipped if `destination` is IPv6.
-base::IpAddress pickInterface(const std::vector<base::IpAddress>& interfaces, bool onlyV4,
-                              const std::optional<base::IpAddress>& destination);
+base::IpAddress pickInterfaceAddress(const std::vector<base::IpAddress>& interfaces, bool onlyV4,
+                                     const std::optional<base::IpAddress>& destination);
 
 /// Returns the source address that the kernel would use for `peer`, or nullopt if there is no
 /// route. Sends no packets.
-std::optional<base::IpAddress> sourceAddressFor(const base::IpAddress& peer);
+std::optional<base::IpAddress> findSourceAddress(const base::IpAddress& peer);
 
 /// Chooses the address to advertise when bound to the wildcard address `bound`. Prefers the source
 /// address of the route to `peer`, then that of the default route, and finally falls back to

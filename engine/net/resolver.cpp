@@ -58,7 +58,7 @@ struct Resolver::State : std::enable_shared_from_this<State> {
     State(Loop& eventLoop, ServerProvider serverProvider, Lookup systemFunction)
         : loop(eventLoop), server(std::move(serverProvider)), lookup(std::move(systemFunction)) {}
 
-    void resolve(const std::string& host, std::uint16_t port, Done done);
+    void resolve(const std::string& host, std::uint16_t port, ResultCallback done);
     void querySystem(std::shared_ptr<Request> request);
     void startLookups();
     void handleLookup(std::uint64_t id, const LookupResult& answer);
@@ -75,7 +75,7 @@ struct Resolver::State : std::enable_shared_from_this<State> {
 /// One lookup in progress: the DNS query over TCP, followed by the system resolver if needed.
 struct Resolver::Request : std::enable_shared_from_this<Request> {
     Request(std::shared_ptr<State> sharedState, std::string hostName, std::uint16_t defaultPort,
-            Done callback)
+            ResultCallback callback)
         : state(std::move(sharedState)),
           host(std::move(hostName)),
           port(defaultPort),
@@ -84,7 +84,7 @@ struct Resolver::Request : std::enable_shared_from_this<Request> {
           timer(state->loop.context()) {}
 
     void queryDns(const base::Endpoint& server);
-    void fallBack();
+    void fallBackToSystemResolver();
     void resolveSrvTargets(const std::vector<SrvTarget>& targets);
     void complete(std::vector<base::Endpoint> addresses, base::LocalizedText reason) {
         // Unmap addresses so that a mapped IPv4 address does not count as a different one.
@@ -99,7 +99,7 @@ struct Resolver::Request : std::enable_shared_from_this<Request> {
     std::shared_ptr<State> state;
     std::string host;
     std::uint16_t port;
-    Done done;
+    ResultCallback done;
     tcp::socket socket;
     asio::steady_timer timer;
     base::Bytes query;
@@ -120,12 +120,12 @@ void Resolver::Request::queryDns(const base::Endpoint& server) {
     const auto message = encodeQuery(kQueryId, host);
     const auto address = toAsio(server.ip);
     if (!message || !address) {
-        fallBack();
+        fallBackToSystemResolver();
         return;
     }
     const asio::ip::tcp::endpoint to(*address, server.port);
     if (openSocket(socket, to.protocol())) {
-        fallBack();
+        fallBackToSystemResolver();
         return;
     }
     query = {static_cast<std::uint8_t>(message->size() >> 8),
@@ -134,25 +134,25 @@ void Resolver::Request::queryDns(const base::Endpoint& server) {
     timer.expires_after(kDnsTimeout);
     timer.async_wait([self = shared_from_this()](const asio::error_code& error) {
         if (!error) {
-            self->fallBack();
+            self->fallBackToSystemResolver();
         }
     });
     socket.async_connect(to, [self = shared_from_this()](const asio::error_code& error) {
-        error ? self->fallBack() : self->sendQuery();
+        error ? self->fallBackToSystemResolver() : self->sendQuery();
     });
 }
 
 void Resolver::Request::sendQuery() {
     asio::async_write(socket, asio::buffer(query),
                       [self = shared_from_this()](const asio::error_code& error, std::size_t) {
-                          error ? self->fallBack() : self->readLength();
+                          error ? self->fallBackToSystemResolver() : self->readLength();
                       });
 }
 
 void Resolver::Request::readLength() {
     asio::async_read(socket, asio::buffer(length),
                      [self = shared_from_this()](const asio::error_code& error, std::size_t) {
-                         error ? self->fallBack() : self->readReply();
+                         error ? self->fallBackToSystemResolver() : self->readReply();
                      });
 }
 
@@ -160,7 +160,7 @@ void Resolver::Request::readReply() {
     reply.resize(static_cast<std::size_t>(length[0] << 8 | length[1]));
     asio::async_read(socket, asio::buffer(reply),
                      [self = shared_from_this()](const asio::error_code& error, std::size_t) {
-                         error ? self->fallBack() : self->readAnswer();
+                         error ? self->fallBackToSystemResolver() : self->readAnswer();
                      });
 }
 
@@ -168,7 +168,7 @@ void Resolver::Request::readAnswer() {
     const auto found = decodeAnswer(reply, kQueryId);
     const bool service = isServiceName(host);
     if (fellBack || !found || (service ? found->services.empty() : found->addresses.empty())) {
-        fallBack();
+        fallBackToSystemResolver();
         return;
     }
     fellBack = true;
@@ -186,12 +186,12 @@ void Resolver::Request::readAnswer() {
 /// Resolves all SRV targets and combines their addresses. A target that is itself a service name is
 /// rejected to prevent endless recursion.
 void Resolver::Request::resolveSrvTargets(const std::vector<SrvTarget>& targets) {
-    struct Aggregate {
+    struct SrvLookupState {
         std::size_t pending;
         std::vector<base::Endpoint> addresses;
         base::LocalizedText reason;
     };
-    const auto found = std::make_shared<Aggregate>(Aggregate{targets.size(), {}, {}});
+    const auto found = std::make_shared<SrvLookupState>(SrvLookupState{targets.size(), {}, {}});
     for (const SrvTarget& target : targets) {
         state->resolve(
             isServiceName(target.host) ? std::string() : target.host, target.port,
@@ -210,7 +210,7 @@ void Resolver::Request::resolveSrvTargets(const std::vector<SrvTarget>& targets)
     }
 }
 
-void Resolver::Request::fallBack() {
+void Resolver::Request::fallBackToSystemResolver() {
     if (std::exchange(fellBack, true)) {
         return;
     }
@@ -220,7 +220,7 @@ void Resolver::Request::fallBack() {
     state->querySystem(shared_from_this());
 }
 
-void Resolver::State::resolve(const std::string& host, std::uint16_t port, Done done) {
+void Resolver::State::resolve(const std::string& host, std::uint16_t port, ResultCallback done) {
     auto request = std::make_shared<Request>(shared_from_this(), host, port, std::move(done));
     if (const auto ip = base::IpAddress::parse(host)) {
         loop.post([request, ip = *ip] {
@@ -292,7 +292,7 @@ void Resolver::State::handleLookup(std::uint64_t id, const LookupResult& answer)
     request->complete(std::move(addresses), std::move(reason));
 }
 
-Resolver::ServerProvider nameServerFrom(std::string resolvConf) {
+Resolver::ServerProvider makeNameServerProvider(std::string resolvConf) {
     return [path = std::move(resolvConf)] {
         const auto text = base::readTextFile(path, kMaxResolvConf);
         return firstNameServer(text ? *text : std::string());
@@ -308,7 +308,7 @@ Resolver::~Resolver() {
     m_state->inFlight.clear();
 }
 
-void Resolver::resolve(const std::string& host, std::uint16_t port, Done done) {
+void Resolver::resolve(const std::string& host, std::uint16_t port, ResultCallback done) {
     m_state->resolve(host, port, std::move(done));
 }
 

@@ -24,7 +24,7 @@ class Resolver {
 public:
     /// Result callback. If `addresses` is empty, `reason` describes the failure. Never called from
     /// inside resolve().
-    using Done =
+    using ResultCallback =
         std::function<void(std::vector<base::Endpoint> addresses, base::LocalizedText reason)>;
     /// Returns the DNS server for direct queries. Called for every lookup.
     using ServerProvider = std::function<std::optional<base::Endpoint>()>;
@@ -36,7 +36,7 @@ public:
     /// Cancels pending lookups without invoking their callbacks.
     ~Resolver();
 
-    void resolve(const std::string& host, std::uint16_t port, Done done);
+    void resolve(const std::string& host, std::uint16_t port, ResultCallback done);
 
 private:
     struct State;
@@ -46,6 +46,6 @@ private:
 };
 
 /// Returns a provider that rereads the given file for every lookup and uses its first name server.
-Resolver::ServerProvider nameServerFrom(std::string resolvConf);
+Resolver::ServerProvider makeNameServerProvider(std::string resolvConf);
 
 }  // namespace swimscope::net

@@ -61,8 +61,8 @@ void growReceiveBuffer(udp::socket& socket) {
     }
 }
 
-asio::error_code bindBoth(BoundSocket& bound, const asio::ip::address& address,
-                          std::uint16_t port) {
+asio::error_code bindTcpAndUdp(BoundSocket& bound, const asio::ip::address& address,
+                               std::uint16_t port) {
     asio::error_code error = bindTcp(bound.acceptor, {address, port});
     if (error) {
         return error;
@@ -88,7 +88,7 @@ base::Phrase describeBindError(const base::Endpoint& at, const asio::error_code&
     return base::phrase("Cannot listen on {0}: {1}", at.toString(), describeError(error));
 }
 
-base::Result<BoundSocket> bindOne(Loop& loop, const base::Endpoint& at) {
+base::Result<BoundSocket> bindEndpoint(Loop& loop, const base::Endpoint& at) {
     const auto address = toAsio(at.ip);
     if (!address) {
         return base::Error{base::phrase("Cannot listen on {0}: invalid address", at.toString())};
@@ -96,7 +96,7 @@ base::Result<BoundSocket> bindOne(Loop& loop, const base::Endpoint& at) {
     BoundSocket bound{tcp::acceptor(loop.context()), udp::socket(loop.context()), {}};
     asio::error_code error;
     for (int i = 0; i < (at.port == 0 ? kBindTries : 1); ++i) {
-        error = bindBoth(bound, *address, at.port);
+        error = bindTcpAndUdp(bound, *address, at.port);
         if (error != asio::error::address_in_use) {
             break;
         }
@@ -119,40 +119,40 @@ base::Result<std::unique_ptr<Sockets>> Sockets::bind(Loop& loop, const base::End
 
 base::Result<std::unique_ptr<Sockets>> Sockets::bind(Loop& loop,
                                                      std::span<const base::Endpoint> at) {
-    if (at.empty() || at.size() > kMaxBound) {
+    if (at.empty() || at.size() > kMaxBindAddresses) {
         return base::Error{
-            base::phrase("Invalid number of bind addresses: expected 1 to {0}", kMaxBound)};
+            base::phrase("Invalid number of bind addresses: expected 1 to {0}", kMaxBindAddresses)};
     }
     std::unique_ptr<Sockets> sockets(new Sockets());
     for (base::Endpoint endpoint : at) {
-        if (endpoint.port == 0 && !sockets->m_bound.empty()) {
+        if (endpoint.port == 0 && !sockets->m_boundSockets.empty()) {
             endpoint.port = sockets->local().port;
         }
-        auto bound = bindOne(loop, endpoint);
+        auto bound = bindEndpoint(loop, endpoint);
         if (!bound) {
             return base::Error{bound.error()};
         }
-        sockets->m_bound.push_back(*std::move(bound));
+        sockets->m_boundSockets.push_back(*std::move(bound));
     }
     return sockets;
 }
 
 base::Endpoint Sockets::local() const {
-    return m_bound.front().local;
+    return m_boundSockets.front().local;
 }
 
 std::vector<base::Endpoint> Sockets::localAddresses() const {
     std::vector<base::Endpoint> all;
-    for (const BoundSocket& bound : m_bound) {
+    for (const BoundSocket& bound : m_boundSockets) {
         all.push_back(bound.local);
     }
     return all;
 }
 
-int Sockets::receiveBuffer() const {
+int Sockets::receiveBufferSize() const {
     asio::socket_base::receive_buffer_size size;
     asio::error_code ignored;
-    m_bound.front().udp.get_option(size, ignored);
+    m_boundSockets.front().udp.get_option(size, ignored);
     return size.value();
 }
 

@@ -31,14 +31,14 @@ public:
     std::vector<base::Endpoint> localAddresses() const;
     /// Returns the kernel's receive buffer size for the first UDP socket in bytes. Linux includes
     /// its own overhead.
-    int receiveBuffer() const;
+    int receiveBufferSize() const;
 
     /// Returns the sockets in binding order, for the driver to move from.
-    std::vector<BoundSocket>& bound() { return m_bound; }
+    std::vector<BoundSocket>& boundSockets() { return m_boundSockets; }
 
 private:
     Sockets();
-    std::vector<BoundSocket> m_bound;
+    std::vector<BoundSocket> m_boundSockets;
 };
 
 }  // namespace swimscope::net

@@ -75,7 +75,7 @@ struct TcpChannel::State final : TcpStream::Owner, std::enable_shared_from_this<
 
 namespace {
 
-bool isAccepted(ExchangeId id) {
+bool isInboundId(ExchangeId id) {
     return id.value % 2 == 0;
 }
 
@@ -115,12 +115,12 @@ void TcpChannel::State::accept(std::size_t listener) {
 /// sent data, so that idle connections cannot lock out peers. Returns false if all streams are
 /// active.
 bool TcpChannel::State::ensureAcceptCapacity() {
-    if (acceptedOpen < kMaxAccepted) {
+    if (acceptedOpen < kMaxInboundConnections) {
         return true;
     }
     std::shared_ptr<TcpStream> idlest;
     for (const auto& [id, stream] : streams) {
-        if (isAccepted(id) && (!idlest || stream->activity() < idlest->activity()) &&
+        if (isInboundId(id) && (!idlest || stream->activity() < idlest->activity()) &&
             stream->isIdle()) {
             idlest = stream;
         }
@@ -165,7 +165,7 @@ void TcpChannel::State::addAccepted(tcp::socket socket) {
 }
 
 void TcpChannel::State::streamClosed(TcpStream& stream) {
-    const bool wasAccepted = isAccepted(stream.id());
+    const bool wasAccepted = isInboundId(stream.id());
     if (streams.erase(stream.id()) > 0 && wasAccepted) {
         --acceptedOpen;
         acceptAll();
@@ -236,9 +236,9 @@ void TcpChannel::close(ExchangeId id) {
     }
 }
 
-bool TcpChannel::hasOutboundFrom(const base::Endpoint& from) const {
+bool TcpChannel::hasOutboundStream(const base::Endpoint& from) const {
     return std::any_of(m_state->streams.begin(), m_state->streams.end(), [&](const auto& entry) {
-        return !isAccepted(entry.first) && fromAsio(entry.second->local()) == from;
+        return !isInboundId(entry.first) && fromAsio(entry.second->local()) == from;
     });
 }
 

@@ -46,7 +46,7 @@ public:
     /// peer to close.
     void close(io::ExchangeId id);
     /// Returns true if an outbound stream has the local address `from`.
-    bool hasOutboundFrom(const base::Endpoint& from) const;
+    bool hasOutboundStream(const base::Endpoint& from) const;
     /// Returns true if no stream is open, flushing or lingering.
     bool isIdle() const;
 

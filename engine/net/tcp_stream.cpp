@@ -139,7 +139,7 @@ void TcpStream::flush() {
     for (const base::Bytes& chunk : m_queue) {
         const std::size_t skip = m_gather.empty() ? m_frontOffset : 0;
         m_gather.emplace_back(chunk.data() + skip, chunk.size() - skip);
-        if (m_gather.size() == kMaxGather) {
+        if (m_gather.size() == kMaxGatherBuffers) {
             break;
         }
     }

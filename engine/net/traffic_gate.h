@@ -41,7 +41,7 @@ public:
     virtual StreamPeerId identifyPeer(const base::Endpoint& peer, bool dialed) = 0;
     /// Returns the delay of a stream segment, or nullopt while the link is blocked. Opening and
     /// closing also count as segments.
-    virtual std::optional<base::Duration> segmentDelay(base::Instant now, StreamPeerId identifyPeer,
+    virtual std::optional<base::Duration> segmentDelay(base::Instant now, StreamPeerId peerId,
                                                        bool isOutgoing, std::size_t bytes) = 0;
 
     /// Returns the processing delay for the state machine's next input.

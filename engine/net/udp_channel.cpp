@@ -108,7 +108,7 @@ void UdpChannel::receive(const std::shared_ptr<State>& state) {
             return;
         }
     }
-    state->owner->onDatagramsDone();
+    state->owner->onDatagramBatchEnd();
     if (state->owner) {
         wait(state);
     }

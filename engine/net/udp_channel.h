@@ -28,7 +28,7 @@ public:
         virtual void onDatagram(base::Instant now, const base::Endpoint& from,
                                 base::BytesView bytes) = 0;
         /// Called after the last packet of a batch.
-        virtual void onDatagramsDone() = 0;
+        virtual void onDatagramBatchEnd() = 0;
     };
 
     UdpChannel(Loop& loop, asio::ip::udp::socket socket, Owner& owner);

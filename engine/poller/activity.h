@@ -81,7 +81,7 @@ public:
 
     /// Returns true if this activity accepts the command. The result may be emitted later.
     virtual bool handleCommand(base::Instant now, PollerCommandId id,
-                               const PollerCommand& handleCommand) = 0;
+                               const PollerCommand& command) = 0;
     /// Cancels all work in progress and completes the pending commands.
     virtual void stop(base::Instant now) = 0;
 
@@ -107,7 +107,7 @@ public:
     virtual bool handleOpened(base::Instant, io::ExchangeId) { return false; }
     virtual bool handleData(base::Instant, io::ExchangeId, base::BytesView) { return false; }
     virtual bool handleEnded(base::Instant, io::ExchangeId) { return false; }
-    virtual bool onRoundFetchFailed(base::Instant, io::ExchangeId, const io::NetworkError&) {
+    virtual bool handleFailed(base::Instant, io::ExchangeId, const io::NetworkError&) {
         return false;
     }
     virtual bool handleResolved(base::Instant, io::ResolveId, std::span<const base::Endpoint>,

@@ -11,7 +11,7 @@ namespace swimscope::poller {
 namespace {
 
 /// Key prefix for views with an unknown observer. Real node names do not start with a NUL byte.
-const std::string kNameless("\0", 1);
+const std::string kUnknownObserverPrefix("\0", 1);
 
 bool isNameLess(const KnownMember& member, std::string_view name) {
     return member.name() < name;
@@ -19,7 +19,7 @@ bool isNameLess(const KnownMember& member, std::string_view name) {
 
 /// Like std::lower_bound, but optimized for a match in the first two elements.
 template <typename Iterator>
-Iterator seek(Iterator from, Iterator end, const ViewRow& row) {
+Iterator lowerBoundByName(Iterator from, Iterator end, const ViewRow& row) {
     for (Iterator near = from; near != end && near - from < 2; ++near) {
         if (near->identity == row.identity) {
             return near;
@@ -33,7 +33,7 @@ constexpr std::uint8_t kNetworkBits = 24;
 constexpr std::uint8_t kNetworkBitsV6 = 120;
 constexpr std::size_t kMaxNetworks = 256;
 
-bool inNetworks(const std::vector<base::Cidr>& networks, const base::IpAddress& ip) {
+bool isInAnyNetwork(const std::vector<base::Cidr>& networks, const base::IpAddress& ip) {
     return std::any_of(networks.begin(), networks.end(),
                        [&ip](const base::Cidr& network) { return network.contains(ip); });
 }
@@ -41,22 +41,22 @@ bool inNetworks(const std::vector<base::Cidr>& networks, const base::IpAddress& 
 }  // namespace
 
 void KnownMembers::addView(const MemberViewRef& view) {
-    const std::string nameless = kNameless + view->address.toString();
+    const std::string nameless = kUnknownObserverPrefix + view->address.toString();
     if (view->observer.empty()) {
-        replace(nameless, view);
+        replaceView(nameless, view);
     } else {
-        replace(view->observer, view);
-        drop(nameless);
+        replaceView(view->observer, view);
+        eraseView(nameless);
     }
     removeUnlisted();
 }
 
 void KnownMembers::removeView(std::string_view observer) {
-    drop(observer);
+    eraseView(observer);
     removeUnlisted();
 }
 
-void KnownMembers::replace(const std::string& key, const MemberViewRef& view) {
+void KnownMembers::replaceView(const std::string& key, const MemberViewRef& view) {
     const auto known = m_views.find(key);
     if (known == m_views.end() && m_views.size() >= kMaxHosts) {
         return;
@@ -81,7 +81,7 @@ void KnownMembers::replace(const std::string& key, const MemberViewRef& view) {
     m_views.insert_or_assign(key, StoredView{view, complete});
 }
 
-void KnownMembers::drop(std::string_view key) {
+void KnownMembers::eraseView(std::string_view key) {
     const auto known = m_views.find(key);
     if (known != m_views.end()) {
         updateCounts(*known->second.view, /*added=*/false);
@@ -93,7 +93,7 @@ void KnownMembers::removeUnlisted() {
     if (m_hasUnlisted) {
         m_hasUnlisted = false;
         std::erase_if(m_all, [this](const KnownMember& member) {
-            if (member.listedCount == 0 && m_reaped.size() < kMaxFormer) {
+            if (member.listedCount == 0 && m_reaped.size() < kMaxFormerMembers) {
                 m_reaped.push_back(member);
             }
             return member.listedCount == 0;
@@ -105,7 +105,7 @@ void KnownMembers::removeUnlisted() {
 
 void KnownMembers::addSeedSubnet(const base::IpAddress& seed) {
     const base::IpAddress ip = seed.unmapped();
-    if (!inNetworks(m_networks, ip) && m_networks.size() < kMaxNetworks) {
+    if (!isInAnyNetwork(m_networks, ip) && m_networks.size() < kMaxNetworks) {
         m_networks.push_back({ip, ip.isV4() ? kNetworkBits : kNetworkBitsV6});
         for (KnownMember& member : m_all) {
             member.outsideSubnets = isOutsideSubnets(member.address());
@@ -128,7 +128,7 @@ void KnownMembers::countOutsideHosts() {
 }
 
 bool KnownMembers::isOutsideSubnets(const base::Endpoint& address) const {
-    return !inNetworks(m_networks, address.ip);
+    return !isInAnyNetwork(m_networks, address.ip);
 }
 
 bool KnownMembers::canPoll(const base::Endpoint& address) const {
@@ -149,7 +149,7 @@ bool KnownMembers::mergeMembers(const MemberView& view) {
     bool complete = true;
     std::vector<KnownMember> newMembers;
     if (view.rows.size() > 2 * m_all.size() && m_all.size() < kMaxHosts) {
-        base::reserveToFill(newMembers, std::min(view.rows.size() + m_all.size(), kMaxHosts));
+        base::reserveAndPrefault(newMembers, std::min(view.rows.size() + m_all.size(), kMaxHosts));
     }
     auto next = m_all.begin();
     for (const ViewRow& row : view.rows) {
@@ -157,7 +157,7 @@ bool KnownMembers::mergeMembers(const MemberView& view) {
         if (row.name().empty()) {
             continue;
         }
-        next = seek(next, m_all.end(), row);
+        next = lowerBoundByName(next, m_all.end(), row);
         if (next == m_all.end() && m_all.size() + newMembers.size() >= kMaxHosts) {
             complete = false;
             break;
@@ -207,7 +207,7 @@ bool KnownMembers::mergeMembers(const MemberView& view) {
 void KnownMembers::updateCounts(const MemberView& view, bool added) {
     auto next = m_all.begin();
     for (const ViewRow& row : view.rows) {
-        next = seek(next, m_all.end(), row);
+        next = lowerBoundByName(next, m_all.end(), row);
         if (next == m_all.end()) {
             break;
         }

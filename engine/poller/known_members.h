@@ -68,11 +68,11 @@ public:
     /// Returns true if the address uses dskit's TCP-only transport (Loki, Mimir, Tempo, Cortex),
     /// which accepts no UDP and starts each stream with a type byte. All nodes listed by such a
     /// node are assumed to be TCP-only as well.
-    bool tcpOnly(const base::Endpoint& address) const { return m_tcpOnly.contains(address); }
+    bool isTcpOnly(const base::Endpoint& address) const { return m_tcpOnly.contains(address); }
     void setTcpOnly(const base::Endpoint& address, bool only);
     /// Returns true if the member may be pinged over UDP.
     bool canPing(const KnownMember& member) const {
-        return member.isLive() && canPoll(member) && !tcpOnly(member.address());
+        return member.isLive() && canPoll(member) && !isTcpOnly(member.address());
     }
 
     /// Returns the members that have disappeared from all views since the last call, at most
@@ -102,8 +102,8 @@ private:
         bool complete = true;
     };
 
-    void replace(const std::string& key, const MemberViewRef& view);
-    void drop(std::string_view key);
+    void replaceView(const std::string& key, const MemberViewRef& view);
+    void eraseView(std::string_view key);
     void updateCounts(const MemberView& view, bool added);
     bool mergeMembers(const MemberView& view);
     void removeUnlisted();

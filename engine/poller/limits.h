@@ -24,7 +24,7 @@ inline constexpr std::size_t kMaxGossipSenders = 256;
 /// Maximum number of failed links that are stored per round, and maximum number of node pairs that
 /// are tested in each direction separately.
 inline constexpr std::size_t kMaxFailedLinks = 8192;
-inline constexpr std::size_t kMaxDirections = 512;
+inline constexpr std::size_t kMaxOneWayTestPairs = 512;
 /// Maximum number of concurrent endpoint checks, and of addresses tried per host name.
 inline constexpr std::size_t kMaxEndpointChecks = 64;
 inline constexpr std::size_t kMaxAddressesTried = 4;
@@ -37,7 +37,7 @@ inline constexpr std::size_t kMaxNamesPinged = 16;
 inline constexpr std::size_t kMaxRepeatedPings = 5;
 /// Maximum number of leading bytes stored to identify a protocol, and maximum total response size
 /// in an endpoint check.
-inline constexpr std::size_t kMaxHead = 4096;
+inline constexpr std::size_t kMaxResponsePrefixBytes = 4096;
 inline constexpr std::size_t kMaxCheckResponseBytes = 24u << 20;
 /// Maximum number of response bytes stored as evidence for a diagnosis.
 inline constexpr std::size_t kMaxEvidence = 64;
@@ -49,7 +49,7 @@ inline constexpr std::size_t kMaxAddressesPerName = 64;
 /// Maximum number of pending fetches from unresponsive nodes.
 inline constexpr std::size_t kMaxStalledFetches = 256;
 /// Maximum number of former members tracked, and their retention time.
-inline constexpr std::size_t kMaxFormer = 1024;
+inline constexpr std::size_t kMaxFormerMembers = 1024;
 inline constexpr base::Duration kFormerRetention = std::chrono::hours(6);
 /// Maximum number of names tried by TCP ping to identify the node at an unlisted address.
 inline constexpr std::size_t kMaxNameGuesses = 64;
@@ -60,6 +60,6 @@ inline constexpr std::uint32_t kMaxSampleRetries = 8;
 inline constexpr std::size_t kMaxAppQueries = 256;
 inline constexpr base::Duration kAppQueryTimeout = std::chrono::seconds(5);
 /// Maximum number of pending pings and indirect probes.
-inline constexpr std::size_t kMaxWaiting = 4096;
+inline constexpr std::size_t kMaxPendingAcks = 4096;
 
 }  // namespace swimscope::poller

@@ -19,7 +19,7 @@ struct PollerOptions {
     std::optional<base::Endpoint> otherSelf;
     /// Returns the local address in the same IP family as `member`, falling back to `self`.
     /// Requires `self` to be set.
-    const base::Endpoint& selfFor(const base::Endpoint& member) const {
+    const base::Endpoint& localAddressFor(const base::Endpoint& member) const {
         return otherSelf && self->ip.isV4() != member.ip.isV4() ? *otherSelf : *self;
     }
     /// Timeout for connecting, and separately for receiving the complete response (memberlist's
@@ -29,7 +29,7 @@ struct PollerOptions {
     /// Minimum time between two fetches from the same host.
     base::Duration minInterval = std::chrono::milliseconds(500);
     /// Maximum number of concurrent fetches, not counting idle ones.
-    std::size_t concurrent = 16;
+    std::size_t maxConcurrentFetches = 16;
     double fetchesPerSecond = 200;
     /// Maximum number of hosts to poll outside the seeds' subnets (/24 for IPv4, /120 for IPv6). If
     /// the member lists contain more such hosts, no host outside those subnets is polled, because

@@ -18,7 +18,7 @@ class PendingAcks {
 public:
     /// Adds a pending request. Returns false if the table is full.
     bool add(std::uint32_t seqNo, base::Instant until, T value) {
-        if (m_waiting.size() >= kMaxWaiting) {
+        if (m_waiting.size() >= kMaxPendingAcks) {
             return false;
         }
         m_waiting.insert_or_assign(seqNo, std::move(value));

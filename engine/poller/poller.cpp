@@ -22,7 +22,7 @@ void Poller::Impl::createActivities() {
     activities.push_back(std::make_unique<ReverseProbeActivity>(context));
 }
 
-void Poller::Impl::command(base::Instant at, PollerCommandId id, PollerCommand command) {
+void Poller::Impl::submitCommand(base::Instant at, PollerCommandId id, PollerCommand command) {
     now = at;
     if (std::holds_alternative<StopPolling>(command)) {
         for (const auto& activity : activities) {
@@ -36,7 +36,8 @@ void Poller::Impl::command(base::Instant at, PollerCommandId id, PollerCommand c
     }
 }
 
-void Poller::Impl::datagram(base::Instant at, const base::Endpoint& from, base::BytesView bytes) {
+void Poller::Impl::handlePacket(base::Instant at, const base::Endpoint& from,
+                                base::BytesView bytes) {
     now = at;
     sender = from;
     bytesReceived += bytes.size();
@@ -103,15 +104,15 @@ Poller::Poller(PollerOptions options, wire::Security security, std::uint64_t see
 
 Poller::~Poller() = default;
 
-void Poller::command(base::Instant now, PollerCommandId id, PollerCommand command) {
-    m_impl->command(now, id, std::move(command));
+void Poller::submitCommand(base::Instant now, PollerCommandId id, PollerCommand command) {
+    m_impl->submitCommand(now, id, std::move(command));
 }
 
 void Poller::setSecurity(wire::Security security) {
     m_impl->context.security = std::move(security);
 }
 
-void Poller::setSelf(const base::Endpoint& self, std::optional<base::Endpoint> other) {
+void Poller::setLocalAddresses(const base::Endpoint& self, std::optional<base::Endpoint> other) {
     m_impl->context.options.self = self;
     m_impl->context.options.otherSelf = other;
 }
@@ -144,15 +145,15 @@ Poller::Counters Poller::counters() const {
     counters.pings = context.pings;
     counters.indirectProbes = context.indirectProbes;
     counters.gossip = context.gossip;
-    counters.datagramsSent = context.sender.datagrams();
-    counters.bytesSent = context.sender.bytes();
+    counters.datagramsSent = context.sender.packetsSent();
+    counters.bytesSent = context.sender.bytesSent();
     counters.bytesReceived = m_impl->bytesReceived;
     counters.rejected = context.rejected;
     return counters;
 }
 
 void Poller::datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) {
-    m_impl->datagram(now, from, bytes);
+    m_impl->handlePacket(now, from, bytes);
 }
 
 void Poller::datagramFailed(base::Instant now, const base::Endpoint& to,
@@ -178,8 +179,7 @@ void Poller::streamEnded(base::Instant now, io::ExchangeId id) {
 }
 
 void Poller::streamFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error) {
-    m_impl->dispatch(
-        [&](Activity& activity) { return activity.onRoundFetchFailed(now, id, error); });
+    m_impl->dispatch([&](Activity& activity) { return activity.handleFailed(now, id, error); });
 }
 
 void Poller::resolved(base::Instant now, io::ResolveId id,

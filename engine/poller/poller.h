@@ -42,11 +42,11 @@ public:
     Poller(PollerOptions options, wire::Security security, std::uint64_t seed);
     ~Poller() override;
 
-    void command(base::Instant now, PollerCommandId id, PollerCommand command);
+    void submitCommand(base::Instant now, PollerCommandId id, PollerCommand command);
     /// Replaces the keys and security settings. Open connections continue with the new settings.
     void setSecurity(wire::Security security);
     /// Updates the addresses at which members can ping this host.
-    void setSelf(const base::Endpoint& self, std::optional<base::Endpoint> other);
+    void setLocalAddresses(const base::Endpoint& self, std::optional<base::Endpoint> other);
     /// Registers the local node. Poll rounds call `read` instead of connecting to `address`. `read`
     /// is called while an input is being processed. Pass an empty function to unregister.
     void setLocalNode(const base::Endpoint& address,

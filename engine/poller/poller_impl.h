@@ -18,8 +18,8 @@ struct Poller::Impl final : wire::PacketSink {
 
     // Defined in poller.cpp.
     void createActivities();
-    void command(base::Instant at, PollerCommandId id, PollerCommand command);
-    void datagram(base::Instant at, const base::Endpoint& from, base::BytesView bytes);
+    void submitCommand(base::Instant at, PollerCommandId id, PollerCommand command);
+    void handlePacket(base::Instant at, const base::Endpoint& from, base::BytesView bytes);
     void message(wire::MessageType type, base::BytesView body) override;
     void fault(wire::PacketFault fault, const base::LocalizedText& reason,
                base::BytesView bytes) override;

@@ -12,7 +12,7 @@ namespace swimscope::poller {
 
 namespace {
 
-base::Bytes encodedPing(std::uint32_t seqNo, std::string_view node) {
+base::Bytes encodePing(std::uint32_t seqNo, std::string_view node) {
     wire::Ping ping;
     ping.seqNo = seqNo;
     ping.node = node;
@@ -52,7 +52,7 @@ Sender::Sender(const wire::Security& security, bool compression, std::uint64_t s
       m_random(seed),
       // Start the sequence numbers in a range that members are unlikely to reach, so that the
       // poller's numbers cannot be confused with a member's own.
-      m_seqNo(0x80000000u | static_cast<std::uint32_t>(m_random.below(0x40000000u))),
+      m_seqNo(0x80000000u | static_cast<std::uint32_t>(m_random.nextBelow(0x40000000u))),
       m_lastStream(static_cast<std::uint64_t>(-1)) {}
 
 std::uint32_t Sender::nextSeqNo() {
@@ -60,12 +60,12 @@ std::uint32_t Sender::nextSeqNo() {
     return m_seqNo == 0 ? ++m_seqNo : m_seqNo;
 }
 
-void Sender::ping(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node) {
-    sendPacket(to, encodedPing(seqNo, node));
+void Sender::sendPing(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node) {
+    sendPacket(to, encodePing(seqNo, node));
 }
 
-void Sender::indirectPing(const base::Endpoint& helper, std::uint32_t seqNo,
-                          const base::Endpoint& target, std::string_view node) {
+void Sender::sendIndirectPing(const base::Endpoint& helper, std::uint32_t seqNo,
+                              const base::Endpoint& target, std::string_view node) {
     wire::IndirectPing ping;
     ping.seqNo = seqNo;
     ping.target = target.ip.bytes();
@@ -75,8 +75,9 @@ void Sender::indirectPing(const base::Endpoint& helper, std::uint32_t seqNo,
     sendPacket(helper, wire::encoded(ping));
 }
 
-void Sender::pingWithReplyTo(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node,
-                             const base::Endpoint& replyTo, std::string_view replyName) {
+void Sender::sendPingWithReplyAddress(const base::Endpoint& to, std::uint32_t seqNo,
+                                      std::string_view node, const base::Endpoint& replyTo,
+                                      std::string_view replyName) {
     wire::Ping ping;
     ping.seqNo = seqNo;
     ping.node = node;
@@ -86,7 +87,7 @@ void Sender::pingWithReplyTo(const base::Endpoint& to, std::uint32_t seqNo, std:
     sendPacket(to, wire::encoded(ping));
 }
 
-void Sender::appQuery(const base::Endpoint& to, base::BytesView payload) {
+void Sender::sendAppQuery(const base::Endpoint& to, base::BytesView payload) {
     base::Bytes message{static_cast<std::uint8_t>(wire::MessageType::User)};
     message.insert(message.end(), payload.begin(), payload.end());
     sendPacket(to, message);
@@ -99,43 +100,43 @@ io::ExchangeId Sender::open(const base::Endpoint& to, base::Duration timeout,
     return id;
 }
 
-void Sender::label(io::ExchangeId stream) {
+void Sender::sendLabel(io::ExchangeId stream) {
     base::Bytes header = wire::encodeLabelHeader(m_security);
     if (!header.empty()) {
         sendRaw(stream, std::move(header));
     }
 }
 
-void Sender::emptyPushPull(io::ExchangeId id, bool encrypt) {
-    emptyPushPull(id, encrypt ? m_security : plainSecurity());
+void Sender::sendEmptyPushPull(io::ExchangeId id, bool encrypt) {
+    sendEmptyPushPull(id, encrypt ? m_security : plainSecurity());
 }
 
-void Sender::emptyPushPull(io::ExchangeId id, const wire::Security& security) {
-    stream(id, wire::encodePushPull(/*join=*/false, {}, {}), security);
+void Sender::sendEmptyPushPull(io::ExchangeId id, const wire::Security& security) {
+    sendStreamMessage(id, wire::encodePushPull(/*join=*/false, {}, {}), security);
 }
 
-void Sender::streamPing(io::ExchangeId id, std::uint32_t seqNo, std::string_view node,
-                        bool encrypt) {
-    stream(id, encodedPing(seqNo, node), encrypt ? m_security : plainSecurity());
+void Sender::sendStreamPing(io::ExchangeId id, std::uint32_t seqNo, std::string_view node,
+                            bool encrypt) {
+    sendStreamMessage(id, encodePing(seqNo, node), encrypt ? m_security : plainSecurity());
 }
 
-void Sender::dskitStream(io::ExchangeId id) {
+void Sender::sendDskitStreamType(io::ExchangeId id) {
     sendRaw(id, {0x02});
 }
 
-void Sender::labelPrefix(io::ExchangeId id) {
+void Sender::sendLabelPrefix(io::ExchangeId id) {
     sendRaw(id, {static_cast<std::uint8_t>(wire::MessageType::HasLabel)});
 }
 
-void Sender::labelSuffix(io::ExchangeId id) {
+void Sender::sendLabelSuffix(io::ExchangeId id) {
     sendRaw(id, {0x01, 0x01});
 }
 
-void Sender::lineTerminators(io::ExchangeId id) {
+void Sender::sendLineTerminators(io::ExchangeId id) {
     sendRaw(id, {'\r', '\n', '\r', '\n'});
 }
 
-void Sender::tlsHello(io::ExchangeId id) {
+void Sender::sendTlsHello(io::ExchangeId id) {
     base::Bytes hello(std::begin(kTlsHello), std::end(kTlsHello));
     m_random.fill(std::span(hello).subspan(kTlsRandom, 32));
     sendRaw(id, std::move(hello));
@@ -160,19 +161,20 @@ void Sender::sendPacket(const base::Endpoint& to, base::BytesView message) {
     wire::PacketOptions options{.compress = false};
     m_random.fill(options.nonce);
     base::Bytes bytes = wire::encodePacket(std::span(&message, 1), m_security, options);
-    ++m_datagrams;
-    m_bytes += bytes.size();
+    ++m_packetsSent;
+    m_bytesSent += bytes.size();
     m_actions.emplace_back(io::SendDatagram{to, std::move(bytes)});
 }
 
-void Sender::stream(io::ExchangeId id, base::BytesView message, const wire::Security& security) {
+void Sender::sendStreamMessage(io::ExchangeId id, base::BytesView message,
+                               const wire::Security& security) {
     wire::Nonce nonce{};
     m_random.fill(nonce);
     sendRaw(id, wire::encodeStream(message, security, m_compression, nonce));
 }
 
 void Sender::sendRaw(io::ExchangeId id, base::Bytes bytes) {
-    m_bytes += bytes.size();
+    m_bytesSent += bytes.size();
     io::SendOnStream send{id, std::move(bytes)};
     m_actions.emplace_back(std::move(send));
 }

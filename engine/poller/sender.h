@@ -22,52 +22,54 @@ public:
     /// Returns the next ping sequence number, which is never 0.
     std::uint32_t nextSeqNo();
 
-    void ping(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node);
+    void sendPing(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node);
     /// Asks `helper` to ping `target` and to send a nack on timeout.
-    void indirectPing(const base::Endpoint& helper, std::uint32_t seqNo,
-                      const base::Endpoint& target, std::string_view node);
+    void sendIndirectPing(const base::Endpoint& helper, std::uint32_t seqNo,
+                          const base::Endpoint& target, std::string_view node);
     /// Sends a ping whose ack goes to `replyTo`, since memberlist replies to the source address in
     /// the ping (protocol.md 4.1). With a sequence number that `replyTo` is waiting for, this tests
     /// the path from `to` to `replyTo`.
-    void pingWithReplyTo(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node,
-                         const base::Endpoint& replyTo, std::string_view replyName);
+    void sendPingWithReplyAddress(const base::Endpoint& to, std::uint32_t seqNo,
+                                  std::string_view node, const base::Endpoint& replyTo,
+                                  std::string_view replyName);
 
     /// Sends a user message to a single member over UDP.
-    void appQuery(const base::Endpoint& to, base::BytesView payload);
+    void sendAppQuery(const base::Endpoint& to, base::BytesView payload);
 
     io::ExchangeId open(const base::Endpoint& to, base::Duration timeout,
                         std::string_view node = {});
     /// Sends the label header if a label is configured. Call once per stream, before any message.
-    void label(io::ExchangeId stream);
+    void sendLabel(io::ExchangeId stream);
     /// Sends a push/pull without nodes, user state or join flag. Sends plaintext if `encrypt` is
     /// false.
-    void emptyPushPull(io::ExchangeId stream, bool encrypt = true);
+    void sendEmptyPushPull(io::ExchangeId stream, bool encrypt = true);
     /// Sends an empty push/pull with the given security settings instead of the configured ones.
-    void emptyPushPull(io::ExchangeId stream, const wire::Security& security);
-    void streamPing(io::ExchangeId stream, std::uint32_t seqNo, std::string_view node,
-                    bool encrypt = true);
+    void sendEmptyPushPull(io::ExchangeId stream, const wire::Security& security);
+    void sendStreamPing(io::ExchangeId stream, std::uint32_t seqNo, std::string_view node,
+                        bool encrypt = true);
     /// Sends the byte that starts a stream in dskit's transport. Must precede the label.
-    void dskitStream(io::ExchangeId stream);
+    void sendDskitStreamType(io::ExchangeId stream);
     /// labelPrefix() sends the first byte of a label header, and labelSuffix() completes the header
     /// with a dummy label. The peer's behavior between the two calls shows whether it parses
     /// labels.
-    void labelPrefix(io::ExchangeId stream);
-    void labelSuffix(io::ExchangeId stream);
+    void sendLabelPrefix(io::ExchangeId stream);
+    void sendLabelSuffix(io::ExchangeId stream);
     /// Sends CRLF twice, which makes line-based servers such as HTTP return an error.
-    void lineTerminators(io::ExchangeId stream);
+    void sendLineTerminators(io::ExchangeId stream);
     /// Sends a TLS ClientHello. The handshake is never completed.
-    void tlsHello(io::ExchangeId stream);
+    void sendTlsHello(io::ExchangeId stream);
     void close(io::ExchangeId stream);
     io::ResolveId resolve(std::string host, std::uint16_t port);
 
     /// Return the numbers of UDP packets and total bytes sent.
-    std::uint64_t datagrams() const { return m_datagrams; }
-    std::uint64_t bytes() const { return m_bytes; }
+    std::uint64_t packetsSent() const { return m_packetsSent; }
+    std::uint64_t bytesSent() const { return m_bytesSent; }
     void takeActions(std::vector<io::Action>& out);
 
 private:
     void sendPacket(const base::Endpoint& to, base::BytesView message);
-    void stream(io::ExchangeId id, base::BytesView message, const wire::Security& security);
+    void sendStreamMessage(io::ExchangeId id, base::BytesView message,
+                           const wire::Security& security);
     void sendRaw(io::ExchangeId id, base::Bytes bytes);
 
     const wire::Security& m_security;
@@ -76,8 +78,8 @@ private:
     std::uint32_t m_seqNo = 0;
     std::uint64_t m_lastStream = 0;
     std::uint64_t m_lastResolve = 0;
-    std::uint64_t m_datagrams = 0;
-    std::uint64_t m_bytes = 0;
+    std::uint64_t m_packetsSent = 0;
+    std::uint64_t m_bytesSent = 0;
     std::vector<io::Action> m_actions;
 };
 

@@ -80,7 +80,7 @@ struct KeysCommand {
 };
 /// Sets whether a running node rejects unencrypted incoming messages and encrypts outgoing ones.
 /// The result reports both settings.
-struct VerifyCommand {
+struct SetVerificationCommand {
     std::optional<bool> incoming = std::nullopt;
     std::optional<bool> outgoing = std::nullopt;
 };
@@ -100,7 +100,7 @@ struct AcknowledgeCommand {
 /// Allows the session to ask Serf agents for the addresses of failed nodes that appear only in
 /// Serf's member lists. Observe mode and Join mode send these queries automatically. TCP-only
 /// Observe mode sends them only after this command.
-struct LocateFailedCommand {};
+struct LookUpFailedNodesCommand {};
 /// Asks every node to ping every other node. The measurement sends UDP packets, so in TCP-only
 /// Observe mode `confirmed` must be set once per session. Until then, the result only states how
 /// many packets would be sent and to which nodes.
@@ -111,8 +111,8 @@ struct ConnectivityCommand {
 using SessionCommand =
     std::variant<JoinCommand, LeaveCommand, MembersCommand, SendCommand, BroadcastCommand,
                  UserEventCommand, PingCommand, SetMetaCommand, SetTagsCommand, HealthCommand,
-                 KeysCommand, VerifyCommand, SetModeCommand, KillNodeCommand, RestartNodeCommand,
-                 AcknowledgeCommand, LocateFailedCommand, ConnectivityCommand,
-                 poller::PollerCommand>;
+                 KeysCommand, SetVerificationCommand, SetModeCommand, KillNodeCommand,
+                 RestartNodeCommand, AcknowledgeCommand, LookUpFailedNodesCommand,
+                 ConnectivityCommand, poller::PollerCommand>;
 
 }  // namespace swimscope::session

@@ -15,14 +15,14 @@ namespace swimscope::session {
 
 namespace {
 
-using Parsed = base::Result<ConsoleLine>;
+using ParseResult = base::Result<ConsoleLine>;
 
-ConsoleLine line(SessionCommand command) {
+ConsoleLine toConsoleLine(SessionCommand command) {
     return ConsoleLine(std::move(command));
 }
 
 base::Result<base::Bytes> readPayload(Arguments& arguments, bool hex) {
-    const std::string text = arguments.takeText();
+    const std::string text = arguments.takeRestOfLine();
     if (!hex) {
         return base::toBytes(std::string_view(text));
     }
@@ -46,7 +46,7 @@ struct SendOptions {
 /// message.
 base::Error makeOptionError(Arguments& arguments) {
     return {base::phrase("Invalid option {0}. Run help to list the options, or quote the text.",
-                         base::truncateText(arguments.take(), kMaxQuotedLength))};
+                         base::truncateText(arguments.takeNext(), kMaxQuotedLength))};
 }
 
 SendOptions takeOptions(Arguments& arguments, bool isUnicast) {
@@ -64,43 +64,43 @@ SendOptions takeOptions(Arguments& arguments, bool isUnicast) {
     }
 }
 
-Parsed parseMembers(Arguments& arguments) {
+ParseResult parseMembers(Arguments& arguments) {
     if (!arguments.empty()) {
         return base::Error{base::phrase("Usage: members")};
     }
-    return line(MembersCommand{});
+    return toConsoleLine(MembersCommand{});
 }
 
-Parsed parseJoin(Arguments& arguments) {
+ParseResult parseJoin(Arguments& arguments) {
     if (arguments.empty()) {
         return base::Error{base::phrase("Usage: join [--merge] [NAME/]HOST[:PORT] ...")};
     }
     const bool allowMerge = arguments.takeIf("--merge");
-    return line(JoinCommand{base::splitAddresses(arguments.takeAll()), allowMerge});
+    return toConsoleLine(JoinCommand{base::splitAddresses(arguments.takeAll()), allowMerge});
 }
 
-Parsed parseLeave(Arguments& arguments) {
+ParseResult parseLeave(Arguments& arguments) {
     if (!arguments.empty()) {
         return base::Error{base::phrase("Usage: leave")};
     }
-    return line(LeaveCommand{});
+    return toConsoleLine(LeaveCommand{});
 }
 
-Parsed parseMode(Arguments& arguments) {
+ParseResult parseMode(Arguments& arguments) {
     if (arguments.empty()) {
-        return line(SetModeCommand{});
+        return toConsoleLine(SetModeCommand{});
     }
     const auto mode =
-        arguments.remaining() == 1 ? events::parseAccessMode(arguments.take()) : std::nullopt;
+        arguments.remaining() == 1 ? events::parseAccessMode(arguments.takeNext()) : std::nullopt;
     if (!mode) {
         return base::Error{base::phrase("Invalid mode: expected observe, observe-tcp or join")};
     }
-    return line(SetModeCommand{*mode});
+    return toConsoleLine(SetModeCommand{*mode});
 }
 
-Parsed parseSend(Arguments& arguments) {
+ParseResult parseSend(Arguments& arguments) {
     const SendOptions options = takeOptions(arguments, /*isUnicast=*/true);
-    if (arguments.isAtOption()) {
+    if (arguments.isNextOption()) {
         return makeOptionError(arguments);
     }
     if (arguments.remaining() < 2) {
@@ -108,7 +108,7 @@ Parsed parseSend(Arguments& arguments) {
             base::phrase("Usage: send [--best-effort] [--envelope] [--hex] NODE TEXT")};
     }
     SendCommand send;
-    send.node = arguments.take();
+    send.node = arguments.takeNext();
     auto payload = readPayload(arguments, options.hex);
     if (!payload) {
         return base::Error{payload.error()};
@@ -117,12 +117,12 @@ Parsed parseSend(Arguments& arguments) {
     send.contentType = options.hex ? "application/octet-stream" : "text/plain";
     send.reliable = !options.bestEffort;
     send.envelope = options.envelope;
-    return line(std::move(send));
+    return toConsoleLine(std::move(send));
 }
 
-Parsed parseBroadcast(Arguments& arguments) {
+ParseResult parseBroadcast(Arguments& arguments) {
     const SendOptions options = takeOptions(arguments, /*isUnicast=*/false);
-    if (arguments.isAtOption()) {
+    if (arguments.isNextOption()) {
         return makeOptionError(arguments);
     }
     if (arguments.empty()) {
@@ -136,83 +136,83 @@ Parsed parseBroadcast(Arguments& arguments) {
     broadcast.payload = *std::move(payload);
     broadcast.contentType = options.hex ? "application/octet-stream" : "text/plain";
     broadcast.envelope = options.envelope;
-    return line(std::move(broadcast));
+    return toConsoleLine(std::move(broadcast));
 }
 
-Parsed parseEvent(Arguments& arguments) {
+ParseResult parseEvent(Arguments& arguments) {
     UserEventCommand event;
     event.coalesce = arguments.takeIf("--coalesce");
-    if (arguments.isAtOption()) {
+    if (arguments.isNextOption()) {
         return makeOptionError(arguments);
     }
     if (arguments.empty()) {
         return base::Error{base::phrase("Usage: event [--coalesce] NAME [PAYLOAD]")};
     }
-    event.name = arguments.take();
+    event.name = arguments.takeNext();
     if (!arguments.empty()) {
-        event.payload = base::toBytes(std::string_view(arguments.takeText()));
+        event.payload = base::toBytes(std::string_view(arguments.takeRestOfLine()));
     }
-    return line(std::move(event));
+    return toConsoleLine(std::move(event));
 }
 
 template <typename T>
-Parsed parseNode(Arguments& arguments, base::Phrase usage) {
+ParseResult parseNodeCommand(Arguments& arguments, base::Phrase usage) {
     if (arguments.remaining() != 1) {
         return base::Error{std::move(usage)};
     }
-    return line(T{arguments.take()});
+    return toConsoleLine(T{arguments.takeNext()});
 }
 
-Parsed parsePing(Arguments& arguments) {
+ParseResult parsePing(Arguments& arguments) {
     if (arguments.remaining() != 1 && arguments.remaining() != 2) {
         return base::Error{base::phrase("Usage: ping NODE [IP[:PORT]]")};
     }
     PingCommand ping;
-    ping.node = arguments.take();
-    ping.address = arguments.empty() ? "" : arguments.take();
-    return line(std::move(ping));
+    ping.node = arguments.takeNext();
+    ping.address = arguments.empty() ? "" : arguments.takeNext();
+    return toConsoleLine(std::move(ping));
 }
 
-Parsed parseKill(Arguments& arguments) {
-    return parseNode<KillNodeCommand>(arguments, base::phrase("Usage: kill NODE"));
+ParseResult parseKill(Arguments& arguments) {
+    return parseNodeCommand<KillNodeCommand>(arguments, base::phrase("Usage: kill NODE"));
 }
 
-Parsed parseRestart(Arguments& arguments) {
-    return parseNode<RestartNodeCommand>(arguments, base::phrase("Usage: restart NODE"));
+ParseResult parseRestart(Arguments& arguments) {
+    return parseNodeCommand<RestartNodeCommand>(arguments, base::phrase("Usage: restart NODE"));
 }
 
-Parsed parseAcknowledge(Arguments& arguments) {
+ParseResult parseAcknowledge(Arguments& arguments) {
     const bool undo = arguments.takeIf("--undo");
     if (arguments.remaining() != 1) {
         return base::Error{base::phrase("Usage: acknowledge [--undo] NODE")};
     }
-    return line(AcknowledgeCommand{arguments.take(), !undo});
+    return toConsoleLine(AcknowledgeCommand{arguments.takeNext(), !undo});
 }
 
-Parsed parseLocate(Arguments& arguments) {
+ParseResult parseLocate(Arguments& arguments) {
     if (!arguments.empty()) {
         return base::Error{base::phrase("Usage: locate")};
     }
-    return line(LocateFailedCommand{});
+    return toConsoleLine(LookUpFailedNodesCommand{});
 }
 
-Parsed parseConnectivity(Arguments& arguments) {
+ParseResult parseConnectivity(Arguments& arguments) {
     const bool confirmed = arguments.takeIf("--yes");
     if (!arguments.empty()) {
         return base::Error{base::phrase("Usage: connectivity [--yes]")};
     }
-    return line(ConnectivityCommand{confirmed});
+    return toConsoleLine(ConnectivityCommand{confirmed});
 }
 
-Parsed parseMeta(Arguments& arguments) {
+ParseResult parseMeta(Arguments& arguments) {
     SetMetaCommand set;
     if (!arguments.empty()) {
-        set.meta = base::toBytes(std::string_view(arguments.takeText()));
+        set.meta = base::toBytes(std::string_view(arguments.takeRestOfLine()));
     }
-    return line(std::move(set));
+    return toConsoleLine(std::move(set));
 }
 
-Parsed parseTag(Arguments& arguments) {
+ParseResult parseTag(Arguments& arguments) {
     SetTagsCommand set;
     for (const std::string& pair : arguments.takeAll()) {
         const std::size_t equals = pair.find('=');
@@ -225,23 +225,23 @@ Parsed parseTag(Arguments& arguments) {
     if (set.tags.empty()) {
         return base::Error{base::phrase("Usage: tag KEY=VALUE ... (KEY= removes a tag)")};
     }
-    return line(std::move(set));
+    return toConsoleLine(std::move(set));
 }
 
-Parsed parseHealth(Arguments& arguments) {
+ParseResult parseHealth(Arguments& arguments) {
     if (!arguments.empty()) {
         return base::Error{base::phrase("Usage: health")};
     }
-    return line(HealthCommand{});
+    return toConsoleLine(HealthCommand{});
 }
 
-Parsed parseVerify(Arguments& arguments) {
-    VerifyCommand verify;
+ParseResult parseVerify(Arguments& arguments) {
+    SetVerificationCommand verify;
     if (arguments.empty()) {
-        return line(verify);
+        return toConsoleLine(verify);
     }
-    const std::string direction = arguments.take();
-    const std::string state = arguments.remaining() == 1 ? arguments.take() : "";
+    const std::string direction = arguments.takeNext();
+    const std::string state = arguments.remaining() == 1 ? arguments.takeNext() : "";
     const bool known = direction == "incoming" || direction == "outgoing" || direction == "both";
     if (!known || (state != "on" && state != "off")) {
         return base::Error{base::phrase("Usage: verify [incoming|outgoing|both on|off]")};
@@ -252,45 +252,45 @@ Parsed parseVerify(Arguments& arguments) {
     if (direction != "incoming") {
         verify.outgoing = state == "on";
     }
-    return line(verify);
+    return toConsoleLine(verify);
 }
 
-Parsed parseKeys(Arguments& arguments) {
+ParseResult parseKeys(Arguments& arguments) {
     if (arguments.empty() || (arguments.takeIf("list") && arguments.empty())) {
-        return line(KeysCommand{});
+        return toConsoleLine(KeysCommand{});
     }
     static const std::map<std::string, KeysCommand::Action, std::less<>> kActions{
         {"add", KeysCommand::Action::Add},
         {"use", KeysCommand::Action::Use},
         {"remove", KeysCommand::Action::Remove}};
-    const auto action = kActions.find(arguments.take());
+    const auto action = kActions.find(arguments.takeNext());
     if (action == kActions.end() || arguments.remaining() != 1) {
         return base::Error{base::phrase("Usage: keys [list], or keys add|use|remove BASE64")};
     }
     KeysCommand keys;
     keys.action = action->second;
-    auto read = base::parseKeys(arguments.take());
+    auto read = base::parseKeys(arguments.takeNext());
     if (!read) {
         return base::Error{read.error()};
     }
     keys.key = std::move(read->front());
-    return line(std::move(keys));
+    return toConsoleLine(std::move(keys));
 }
 
 template <base::Result<poller::PollerCommand> (*Parse)(Arguments&)>
-Parsed parsePollerCommand(Arguments& arguments) {
+ParseResult parsePollerCommand(Arguments& arguments) {
     auto command = Parse(arguments);
     if (!command) {
         return base::Error{command.error()};
     }
-    return line(*std::move(command));
+    return toConsoleLine(*std::move(command));
 }
 
 struct CommandSpec {
     const char* name;
     const char* usage;
     const char* description;
-    Parsed (*parse)(Arguments&);
+    ParseResult (*parse)(Arguments&);
     bool takesNode = false;
 };
 

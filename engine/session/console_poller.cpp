@@ -8,7 +8,7 @@ base::Result<poller::PollerCommand> parseFetch(Arguments& arguments) {
     if (arguments.remaining() != 1) {
         return base::Error{base::phrase("Usage: fetch HOST[:PORT]")};
     }
-    return poller::PollerCommand(poller::FetchMembers{arguments.take()});
+    return poller::PollerCommand(poller::FetchMembers{arguments.takeNext()});
 }
 
 base::Result<poller::PollerCommand> parsePoll(Arguments& arguments) {
@@ -33,8 +33,8 @@ base::Result<poller::PollerCommand> parseDoctor(Arguments& arguments) {
         return base::Error{base::phrase("Usage: doctor HOST[:PORT] [NAME]")};
     }
     poller::CheckEndpoint diagnose;
-    diagnose.address = arguments.take();
-    diagnose.name = arguments.empty() ? "" : arguments.take();
+    diagnose.address = arguments.takeNext();
+    diagnose.name = arguments.empty() ? "" : arguments.takeNext();
     return poller::PollerCommand(std::move(diagnose));
 }
 

@@ -69,7 +69,7 @@ std::string quoteToken(const std::string& word) {
 
 bool Arguments::takeIf(std::string_view text) {
     const bool matches =
-        !empty() && m_tokens[m_next].text == text && (isAtOption() || !text.starts_with("--"));
+        !empty() && m_tokens[m_next].text == text && (isNextOption() || !text.starts_with("--"));
     m_next += matches ? 1 : 0;
     return matches;
 }
@@ -77,16 +77,16 @@ bool Arguments::takeIf(std::string_view text) {
 std::vector<std::string> Arguments::takeAll() {
     std::vector<std::string> all;
     while (!empty()) {
-        all.push_back(take());
+        all.push_back(takeNext());
     }
     return all;
 }
 
-bool Arguments::isAtOption() const {
+bool Arguments::isNextOption() const {
     return !empty() && m_line.substr(m_tokens[m_next].begin).starts_with("--");
 }
 
-std::string Arguments::takeText() {
+std::string Arguments::takeRestOfLine() {
     const std::size_t end = m_line.find_last_not_of(kWhitespace) + 1;
     const std::size_t begin = m_tokens[m_next].begin;
     m_next = m_tokens.size();

@@ -39,14 +39,14 @@ public:
 
     bool empty() const { return m_next == m_tokens.size(); }
     std::size_t remaining() const { return m_tokens.size() - m_next; }
-    std::string take() { return m_tokens[m_next++].text; }
+    std::string takeNext() { return m_tokens[m_next++].text; }
     bool takeIf(std::string_view text);
     std::vector<std::string> takeAll();
     /// Returns true if the next word starts with "--" and is not quoted.
-    bool isAtOption() const;
+    bool isNextOption() const;
     /// Takes the rest of the line exactly as typed, without trailing blanks. If the rest is a
     /// single quoted string, returns its content.
-    std::string takeText();
+    std::string takeRestOfLine();
 
 private:
     std::string_view m_line;

@@ -27,7 +27,7 @@ public:
           m_queue(
               kEventQueueCapacity, kEventQueueBytes, [this] { return m_engine.memberListing(); },
               std::move(onWake)) {
-        m_engine.countDropped([this] { return m_queue.dropped(); });
+        m_engine.setDroppedEventCounter([this] { return m_queue.dropped(); });
     }
 
     ~EngineSession() override {
@@ -43,7 +43,7 @@ public:
 
     swim::CommandId submit(SessionCommand command) override { return post(std::move(command)); }
 
-    bool take(events::EventBatch& batch) override { return m_queue.take(batch); }
+    bool takeEvents(events::EventBatch& batch) override { return m_queue.take(batch); }
 
     /// Creates a session of type `Self`, binds its sockets and starts its thread. Fails if an
     /// address cannot be bound or the system lacks file descriptors, threads or entropy.

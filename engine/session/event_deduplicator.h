@@ -30,12 +30,12 @@ public:
         if (!isNew) {
             m_seen.erase(match);
         }
-        remember(std::move(key));
+        insert(std::move(key));
         return isNew;
     }
     /// Records an event sent by this session. Its Lamport time is not known yet.
     void recordSent(const std::string& name, base::BytesView payload) {
-        remember({kUnknownTime, name, std::string(base::asText(payload))});
+        insert({kUnknownTime, name, std::string(base::asText(payload))});
     }
 
 private:
@@ -45,7 +45,7 @@ private:
     /// Matches the size of a Serf agent's event buffer.
     static constexpr std::size_t kCapacity = 512;
 
-    void remember(Key key) {
+    void insert(Key key) {
         m_seen.push_back(std::move(key));
         if (m_seen.size() > kCapacity) {
             m_seen.pop_front();
@@ -56,7 +56,7 @@ private:
 };
 
 /// State for notifications and confirmations that occur only once per session.
-struct OneTimeState {
+struct SessionHistory {
     UserEventDeduplicator userEvents;
     /// True once the user has confirmed connectivity measurements in TCP-only Observe mode.
     bool measurementConfirmed = false;

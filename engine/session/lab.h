@@ -53,7 +53,6 @@ struct LabSettings {
 
 using sim::ApplyAction;
 using sim::CancelSeek;
-using sim::CompareWith;
 using sim::DecodedMessage;
 using sim::ExampleProgram;
 using sim::HostStatus;
@@ -81,9 +80,10 @@ using sim::SeekTime;
 using sim::SetSpeed;
 using sim::SetViewpoint;
 using sim::StartBroadcast;
+using sim::StartComparison;
 using sim::StartTrace;
 using sim::StepPlayback;
-using sim::StopComparing;
+using sim::StopComparison;
 using sim::StopTrace;
 using sim::StopTracking;
 using sim::SwitchBranch;
@@ -94,7 +94,7 @@ class Lab : public Session {
 public:
     /// Submits a lab command and returns its ID immediately. The result arrives as an event with
     /// that ID.
-    virtual swim::CommandId control(LabCommand command) = 0;
+    virtual swim::CommandId submitLabCommand(LabCommand command) = 0;
     /// Returns the latest frame without blocking; never null. Frame 0 has no nodes because the
     /// cluster is still being created. Frames are built at most 60 times per second and after every
     /// command.

@@ -83,14 +83,14 @@ inline constexpr base::Duration kInboundCheckTimeout = std::chrono::seconds(5);
 inline constexpr base::Duration kReverseProbeInterval = std::chrono::seconds(1);
 /// Maximum number of last known live peers. They serve as additional seeds when the local node is
 /// alone.
-inline constexpr std::size_t kMaxLastKnown = 16;
+inline constexpr std::size_t kMaxLastKnownPeers = 16;
 /// Maximum number of unacknowledged leaves that are stored across restarts.
 inline constexpr std::size_t kMaxUnackedLeaves = 64;
 /// Assumed maximum number of nodes on one host. A larger group must include remote nodes.
 inline constexpr std::size_t kMaxColocatedNodes = 8;
 /// After an address change, the local node rejoins under its old address in order to leave
 /// gracefully. This is the maximum time that it waits for the rejoin before it sends the leave.
-inline constexpr base::Duration kReviveTimeout = std::chrono::seconds(10);
+inline constexpr base::Duration kRejoinTimeout = std::chrono::seconds(10);
 /// Maximum number of seeds that are diagnosed when none responds. More would add no information.
 inline constexpr std::size_t kMaxSeedsChecked = 8;
 /// If the engine thread has not read a UDP packet within this time, the fallback ping responder
@@ -136,7 +136,7 @@ inline constexpr std::size_t kMaxFrameStates = 200'000;
 /// reported as inconsistent.
 inline constexpr base::Duration kLabPropagationTime = std::chrono::seconds(5);
 /// Maximum number of explained protocol decisions in one frame.
-inline constexpr std::size_t kMaxFrameSteps = 100;
+inline constexpr std::size_t kMaxFrameDecisions = 100;
 inline constexpr std::size_t kMaxMessageParts = 256;
 inline constexpr std::size_t kMaxFrameProblems = 100;
 /// Maximum number of nodes in a lab.

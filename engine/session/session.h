@@ -24,7 +24,7 @@ public:
     /// ID.
     virtual swim::CommandId submit(SessionCommand command) = 0;
     /// Moves the events reported since the last call into `batch`. Returns false if there are none.
-    virtual bool take(events::EventBatch& batch) = 0;
+    virtual bool takeEvents(events::EventBatch& batch) = 0;
 };
 
 /// Settings of a live session with a real cluster, from the connection dialog, a profile or the

@@ -175,7 +175,7 @@ std::string defaultNodeName() {
 base::Result<wire::Security> makeSecurity(const std::vector<base::Bytes>& keys,
                                           const std::string& label) {
     for (const base::Bytes& key : keys) {
-        if (!base::isKeyLength(key.size())) {
+        if (!base::isValidKeyLength(key.size())) {
             return base::Error{base::phrase(
                 "Invalid gossip key: expected 16, 24 or 32 bytes, got {0}", key.size())};
         }
@@ -216,7 +216,7 @@ std::optional<base::Phrase> checkServerTags(const LiveSettings& settings, const 
         role->second);
 }
 
-std::optional<base::Phrase> catalogWarning(const LiveSettings& settings) {
+std::optional<base::Phrase> consulCatalogWarning(const LiveSettings& settings) {
     const apps::Tags tags = settings.meta ? apps::readTagsAsSerf(*settings.meta) : settings.tags;
     const auto role = tags.find("role");
     if (role == tags.end() || role->second != "node" || effectiveApp(settings, "serf") != "serf") {

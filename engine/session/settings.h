@@ -61,7 +61,7 @@ std::optional<base::Phrase> checkServerTags(const LiveSettings& settings, const 
 
 /// Returns a warning if Consul would register the local node in its catalog (protocol.md
 /// 8.6). Depends only on the settings, so that it can be shown before any connection is made.
-std::optional<base::Phrase> catalogWarning(const LiveSettings& settings);
+std::optional<base::Phrase> consulCatalogWarning(const LiveSettings& settings);
 
 /// Returns the local node's application protocol, "plain" or "serf". `detected` is the cluster's
 /// protocol, or empty if unknown.

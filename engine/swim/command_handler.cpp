@@ -42,7 +42,7 @@ void CommandHandler::perform(CommandId id, const Leave& command) {
             id, true,
             base::phrase("No leave message sent: the cluster does not list the local node"));
     }
-    if (const auto& holder = m_components.updater.nameHolder()) {
+    if (const auto& holder = m_components.updater.conflictingAddress()) {
         // Send nothing, because peers would apply the leave to the other node with this name.
         return m_core.emitResult(
             id, true,
@@ -53,7 +53,7 @@ void CommandHandler::perform(CommandId id, const Leave& command) {
     const BroadcastTickets::Ticket ticket =
         hasPeers ? m_components.tickets.issue(BroadcastTickets::Purpose::Leave, id, command.timeout)
                  : 0;
-    m_components.gossip.restrictGossipTo(command.priorityPeers);
+    m_components.gossip.restrictGossipTargets(command.priorityPeers);
     m_components.updater.handleDead(m_core.incarnation, m_core.options.name, m_core.options.name,
                                     ticket);
     m_components.pushPulls.syncNow(command.pushPulls, command.priorityPeers);
@@ -85,8 +85,8 @@ void CommandHandler::perform(CommandId id, const UpdateNode& command) {
 }
 
 std::size_t CommandHandler::datagramOverhead() const {
-    return wire::kUserMessageOverhead + m_core.security.labelReserve() + wire::kCrcHeader +
-           (m_core.security.encryptionEnabled() ? m_core.security.encryptReserve() : 0);
+    return wire::kUserMessageOverhead + m_core.security.labelOverhead() + wire::kCrcHeader +
+           (m_core.security.encryptionEnabled() ? m_core.security.encryptionOverhead() : 0);
 }
 
 PayloadLimits CommandHandler::payloadLimits() const {
@@ -97,7 +97,7 @@ PayloadLimits CommandHandler::payloadLimits() const {
 
 std::size_t CommandHandler::maxReliableSize() const {
     const bool sealed = m_core.security.encryptionEnabled() && m_core.security.verifyOutgoing;
-    const std::size_t envelope = m_core.security.encryptReserve() + wire::kUserStreamHeader;
+    const std::size_t envelope = m_core.security.encryptionOverhead() + wire::kUserStreamHeader;
     return sealed ? std::min(wire::kMaxUserMessage, wire::kMaxEncryptedStream - envelope)
                   : wire::kMaxUserMessage;
 }
@@ -136,7 +136,7 @@ void CommandHandler::perform(CommandId id, const SendBestEffort& command) {
         return m_core.emitResult(id, false, base::phrase("Unknown node: {0}", command.node));
     }
     const Identity& identity = m_core.table.identity(row);
-    sendUserDatagram(id, sendAddress(identity), command.node, command.bytes,
+    sendUserDatagram(id, destinationAddress(identity), command.node, command.bytes,
                      /*crc=*/identity.versions().pMax >= 5);
 }
 
@@ -192,7 +192,7 @@ void CommandHandler::perform(CommandId id, const Broadcast& command) {
         std::nullopt});
 }
 
-base::Status CommandHandler::checkKeyChange(bool adding) const {
+base::Status CommandHandler::validateKeyChange(bool adding) const {
     if (m_core.security.encryptionEnabled()) {
         return {};
     }
@@ -208,7 +208,7 @@ base::Status CommandHandler::checkKeyChange(bool adding) const {
 }
 
 void CommandHandler::perform(CommandId id, const KeyAdd& command) {
-    auto status = checkKeyChange(/*adding=*/true);
+    auto status = validateKeyChange(/*adding=*/true);
     status = status ? m_core.security.keyring.add(command.key) : status;
     m_core.emitResult(id, static_cast<bool>(status),
                       status ? base::phrase("Key added")
@@ -216,7 +216,7 @@ void CommandHandler::perform(CommandId id, const KeyAdd& command) {
 }
 
 void CommandHandler::perform(CommandId id, const KeyUse& command) {
-    auto status = checkKeyChange(/*adding=*/false);
+    auto status = validateKeyChange(/*adding=*/false);
     status = status ? m_core.security.keyring.use(command.key) : status;
     m_core.emitResult(
         id, static_cast<bool>(status),
@@ -225,7 +225,7 @@ void CommandHandler::perform(CommandId id, const KeyUse& command) {
 }
 
 void CommandHandler::perform(CommandId id, const KeyRemove& command) {
-    auto status = checkKeyChange(/*adding=*/false);
+    auto status = validateKeyChange(/*adding=*/false);
     status = status ? m_core.security.keyring.remove(command.key) : status;
     m_core.emitResult(id, static_cast<bool>(status),
                       status ? base::phrase("Key removed")

@@ -47,7 +47,7 @@ private:
     void perform(CommandId id, const KeyUse& command);
     void perform(CommandId id, const KeyRemove& command);
     void perform(CommandId id, const SetVerify& command);
-    base::Status checkKeyChange(bool adding) const;
+    base::Status validateKeyChange(bool adding) const;
     void sendUserDatagram(CommandId id, const base::Endpoint& to, const std::string& recipient,
                           base::BytesView bytes, bool crc);
     std::size_t maxBroadcastSize() const;

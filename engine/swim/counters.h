@@ -8,7 +8,7 @@
 namespace swimscope::swim {
 
 /// Count and duration statistics of an operation, measured on the driver's clock.
-struct Timings {
+struct DurationStats {
     std::uint64_t count = 0;
     base::Duration total{};
     base::Duration last{};
@@ -20,7 +20,7 @@ struct Timings {
         last = elapsed;
         max = max < elapsed ? elapsed : max;
     }
-    bool operator==(const Timings&) const = default;
+    bool operator==(const DurationStats&) const = default;
 };
 
 /// Metrics of a node. Counters are cumulative since the start unless marked as gauges.
@@ -63,8 +63,8 @@ struct Counters {
     std::uint64_t gossipRounds = 0;
     /// A probe is timed from the ping until the ack or the deadline. A push/pull is timed from the
     /// start of the connection attempt until the end of the merge.
-    Timings probeTimes;
-    Timings pushPullTimes;
+    DurationStats probeTimes;
+    DurationStats pushPullTimes;
     /// Gauges: the broadcast queue length, the wire sizes in bytes of the last push/pull state sent
     /// and of the last one received, and the health score.
     std::uint64_t queued = 0;

@@ -66,8 +66,8 @@ public:
         static_cast<void>(peer);
         return std::nullopt;
     }
-    virtual bool checksAlive() const { return false; }
-    virtual bool checksMerge() const { return false; }
+    virtual bool hasAliveVeto() const { return false; }
+    virtual bool hasMergeVeto() const { return false; }
 };
 
 }  // namespace swimscope::swim

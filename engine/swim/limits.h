@@ -27,7 +27,7 @@ inline constexpr std::size_t kMaxQueuedBroadcasts = 400'000;
 inline constexpr std::size_t kMaxInboundStreams = 512;
 /// Maximum number of concurrent inbound push/pulls. Further ones are closed without a response.
 /// Matches memberlist, which increments its counter first and rejects at 128 (protocol.md 2.4).
-inline constexpr std::size_t kMaxServedPushPulls = 127;
+inline constexpr std::size_t kMaxInboundPushPulls = 127;
 /// When kMaxServedPushPulls is reached, a push/pull that has been idle for this long is closed to
 /// make room for a new one.
 inline constexpr base::Duration kPushPullStallTime = std::chrono::seconds(1);
@@ -48,7 +48,7 @@ inline constexpr base::Duration kMaxCommandTimeout = std::chrono::years(10);
 inline constexpr std::size_t kMaxFanOut = 64;
 /// Number of peers that are notified of a leave by an immediate push/pull. When UDP is blocked,
 /// other updates are announced in the same way. This is an extension to memberlist.
-inline constexpr std::size_t kAnnouncingPushPulls = 3;
+inline constexpr std::size_t kAnnouncementPushPulls = 3;
 /// Maximum UDP payload over IPv4.
 inline constexpr std::size_t kMaxUdpPayload = 65507;
 

@@ -45,7 +45,7 @@ public:
     void handleInput(base::Instant now, Handle handle) {
         core.now = now;
         handle();
-        gossip.afterInput();
+        gossip.updateSchedule();
     }
 
     void onPingAcked(std::uint32_t seqNo) override { prober.handleStreamAck(seqNo); }
@@ -69,7 +69,7 @@ public:
     CommandHandler commands{core, {tickets, gossip, updater, exchanges, joins, prober, pushPulls}};
 
 private:
-    void startSchedules();
+    void startTimers();
     void handleTimer(const TimerKey& key);
 };
 
@@ -85,7 +85,7 @@ void Node::Impl::start(base::Instant now) {
         AliveUpdate{++core.incarnation, core.options.name, core.options.advertise.ip,
                     core.options.advertise.port, meta, vsn, /*bootstrap=*/true},
         core.options.advertise);
-    startSchedules();
+    startTimers();
 }
 
 void Node::Impl::start(base::Instant now, const MemberTable& table) {
@@ -98,14 +98,14 @@ void Node::Impl::start(base::Instant now, const MemberTable& table) {
     core.self = core.table.find(core.options.name);
     core.incarnation = core.table.incarnation(core.self);
     core.emit(Joined{core.table.member(core.self)});
-    startSchedules();
+    startTimers();
 }
 
-void Node::Impl::startSchedules() {
+void Node::Impl::startTimers() {
     prober.start();
     gossip.start();
     pushPulls.start();
-    gossip.afterInput();
+    gossip.updateSchedule();
 }
 
 void Node::Impl::command(base::Instant now, CommandId id, Command command) {
@@ -120,7 +120,7 @@ void Node::Impl::expire(base::Instant now) {
         return;
     }
     // The delegate may have queued broadcasts since the last input.
-    gossip.afterInput();
+    gossip.updateSchedule();
     handleInput(now, [&] {
         while (const auto key = core.timers.takeDue(now)) {
             handleTimer(*key);
@@ -212,8 +212,8 @@ void Node::command(base::Instant now, CommandId id, Command command) {
     m_impl->command(now, id, std::move(command));
 }
 
-void Node::restrictGossipTo(std::vector<base::Endpoint> peers) {
-    m_impl->gossip.restrictGossipTo(std::move(peers));
+void Node::restrictGossipTargets(std::vector<base::Endpoint> peers) {
+    m_impl->gossip.restrictGossipTargets(std::move(peers));
 }
 
 void Node::takeEvents(std::vector<Event>& out) {

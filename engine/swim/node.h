@@ -62,7 +62,7 @@ public:
     void command(base::Instant now, CommandId id, Command command);
     /// Restricts future gossip rounds to these addresses. This ensures that broadcasts queued just
     /// before a Leave command reach the same peers as the leave message.
-    void restrictGossipTo(std::vector<base::Endpoint> peers);
+    void restrictGossipTargets(std::vector<base::Endpoint> peers);
     /// Replaces the contents of `out` with the events emitted since the last call.
     void takeEvents(std::vector<Event>& out);
 

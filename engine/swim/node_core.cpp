@@ -51,13 +51,13 @@ void NodeCore::emitResult(CommandId id, bool ok, base::LocalizedText text,
     emit(CommandResult{id, /*final=*/true, ok, std::move(text), elapsed});
 }
 
-void NodeCore::applyHealth(std::int64_t delta) {
+void NodeCore::applyHealthDelta(std::int64_t delta) {
     if (awareness.apply(delta)) {
         emit(HealthChanged{awareness.score()});
     }
 }
 
-wire::Nonce NodeCore::nonce() {
+wire::Nonce NodeCore::generateNonce() {
     wire::Nonce nonce{};
     if (security.encryptionEnabled()) {
         random.fill(nonce);
@@ -73,7 +73,7 @@ std::optional<base::Endpoint> NodeCore::resolveTarget(
         return std::nullopt;
     }
     const base::Endpoint to = requested ? base::Endpoint{requested->ip.unmapped(), requested->port}
-                                        : sendAddress(table.identity(row));
+                                        : destinationAddress(table.identity(row));
     if (!isSendable(to)) {
         emitResult(id, false, base::phrase("{0} advertises an invalid address", node));
         return std::nullopt;
@@ -81,9 +81,9 @@ std::optional<base::Endpoint> NodeCore::resolveTarget(
     return to;
 }
 
-base::Duration NodeCore::stagger(base::Duration interval) {
+base::Duration NodeCore::randomStagger(base::Duration interval) {
     return base::Duration(
-        static_cast<std::int64_t>(random.below(static_cast<std::uint64_t>(interval.count()))));
+        static_cast<std::int64_t>(random.nextBelow(static_cast<std::uint64_t>(interval.count()))));
 }
 
 }  // namespace swimscope::swim

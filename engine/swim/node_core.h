@@ -63,17 +63,17 @@ struct NodeCore {
     void reject(const base::Endpoint& from, base::LocalizedText reason);
     void emitResult(CommandId id, bool ok, base::LocalizedText text,
                     std::optional<base::Duration> elapsed = std::nullopt);
-    void applyHealth(std::int64_t delta);
+    void applyHealthDelta(std::int64_t delta);
 
     /// Returns `requested` if set, or else the address of the named member. Fails the command and
     /// returns nullopt if the member is unknown or the address is unusable.
     std::optional<base::Endpoint> resolveTarget(CommandId id, std::string_view node,
                                                 const std::optional<base::Endpoint>& requested);
     /// Returns a random delay within `interval`, so that nodes started together do not synchronize.
-    base::Duration stagger(base::Duration interval);
+    base::Duration randomStagger(base::Duration interval);
 
     std::uint32_t nextSeqNo() { return ++seqNo; }
-    wire::Nonce nonce();
+    wire::Nonce generateNonce();
 
     Options options;
     wire::Security security;
@@ -102,7 +102,7 @@ struct NodeCore {
 };
 
 /// Returns the address to send to for a member, with mapped IPv4 converted to plain IPv4.
-inline base::Endpoint sendAddress(const Identity& identity) {
+inline base::Endpoint destinationAddress(const Identity& identity) {
     return {identity.address().ip.unmapped(), identity.port()};
 }
 

@@ -95,10 +95,10 @@ void PacketHandler::onPing(base::BytesView body) {
     if (!checkSourceName(ping->sourceNode)) {
         return;
     }
-    if (m_updater.nameHolder() && !ping->node.empty() && !ping->sourceNode.empty()) {
+    if (m_updater.conflictingAddress() && !ping->node.empty() && !ping->sourceNode.empty()) {
         // The ping is addressed to the local node's name, so the sender now lists that name at the
         // local node's address. The name conflict is over.
-        m_updater.setNameHolder(m_core.options.advertise);
+        m_updater.updateNameConflict(m_core.options.advertise);
     }
     const std::optional<base::Bytes> payload = m_core.delegate.ackPayload();
     wire::Ack ack{ping->seqNo, std::nullopt};

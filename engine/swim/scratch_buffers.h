@@ -48,7 +48,7 @@ private:
 /// The most recently encoded push/pull message, cached until its inputs change.
 struct EncodedState {
     /// MemberTable::lastChange() of the encoded table.
-    std::uint64_t change = 0;
+    std::uint64_t revision = 0;
     bool join = false;
     bool compressed = false;
     base::Bytes userState;

@@ -51,9 +51,9 @@ struct SharedPools {
     /// If true, a push/pull between nodes that share these pools passes member tables instead of
     /// encoded bytes. The merge result is the same either way. Ignored if a label or encryption is
     /// in use.
-    bool exchangesTables = false;
+    bool directTableExchange = false;
     /// Source of version stamps for all tables.
-    std::uint64_t lastChange = 0;
+    std::uint64_t lastRevision = 0;
     ScratchBuffers buffers;
 };
 

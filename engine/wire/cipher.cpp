@@ -14,12 +14,12 @@ constexpr std::size_t kBlock = 16;
 constexpr std::size_t kTag = 16;
 constexpr std::size_t kHeader = 1 + std::tuple_size_v<Nonce>;
 
-struct FreeContext {
+struct ContextDeleter {
     void operator()(EVP_CIPHER_CTX* context) const { EVP_CIPHER_CTX_free(context); }
 };
-using Context = std::unique_ptr<EVP_CIPHER_CTX, FreeContext>;
+using Context = std::unique_ptr<EVP_CIPHER_CTX, ContextDeleter>;
 
-const EVP_CIPHER* algorithmFor(std::size_t keyLength) {
+const EVP_CIPHER* selectAlgorithm(std::size_t keyLength) {
     switch (keyLength) {
         case 16:
             return EVP_aes_128_gcm();
@@ -53,7 +53,7 @@ Cipher::Cipher() : m_impl(std::make_unique<Impl>()) {}
 Cipher::~Cipher() = default;
 
 base::Result<std::unique_ptr<Cipher>> Cipher::create(base::BytesView key) {
-    const EVP_CIPHER* algorithm = algorithmFor(key.size());
+    const EVP_CIPHER* algorithm = selectAlgorithm(key.size());
     if (algorithm == nullptr) {
         return base::Error{base::phrase("key size must be 16, 24 or 32 bytes")};
     }
@@ -133,8 +133,8 @@ std::size_t sealedLength(std::uint8_t version, std::size_t plainLength) {
     return kHeader + plainLength + padLength(version, plainLength) + kTag;
 }
 
-base::Result<std::size_t> openWithRing(const Keyring& ring, base::BytesView block,
-                                       base::BytesView aad, base::Bytes& out) {
+base::Result<std::size_t> decryptWithKeyring(const Keyring& ring, base::BytesView block,
+                                             base::BytesView aad, base::Bytes& out) {
     if (block.empty()) {
         return base::Error{base::phrase("the encrypted block is empty")};
     }
@@ -153,10 +153,10 @@ base::Result<std::size_t> openWithRing(const Keyring& ring, base::BytesView bloc
     return base::Error{base::phrase("no installed key can decrypt the message")};
 }
 
-base::Result<base::Bytes> openWithRing(const Keyring& ring, base::BytesView block,
-                                       base::BytesView aad) {
+base::Result<base::Bytes> decryptWithKeyring(const Keyring& ring, base::BytesView block,
+                                             base::BytesView aad) {
     base::Bytes out;
-    if (const auto opened = openWithRing(ring, block, aad, out); !opened) {
+    if (const auto opened = decryptWithKeyring(ring, block, aad, out); !opened) {
         return base::Error{opened.error()};
     }
     return out;

@@ -41,9 +41,9 @@ class Keyring;
 /// Validates the version and length, then tries to decrypt with each key in keyring order. The
 /// first overload appends the plaintext to a reusable buffer and returns the index of the matching
 /// key.
-base::Result<std::size_t> openWithRing(const Keyring& ring, base::BytesView block,
-                                       base::BytesView aad, base::Bytes& out);
-base::Result<base::Bytes> openWithRing(const Keyring& ring, base::BytesView block,
-                                       base::BytesView aad);
+base::Result<std::size_t> decryptWithKeyring(const Keyring& ring, base::BytesView block,
+                                             base::BytesView aad, base::Bytes& out);
+base::Result<base::Bytes> decryptWithKeyring(const Keyring& ring, base::BytesView block,
+                                             base::BytesView aad);
 
 }  // namespace swimscope::wire

@@ -28,12 +28,12 @@ public:
         return *this;
     }
     template <typename Number>
-    CanonicalReader& number(Number& out) {
+    CanonicalReader& readNumber(Number& out) {
         if (m_next != m_end && *m_next < 0x80) {
             out = static_cast<Number>(*m_next++);
             return *this;
         }
-        const std::uint64_t value = wideNumber();
+        const std::uint64_t value = readWideNumber();
         if (value > std::numeric_limits<Number>::max()) {
             return fail();
         }
@@ -41,14 +41,14 @@ public:
         return *this;
     }
     /// Reads a string of up to 65,535 bytes. Nil is read as empty.
-    CanonicalReader& text(base::BytesView& out) {
-        const std::uint8_t first = byte();
+    CanonicalReader& readText(base::BytesView& out) {
+        const std::uint8_t first = readByte();
         std::size_t length = 0;
         if (first >= 0xa0 && first < 0xc0) {
             length = first - 0xa0u;
         } else if (first == 0xda) {
-            length = std::size_t{byte()} << 8;
-            length |= byte();
+            length = std::size_t{readByte()} << 8;
+            length |= readByte();
         } else if (first != 0xc0) {
             return fail();
         }
@@ -59,9 +59,9 @@ public:
         m_next += length;
         return *this;
     }
-    CanonicalReader& text(std::string_view& out) {
+    CanonicalReader& readText(std::string_view& out) {
         base::BytesView bytes;
-        text(bytes);
+        readText(bytes);
         out = {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
         return *this;
     }
@@ -76,19 +76,19 @@ private:
         m_next = m_end;
         return *this;
     }
-    std::uint64_t wideNumber() {
-        const std::uint8_t first = byte();
+    std::uint64_t readWideNumber() {
+        const std::uint8_t first = readByte();
         if (first < 0xcc || first > 0xce) {
             return kNoNumber;
         }
         const std::size_t width = std::size_t{1} << (first - 0xcc);
         std::uint64_t value = 0;
         for (std::size_t i = 0; i < width; ++i) {
-            value = value << 8 | byte();
+            value = value << 8 | readByte();
         }
         return value;
     }
-    std::uint8_t byte() {
+    std::uint8_t readByte() {
         if (m_next == m_end) {
             m_valid = false;
             return 0;
@@ -109,73 +109,73 @@ private:
         .expect(
             "\x86\xa4"
             "Addr")
-        .text(alive.addr);
+        .readText(alive.addr);
     reader
         .expect(
             "\xab"
             "Incarnation")
-        .number(alive.incarnation);
+        .readNumber(alive.incarnation);
     reader
         .expect(
             "\xa4"
             "Meta")
-        .text(alive.meta);
+        .readText(alive.meta);
     reader
         .expect(
             "\xa4"
             "Node")
-        .text(alive.node);
+        .readText(alive.node);
     reader
         .expect(
             "\xa4"
             "Port")
-        .number(alive.port);
+        .readNumber(alive.port);
     reader
         .expect(
             "\xa3"
             "Vsn")
-        .text(alive.vsn);
+        .readText(alive.vsn);
     return reader.isValid();
 }
 
-[[gnu::flatten]] bool fastTakeNodeState(base::BytesView& bytes, PushNodeState& node) {
+[[gnu::flatten]] bool fastReadNodeState(base::BytesView& bytes, PushNodeState& node) {
     CanonicalReader reader(bytes);
     std::uint8_t state = 0;
     reader
         .expect(
             "\x87\xa4"
             "Addr")
-        .text(node.addr);
+        .readText(node.addr);
     reader
         .expect(
             "\xab"
             "Incarnation")
-        .number(node.incarnation);
+        .readNumber(node.incarnation);
     reader
         .expect(
             "\xa4"
             "Meta")
-        .text(node.meta);
+        .readText(node.meta);
     reader
         .expect(
             "\xa4"
             "Name")
-        .text(node.name);
+        .readText(node.name);
     reader
         .expect(
             "\xa4"
             "Port")
-        .number(node.port);
+        .readNumber(node.port);
     reader
         .expect(
             "\xa5"
             "State")
-        .number(state);
+        .readNumber(state);
     reader
         .expect(
             "\xa3"
             "Vsn")
-        .text(node.vsn);
+        .readText(node.vsn);
     if (!reader.isValid()) {
         return false;
     }

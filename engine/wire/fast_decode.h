@@ -14,6 +14,6 @@ namespace swimscope::wire {
 bool fastDecodeAlive(base::BytesView body, Alive& alive);
 /// Consumes one push/pull entry from the front of `bytes`. If it is not in canonical form, returns
 /// false, leaving `bytes` unchanged and `node` unspecified.
-bool fastTakeNodeState(base::BytesView& bytes, PushNodeState& node);
+bool fastReadNodeState(base::BytesView& bytes, PushNodeState& node);
 
 }  // namespace swimscope::wire

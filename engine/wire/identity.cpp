@@ -45,7 +45,7 @@ base::IpAddress Identity::nonV4Address() const {
 }
 
 bool Identity::matches(const IdentityView& other) const {
-    return m_port == other.address.port && other.address.ip.hasBytes(ipBytes()) &&
+    return m_port == other.address.port && other.address.ip.equalsBytes(ipBytes()) &&
            versions() == other.versions && base::equal(meta(), other.meta) && name() == other.name;
 }
 

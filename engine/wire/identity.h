@@ -49,19 +49,21 @@ public:
 
     std::string_view name() const { return {reinterpret_cast<const char*>(this + 1), m_nameSize}; }
     base::Endpoint address() const {
-        const std::uint8_t* ip = afterName();
+        const std::uint8_t* ip = trailingData();
         return {m_ipSize == 4 ? base::IpAddress::v4(ip[0], ip[1], ip[2], ip[3]) : nonV4Address(),
                 m_port};
     }
-    base::BytesView ipBytes() const { return {afterName(), m_ipSize}; }
+    base::BytesView ipBytes() const { return {trailingData(), m_ipSize}; }
     std::uint16_t port() const { return m_port; }
-    base::BytesView versionBytes() const { return {afterName() + m_ipSize, m_versionsSize}; }
+    base::BytesView versionBytes() const { return {trailingData() + m_ipSize, m_versionsSize}; }
     /// Returns all zeros unless there are exactly six version bytes.
     Versions versions() const {
         const base::BytesView v = versionBytes();
         return v.size() == 6 ? Versions{v[0], v[1], v[2], v[3], v[4], v[5]} : Versions{};
     }
-    base::BytesView meta() const { return {afterName() + m_ipSize + m_versionsSize, m_metaSize}; }
+    base::BytesView meta() const {
+        return {trailingData() + m_ipSize + m_versionsSize, m_metaSize};
+    }
 
     bool matches(const IdentityView& other) const;
     bool operator==(const Identity& other) const;
@@ -69,7 +71,7 @@ public:
 private:
     friend class IdentityRef;
     Identity() = default;
-    const std::uint8_t* afterName() const {
+    const std::uint8_t* trailingData() const {
         return reinterpret_cast<const std::uint8_t*>(this + 1) + m_nameSize;
     }
     /// Returns an address that is not 4 bytes long. Its scope ID is stored after the metadata.
@@ -134,7 +136,7 @@ private:
 };
 
 /// Returns true if both identities have equal contents. Neither may be null.
-inline bool sameIdentity(const IdentityRef& a, const IdentityRef& b) {
+inline bool isSameIdentity(const IdentityRef& a, const IdentityRef& b) {
     return a == b || *a == *b;
 }
 

@@ -10,7 +10,7 @@ namespace {
 constexpr std::uint8_t kLabelByte = static_cast<std::uint8_t>(MessageType::HasLabel);
 constexpr std::size_t kLabelPrefix = 2;
 
-LabelCheck makeRefusal(base::LocalizedText reason) {
+LabelCheck makeRefusedResult(base::LocalizedText reason) {
     return {LabelCheck::Verdict::Refused, 0, std::move(reason)};
 }
 
@@ -27,11 +27,11 @@ LabelCheck checkLabel(base::BytesView bytes, const Security& security) {
     }
     if (bytes[0] != kLabelByte) {
         const bool expected = !security.skipInboundLabelCheck && !security.label.empty();
-        return expected ? makeRefusal(base::phrase("missing cluster label"))
+        return expected ? makeRefusedResult(base::phrase("missing cluster label"))
                         : LabelCheck{LabelCheck::Verdict::Accepted};
     }
     if (security.skipInboundLabelCheck) {
-        return makeRefusal(
+        return makeRefusedResult(
             base::phrase("unexpected label header (a proxy should have removed it)"));
     }
     if (bytes.size() < kLabelPrefix) {
@@ -39,13 +39,13 @@ LabelCheck checkLabel(base::BytesView bytes, const Security& security) {
     }
     const std::size_t length = bytes[1];
     if (length == 0) {
-        return makeRefusal(base::phrase("the label is empty"));
+        return makeRefusedResult(base::phrase("the label is empty"));
     }
     if (bytes.size() < kLabelPrefix + length) {
         return {};
     }
     if (base::asText(bytes.subspan(kLabelPrefix, length)) != truncatedLabel(security)) {
-        return makeRefusal(base::phrase("cluster label mismatch"));
+        return makeRefusedResult(base::phrase("cluster label mismatch"));
     }
     return {LabelCheck::Verdict::Accepted, kLabelPrefix + length};
 }

@@ -132,7 +132,7 @@ struct LzwEncoder::Run {
     unsigned width = kFirstWidth;
 
     /// Writes a data code. Returns false if the table became full and was reset.
-    bool data(std::uint32_t code) {
+    bool writeDataCode(std::uint32_t code) {
         bits.put(code, width);
         if (++high == 1u << width) {
             ++width;
@@ -157,12 +157,12 @@ struct LzwEncoder::Run {
                 code = child;
                 continue;
             }
-            if (data(code)) {
+            if (writeDataCode(code)) {
                 table.put(slot, code, next, high);
             }
             code = next;
         }
-        data(code);
+        writeDataCode(code);
     }
 };
 
@@ -235,7 +235,7 @@ struct LzwDecoder::Run {
     }
 
     /// Copies literals and table strings through one code path to avoid an unpredictable branch.
-    void copy(Table::Entry entry, bool literal) {
+    void copyEntry(Table::Entry entry, bool literal) {
         const std::array<const std::uint8_t*, 2> sources{first, kLiterals.data()};
         const std::uint8_t* from = sources[literal] + entry.start;
         std::uint8_t* to = first + size;
@@ -252,7 +252,7 @@ struct LzwDecoder::Run {
         to[entry.length - 1] = from[entry.length - 1];
     }
 
-    LzwResult data(std::uint32_t code) {
+    LzwResult decodeDataCode(std::uint32_t code) {
         // All codes up to `high` are defined. Directly after a clear code, only the literals are
         // defined.
         if (code > high) {
@@ -268,7 +268,7 @@ struct LzwDecoder::Run {
             }
             ensureSpace(entry.length);
         }
-        copy(entry, code < kClear);
+        copyEntry(entry, code < kClear);
         previous = {static_cast<std::uint32_t>(size), entry.length};
         size += entry.length;
         grow();
@@ -301,7 +301,7 @@ struct LzwDecoder::Run {
                 clear();
                 continue;
             }
-            const LzwResult result = data(code);
+            const LzwResult result = decodeDataCode(code);
             if (result != LzwResult::Ok) {
                 return result;
             }

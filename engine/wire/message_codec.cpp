@@ -10,15 +10,15 @@ namespace {
 constexpr std::size_t kFixedBound = 192;
 
 void writeType(MsgpackWriter& writer, MessageType type) {
-    writer.byte(static_cast<std::uint8_t>(type));
+    writer.writeByte(static_cast<std::uint8_t>(type));
 }
 
 /// Encodes empty bytes as nil, as Go nodes usually do. Peers treat both the same.
 void writeBytesOrNil(MsgpackWriter& writer, base::BytesView bytes) {
     if (bytes.empty()) {
-        writer.nil();
+        writer.writeNil();
     } else {
-        writer.bytes(bytes);
+        writer.writeBytes(bytes);
     }
 }
 
@@ -32,16 +32,16 @@ std::uint8_t countSourceFields(const T& message) {
 template <typename T>
 void writeSource(MsgpackWriter& writer, const T& message) {
     if (!message.sourceAddr.empty()) {
-        writer.key("SourceAddr");
-        writer.bytes(message.sourceAddr);
+        writer.writeKey("SourceAddr");
+        writer.writeBytes(message.sourceAddr);
     }
     if (!message.sourceNode.empty()) {
-        writer.key("SourceNode");
-        writer.text(message.sourceNode);
+        writer.writeKey("SourceNode");
+        writer.writeText(message.sourceNode);
     }
     if (message.sourcePort != 0) {
-        writer.key("SourcePort");
-        writer.number(message.sourcePort);
+        writer.writeKey("SourcePort");
+        writer.writeUnsigned(message.sourcePort);
     }
 }
 
@@ -50,13 +50,13 @@ template <typename T>
 void writeSuspectOrDead(MessageType type, const T& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + message.from.size() + message.node.size());
     writeType(writer, type);
-    writer.map(3);
-    writer.key("From");
-    writer.text(message.from);
-    writer.key("Incarnation");
-    writer.number(message.incarnation);
-    writer.key("Node");
-    writer.text(message.node);
+    writer.writeMapHeader(3);
+    writer.writeKey("From");
+    writer.writeText(message.from);
+    writer.writeKey("Incarnation");
+    writer.writeUnsigned(message.incarnation);
+    writer.writeKey("Node");
+    writer.writeText(message.node);
     writer.finish();
 }
 
@@ -66,11 +66,11 @@ void encode(const Ping& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + message.node.size() + message.sourceAddr.size() +
                                   message.sourceNode.size());
     writeType(writer, MessageType::Ping);
-    writer.map(static_cast<std::uint8_t>(2 + countSourceFields(message)));
-    writer.key("Node");
-    writer.text(message.node);
-    writer.key("SeqNo");
-    writer.number(message.seqNo);
+    writer.writeMapHeader(static_cast<std::uint8_t>(2 + countSourceFields(message)));
+    writer.writeKey("Node");
+    writer.writeText(message.node);
+    writer.writeKey("SeqNo");
+    writer.writeUnsigned(message.seqNo);
     writeSource(writer, message);
     writer.finish();
 }
@@ -79,17 +79,17 @@ void encode(const IndirectPing& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + message.node.size() + message.sourceAddr.size() +
                                   message.sourceNode.size() + message.target.size());
     writeType(writer, MessageType::IndirectPing);
-    writer.map(static_cast<std::uint8_t>(5 + countSourceFields(message)));
-    writer.key("Nack");
-    writer.boolean(message.nack);
-    writer.key("Node");
-    writer.text(message.node);
-    writer.key("Port");
-    writer.number(message.port);
-    writer.key("SeqNo");
-    writer.number(message.seqNo);
+    writer.writeMapHeader(static_cast<std::uint8_t>(5 + countSourceFields(message)));
+    writer.writeKey("Nack");
+    writer.writeBool(message.nack);
+    writer.writeKey("Node");
+    writer.writeText(message.node);
+    writer.writeKey("Port");
+    writer.writeUnsigned(message.port);
+    writer.writeKey("SeqNo");
+    writer.writeUnsigned(message.seqNo);
     writeSource(writer, message);
-    writer.key("Target");
+    writer.writeKey("Target");
     writeBytesOrNil(writer, message.target);
     writer.finish();
 }
@@ -97,33 +97,33 @@ void encode(const IndirectPing& message, base::Bytes& out) {
 void encode(const Ack& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + (message.payload ? message.payload->size() : 0));
     writeType(writer, MessageType::Ack);
-    writer.map(2);
-    writer.key("Payload");
+    writer.writeMapHeader(2);
+    writer.writeKey("Payload");
     if (message.payload) {
-        writer.bytes(*message.payload);
+        writer.writeBytes(*message.payload);
     } else {
-        writer.nil();
+        writer.writeNil();
     }
-    writer.key("SeqNo");
-    writer.number(message.seqNo);
+    writer.writeKey("SeqNo");
+    writer.writeUnsigned(message.seqNo);
     writer.finish();
 }
 
 void encode(const Nack& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound);
     writeType(writer, MessageType::Nack);
-    writer.map(1);
-    writer.key("SeqNo");
-    writer.number(message.seqNo);
+    writer.writeMapHeader(1);
+    writer.writeKey("SeqNo");
+    writer.writeUnsigned(message.seqNo);
     writer.finish();
 }
 
 void encode(const Err& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + message.error.size());
     writeType(writer, MessageType::Err);
-    writer.map(1);
-    writer.key("Error");
-    writer.text(message.error);
+    writer.writeMapHeader(1);
+    writer.writeKey("Error");
+    writer.writeText(message.error);
     writer.finish();
 }
 
@@ -139,18 +139,18 @@ void encode(const Alive& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + message.addr.size() + message.meta.size() +
                                   message.node.size() + message.vsn.size());
     writeType(writer, MessageType::Alive);
-    writer.map(6);
-    writer.key("Addr");
+    writer.writeMapHeader(6);
+    writer.writeKey("Addr");
     writeBytesOrNil(writer, message.addr);
-    writer.key("Incarnation");
-    writer.number(message.incarnation);
-    writer.key("Meta");
+    writer.writeKey("Incarnation");
+    writer.writeUnsigned(message.incarnation);
+    writer.writeKey("Meta");
     writeBytesOrNil(writer, message.meta);
-    writer.key("Node");
-    writer.text(message.node);
-    writer.key("Port");
-    writer.number(message.port);
-    writer.key("Vsn");
+    writer.writeKey("Node");
+    writer.writeText(message.node);
+    writer.writeKey("Port");
+    writer.writeUnsigned(message.port);
+    writer.writeKey("Vsn");
     writeBytesOrNil(writer, message.vsn);
     writer.finish();
 }
@@ -158,33 +158,33 @@ void encode(const Alive& message, base::Bytes& out) {
 void encode(const PushPullHeader& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound);
     writeType(writer, MessageType::PushPull);
-    writer.map(3);
-    writer.key("Join");
-    writer.boolean(message.join);
-    writer.key("Nodes");
-    writer.signedNumber(message.nodes);
-    writer.key("UserStateLen");
-    writer.signedNumber(message.userStateLen);
+    writer.writeMapHeader(3);
+    writer.writeKey("Join");
+    writer.writeBool(message.join);
+    writer.writeKey("Nodes");
+    writer.writeSigned(message.nodes);
+    writer.writeKey("UserStateLen");
+    writer.writeSigned(message.userStateLen);
     writer.finish();
 }
 
 void encode(const PushNodeState& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + message.addr.size() + message.meta.size() +
                                   message.name.size() + message.vsn.size());
-    writer.map(7);
-    writer.key("Addr");
+    writer.writeMapHeader(7);
+    writer.writeKey("Addr");
     writeBytesOrNil(writer, message.addr);
-    writer.key("Incarnation");
-    writer.number(message.incarnation);
-    writer.key("Meta");
+    writer.writeKey("Incarnation");
+    writer.writeUnsigned(message.incarnation);
+    writer.writeKey("Meta");
     writeBytesOrNil(writer, message.meta);
-    writer.key("Name");
-    writer.text(message.name);
-    writer.key("Port");
-    writer.number(message.port);
-    writer.key("State");
-    writer.signedNumber(message.state);
-    writer.key("Vsn");
+    writer.writeKey("Name");
+    writer.writeText(message.name);
+    writer.writeKey("Port");
+    writer.writeUnsigned(message.port);
+    writer.writeKey("State");
+    writer.writeSigned(message.state);
+    writer.writeKey("Vsn");
     writeBytesOrNil(writer, message.vsn);
     writer.finish();
 }
@@ -192,20 +192,20 @@ void encode(const PushNodeState& message, base::Bytes& out) {
 void encode(const UserMsgHeader& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound);
     writeType(writer, MessageType::User);
-    writer.map(1);
-    writer.key("UserMsgLen");
-    writer.signedNumber(message.userMsgLen);
+    writer.writeMapHeader(1);
+    writer.writeKey("UserMsgLen");
+    writer.writeSigned(message.userMsgLen);
     writer.finish();
 }
 
 void encode(const Compress& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + message.buf.size());
     writeType(writer, MessageType::Compress);
-    writer.map(2);
-    writer.key("Algo");
-    writer.number(message.algo);
-    writer.key("Buf");
-    writer.bytes(message.buf);
+    writer.writeMapHeader(2);
+    writer.writeKey("Algo");
+    writer.writeUnsigned(message.algo);
+    writer.writeKey("Buf");
+    writer.writeBytes(message.buf);
     writer.finish();
 }
 

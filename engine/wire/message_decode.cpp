@@ -268,7 +268,7 @@ base::Result<PushPullHeader> takePushPullHeader(base::BytesView& bytes, Scratch&
 }
 
 base::Result<PushNodeState> takePushNodeState(base::BytesView& bytes, Scratch& scratch) {
-    if (PushNodeState canonical; fastTakeNodeState(bytes, canonical)) {
+    if (PushNodeState canonical; fastReadNodeState(bytes, canonical)) {
         return canonical;
     }
     return takeStruct<PushNodeState>("node state", kNodeStateKeys, bytes, scratch);

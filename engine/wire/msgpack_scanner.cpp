@@ -8,7 +8,7 @@ namespace {
 
 /// Reads a big-endian integer of `width` bytes after the first byte. Returns nullopt if it is
 /// incomplete.
-std::optional<std::uint64_t> numberAfterFirst(base::BytesView rest, std::size_t width) {
+std::optional<std::uint64_t> readLengthField(base::BytesView rest, std::size_t width) {
     if (rest.size() < 1 + width) {
         return std::nullopt;
     }
@@ -62,7 +62,7 @@ MsgpackScanner::State MsgpackScanner::advance(base::BytesView bytes) {
     return m_position <= bytes.size() ? State::Done : State::NeedMore;
 }
 
-MsgpackScanner::State MsgpackScanner::open(std::uint64_t items, std::size_t header) {
+MsgpackScanner::State MsgpackScanner::enterContainer(std::uint64_t items, std::size_t header) {
     if (m_depth == kMaxMsgpackDepth) {
         return State::Invalid;
     }
@@ -72,7 +72,7 @@ MsgpackScanner::State MsgpackScanner::open(std::uint64_t items, std::size_t head
     return State::Done;
 }
 
-MsgpackScanner::State MsgpackScanner::take(std::uint64_t length) {
+MsgpackScanner::State MsgpackScanner::skipScalar(std::uint64_t length) {
     --m_remaining[m_depth - 1];
     m_position += length;
     return State::Done;
@@ -83,35 +83,35 @@ MsgpackScanner::State MsgpackScanner::take(std::uint64_t length) {
 MsgpackScanner::State MsgpackScanner::step(base::BytesView rest) {
     const std::uint8_t first = rest[0];
     if (first < 0x80 || first >= 0xe0) {
-        return take(1);
+        return skipScalar(1);
     }
     if (first < 0x90) {
-        return open(std::uint64_t{2} * (first & 15), 1);
+        return enterContainer(std::uint64_t{2} * (first & 15), 1);
     }
     if (first < 0xa0) {
-        return open(first & 15, 1);
+        return enterContainer(first & 15, 1);
     }
     if (first < 0xc0) {
-        return take(1u + (first & 31));
+        return skipScalar(1u + (first & 31));
     }
     const Layout layout = kLayouts[first - 0xc0];
     if (layout.kind == Layout::Kind::Invalid) {
         return State::Invalid;
     }
     if (layout.kind == Layout::Kind::Fixed) {
-        return take(1u + layout.width);
+        return skipScalar(1u + layout.width);
     }
-    const auto number = numberAfterFirst(rest, layout.width);
+    const auto number = readLengthField(rest, layout.width);
     if (!number) {
         return State::NeedMore;
     }
     switch (layout.kind) {
         case Layout::Kind::Data:
-            return take(1u + layout.width + layout.extra + *number);
+            return skipScalar(1u + layout.width + layout.extra + *number);
         case Layout::Kind::Array:
-            return open(*number, 1u + layout.width);
+            return enterContainer(*number, 1u + layout.width);
         default:
-            return open(2 * *number, 1u + layout.width);
+            return enterContainer(2 * *number, 1u + layout.width);
     }
 }
 

@@ -22,8 +22,8 @@ public:
 
 private:
     State step(base::BytesView rest);
-    State open(std::uint64_t items, std::size_t header);
-    State take(std::uint64_t length);
+    State enterContainer(std::uint64_t items, std::size_t header);
+    State skipScalar(std::uint64_t length);
 
     /// Number of values remaining at each nesting level. Level 0 is the top-level value.
     std::array<std::uint64_t, kMaxMsgpackDepth> m_remaining{1};

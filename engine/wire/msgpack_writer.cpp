@@ -16,24 +16,24 @@ void MsgpackWriter::finish() {
 
 void MsgpackWriter::writeBigEndian(std::uint64_t value, std::size_t width) {
     for (std::size_t i = width; i > 0; --i) {
-        byte(static_cast<std::uint8_t>(value >> (8 * (i - 1))));
+        writeByte(static_cast<std::uint8_t>(value >> (8 * (i - 1))));
     }
 }
 
-void MsgpackWriter::key(std::string_view name) {
-    byte(static_cast<std::uint8_t>(0xa0 | name.size()));
+void MsgpackWriter::writeKey(std::string_view name) {
+    writeByte(static_cast<std::uint8_t>(0xa0 | name.size()));
     std::memcpy(m_next, name.data(), name.size());
     m_next += name.size();
 }
 
-void MsgpackWriter::text(std::string_view value) {
+void MsgpackWriter::writeText(std::string_view value) {
     if (value.size() < 32) {
-        byte(static_cast<std::uint8_t>(0xa0 | value.size()));
+        writeByte(static_cast<std::uint8_t>(0xa0 | value.size()));
     } else if (value.size() <= 0xffff) {
-        byte(0xda);
+        writeByte(0xda);
         writeBigEndian(value.size(), 2);
     } else {
-        byte(0xdb);
+        writeByte(0xdb);
         writeBigEndian(value.size(), 4);
     }
     if (!value.empty()) {
@@ -42,41 +42,41 @@ void MsgpackWriter::text(std::string_view value) {
     }
 }
 
-void MsgpackWriter::number(std::uint64_t value) {
+void MsgpackWriter::writeUnsigned(std::uint64_t value) {
     if (value < 0x80) {
-        byte(static_cast<std::uint8_t>(value));
+        writeByte(static_cast<std::uint8_t>(value));
     } else if (value <= 0xff) {
-        byte(0xcc);
+        writeByte(0xcc);
         writeBigEndian(value, 1);
     } else if (value <= 0xffff) {
-        byte(0xcd);
+        writeByte(0xcd);
         writeBigEndian(value, 2);
     } else if (value <= 0xffffffff) {
-        byte(0xce);
+        writeByte(0xce);
         writeBigEndian(value, 4);
     } else {
-        byte(0xcf);
+        writeByte(0xcf);
         writeBigEndian(value, 8);
     }
 }
 
-void MsgpackWriter::signedNumber(std::int64_t value) {
+void MsgpackWriter::writeSigned(std::int64_t value) {
     const auto bits = static_cast<std::uint64_t>(value);
     if (value >= 0) {
-        number(bits);
+        writeUnsigned(bits);
     } else if (value >= -32) {
-        byte(static_cast<std::uint8_t>(bits));
+        writeByte(static_cast<std::uint8_t>(bits));
     } else if (value >= INT8_MIN) {
-        byte(0xd0);
+        writeByte(0xd0);
         writeBigEndian(bits, 1);
     } else if (value >= INT16_MIN) {
-        byte(0xd1);
+        writeByte(0xd1);
         writeBigEndian(bits, 2);
     } else if (value >= INT32_MIN) {
-        byte(0xd2);
+        writeByte(0xd2);
         writeBigEndian(bits, 4);
     } else {
-        byte(0xd3);
+        writeByte(0xd3);
         writeBigEndian(bits, 8);
     }
 }

@@ -16,18 +16,20 @@ public:
     MsgpackWriter(base::Bytes& out, std::size_t bound);
 
     /// Returns the maximum encoded size of a string of `length` bytes.
-    static constexpr std::size_t stringBound(std::size_t length) { return 5 + length; }
+    static constexpr std::size_t maxEncodedStringSize(std::size_t length) { return 5 + length; }
     static constexpr std::size_t kNumberBound = 9;
 
-    void byte(std::uint8_t value) { *m_next++ = value; }
-    void map(std::uint8_t fields) { byte(static_cast<std::uint8_t>(0x80 | fields)); }
-    void key(std::string_view name);
-    void text(std::string_view value);
-    void bytes(base::BytesView value) { text(base::asText(value)); }
-    void nil() { byte(0xc0); }
-    void boolean(bool value) { byte(value ? 0xc3 : 0xc2); }
-    void number(std::uint64_t value);
-    void signedNumber(std::int64_t value);
+    void writeByte(std::uint8_t value) { *m_next++ = value; }
+    void writeMapHeader(std::uint8_t fields) {
+        writeByte(static_cast<std::uint8_t>(0x80 | fields));
+    }
+    void writeKey(std::string_view name);
+    void writeText(std::string_view value);
+    void writeBytes(base::BytesView value) { writeText(base::asText(value)); }
+    void writeNil() { writeByte(0xc0); }
+    void writeBool(bool value) { writeByte(value ? 0xc3 : 0xc2); }
+    void writeUnsigned(std::uint64_t value);
+    void writeSigned(std::int64_t value);
 
     void finish();
 

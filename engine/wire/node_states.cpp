@@ -17,15 +17,15 @@ constexpr std::size_t kSamplesCompared = 16;
 
 }  // namespace
 
-base::Result<NodeStates> NodeStates::take(std::size_t count, base::BytesView& bytes,
-                                          Scratch& scratch) {
+base::Result<NodeStates> NodeStates::decode(std::size_t count, base::BytesView& bytes,
+                                            Scratch& scratch) {
     NodeStates nodes;
     nodes.m_bytes = bytes;
     nodes.m_offsets.reserve(std::min(count, bytes.size() / kMinNodeBytes));
     PushNodeState node;
     while (nodes.size() < count && !bytes.empty()) {
         auto offset = static_cast<std::uint32_t>(nodes.m_bytes.size() - bytes.size());
-        if (!fastTakeNodeState(bytes, node)) {
+        if (!fastReadNodeState(bytes, node)) {
             const auto decoded = takePushNodeState(bytes, scratch);
             if (!decoded) {
                 return base::Error{decoded.error()};
@@ -55,7 +55,7 @@ PushNodeState NodeStates::operator[](std::size_t index) const {
         node = m_nonCanonical[offset & ~kNonCanonicalFlag];
     } else {
         base::BytesView bytes = m_bytes.subspan(offset);
-        fastTakeNodeState(bytes, node);
+        fastReadNodeState(bytes, node);
     }
     return node;
 }

@@ -19,8 +19,8 @@ class NodeStates {
 public:
     /// Consumes up to `count` entries from the front of `bytes`, which must be under 2 GB. Takes
     /// fewer if the input ends at an entry boundary. After an error, `bytes` is unspecified.
-    static base::Result<NodeStates> take(std::size_t count, base::BytesView& bytes,
-                                         Scratch& scratch);
+    static base::Result<NodeStates> decode(std::size_t count, base::BytesView& bytes,
+                                           Scratch& scratch);
 
     std::size_t size() const { return m_offsets.size(); }
     PushNodeState operator[](std::size_t index) const;

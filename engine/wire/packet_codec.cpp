@@ -140,7 +140,7 @@ void PacketDecoder::decode(base::BytesView datagram, const Security& security, P
 bool PacketDecoder::decrypt(base::BytesView& rest, const Security& security, PacketSink& sink) {
     m_plain.clear();
     const auto opened =
-        openWithRing(security.keyring, rest, base::asBytes(security.label), m_plain);
+        decryptWithKeyring(security.keyring, rest, base::asBytes(security.label), m_plain);
     if (opened) {
         rest = m_plain;
         return true;
@@ -179,7 +179,7 @@ void PacketDecoder::unwrap(base::BytesView message, std::size_t depth, PacketSin
             } else if (type == MessageType::Compound) {
                 unwrapCompound(message, depth, sink);
             } else {
-                unwrapCompress(message, depth, sink);
+                unwrapCompressed(message, depth, sink);
             }
             return;
         default:
@@ -219,7 +219,7 @@ void PacketDecoder::unwrapCompound(base::BytesView message, std::size_t depth, P
     }
 }
 
-void PacketDecoder::unwrapCompress(base::BytesView message, std::size_t depth, PacketSink& sink) {
+void PacketDecoder::unwrapCompressed(base::BytesView message, std::size_t depth, PacketSink& sink) {
     m_scratch.clear();
     const auto compress = decodeCompress(message.subspan(1), m_scratch);
     if (!compress) {
@@ -276,11 +276,11 @@ base::Bytes encodePacket(std::span<const base::BytesView> messages, const Securi
         return packet;
     }
     base::Bytes out;
-    out.reserve(security.labelReserve() + kEncryptReserveV0 + packet.size());
+    out.reserve(security.labelOverhead() + kEncryptReserveV0 + packet.size());
     appendLabelHeader(security, out);
     if (encrypt) {
-        security.keyring.ciphers().front()->seal(security.blockVersion(), options.nonce, packet,
-                                                 base::asBytes(security.label), out);
+        security.keyring.ciphers().front()->seal(security.encryptionVersion(), options.nonce,
+                                                 packet, base::asBytes(security.label), out);
     } else {
         out.insert(out.end(), packet.begin(), packet.end());
     }

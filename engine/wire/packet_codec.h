@@ -57,7 +57,7 @@ public:
 private:
     void unwrap(base::BytesView message, std::size_t depth, PacketSink& sink);
     void unwrapCompound(base::BytesView message, std::size_t depth, PacketSink& sink);
-    void unwrapCompress(base::BytesView message, std::size_t depth, PacketSink& sink);
+    void unwrapCompressed(base::BytesView message, std::size_t depth, PacketSink& sink);
     bool decrypt(base::BytesView& rest, const Security& security, PacketSink& sink);
 
     const std::size_t m_maxInflated;

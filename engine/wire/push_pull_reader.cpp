@@ -10,12 +10,12 @@ PushPullReader::PushPullReader(base::BytesView body) : m_rest(body) {
     }
     if (const auto header = takePushPullHeader(m_rest, m_scratch)) {
         m_header = *header;
-        m_missing = static_cast<std::size_t>(std::max<std::int64_t>(header->nodes, 0));
+        m_unreadNodeCount = static_cast<std::size_t>(std::max<std::int64_t>(header->nodes, 0));
     }
 }
 
 std::optional<PushNodeState> PushPullReader::next() {
-    if (m_missing == 0 || m_corrupt || m_rest.empty()) {
+    if (m_unreadNodeCount == 0 || m_corrupt || m_rest.empty()) {
         return std::nullopt;
     }
     m_scratch.clear();
@@ -24,12 +24,12 @@ std::optional<PushNodeState> PushPullReader::next() {
         m_corrupt = true;
         return std::nullopt;
     }
-    --m_missing;
+    --m_unreadNodeCount;
     return *node;
 }
 
 base::BytesView PushPullReader::userState() const {
-    if (!m_header || m_missing > 0 || m_corrupt || m_header->userStateLen <= 0) {
+    if (!m_header || m_unreadNodeCount > 0 || m_corrupt || m_header->userStateLen <= 0) {
         return {};
     }
     const auto length = static_cast<std::uint64_t>(m_header->userStateLen);
@@ -37,7 +37,7 @@ base::BytesView PushPullReader::userState() const {
 }
 
 bool PushPullReader::isUserStateComplete() const {
-    return m_header && m_missing == 0 && !m_corrupt &&
+    return m_header && m_unreadNodeCount == 0 && !m_corrupt &&
            m_header->userStateLen == static_cast<std::int64_t>(userState().size());
 }
 

@@ -27,7 +27,7 @@ public:
     /// at the end, or if the input is truncated or corrupt.
     std::optional<PushNodeState> next();
     /// Returns the number of nodes that the header declares but that have not been read.
-    std::size_t missing() const { return m_missing; }
+    std::size_t unreadNodeCount() const { return m_unreadNodeCount; }
     /// Returns the available part of the user state. Empty until all nodes have been read.
     base::BytesView userState() const;
     bool isUserStateComplete() const;
@@ -36,7 +36,7 @@ private:
     base::BytesView m_rest;
     Scratch m_scratch;
     std::optional<PushPullHeader> m_header;
-    std::size_t m_missing = 0;
+    std::size_t m_unreadNodeCount = 0;
     bool m_corrupt = false;
 };
 

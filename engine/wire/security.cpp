@@ -4,11 +4,11 @@
 
 namespace swimscope::wire {
 
-std::size_t Security::encryptReserve() const {
+std::size_t Security::encryptionOverhead() const {
     if (!encryptionEnabled()) {
         return 0;
     }
-    return blockVersion() == 0 ? kEncryptReserveV0 : kEncryptReserveV1;
+    return encryptionVersion() == 0 ? kEncryptReserveV0 : kEncryptReserveV1;
 }
 
 }  // namespace swimscope::wire

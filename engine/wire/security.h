@@ -18,10 +18,10 @@ struct Security {
     std::uint8_t protocolVersion = 2;
 
     bool encryptionEnabled() const { return !keyring.empty(); }
-    std::uint8_t blockVersion() const { return protocolVersion == 1 ? 0 : 1; }
-    std::size_t encryptReserve() const;
+    std::uint8_t encryptionVersion() const { return protocolVersion == 1 ? 0 : 1; }
+    std::size_t encryptionOverhead() const;
     /// Returns the size of the label header in bytes, or 0 without a label.
-    std::size_t labelReserve() const { return label.empty() ? 0 : 2 + label.size(); }
+    std::size_t labelOverhead() const { return label.empty() ? 0 : 2 + label.size(); }
 };
 
 }  // namespace swimscope::wire

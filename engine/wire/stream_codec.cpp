@@ -141,7 +141,7 @@ StreamDecoder::Progress StreamDecoder::advance() {
                 m_progress = readFirstType();
                 break;
             case Step::Block:
-                m_progress = readBlock();
+                m_progress = readEncryptedBlock();
                 break;
             case Step::Compressed:
                 m_progress = readCompressed();
@@ -172,7 +172,7 @@ StreamDecoder::Progress StreamDecoder::fail(StreamFault fault, base::LocalizedTe
 
 /// Waits for more input, or fails if the current layer was decrypted or decompressed and cannot
 /// grow.
-StreamDecoder::Progress StreamDecoder::needMore() {
+StreamDecoder::Progress StreamDecoder::requireMoreInput() {
     return m_complete
                ? fail(Fault::Truncated, phrase("message is shorter than its declared length"))
                : Progress::NeedMore;
@@ -182,7 +182,7 @@ base::BytesView StreamDecoder::rest() const {
     return base::BytesView(*m_layer).subspan(m_offset);
 }
 
-bool StreamDecoder::mayCarry(MessageType type) const {
+bool StreamDecoder::isAllowedType(MessageType type) const {
     if (m_role == Role::Acceptor) {
         return type == MessageType::Ping || type == MessageType::PushPull ||
                type == MessageType::User;
@@ -236,13 +236,13 @@ StreamDecoder::Progress StreamDecoder::readFirstType() {
     return Progress::NeedMore;
 }
 
-StreamDecoder::Progress StreamDecoder::readBlock() {
+StreamDecoder::Progress StreamDecoder::readEncryptedBlock() {
     const base::BytesView bytes = rest();
     if (bytes.size() < kEncryptStreamHeader + m_blockLength) {
         return Progress::NeedMore;
     }
     const base::Bytes aad = streamAad(bytes.first(kEncryptStreamHeader), m_security);
-    const auto opened = openWithRing(
+    const auto opened = decryptWithKeyring(
         m_security.keyring, bytes.subspan(kEncryptStreamHeader, m_blockLength), aad, m_plain);
     if (!opened) {
         return fail(Fault::Undecryptable, opened.error());
@@ -258,13 +258,13 @@ StreamDecoder::Progress StreamDecoder::readBlock() {
 StreamDecoder::Progress StreamDecoder::readBodyType() {
     const base::BytesView bytes = rest();
     if (bytes.empty()) {
-        return needMore();
+        return requireMoreInput();
     }
     m_type = static_cast<MessageType>(bytes[0]);
     const bool outermost = m_layer != &m_inflated;
     if (m_type == MessageType::Compress && outermost) {
         m_step = Step::Compressed;
-    } else if (mayCarry(m_type)) {
+    } else if (isAllowedType(m_type)) {
         m_step = Step::Value;
     } else {
         return fail(Fault::UnknownType,
@@ -279,7 +279,7 @@ StreamDecoder::Progress StreamDecoder::readBodyType() {
 StreamDecoder::Progress StreamDecoder::readCompressed() {
     switch (m_scanner.advance(rest())) {
         case MsgpackScanner::State::NeedMore:
-            return needMore();
+            return requireMoreInput();
         case MsgpackScanner::State::Invalid:
             return fail(Fault::BadCompress, phrase("malformed compressed message"));
         case MsgpackScanner::State::Done:
@@ -320,7 +320,7 @@ StreamDecoder::Progress StreamDecoder::readValue() {
     }
     switch (m_scanner.advance(rest())) {
         case MsgpackScanner::State::NeedMore:
-            return needMore();
+            return requireMoreInput();
         case MsgpackScanner::State::Invalid:
             return fail(Fault::BadMessage, phrase("the message is malformed"));
         case MsgpackScanner::State::Done:
@@ -331,7 +331,7 @@ StreamDecoder::Progress StreamDecoder::readValue() {
     m_scanner = {};
     if (!m_headerDone) {
         m_headerDone = true;
-        return afterHeader(value);
+        return handleHeader(value);
     }
     if (--m_valuesLeft == 0) {
         m_step = Step::Tail;
@@ -339,7 +339,7 @@ StreamDecoder::Progress StreamDecoder::readValue() {
     return Progress::NeedMore;
 }
 
-StreamDecoder::Progress StreamDecoder::afterHeader(base::BytesView value) {
+StreamDecoder::Progress StreamDecoder::handleHeader(base::BytesView value) {
     if (m_type == MessageType::User) {
         const auto header = decodeUserMsgHeader(value, m_scratch);
         if (!header) {
@@ -372,11 +372,11 @@ StreamDecoder::Progress StreamDecoder::afterHeader(base::BytesView value) {
 }
 
 StreamDecoder::Progress StreamDecoder::readTail() {
-    return rest().size() < m_tailLength ? needMore() : finish();
+    return rest().size() < m_tailLength ? requireMoreInput() : finish();
 }
 
 template <typename T>
-StreamDecoder::Progress StreamDecoder::finishSingle(base::Result<T> decoded) {
+StreamDecoder::Progress StreamDecoder::finishSimpleMessage(base::Result<T> decoded) {
     if (!decoded) {
         return fail(Fault::BadMessage, decoded.error());
     }
@@ -389,11 +389,11 @@ StreamDecoder::Progress StreamDecoder::finish() {
     const base::BytesView body = base::BytesView(*m_layer).subspan(m_bodyStart);
     switch (m_type) {
         case MessageType::Ping:
-            return finishSingle(decodePing(body, m_scratch));
+            return finishSimpleMessage(decodePing(body, m_scratch));
         case MessageType::Ack:
-            return finishSingle(decodeAck(body, m_scratch));
+            return finishSimpleMessage(decodeAck(body, m_scratch));
         case MessageType::Err:
-            return finishSingle(decodeErr(body, m_scratch));
+            return finishSimpleMessage(decodeErr(body, m_scratch));
         case MessageType::User:
             m_message = UserMessage{rest().first(m_tailLength)};
             return Progress::Done;
@@ -413,7 +413,7 @@ StreamDecoder::Progress StreamDecoder::finishPushPull(base::BytesView body) {
         return Progress::Done;
     }
     const auto count = static_cast<std::size_t>(header->nodes);
-    auto nodes = NodeStates::take(count, body, m_scratch);
+    auto nodes = NodeStates::decode(count, body, m_scratch);
     if (!nodes) {
         return fail(Fault::BadMessage, nodes.error());
     }

@@ -79,7 +79,7 @@ public:
     /// into the decoder; do not call feed() afterward.
     base::BytesView partialPushPull();
     /// Returns the number of bytes received so far.
-    std::size_t received() const { return m_input.size(); }
+    std::size_t bytesReceived() const { return m_input.size(); }
     /// Returns the keyring index of the key that decrypted the stream, or nullopt for plaintext.
     std::optional<std::size_t> keyIndex() const { return m_keyIndex; }
     /// Returns true if the body was compressed.
@@ -91,24 +91,24 @@ private:
 
     Progress advance();
     Progress fail(StreamFault fault, base::LocalizedText reason);
-    Progress needMore();
+    Progress requireMoreInput();
     Progress readLabel();
     Progress readFirstType();
-    Progress readBlock();
+    Progress readEncryptedBlock();
     Progress readCompressed();
     Progress readBodyType();
     Progress readValue();
     Progress readTail();
-    Progress afterHeader(base::BytesView value);
+    Progress handleHeader(base::BytesView value);
     Progress finish();
     Progress finishPushPull(base::BytesView body);
     void inflatePartial();
     template <typename T>
-    Progress finishSingle(base::Result<T> decoded);
+    Progress finishSimpleMessage(base::Result<T> decoded);
 
     /// Returns the bytes of the current layer from m_offset onward.
     base::BytesView rest() const;
-    bool mayCarry(MessageType type) const;
+    bool isAllowedType(MessageType type) const;
 
     const Security& m_security;
     Role m_role;

@@ -22,14 +22,15 @@ base::Bytes sealStream(base::Bytes message, const Security& security, const Nonc
     if (!security.encryptionEnabled() || !security.verifyOutgoing) {
         return message;
     }
-    const std::size_t length = sealedLength(security.blockVersion(), message.size());
+    const std::size_t length = sealedLength(security.encryptionVersion(), message.size());
     base::Bytes out{kEncryptByte};
     out.reserve(kEncryptStreamHeader + length);
     for (int shift = 24; shift >= 0; shift -= 8) {
         out.push_back(static_cast<std::uint8_t>(length >> shift));
     }
     const base::Bytes aad = streamAad(out, security);
-    security.keyring.ciphers().front()->seal(security.blockVersion(), nonce, message, aad, out);
+    security.keyring.ciphers().front()->seal(security.encryptionVersion(), nonce, message, aad,
+                                             out);
     return out;
 }
 

@@ -41,7 +41,7 @@ constexpr std::size_t kStartupDescriptors = 24;
 
 /// Returns true if the user chose a Qt style. Must run before QApplication removes `-style` from
 /// the arguments.
-bool styleWasChosen(int argc, char** argv) {
+bool hasStyleOverride(int argc, char** argv) {
     for (int i = 1; i < argc; ++i) {
         const QByteArray argument(argv[i]);
         if (argument.startsWith("-style") || argument.startsWith("--style")) {
@@ -84,7 +84,7 @@ bool printHelpOrVersion(int argc, char** argv) {
 
 /// Message handler used while the QApplication is constructed. Without a display, Qt would abort
 /// and suggest reinstalling the application.
-void explainNoDisplay(QtMsgType type, const QMessageLogContext&, const QString& message) {
+void handleStartupMessage(QtMsgType type, const QMessageLogContext&, const QString& message) {
     if (type != QtFatalMsg) {
         std::fprintf(stderr, "%s\n", qPrintable(message));
         return;
@@ -201,9 +201,9 @@ int main(int argc, char** argv) {
     if (printHelpOrVersion(argc, argv)) {
         return 0;
     }
-    const bool styleChosen = styleWasChosen(argc, argv);
+    const bool styleChosen = hasStyleOverride(argc, argv);
     std::vector<char*> arguments = rewriteNameOption(argc, argv);
-    const QtMessageHandler previousHandler = qInstallMessageHandler(explainNoDisplay);
+    const QtMessageHandler previousHandler = qInstallMessageHandler(handleStartupMessage);
     QApplication application(argc, arguments.data());
     qInstallMessageHandler(previousHandler);
     QSettings::setDefaultFormat(QSettings::IniFormat);

@@ -27,7 +27,7 @@ poller::CheckEndpoint makeCheckCommand(const std::string& seed, bool joins) {
 
 ConnectionDoctor::ConnectionDoctor(QObject* parent) : QObject(parent) {
     m_timer.setInterval(kDrainIntervalMs);
-    connect(&m_timer, &QTimer::timeout, this, &ConnectionDoctor::drain);
+    connect(&m_timer, &QTimer::timeout, this, &ConnectionDoctor::processSessionEvents);
 }
 
 ConnectionDoctor::~ConnectionDoctor() = default;
@@ -36,7 +36,7 @@ QString ConnectionDoctor::check(const ConnectionSettings& settings) {
     cancel();
     const auto mapped = toLiveSettings(settings);
     if (!mapped) {
-        return engineText(mapped.error().phrase());
+        return translatePhrase(mapped.error().phrase());
     }
     session::LiveSettings liveSettings = *mapped;
     liveSettings.mode = AccessMode::ObserveTcp;
@@ -61,7 +61,7 @@ QString ConnectionDoctor::check(const ConnectionSettings& settings) {
     const std::vector<std::string> seeds = liveSettings.seeds;
     auto session = session::startLive(std::move(liveSettings), [] {});
     if (!session) {
-        return engineText(session.error().phrase());
+        return translatePhrase(session.error().phrase());
     }
     m_session = *std::move(session);
     for (const std::string& seed : seeds) {
@@ -85,8 +85,8 @@ void ConnectionDoctor::cancel() {
     m_pendingCount = 0;
 }
 
-void ConnectionDoctor::drain() {
-    if (!m_session || !m_session->take(m_batch)) {
+void ConnectionDoctor::processSessionEvents() {
+    if (!m_session || !m_session->takeEvents(m_batch)) {
         return;
     }
     const int before = m_pendingCount;

@@ -35,7 +35,7 @@ Q_SIGNALS:
     void finished(const diagnosis::EndpointDiagnoses& findings);
 
 private:
-    void drain();
+    void processSessionEvents();
 
     QTimer m_timer;
     std::unique_ptr<session::Session> m_session;

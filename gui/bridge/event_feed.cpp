@@ -7,29 +7,29 @@
 
 namespace swimscope::gui {
 
-void EventFeed::fill(session::Session& session) {
-    if (!session.take(m_batch)) {
+void EventFeed::fetchEvents(session::Session& session) {
+    if (!session.takeEvents(m_fetched)) {
         return;
     }
-    events::expandBulkJoins(m_batch.records);
+    events::expandBulkJoins(m_fetched.records);
     m_ended = m_ended ||
-              std::any_of(m_batch.records.begin(), m_batch.records.end(),
+              std::any_of(m_fetched.records.begin(), m_fetched.records.end(),
                           [](const events::EventRecord& record) {
                               return record.observer == 0 &&
                                      std::holds_alternative<events::SessionEnded>(record.event);
                           });
     if (isEmpty()) {
         m_next = 0;
-        std::swap(m_records, m_batch.records);
+        std::swap(m_records, m_fetched.records);
     } else {
-        m_records.insert(m_records.end(), std::make_move_iterator(m_batch.records.begin()),
-                         std::make_move_iterator(m_batch.records.end()));
+        m_records.insert(m_records.end(), std::make_move_iterator(m_fetched.records.begin()),
+                         std::make_move_iterator(m_fetched.records.end()));
     }
 }
 
-std::vector<events::EventRecord> EventFeed::takeSlice() {
+std::vector<events::EventRecord> EventFeed::takeBatch() {
     const auto first = m_records.begin() + static_cast<std::ptrdiff_t>(m_next);
-    const std::size_t count = std::min(kSliceSize, m_records.size() - m_next);
+    const std::size_t count = std::min(kBatchSize, m_records.size() - m_next);
     m_next += count;
     return {std::make_move_iterator(first),
             std::make_move_iterator(first + static_cast<std::ptrdiff_t>(count))};

@@ -15,19 +15,19 @@ class EventFeed {
 public:
     /// Number of events per slice. The models process this many in a few tens of milliseconds. With
     /// smaller slices, most of the time would be spent repainting.
-    static constexpr std::size_t kSliceSize = 2000;
+    static constexpr std::size_t kBatchSize = 2000;
 
     /// Appends the events that the session has produced since the last call.
-    void fill(session::Session& session);
+    void fetchEvents(session::Session& session);
     bool isEmpty() const { return m_next == m_records.size(); }
     /// Returns true if the session's final event has been received. It may still be buffered.
     bool hasEnded() const { return m_ended; }
     /// Removes and returns up to kSliceSize of the oldest events.
-    std::vector<events::EventRecord> takeSlice();
+    std::vector<events::EventRecord> takeBatch();
     void clear() { *this = EventFeed(); }
 
 private:
-    events::EventBatch m_batch;
+    events::EventBatch m_fetched;
     std::vector<events::EventRecord> m_records;
     std::size_t m_next = 0;
     bool m_ended = false;

@@ -20,7 +20,7 @@ LabBridge::LabBridge(LabModel& model, QObject* parent) : QObject(parent), m_mode
     m_timer.setTimerType(Qt::PreciseTimer);
     m_timer.setInterval(kFrameMilliseconds);
     connect(&m_timer, &QTimer::timeout, this, &LabBridge::updateFrame);
-    connect(&model, &LabModel::requested, this, &LabBridge::submit);
+    connect(&model, &LabModel::commandRequested, this, &LabBridge::submit);
 }
 
 void LabBridge::attach(session::Lab& lab) {
@@ -48,7 +48,7 @@ void LabBridge::handleResult(const swim::CommandResult& result) {
         return;
     }
     if (!result.ok) {
-        m_model.reportError(engineText(result.text.phrase()));
+        m_model.reportError(translatePhrase(result.text.phrase()));
     }
     if (result.final) {
         m_pendingCommands.erase(result.id);
@@ -67,7 +67,7 @@ void LabBridge::save() {
 
 void LabBridge::submit(sim::LabCommand command) {
     if (m_lab != nullptr) {
-        m_pendingCommands.insert(m_lab->control(std::move(command)));
+        m_pendingCommands.insert(m_lab->submitLabCommand(std::move(command)));
     }
 }
 

@@ -28,7 +28,7 @@ void unescapeNodeName(session::SessionCommand& command) {
     std::visit(
         [](auto& which) {
             if constexpr (requires { which.node; }) {
-                which.node = TextFormat::rawName(TextFormat::text(which.node));
+                which.node = TextFormat::unescapeNodeName(TextFormat::text(which.node));
             }
         },
         command);
@@ -41,19 +41,19 @@ QString validateSettings(const ConnectionSettings& settings) {
         const auto mapped = toLabSettings(*settings.lab);
         const base::Status usable =
             mapped ? session::validateLab(*mapped) : base::Status(base::Error{mapped.error()});
-        return usable ? QString() : engineText(usable.error().phrase());
+        return usable ? QString() : translatePhrase(usable.error().phrase());
     }
     const auto mapped = toLiveSettings(settings);
     if (!mapped) {
-        return engineText(mapped.error().phrase());
+        return translatePhrase(mapped.error().phrase());
     }
     const auto checked = session::checkSettings(*mapped);
-    return checked ? QString() : engineText(checked.error().phrase());
+    return checked ? QString() : translatePhrase(checked.error().phrase());
 }
 
 /// Empty wake-up callback for the session. A timer polls for events instead, so a busy engine
 /// causes no more wake-ups than an idle one.
-void noWakeUp() {}
+void ignoreWakeUp() {}
 
 base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSettings& settings) {
     if (settings.lab) {
@@ -61,7 +61,7 @@ base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSe
         if (!mapped) {
             return base::Error{mapped.error()};
         }
-        auto lab = session::startLab(*std::move(mapped), noWakeUp);
+        auto lab = session::startLab(*std::move(mapped), ignoreWakeUp);
         if (!lab) {
             return base::Error{lab.error()};
         }
@@ -71,7 +71,7 @@ base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSe
     if (!mapped) {
         return base::Error{mapped.error()};
     }
-    return session::startLive(*std::move(mapped), noWakeUp);
+    return session::startLive(*std::move(mapped), ignoreWakeUp);
 }
 
 const char* contentType(bool text) {
@@ -84,20 +84,20 @@ SessionBridge::SessionBridge(QObject* parent) : SessionBridge(createSession, par
 
 SessionBridge::SessionBridge(SessionFactory factory, QObject* parent)
     : QObject(parent), m_factory(std::move(factory)) {
-    connect(&m_timer, &QTimer::timeout, this, &SessionBridge::drain);
+    connect(&m_timer, &QTimer::timeout, this, &SessionBridge::processSessionEvents);
     m_leaveTimer.setSingleShot(true);
     m_leaveTimer.setInterval(kLeaveMilliseconds);
     connect(&m_leaveTimer, &QTimer::timeout, this, &SessionBridge::shutdownAsync);
-    m_memberViews.setTaskExecutor(m_tasks.tasks());
+    m_memberViews.setTaskExecutor(m_tasks.executor());
     connect(&m_lab, &LabModel::frameChanged, this, [this] {
-        m_memberViews.applyLab(m_lab.sharedFrame());
+        m_memberViews.applyLabFrame(m_lab.sharedFrame());
         if (!m_lab.frame().nodes.empty()) {
             m_nodes.setLabTime(m_lab.frame().now);
         }
     });
     const auto nameOf = [this](events::ObserverId host) { return m_lab.nodeName(host); };
-    m_events.setObserverNames(nameOf);
-    m_messages.setObserverNames(nameOf);
+    m_events.setObserverNameResolver(nameOf);
+    m_messages.setObserverNameResolver(nameOf);
 }
 
 SessionBridge::~SessionBridge() {
@@ -145,7 +145,7 @@ QString SessionBridge::start(const ConnectionSettings& settings) {
     stop();
     if (m_active) {
         m_pendingSettings = settings;
-        finishIfDrained();
+        maybeFinishShutdown();
         return {};
     }
     return startSession(settings);
@@ -154,7 +154,7 @@ QString SessionBridge::start(const ConnectionSettings& settings) {
 QString SessionBridge::startSession(const ConnectionSettings& settings) {
     auto session = m_factory(settings);
     if (!session) {
-        return engineText(session.error().phrase());
+        return translatePhrase(session.error().phrase());
     }
     m_labBridge.reset();
     m_nodes.clear();
@@ -183,14 +183,14 @@ void SessionBridge::stop() {
     if (!isRunning()) {
         return;
     }
-    fillFeed();
+    fetchEvents();
     if (m_feed.hasEnded()) {
         // The session has already ended by itself.
         shutdownAsync();
         return;
     }
     const bool member =
-        m_status.connectionState().mode == AccessMode::Join && m_status.lab() == LabKind::None;
+        m_status.connectionState().mode == AccessMode::Join && m_status.labKind() == LabKind::None;
     if (!m_leaveRequested && member) {
         submit(session::LeaveCommand{});
     }
@@ -213,14 +213,14 @@ void SessionBridge::send(const OutgoingMessage& message) {
         submit(session::BroadcastCommand{std::move(payload), contentType(message.isText),
                                          message.envelope});
     } else {
-        submit(session::SendCommand{TextFormat::rawName(message.node), std::move(payload),
+        submit(session::SendCommand{TextFormat::unescapeNodeName(message.node), std::move(payload),
                                     contentType(message.isText), message.reliable,
                                     message.envelope});
     }
 }
 
 void SessionBridge::ping(const QString& node) {
-    submit(session::PingCommand{TextFormat::rawName(node)});
+    submit(session::PingCommand{TextFormat::unescapeNodeName(node)});
 }
 
 void SessionBridge::pollNow() {
@@ -235,12 +235,12 @@ void SessionBridge::setAccessMode(AccessMode mode) {
 
 void SessionBridge::acknowledge(const QStringList& nodes, bool acknowledged) {
     for (const QString& node : nodes) {
-        submit(session::AcknowledgeCommand{TextFormat::rawName(node), acknowledged});
+        submit(session::AcknowledgeCommand{TextFormat::unescapeNodeName(node), acknowledged});
     }
 }
 
 void SessionBridge::setDemoNodeRunning(const QString& node, bool running) {
-    const std::string name = TextFormat::rawName(node);
+    const std::string name = TextFormat::unescapeNodeName(node);
     submit(running ? session::SessionCommand(session::RestartNodeCommand{name})
                    : session::SessionCommand(session::KillNodeCommand{name}));
 }
@@ -256,7 +256,7 @@ void SessionBridge::submitLine(const QString& line) {
         m_console.add(ConsoleModel::Failure,
                       ConsoleModel::containsSecret(line)
                           ? tr("Invalid command. Run “help” for the syntax of the keys command.")
-                          : engineText(parsed.error().phrase()));
+                          : translatePhrase(parsed.error().phrase()));
     } else if (std::holds_alternative<session::HelpRequest>(*parsed)) {
         m_console.add(ConsoleModel::Output, TextFormat::text(session::helpText()));
     } else if (std::holds_alternative<session::QuitRequest>(*parsed)) {
@@ -311,14 +311,14 @@ swim::CommandId SessionBridge::submit(session::SessionCommand command) {
     return id;
 }
 
-void SessionBridge::drain() {
+void SessionBridge::processSessionEvents() {
     // During a leave, fetch new events even if the feed is not empty yet, so that the session's
     // final event is detected promptly.
     if (m_feed.isEmpty() || m_leaving) {
-        fillFeed();
+        fetchEvents();
     }
     if (!m_feed.isEmpty()) {
-        applyEvents(m_feed.takeSlice());
+        applyEvents(m_feed.takeBatch());
     }
     if (m_feed.hasEnded() && m_session) {
         shutdownAsync();
@@ -326,12 +326,12 @@ void SessionBridge::drain() {
     if (m_timer.isActive()) {
         m_timer.start(m_feed.isEmpty() ? kDrainMilliseconds : 0);
     }
-    finishIfDrained();
+    maybeFinishShutdown();
 }
 
-void SessionBridge::fillFeed() {
+void SessionBridge::fetchEvents() {
     if (m_session) {
-        m_feed.fill(*m_session);
+        m_feed.fetchEvents(*m_session);
     }
 }
 
@@ -371,7 +371,7 @@ void SessionBridge::printResult(const swim::CommandResult& result) {
     }
     if (!result.text.empty()) {
         m_console.add(result.ok ? ConsoleModel::Output : ConsoleModel::Failure,
-                      engineText(result.text.phrase()));
+                      translatePhrase(result.text.phrase()));
     }
     if (result.final) {
         m_consoleCommands.erase(result.id);
@@ -382,7 +382,7 @@ void SessionBridge::shutdownAsync() {
     m_leaveTimer.stop();
     m_labBridge.detach();
     m_leaving = false;
-    fillFeed();
+    fetchEvents();
     const auto notify = [this] {
         QMetaObject::invokeMethod(this, &SessionBridge::onShutdownFinished, Qt::QueuedConnection);
     };
@@ -404,16 +404,16 @@ void SessionBridge::onShutdownFinished() {
         m_shutdownThread.join();
     }
     Q_EMIT sessionDestroyed();
-    finishIfDrained();
+    maybeFinishShutdown();
 }
 
-void SessionBridge::finishIfDrained() {
+void SessionBridge::maybeFinishShutdown() {
     if (!m_active || !isIdle() || (!m_feed.isEmpty() && !m_pendingSettings)) {
         return;
     }
     m_active = false;
     m_timer.stop();
-    m_messages.abandonPending();
+    m_messages.markPendingAsUnknown();
     m_connectivity.abortMeasurement();
     // A session that ended by itself has already reported the reason.
     if (m_status.phase() != SessionStatus::Phase::Ended) {

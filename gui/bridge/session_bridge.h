@@ -100,8 +100,8 @@ Q_SIGNALS:
 private:
     QString startSession(const ConnectionSettings& settings);
     /// Fetches new events from the session and applies one slice.
-    void drain();
-    void fillFeed();
+    void processSessionEvents();
+    void fetchEvents();
     void applyEvents(const std::vector<events::EventRecord>& records);
     void handleEvent(const events::EventRecord& record);
     void printResult(const swim::CommandResult& result);
@@ -113,7 +113,7 @@ private:
     /// Emits stopped() and starts the next session if one is waiting. Does nothing until the old
     /// session is destroyed and its events have been applied. If a new session is waiting, the
     /// remaining events do not delay it.
-    void finishIfDrained();
+    void maybeFinishShutdown();
 
     NodeTableModel m_nodes;
     EventLogModel m_events;

@@ -102,7 +102,7 @@ base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& set
     return mapped;
 }
 
-bool actsAsServer(const ConnectionSettings& settings) {
+bool hasUnconfirmedServerRole(const ConnectionSettings& settings) {
     const auto mapped = toLiveSettings(settings);
     return mapped && mapped->mode == AccessMode::Join &&
            session::checkServerTags(*mapped, mapped->tags).has_value();
@@ -110,8 +110,8 @@ bool actsAsServer(const ConnectionSettings& settings) {
 
 QString joinWarning(const ConnectionSettings& settings) {
     const auto mapped = toLiveSettings(settings);
-    const auto warning = mapped ? session::catalogWarning(*mapped) : std::nullopt;
-    return warning ? engineText(*warning) : QString();
+    const auto warning = mapped ? session::consulCatalogWarning(*mapped) : std::nullopt;
+    return warning ? translatePhrase(*warning) : QString();
 }
 
 base::Result<session::LabSettings> toLabSettings(const LabRequest& request) {

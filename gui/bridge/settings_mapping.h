@@ -12,7 +12,7 @@ namespace swimscope::gui {
 base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& settings);
 /// Returns true if the tags would make peers treat the local node as a Consul or Nomad server and
 /// the user has not confirmed this role.
-bool actsAsServer(const ConnectionSettings& settings);
+bool hasUnconfirmedServerRole(const ConnectionSettings& settings);
 /// Returns a translated warning if Consul would register the local node in its catalog, or an empty
 /// string otherwise. See session::catalogWarning().
 QString joinWarning(const ConnectionSettings& settings);

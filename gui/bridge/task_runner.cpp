@@ -24,7 +24,7 @@ void TaskRunner::run(std::function<void()> job, std::function<void()> done) {
     m_wakeUp.notify_one();
 }
 
-TaskExecutor TaskRunner::tasks() {
+TaskExecutor TaskRunner::executor() {
     return [this](std::function<void()> job, std::function<void()> done) {
         run(std::move(job), std::move(done));
     };

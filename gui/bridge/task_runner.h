@@ -23,7 +23,7 @@ public:
     void run(std::function<void()> job, std::function<void()> done);
     /// Returns a function with which a model submits tasks. It must not be called after the runner
     /// is destroyed.
-    TaskExecutor tasks();
+    TaskExecutor executor();
 
 private:
     struct Task {

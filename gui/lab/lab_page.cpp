@@ -42,11 +42,11 @@ LabPage::LabPage(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     setObjectName(QStringLiteral("labPage"));
     m_stack = new QStackedWidget(this);
     m_stack->setObjectName(QStringLiteral("labStack"));
-    m_errorLabel = makeLabel(this, QStringLiteral("labProblem"), TypeRole::Small, "error");
+    m_errorLabel = makeLabel(this, QStringLiteral("labProblem"), FontRole::Small, "error");
     m_errorLabel->setWordWrap(true);
     m_errorLabel->setContentsMargins(12, 4, 12, 4);
     m_errorLabel->hide();
-    m_endedLabel = makeLabel(this, QStringLiteral("labFinished"), TypeRole::Small, "secondary");
+    m_endedLabel = makeLabel(this, QStringLiteral("labFinished"), FontRole::Small, "secondary");
     m_endedLabel->setWordWrap(true);
     m_endedLabel->setContentsMargins(12, 4, 12, 4);
     m_endedLabel->hide();
@@ -68,11 +68,11 @@ LabPage::LabPage(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     auto* column = makeColumn(this);
     column->addLayout(upper, 1);
     column->addWidget(new TimeBar(model, this));
-    connect(&model, &LabModel::nodesChanged, this, &LabPage::fillViewpoints);
+    connect(&model, &LabModel::nodesChanged, this, &LabPage::populateViewpoints);
     connect(&model, &LabModel::frameChanged, this, &LabPage::onFrame);
     connect(&model, &LabModel::requestFailed, this, &LabPage::showError);
     // Any new command makes the previous error message obsolete.
-    connect(&model, &LabModel::requested, this, [this] { showError({}); });
+    connect(&model, &LabModel::commandRequested, this, [this] { showError({}); });
     onLanguageChange(*this, [this] {
         showError({});
         retranslate();
@@ -99,10 +99,10 @@ void LabPage::makeSidePanel() {
         m_sideButton->setChecked(open || m_sideButton->isChecked());
         updateLayout();
     });
-    connect(&m_model, &LabModel::selectionChanged, this, &LabPage::onSelection);
+    connect(&m_model, &LabModel::selectionChanged, this, &LabPage::onSelectionChanged);
     // When the lesson advances, show the lesson card again in place of the node details.
     connect(m_lesson, &LessonCard::stepChanged, this, [this] {
-        m_nodeOverLesson = false;
+        m_nodePanelReplacesLesson = false;
         updateLayout();
     });
     connect(&m_lesson->cues(), &LessonCues::viewRequested, this,
@@ -114,8 +114,8 @@ void LabPage::makeSidePanel() {
             });
 }
 
-void LabPage::onSelection() {
-    m_nodeOverLesson = m_model.current() != sim::kNoHost;
+void LabPage::onSelectionChanged() {
+    m_nodePanelReplacesLesson = m_model.currentHost() != sim::kNoHost;
     updateLayout();
 }
 
@@ -125,7 +125,7 @@ void LabPage::updateLayout() {
     moveLesson(hasSide && m_lesson->hasLesson() && height() < scaled(kMinHeightForLesson));
     m_sideButton->setVisible(hasSide && !isWide && !m_lessonAtSide);
     m_side->setVisible(hasSide && (isWide || m_lessonAtSide || m_sideButton->isChecked()));
-    const bool lesson = m_lessonAtSide && !m_nodeOverLesson;
+    const bool lesson = m_lessonAtSide && !m_nodePanelReplacesLesson;
     m_lessonSide->setVisible(lesson && !m_messageOpen);
     m_node->setVisible(!lesson && !m_messageOpen);
 }
@@ -182,7 +182,7 @@ QWidget* LabPage::makeView(View view) {
 QWidget* LabPage::makeHeader() {
     QFrame* head = makePanel(this, QStringLiteral("labHead"), "chrome");
     setScaledHeight(*head, kPageHeaderHeight);
-    m_tabs = makeSegments(head, QStringLiteral("labTab"), ViewCount);
+    m_tabs = makeSegmentButtons(head, QStringLiteral("labTab"), ViewCount);
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(12, 4, 12, 4);
     row->setSpacing(0);
@@ -192,7 +192,7 @@ QWidget* LabPage::makeHeader() {
                 [this, view] { setView(static_cast<View>(view)); });
     }
     m_viewpointLabel =
-        makeLabel(head, QStringLiteral("labViewpointLabel"), TypeRole::Body, "secondary");
+        makeLabel(head, QStringLiteral("labViewpointLabel"), FontRole::Body, "secondary");
     m_viewpoint = makeNodeComboBox(head, QStringLiteral("labViewpoint"));
     m_viewpointLabel->setBuddy(m_viewpoint);
     row->addSpacing(10);
@@ -223,7 +223,7 @@ QWidget& LabPage::currentView() const {
     return *m_stack->currentWidget();
 }
 
-void LabPage::fillViewpoints() {
+void LabPage::populateViewpoints() {
     const QSignalBlocker blocker(m_viewpoint);
     m_viewpoint->clear();
     m_viewpoint->addItem(tr("All nodes"), sim::kNoHost);
@@ -234,7 +234,7 @@ void LabPage::fillViewpoints() {
 }
 
 void LabPage::chooseViewpoint(int row) {
-    m_model.request(sim::SetViewpoint{m_viewpoint->itemData(row).toUInt()});
+    m_model.requestCommand(sim::SetViewpoint{m_viewpoint->itemData(row).toUInt()});
 }
 
 void LabPage::onFrame() {

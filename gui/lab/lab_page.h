@@ -48,8 +48,8 @@ private:
     /// details replace the card there.
     void updateLayout();
     void moveLesson(bool toSide);
-    void onSelection();
-    void fillViewpoints();
+    void onSelectionChanged();
+    void populateViewpoints();
     void chooseViewpoint(int row);
     void onFrame();
     void showError(const QString& message);
@@ -72,7 +72,7 @@ private:
     LessonCard* m_lesson;
     QScrollArea* m_lessonSide;
     bool m_lessonAtSide = false;
-    bool m_nodeOverLesson = false;
+    bool m_nodePanelReplacesLesson = false;
     bool m_messageOpen = false;
 };
 

@@ -32,7 +32,7 @@ DiagnosisPanel::DiagnosisPanel(QWidget* parent) : QFrame(parent) {
     auto* header = new QFrame(this);
     header->setObjectName(QStringLiteral("verdictHead"));
     m_glyph = new GlyphLabel(Glyph::Info, 18, header);
-    m_summary = makeLabel(header, QStringLiteral("verdictMessage"), TypeRole::Heading);
+    m_summary = makeLabel(header, QStringLiteral("verdictMessage"), FontRole::Heading);
     m_advice = makeLabel(header, QStringLiteral("verdictFix"));
     makeSelectable(*m_summary);
     makeSelectable(*m_advice);
@@ -42,15 +42,15 @@ DiagnosisPanel::DiagnosisPanel(QWidget* parent) : QFrame(parent) {
     textLayout->addWidget(m_summary);
     textLayout->addWidget(m_advice);
     textLayout->addWidget(m_toggle, 0, Qt::AlignLeft);
-    m_actions = new QHBoxLayout;
-    m_actions->setSpacing(8);
+    m_buttonLayout = new QHBoxLayout;
+    m_buttonLayout->setSpacing(8);
     auto* line = new QHBoxLayout(header);
     line->setContentsMargins(12, 8, 12, 8);
     line->setSpacing(12);
     line->addWidget(m_glyph, 0, Qt::AlignTop);
     line->addLayout(textLayout, 1);
-    line->addLayout(m_actions);
-    line->setAlignment(m_actions, Qt::AlignTop);
+    line->addLayout(m_buttonLayout);
+    line->setAlignment(m_buttonLayout, Qt::AlignTop);
     m_body = makePanel(this, QStringLiteral("verdictBody"), "verdictBody");
     auto* grid = new QGridLayout(m_body);
     grid->setContentsMargins(12, 8, 12, 8);
@@ -58,10 +58,10 @@ DiagnosisPanel::DiagnosisPanel(QWidget* parent) : QFrame(parent) {
     grid->setVerticalSpacing(6);
     grid->setColumnStretch(1, 1);
     m_evidenceName =
-        makeLabel(m_body, QStringLiteral("verdictSeenName"), TypeRole::Small, "secondary");
+        makeLabel(m_body, QStringLiteral("verdictSeenName"), FontRole::Small, "secondary");
     m_evidence = makeValueLabel("verdictEvidence", false);
     m_bytesName =
-        makeLabel(m_body, QStringLiteral("verdictBytesName"), TypeRole::Small, "secondary");
+        makeLabel(m_body, QStringLiteral("verdictBytesName"), FontRole::Small, "secondary");
     m_bytes = makeValueLabel("verdictBytes", true);
     grid->addWidget(m_evidenceName, 0, 0, Qt::AlignTop);
     grid->addWidget(m_evidence, 0, 1);
@@ -75,21 +75,21 @@ DiagnosisPanel::DiagnosisPanel(QWidget* parent) : QFrame(parent) {
     connect(m_toggle, &QPushButton::clicked, this,
             [this] { setEvidenceVisible(!m_evidenceVisible); });
     onLanguageChange(*this, [this] {
-        m_diagnosis ? showFinding(diagnosis::EndpointDiagnosis(*m_diagnosis)) : refresh();
+        m_diagnosis ? showDiagnosis(diagnosis::EndpointDiagnosis(*m_diagnosis)) : refresh();
     });
 }
 
 QLabel* DiagnosisPanel::makeValueLabel(const char* name, bool bytes) {
     QLabel* label =
-        makeLabel(m_body, QLatin1String(name), bytes ? TypeRole::Mono : TypeRole::Small);
+        makeLabel(m_body, QLatin1String(name), bytes ? FontRole::Mono : FontRole::Small);
     makeSelectable(*label);
     return label;
 }
 
-void DiagnosisPanel::showFinding(const diagnosis::EndpointDiagnosis& finding) {
-    const QString summary = engineText(finding.text);
+void DiagnosisPanel::showDiagnosis(const diagnosis::EndpointDiagnosis& finding) {
+    const QString summary = translatePhrase(finding.text);
     const bool joins = finding.inbound != diagnosis::InboundStatus::Closed;
-    if (finding.healthy() && joins) {
+    if (finding.isHealthy() && joins) {
         showSummary(int(Glyph::Ok), "ok", summary);
     } else if (finding.responds) {
         showSummary(int(Glyph::Warning), "warning", summary);
@@ -97,11 +97,11 @@ void DiagnosisPanel::showFinding(const diagnosis::EndpointDiagnosis& finding) {
         showSummary(int(Glyph::Error), "error", summary);
     }
     m_diagnosis = finding;
-    QStringList rest{engineText(finding.joinAdvice), engineText(finding.advice)};
+    QStringList rest{translatePhrase(finding.joinAdvice), translatePhrase(finding.advice)};
     rest.removeAll(QString());
     m_advice->setText(rest.join(QLatin1Char('\n')));
     m_advice->setVisible(!rest.isEmpty());
-    m_evidence->setText(engineText(finding.evidence).join(QLatin1Char('\n')));
+    m_evidence->setText(translatePhrase(finding.evidence).join(QLatin1Char('\n')));
     m_bytes->setText(TextFormat::hex(finding.bytes, kMaxDumpBytes));
     m_hasEvidence = !finding.evidence.empty() || !finding.bytes.empty();
     setAccessibleDescription(m_advice->text());

@@ -20,7 +20,7 @@ class DiagnosisPanel final : public QFrame {
 
 public:
     explicit DiagnosisPanel(QWidget* parent = nullptr);
-    void showFinding(const diagnosis::EndpointDiagnosis& finding);
+    void showDiagnosis(const diagnosis::EndpointDiagnosis& finding);
     /// Shows only a progress message, while the diagnosis is running.
     void showProgress(const QString& summary);
     /// Shows only the error that aborted the diagnosis.
@@ -28,7 +28,7 @@ public:
     /// Expands or collapses the evidence. The user can toggle it with a button.
     void setEvidenceVisible(bool visible);
     /// Returns the layout for buttons to the right of the summary.
-    QHBoxLayout& actions() { return *m_actions; }
+    QHBoxLayout& buttonLayout() { return *m_buttonLayout; }
 
 private:
     void showSummary(int glyph, const char* banner, const QString& summary);
@@ -38,7 +38,7 @@ private:
     GlyphLabel* m_glyph;
     QLabel* m_summary;
     QLabel* m_advice;
-    QHBoxLayout* m_actions;
+    QHBoxLayout* m_buttonLayout;
     QPushButton* m_toggle;
     QFrame* m_body;
     QLabel* m_evidenceName;

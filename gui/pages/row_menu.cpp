@@ -68,7 +68,7 @@ void RowMenu::attach(QAbstractScrollArea& view, TablePage& page, SideBar::View p
 
 void RowMenu::copyRows(const TablePage& page, CopyFormat format) {
     const QString text = format == CopyFormat::Json
-                             ? toJson(page.plainRows(TablePage::Rows::Selected))
+                             ? toJson(page.exportRows(TablePage::RowScope::Selected))
                              : page.selectedText();
     if (!text.isEmpty()) {
         QGuiApplication::clipboard()->setText(text);
@@ -77,7 +77,7 @@ void RowMenu::copyRows(const TablePage& page, CopyFormat format) {
 
 void RowMenu::open(QAbstractScrollArea& view, TablePage& page, SideBar::View pageId,
                    const QPoint& at) {
-    if (page.plainRows(TablePage::Rows::Selected).count == 0) {
+    if (page.exportRows(TablePage::RowScope::Selected).count == 0) {
         return;
     }
     QMenu menu(&view);
@@ -97,7 +97,7 @@ void RowMenu::open(QAbstractScrollArea& view, TablePage& page, SideBar::View pag
         menu.addAction(tr("and %n more", nullptr, static_cast<int>(members.size() - kMaxMenuNodes)))
             ->setEnabled(false);
     }
-    addAcknowledgeActions(menu, page.selectedMembers());
+    addAcknowledgeActions(menu, page.selectedNodes());
     menu.addSeparator();
     addRowActions(menu, page);
     const QRect inside = view.viewport()->rect();
@@ -132,7 +132,7 @@ void RowMenu::addNodeActions(QMenu& menu, const QString& member, SideBar::View p
     setDisabledReason(
         *menu.addAction(icon(QStringLiteral("copy")), tr("Copy &address"), this,
                         [address] { QGuiApplication::clipboard()->setText(address); }),
-        unknown.isEmpty() && address.isEmpty() ? noAddressReason() : unknown);
+        unknown.isEmpty() && address.isEmpty() ? unknownAddressMessage() : unknown);
     menu.addSeparator();
     add("send", tr("P&ing now"), &RowMenu::pingRequested,
         node ? pingDisabledReason(*node) : QString());
@@ -160,7 +160,7 @@ void RowMenu::addAcknowledgeActions(QMenu& menu, const QStringList& members) {
             icon(acknowledge ? QStringLiteral("check") : QStringLiteral("undo")),
             acknowledge ? tr("Ackn&owledge") : tr("&Undo acknowledgment"), this,
             [this, nodes, acknowledge] { Q_EMIT acknowledgeRequested(nodes, acknowledge); });
-        action->setToolTip(acknowledgeTip());
+        action->setToolTip(acknowledgeToolTip());
     }
 }
 
@@ -168,10 +168,10 @@ void RowMenu::updateAcknowledgeButton(QAbstractButton& button, const DeadNodes& 
     button.setVisible(!nodes.names.isEmpty());
     button.setText(nodes.acknowledged ? tr("Undo acknowledgment") : tr("Acknowledge"));
     button.setAccessibleName(button.text());
-    button.setToolTip(acknowledgeTip());
+    button.setToolTip(acknowledgeToolTip());
 }
 
-QString RowMenu::acknowledgeTip() {
+QString RowMenu::acknowledgeToolTip() {
     return tr("An acknowledged node is still shown as dead but no longer triggers alerts.");
 }
 
@@ -181,7 +181,7 @@ void RowMenu::addRowActions(QMenu& menu, TablePage& page) const {
             menu.addAction(icon(QStringLiteral("filter")),
                            term->isEmpty() ? tr("&Filter by this value")
                                            : tr("&Filter by %1").arg(menuText(menu, *term)),
-                           this, [&page, term = *term] { page.filterBy(term); });
+                           this, [&page, term = *term] { page.addFilterTerm(term); });
         setDisabledReason(
             *filter, term->isEmpty() ? tr("This value cannot be used as a filter") : QString());
         if (!term->isEmpty()) {
@@ -193,7 +193,7 @@ void RowMenu::addRowActions(QMenu& menu, TablePage& page) const {
     menu.addAction(tr("Copy rows as &JSON"), this, [&page] { copyRows(page, CopyFormat::Json); });
 }
 
-QString RowMenu::noAddressReason() {
+QString RowMenu::unknownAddressMessage() {
     return tr("The node's address is unknown");
 }
 
@@ -209,14 +209,14 @@ QString RowMenu::noSessionReason() const {
 }
 
 QString RowMenu::fetchDisabledReason(const NodeRecord& node) const {
-    return m_status.lab() != LabKind::None
+    return m_status.labKind() != LabKind::None
                ? tr("Not needed in a lab, where all member lists are always shown")
-           : node.address.isEmpty() ? noAddressReason()
+           : node.address.isEmpty() ? unknownAddressMessage()
                                     : noSessionReason();
 }
 
 QString RowMenu::pingDisabledReason(const NodeRecord& node) const {
-    return m_status.lab() == LabKind::Simulation
+    return m_status.labKind() == LabKind::Simulation
                ? tr("Manual pings are not available in a simulation")
                : messageDisabledReason(node);
 }

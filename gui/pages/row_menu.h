@@ -58,9 +58,9 @@ private:
     /// Adds the Acknowledge action if `members` includes unacknowledged dead nodes. Adds the Undo
     /// acknowledgment action if it includes acknowledged dead nodes.
     void addAcknowledgeActions(QMenu& menu, const QStringList& members);
-    static QString acknowledgeTip();
+    static QString acknowledgeToolTip();
     void addRowActions(QMenu& menu, TablePage& page) const;
-    static QString noAddressReason();
+    static QString unknownAddressMessage();
     QString noSessionReason() const;
     /// Each returns why the action is unavailable for `node`, or an empty string if it is
     /// available.

@@ -8,8 +8,8 @@
 
 namespace swimscope::gui {
 
-QList<int> rowIndexes(const QAbstractItemView& view, TablePage::Rows which) {
-    if (which == TablePage::Rows::Visible) {
+QList<int> rowIndexes(const QAbstractItemView& view, TablePage::RowScope which) {
+    if (which == TablePage::RowScope::Visible) {
         return allRows(view.model()->rowCount());
     }
     QList<int> rows;
@@ -20,11 +20,11 @@ QList<int> rowIndexes(const QAbstractItemView& view, TablePage::Rows which) {
     return rows;
 }
 
-QList<int> rowIndexes(const MatrixView& matrix, TablePage::Rows which) {
+QList<int> rowIndexes(const MatrixView& matrix, TablePage::RowScope which) {
     const int selected = matrix.selectedRow();
-    return which == TablePage::Rows::Visible ? allRows(matrix.rowCount())
-           : selected < 0                    ? QList<int>()
-                                             : QList<int>{selected};
+    return which == TablePage::RowScope::Visible ? allRows(matrix.rowCount())
+           : selected < 0                        ? QList<int>()
+                                                 : QList<int>{selected};
 }
 
 QStringList selectedCellNodes(const MatrixView& matrix) {

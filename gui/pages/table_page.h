@@ -14,7 +14,7 @@ class MatrixView;
 /// Interface of a page whose rows can be copied, exported and used in a context menu.
 class TablePage {
 public:
-    enum class Rows { Visible, Selected };
+    enum class RowScope { Visible, Selected };
     /// The nodes and the filter term that the current row or cell refers to.
     struct RowContext {
         /// Node names as displayed. Observers and other reporting nodes come last.
@@ -26,19 +26,19 @@ public:
 
     virtual ~TablePage() = default;
     /// Returns the visible or selected rows as plain data, in display order.
-    virtual ExportTable plainRows(Rows which) const = 0;
+    virtual ExportTable exportRows(RowScope which) const = 0;
     virtual RowContext rowContext() const = 0;
     /// Returns the nodes that the selected rows refer to.
-    virtual QStringList selectedMembers() const { return rowContext().members; }
+    virtual QStringList selectedNodes() const { return rowContext().members; }
     /// Narrows the page's filter to rows that also match the given term.
-    virtual void filterBy(const QString&) {}
+    virtual void addFilterTerm(const QString&) {}
     /// Returns the selected rows as text for the clipboard.
-    virtual QString selectedText() const { return toTsv(plainRows(Rows::Selected)); }
+    virtual QString selectedText() const { return toTsv(exportRows(RowScope::Selected)); }
 };
 
 /// Returns the indexes of a view's visible or selected rows, in ascending order.
-QList<int> rowIndexes(const QAbstractItemView& view, TablePage::Rows which);
-QList<int> rowIndexes(const MatrixView& matrix, TablePage::Rows which);
+QList<int> rowIndexes(const QAbstractItemView& view, TablePage::RowScope which);
+QList<int> rowIndexes(const MatrixView& matrix, TablePage::RowScope which);
 /// Returns the names of the selected cell's row and column, without duplicates.
 QStringList selectedCellNodes(const MatrixView& matrix);
 /// Returns the indexes 0 to `count` - 1.

@@ -36,7 +36,7 @@ public:
 
     AccessibleItem(Widget& widget, Key key) : m_widget(&widget), m_key(key) {}
 
-    bool isValid() const override { return m_widget && Items::has(*m_widget, m_key); }
+    bool isValid() const override { return m_widget && Items::contains(*m_widget, m_key); }
     QObject* object() const override { return nullptr; }
     QAccessibleInterface* parent() const override {
         return m_widget ? QAccessible::queryAccessibleInterface(m_widget) : nullptr;
@@ -59,7 +59,7 @@ public:
             state.selectable = true;
             state.focusable = true;
             state.readOnly = true;
-            Items::mark(*m_widget, m_key, state);
+            Items::fillState(*m_widget, m_key, state);
         }
         return state;
     }

@@ -33,9 +33,9 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
     auto* textLayout = new QVBoxLayout;
     textLayout->setSpacing(8);
     textLayout->addWidget(setWrappedText(
-        makeLabel(this, QStringLiteral("confirmMessage"), TypeRole::Title), question.message));
+        makeLabel(this, QStringLiteral("confirmMessage"), FontRole::Title), question.message));
     textLayout->addWidget(setWrappedText(
-        makeLabel(this, QStringLiteral("confirmDetail"), TypeRole::Body, "secondary"),
+        makeLabel(this, QStringLiteral("confirmDetail"), FontRole::Body, "secondary"),
         question.detail));
     auto* cancel = makeButton(this, QStringLiteral("confirmCancel"));
     cancel->setText(tr("Cancel"));
@@ -44,7 +44,7 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
     if (!question.requiredInput.isEmpty()) {
         const QString request = tr("Type %1 to confirm").arg(question.requiredInput);
         textLayout->addWidget(setWrappedText(
-            makeLabel(this, QStringLiteral("confirmTypeLabel"), TypeRole::Body), request));
+            makeLabel(this, QStringLiteral("confirmTypeLabel"), FontRole::Body), request));
         m_input = new QLineEdit(this);
         m_input->setObjectName(QStringLiteral("confirmTyped"));
         m_input->setAccessibleName(request);

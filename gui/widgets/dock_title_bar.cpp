@@ -19,7 +19,7 @@ DockTitleBar::DockTitleBar(QDockWidget* dock) : QFrame(dock), m_dock(dock) {
     setObjectName(dock->objectName() + QStringLiteral("Title"));
     setProperty("panel", QStringLiteral("dockTitle"));
     setScaledHeight(*this, kTitleHeight);
-    m_title = makeLabel(this, QStringLiteral("dockTitleText"), TypeRole::Heading);
+    m_title = makeLabel(this, QStringLiteral("dockTitleText"), FontRole::Heading);
     m_float = makeIconButton(this, QStringLiteral("dockFloatButton"), QStringLiteral("float"));
     m_close = makeIconButton(this, QStringLiteral("dockCloseButton"), QStringLiteral("close"));
     auto* row = new QHBoxLayout(this);

@@ -16,7 +16,7 @@ PropertyGrid::PropertyGrid(QWidget* parent, const QString& objectName, const QSt
     grid->setVerticalSpacing(4);
     grid->setColumnStretch(1, 1);
     for (const QString& rowName : rowNames) {
-        auto* name = makeLabel(this, rowName + QStringLiteral("Name"), TypeRole::Body, "secondary");
+        auto* name = makeLabel(this, rowName + QStringLiteral("Name"), FontRole::Body, "secondary");
         auto* value = makeLabel(this, rowName);
         value->setWordWrap(true);
         value->setTextInteractionFlags(Qt::TextSelectableByMouse);

@@ -159,10 +159,10 @@ void addClearButton(QLineEdit& field) {
     QObject::connect(clear, &QAction::triggered, &field, &QLineEdit::clear);
 }
 
-QLabel* makeLabel(QWidget* parent, const QString& objectName, TypeRole role, const char* tone) {
+QLabel* makeLabel(QWidget* parent, const QString& objectName, FontRole role, const char* tone) {
     auto* label = new QLabel(parent);
     label->setObjectName(objectName);
-    label->setFont(typeFont(role));
+    label->setFont(fontForRole(role));
     label->setTextFormat(Qt::PlainText);
     if (tone != nullptr) {
         label->setProperty("tone", QLatin1String(tone));
@@ -204,7 +204,7 @@ QComboBox* makeNodeComboBox(QWidget* parent, const QString& objectName) {
     return choice;
 }
 
-QList<QToolButton*> makeSegments(QWidget* parent, const QString& objectName, int count) {
+QList<QToolButton*> makeSegmentButtons(QWidget* parent, const QString& objectName, int count) {
     auto* group = new QButtonGroup(parent);
     QList<QToolButton*> buttons;
     for (int i = 0; i < count; ++i) {
@@ -253,7 +253,7 @@ QVBoxLayout* makeColumn(QWidget* parent) {
 EmptyPage makeEmptyPage(QWidget* parent, const QString& name, const QString& buttonName,
                         const QString& iconName) {
     QFrame* page = makePanel(parent, name + QStringLiteral("EmptyPage"), "surface");
-    QLabel* reason = makeLabel(page, name + QStringLiteral("Empty"), TypeRole::Body, "secondary");
+    QLabel* reason = makeLabel(page, name + QStringLiteral("Empty"), FontRole::Body, "secondary");
     reason->setWordWrap(true);
     QPushButton* button = makeButton(page, buttonName, "primary", iconName);
     auto* column = new QVBoxLayout(page);
@@ -265,8 +265,8 @@ EmptyPage makeEmptyPage(QWidget* parent, const QString& name, const QString& but
     return {page, reason, button};
 }
 
-QLabel* makeEmptyNote(QAbstractScrollArea& view, const QString& objectName) {
-    QLabel* note = makeLabel(view.viewport(), objectName, TypeRole::Body, "secondary");
+QLabel* makePlaceholderLabel(QAbstractScrollArea& view, const QString& objectName) {
+    QLabel* note = makeLabel(view.viewport(), objectName, FontRole::Body, "secondary");
     note->setWordWrap(true);
     auto* column = new QVBoxLayout(view.viewport());
     column->setContentsMargins(8, 6, 8, 6);

@@ -40,7 +40,7 @@ void setWidgetNames(QWidget& widget, const QString& objectName, const QString& a
 /// Adds a clear button to the field. Qt's built-in clear button is avoided because it searches the
 /// desktop's icon themes, which takes 5% of the startup time.
 void addClearButton(QLineEdit& field);
-QLabel* makeLabel(QWidget* parent, const QString& objectName, TypeRole role = TypeRole::Body,
+QLabel* makeLabel(QWidget* parent, const QString& objectName, FontRole role = FontRole::Body,
                   const char* tone = nullptr);
 QPushButton* makeButton(QWidget* parent, const QString& objectName, const char* kind = nullptr,
                         const QString& iconName = {});
@@ -49,7 +49,7 @@ QToolButton* makeIconButton(QWidget* parent, const QString& objectName, const QS
 /// Creates a combo box for node names. It grows as nodes are added, up to a maximum width.
 QComboBox* makeNodeComboBox(QWidget* parent, const QString& objectName);
 /// Creates the mutually exclusive buttons of a segmented control.
-QList<QToolButton*> makeSegments(QWidget* parent, const QString& objectName, int count);
+QList<QToolButton*> makeSegmentButtons(QWidget* parent, const QString& objectName, int count);
 /// Creates a frame whose background and border come from the style sheet.
 QFrame* makePanel(QWidget* parent, const QString& objectName, const char* panel);
 QFrame* makeHairline(QWidget* parent);
@@ -66,7 +66,7 @@ struct EmptyPage {
 EmptyPage makeEmptyPage(QWidget* parent, const QString& name, const QString& buttonName,
                         const QString& iconName);
 /// Creates a label in the view's viewport that explains why the view is empty.
-QLabel* makeEmptyNote(QAbstractScrollArea& view, const QString& objectName);
+QLabel* makePlaceholderLabel(QAbstractScrollArea& view, const QString& objectName);
 /// Creates a transparent scroll area that scrolls only vertically and does not accept focus. `body`
 /// is made transparent too, but a widget that is set later with setWidget() is not.
 QScrollArea* makeScrollArea(QWidget* parent, const QString& objectName, QWidget* body = nullptr);

@@ -23,7 +23,7 @@ wire::Alive aliveNamed(std::string_view name) {
 }
 
 /// Returns enough alive messages to fill one gossip packet.
-std::vector<base::Bytes> gossip() {
+std::vector<base::Bytes> makeGossipMessages() {
     std::vector<base::Bytes> messages;
     for (std::size_t total = 0; total < 1250; total += messages.back().size()) {
         const std::string name = "node-" + std::to_string(1000 + messages.size());
@@ -41,7 +41,7 @@ wire::Security securityWithKey() {
 }
 
 base::Bytes packet(const wire::Security& security, bool compress, bool crc) {
-    const std::vector<base::Bytes> messages = gossip();
+    const std::vector<base::Bytes> messages = makeGossipMessages();
     const std::vector<base::BytesView> views(messages.begin(), messages.end());
     wire::PacketOptions options;
     options.compress = compress;
@@ -117,7 +117,7 @@ BENCHMARK_CAPTURE(decodePacket, aes_crc_lzw, true, true, true);
 
 void encodePacket(benchmark::State& state, bool encrypt, bool compress, bool crc) {
     const wire::Security security = encrypt ? securityWithKey() : wire::Security{};
-    const std::vector<base::Bytes> messages = gossip();
+    const std::vector<base::Bytes> messages = makeGossipMessages();
     const std::vector<base::BytesView> views(messages.begin(), messages.end());
     wire::PacketOptions options;
     options.compress = compress;

@@ -26,7 +26,7 @@ base::Endpoint memberAddress(std::size_t number) {
             7946};
 }
 
-std::vector<wire::IdentityRef> records(std::size_t members = kMembers) {
+std::vector<wire::IdentityRef> makeIdentities(std::size_t members = kMembers) {
     std::vector<wire::IdentityRef> all;
     for (std::size_t i = 0; i < members; ++i) {
         all.push_back(
@@ -60,7 +60,7 @@ void fill(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef>& a
 }
 
 void HandleViewWithTenChanges(benchmark::State& state) {
-    const auto all = records();
+    const auto all = makeIdentities();
     diagnosis::Analyzer analyzer;
     fill(analyzer, all);
     const poller::PollerEvent tables[] = {makeFetchEvent(all, 5, 1), makeFetchEvent(all, 5, 2)};
@@ -72,7 +72,7 @@ void HandleViewWithTenChanges(benchmark::State& state) {
 BENCHMARK(HandleViewWithTenChanges)->Unit(benchmark::kMicrosecond);
 
 void EvaluateAfterOneView(benchmark::State& state) {
-    const auto all = records();
+    const auto all = makeIdentities();
     diagnosis::Analyzer analyzer;
     fill(analyzer, all);
     const poller::PollerEvent tables[] = {makeFetchEvent(all, 5, 1), makeFetchEvent(all, 5, 2)};
@@ -86,7 +86,7 @@ BENCHMARK(EvaluateAfterOneView)->Unit(benchmark::kMillisecond);
 
 /// Ten members are reported dead by all observers.
 void EvaluateWithTenDead(benchmark::State& state) {
-    const auto all = records();
+    const auto all = makeIdentities();
     diagnosis::Analyzer analyzer;
     fill(analyzer, all, poller::ReportedState::Dead);
     const poller::PollerEvent tables[] = {makeFetchEvent(all, 5, 1, poller::ReportedState::Dead),
@@ -101,7 +101,7 @@ BENCHMARK(EvaluateWithTenDead)->Unit(benchmark::kMillisecond);
 
 /// The cluster is partitioned into two halves.
 void EvaluatePartition(benchmark::State& state) {
-    const auto all = records();
+    const auto all = makeIdentities();
     diagnosis::Analyzer analyzer;
     for (std::size_t observer = 0; observer < kMembers; ++observer) {
         const poller::FetchSucceeded whole = makeFetchEvent(all, observer, 0);
@@ -122,7 +122,7 @@ void EvaluatePartition(benchmark::State& state) {
 BENCHMARK(EvaluatePartition)->Unit(benchmark::kMillisecond);
 
 /// Feeds the analyzer only the local node's member list, plus 200 failed fetches.
-void joinMany(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef>& all) {
+void populateAnalyzer(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef>& all) {
     analyzer.setLocalName(memberName(0));
     poller::PollProgress round;
     round.done = true;
@@ -139,19 +139,19 @@ void joinMany(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef
 }
 
 void EvaluateFiftyThousandNew(benchmark::State& state) {
-    const auto all = records(kMany);
+    const auto all = makeIdentities(kMany);
     for (auto _ : state) {
         diagnosis::Analyzer analyzer;
-        joinMany(analyzer, all);
+        populateAnalyzer(analyzer, all);
         benchmark::DoNotOptimize(analyzer.evaluate(base::Instant{} + 5s));
     }
 }
 BENCHMARK(EvaluateFiftyThousandNew)->Unit(benchmark::kMillisecond);
 
 void EvaluateFiftyThousandAgain(benchmark::State& state) {
-    const auto all = records(kMany);
+    const auto all = makeIdentities(kMany);
     diagnosis::Analyzer analyzer;
-    joinMany(analyzer, all);
+    populateAnalyzer(analyzer, all);
     base::Instant now = base::Instant{} + 5s;
     for (auto _ : state) {
         now += 2s;

@@ -24,14 +24,14 @@ void scheduleAndPop(benchmark::State& state) {
     sim::Scheduler scheduler;
     base::Random random(1);
     const auto soon = [&random] {
-        return base::Duration(static_cast<std::int64_t>(random.below(1'000'000'000)));
+        return base::Duration(static_cast<std::int64_t>(random.nextBelow(1'000'000'000)));
     };
     for (std::int64_t i = 0; i < state.range(0); ++i) {
-        scheduler.schedule(base::Instant(soon()), sim::ScheduledKind::Deadline, 1);
+        scheduler.schedule(base::Instant(soon()), sim::ScheduledEventKind::Deadline, 1);
     }
     for (auto unused : state) {
-        const sim::ScheduledEvent entry = scheduler.take();
-        scheduler.schedule(entry.at + soon(), sim::ScheduledKind::Deadline, 1);
+        const sim::ScheduledEvent entry = scheduler.takeFirst();
+        scheduler.schedule(entry.at + soon(), sim::ScheduledEventKind::Deadline, 1);
         benchmark::DoNotOptimize(unused);
     }
 }
@@ -99,8 +99,8 @@ void coldJoin(benchmark::State& state) {
         options.nodes = nodes;
         sim::Cluster cluster(options);
         const auto agreed = [&] {
-            return cluster.agreement().isConverged() &&
-                   cluster.agreement().participantCount() == nodes;
+            return cluster.convergence().isConverged() &&
+                   cluster.convergence().participantCount() == nodes;
         };
         if (!cluster.runUntil(agreed, 1h)) {
             state.SkipWithError("no convergence within an hour");

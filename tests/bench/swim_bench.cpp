@@ -110,7 +110,7 @@ void newMember(benchmark::State& state) {
 BENCHMARK(newMember);
 
 /// Merges a full push/pull that contains no changes.
-void mergeNothingNew(benchmark::State& state) {
+void mergeUnchangedState(benchmark::State& state) {
     const int members = static_cast<int>(state.range(0));
     BenchNode receiver(members);
     std::vector<std::string> names;
@@ -140,7 +140,7 @@ void mergeNothingNew(benchmark::State& state) {
     }
     state.SetItemsProcessed(state.iterations() * members);
 }
-BENCHMARK(mergeNothingNew)->Arg(1000)->Arg(10000)->Unit(benchmark::kMillisecond);
+BENCHMARK(mergeUnchangedState)->Arg(1000)->Arg(10000)->Unit(benchmark::kMillisecond);
 
 SharedBytes message(std::size_t length) {
     return SharedBytes::make(length, std::uint8_t{7});

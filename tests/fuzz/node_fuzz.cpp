@@ -37,7 +37,7 @@ public:
         options.enableCompression = input.flag();
         if (input.flag()) {
             options.deadNodeReclaimTime = 10s;
-            m_oracle.mayReclaim();
+            m_oracle.allowNameReclaim();
         }
         m_delegate.meta = base::toBytes(input.take(input.below(8)));
         m_delegate.aliveCheckEnabled = input.flag();

@@ -21,7 +21,7 @@ public:
     explicit NodeOracle(std::string self) : m_self(std::move(self)) {}
 
     /// Allows a dead node's name to be reused, as when DeadNodeReclaimTime is set.
-    void mayReclaim() { m_reclaims = true; }
+    void allowNameReclaim() { m_reclaims = true; }
 
     void commanded(swim::CommandId id) { m_open.insert(id); }
     void accepted(io::ExchangeId id) { m_streams.insert(id.value); }

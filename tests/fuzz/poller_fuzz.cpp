@@ -292,7 +292,7 @@ private:
         if (std::holds_alternative<poller::FetchMembers>(command)) {
             m_fetches.insert(id);
         }
-        m_poller.command(m_now, id, std::move(command));
+        m_poller.submitCommand(m_now, id, std::move(command));
         drain();
     }
 

@@ -81,7 +81,7 @@ public:
     explicit PolledCluster(sim::ClusterOptions clusterOptions, poller::PollerOptions options = {},
                            std::uint64_t seed = 1)
         : cluster(std::move(clusterOptions)),
-          spy(options, cluster.options().secrets.security(), seed) {
+          spy(options, cluster.options().security.toWireSecurity(), seed) {
         m_id = cluster.attach(spy, kPollerAddress, [this] { drainEvents(); });
     }
     PolledCluster(const PolledCluster&) = delete;
@@ -91,7 +91,7 @@ public:
     sim::HostId id() const { return m_id; }
 
     poller::PollerCommandId command(poller::PollerCommand command) {
-        poller().command(cluster.now(), ++m_lastCommand, std::move(command));
+        poller().submitCommand(cluster.now(), ++m_lastCommand, std::move(command));
         cluster.drainActions(m_id);
         return m_lastCommand;
     }

@@ -62,7 +62,7 @@ public:
     std::vector<base::Bytes> written;
 
     void command(poller::PollerCommandId id, poller::PollerCommand command) {
-        poller.command(now, id, std::move(command));
+        poller.submitCommand(now, id, std::move(command));
         drain();
     }
     /// Runs until no timer is pending or `timeout` has elapsed.

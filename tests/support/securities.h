@@ -10,7 +10,7 @@
 namespace swimscope::test {
 
 /// Creates security settings with these keys, the first being the primary. No keys means plaintext.
-inline wire::Security securityWith(const std::vector<base::Bytes>& keys, std::string label = {},
+inline wire::Security makeSecurity(const std::vector<base::Bytes>& keys, std::string label = {},
                                    std::uint8_t protocolVersion = 2) {
     wire::Security security;
     auto ring =

@@ -50,8 +50,8 @@ public:
         return mergeVeto;
     }
     std::optional<std::string> vetoAlive(const swim::PeerInfo&) override { return aliveVeto; }
-    bool checksAlive() const override { return aliveCheckEnabled; }
-    bool checksMerge() const override { return mergeCheckEnabled || mergeVeto; }
+    bool hasAliveVeto() const override { return aliveCheckEnabled; }
+    bool hasMergeVeto() const override { return mergeCheckEnabled || mergeVeto; }
 };
 
 /// Configuration of a test node.

@@ -11,13 +11,13 @@ namespace swimscope::apps {
 namespace {
 
 template <typename Pb>
-base::Bytes serialized(const Pb& pb) {
+base::Bytes serializeToBytes(const Pb& pb) {
     base::Bytes out(pb.ByteSizeLong());
     pb.SerializeWithCachedSizesToArray(out.data());
     return out;
 }
 
-std::optional<WallTime> wallTime(bool present, const alertmanager::TimePb& time) {
+std::optional<WallTime> toWallTime(bool present, const alertmanager::TimePb& time) {
     // Protobuf allows timestamps up to the year 9999, which would overflow the system clock's
     // range.
     constexpr std::int64_t kLastSecond = 9'000'000'000;
@@ -61,9 +61,9 @@ AlertmanagerSilence toSilence(const alertmanager::MeshSilencePb& pb) {
         silence.matchers.push_back(
             {matcher.name(), matcherOperator(matcher.kind()), matcher.pattern()});
     }
-    silence.startsAt = wallTime(from.has_starts_at(), from.starts_at());
-    silence.endsAt = wallTime(from.has_ends_at(), from.ends_at());
-    silence.expiresAt = wallTime(pb.has_expires_at(), pb.expires_at());
+    silence.startsAt = toWallTime(from.has_starts_at(), from.starts_at());
+    silence.endsAt = toWallTime(from.has_ends_at(), from.ends_at());
+    silence.expiresAt = toWallTime(pb.has_expires_at(), pb.expires_at());
     silence.createdBy = from.created_by();
     silence.comment = from.comment();
     return silence;
@@ -75,14 +75,14 @@ AlertmanagerNotification toNotification(const alertmanager::MeshEntryPb& pb) {
     notification.groupKey = from.group_key();
     notification.receiver = from.receiver().group_name();
     notification.integration = from.receiver().integration();
-    notification.timestamp = wallTime(from.has_timestamp(), from.timestamp());
-    notification.expiresAt = wallTime(pb.has_expires_at(), pb.expires_at());
+    notification.timestamp = toWallTime(from.has_timestamp(), from.timestamp());
+    notification.expiresAt = toWallTime(pb.has_expires_at(), pb.expires_at());
     notification.firing = static_cast<std::size_t>(from.firing_size());
     notification.resolved = static_cast<std::size_t>(from.resolved_alerts_size());
     return notification;
 }
 
-void fill(alertmanager::PartPb& pb, const AlertmanagerPart& part) {
+void fillPartProto(alertmanager::PartPb& pb, const AlertmanagerPart& part) {
     pb.set_key(part.key);
     pb.set_data(part.data.data(), part.data.size());
 }
@@ -115,16 +115,16 @@ std::optional<AlertmanagerKey> parsePartKey(std::string_view key) {
 
 base::Bytes encode(const AlertmanagerPart& part) {
     alertmanager::PartPb pb;
-    fill(pb, part);
-    return serialized(pb);
+    fillPartProto(pb, part);
+    return serializeToBytes(pb);
 }
 
 base::Bytes encodeFullState(const std::vector<AlertmanagerPart>& parts) {
     alertmanager::FullStatePb pb;
     for (const AlertmanagerPart& part : parts) {
-        fill(*pb.add_parts(), part);
+        fillPartProto(*pb.add_parts(), part);
     }
-    return serialized(pb);
+    return serializeToBytes(pb);
 }
 
 base::Result<AlertmanagerPart> decodePart(base::BytesView bytes) {

@@ -38,17 +38,17 @@ SerfSlotEvent encodeConsulEvent(std::string_view id, std::string_view name,
                                 base::BytesView payload) {
     SerfSlotEvent event{std::string(kConsulEventPrefix).append(name), {}};
     Packer packer(event.payload);
-    packer.map(payload.empty() ? 3 : 4);
-    packer.text("ID");
-    packer.text(id);
-    packer.text("n");
-    packer.text(name);
+    packer.writeMapHeader(payload.empty() ? 3 : 4);
+    packer.writeString("ID");
+    packer.writeString(id);
+    packer.writeString("n");
+    packer.writeString(name);
     if (!payload.empty()) {
-        packer.text("p");
-        packer.bytes(payload);
+        packer.writeString("p");
+        packer.writeBytes(payload);
     }
-    packer.text("v");
-    packer.number(kConsulEventVersion);
+    packer.writeString("v");
+    packer.writeUint(kConsulEventVersion);
     return event;
 }
 
@@ -60,7 +60,7 @@ UserEvent decodeConsulEvent(UserEvent event) {
     std::string name;
     base::Bytes payload;
     Unpacker reader(event.payload);
-    const bool valid = reader.map([&](std::string_view key) {
+    const bool valid = reader.readMap([&](std::string_view key) {
         return key == "ID"   ? reader.read(fields.id)
                : key == "n"  ? reader.read(name)
                : key == "p"  ? reader.read(payload)

@@ -32,8 +32,8 @@ apps::Envelope makeEnvelope(base::Random& random, const std::string& sender,
     return envelope;
 }
 
-std::size_t envelopeLimit(std::size_t capacity, const std::string& sender,
-                          std::string_view contentType, bool rebroadcast) {
+std::size_t maxEnvelopePayload(std::size_t capacity, const std::string& sender,
+                               std::string_view contentType, bool rebroadcast) {
     apps::Envelope empty;
     empty.id.assign(kIdBytes, 0xff);
     empty.sender = sender;

@@ -16,7 +16,7 @@ apps::Envelope makeEnvelope(base::Random& random, const std::string& sender,
                             std::chrono::system_clock::time_point wallClock);
 
 /// Returns the largest payload size whose envelope fits in `capacity` bytes, or 0 if none fits.
-std::size_t envelopeLimit(std::size_t capacity, const std::string& sender,
-                          std::string_view contentType, bool rebroadcast);
+std::size_t maxEnvelopePayload(std::size_t capacity, const std::string& sender,
+                               std::string_view contentType, bool rebroadcast);
 
 }  // namespace swimscope::apps

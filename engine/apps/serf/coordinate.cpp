@@ -29,7 +29,7 @@ bool isFinite(const Coordinate& coordinate) {
                        [](double x) { return std::isfinite(x); });
 }
 
-double planeDistance(const Coordinate& a, const Coordinate& b) {
+double euclideanDistance(const Coordinate& a, const Coordinate& b) {
     double sum = 0;
     for (std::size_t i = 0; i < std::min(a.vec.size(), b.vec.size()); ++i) {
         sum += (a.vec[i] - b.vec[i]) * (a.vec[i] - b.vec[i]);
@@ -39,7 +39,7 @@ double planeDistance(const Coordinate& a, const Coordinate& b) {
 
 /// Returns the distance in seconds without the adjustment terms.
 double rawDistance(const Coordinate& a, const Coordinate& b) {
-    return planeDistance(a, b) + a.height + b.height;
+    return euclideanDistance(a, b) + a.height + b.height;
 }
 
 }  // namespace
@@ -55,17 +55,17 @@ base::Duration distance(const Coordinate& a, const Coordinate& b) {
 base::Bytes encodeAckPayload(const Coordinate& coordinate) {
     base::Bytes out{kPingVersion};
     Packer packer(out);
-    packer.map(4);
-    packer.text("Adjustment");
-    packer.real(coordinate.adjustment);
-    packer.text("Error");
-    packer.real(coordinate.error);
-    packer.text("Height");
-    packer.real(coordinate.height);
-    packer.text("Vec");
-    packer.array(coordinate.vec.size());
+    packer.writeMapHeader(4);
+    packer.writeString("Adjustment");
+    packer.writeDouble(coordinate.adjustment);
+    packer.writeString("Error");
+    packer.writeDouble(coordinate.error);
+    packer.writeString("Height");
+    packer.writeDouble(coordinate.height);
+    packer.writeString("Vec");
+    packer.writeArrayHeader(coordinate.vec.size());
     for (const double x : coordinate.vec) {
-        packer.real(x);
+        packer.writeDouble(x);
     }
     return out;
 }
@@ -77,7 +77,7 @@ base::Result<Coordinate> decodeAckPayload(base::BytesView payload) {
     Coordinate coordinate;
     coordinate.vec.clear();
     Unpacker reader(payload.subspan(1));
-    const bool ok = reader.map([&](std::string_view key) {
+    const bool ok = reader.readMap([&](std::string_view key) {
         if (key == "Adjustment") {
             return reader.read(coordinate.adjustment);
         }
@@ -90,7 +90,7 @@ base::Result<Coordinate> decodeAckPayload(base::BytesView payload) {
         if (key != "Vec") {
             return reader.skip();
         }
-        return reader.array([&] {
+        return reader.readArray([&] {
             return coordinate.vec.size() < kDimensions &&
                    reader.read(coordinate.vec.emplace_back());
         });
@@ -107,7 +107,7 @@ bool CoordinateClient::update(const std::string& node, const Coordinate& other,
         rtt > kMaxRtt) {
         return false;
     }
-    const double seconds = medianRtt(node, base::toSeconds(rtt));
+    const double seconds = applyLatencyFilter(node, base::toSeconds(rtt));
     updateVivaldi(other, seconds);
     updateAdjustment(other, seconds);
     updateGravity();
@@ -117,7 +117,7 @@ bool CoordinateClient::update(const std::string& node, const Coordinate& other,
     return true;
 }
 
-double CoordinateClient::medianRtt(const std::string& node, double rtt) {
+double CoordinateClient::applyLatencyFilter(const std::string& node, double rtt) {
     auto& samples = m_samples[node];
     samples.push_back(rtt);
     if (samples.size() > kLatencySamples) {
@@ -153,11 +153,11 @@ void CoordinateClient::updateGravity() {
 }
 
 void CoordinateClient::applyForce(double force, const Coordinate& from) {
-    const double separation = planeDistance(m_coordinate, from);
+    const double separation = euclideanDistance(m_coordinate, from);
     std::vector<double> unit(m_coordinate.vec.size());
     for (std::size_t i = 0; i < unit.size(); ++i) {
         unit[i] = separation > kZero ? (m_coordinate.vec[i] - from.vec[i]) / separation
-                                     : m_random.unit() - 0.5;
+                                     : m_random.nextDouble() - 0.5;
     }
     if (separation <= kZero) {
         const double length =

@@ -45,7 +45,7 @@ public:
     void forgetNode(const std::string& node) { m_samples.erase(node); }
 
 private:
-    double medianRtt(const std::string& node, double rtt);
+    double applyLatencyFilter(const std::string& node, double rtt);
     void updateVivaldi(const Coordinate& other, double rtt);
     void updateAdjustment(const Coordinate& other, double rtt);
     void updateGravity();

@@ -11,7 +11,7 @@ public:
     std::uint64_t now() const { return m_now; }
 
     /// Returns the time for an outgoing message and increments the clock.
-    std::uint64_t stamp() { return m_now++; }
+    std::uint64_t fetchAndIncrement() { return m_now++; }
 
     /// Advances the clock past a time received from a peer. Ignores values near the maximum, which
     /// would wrap around and which no correct peer sends.

@@ -25,7 +25,7 @@ std::uint64_t readBigEndian(base::BytesView bytes, std::size_t width) {
 
 }  // namespace
 
-void Packer::header(std::uint8_t fix, std::uint8_t wide, std::size_t count) {
+void Packer::writeHeader(std::uint8_t fix, std::uint8_t wide, std::size_t count) {
     if (count < 16) {
         m_out.push_back(static_cast<std::uint8_t>(fix | count));
     } else if (count <= 0xffff) {
@@ -37,33 +37,33 @@ void Packer::header(std::uint8_t fix, std::uint8_t wide, std::size_t count) {
     }
 }
 
-void Packer::text(std::string_view value) {
-    wire::MsgpackWriter writer(m_out, wire::MsgpackWriter::stringBound(value.size()));
-    writer.text(value);
+void Packer::writeString(std::string_view value) {
+    wire::MsgpackWriter writer(m_out, wire::MsgpackWriter::maxEncodedStringSize(value.size()));
+    writer.writeText(value);
     writer.finish();
 }
 
-void Packer::bytesOrNil(base::BytesView value) {
+void Packer::writeBytesOrNil(base::BytesView value) {
     if (value.empty()) {
-        nil();
+        writeNil();
     } else {
-        bytes(value);
+        writeBytes(value);
     }
 }
 
-void Packer::number(std::uint64_t value) {
+void Packer::writeUint(std::uint64_t value) {
     wire::MsgpackWriter writer(m_out, wire::MsgpackWriter::kNumberBound);
-    writer.number(value);
+    writer.writeUnsigned(value);
     writer.finish();
 }
 
-void Packer::signedNumber(std::int64_t value) {
+void Packer::writeInt(std::int64_t value) {
     wire::MsgpackWriter writer(m_out, wire::MsgpackWriter::kNumberBound);
-    writer.signedNumber(value);
+    writer.writeSigned(value);
     writer.finish();
 }
 
-void Packer::real(double value) {
+void Packer::writeDouble(double value) {
     m_out.push_back(0xcb);
     appendBigEndian(m_out, std::bit_cast<std::uint64_t>(value), 8);
 }
@@ -79,7 +79,7 @@ bool Unpacker::readCollectionHeader(wire::MsgpackReader::StructForm expected,
     return m_reader.readStruct(form, count) && form == expected && count <= m_reader.remaining();
 }
 
-bool Unpacker::map(const std::function<bool(std::string_view key)>& field) {
+bool Unpacker::readMap(const std::function<bool(std::string_view key)>& field) {
     std::uint32_t count = 0;
     if (!readCollectionHeader(wire::MsgpackReader::StructForm::Map, count)) {
         return false;
@@ -93,7 +93,7 @@ bool Unpacker::map(const std::function<bool(std::string_view key)>& field) {
     return true;
 }
 
-bool Unpacker::array(const std::function<bool()>& item) {
+bool Unpacker::readArray(const std::function<bool()>& item) {
     std::uint32_t count = 0;
     if (!readCollectionHeader(wire::MsgpackReader::StructForm::Array, count)) {
         return false;
@@ -126,7 +126,7 @@ bool Unpacker::read(base::Bytes& out) {
 }
 
 bool Unpacker::read(double& out) {
-    const base::BytesView value = rest();
+    const base::BytesView value = remainingBytes();
     if (value.size() >= 9 && value[0] == 0xcb) {
         out = std::bit_cast<double>(readBigEndian(value.subspan(1), 8));
     } else if (value.size() >= 5 && value[0] == 0xca) {
@@ -138,7 +138,7 @@ bool Unpacker::read(double& out) {
 }
 
 bool Unpacker::takeNil() {
-    const base::BytesView next = rest();
+    const base::BytesView next = remainingBytes();
     return !next.empty() && next[0] == 0xc0 && m_reader.skip();
 }
 

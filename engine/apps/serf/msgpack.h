@@ -17,20 +17,20 @@ class Packer {
 public:
     explicit Packer(base::Bytes& out) : m_out(out) {}
 
-    void map(std::size_t fields) { header(0x80, 0xde, fields); }
-    void array(std::size_t items) { header(0x90, 0xdc, items); }
-    void text(std::string_view value);
-    void bytes(base::BytesView value) { text(base::asText(value)); }
+    void writeMapHeader(std::size_t fields) { writeHeader(0x80, 0xde, fields); }
+    void writeArrayHeader(std::size_t items) { writeHeader(0x90, 0xdc, items); }
+    void writeString(std::string_view value);
+    void writeBytes(base::BytesView value) { writeString(base::asText(value)); }
     /// Writes nil if `value` is empty, otherwise the bytes.
-    void bytesOrNil(base::BytesView value);
-    void nil() { m_out.push_back(0xc0); }
-    void boolean(bool value) { m_out.push_back(value ? 0xc3 : 0xc2); }
-    void number(std::uint64_t value);
-    void signedNumber(std::int64_t value);
-    void real(double value);
+    void writeBytesOrNil(base::BytesView value);
+    void writeNil() { m_out.push_back(0xc0); }
+    void writeBool(bool value) { m_out.push_back(value ? 0xc3 : 0xc2); }
+    void writeUint(std::uint64_t value);
+    void writeInt(std::int64_t value);
+    void writeDouble(double value);
 
 private:
-    void header(std::uint8_t fix, std::uint8_t wide, std::size_t count);
+    void writeHeader(std::uint8_t fix, std::uint8_t wide, std::size_t count);
 
     base::Bytes& m_out;
 };
@@ -43,9 +43,9 @@ public:
 
     /// Reads a map and calls `field` for each key. The callback must consume the value, or return
     /// false to abort. Nil is read as an empty map.
-    bool map(const std::function<bool(std::string_view key)>& field);
+    bool readMap(const std::function<bool(std::string_view key)>& field);
     /// Reads an array and calls `item` to consume each element. Nil is read as an empty array.
-    bool array(const std::function<bool()>& item);
+    bool readArray(const std::function<bool()>& item);
     bool read(std::string& out);
     bool read(base::Bytes& out);
     bool read(bool& out) { return m_reader.readBool(out); }
@@ -61,7 +61,7 @@ public:
     bool takeNil();
 
     /// Returns the bytes that have not been read yet.
-    base::BytesView rest() const { return m_all.last(m_reader.remaining()); }
+    base::BytesView remainingBytes() const { return m_all.last(m_reader.remaining()); }
 
 private:
     template <typename Number>

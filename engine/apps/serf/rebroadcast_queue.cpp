@@ -18,8 +18,8 @@ bool RebroadcastQueue::queue(Kind kind, base::Bytes message, swim::BroadcastQueu
     return true;
 }
 
-void RebroadcastQueue::draw(std::size_t overhead, std::size_t limit, std::uint32_t transmitLimit,
-                            std::vector<base::Bytes>& out) {
+void RebroadcastQueue::getBroadcasts(std::size_t overhead, std::size_t limit,
+                                     std::uint32_t transmitLimit, std::vector<base::Bytes>& out) {
     std::size_t used = 0;
     for (swim::BroadcastQueue& queue : m_queues) {
         if (queue.empty() || used >= limit) {
@@ -50,7 +50,7 @@ std::size_t RebroadcastQueue::size() const {
 bool RebroadcastQueue::isFinished(swim::BroadcastQueue::Ticket ticket) {
     bool finished = false;
     for (swim::BroadcastQueue& queue : m_queues) {
-        queue.takeUpdates(m_notes);
+        queue.takeTicketUpdates(m_notes);
         finished = finished || std::any_of(m_notes.begin(), m_notes.end(), [&](const auto& note) {
                        return note.ticket == ticket && note.finished;
                    });

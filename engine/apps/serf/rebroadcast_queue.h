@@ -16,8 +16,8 @@ public:
     /// Queues a message. Returns false if it is too large to be sure to fit in a packet.
     bool queue(Kind kind, base::Bytes message, swim::BroadcastQueue::Ticket ticket = 0);
     /// Appends as many messages to `out` as fit in `limit` bytes, counting `overhead` for each.
-    void draw(std::size_t overhead, std::size_t limit, std::uint32_t transmitLimit,
-              std::vector<base::Bytes>& out);
+    void getBroadcasts(std::size_t overhead, std::size_t limit, std::uint32_t transmitLimit,
+                       std::vector<base::Bytes>& out);
     bool empty() const;
     std::size_t size() const;
     /// Returns true if the message with this ticket has finished its retransmissions.

@@ -46,7 +46,7 @@ std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message) 
     SerfMemberAddress member;
     base::Bytes ip;
     Unpacker reader(base::BytesView(response->payload).subspan(1));
-    const bool ok = reader.map([&](std::string_view key) {
+    const bool ok = reader.readMap([&](std::string_view key) {
         if (key == "Name") {
             return reader.read(member.name);
         }
@@ -54,7 +54,7 @@ std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message) 
             return reader.read(ip);
         }
         if (key == "Tags") {
-            return reader.map([&](std::string_view tag) {
+            return reader.readMap([&](std::string_view tag) {
                 member.isSwimscope = member.isSwimscope || tag == kSwimscopeTag;
                 return reader.skip();
             });
@@ -69,7 +69,8 @@ std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message) 
     return member;
 }
 
-std::optional<base::Endpoint> conflictClaimant(const SerfQuery& query, std::string_view name) {
+std::optional<base::Endpoint> conflictingNodeAddress(const SerfQuery& query,
+                                                     std::string_view name) {
     const auto ip = base::IpAddress::fromBytes(query.addr);
     if (!ip || query.name != kConflictQuery || base::asText(query.payload) != name ||
         (query.flags & kSerfFlagNoBroadcast) != 0) {

@@ -37,6 +37,6 @@ std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message);
 /// If `query` is a name conflict vote on `name`, returns the address of the agent that sent it.
 /// Queries from encodeAddressQuery() do not count as votes. They differ from votes in having the
 /// no-broadcast flag set.
-std::optional<base::Endpoint> conflictClaimant(const SerfQuery& query, std::string_view name);
+std::optional<base::Endpoint> conflictingNodeAddress(const SerfQuery& query, std::string_view name);
 
 }  // namespace swimscope::apps

@@ -26,12 +26,12 @@ base::Error malformedError(SerfType type) {
 }
 
 bool readFilters(Unpacker& reader, std::vector<base::Bytes>& filters) {
-    return reader.array(
+    return reader.readArray(
         [&] { return filters.size() < kMaxFilters && reader.read(filters.emplace_back()); });
 }
 
 bool readDestination(Unpacker& reader, SerfRelay& relay) {
-    return reader.map([&](std::string_view key) {
+    return reader.readMap([&](std::string_view key) {
         if (key == "IP") {
             return reader.read(relay.destAddr);
         }
@@ -43,18 +43,18 @@ bool readDestination(Unpacker& reader, SerfRelay& relay) {
 }
 
 void writeField(Packer& packer, std::string_view key, std::uint64_t value) {
-    packer.text(key);
-    packer.number(value);
+    packer.writeString(key);
+    packer.writeUint(value);
 }
 
 void writeField(Packer& packer, std::string_view key, std::string_view value) {
-    packer.text(key);
-    packer.text(value);
+    packer.writeString(key);
+    packer.writeString(value);
 }
 
 void writePayload(Packer& packer, base::BytesView payload) {
-    packer.text("Payload");
-    packer.bytesOrNil(payload);
+    packer.writeString("Payload");
+    packer.writeBytesOrNil(payload);
 }
 
 }  // namespace
@@ -62,7 +62,7 @@ void writePayload(Packer& packer, base::BytesView payload) {
 base::Bytes encode(const SerfJoin& message) {
     base::Bytes out = startMessage(SerfType::Join);
     Packer packer(out);
-    packer.map(2);
+    packer.writeMapHeader(2);
     writeField(packer, "LTime", message.ltime);
     writeField(packer, "Node", message.node);
     return out;
@@ -71,20 +71,20 @@ base::Bytes encode(const SerfJoin& message) {
 base::Bytes encode(const SerfLeave& message) {
     base::Bytes out = startMessage(SerfType::Leave);
     Packer packer(out);
-    packer.map(3);
+    packer.writeMapHeader(3);
     writeField(packer, "LTime", message.ltime);
     writeField(packer, "Node", message.node);
-    packer.text("Prune");
-    packer.boolean(message.prune);
+    packer.writeString("Prune");
+    packer.writeBool(message.prune);
     return out;
 }
 
 base::Bytes encode(const SerfUserEvent& message) {
     base::Bytes out = startMessage(SerfType::UserEvent);
     Packer packer(out);
-    packer.map(4);
-    packer.text("CC");
-    packer.boolean(message.coalesce);
+    packer.writeMapHeader(4);
+    packer.writeString("CC");
+    packer.writeBool(message.coalesce);
     writeField(packer, "LTime", message.ltime);
     writeField(packer, "Name", message.name);
     writePayload(packer, message.payload);
@@ -94,16 +94,16 @@ base::Bytes encode(const SerfUserEvent& message) {
 base::Bytes encode(const SerfQuery& message) {
     base::Bytes out = startMessage(SerfType::Query);
     Packer packer(out);
-    packer.map(11);
-    packer.text("Addr");
-    packer.bytesOrNil(message.addr);
-    packer.text("Filters");
+    packer.writeMapHeader(11);
+    packer.writeString("Addr");
+    packer.writeBytesOrNil(message.addr);
+    packer.writeString("Filters");
     if (message.filters.empty()) {
-        packer.nil();
+        packer.writeNil();
     } else {
-        packer.array(message.filters.size());
+        packer.writeArrayHeader(message.filters.size());
         for (const base::Bytes& filter : message.filters) {
-            packer.bytes(filter);
+            packer.writeBytes(filter);
         }
     }
     writeField(packer, "Flags", message.flags);
@@ -114,15 +114,15 @@ base::Bytes encode(const SerfQuery& message) {
     writeField(packer, "Port", message.port);
     writeField(packer, "RelayFactor", message.relayFactor);
     writeField(packer, "SourceNode", message.sourceNode);
-    packer.text("Timeout");
-    packer.signedNumber(message.timeoutNs);
+    packer.writeString("Timeout");
+    packer.writeInt(message.timeoutNs);
     return out;
 }
 
 base::Bytes encode(const SerfQueryResponse& message) {
     base::Bytes out = startMessage(SerfType::QueryResponse);
     Packer packer(out);
-    packer.map(5);
+    packer.writeMapHeader(5);
     writeField(packer, "Flags", message.flags);
     writeField(packer, "From", message.from);
     writeField(packer, "ID", message.id);
@@ -134,11 +134,11 @@ base::Bytes encode(const SerfQueryResponse& message) {
 base::Bytes encode(const SerfRelay& message) {
     base::Bytes out = startMessage(SerfType::Relay);
     Packer packer(out);
-    packer.map(2);
-    packer.text("DestAddr");
-    packer.map(3);
-    packer.text("IP");
-    packer.bytesOrNil(message.destAddr);
+    packer.writeMapHeader(2);
+    packer.writeString("DestAddr");
+    packer.writeMapHeader(3);
+    packer.writeString("IP");
+    packer.writeBytesOrNil(message.destAddr);
     writeField(packer, "Port", message.destPort);
     writeField(packer, "Zone", message.zone);
     writeField(packer, "DestName", message.destName);
@@ -149,7 +149,7 @@ base::Bytes encode(const SerfRelay& message) {
 base::Result<SerfJoin> decodeSerfJoin(base::BytesView body) {
     SerfJoin message;
     Unpacker reader(body);
-    const bool ok = reader.map([&](std::string_view key) {
+    const bool ok = reader.readMap([&](std::string_view key) {
         if (key == "LTime") {
             return reader.read(message.ltime);
         }
@@ -164,7 +164,7 @@ base::Result<SerfJoin> decodeSerfJoin(base::BytesView body) {
 base::Result<SerfLeave> decodeSerfLeave(base::BytesView body) {
     SerfLeave message;
     Unpacker reader(body);
-    const bool ok = reader.map([&](std::string_view key) {
+    const bool ok = reader.readMap([&](std::string_view key) {
         if (key == "LTime") {
             return reader.read(message.ltime);
         }
@@ -182,7 +182,7 @@ base::Result<SerfLeave> decodeSerfLeave(base::BytesView body) {
 base::Result<SerfUserEvent> decodeSerfUserEvent(base::BytesView body) {
     SerfUserEvent message;
     Unpacker reader(body);
-    const bool ok = reader.map([&](std::string_view key) {
+    const bool ok = reader.readMap([&](std::string_view key) {
         if (key == "LTime") {
             return reader.read(message.ltime);
         }
@@ -203,7 +203,7 @@ base::Result<SerfUserEvent> decodeSerfUserEvent(base::BytesView body) {
 base::Result<SerfQuery> decodeSerfQuery(base::BytesView body) {
     SerfQuery message;
     Unpacker reader(body);
-    const bool ok = reader.map([&](std::string_view key) {
+    const bool ok = reader.readMap([&](std::string_view key) {
         if (key == "LTime") {
             return reader.read(message.ltime);
         }
@@ -245,7 +245,7 @@ base::Result<SerfQuery> decodeSerfQuery(base::BytesView body) {
 base::Result<SerfQueryResponse> decodeSerfQueryResponse(base::BytesView body) {
     SerfQueryResponse message;
     Unpacker reader(body);
-    const bool ok = reader.map([&](std::string_view key) {
+    const bool ok = reader.readMap([&](std::string_view key) {
         if (key == "LTime") {
             return reader.read(message.ltime);
         }
@@ -269,7 +269,7 @@ base::Result<SerfQueryResponse> decodeSerfQueryResponse(base::BytesView body) {
 base::Result<SerfRelay> decodeSerfRelay(base::BytesView body) {
     SerfRelay message;
     Unpacker reader(body);
-    const bool ok = reader.map([&](std::string_view key) {
+    const bool ok = reader.readMap([&](std::string_view key) {
         if (key == "DestAddr") {
             return readDestination(reader, message);
         }
@@ -278,7 +278,7 @@ base::Result<SerfRelay> decodeSerfRelay(base::BytesView body) {
     if (!ok) {
         return malformedError(SerfType::Relay);
     }
-    message.inner = base::toBytes(reader.rest());
+    message.inner = base::toBytes(reader.remainingBytes());
     return message;
 }
 

@@ -15,31 +15,31 @@ bool hasType(base::BytesView payload, SerfType type) {
 base::Bytes encode(const SerfKeyRequest& message) {
     base::Bytes out{static_cast<std::uint8_t>(SerfType::KeyRequest)};
     Packer packer(out);
-    packer.map(1);
-    packer.text("Key");
-    packer.bytes(message.key);
+    packer.writeMapHeader(1);
+    packer.writeString("Key");
+    packer.writeBytes(message.key);
     return out;
 }
 
 base::Bytes encode(const SerfKeyResponse& message) {
     base::Bytes out{static_cast<std::uint8_t>(SerfType::KeyResponse)};
     Packer packer(out);
-    packer.map(4);
-    packer.text("Keys");
+    packer.writeMapHeader(4);
+    packer.writeString("Keys");
     if (message.keys.empty()) {
-        packer.nil();
+        packer.writeNil();
     } else {
-        packer.array(message.keys.size());
+        packer.writeArrayHeader(message.keys.size());
         for (const std::string& key : message.keys) {
-            packer.text(key);
+            packer.writeString(key);
         }
     }
-    packer.text("Message");
-    packer.text(message.message);
-    packer.text("PrimaryKey");
-    packer.text(message.primaryKey);
-    packer.text("Result");
-    packer.boolean(message.result);
+    packer.writeString("Message");
+    packer.writeString(message.message);
+    packer.writeString("PrimaryKey");
+    packer.writeString(message.primaryKey);
+    packer.writeString("Result");
+    packer.writeBool(message.result);
     return out;
 }
 
@@ -49,7 +49,7 @@ base::Result<SerfKeyRequest> decodeSerfKeyRequest(base::BytesView payload) {
         return base::Error{base::phrase("the payload is not a Serf key request")};
     }
     Unpacker reader(payload.subspan(1));
-    if (!reader.map([&](std::string_view key) {
+    if (!reader.readMap([&](std::string_view key) {
             return key == "Key" ? reader.read(message.key) : reader.skip();
         })) {
         return base::Error{base::phrase("malformed Serf key request")};
@@ -63,9 +63,9 @@ base::Result<SerfKeyResponse> decodeSerfKeyResponse(base::BytesView payload) {
         return base::Error{base::phrase("the payload is not a Serf key response")};
     }
     Unpacker reader(payload.subspan(1));
-    const bool ok = reader.map([&](std::string_view key) {
+    const bool ok = reader.readMap([&](std::string_view key) {
         if (key == "Keys") {
-            return reader.array([&] { return reader.read(message.keys.emplace_back()); });
+            return reader.readArray([&] { return reader.read(message.keys.emplace_back()); });
         }
         if (key == "Message") {
             return reader.read(message.message);

@@ -215,7 +215,7 @@ bool SerfProtocol::handleQuery(base::BytesView bytes) {
         QueryReceived{base::truncateText(query->name, kMaxDisplayedText),
                       base::truncateText(query->sourceNode, kMaxDisplayedText),
                       base::truncateText(summarizeQuery(*query), kMaxDisplayedText),
-                      conflictClaimant(*query, m_nodeName)});
+                      conflictingNodeAddress(*query, m_nodeName)});
     if (matchesFilters(*query, m_nodeName, m_tags.advertised())) {
         answerQuery(*query);
     }
@@ -272,8 +272,9 @@ void SerfProtocol::broadcastJoinIntent() {
     m_broadcasts.queue(RebroadcastQueue::Kind::Intents, encode(intent));
 }
 
-base::Result<base::Bytes> SerfProtocol::wrap(base::BytesView payload, std::string_view contentType,
-                                             std::chrono::system_clock::time_point wallClock) {
+base::Result<base::Bytes> SerfProtocol::wrapMessage(
+    base::BytesView payload, std::string_view contentType,
+    std::chrono::system_clock::time_point wallClock) {
     return apps::encode(makeEnvelope(m_random, m_nodeName, payload, contentType, wallClock));
 }
 
@@ -303,7 +304,7 @@ base::Result<swim::Broadcast> SerfProtocol::wrapBroadcast(base::BytesView payloa
 swim::PayloadLimits SerfProtocol::payloadLimit(const swim::PayloadLimits& capacity,
                                                std::string_view contentType) const {
     const auto within = [&](std::size_t bytes) {
-        return envelopeLimit(bytes, m_nodeName, contentType, /*rebroadcast=*/false);
+        return maxEnvelopePayload(bytes, m_nodeName, contentType, /*rebroadcast=*/false);
     };
     return {within(capacity.bestEffort), within(capacity.datagram), 0, within(capacity.reliable)};
 }
@@ -338,7 +339,7 @@ base::Status SerfProtocol::setMeta(base::BytesView meta) {
 // the time of a newer intent for a member that is already leaving or has left. It would therefore
 // rebroadcast such an intent every time it received it.
 void SerfProtocol::sendLeaveIntent() {
-    const SerfLeave leave{m_clock.stamp(), m_nodeName, false};
+    const SerfLeave leave{m_clock.fetchAndIncrement(), m_nodeName, false};
     m_members.markSelfLeaving(leave.ltime);
     const base::Bytes intent = encode(leave);
     m_broadcasts.queue(RebroadcastQueue::Kind::Intents, intent, kLeaveTicket);
@@ -404,8 +405,8 @@ base::Bytes SerfProtocol::nodeMeta(std::size_t limit) {
 
 void SerfProtocol::broadcasts(std::size_t overhead, std::size_t limit,
                               std::vector<base::Bytes>& out) {
-    m_broadcasts.draw(overhead, limit, swim::retransmitLimit(m_retransmitMult, m_members.size()),
-                      out);
+    m_broadcasts.getBroadcasts(overhead, limit,
+                               swim::retransmitLimit(m_retransmitMult, m_members.size()), out);
     m_leaveBroadcastDone = m_leaveBroadcastDone || m_broadcasts.isFinished(kLeaveTicket);
 }
 

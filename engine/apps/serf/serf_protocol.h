@@ -25,8 +25,8 @@ public:
     std::uint8_t delegateVersion() const override { return 4; }
     void handleEvent(base::Instant now, const swim::Event& event, AppOutput& out) override;
     /// Wraps the payload in the Swimscope envelope. Serf agents log it as an unknown message type.
-    base::Result<base::Bytes> wrap(base::BytesView payload, std::string_view contentType,
-                                   std::chrono::system_clock::time_point wallClock) override;
+    base::Result<base::Bytes> wrapMessage(base::BytesView payload, std::string_view contentType,
+                                          std::chrono::system_clock::time_point wallClock) override;
     /// Always an error, because a Serf cluster gossips application data only as user events.
     base::Result<swim::Broadcast> wrapBroadcast(
         base::BytesView payload, std::string_view contentType,

@@ -10,11 +10,11 @@ namespace {
 
 constexpr std::size_t kMaxDisplayedPayload = 200;
 
-bool nodeFilterSelects(base::BytesView names, std::string_view node) {
+bool matchesNodeFilter(base::BytesView names, std::string_view node) {
     Unpacker reader(names);
     bool selected = false;
     std::size_t count = 0;
-    const bool ok = reader.array([&] {
+    const bool ok = reader.readArray([&] {
         std::string name;
         if (++count > kMaxFilterNames || !reader.read(name)) {
             return false;
@@ -25,7 +25,7 @@ bool nodeFilterSelects(base::BytesView names, std::string_view node) {
     return ok && selected;
 }
 
-bool expressionSelects(std::string_view expression, std::string_view value) {
+bool matchesExpression(std::string_view expression, std::string_view value) {
     const bool fromStart = expression.starts_with('^');
     const bool toEnd = expression.ends_with('$');
     if (fromStart) {
@@ -46,29 +46,29 @@ bool expressionSelects(std::string_view expression, std::string_view value) {
     return toEnd ? value.ends_with(expression) : value.find(expression) != std::string_view::npos;
 }
 
-bool tagFilterSelects(base::BytesView filter, const Tags& tags) {
+bool matchesTagFilter(base::BytesView filter, const Tags& tags) {
     std::string expression;
     std::string tag;
     Unpacker reader(filter);
-    const bool ok = reader.map([&](std::string_view key) {
+    const bool ok = reader.readMap([&](std::string_view key) {
         if (key == "Expr") {
             return reader.read(expression);
         }
         return key == "Tag" ? reader.read(tag) : reader.skip();
     });
     const auto found = tags.find(tag);
-    return ok && expressionSelects(expression, found == tags.end() ? "" : found->second);
+    return ok && matchesExpression(expression, found == tags.end() ? "" : found->second);
 }
 
-bool filterSelects(base::BytesView filter, std::string_view node, const Tags& tags) {
+bool matchesFilter(base::BytesView filter, std::string_view node, const Tags& tags) {
     if (filter.empty()) {
         return false;
     }
     switch (filter[0]) {
         case 0:
-            return nodeFilterSelects(filter.subspan(1), node);
+            return matchesNodeFilter(filter.subspan(1), node);
         case 1:
-            return tagFilterSelects(filter.subspan(1), tags);
+            return matchesTagFilter(filter.subspan(1), tags);
         default:
             return false;
     }
@@ -78,7 +78,7 @@ bool filterSelects(base::BytesView filter, std::string_view node, const Tags& ta
 
 bool matchesFilters(const SerfQuery& query, std::string_view node, const Tags& tags) {
     for (const base::Bytes& filter : query.filters) {
-        if (!filterSelects(filter, node, tags)) {
+        if (!matchesFilter(filter, node, tags)) {
             return false;
         }
     }

@@ -9,25 +9,25 @@ namespace {
 
 void writeSlot(Packer& packer, const std::optional<SerfEventSlot>& slot) {
     if (!slot) {
-        packer.nil();
+        packer.writeNil();
         return;
     }
-    packer.map(2);
-    packer.text("Events");
-    packer.array(slot->events.size());
+    packer.writeMapHeader(2);
+    packer.writeString("Events");
+    packer.writeArrayHeader(slot->events.size());
     for (const SerfSlotEvent& event : slot->events) {
-        packer.map(2);
-        packer.text("Name");
-        packer.text(event.name);
-        packer.text("Payload");
-        packer.bytesOrNil(event.payload);
+        packer.writeMapHeader(2);
+        packer.writeString("Name");
+        packer.writeString(event.name);
+        packer.writeString("Payload");
+        packer.writeBytesOrNil(event.payload);
     }
-    packer.text("LTime");
-    packer.number(slot->ltime);
+    packer.writeString("LTime");
+    packer.writeUint(slot->ltime);
 }
 
 bool readSlotEvent(Unpacker& reader, SerfSlotEvent& event) {
-    return reader.map([&](std::string_view key) {
+    return reader.readMap([&](std::string_view key) {
         if (key == "Name") {
             return reader.read(event.name);
         }
@@ -40,14 +40,14 @@ bool readSlot(Unpacker& reader, std::optional<SerfEventSlot>& slot) {
         return true;
     }
     slot.emplace();
-    return reader.map([&](std::string_view key) {
+    return reader.readMap([&](std::string_view key) {
         if (key == "LTime") {
             return reader.read(slot->ltime);
         }
         if (key != "Events") {
             return reader.skip();
         }
-        return reader.array([&] { return readSlotEvent(reader, slot->events.emplace_back()); });
+        return reader.readArray([&] { return readSlotEvent(reader, slot->events.emplace_back()); });
     });
 }
 
@@ -62,15 +62,15 @@ bool readField(Unpacker& reader, std::string_view key, SerfPushPull& state) {
         return reader.read(state.queryLTime);
     }
     if (key == "LeftMembers") {
-        return reader.array([&] { return reader.read(state.leftMembers.emplace_back()); });
+        return reader.readArray([&] { return reader.read(state.leftMembers.emplace_back()); });
     }
     if (key == "StatusLTimes") {
-        return reader.map([&](std::string_view name) {
+        return reader.readMap([&](std::string_view name) {
             return reader.read(state.statusLTimes[std::string(name)]);
         });
     }
     if (key == "Events") {
-        return reader.array([&] { return readSlot(reader, state.events.emplace_back()); });
+        return reader.readArray([&] { return readSlot(reader, state.events.emplace_back()); });
     }
     return reader.skip();
 }
@@ -80,28 +80,28 @@ bool readField(Unpacker& reader, std::string_view key, SerfPushPull& state) {
 base::Bytes encode(const SerfPushPull& state) {
     base::Bytes out{static_cast<std::uint8_t>(SerfType::PushPull)};
     Packer packer(out);
-    packer.map(6);
-    packer.text("EventLTime");
-    packer.number(state.eventLTime);
-    packer.text("Events");
-    packer.array(state.events.size());
+    packer.writeMapHeader(6);
+    packer.writeString("EventLTime");
+    packer.writeUint(state.eventLTime);
+    packer.writeString("Events");
+    packer.writeArrayHeader(state.events.size());
     for (const auto& slot : state.events) {
         writeSlot(packer, slot);
     }
-    packer.text("LTime");
-    packer.number(state.ltime);
-    packer.text("LeftMembers");
-    packer.array(state.leftMembers.size());
+    packer.writeString("LTime");
+    packer.writeUint(state.ltime);
+    packer.writeString("LeftMembers");
+    packer.writeArrayHeader(state.leftMembers.size());
     for (const std::string& name : state.leftMembers) {
-        packer.text(name);
+        packer.writeString(name);
     }
-    packer.text("QueryLTime");
-    packer.number(state.queryLTime);
-    packer.text("StatusLTimes");
-    packer.map(state.statusLTimes.size());
+    packer.writeString("QueryLTime");
+    packer.writeUint(state.queryLTime);
+    packer.writeString("StatusLTimes");
+    packer.writeMapHeader(state.statusLTimes.size());
     for (const auto& [name, ltime] : state.statusLTimes) {
-        packer.text(name);
-        packer.number(ltime);
+        packer.writeString(name);
+        packer.writeUint(ltime);
     }
     return out;
 }
@@ -112,7 +112,7 @@ base::Result<SerfPushPull> decodeSerfPushPull(base::BytesView state) {
         return base::Error{base::phrase("the user state is not a Serf state")};
     }
     Unpacker reader(state.subspan(1));
-    if (!reader.map([&](std::string_view key) { return readField(reader, key, decoded); })) {
+    if (!reader.readMap([&](std::string_view key) { return readField(reader, key, decoded); })) {
         return base::Error{base::phrase("malformed Serf state")};
     }
     return decoded;

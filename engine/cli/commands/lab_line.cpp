@@ -36,7 +36,7 @@ std::optional<sim::HostId> findHost(const std::string& name, const session::LabF
 
 /// Joins the tokens into a script line, replacing each node name with the numbered host name that
 /// scripts use. This is needed because external nodes can have arbitrary names.
-std::string toScriptNames(const Tokens& tokens, const session::LabFrame& frame) {
+std::string toScriptLine(const Tokens& tokens, const session::LabFrame& frame) {
     std::string text;
     for (const std::string& token : tokens) {
         const auto host = text.empty() ? std::nullopt : findHost(token, frame);
@@ -145,7 +145,7 @@ base::Result<LabLine> parseLabLine(const std::string& line, const session::LabFr
     }
     std::string reason;
     if (isScriptCommand(tokens)) {
-        if (auto action = sim::readAction(toScriptNames(tokens, frame))) {
+        if (auto action = sim::readAction(toScriptLine(tokens, frame))) {
             return LabLine(session::LabCommand(session::ApplyAction{*std::move(action)}));
         } else {
             reason = action.error();

@@ -52,9 +52,9 @@ private:
     void executeLines();
     void execute(const std::string& line);
     void printHelp();
-    void printProgram(const session::ExampleProgram& program);
+    void printExampleProgram(const session::ExampleProgram& program);
     void printError(const std::string& reason);
-    void printReports();
+    void printEvents();
     bool isBacklogged() const { return m_output.pending() >= kLabHighWater; }
 
     const bool m_json;
@@ -82,7 +82,7 @@ int LabProgram::run(session::LabSettings settings) {
     m_lab = *std::move(lab);
     while (!m_done) {
         wait();
-        printReports();
+        printEvents();
         if (!isBacklogged()) {
             m_output.append(m_nodes.formatChanges(*m_lab->frame()));
         }
@@ -91,7 +91,7 @@ int LabProgram::run(session::LabSettings settings) {
             m_done = true;
         }
     }
-    printReports();
+    printEvents();
     m_output.append(m_repeated.takeAll());
     m_lab.reset();
     m_output.finish(m_stdio.signals, m_signaled, kLabFlushTimeout);
@@ -130,7 +130,7 @@ void LabProgram::readInput() {
         m_lines.feed({buffer.data(), static_cast<std::size_t>(size)});
         return;
     }
-    m_lines.end();
+    m_lines.markEndOfInput();
     executeLines();
     if (::isatty(m_input) == 1) {
         m_done = true;
@@ -158,13 +158,13 @@ void LabProgram::execute(const std::string& line) {
     if (!parsed) {
         printError(parsed.error());
     } else if (auto* control = std::get_if<session::LabCommand>(&*parsed)) {
-        m_lab->control(std::move(*control));
+        m_lab->submitLabCommand(std::move(*control));
     } else if (auto* command = std::get_if<session::SessionCommand>(&*parsed)) {
         m_lab->submit(std::move(*command));
     } else if (std::holds_alternative<ShowNodes>(*parsed)) {
         m_output.append(m_nodes.formatAll(*m_lab->frame()));
     } else if (const auto* program = std::get_if<ShowProgram>(&*parsed)) {
-        printProgram(m_lab->frame()->joinInfo->programs[program->index]);
+        printExampleProgram(m_lab->frame()->joinInfo->programs[program->index]);
     } else if (std::holds_alternative<session::HelpRequest>(*parsed)) {
         printHelp();
     } else {
@@ -172,7 +172,7 @@ void LabProgram::execute(const std::string& line) {
     }
 }
 
-void LabProgram::printProgram(const session::ExampleProgram& program) {
+void LabProgram::printExampleProgram(const session::ExampleProgram& program) {
     JsonLine json = JsonLine::record();
     json.add("event", "program").add("language", program.language).add("file", program.file);
     m_output.append(m_json ? json.add("text", program.text).finish() : program.text + "\n");
@@ -188,9 +188,9 @@ void LabProgram::printError(const std::string& reason) {
                            : "failed     " + printable(reason) + "\n");
 }
 
-void LabProgram::printReports() {
+void LabProgram::printEvents() {
     events::EventBatch batch;
-    while (!isBacklogged() && m_lab->take(batch)) {
+    while (!isBacklogged() && m_lab->takeEvents(batch)) {
         for (const events::EventRecord& report : batch.records) {
             if (const auto* started = std::get_if<events::SessionStarted>(&report.event)) {
                 m_name = started->name;

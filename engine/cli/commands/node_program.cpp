@@ -71,14 +71,14 @@ private:
     using Clock = std::chrono::steady_clock;
 
     void wait();
-    void takeSignal();
+    void handleSignal();
     void readInput();
     void executeLines();
     void execute(const std::string& line);
     void printHelp();
     void printError(const std::string& reason);
-    void printReports();
-    void printReport(const events::EventRecord& report);
+    void printEvents();
+    void printEvent(const events::EventRecord& report);
     void print(const std::string& text);
     /// Prints a warning about lost output, even if the output is backlogged.
     void printLossWarning(const events::EventRecord& at, const std::string& message);
@@ -125,7 +125,7 @@ int NodeProgram::run(const session::LiveSettings& settings) {
     while (!isDone()) {
         wait();
         executeLines();
-        printReports();
+        printEvents();
         print(m_repeated.takeDue(Clock::now()));
         m_interrupted = isBacklogged();
         flush();
@@ -170,11 +170,11 @@ void NodeProgram::wait() {
         readInput();
     }
     if (fds[2].revents != 0) {
-        takeSignal();
+        handleSignal();
     }
 }
 
-void NodeProgram::takeSignal() {
+void NodeProgram::handleSignal() {
     std::array<char, 512> signal;
     if (::read(m_stdio.signals, signal.data(), signal.size()) > 0) {
         quit();
@@ -191,7 +191,7 @@ void NodeProgram::readInput() {
         m_lines.feed({buffer.data(), static_cast<std::size_t>(size)});
         return;
     }
-    m_lines.end();
+    m_lines.markEndOfInput();
     executeLines();
     if (::isatty(m_input) == 1) {
         quit();
@@ -249,22 +249,22 @@ void NodeProgram::quit() {
     }
 }
 
-void NodeProgram::printReports() {
+void NodeProgram::printEvents() {
     // During shutdown, keep reading events to see the session end. print() drops lines that do not
     // fit.
     while (!isBacklogged() || m_quitting) {
         if (m_printed == m_batch.records.size()) {
             m_printed = 0;
-            if (!m_session->take(m_batch)) {
+            if (!m_session->takeEvents(m_batch)) {
                 return;
             }
             m_batchUntil = Clock::now() + kBatchDelay;
         }
-        printReport(m_batch.records[m_printed++]);
+        printEvent(m_batch.records[m_printed++]);
     }
 }
 
-void NodeProgram::printReport(const events::EventRecord& report) {
+void NodeProgram::printEvent(const events::EventRecord& report) {
     if (const auto* started = std::get_if<events::SessionStarted>(&report.event)) {
         m_name = started->name;
     }

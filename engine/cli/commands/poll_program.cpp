@@ -247,7 +247,7 @@ void PollProgram::process() {
     while (!m_done && m_output.pending() < kPollHighWater) {
         if (m_handled == m_batch.records.size()) {
             m_handled = 0;
-            if (!m_session->take(m_batch)) {
+            if (!m_session->takeEvents(m_batch)) {
                 break;
             }
         }
@@ -489,7 +489,7 @@ int PollProgram::exitCode() const {
         // A dskit node cannot be joined, but that is not a fault.
         const bool healthy =
             std::all_of(m_diagnoses.begin(), m_diagnoses.end(), [](const auto& result) {
-                return result.healthy() ||
+                return result.isHealthy() ||
                        (result.responds && result.cause == diagnosis::CauseCode::OtherTransport);
             });
         return healthy ? 0 : anyResponds ? kExitFindings : kExitUnreachable;

@@ -21,7 +21,7 @@ struct RawLabOptions {
     std::vector<std::string> options;
 };
 
-void declareLab(CLI::App& app, LabProgramOptions& options, RawLabOptions& raw) {
+void declareLabOptions(CLI::App& app, LabProgramOptions& options, RawLabOptions& raw) {
     session::LabSettings& settings = options.settings;
     app.add_option("--nodes", settings.nodes,
                    "Set the number of nodes (default: 50, or 10 with --live)")
@@ -94,7 +94,7 @@ ParsedLabOptions parseLabOptions(std::vector<std::string> arguments,
     CLI::App app(kLab.description, kLab.program());
     LabProgramOptions options;
     RawLabOptions raw;
-    declareLab(app, options, raw);
+    declareLabOptions(app, options, raw);
     ParsedLabOptions parsed;
     try {
         std::reverse(arguments.begin(), arguments.end());

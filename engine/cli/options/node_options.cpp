@@ -26,7 +26,7 @@ struct RawNodeOptions {
     unsigned protocol = 2;
 };
 
-void declareSecurity(CLI::App& app, session::LiveSettings& settings, RawNodeOptions& raw) {
+void declareSecurityOptions(CLI::App& app, session::LiveSettings& settings, RawNodeOptions& raw) {
     declareKeys(app, raw.keys);
     app.add_flag_callback(
         "--no-verify-incoming", [&settings] { settings.verifyIncoming = false; },
@@ -42,7 +42,7 @@ void declareSecurity(CLI::App& app, session::LiveSettings& settings, RawNodeOpti
         ->type_name("ADDRESS/PREFIX");
 }
 
-void declareNode(CLI::App& app, session::LiveSettings& settings, RawNodeOptions& raw) {
+void declareNodeOptions(CLI::App& app, session::LiveSettings& settings, RawNodeOptions& raw) {
     app.add_option("--timing", raw.timing,
                    "Set the timing preset, which should match the cluster's (default: lan)")
         ->type_name("lan|wan|local");
@@ -85,7 +85,7 @@ std::string formatSubcommands() {
     return text;
 }
 
-void declare(CLI::App& app, NodeProgramOptions& options, RawNodeOptions& raw) {
+void declareAllOptions(CLI::App& app, NodeProgramOptions& options, RawNodeOptions& raw) {
     session::LiveSettings& settings = options.settings;
     app.set_version_flag("--version", std::string("swimscope-node ") + SWIMSCOPE_VERSION);
     app.add_option("--name", settings.name, "Set the local node's name (default: swimscope-HOST)")
@@ -105,8 +105,8 @@ void declare(CLI::App& app, NodeProgramOptions& options, RawNodeOptions& raw) {
         ->type_name("[NAME/]HOST[:PORT]");
     app.add_flag("--merge", settings.allowMerge,
                  "Join even if the seeds belong to separate clusters, which merges them");
-    declareNode(app, settings, raw);
-    declareSecurity(app, settings, raw);
+    declareNodeOptions(app, settings, raw);
+    declareSecurityOptions(app, settings, raw);
     app.add_option("--app", settings.app,
                    "Set the cluster's application; use serf for Consul and Nomad (default: auto)")
         ->type_name("auto|plain|serf");
@@ -157,7 +157,7 @@ base::Status readTiming(const RawNodeOptions& raw, session::LiveSettings& settin
     return {};
 }
 
-base::Status readNode(const RawNodeOptions& raw, session::LiveSettings& settings) {
+base::Status readNodeSettings(const RawNodeOptions& raw, session::LiveSettings& settings) {
     for (const std::string& bind : raw.binds) {
         settings.bind += (settings.bind.empty() ? "" : " ") + bind;
     }
@@ -185,7 +185,7 @@ ParsedNodeOptions parseNodeOptions(std::vector<std::string> arguments,
     options.settings.idleBackoff = true;
     options.settings.emitMetrics = false;
     RawNodeOptions raw;
-    declare(app, options, raw);
+    declareAllOptions(app, options, raw);
     ParsedNodeOptions parsed;
     try {
         std::reverse(arguments.begin(), arguments.end());
@@ -207,7 +207,7 @@ ParsedNodeOptions parseNodeOptions(std::vector<std::string> arguments,
     if (base::Status status = readTiming(raw, options.settings); !status) {
         return usageError<ParsedNodeOptions>(status.error());
     }
-    if (base::Status status = readNode(raw, options.settings); !status) {
+    if (base::Status status = readNodeSettings(raw, options.settings); !status) {
         return usageError<ParsedNodeOptions>(status.error());
     }
     if (base::Status status = readTagOptions(raw, options.settings); !status) {

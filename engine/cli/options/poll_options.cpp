@@ -121,7 +121,7 @@ base::Status readDurationOption(const char* option, const std::string& text,
     if (text.empty()) {
         return {};
     }
-    into = sim::readDuration(text);
+    into = sim::parseScriptDuration(text);
     if (!into || *into <= base::Duration{}) {
         return base::Error{base::verbatim("Invalid " + std::string(option) + " \"" +
                                           base::truncateText(text, 80) +

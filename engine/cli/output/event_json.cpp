@@ -26,7 +26,7 @@ const char* severityName(events::SessionNotice::Severity severity) {
     return "info";
 }
 
-const char* viaName(swim::Via via) {
+const char* transportName(swim::Via via) {
     return via == swim::Via::Packet ? "udp" : "tcp";
 }
 
@@ -81,12 +81,12 @@ public:
         return memberLine("conflict", e.existing).add("other", e.other.toString()).finish();
     }
     std::string operator()(const swim::Reaped& e) {
-        return begin("reaped").add("node", e.name).finish();
+        return beginLine("reaped").add("node", e.name).finish();
     }
     std::string operator()(const swim::SelfRefuted& e) {
         // An incarnation of 0 means that the local node could not refute the suspicion, because the
         // suspicion had the maximum incarnation.
-        JsonLine line = begin(e.incarnation == 0 ? "refuteFailed" : "refuted");
+        JsonLine line = beginLine(e.incarnation == 0 ? "refuteFailed" : "refuted");
         line.add("node", m_self).add("self", true).add("incarnation", e.incarnation);
         if (!e.suspectedBy.empty()) {
             line.add("from", e.suspectedBy);
@@ -95,7 +95,7 @@ public:
     }
     std::string operator()(const swim::NameTaken& e) {
         const bool resolved = e.holder == base::Endpoint{};
-        return begin("conflict")
+        return beginLine("conflict")
             .add("node", m_self)
             .add("self", true)
             .add("other", resolved ? std::string() : e.holder.toString())
@@ -104,14 +104,14 @@ public:
             .finish();
     }
     std::string operator()(const swim::MessageReceived& e) {
-        return begin("message")
+        return beginLine("message")
             .add("address", e.from.toString())
-            .add("via", viaName(e.via))
+            .add("via", transportName(e.via))
             .addBytes(e.bytes)
             .finish();
     }
     std::string operator()(const swim::ProbeAnswered& e) {
-        JsonLine line = begin("ping");
+        JsonLine line = beginLine("ping");
         line.add("node", e.node).add("kind", kindName(e.kind));
         if (e.rtt) {
             line.add("rttMs", base::toMilliseconds(*e.rtt));
@@ -119,20 +119,20 @@ public:
         return line.finish();
     }
     std::string operator()(const swim::ProbeFailed& e) {
-        return begin("pingFailed")
+        return beginLine("pingFailed")
             .add("node", e.node)
             .add("nacksExpected", e.nacksExpected)
             .add("nacksReceived", e.nacksReceived)
             .finish();
     }
     std::string operator()(const swim::UdpBlocked& e) {
-        return begin("udpBlocked").add("node", e.node).finish();
+        return beginLine("udpBlocked").add("node", e.node).finish();
     }
     std::string operator()(const swim::HealthChanged& e) {
-        return begin("health").add("score", e.score).finish();
+        return beginLine("health").add("score", e.score).finish();
     }
     std::string operator()(const swim::PushPullDone& e) {
-        return begin("pushPull")
+        return beginLine("pushPull")
             .add("address", e.peer.toString())
             .add("initiated", e.initiated)
             .add("join", e.join)
@@ -141,14 +141,14 @@ public:
             .finish();
     }
     std::string operator()(const swim::Rejected& e) {
-        JsonLine line = begin("rejected");
+        JsonLine line = beginLine("rejected");
         if (!e.from.ip.empty()) {
             line.add("address", e.from.toString());
         }
         return line.add("reason", e.reason).finish();
     }
     std::string operator()(const swim::CommandResult& e) {
-        JsonLine line = begin("result");
+        JsonLine line = beginLine("result");
         line.add("id", e.id).add("ok", e.ok).add("final", e.final).add("text", e.text);
         if (e.elapsed) {
             line.add("tookMs", base::toMilliseconds(*e.elapsed));
@@ -163,18 +163,18 @@ public:
     // Application events.
 
     std::string operator()(const apps::AppMessage& e) {
-        JsonLine line = begin("message");
+        JsonLine line = beginLine("message");
         if (e.hasEnvelope) {
             line.add("from", e.sender).add("id", e.id).add("contentType", e.contentType);
         }
         if (e.sentAt) {
             line.add("sentAt", isoTime(*e.sentAt));
         }
-        line.add("address", e.from.toString()).add("via", viaName(e.via)).add("kind", e.kind);
-        return withPayload(line, e.bytes, e.omitted);
+        line.add("address", e.from.toString()).add("via", transportName(e.via)).add("kind", e.kind);
+        return finishWithPayload(line, e.bytes, e.omitted);
     }
     std::string operator()(const apps::UserEvent& e) {
-        JsonLine line = begin("userEvent");
+        JsonLine line = beginLine("userEvent");
         line.add("name", e.name).add("lamport", e.lamport).add("coalesce", e.coalesce);
         if (e.historical) {
             line.add("historical", true);
@@ -182,23 +182,23 @@ public:
         if (e.consul) {
             line.add("consulId", e.consul->id).add("consulFilters", e.consul->formatFilters());
         }
-        return withPayload(line, e.payload, e.omitted);
+        return finishWithPayload(line, e.payload, e.omitted);
     }
     std::string operator()(const apps::QueryReceived& e) {
-        return begin("query")
+        return beginLine("query")
             .add("name", e.name)
             .add("from", e.from)
             .add("text", e.summary)
             .finish();
     }
     std::string operator()(const apps::StatusChanged& e) {
-        return begin("status").add("node", e.node).add("status", e.status).finish();
+        return beginLine("status").add("node", e.node).add("status", e.status).finish();
     }
 
     // Session events.
 
     std::string operator()(const events::SessionStarted& e) {
-        return begin("started")
+        return beginLine("started")
             .add("node", e.name)
             .add("address", e.address.toString())
             .add("app", e.app)
@@ -207,7 +207,7 @@ public:
             .finish();
     }
     std::string operator()(const events::ConnectionState& e) {
-        JsonLine line = begin("connection");
+        JsonLine line = beginLine("connection");
         line.add("mode", events::accessModeName(e.mode))
             .add("state", events::connectionStateName(e.kind))
             .add("since", isoTime(m_wall - std::chrono::duration_cast<std::chrono::milliseconds>(
@@ -220,7 +220,7 @@ public:
         return line.add("text", e.text.english()).finish();
     }
     std::string operator()(const events::SessionNotice& e) {
-        return begin("notice")
+        return beginLine("notice")
             .add("severity", severityName(e.severity))
             .add("text", e.text)
             .finish();
@@ -229,7 +229,7 @@ public:
         if (e.id == 0) {
             return {};
         }
-        JsonLine line = begin("metrics");
+        JsonLine line = beginLine("metrics");
         line.add("id", e.id);
         for (const NamedMetric& metric : listMetrics(e)) {
             if (metric.fractional) {
@@ -247,7 +247,7 @@ public:
     }
     void printJoins(const swim::JoinedBatch& e,
                     const std::function<void(const std::string&)>& print) {
-        MemberLineBuilder lines(begin("joined"));
+        MemberLineBuilder lines(beginLine("joined"));
         const swim::Member* before = nullptr;
         for (std::size_t i = 0; i < e.members.size(); ++i) {
             const swim::Member& row = e.members[i];
@@ -276,14 +276,14 @@ public:
         return lines;
     }
     std::string operator()(const events::DemoNode& e) {
-        return begin("demoNode")
+        return beginLine("demoNode")
             .add("node", e.name)
             .add("address", e.address.toString())
             .add("running", e.running)
             .finish();
     }
     std::string operator()(const events::ViewpointChanged& e) {
-        JsonLine line = begin("viewpointChanged");
+        JsonLine line = beginLine("viewpointChanged");
         line.add("viewpoint", e.name)
             .add("jumped", e.reason == events::ViewpointChanged::Reason::Jump);
         if (e.undoneFrom != base::Instant::max()) {
@@ -292,7 +292,7 @@ public:
         return line.finish();
     }
     std::string operator()(const events::SessionEnded& e) {
-        return begin("ended").add("reason", e.reason).finish();
+        return beginLine("ended").add("reason", e.reason).finish();
     }
 
     // Poller and diagnosis events are printed by PollPrinter.
@@ -305,13 +305,14 @@ public:
     std::string operator()(const events::PollerMetrics&) { return {}; }
 
 private:
-    JsonLine begin(const char* event) {
+    JsonLine beginLine(const char* event) {
         JsonLine line = JsonLine::record();
         line.add("event", event).add("at", isoTime(m_wall));
         return line;
     }
 
-    static std::string withPayload(JsonLine& line, base::BytesView bytes, std::size_t omitted) {
+    static std::string finishWithPayload(JsonLine& line, base::BytesView bytes,
+                                         std::size_t omitted) {
         line.addBytes(bytes);
         if (omitted > 0) {
             line.add("omitted", std::uint64_t{omitted});
@@ -320,7 +321,7 @@ private:
     }
 
     JsonLine memberLine(const char* event, const swim::Member& row) {
-        JsonLine line = begin(event);
+        JsonLine line = beginLine(event);
         line.add("node", row.name()).add("address", row.identity->address().toString());
         return withMemberFields(row, std::move(line));
     }

@@ -11,8 +11,8 @@ namespace swimscope::cli {
 
 namespace {
 
-const diagnosis::Finding* findSame(const std::vector<diagnosis::Finding>& all,
-                                   const diagnosis::Finding& request) {
+const diagnosis::Finding* findMatchingFinding(const std::vector<diagnosis::Finding>& all,
+                                              const diagnosis::Finding& request) {
     const auto found = std::find_if(all.begin(), all.end(), [&](const diagnosis::Finding& item) {
         return item.cause == request.cause && item.subject == request.subject;
     });
@@ -28,7 +28,7 @@ bool hasSameContent(const diagnosis::Finding& a, const diagnosis::Finding& b) {
 /// Returns the resolved form of a finding, taken from the status history if it is there.
 diagnosis::Finding asResolved(const diagnosis::Finding& finding,
                               const diagnosis::ClusterStatus& status) {
-    const diagnosis::Finding* past = findSame(status.resolvedFindings, finding);
+    const diagnosis::Finding* past = findMatchingFinding(status.resolvedFindings, finding);
     diagnosis::Finding resolved = past == nullptr ? finding : *past;
     resolved.until = resolved.until.value_or(status.at);
     return resolved;
@@ -50,13 +50,13 @@ std::string formatFindingChanges(const diagnosis::ClusterStatus& before,
         text += json ? findingJson(finding, at) : formatFinding(finding, at);
     };
     for (const diagnosis::Finding& finding : now.findings) {
-        const diagnosis::Finding* old = findSame(before.findings, finding);
+        const diagnosis::Finding* old = findMatchingFinding(before.findings, finding);
         if (old == nullptr || !hasSameContent(*old, finding)) {
             print(finding);
         }
     }
     for (const diagnosis::Finding& finding : before.findings) {
-        if (findSame(now.findings, finding) == nullptr) {
+        if (findMatchingFinding(now.findings, finding) == nullptr) {
             print(asResolved(finding, now));
         }
     }

@@ -62,7 +62,7 @@ void append(std::string& out, std::string_view text) {
         if (text.empty()) {
             break;
         }
-        const std::size_t length = base::utf8Length(base::asBytes(text));
+        const std::size_t length = base::utf8SequenceLength(base::asBytes(text));
         if (length == 0) {
             // JSON cannot represent raw bytes, so use the terminal escape instead of substituting a
             // character.
@@ -71,10 +71,10 @@ void append(std::string& out, std::string_view text) {
             continue;
         }
         const std::string_view sequence = text.substr(0, length);
-        const char32_t ch = base::codePoint(base::asBytes(sequence));
+        const char32_t ch = base::decodeCodePoint(base::asBytes(sequence));
         if (ch == '\n') {
             out += "\\n";
-        } else if (ch < 0x20 || (ch >= 0x7f && ch < 0xa0) || base::isDeceptive(ch) ||
+        } else if (ch < 0x20 || (ch >= 0x7f && ch < 0xa0) || base::isDeceptiveCodePoint(ch) ||
                    (latin && base::isLatinHomoglyph(ch))) {
             out += escapeCodePoint(ch);
         } else {
@@ -101,7 +101,7 @@ JsonLine JsonLine::record() {
     return line;
 }
 
-std::string& JsonLine::begin(std::string_view key) {
+std::string& JsonLine::beginField(std::string_view key) {
     if (m_text.empty()) {
         m_text.reserve(kInitialCapacity);
     }
@@ -110,32 +110,32 @@ std::string& JsonLine::begin(std::string_view key) {
     return m_text += "\":";
 }
 
-JsonLine& JsonLine::raw(std::string_view key, std::string_view value) {
-    begin(key) += value;
+JsonLine& JsonLine::addRaw(std::string_view key, std::string_view value) {
+    beginField(key) += value;
     return *this;
 }
 
 JsonLine& JsonLine::add(std::string_view key, std::string_view value) {
-    append(begin(key), value);
+    append(beginField(key), value);
     return *this;
 }
 
 JsonLine& JsonLine::add(std::string_view key, bool value) {
-    return raw(key, value ? "true" : "false");
+    return addRaw(key, value ? "true" : "false");
 }
 
 JsonLine& JsonLine::add(std::string_view key, std::uint64_t value) {
-    return raw(key, std::to_string(value));
+    return addRaw(key, std::to_string(value));
 }
 
 JsonLine& JsonLine::add(std::string_view key, double value) {
     std::array<char, 64> buffer{};
     std::snprintf(buffer.data(), buffer.size(), "%.3f", value);
-    return raw(key, buffer.data());
+    return addRaw(key, buffer.data());
 }
 
 JsonLine& JsonLine::add(std::string_view key, const std::map<std::string, std::string>& values) {
-    std::string& out = begin(key);
+    std::string& out = beginField(key);
     char before = '{';
     for (const auto& [name, value] : values) {
         out += std::exchange(before, ',');
@@ -153,11 +153,11 @@ JsonLine& JsonLine::add(std::string_view key, const std::vector<std::string>& va
         list += list.empty() ? "[" : ",";
         list += jsonString(value);
     }
-    return raw(key, list.empty() ? "[]" : list + "]");
+    return addRaw(key, list.empty() ? "[]" : list + "]");
 }
 
 JsonLine& JsonLine::addNull(std::string_view key) {
-    return raw(key, "null");
+    return addRaw(key, "null");
 }
 
 JsonLine& JsonLine::addBytes(base::BytesView bytes, std::string_view textKey,
@@ -174,7 +174,7 @@ std::string JsonLine::finish() {
 }
 
 MemberLineBuilder::MemberLineBuilder(JsonLine prefix)
-    : m_line(prefix.begin("node") + '"'), m_prefixLength(m_line.size()) {}
+    : m_line(prefix.beginField("node") + '"'), m_prefixLength(m_line.size()) {}
 
 void MemberLineBuilder::setSuffix(JsonLine suffix) {
     m_suffix = suffix.finish();

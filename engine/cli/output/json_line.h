@@ -54,8 +54,8 @@ private:
     friend class MemberLineBuilder;
     /// Appends the key and colon, and returns the buffer for the value. Keys are literals and are
     /// not escaped.
-    std::string& begin(std::string_view key);
-    JsonLine& raw(std::string_view key, std::string_view value);
+    std::string& beginField(std::string_view key);
+    JsonLine& addRaw(std::string_view key, std::string_view value);
 
     std::string m_text;
 };

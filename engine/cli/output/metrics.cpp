@@ -7,7 +7,7 @@ namespace swimscope::cli {
 namespace {
 
 void addTimings(std::vector<NamedMetric>& list, const std::string& name,
-                const swim::Timings& timings) {
+                const swim::DurationStats& timings) {
     const double total = base::toMilliseconds(timings.total);
     const auto count = static_cast<double>(timings.count);
     list.push_back({name + ".count", count});

@@ -15,7 +15,7 @@ namespace {
 
 using WallTime = std::chrono::system_clock::time_point;
 
-JsonLine line(const char* event, WallTime wall) {
+JsonLine beginLine(const char* event, WallTime wall) {
     JsonLine line = JsonLine::record();
     line.add("event", event).add("at", isoTime(wall));
     return line;
@@ -27,7 +27,7 @@ JsonLine& addTime(JsonLine& line, std::string_view key, std::optional<base::Dura
 
 std::string memberJson(const poller::MemberView& view, const poller::ViewRow& row,
                        const apps::Tags& ring, base::Duration age, WallTime wall) {
-    JsonLine json = line("member", wall);
+    JsonLine json = beginLine("member", wall);
     json.add("observer", view.observer)
         .add("node", row.name())
         .add("address", row.identity->address().toString())
@@ -43,13 +43,13 @@ std::string memberJson(const poller::MemberView& view, const poller::ViewRow& ro
 }
 
 /// Visitor that formats an application state as one "appState" line plus one line per item.
-struct StateJson {
+struct AppStateJsonWriter {
     const poller::MemberView& view;
     WallTime wall;
 
     std::string operator()(const std::monostate&) const {
         return view.userState.empty() ? ""
-                                      : line("appState", wall)
+                                      : beginLine("appState", wall)
                                             .add("observer", view.observer)
                                             .add("app", "")
                                             .add("bytes", std::uint64_t{view.userState.size()})
@@ -57,10 +57,10 @@ struct StateJson {
     }
     std::string operator()(const apps::RingState& state) const {
         std::string lines =
-            line("appState", wall).add("observer", view.observer).add("app", "dskit").finish();
+            beginLine("appState", wall).add("observer", view.observer).add("app", "dskit").finish();
         for (const apps::RingState::Ring& ring : state.rings) {
             for (const apps::RingInstance& instance : ring.instances) {
-                lines += line("ringInstance", wall)
+                lines += beginLine("ringInstance", wall)
                              .add("observer", view.observer)
                              .add("ring", ring.key)
                              .add("id", instance.id)
@@ -74,7 +74,7 @@ struct StateJson {
         return lines + undecodedJson(state.undecoded);
     }
     std::string operator()(const apps::SerfPushPull& state) const {
-        std::string lines = line("appState", wall)
+        std::string lines = beginLine("appState", wall)
                                 .add("observer", view.observer)
                                 .add("app", "serf")
                                 .add("memberClock", state.ltime)
@@ -84,7 +84,7 @@ struct StateJson {
                                 .finish();
         for (const apps::SerfEventSlot& slot : apps::recentEvents(state)) {
             for (const apps::SerfSlotEvent& event : slot.events) {
-                lines += line("userEvent", wall)
+                lines += beginLine("userEvent", wall)
                              .add("observer", view.observer)
                              .add("name", event.name)
                              .add("lamport", slot.ltime)
@@ -95,7 +95,7 @@ struct StateJson {
         return lines;
     }
     std::string operator()(const apps::AlertmanagerState& state) const {
-        std::string lines = line("appState", wall)
+        std::string lines = beginLine("appState", wall)
                                 .add("observer", view.observer)
                                 .add("app", "alertmanager")
                                 .add("product", state.product)
@@ -112,7 +112,7 @@ struct StateJson {
     std::string undecodedJson(const std::vector<apps::UndecodedPart>& parts) const {
         std::string lines;
         for (const apps::UndecodedPart& part : parts) {
-            lines += line("undecodedPart", wall)
+            lines += beginLine("undecodedPart", wall)
                          .add("observer", view.observer)
                          .add("name", part.name)
                          .add("bytes", std::uint64_t{part.size})
@@ -126,7 +126,7 @@ struct StateJson {
         for (const apps::AlertmanagerMatcher& m : silence.matchers) {
             matchers.push_back(m.name + m.relation + m.pattern);
         }
-        JsonLine json = line("silence", wall);
+        JsonLine json = beginLine("silence", wall);
         json.add("observer", view.observer)
             .add("id", silence.id)
             .add("matchers", matchers)
@@ -162,7 +162,7 @@ const char* gossipName(poller::GossipKind kind) {
 /// Returns the "verdict" of a diagnosis line. Causes without a verdict of their own use the cause
 /// name.
 std::string_view diagnosisVerdictName(const diagnosis::EndpointDiagnosis& finding) {
-    if (finding.healthy()) {
+    if (finding.isHealthy()) {
         return "healthy";
     }
     switch (*finding.cause) {
@@ -200,14 +200,14 @@ std::string_view inboundName(diagnosis::InboundStatus inbound) {
 
 /// Visitor that formats one line per event. Events that are formatted elsewhere yield an empty
 /// string.
-struct PollerEventJson {
+struct PollerEventJsonWriter {
     WallTime wall;
 
     std::string operator()(const poller::FetchSucceeded&) const { return {}; }
     std::string operator()(const poller::EndpointChecked&) const { return {}; }
     std::string operator()(const poller::PollerResult&) const { return {}; }
     std::string operator()(const poller::FetchFailed& e) const {
-        return line("pollFailed", wall)
+        return beginLine("pollFailed", wall)
             .add("address", e.address.toString())
             .add("node", e.name)
             .add("reason", e.reason)
@@ -219,7 +219,7 @@ struct PollerEventJson {
         if (!e.done) {
             return {};
         }
-        return line("poll", wall)
+        return beginLine("poll", wall)
             .add("round", e.round)
             .add("known", std::uint64_t{e.known})
             .add("responded", std::uint64_t{e.answered})
@@ -229,7 +229,7 @@ struct PollerEventJson {
             .finish();
     }
     std::string operator()(const poller::GossipReceived& e) const {
-        JsonLine json = line("gossip", wall);
+        JsonLine json = beginLine("gossip", wall);
         json.add("kind", gossipName(e.kind)).add("sender", e.sender);
         if (e.kind != poller::GossipKind::User) {
             json.add("node", e.node).add("incarnation", e.incarnation);
@@ -243,13 +243,13 @@ struct PollerEventJson {
         return json.add("first", e.isFirst).add("senders", std::uint64_t{e.senderCount}).finish();
     }
     std::string operator()(const poller::PingCompleted& e) const {
-        JsonLine json = line("ping", wall);
+        JsonLine json = beginLine("ping", wall);
         json.add("node", e.node).add("address", e.address.toString());
         json.add("via", e.viaTcp ? "tcp" : "udp");
         return addTime(json, "rttMs", e.rtt).finish();
     }
     std::string operator()(const poller::LinkProbed& e) const {
-        JsonLine json = line("link", wall);
+        JsonLine json = beginLine("link", wall);
         json.add("from", e.from).add("to", e.to);
         if (e.verdict == poller::LinkProbed::Verdict::HelperUnresponsive) {
             json.addNull("reachable");
@@ -266,7 +266,7 @@ struct PollerEventJson {
         return json.finish();
     }
     std::string operator()(const poller::ReverseProbeReceived& e) const {
-        JsonLine json = line("reverseProbe", wall);
+        JsonLine json = beginLine("reverseProbe", wall);
         json.add("node", e.node)
             .add("advertisedName", e.advertisedName)
             .add("advertisedAddress", e.advertisedAddress.toString())
@@ -282,7 +282,7 @@ struct PollerEventJson {
         return json.finish();
     }
     std::string operator()(const poller::InputRejected& e) const {
-        return line("rejected", wall)
+        return beginLine("rejected", wall)
             .add("address", e.from.toString())
             .add("reason", e.reason)
             .finish();
@@ -293,7 +293,7 @@ struct PollerEventJson {
 
 std::string memberViewJson(const poller::MemberView& view, const diagnosis::ViewMatrix& views,
                            base::Instant now, std::string_view app, WallTime wall) {
-    JsonLine answer = line("memberList", wall);
+    JsonLine answer = beginLine("memberList", wall);
     answer.add("observer", view.observer)
         .add("address", view.address.toString())
         .add("expectedName", view.expectedName)
@@ -320,10 +320,10 @@ std::string memberViewJson(const poller::MemberView& view, const diagnosis::View
         const bool same =
             before.listed && before.state == row.state && before.incarnation == row.incarnation;
         const base::Instant since = same ? before.since : view.receivedAt;
-        lines += memberJson(view, row, rings.tagsFor(row.name()),
+        lines += memberJson(view, row, rings.memberTags(row.name()),
                             std::max(now - since, base::Duration{}), wall);
     }
-    return lines + std::visit(StateJson{view, wall}, state);
+    return lines + std::visit(AppStateJsonWriter{view, wall}, state);
 }
 
 std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, WallTime wall) {
@@ -331,7 +331,7 @@ std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, WallTime 
     for (const std::string& item : base::english(finding.evidence)) {
         evidence += item + '\n';
     }
-    return line("diagnosis", wall)
+    return beginLine("diagnosis", wall)
         .add("verdict", diagnosisVerdictName(finding))
         .add("cause", finding.cause ? diagnosis::causeName(*finding.cause) : "")
         .add("address", finding.address.toString())
@@ -346,7 +346,7 @@ std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, WallTime 
 }
 
 std::string trafficJson(const events::PollerMetrics& cost, WallTime wall) {
-    return line("traffic", wall)
+    return beginLine("traffic", wall)
         .add("polls", cost.fetches)
         .add("failed", cost.failed)
         .add("pings", cost.pings)
@@ -360,7 +360,7 @@ std::string trafficJson(const events::PollerMetrics& cost, WallTime wall) {
 }
 
 std::string pollerEventJson(const poller::PollerEvent& event, WallTime wall) {
-    return std::visit(PollerEventJson{wall}, event);
+    return std::visit(PollerEventJsonWriter{wall}, event);
 }
 
 }  // namespace swimscope::cli

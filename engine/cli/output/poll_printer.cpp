@@ -237,7 +237,7 @@ bool PollPrinter::areAllPingsLost() const {
 bool PollPrinter::hasMemberWithoutAddress() const {
     const auto& members = m_status->members;
     return std::any_of(members.begin(), members.end(),
-                       [](const auto& member) { return member.isAddressLost(); });
+                       [](const auto& member) { return member.isDeadWithoutAddress(); });
 }
 
 bool PollPrinter::isHealthy() const {

@@ -40,7 +40,7 @@ std::string undecodedText(const std::vector<apps::UndecodedPart>& parts) {
     return text;
 }
 
-struct StateText {
+struct AppStateTextWriter {
     const poller::MemberView& view;
 
     std::string operator()(const std::monostate&) const {
@@ -106,7 +106,7 @@ struct StateText {
     }
 };
 
-struct GossipLine {
+struct GossipTextWriter {
     std::string operator()(const poller::GossipReceived& e) const {
         if (!e.isFirst) {
             return {};
@@ -206,9 +206,9 @@ std::string viewText(const poller::MemberView& view, std::string_view app) {
     for (const poller::ViewRow& row : view.rows) {
         rows.push_back({printableName(row.name()), row.identity->address().toString(),
                         poller::reportedStateName(row.state), std::to_string(row.incarnation),
-                        metadataText(row.identity->meta(), rings.tagsFor(row.name()))});
+                        metadataText(row.identity->meta(), rings.memberTags(row.name()))});
     }
-    return text + alignColumns(rows) + std::visit(StateText{view}, state);
+    return text + alignColumns(rows) + std::visit(AppStateTextWriter{view}, state);
 }
 
 std::string diagnosisText(const diagnosis::EndpointDiagnosis& finding) {
@@ -233,7 +233,7 @@ std::string trafficText(const events::PollerMetrics& cost) {
 }
 
 std::string gossipText(const poller::PollerEvent& event) {
-    return std::visit(GossipLine(), event);
+    return std::visit(GossipTextWriter(), event);
 }
 
 }  // namespace swimscope::cli

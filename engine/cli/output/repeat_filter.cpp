@@ -25,7 +25,7 @@ std::string templateKey(const base::Phrase& phrase) {
 
 /// Number of identical messages from one sender that are printed before suppression starts, because
 /// scripts may wait for them.
-constexpr std::uint64_t kEqualMessages = 100;
+constexpr std::uint64_t kMaxIdenticalMessages = 100;
 
 /// Identifies a series of repeated lines by their topic and source. An empty topic means that the
 /// line is always printed.
@@ -63,7 +63,7 @@ struct SeriesKeyVisitor {
         const std::size_t hash = std::hash<std::string_view>()(base::asText(e.bytes));
         return e.hasEnvelope ? SeriesKey{}
                              : SeriesKey{"message " + std::to_string(hash), e.from.ip.toString(),
-                                         kEqualMessages};
+                                         kMaxIdenticalMessages};
     }
     SeriesKey operator()(const swim::SelfRefuted& e) const { return {"refuted", e.suspectedBy}; }
 };

@@ -6,7 +6,7 @@ namespace swimscope::cli {
 
 namespace {
 
-JsonLine line(const char* event, const WallAnchor& now) {
+JsonLine beginLine(const char* event, const WallAnchor& now) {
     JsonLine line = JsonLine::record();
     line.add("event", event).add("at", isoTime(now.wall));
     return line;
@@ -24,7 +24,7 @@ void addIfNotEmpty(JsonLine& json, std::string_view key, const std::string& valu
 class VerdictLineBuilder {
 public:
     explicit VerdictLineBuilder(const WallAnchor& now)
-        : m_now(now), m_lines(line("verdict", now)) {}
+        : m_now(now), m_lines(beginLine("verdict", now)) {}
 
     const std::string& operator()(const diagnosis::MemberStatus& member) {
         if (m_last == nullptr || m_last->evaluation() != member.evaluation()) {
@@ -45,11 +45,11 @@ private:
             .add("state", state)
             .add("unread", verdict.indirect)
             .add("since", isoTime(m_now.at(member.since())))
-            .add("sinceBefore", member.sinceIsUpperBound())
-            .add("agree", member.agreeing())
-            .add("of", member.voters())
+            .add("sinceBefore", member.isStartTimeEstimated())
+            .add("agree", member.agreeingObserverCount())
+            .add("of", member.observerCount())
             .add("accusers", member.suspectedBy());
-        if (member.acknowledged()) {
+        if (member.isAcknowledged()) {
             json.add("acknowledged", true);
         }
         addIfNotEmpty(json, "product", member.role()->product);
@@ -99,7 +99,7 @@ void printVerdicts(const diagnosis::MemberStatuses& previous,
 
 std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now) {
     const char* const cause = diagnosis::causeName(finding.cause);
-    JsonLine json = line("finding", now);
+    JsonLine json = beginLine("finding", now);
     json.add("cause", cause)
         .add("kind", cause)
         .add("severity", diagnosis::severityName(finding.severity))
@@ -109,13 +109,13 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
         .add("advice", finding.advice.english())
         .add("nodes", finding.nodes)
         .add("since", isoTime(now.at(finding.since)))
-        .add("sinceBefore", finding.sinceIsUpperBound)
+        .add("sinceBefore", finding.isStartTimeEstimated)
         .add("ageMs", base::toMilliseconds(now.instant - finding.since));
     if (!finding.until) {
         return json.finish();
     }
     const std::string until = isoTime(now.at(*finding.until));
-    return json.add("until", until).finish() + line("findingResolved", now)
+    return json.add("until", until).finish() + beginLine("findingResolved", now)
                                                    .add("cause", cause)
                                                    .add("kind", cause)
                                                    .add("subject", finding.subject)
@@ -132,7 +132,7 @@ std::string changeJson(const diagnosis::Change& change, const WallAnchor& now) {
         }
         return lines;
     }
-    JsonLine json = line("change", now);
+    JsonLine json = beginLine("change", now);
     json.add("kind", diagnosis::changeName(change.kind))
         .add("occurredAt", isoTime(now.at(change.at)))
         .add("severity", diagnosis::severityName(change.severity));

@@ -29,7 +29,8 @@ std::string countsText(const diagnosis::VerdictCounts& counts) {
             text += (text.empty() ? ": " : ", ") + std::to_string(count) + " " + name;
         }
     }
-    return std::to_string(counts.all()) + (counts.all() == 1 ? " node" : " nodes") + text + "\n";
+    return std::to_string(counts.total()) + (counts.total() == 1 ? " node" : " nodes") + text +
+           "\n";
 }
 
 std::string verdictText(const diagnosis::NodeVerdict& verdict) {
@@ -67,12 +68,14 @@ std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pi
 }
 
 std::vector<std::string> makeRow(const diagnosis::MemberStatus& member, const WallAnchor* now) {
-    return {printableName(member.name()),
-            member.address().ip.empty() ? "?" : member.address().toString(),
-            verdictText(member.nodeVerdict()),
-            std::to_string(member.agreeing()) + "/" + std::to_string(member.voters()),
-            now ? sinceText(member.since(), member.sinceIsUpperBound(), *now) : "",
-            member.hasRecord() ? metadataText(member.identity()->meta(), member.ring()) : ""};
+    return {
+        printableName(member.name()),
+        member.address().ip.empty() ? "?" : member.address().toString(),
+        verdictText(member.nodeVerdict()),
+        std::to_string(member.agreeingObserverCount()) + "/" +
+            std::to_string(member.observerCount()),
+        now ? formatSinceTime(member.since(), member.isStartTimeEstimated(), *now) : "",
+        member.wasEverListed() ? metadataText(member.identity()->meta(), member.ringTags()) : ""};
 }
 
 /// Returns text such as "c: suspect according to a, b; alive according to d", or an empty string if
@@ -98,7 +101,7 @@ std::string disagreementText(const diagnosis::ViewMatrix& views, std::size_t mem
 
 }  // namespace
 
-std::string sinceText(base::Instant since, bool isUpperBound, const WallAnchor& now) {
+std::string formatSinceTime(base::Instant since, bool isUpperBound, const WallAnchor& now) {
     return (isUpperBound ? "since before " : "since ") + timeOfDay(now.at(since)).substr(0, 8);
 }
 
@@ -124,7 +127,7 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     // After only one poll, the start time of every verdict is unknown, so the SINCE column stays
     // empty.
     const bool anyOnsetKnown = std::any_of(members.begin(), members.end(), [](const auto* member) {
-        return !member->sinceIsUpperBound();
+        return !member->isStartTimeEstimated();
     });
     std::vector<std::vector<std::string>> rows{
         {"NODE", "ADDRESS", "VERDICT", "AGREE", "SINCE", "TAGS"}};
@@ -146,7 +149,7 @@ std::string findingsText(std::span<const diagnosis::Finding> findings, const Wal
     for (const diagnosis::Finding& finding : findings) {
         text += std::string(diagnosis::severityName(finding.severity)) + " " +
                 diagnosis::causeName(finding.cause) + " " +
-                sinceText(finding.since, finding.sinceIsUpperBound, now) + ": " +
+                formatSinceTime(finding.since, finding.isStartTimeEstimated, now) + ": " +
                 printable(finding.text.english()) + "\n";
         for (const std::string& line : base::english(finding.evidence)) {
             text += "    " + printable(line) + "\n";

@@ -15,7 +15,7 @@ namespace swimscope::cli {
 using PingResults = std::map<std::string, std::optional<base::Duration>, std::less<>>;
 
 /// Returns "since 03:12:07", or "since before 03:12:07" if the time is an upper bound.
-std::string sinceText(base::Instant since, bool isUpperBound, const WallAnchor& now);
+std::string formatSinceTime(base::Instant since, bool isUpperBound, const WallAnchor& now);
 
 /// Formats the member counts by verdict, a table of members with the most severe first, and the
 /// states on which observers disagree. The table has an RTT column if `pings` is given.

@@ -28,9 +28,9 @@ std::vector<std::string> scoreCells(const std::string& name, const sim::Diagnosi
             std::to_string(score.incidents),
             formatPercent(score.fraction(score.rankedFirst)),
             formatPercent(score.fraction(score.identified)),
-            formatPercent(score.fraction(score.noisy)),
+            formatPercent(score.fraction(score.withFalseFindings)),
             std::to_string(score.harmfulAdvice),
-            std::to_string(score.silentlyHealthy),
+            std::to_string(score.missed),
             formatPercent(score.verdictAccuracy()),
             formatPercent(score.affectedAccuracy())};
 }
@@ -53,7 +53,7 @@ std::string formatReproCommands(const sim::DiagnosisStudy& study) {
     for (const auto& cause : study.byCause) {
         text += cause.failure ? "  " + cause.failure->reproCommand() + "\n" : "";
     }
-    text += study.quietFailure ? "  " + study.quietFailure->reproCommand() + "\n" : "";
+    text += study.healthyRunFailure ? "  " + study.healthyRunFailure->reproCommand() + "\n" : "";
     return text.empty() ? text : "\nTo reproduce a failure (one per cause):\n" + text;
 }
 
@@ -69,9 +69,9 @@ void addScore(JsonLine& line, const sim::DiagnosisScore& score) {
     line.add("incidents", std::uint64_t{score.incidents})
         .add("rankedFirst", score.fraction(score.rankedFirst))
         .add("identified", score.fraction(score.identified))
-        .add("noisy", score.fraction(score.noisy))
+        .add("noisy", score.fraction(score.withFalseFindings))
         .add("harmfulAdvice", std::uint64_t{score.harmfulAdvice})
-        .add("missed", std::uint64_t{score.silentlyHealthy})
+        .add("missed", std::uint64_t{score.missed})
         .add("verdictAccuracy", score.verdictAccuracy())
         .add("affectedAccuracy", score.affectedAccuracy());
 }
@@ -91,10 +91,10 @@ std::string diagnosisText(const sim::DiagnosisStudy& study) {
     if (!study.byCause.empty()) {
         text += causeTable(study);
     }
-    if (study.memberHours > 0) {
-        text += "\nhealthy clusters: " + formatNumber(study.falsePerThousandHours()) +
+    if (study.nodeHours > 0) {
+        text += "\nhealthy clusters: " + formatNumber(study.falseFindingRate()) +
                 " false findings per 1,000 node-hours (target: <= 1), measured over " +
-                formatNumber(study.memberHours) + " node-hours\n";
+                formatNumber(study.nodeHours) + " node-hours\n";
     }
     if (!study.notMeasured.empty()) {
         text += "\nnot measured in this mode: " + joinCauseNames(study.notMeasured) + "\n";
@@ -107,8 +107,8 @@ std::string diagnosisJson(const sim::DiagnosisStudy& study) {
     line.add("study", "diagnosis").add("mode", events::accessModeName(study.options.mode));
     line.add("seed", std::uint64_t{study.options.seed});
     addScore(line, study.all);
-    line.add("falsePerThousandHours", study.falsePerThousandHours());
-    line.add("nodeHours", study.memberHours);
+    line.add("falsePerThousandHours", study.falseFindingRate());
+    line.add("nodeHours", study.nodeHours);
     std::vector<std::string> missing;
     for (const diagnosis::CauseCode cause : study.notMeasured) {
         missing.emplace_back(causeName(cause));
@@ -167,7 +167,7 @@ std::string incidentText(const sim::IncidentResult& result,
     sim::DiagnosisScore score;
     score.add(result);
     return text + "False findings: " + std::to_string(result.falseFindings) +
-           ", harmful advice: " + std::to_string(result.harmful) +
+           ", harmful advice: " + std::to_string(result.harmfulAdvice) +
            ", verdict accuracy: " + formatPercent(score.verdictAccuracy()) +
            ", for affected nodes: " + formatPercent(score.affectedAccuracy()) + "\n";
 }

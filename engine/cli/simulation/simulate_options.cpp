@@ -55,7 +55,7 @@ ParsedSimulateOptions parseSimulateOptions(std::vector<std::string> arguments) {
                                                  std::to_string(sim::kMaxHosts));
     }
     if (!duration.empty()) {
-        const auto read = sim::readDuration(duration);
+        const auto read = sim::parseScriptDuration(duration);
         if (!read || *read <= base::Duration{}) {
             return usageError<ParsedSimulateOptions>(
                 "Invalid --for \"" + duration + "\": expected a duration such as 500ms, 90s or 5m");

@@ -56,7 +56,8 @@ void runWithProgress(sim::Cluster& cluster, base::Duration duration, int errors)
         char text[64];
         std::snprintf(text, sizeof text, "%.1f of %.1f virtual seconds, %zu of %zu nodes converged",
                       base::toSeconds(cluster.now() - start), base::toSeconds(duration),
-                      cluster.agreement().agreeingCount(), cluster.agreement().participantCount());
+                      cluster.convergence().convergedCount(),
+                      cluster.convergence().participantCount());
         bar.show(fraction, text);
     }
     cluster.runUntil(start + duration);
@@ -66,17 +67,17 @@ void runWithProgress(sim::Cluster& cluster, base::Duration duration, int errors)
 void runUntilConverged(sim::Cluster& cluster, int errors) {
     ProgressBar bar(errors);
     const auto agreed = [&cluster] {
-        return cluster.agreement().participantCount() == cluster.size() &&
-               cluster.agreement().isConverged();
+        return cluster.convergence().participantCount() == cluster.size() &&
+               cluster.convergence().isConverged();
     };
     const base::Instant start = cluster.now();
     while (cluster.now() < start + kMaxColdStart &&
            !cluster.runUntil(agreed, std::chrono::seconds(1))) {
         char text[64];
         std::snprintf(text, sizeof text, "%.0f virtual seconds, %zu of %zu nodes converged",
-                      base::toSeconds(cluster.now() - start), cluster.agreement().agreeingCount(),
-                      cluster.size());
-        bar.show(static_cast<double>(cluster.agreement().agreeingCount()) /
+                      base::toSeconds(cluster.now() - start),
+                      cluster.convergence().convergedCount(), cluster.size());
+        bar.show(static_cast<double>(cluster.convergence().convergedCount()) /
                      static_cast<double>(cluster.size()),
                  text);
     }
@@ -100,10 +101,10 @@ int runScript(const SimulateOptions& options, int output, int errors) {
         runUntilConverged(cluster, errors);
     }
     player.finish();
-    checker->end(cluster);
+    checker->finish(cluster);
     SimulationResult result = collectResult(cluster);
     result.cpuSeconds = cpuSeconds() - cpuBefore;
-    result.peakBytes = peakBytes();
+    result.peakBytes = peakMemoryBytes();
     result.problems = base::english(player.failures());
     for (const sim::Violation& violation : checker->violations().stored()) {
         result.problems.push_back(sim::InvariantChecker::describe(cluster.truth(), violation));
@@ -146,7 +147,7 @@ int replay(const SimulateOptions& options, int output, int errors) {
     bar.finish();
     SimulationResult result = collectResult(execution.cluster());
     result.cpuSeconds = cpuSeconds() - cpuBefore;
-    result.peakBytes = peakBytes();
+    result.peakBytes = peakMemoryBytes();
     result.problems = base::english(execution.problems());
     const bool same = result.hash == saved->hash && execution.position() == saved->end;
     if (!same) {
@@ -191,7 +192,7 @@ int runChaos(const SimulateOptions& options, int output, int errors) {
     }
     bar.finish();
     total.cpuSeconds = cpuSeconds();
-    total.peakBytes = peakBytes();
+    total.peakBytes = peakMemoryBytes();
     const std::string text =
         options.json
             ? resultJson(total)

@@ -39,14 +39,14 @@ SimulationResult collectResult(const sim::Cluster& cluster) {
     result.hash = cluster.traceHash();
     result.nodes = cluster.size();
     result.virtualSeconds = base::toSeconds(cluster.now().time_since_epoch());
-    result.convergedAt = cluster.agreement().since();
+    result.convergedAt = cluster.convergence().convergedSince();
     result.falseDeaths = statistics.falseDeaths();
-    result.falseDeathsOfHealthy = statistics.falseDeathsOfHealthy();
+    result.falseDeathsOfHealthy = statistics.healthyNodeFalseDeaths();
     result.detectionMedian = statistics.detectionQuantile(0.5);
     result.detection99 = statistics.detectionQuantile(0.99);
     result.messagesPerNode = static_cast<double>(metrics.messages()) / nodes;
     result.bytesPerNode = static_cast<double>(metrics.bytes()) / nodes;
-    result.events = cluster.eventsReported();
+    result.events = cluster.reportedEventCount();
     result.steps = cluster.steps();
     return result;
 }

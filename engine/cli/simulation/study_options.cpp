@@ -34,7 +34,7 @@ struct RawDiagnosisOptions {
     }
 };
 
-void declareDiagnosis(CLI::App& app, RawDiagnosisOptions& raw) {
+void declareDiagnosisOptions(CLI::App& app, RawDiagnosisOptions& raw) {
     app.add_option("--incidents", raw.incidents,
                    "Run this many incidents, cycling through the causes (diagnosis only)")
         ->type_name("N");
@@ -55,7 +55,7 @@ void declareDiagnosis(CLI::App& app, RawDiagnosisOptions& raw) {
         "Print the table of symptom counts per cause that the analyzer uses (diagnosis only)");
 }
 
-base::Status readDiagnosis(const RawDiagnosisOptions& raw, StudyCommand& command) {
+base::Status readDiagnosisOptions(const RawDiagnosisOptions& raw, StudyCommand& command) {
     sim::DiagnosisStudyOptions& options = command.diagnosis;
     options.seed = command.options.seed;
     options.incidentsPerCause = raw.each;
@@ -65,8 +65,8 @@ base::Status readDiagnosis(const RawDiagnosisOptions& raw, StudyCommand& command
                                                 : options.incidents;
     command.explain = raw.explain;
     command.learn = raw.learn;
-    options.quietOnly = raw.cause == "healthy";
-    if (!raw.cause.empty() && !options.quietOnly) {
+    options.healthyOnly = raw.cause == "healthy";
+    if (!raw.cause.empty() && !options.healthyOnly) {
         options.cause = diagnosis::parseCauseCode(raw.cause);
         if (!options.cause) {
             return base::Error{base::phrase("Unknown cause \"{0}\"", raw.cause)};
@@ -101,7 +101,7 @@ ParsedStudyCommand parseStudyCommand(std::vector<std::string> arguments) {
     app.add_option("--svg", command.svgFile, "Write the charts to this SVG file")
         ->type_name("FILE");
     RawDiagnosisOptions raw;
-    declareDiagnosis(app, raw);
+    declareDiagnosisOptions(app, raw);
     ParsedStudyCommand parsed;
     try {
         std::reverse(arguments.begin(), arguments.end());
@@ -128,7 +128,7 @@ ParsedStudyCommand parseStudyCommand(std::vector<std::string> arguments) {
                       : "--incidents, --per-cause, --cause, --mode, --explain and --train apply "
                         "only to the diagnosis study");
     }
-    if (const auto status = readDiagnosis(raw, command); !status) {
+    if (const auto status = readDiagnosisOptions(raw, command); !status) {
         return usageError<ParsedStudyCommand>(status.error());
     }
     command.format = json  ? StudyCommand::Format::Json

@@ -52,12 +52,12 @@ std::string formatResult(const sim::StudyResult& result, StudyCommand::Format fo
     return studyText(result);
 }
 
-int explainIncidents(const sim::DiagnosisStudyOptions& options, int output) {
+int printIncidentTranscripts(const sim::DiagnosisStudyOptions& options, int output) {
     bool failed = false;
     for (std::size_t i = 0; i < options.incidents; ++i) {
         std::vector<std::string> transcript;
         const sim::IncidentResult result =
-            sim::playIncident({options.cause, options.seed + i, options.mode}, &transcript);
+            sim::runIncident({options.cause, options.seed + i, options.mode}, &transcript);
         writeText(output, incidentText(result, transcript));
         failed = failed || result.failed();
     }
@@ -79,9 +79,9 @@ int learnLikelihoods(const sim::DiagnosisStudyOptions& options, int output, int 
 }
 
 /// Returns 1 if the diagnosis gave harmful advice or reported a faulty cluster as healthy.
-int runDiagnosis(const StudyCommand& command, int output, int errors) {
+int runDiagnosisCommand(const StudyCommand& command, int output, int errors) {
     if (command.explain) {
-        return explainIncidents(command.diagnosis, output);
+        return printIncidentTranscripts(command.diagnosis, output);
     }
     if (command.learn) {
         return learnLikelihoods(command.diagnosis, output, errors);
@@ -95,14 +95,14 @@ int runDiagnosis(const StudyCommand& command, int output, int errors) {
         writeText(output, command.format == StudyCommand::Format::Json ? diagnosisJson(study)
                                                                        : diagnosisText(study));
     return exitCodeAfter(writeError, errors,
-                         study.all.harmfulAdvice + study.all.silentlyHealthy > 0 ? 1 : 0);
+                         study.all.harmfulAdvice + study.all.missed > 0 ? 1 : 0);
 }
 
 }  // namespace
 
 int runStudy(const StudyCommand& command, int output, int errors) {
     if (command.kind == StudyCommand::Kind::Diagnosis) {
-        return runDiagnosis(command, output, errors);
+        return runDiagnosisCommand(command, output, errors);
     }
     std::ofstream svg;
     if (!command.svgFile.empty()) {

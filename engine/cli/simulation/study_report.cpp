@@ -17,7 +17,7 @@ std::vector<std::vector<std::string>> formatCells(const sim::StudyTable& table) 
     for (std::size_t row = 0; row < table.rows.size(); ++row) {
         std::vector<std::string> line;
         for (const double number : table.rows[row]) {
-            line.push_back(shortNumber(number));
+            line.push_back(formatCompactNumber(number));
         }
         if (!table.labels.empty()) {
             line.front() = table.labels[row];
@@ -47,7 +47,7 @@ std::string alignedTable(const sim::StudyTable& table) {
 
 /// Returns null for a non-finite value, which marks an event that never occurred.
 std::string jsonNumber(double number) {
-    return std::isfinite(number) ? shortNumber(number) : "null";
+    return std::isfinite(number) ? formatCompactNumber(number) : "null";
 }
 
 std::string jsonTable(const sim::StudyTable& table) {
@@ -83,7 +83,7 @@ std::string csvField(const std::string& text) {
 
 }  // namespace
 
-std::string shortNumber(double number) {
+std::string formatCompactNumber(double number) {
     if (!std::isfinite(number)) {
         return "never";
     }
@@ -103,7 +103,7 @@ std::string studyText(const sim::StudyResult& result) {
     }
     text += "\n";
     for (const auto& [name, value] : result.metrics) {
-        text += name + ": " + shortNumber(value) + "\n";
+        text += name + ": " + formatCompactNumber(value) + "\n";
     }
     return text;
 }

@@ -17,6 +17,6 @@ std::string studyCsv(const sim::StudyResult& result);
 std::string studySvg(const sim::StudyResult& result);
 
 /// Formats a number with up to four significant digits and no trailing zeros.
-std::string shortNumber(double number);
+std::string formatCompactNumber(double number);
 
 }  // namespace swimscope::cli

@@ -43,7 +43,7 @@ std::string escapeXml(const std::string& text) {
     return escaped;
 }
 
-std::string pixels(double number) {
+std::string formatPixels(double number) {
     char text[32];
     std::snprintf(text, sizeof text, "%.1f", number);
     return text;
@@ -113,10 +113,10 @@ private:
     double m_high = std::numeric_limits<double>::lowest();
 };
 
-std::string textAt(double x, double y, const std::string& text, const char* anchor,
-                   const char* more = "") {
-    return "<text x=\"" + pixels(x) + "\" y=\"" + pixels(y) + "\" text-anchor=\"" + anchor + "\"" +
-           more + ">" + escapeXml(text) + "</text>\n";
+std::string svgTextElement(double x, double y, const std::string& text, const char* anchor,
+                           const char* more = "") {
+    return "<text x=\"" + formatPixels(x) + "\" y=\"" + formatPixels(y) + "\" text-anchor=\"" +
+           anchor + "\"" + more + ">" + escapeXml(text) + "</text>\n";
 }
 
 class ChartRenderer {
@@ -135,11 +135,11 @@ public:
     }
 
     std::string draw() const {
-        std::string text = textAt(kLeft, m_top + 24, m_chart.title, "start",
-                                  " font-size=\"15\" font-weight=\"600\"");
-        text += axes();
+        std::string text = svgTextElement(kLeft, m_top + 24, m_chart.title, "start",
+                                          " font-size=\"15\" font-weight=\"600\"");
+        text += drawAxes();
         for (std::size_t i = 0; i < m_chart.lines.size(); ++i) {
-            text += line(m_chart.lines[i], i);
+            text += drawSeries(m_chart.lines[i], i);
         }
         return text;
     }
@@ -153,28 +153,29 @@ private:
                m_y.normalize(value) * (kChartHeight - kTop - kBottom);
     }
 
-    std::string axes() const {
+    std::string drawAxes() const {
         std::string text;
         const double bottom = m_top + kChartHeight - kBottom;
         for (const double tick : m_y.ticks()) {
-            text += "<line x1=\"" + pixels(kLeft) + "\" x2=\"" + pixels(kChartWidth - kRight) +
-                    "\" y1=\"" + pixels(mapY(tick)) + "\" y2=\"" + pixels(mapY(tick)) +
-                    "\" stroke=\"#e2e2e2\"/>\n";
-            text += textAt(kLeft - 8, mapY(tick) + 4, shortNumber(tick), "end");
+            text += "<line x1=\"" + formatPixels(kLeft) + "\" x2=\"" +
+                    formatPixels(kChartWidth - kRight) + "\" y1=\"" + formatPixels(mapY(tick)) +
+                    "\" y2=\"" + formatPixels(mapY(tick)) + "\" stroke=\"#e2e2e2\"/>\n";
+            text += svgTextElement(kLeft - 8, mapY(tick) + 4, formatCompactNumber(tick), "end");
         }
         for (const double tick : m_x.ticks()) {
-            text += textAt(mapX(tick), bottom + 18, shortNumber(tick), "middle");
+            text += svgTextElement(mapX(tick), bottom + 18, formatCompactNumber(tick), "middle");
         }
-        text += "<line x1=\"" + pixels(kLeft) + "\" x2=\"" + pixels(kChartWidth - kRight) +
-                "\" y1=\"" + pixels(bottom) + "\" y2=\"" + pixels(bottom) +
-                "\" stroke=\"#5b5b5b\"/>\n";
-        text += textAt((kLeft + kChartWidth - kRight) / 2, bottom + 40, m_chart.xLabel, "middle");
-        text += textAt(kLeft, m_top + 44, m_chart.yLabel, "start", " fill=\"#5b5b5b\"");
+        text += "<line x1=\"" + formatPixels(kLeft) + "\" x2=\"" +
+                formatPixels(kChartWidth - kRight) + "\" y1=\"" + formatPixels(bottom) +
+                "\" y2=\"" + formatPixels(bottom) + "\" stroke=\"#5b5b5b\"/>\n";
+        text += svgTextElement((kLeft + kChartWidth - kRight) / 2, bottom + 40, m_chart.xLabel,
+                               "middle");
+        text += svgTextElement(kLeft, m_top + 44, m_chart.yLabel, "start", " fill=\"#5b5b5b\"");
         return text;
     }
 
     /// A theoretical series uses the color of the measured series that precedes it.
-    std::string line(const sim::StudyChart::Line& line, std::size_t number) const {
+    std::string drawSeries(const sim::StudyChart::Line& line, std::size_t number) const {
         std::size_t color = 0;
         for (std::size_t i = 1; i <= number; ++i) {
             color += m_chart.lines[i].theoretical ? 0 : 1;
@@ -185,18 +186,19 @@ private:
         std::string path;
         std::string dots;
         for (const auto& [x, y] : line.points) {
-            path += (path.empty() ? "" : " ") + pixels(mapX(x)) + "," + pixels(mapY(y));
+            path += (path.empty() ? "" : " ") + formatPixels(mapX(x)) + "," + formatPixels(mapY(y));
             if (!line.theoretical && line.points.size() <= kMaxDots) {
-                dots += "<circle r=\"3\" fill=\"" + stroke + "\" cx=\"" + pixels(mapX(x)) +
-                        "\" cy=\"" + pixels(mapY(y)) + "\"/>\n";
+                dots += "<circle r=\"3\" fill=\"" + stroke + "\" cx=\"" + formatPixels(mapX(x)) +
+                        "\" cy=\"" + formatPixels(mapY(y)) + "\"/>\n";
             }
         }
         const double y = m_top + kTop + 10 + 18 * static_cast<double>(number);
         const double x = kChartWidth - kRight + 16;
         return "<polyline fill=\"none\" stroke-width=\"2\" stroke=\"" + stroke + "\"" + dash +
                " points=\"" + path + "\"/>\n<line stroke-width=\"2\" stroke=\"" + stroke + "\"" +
-               dash + " x1=\"" + pixels(x) + "\" x2=\"" + pixels(x + 24) + "\" y1=\"" + pixels(y) +
-               "\" y2=\"" + pixels(y) + "\"/>\n" + textAt(x + 32, y + 4, line.name, "start") + dots;
+               dash + " x1=\"" + formatPixels(x) + "\" x2=\"" + formatPixels(x + 24) + "\" y1=\"" +
+               formatPixels(y) + "\" y2=\"" + formatPixels(y) + "\"/>\n" +
+               svgTextElement(x + 32, y + 4, line.name, "start") + dots;
     }
 
     const sim::StudyChart& m_chart;
@@ -210,9 +212,9 @@ private:
 std::string studySvg(const sim::StudyResult& result) {
     const double height = kChartHeight * static_cast<double>(result.charts.size());
     const std::string size =
-        "width=\"" + pixels(kChartWidth) + "\" height=\"" + pixels(height) + "\"";
+        "width=\"" + formatPixels(kChartWidth) + "\" height=\"" + formatPixels(height) + "\"";
     std::string text = "<svg xmlns=\"http://www.w3.org/2000/svg\" " + size + " viewBox=\"0 0 " +
-                       pixels(kChartWidth) + " " + pixels(height) +
+                       formatPixels(kChartWidth) + " " + formatPixels(height) +
                        "\" font-family=\"sans-serif\" font-size=\"12\" fill=\"#222222\">\n"
                        "<rect " +
                        size + " fill=\"#ffffff\"/>\n";

@@ -6,7 +6,7 @@
 
 namespace swimscope::diagnosis {
 
-std::optional<base::Phrase> serverOnlyReason(const std::vector<poller::ViewRow>& members) {
+std::optional<base::Phrase> describeJoinRestriction(const std::vector<poller::ViewRow>& members) {
     std::string product;
     for (const poller::ViewRow& member : members) {
         const apps::MemberRole role = apps::describeMember(member.identity->meta());

@@ -10,6 +10,6 @@ namespace swimscope::diagnosis {
 
 /// Returns an explanation if a cluster with these members admits only its own servers, or nullopt
 /// if other nodes may join.
-std::optional<base::Phrase> serverOnlyReason(const std::vector<poller::ViewRow>& members);
+std::optional<base::Phrase> describeJoinRestriction(const std::vector<poller::ViewRow>& members);
 
 }  // namespace swimscope::diagnosis

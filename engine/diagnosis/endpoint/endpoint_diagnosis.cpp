@@ -3,16 +3,16 @@
 #include <algorithm>
 
 #include "engine/diagnosis/endpoint/admission.h"
-#include "engine/diagnosis/endpoint/endpoint_causes.h"
 #include "engine/diagnosis/endpoint/endpoint_format.h"
+#include "engine/diagnosis/endpoint/endpoint_rules.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
 
 int severityRank(const EndpointDiagnosis& finding) {
-    return !finding.healthy() ? (finding.responds ? 2 : 3)
-                              : static_cast<int>(finding.inbound == InboundStatus::Closed);
+    return !finding.isHealthy() ? (finding.responds ? 2 : 3)
+                                : static_cast<int>(finding.inbound == InboundStatus::Closed);
 }
 
 /// A missing reverse ping counts as blocked only if the node returned its member list. That proves
@@ -48,17 +48,18 @@ base::Phrase formatJoinAdvice(InboundStatus inbound) {
 }  // namespace
 
 EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check) {
-    const EndpointSigns signs = collectSigns(check);
-    const EndpointCause* cause = findCause(signs);
+    const EndpointObservations signs = collectObservations(check);
+    const EndpointRule* cause = findBestRule(signs);
     const EndpointMessage message =
         cause != nullptr ? cause->describe(check) : describeHealthy(check);
     EndpointDiagnosis finding;
     if (cause != nullptr) {
         finding.cause = cause->code;
     }
-    finding.responds = !(signs & EndpointSigns{EndpointSign::MemberList, EndpointSign::UdpAck,
-                                               EndpointSign::TcpAck, EndpointSign::Truncated})
-                            .none();
+    finding.responds =
+        !(signs & EndpointObservations{EndpointObservation::MemberList, EndpointObservation::UdpAck,
+                                       EndpointObservation::TcpAck, EndpointObservation::Truncated})
+             .isEmpty();
     if (const poller::CheckResponse* dskit = check.find(poller::CheckKind::Dskit)) {
         finding.responds = finding.responds || dskit->reply == poller::CheckReply::MemberList;
     }
@@ -72,11 +73,11 @@ EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check) {
     finding.advice = message.advice;
     finding.inbound = inboundStatus(check);
     finding.joinAdvice = formatJoinAdvice(finding.inbound);
-    if (const auto restriction = serverOnlyReason(check.memberList);
+    if (const auto restriction = describeJoinRestriction(check.memberList);
         restriction && !finding.joinAdvice.empty()) {
         finding.joinAdvice = base::phrase("{0} Use Observe mode instead.", *restriction);
     }
-    if (finding.healthy() && finding.inbound == InboundStatus::Closed) {
+    if (finding.isHealthy() && finding.inbound == InboundStatus::Closed) {
         finding.advice = base::phrase("Allow inbound UDP before joining.");
     }
     if (finding.cause == CauseCode::KeyOrder) {

@@ -38,7 +38,7 @@ struct EndpointDiagnosis {
     /// For CauseCode::KeyOrder, the zero-based index of the local key that the node accepts.
     std::optional<std::size_t> key;
 
-    bool healthy() const { return !cause; }
+    bool isHealthy() const { return !cause; }
     bool operator==(const EndpointDiagnosis&) const = default;
 };
 

@@ -23,7 +23,7 @@ std::string sanitize(std::string_view text) {
     std::string out;
     base::BytesView rest = base::asBytes(text);
     while (!rest.empty()) {
-        const std::size_t length = base::utf8Length(rest);
+        const std::size_t length = base::utf8SequenceLength(rest);
         const bool control = rest.front() < 0x20 || rest.front() == 0x7f;
         if (length == 0) {
             out += '?';

@@ -67,15 +67,15 @@ bool hasSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory& nam
     return false;
 }
 
-bool findAddressClash(const ClusterSnapshot& snapshot, std::size_t member,
-                      std::vector<Finding>& out) {
+bool detectAddressCollision(const ClusterSnapshot& snapshot, std::size_t member,
+                            std::vector<Finding>& out) {
     const std::string_view name = snapshot.memberName(member);
     const std::optional<base::Endpoint> advertised = advertisedAddress(snapshot, member);
     const base::Endpoint* address = advertised ? respondingAddress(snapshot, name) : nullptr;
     if (!address || advertised->isSameAddress(*address)) {
         return false;
     }
-    for (const std::size_t other : snapshot.notable()) {
+    for (const std::size_t other : snapshot.nontrivialRows()) {
         const std::string_view otherName = snapshot.memberName(other);
         const base::Endpoint* otherAddress = respondingAddress(snapshot, otherName);
         if (other == member || !otherAddress || !advertised->isSameAddress(*otherAddress)) {
@@ -94,7 +94,8 @@ bool findAddressClash(const ClusterSnapshot& snapshot, std::size_t member,
         const ViewMatrix& matrix = snapshot.matrix();
         const auto column = matrix.findObserver(otherName);
         if (!snapshot.isOneShot() && column &&
-            matrix.view(*column)->requestedAt < matrix.since(member, *matrix.findObserver(name))) {
+            matrix.view(*column)->requestedAt <
+                matrix.reportedSince(member, *matrix.findObserver(name))) {
             return true;
         }
         out.push_back(

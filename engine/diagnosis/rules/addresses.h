@@ -38,8 +38,8 @@ bool hasSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory& nam
 
 /// Reports swapped or duplicate addresses if `member` advertises an address at which another node
 /// responds. Returns false if it does not.
-bool findAddressClash(const ClusterSnapshot& snapshot, std::size_t member,
-                      std::vector<Finding>& out);
+bool detectAddressCollision(const ClusterSnapshot& snapshot, std::size_t member,
+                            std::vector<Finding>& out);
 
 /// Builds the finding for `a` advertising `addressOfB` and `b` advertising `addressOfA`.
 Finding makeSwappedAddressFinding(std::string_view a, std::string_view b,

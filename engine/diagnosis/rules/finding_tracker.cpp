@@ -17,7 +17,7 @@ constexpr base::Duration kReopenWindow = std::chrono::seconds(30);
 
 /// Keeps a finding active when a single evaluation does not detect its symptom. This happens, for
 /// example, while a node is flapping or when it misses a poll round.
-constexpr base::Duration kShortLinger = std::chrono::milliseconds(1500);
+constexpr base::Duration kShortGracePeriod = std::chrono::milliseconds(1500);
 
 /// Time until all nodes have been polled again: the five-second interval plus the duration of a
 /// round.
@@ -58,7 +58,7 @@ bool hasCulprit(const Finding& finding, const std::string& name) {
 /// Returns how long a finding remains visible with info severity after it is no longer detected.
 /// The period is zero except for false suspicions, recurring problems other than restarts, and a
 /// suspicion that the next poll may show again.
-base::Duration dormancyPeriod(const Finding& finding, bool isRecurring) {
+base::Duration cooldownPeriod(const Finding& finding, bool isRecurring) {
     return finding.cause == CauseCode::FalseSuspicions             ? 4 * kReopenWindow
            : isRecurring && finding.cause != CauseCode::Restarting ? kReopenWindow
            : finding.cause == CauseCode::Suspected                 ? kNextPollRound
@@ -72,7 +72,7 @@ std::vector<std::string> listCulprits(const Finding& finding) {
 }
 
 /// Returns an info version of a finding that is no longer detected. Its advice is only to wait.
-Finding makeDormant(const Finding& finding) {
+Finding makeCooldownFinding(const Finding& finding) {
     Finding remark = finding;
     remark.severity = Severity::Info;
     remark.advisesRemoval = false;
@@ -83,12 +83,12 @@ Finding makeDormant(const Finding& finding) {
 }
 
 /// Copies the start time from the earlier instance of the same finding.
-void inheritOnset(const Finding& before, Finding& finding) {
+void copyStartTime(const Finding& before, Finding& finding) {
     finding.since = before.since;
-    finding.sinceIsUpperBound = before.sinceIsUpperBound;
+    finding.isStartTimeEstimated = before.isStartTimeEstimated;
 }
 
-bool ranksBefore(const Finding& a, const Finding& b) {
+bool hasHigherPriority(const Finding& a, const Finding& b) {
     const bool plainA = isUnexplained(a);
     const bool plainB = isUnexplained(b);
     return std::tie(b.severity, plainA, a.since, a.cause, a.subject) <
@@ -104,19 +104,19 @@ void FindingTracker::update(base::Instant now, std::vector<Finding> findings) {
     }
     m_findings.clear();
     std::set<Key> seenKeys;
-    std::map<Key, Tracking> trackings;
+    std::map<Key, DetectionState> trackings;
     for (Finding& finding : findings) {
         Key key{finding.cause, finding.subject};
         if (!seenKeys.insert(key).second) {
             continue;
         }
-        Tracking tracking;
+        DetectionState tracking;
         tracking.lastSeen = now;
         if (const auto known = before.find(key); known != before.end()) {
-            inheritOnset(known->second, finding);
+            copyStartTime(known->second, finding);
             before.erase(known);
         } else if (const auto previous = reopen(now, key)) {
-            inheritOnset(*previous, finding);
+            copyStartTime(*previous, finding);
         } else {
             if (finding.since == base::Instant{}) {
                 finding.since = now;
@@ -136,40 +136,43 @@ void FindingTracker::update(base::Instant now, std::vector<Finding> findings) {
         m_findings.push_back(std::move(finding));
     }
     const bool isRecurring =
-        before.size() > 1 ||
-        (!m_resolved.empty() && now < *m_resolved.front().until + 2 * kReopenWindow);
+        before.size() > 1 || (!m_resolvedFindings.empty() &&
+                              now < *m_resolvedFindings.front().until + 2 * kReopenWindow);
     for (auto& [key, finding] : before) {
-        Tracking& tracking = m_tracking[key];
-        if (shouldLinger(now, tracking, finding)) {
+        DetectionState& tracking = m_tracking[key];
+        if (shouldStayActive(now, tracking, finding)) {
             m_findings.push_back(std::move(finding));
             trackings.emplace(key, std::move(tracking));
         } else if (m_findings.empty() &&
-                   now < tracking.lastSeen +
-                             dormancyPeriod(tracking.dormant ? *tracking.dormant : finding,
-                                            isRecurring)) {
-            tracking.dormant = tracking.dormant.value_or(std::move(finding));
-            m_findings.push_back(makeDormant(*tracking.dormant));
+                   now < tracking.lastSeen + cooldownPeriod(tracking.findingBeforeCooldown
+                                                                ? *tracking.findingBeforeCooldown
+                                                                : finding,
+                                                            isRecurring)) {
+            tracking.findingBeforeCooldown =
+                tracking.findingBeforeCooldown.value_or(std::move(finding));
+            m_findings.push_back(makeCooldownFinding(*tracking.findingBeforeCooldown));
             trackings.emplace(key, std::move(tracking));
         } else {
-            resolve(tracking.dormant ? tracking.lastSeen : now,
-                    tracking.dormant.value_or(std::move(finding)));
+            resolve(tracking.findingBeforeCooldown ? tracking.lastSeen : now,
+                    tracking.findingBeforeCooldown.value_or(std::move(finding)));
         }
     }
     m_tracking = std::move(trackings);
-    std::sort(m_findings.begin(), m_findings.end(), ranksBefore);
+    std::sort(m_findings.begin(), m_findings.end(), hasHigherPriority);
     if (m_findings.size() > kMaxFindings) {
         m_findings.resize(kMaxFindings);
     }
 }
 
-bool FindingTracker::shouldLinger(base::Instant now, const Tracking& tracking,
-                                  const Finding& finding) const {
+bool FindingTracker::shouldStayActive(base::Instant now, const DetectionState& tracking,
+                                      const Finding& finding) const {
     const bool skips =
         finding.cause == CauseCode::Isolated || finding.cause == CauseCode::StateDiverged;
     const base::Duration lingerTime = isIntermittent(finding) ? kReopenWindow
-                                      : skips                 ? kShortLinger
+                                      : skips                 ? kShortGracePeriod
                                                               : base::Duration();
-    return !tracking.dormant && now < tracking.lastSeen + lingerTime && !isSuperseded(finding);
+    return !tracking.findingBeforeCooldown && now < tracking.lastSeen + lingerTime &&
+           !isSuperseded(finding);
 }
 
 bool FindingTracker::isSuperseded(const Finding& finding) const {
@@ -195,9 +198,9 @@ void FindingTracker::resolve(base::Instant at, Finding finding) {
                          base::phrase("Resolved: {0}", finding.text),
                          listCulprits(finding)});
     finding.until = at;
-    m_resolved.insert(m_resolved.begin(), std::move(finding));
-    if (m_resolved.size() > kMaxResolvedFindings) {
-        m_resolved.pop_back();
+    m_resolvedFindings.insert(m_resolvedFindings.begin(), std::move(finding));
+    if (m_resolvedFindings.size() > kMaxResolvedFindings) {
+        m_resolvedFindings.pop_back();
     }
 }
 
@@ -206,15 +209,15 @@ std::optional<Finding> FindingTracker::reopen(base::Instant now, const Key& key)
     if (key.first == CauseCode::ConnectionLost) {
         return std::nullopt;
     }
-    const auto known =
-        std::find_if(m_resolved.begin(), m_resolved.end(), [&](const Finding& finding) {
+    const auto known = std::find_if(
+        m_resolvedFindings.begin(), m_resolvedFindings.end(), [&](const Finding& finding) {
             return finding.cause == key.first && finding.subject == key.second;
         });
-    if (known == m_resolved.end() || now > *known->until + kReopenWindow) {
+    if (known == m_resolvedFindings.end() || now > *known->until + kReopenWindow) {
         return std::nullopt;
     }
     Finding previous = std::move(*known);
-    m_resolved.erase(known);
+    m_resolvedFindings.erase(known);
     return previous;
 }
 
@@ -284,20 +287,20 @@ FindingBuilder& FindingBuilder::nodes(const std::vector<std::string>& names) {
     return *this;
 }
 
-FindingBuilder& FindingBuilder::since(base::Instant since, bool sinceIsUpperBound) {
+FindingBuilder& FindingBuilder::since(base::Instant since, bool isStartTimeEstimated) {
     m_finding.since = since;
-    m_finding.sinceIsUpperBound = sinceIsUpperBound;
+    m_finding.isStartTimeEstimated = isStartTimeEstimated;
     return *this;
 }
 
-FindingBuilder& FindingBuilder::sinceEarliest(base::Instant since) {
+FindingBuilder& FindingBuilder::lowerStartTime(base::Instant since) {
     if (m_finding.since == base::Instant{} || since < m_finding.since) {
         this->since(since);
     }
     return *this;
 }
 
-FindingBuilder& FindingBuilder::markAsRemoval() {
+FindingBuilder& FindingBuilder::markRemovalAdvised() {
     m_finding.advisesRemoval = true;
     return *this;
 }

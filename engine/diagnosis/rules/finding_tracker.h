@@ -26,22 +26,23 @@ public:
     /// oldest first.
     const std::vector<Finding>& findings() const { return m_findings; }
     /// Returns the resolved findings, most recent first.
-    const std::vector<Finding>& resolved() const { return m_resolved; }
+    const std::vector<Finding>& resolvedFindings() const { return m_resolvedFindings; }
     /// Returns a change for each finding that began or was resolved since the last call.
     std::vector<Change> takeChanges() { return std::exchange(m_changes, {}); }
 
 private:
     using Key = std::pair<CauseCode, std::string>;
 
-    struct Tracking {
+    struct DetectionState {
         /// When the finding was last detected.
         base::Instant lastSeen{};
         /// The finding as last detected. Set while it is shown only as an info finding.
-        std::optional<Finding> dormant;
+        std::optional<Finding> findingBeforeCooldown;
     };
 
     /// Returns true if a finding should stay active although this evaluation did not detect it.
-    bool shouldLinger(base::Instant now, const Tracking& tracking, const Finding& finding) const;
+    bool shouldStayActive(base::Instant now, const DetectionState& tracking,
+                          const Finding& finding) const;
     /// Returns true if another active finding now blames the culprit or an affected node of
     /// `finding`.
     bool isSuperseded(const Finding& finding) const;
@@ -50,8 +51,8 @@ private:
     std::optional<Finding> reopen(base::Instant now, const Key& key);
 
     std::vector<Finding> m_findings;
-    std::map<Key, Tracking> m_tracking;
-    std::vector<Finding> m_resolved;
+    std::map<Key, DetectionState> m_tracking;
+    std::vector<Finding> m_resolvedFindings;
     std::vector<Change> m_changes;
 };
 
@@ -70,12 +71,12 @@ public:
     FindingBuilder& culprit(std::string_view name);
     FindingBuilder& node(std::string_view name);
     FindingBuilder& nodes(const std::vector<std::string>& names);
-    FindingBuilder& since(base::Instant since, bool sinceIsUpperBound = false);
+    FindingBuilder& since(base::Instant since, bool isStartTimeEstimated = false);
     /// Sets the start time unless an earlier one is already set.
-    FindingBuilder& sinceEarliest(base::Instant since);
+    FindingBuilder& lowerStartTime(base::Instant since);
     /// Marks the finding as one that advises removing a node. Use this only if the node is proven
     /// to be gone.
-    FindingBuilder& markAsRemoval();
+    FindingBuilder& markRemovalAdvised();
     Finding build();
 
 private:

@@ -24,7 +24,7 @@ const std::initializer_list<LearnedCounts> kLearned = {
 /// A symptom seen in at most this many training runs is treated as noise.
 constexpr std::uint32_t kNoiseThreshold = 2;
 
-struct Entry {
+struct CauseModel {
     std::uint32_t symptomMask = 0;
     double priorCost = 1;
     const LearnedCounts* learned = nullptr;
@@ -116,17 +116,18 @@ const Prior kPriors[] = {
     {CauseCode::Suspected, 3.0, {ReportedDead, ReportedSuspect, Missing, PingLoss, LinkDown}},
 };
 
-std::array<Entry, kCauseCodeCount> buildEntries() {
-    std::array<Entry, kCauseCodeCount> all{};
+std::array<CauseModel, kCauseCodeCount> buildCauseModels() {
+    std::array<CauseModel, kCauseCodeCount> all{};
     for (const Prior& prior : kPriors) {
-        Entry& entry = all[static_cast<std::size_t>(prior.cause)];
+        CauseModel& entry = all[static_cast<std::size_t>(prior.cause)];
         entry.priorCost = prior.priorCost;
         for (const SymptomKind kind : prior.symptoms) {
             entry.symptomMask |= 1u << static_cast<std::uint32_t>(kind);
         }
     }
     for (const LearnedCounts& learned : kLearned) {
-        Entry& entry = all[static_cast<std::size_t>(parseCauseCode(learned.causeName).value())];
+        CauseModel& entry =
+            all[static_cast<std::size_t>(parseCauseCode(learned.causeName).value())];
         entry.learned = &learned;
         for (std::size_t kind = 0; kind < kSymptomKindCount; ++kind) {
             entry.symptomMask |= (learned.occurrences[kind] > kNoiseThreshold ? 1u : 0u) << kind;
@@ -135,15 +136,15 @@ std::array<Entry, kCauseCodeCount> buildEntries() {
     return all;
 }
 
-const Entry& findEntry(CauseCode cause) {
-    static const std::array<Entry, kCauseCodeCount> kEntries = buildEntries();
+const CauseModel& findCauseModel(CauseCode cause) {
+    static const std::array<CauseModel, kCauseCodeCount> kEntries = buildCauseModels();
     return kEntries[static_cast<std::size_t>(cause)];
 }
 
 }  // namespace
 
 std::optional<double> likelihood(CauseCode cause, SymptomKind symptom) {
-    const LearnedCounts* learned = findEntry(cause).learned;
+    const LearnedCounts* learned = findCauseModel(cause).learned;
     if (learned == nullptr) {
         return std::nullopt;
     }
@@ -164,11 +165,11 @@ double symptomCost(CauseCode cause, SymptomKind symptom) {
 }
 
 bool canExplain(CauseCode cause, SymptomKind symptom) {
-    return (findEntry(cause).symptomMask >> static_cast<std::uint32_t>(symptom) & 1u) != 0;
+    return (findCauseModel(cause).symptomMask >> static_cast<std::uint32_t>(symptom) & 1u) != 0;
 }
 
 double priorCost(CauseCode cause) {
-    return findEntry(cause).priorCost;
+    return findCauseModel(cause).priorCost;
 }
 
 }  // namespace swimscope::diagnosis

@@ -23,12 +23,12 @@ public:
     std::vector<Symptom> collect() {
         for (std::size_t responder = 0; responder < m_snapshot.responderCount(); ++responder) {
             const auto row = m_snapshot.matrix().findMember(m_snapshot.responderName(responder));
-            m_swimscopeObservers += row && m_snapshot.status(*row).isSwimscope() ? 1 : 0;
+            m_swimscopeObservers += row && m_snapshot.status(*row).isSwimscopeNode() ? 1 : 0;
         }
-        for (const std::size_t member : m_snapshot.notable()) {
+        for (const std::size_t member : m_snapshot.nontrivialRows()) {
             m_member = member;
             const MemberStatus& status = m_snapshot.status(m_member);
-            if (!status.isSwimscope()) {
+            if (!status.isSwimscopeNode()) {
                 checkReportedStates(status);
                 checkReachability(status);
             }
@@ -45,11 +45,11 @@ private:
     void checkReportedStates(const MemberStatus& status) {
         const Tally tally = m_snapshot.matrix().tally(m_member);
         const bool left = status.verdict() == Verdict::Left && !status.nodeVerdict().disputed;
-        if (left || (tally.alive == tally.all() && tally.all() > 0) ||
-            onlySwimscopeDisagrees(tally)) {
+        if (left || (tally.alive == tally.total() && tally.total() > 0) ||
+            isDisputedOnlyBySwimscope(tally)) {
             return checkGossip(status);
         }
-        if (tally.listed() == 0) {
+        if (tally.listedCount() == 0) {
             return checkReaped(status);
         }
         // If a responding node is suspected, the symptom also implicates the suspecter.
@@ -57,41 +57,42 @@ private:
                                    ? m_context.suspicions.firstSuspecter(m_snapshot, m_member)
                                    : std::string();
         if (tally.dead > 0) {
-            add(SymptomKind::ReportedDead,
+            addSymptom(
+                SymptomKind::ReportedDead,
                 status.incarnation() == swim::kMaxIncarnation
                     ? phrase(
                           "{0} is marked dead by {1} of {2} (maximum incarnation, cannot refute)",
-                          status.name(), tally.dead, formatObserverCount(tally.all()))
+                          status.name(), tally.dead, formatObserverCount(tally.total()))
                     : phrase("{0} is marked dead by {1} of {2}", status.name(), tally.dead,
-                             formatObserverCount(tally.all())),
-                onsets()[m_member].dead, by);
+                             formatObserverCount(tally.total())),
+                ensureFirstReportTimes()[m_member].dead, by);
         }
         if (tally.suspect > 0) {
-            add(SymptomKind::ReportedSuspect,
-                phrase("{0} is suspected by {1} of {2}", status.name(), tally.suspect,
-                       formatObserverCount(tally.all())),
-                onsets()[m_member].suspect, by);
+            addSymptom(SymptomKind::ReportedSuspect,
+                       phrase("{0} is suspected by {1} of {2}", status.name(), tally.suspect,
+                              formatObserverCount(tally.total())),
+                       ensureFirstReportTimes()[m_member].suspect, by);
         } else if (tally.dead == 0) {
             checkGossip(status);
         }
         if (tally.dead == 0 && tally.left + tally.absent > 0) {
             const ObserversByState sides = m_snapshot.observersByState(m_member);
-            checkLeftButResponding(status, sides);
+            checkResponseAfterLeave(status, sides);
             checkMissing(status, sides);
         }
     }
 
     /// Returns true if all observers that do not report the member alive are Swimscope nodes.
     /// Swimscope nodes join and leave often, so their views may be incomplete.
-    bool onlySwimscopeDisagrees(const Tally& tally) const {
-        const std::size_t dissenters = tally.all() - tally.alive;
+    bool isDisputedOnlyBySwimscope(const Tally& tally) const {
+        const std::size_t dissenters = tally.total() - tally.alive;
         if (m_swimscopeObservers == 0 || dissenters > m_swimscopeObservers || tally.alive == 0) {
             return false;
         }
         const ObserversByState sides = m_snapshot.observersByState(m_member);
         const auto isSwimscopeNode = [this](std::size_t responder) {
             const auto row = m_snapshot.matrix().findMember(m_snapshot.responderName(responder));
-            return row && m_snapshot.status(*row).isSwimscope();
+            return row && m_snapshot.status(*row).isSwimscopeNode();
         };
         return std::all_of(sides.dead.begin(), sides.dead.end(), isSwimscopeNode) &&
                std::all_of(sides.suspect.begin(), sides.suspect.end(), isSwimscopeNode) &&
@@ -101,58 +102,60 @@ private:
 
     /// Adds a symptom if the node still responds after peers have listed it as left for longer than
     /// gossip takes to spread.
-    void checkLeftButResponding(const MemberStatus& status, const ObserversByState& sides) {
+    void checkResponseAfterLeave(const MemberStatus& status, const ObserversByState& sides) {
         if (sides.left.empty() || !sides.dead.empty() || !m_snapshot.isResponding(m_member)) {
             return;
         }
         // Ignore member lists that were fetched before the node returned.
         const auto selfIndex = m_snapshot.findResponder(status.name());
-        base::Instant back = selfIndex ? m_snapshot.since(m_member, *selfIndex) : base::Instant{};
+        base::Instant back =
+            selfIndex ? m_snapshot.reportedSince(m_member, *selfIndex) : base::Instant{};
         if (!status.history()->absences.empty()) {
             back = std::max(back, status.history()->absences.back().until);
         }
-        back += m_snapshot.gossipTime();
+        back += m_snapshot.gossipPropagationTime();
         std::vector<std::size_t> polled;
         std::copy_if(
             sides.left.begin(), sides.left.end(), std::back_inserter(polled),
             [&](std::size_t responder) { return m_snapshot.view(responder).requestedAt >= back; });
         const Reachability* reach = m_snapshot.reachability().find(status.name());
-        const base::Instant first = earliest(sides.left);
-        const base::Instant due = first + m_snapshot.gossipTime();
+        const base::Instant first = earliestReportTime(sides.left);
+        const base::Instant due = first + m_snapshot.gossipPropagationTime();
         if (polled.empty() || !reach || !reach->fetchedAt || *reach->fetchedAt < due) {
             return m_snapshot.requestRecheck(std::max(due, back));
         }
-        add(SymptomKind::ReportedDead,
-            phrase("{0} is responding but is marked as left by {1} of {2}", status.name(),
-                   polled.size(), formatObserverCount(sides.all())),
-            first);
+        addSymptom(SymptomKind::ReportedDead,
+                   phrase("{0} is responding but is marked as left by {1} of {2}", status.name(),
+                          polled.size(), formatObserverCount(sides.total())),
+                   first);
     }
 
     void checkReaped(const MemberStatus& status) {
         // A single poll cannot distinguish a node that peers have reaped from one that has just
         // joined.
-        const base::Instant due =
-            status.history()->disputedSince.value_or(m_snapshot.now()) + m_snapshot.gossipTime();
+        const base::Instant due = status.history()->disputedSince.value_or(m_snapshot.now()) +
+                                  m_snapshot.gossipPropagationTime();
         if (status.history()->disputedSince && m_snapshot.isOneShot() && m_snapshot.now() < due) {
             m_snapshot.requestRecheck(due);
         } else if (status.history()->disputedSince) {
-            add(SymptomKind::Missing,
+            addSymptom(
+                SymptomKind::Missing,
                 phrase("{0} is responding but is not listed by any other node", status.name()),
                 *status.history()->disputedSince);
         }
         if (status.verdict() != Verdict::Dead) {
             return;
         }
-        add(SymptomKind::Reaped,
-            status.serfStatus() == "failed"
-                ? phrase("{0} failed and was reaped from all member lists", status.name())
-                : phrase("{0} is no longer listed by any node", status.name()),
-            status.since());
+        addSymptom(SymptomKind::Reaped,
+                   status.serfStatus() == "failed"
+                       ? phrase("{0} failed and was reaped from all member lists", status.name())
+                       : phrase("{0} is no longer listed by any node", status.name()),
+                   status.since());
     }
 
     /// Adds a symptom for a suspicion that is gossiped but not yet in any member list.
     void checkGossip(const MemberStatus& status) {
-        if (!m_context.suspicions.isStillGossiped(m_snapshot, status.name())) {
+        if (!m_context.suspicions.isSuspectedInGossip(m_snapshot, status.name())) {
             return;
         }
         const std::vector<std::string> suspecters = m_context.suspicions.suspectedBy(status.name());
@@ -162,10 +165,10 @@ private:
                  m_context.suspicions.openSuspicions(status.name())) {
                 first = std::min(first, entry.at);
             }
-            add(SymptomKind::ReportedSuspect,
-                phrase("{0} is suspected by {1} (reported in gossip)", status.name(),
-                       formatList(suspecters)),
-                first);
+            addSymptom(SymptomKind::ReportedSuspect,
+                       phrase("{0} is suspected by {1} (reported in gossip)", status.name(),
+                              formatList(suspecters)),
+                       first);
         }
     }
 
@@ -175,8 +178,8 @@ private:
             return;
         }
         // A one-shot poll waits only for gossip to spread, not for push/pull repair.
-        const base::Duration timeout =
-            m_snapshot.isOneShot() ? m_snapshot.gossipTime() : m_snapshot.repairTime();
+        const base::Duration timeout = m_snapshot.isOneShot() ? m_snapshot.gossipPropagationTime()
+                                                              : m_snapshot.antiEntropyTime();
         std::vector<std::size_t> without;
         for (const std::size_t responder : sides.absent) {
             if (m_snapshot.isPersistentConflict(m_member, responder, sides.alive, timeout)) {
@@ -189,11 +192,12 @@ private:
             without = sides.absent;
         }
         if (!without.empty()) {
-            add(SymptomKind::Missing,
+            addSymptom(
+                SymptomKind::Missing,
                 phrase("{0} is not listed by {1} of {2} ({3})", status.name(), without.size(),
-                       formatObserverCount(sides.all()),
+                       formatObserverCount(sides.total()),
                        formatList(m_snapshot.responderNames(without))),
-                earliest(without),
+                earliestReportTime(without),
                 without.size() == 1 ? m_snapshot.responderName(without.front()) : std::string());
         }
     }
@@ -204,7 +208,7 @@ private:
             return;
         }
         // Ignore failures from before the node returned.
-        if (reach->isFailing() &&
+        if (reach->isFetchFailing() &&
             (m_snapshot.isOneShot() || reach->lastFailureAt >= status.since())) {
             const bool isConfirmed = m_snapshot.isOneShot() ||
                                      (reach->failures >= kMinFailures &&
@@ -213,55 +217,57 @@ private:
                                      reach->failureKind == poller::FetchError::Forbidden ||
                                      reach->failureKind == poller::FetchError::NoNetwork;
             if (isConfirmed) {
-                add(SymptomKind::FetchFailed,
-                    phrase("Cannot poll {0} at {1}: {2}", status.name(), reach->address.toString(),
-                           reach->failureReason),
-                    *reach->failedSince);
+                addSymptom(SymptomKind::FetchFailed,
+                           phrase("Cannot poll {0} at {1}: {2}", status.name(),
+                                  reach->address.toString(), reach->failureReason),
+                           *reach->failedSince);
             }
         }
         checkRefutations(status);
         const bool streamsOnly = reach->isTcpOnly();
-        if (reach->isFailing() || reach->hasAmbiguousAddress() ||
+        if (reach->isFetchFailing() || reach->hasAmbiguousAddress() ||
             (!streamsOnly && !reach->hasPacketLoss()) ||
             hasSharedAddress(m_snapshot, m_context.names, m_member)) {
             return;
         }
         if (streamsOnly) {
-            add(SymptomKind::NoAck,
-                phrase("{0} consecutive pings to {1} were lost", reach->consecutiveLosses,
-                       status.name()),
-                reach->lostSince.value_or(*reach->tcpOnlySince));
+            addSymptom(SymptomKind::NoAck,
+                       phrase("{0} consecutive pings to {1} were lost", reach->consecutiveLosses,
+                              status.name()),
+                       reach->lostSince.value_or(*reach->tcpOnlySince));
         } else {
-            add(SymptomKind::PingLoss,
-                phrase("Pings to {0} are lost intermittently", status.name()), m_snapshot.now());
+            addSymptom(SymptomKind::PingLoss,
+                       phrase("Pings to {0} are lost intermittently", status.name()),
+                       m_snapshot.now());
         }
     }
 
     void checkRefutations(const MemberStatus& status) {
         if (m_snapshot.isFlapping(m_member) && !m_snapshot.hasAnyPacketLoss()) {
-            const auto suspecters = m_context.suspicions.refutedSuspecters(status.name());
-            add(SymptomKind::RepeatedRefutes,
-                phrase("{0} was suspected or marked dead and recovered {1} times", status.name(),
-                       m_snapshot.recoveryCount(m_member)),
-                status.history()->refutations.empty() ? status.history()->disputes.front().from
-                                                      : status.history()->refutations.front(),
-                suspecters.size() == 1 ? *suspecters.begin() : std::string());
+            const auto suspecters = m_context.suspicions.refutedSuspicionOrigins(status.name());
+            addSymptom(SymptomKind::RepeatedRefutes,
+                       phrase("{0} was suspected or marked dead and recovered {1} times",
+                              status.name(), m_snapshot.recoveryCount(m_member)),
+                       status.history()->refutations.empty()
+                           ? status.history()->disputes.front().from
+                           : status.history()->refutations.front(),
+                       suspecters.size() == 1 ? *suspecters.begin() : std::string());
         }
     }
 
     /// The earliest times at which any observer reported a member as dead and as suspect.
-    struct SuspicionOnset {
+    struct FirstReportTimes {
         base::Instant dead = base::Instant::max();
         base::Instant suspect = base::Instant::max();
     };
     /// Computes the onsets of all members on first use, view by view for cache locality.
-    const std::vector<SuspicionOnset>& onsets() {
-        if (!m_onsets.empty()) {
-            return m_onsets;
+    const std::vector<FirstReportTimes>& ensureFirstReportTimes() {
+        if (!m_firstReportTimes.empty()) {
+            return m_firstReportTimes;
         }
-        m_onsets.resize(m_snapshot.memberCount());
+        m_firstReportTimes.resize(m_snapshot.memberCount());
         std::vector<std::size_t> suspected;
-        for (const std::size_t member : m_snapshot.notable()) {
+        for (const std::size_t member : m_snapshot.nontrivialRows()) {
             const Tally tally = m_snapshot.matrix().tally(member);
             if (tally.dead + tally.suspect > 0) {
                 suspected.push_back(member);
@@ -278,23 +284,24 @@ private:
                     continue;
                 }
                 base::Instant& first = reported == poller::ReportedState::Dead
-                                           ? m_onsets[member].dead
-                                           : m_onsets[member].suspect;
-                first = std::min(first, reader.since(member));
+                                           ? m_firstReportTimes[member].dead
+                                           : m_firstReportTimes[member].suspect;
+                first = std::min(first, reader.reportedSince(member));
             }
         }
-        return m_onsets;
+        return m_firstReportTimes;
     }
 
-    base::Instant earliest(const std::vector<std::size_t>& responders) const {
+    base::Instant earliestReportTime(const std::vector<std::size_t>& responders) const {
         base::Instant first = m_snapshot.now();
         for (const std::size_t responder : responders) {
-            first = std::min(first, m_snapshot.since(m_member, responder));
+            first = std::min(first, m_snapshot.reportedSince(m_member, responder));
         }
         return first;
     }
 
-    void add(SymptomKind kind, base::Phrase text, base::Instant since, std::string other = {}) {
+    void addSymptom(SymptomKind kind, base::Phrase text, base::Instant since,
+                    std::string other = {}) {
         m_symptoms.push_back({kind, std::string(m_snapshot.memberName(m_member)), std::move(other),
                               std::move(text), since});
     }
@@ -304,7 +311,7 @@ private:
     std::size_t m_member = 0;
     /// Number of responding observers that are Swimscope nodes.
     std::size_t m_swimscopeObservers = 0;
-    std::vector<SuspicionOnset> m_onsets;
+    std::vector<FirstReportTimes> m_firstReportTimes;
     std::vector<Symptom> m_symptoms;
 };
 

@@ -7,7 +7,7 @@
 #include "engine/diagnosis/state/address_history.h"
 #include "engine/diagnosis/state/cluster_snapshot.h"
 #include "engine/diagnosis/state/partitions.h"
-#include "engine/diagnosis/state/stale_self_entries.h"
+#include "engine/diagnosis/state/stale_self_entry_tracker.h"
 #include "engine/diagnosis/state/suspicion_tracker.h"
 
 namespace swimscope::diagnosis {
@@ -18,13 +18,13 @@ struct RuleContext {
     const Partitions& partitions;
     const SuspicionTracker& suspicions;
     const AddressHistory& names;
-    /// The findings for pairs of nodes that cannot reach each other, from LinkFindings.
+    /// The findings for pairs of nodes that cannot reach each other, from LinkChecker.
     const std::vector<Finding>& badLinks;
     /// True if nodes cannot ping this host, or the local node receives no packets from them.
     bool inboundUdpBlocked;
     /// Name of the local node, or empty if not joined.
     const std::string& self;
-    const StaleSelfEntries& staleSelfEntries;
+    const StaleSelfEntryTracker& staleSelfEntries;
 };
 
 /// Returns the current symptoms in member order. Swimscope nodes never have symptoms.

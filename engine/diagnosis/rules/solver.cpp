@@ -13,9 +13,9 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-class SetCover {
+class SetCoverSolver {
 public:
-    SetCover(const std::vector<Symptom>& symptoms, const std::vector<Hypothesis>& hypotheses)
+    SetCoverSolver(const std::vector<Symptom>& symptoms, const std::vector<Hypothesis>& hypotheses)
         : m_symptoms(symptoms), m_hypotheses(hypotheses), m_explainedBy(symptoms.size(), 0) {
         std::unordered_map<std::string_view, std::vector<std::size_t>> bySubject;
         // Indexes the suspicions by the node that started them, because a faulty node also suspects
@@ -54,7 +54,7 @@ public:
             }
             std::sort(explains.begin(), explains.end());
             explains.erase(std::unique(explains.begin(), explains.end()), explains.end());
-            m_explains.push_back(std::move(explains));
+            m_explainedSymptoms.push_back(std::move(explains));
             m_costs.push_back(priorCost(hypothesis.finding.cause) + hypothesis.penalty);
         }
     }
@@ -62,14 +62,14 @@ public:
     std::vector<std::size_t> solve() {
         const auto chooseProven = [this](bool explaining) {
             for (std::size_t i = 0; i < m_hypotheses.size(); ++i) {
-                if (m_hypotheses[i].proven && m_hypotheses[i].members.empty() != explaining) {
-                    choose(i);
+                if (m_hypotheses[i].isConfirmed && m_hypotheses[i].members.empty() != explaining) {
+                    selectHypothesis(i);
                 }
             }
         };
         chooseProven(/*explaining=*/true);
         while (const auto best = findCheapest()) {
-            choose(*best);
+            selectHypothesis(*best);
         }
         dropRedundant();
         // Add the proven findings that explain no symptoms last. If two findings have the same
@@ -78,15 +78,15 @@ public:
         return m_chosen;
     }
 
-    const std::vector<std::size_t>& explains(std::size_t hypothesis) const {
-        return m_explains[hypothesis];
+    const std::vector<std::size_t>& explainedSymptoms(std::size_t hypothesis) const {
+        return m_explainedSymptoms[hypothesis];
     }
-    bool explained(std::size_t symptom) const { return m_explainedBy[symptom] > 0; }
+    bool isExplained(std::size_t symptom) const { return m_explainedBy[symptom] > 0; }
 
 private:
-    void choose(std::size_t hypothesis) {
+    void selectHypothesis(std::size_t hypothesis) {
         m_chosen.push_back(hypothesis);
-        for (const std::size_t symptom : m_explains[hypothesis]) {
+        for (const std::size_t symptom : m_explainedSymptoms[hypothesis]) {
             ++m_explainedBy[symptom];
         }
     }
@@ -96,7 +96,7 @@ private:
     std::optional<double> costPerSymptom(std::size_t hypothesis) const {
         std::size_t newlyExplained = 0;
         double cost = m_costs[hypothesis];
-        for (const std::size_t symptom : m_explains[hypothesis]) {
+        for (const std::size_t symptom : m_explainedSymptoms[hypothesis]) {
             if (m_explainedBy[symptom] == 0) {
                 ++newlyExplained;
                 cost +=
@@ -130,8 +130,8 @@ private:
     void dropRedundant() {
         for (std::size_t i = m_chosen.size(); i-- > 0;) {
             const std::size_t hypothesis = m_chosen[i];
-            const auto& all = m_explains[hypothesis];
-            const bool needed = m_hypotheses[hypothesis].proven ||
+            const auto& all = m_explainedSymptoms[hypothesis];
+            const bool needed = m_hypotheses[hypothesis].isConfirmed ||
                                 std::any_of(all.begin(), all.end(), [this](auto symptom) {
                                     return m_explainedBy[symptom] == 1;
                                 });
@@ -146,7 +146,7 @@ private:
 
     const std::vector<Symptom>& m_symptoms;
     const std::vector<Hypothesis>& m_hypotheses;
-    std::vector<std::vector<std::size_t>> m_explains;
+    std::vector<std::vector<std::size_t>> m_explainedSymptoms;
     std::vector<double> m_costs;
     std::vector<std::uint32_t> m_explainedBy;
     std::vector<std::size_t> m_chosen;
@@ -154,50 +154,52 @@ private:
 
 /// Returns the finding of `hypothesis`, extended with the symptoms that it explains. Each symptom
 /// is added as evidence, and the symptom's node is added as an affected node.
-Finding withEvidence(const Hypothesis& hypothesis, const std::vector<std::size_t>& explains,
-                     const std::vector<Symptom>& symptoms) {
+Finding buildFindingWithEvidence(const Hypothesis& hypothesis,
+                                 const std::vector<std::size_t>& explains,
+                                 const std::vector<Symptom>& symptoms) {
     FindingBuilder finding(hypothesis.finding);
     for (const std::size_t symptom : explains) {
         finding.evidence(symptoms[symptom].text);
         finding.node(symptoms[symptom].node);
-        finding.sinceEarliest(symptoms[symptom].since);
+        finding.lowerStartTime(symptoms[symptom].since);
     }
     return finding.build();
 }
 
 }  // namespace
 
-void Hypotheses::prove(Finding finding) {
+void Hypotheses::addConfirmed(Finding finding) {
     std::vector<std::string> members = finding.nodes;
-    prove(std::move(finding), std::move(members));
+    addConfirmed(std::move(finding), std::move(members));
 }
 
-void Hypotheses::prove(Finding finding, std::vector<std::string> members) {
-    m_hypotheses.push_back({std::move(finding), std::move(members), /*proven=*/true, 0});
+void Hypotheses::addConfirmed(Finding finding, std::vector<std::string> members) {
+    m_hypotheses.push_back({std::move(finding), std::move(members), /*isConfirmed=*/true, 0});
 }
 
-void Hypotheses::note(Finding finding) {
-    m_hypotheses.push_back({std::move(finding), {}, /*proven=*/true, 0});
+void Hypotheses::addStandalone(Finding finding) {
+    m_hypotheses.push_back({std::move(finding), {}, /*isConfirmed=*/true, 0});
 }
 
-void Hypotheses::propose(Finding finding, double penalty) {
+void Hypotheses::addCandidate(Finding finding, double penalty) {
     std::vector<std::string> members = finding.nodes;
-    propose(std::move(finding), std::move(members), penalty);
+    addCandidate(std::move(finding), std::move(members), penalty);
 }
 
-void Hypotheses::propose(Finding finding, std::vector<std::string> members, double penalty) {
-    m_hypotheses.push_back({std::move(finding), std::move(members), /*proven=*/false, penalty});
+void Hypotheses::addCandidate(Finding finding, std::vector<std::string> members, double penalty) {
+    m_hypotheses.push_back(
+        {std::move(finding), std::move(members), /*isConfirmed=*/false, penalty});
 }
 
-Solution explain(const std::vector<Symptom>& symptoms, std::vector<Hypothesis> hypotheses) {
-    SetCover cover(symptoms, hypotheses);
+Solution explainSymptoms(const std::vector<Symptom>& symptoms, std::vector<Hypothesis> hypotheses) {
+    SetCoverSolver cover(symptoms, hypotheses);
     Solution explanation;
     for (const std::size_t chosen : cover.solve()) {
-        explanation.findings.push_back(
-            withEvidence(hypotheses[chosen], cover.explains(chosen), symptoms));
+        explanation.findings.push_back(buildFindingWithEvidence(
+            hypotheses[chosen], cover.explainedSymptoms(chosen), symptoms));
     }
     for (std::size_t i = 0; i < symptoms.size(); ++i) {
-        if (!cover.explained(i)) {
+        if (!cover.isExplained(i)) {
             explanation.unexplained.push_back(symptoms[i]);
         }
     }

@@ -18,7 +18,7 @@ struct Hypothesis {
     /// suspicions started by the finding's culprits.
     std::vector<std::string> members;
     /// True if the evidence is conclusive, so the finding is always reported.
-    bool proven = false;
+    bool isConfirmed = false;
     /// Extra cost on top of the cause's priorCost(). It lowers the rank but never excludes the
     /// hypothesis.
     double penalty = 0;
@@ -28,16 +28,16 @@ struct Hypothesis {
 class Hypotheses {
 public:
     /// Adds a proven finding that explains the symptoms of its nodes.
-    void prove(Finding finding);
-    void prove(Finding finding, std::vector<std::string> members);
+    void addConfirmed(Finding finding);
+    void addConfirmed(Finding finding, std::vector<std::string> members);
     /// Adds a proven finding that explains no symptoms. It is reported unless a chosen explanation
     /// has the same cause and subject.
-    void note(Finding finding);
+    void addStandalone(Finding finding);
     /// Adds a candidate that is reported only if the solver chooses it.
-    void propose(Finding finding, double penalty = 0);
-    void propose(Finding finding, std::vector<std::string> members, double penalty = 0);
+    void addCandidate(Finding finding, double penalty = 0);
+    void addCandidate(Finding finding, std::vector<std::string> members, double penalty = 0);
 
-    std::vector<Hypothesis> take() { return std::move(m_hypotheses); }
+    std::vector<Hypothesis> takeAll() { return std::move(m_hypotheses); }
 
 private:
     std::vector<Hypothesis> m_hypotheses;
@@ -54,6 +54,6 @@ struct Solution {
 /// Reggia 1990). It takes the proven hypotheses, greedily adds those with the lowest cost per
 /// symptom, and then drops redundant ones. The result is deterministic, and the work is at most
 /// symptoms times hypotheses.
-Solution explain(const std::vector<Symptom>& symptoms, std::vector<Hypothesis> hypotheses);
+Solution explainSymptoms(const std::vector<Symptom>& symptoms, std::vector<Hypothesis> hypotheses);
 
 }  // namespace swimscope::diagnosis

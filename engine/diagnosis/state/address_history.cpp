@@ -21,7 +21,7 @@ std::set<std::string> AddressHistory::Entry::names() const {
     return all;
 }
 
-bool AddressHistory::Entry::isAlternating() const {
+bool AddressHistory::Entry::hasAlternatingNames() const {
     return names().size() < periods.size();
 }
 
@@ -96,10 +96,10 @@ std::map<std::string, std::vector<base::Endpoint>> AddressHistory::duplicateName
 
 bool AddressHistory::isShared(const base::Endpoint& address) const {
     const auto known = m_entries.find(address);
-    return known != m_entries.end() && known->second.isAlternating();
+    return known != m_entries.end() && known->second.hasAlternatingNames();
 }
 
-const std::string& AddressHistory::lastNameAt(const base::Endpoint& address) const {
+const std::string& AddressHistory::lastResponderName(const base::Endpoint& address) const {
     static const std::string kNoName;
     const auto known = m_entries.find(address);
     return known == m_entries.end() || known->second.periods.empty()

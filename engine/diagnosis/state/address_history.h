@@ -31,7 +31,7 @@ public:
         std::set<std::string> names() const;
         /// Returns true if a node responded at this address again after a different node had
         /// responded there. Both nodes must then be running.
-        bool isAlternating() const;
+        bool hasAlternatingNames() const;
     };
 
     void handleView(const poller::MemberView& view);
@@ -44,7 +44,7 @@ public:
     bool isShared(const base::Endpoint& address) const;
     /// Returns the name that last responded at `address`, or an empty string if none was
     /// identified.
-    const std::string& lastNameAt(const base::Endpoint& address) const;
+    const std::string& lastResponderName(const base::Endpoint& address) const;
 
 private:
     void recordName(const poller::MemberView& view, const std::string& name);

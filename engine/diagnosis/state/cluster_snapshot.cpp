@@ -25,7 +25,8 @@ constexpr base::Duration kRecoveryMergeWindow = 8s;
 /// A node stops counting as flapping this long after its last recovery.
 constexpr base::Duration kFlapExpiry = 2min;
 
-std::vector<std::size_t>& listForState(poller::ReportedState state, ObserversByState& byState) {
+std::vector<std::size_t>& observersForState(poller::ReportedState state,
+                                            ObserversByState& byState) {
     switch (state) {
         case poller::ReportedState::Suspect:
             return byState.suspect;
@@ -42,11 +43,11 @@ std::vector<std::size_t>& listForState(poller::ReportedState state, ObserversByS
 
 }  // namespace
 
-base::Duration ClusterSnapshot::gossipTimeFor(std::size_t clusterSize) {
+base::Duration ClusterSnapshot::estimateGossipPropagationTime(std::size_t clusterSize) {
     return swim::retransmitLimit(kRetransmitMult, clusterSize) * kGossipInterval;
 }
 
-base::Duration ClusterSnapshot::repairTimeFor(std::size_t clusterSize) {
+base::Duration ClusterSnapshot::estimateAntiEntropyTime(std::size_t clusterSize) {
     return 2 * swim::pushPullScale(kPushPullInterval, clusterSize);
 }
 
@@ -57,13 +58,13 @@ ClusterSnapshot::ClusterSnapshot(base::Instant now, const ViewMatrix& matrix,
     : m_now(now),
       m_matrix(matrix),
       m_members(tracker.members()),
-      m_notable(tracker.notable()),
+      m_nontrivialRows(tracker.nontrivialRows()),
       m_traits(tracker.traits()),
       m_memberIndex(tracker.memberIndex()),
       m_reachability(reachability),
       m_cadence(cadence),
-      m_gossipTime(gossipTimeFor(m_members.size())),
-      m_repairTime(repairTimeFor(m_members.size())) {
+      m_gossipPropagationTime(estimateGossipPropagationTime(m_members.size())),
+      m_antiEntropyTime(estimateAntiEntropyTime(m_members.size())) {
     for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
         if (matrix.isResponding(i)) {
             m_responders.push_back(i);
@@ -129,7 +130,7 @@ bool ClusterSnapshot::isFlapping(std::size_t member) const {
         last = std::max(last, status.history()->disputes.back().until);
     }
     // A node that is down or in an unknown state is not reported as flapping.
-    return !status.isSwimscope() && !status.history()->currentAbsence &&
+    return !status.isSwimscopeNode() && !status.history()->currentAbsence &&
            status.verdict() != Verdict::Unknown && m_now < last + kFlapExpiry &&
            recoveryCount(member) >= kFlapThreshold;
 }
@@ -155,8 +156,8 @@ const poller::ViewRow* ClusterSnapshot::row(std::size_t member, std::size_t resp
     return m_matrix.row(member, m_responders[responder]);
 }
 
-base::Instant ClusterSnapshot::since(std::size_t member, std::size_t responder) const {
-    return m_matrix.since(member, m_responders[responder]);
+base::Instant ClusterSnapshot::reportedSince(std::size_t member, std::size_t responder) const {
+    return m_matrix.reportedSince(member, m_responders[responder]);
 }
 
 ObserversByState ClusterSnapshot::observersByState(std::size_t member) const {
@@ -169,7 +170,7 @@ ObserversByState ClusterSnapshot::observersByState(std::size_t member) const {
         if (responder == selfIndex) {
             observersByState.selfRow = row(member, responder);
         } else if (reported) {
-            listForState(*reported, observersByState).push_back(responder);
+            observersForState(*reported, observersByState).push_back(responder);
         } else if (m_partial[responder] == 0) {
             observersByState.absent.push_back(responder);
         }
@@ -192,9 +193,9 @@ bool ClusterSnapshot::isPersistentConflict(std::size_t member, std::size_t respo
                                            base::Duration timeout) const {
     base::Instant reportedAt = base::Instant::max();
     for (const std::size_t other : peers) {
-        reportedAt = std::min(reportedAt, since(member, other));
+        reportedAt = std::min(reportedAt, reportedSince(member, other));
     }
-    const base::Instant due = std::max(reportedAt, since(member, responder)) + timeout;
+    const base::Instant due = std::max(reportedAt, reportedSince(member, responder)) + timeout;
     const auto wasPolledAfter = [&](std::size_t other) { return view(other).requestedAt >= due; };
     const auto again = std::count_if(peers.begin(), peers.end(), wasPolledAfter);
     const bool both = !peers.empty() && wasPolledAfter(responder) &&
@@ -206,7 +207,7 @@ bool ClusterSnapshot::isPersistentConflict(std::size_t member, std::size_t respo
 }
 
 void ClusterSnapshot::requestRecheck(base::Instant due) const {
-    m_recheckAt = std::max(m_recheckAt.value_or(due), due);
+    m_recheckTime = std::max(m_recheckTime.value_or(due), due);
 }
 
 }  // namespace swimscope::diagnosis

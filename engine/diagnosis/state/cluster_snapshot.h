@@ -28,8 +28,10 @@ struct ObserversByState {
     /// The member's entry in its own view, or null if the member is not responding.
     const poller::ViewRow* selfRow = nullptr;
 
-    std::size_t listed() const { return alive.size() + suspect.size() + dead.size() + left.size(); }
-    std::size_t all() const { return listed() + absent.size(); }
+    std::size_t listedCount() const {
+        return alive.size() + suspect.size() + dead.size() + left.size();
+    }
+    std::size_t total() const { return listedCount() + absent.size(); }
     std::size_t liveCount() const { return alive.size() + suspect.size(); }
 };
 
@@ -55,7 +57,7 @@ public:
     /// Returns the rows for which more is known than a unanimous alive state (see
     /// MemberTracker::notable()). All other members have no reachability data, suspicions, own view
     /// or history. They have not left and are not polled Swimscope nodes.
-    const std::vector<std::size_t>& notable() const { return m_notable; }
+    const std::vector<std::size_t>& nontrivialRows() const { return m_nontrivialRows; }
     const MemberTraits& traits(std::size_t member) const { return m_traits[member]; }
     const MemberIndex& memberIndex() const { return m_memberIndex; }
     std::string_view memberName(std::size_t number) const { return m_members[number].name(); }
@@ -92,19 +94,19 @@ public:
     ViewMatrix::ColumnReader columnReader(std::size_t responder) const {
         return m_matrix.columnReader(m_responders[responder]);
     }
-    base::Instant since(std::size_t member, std::size_t responder) const;
+    base::Instant reportedSince(std::size_t member, std::size_t responder) const;
     ObserversByState observersByState(std::size_t member) const;
     std::vector<std::string> responderNames(const std::vector<std::size_t>& responderCount) const;
 
     /// Returns the maximum time for gossip to reach all nodes: memberlist's retransmit limit
     /// (protocol.md 5.5) times the slowest default gossip interval.
-    base::Duration gossipTime() const { return m_gossipTime; }
+    base::Duration gossipPropagationTime() const { return m_gossipPropagationTime; }
     /// Returns the approximate time for push/pull to repair what gossip has missed.
-    base::Duration repairTime() const { return m_repairTime; }
+    base::Duration antiEntropyTime() const { return m_antiEntropyTime; }
     /// Time within which a suspected node receives the suspicion and refutes it.
     static constexpr base::Duration kRefuteTime = std::chrono::seconds(8);
-    static base::Duration gossipTimeFor(std::size_t clusterSize);
-    static base::Duration repairTimeFor(std::size_t clusterSize);
+    static base::Duration estimateGossipPropagationTime(std::size_t clusterSize);
+    static base::Duration estimateAntiEntropyTime(std::size_t clusterSize);
 
     /// Returns true if `responder` disagrees with `peers` about `member` and propagation delay
     /// cannot explain it. Both sides must have been polled at least `timeout` after the later of
@@ -116,13 +118,13 @@ public:
     /// on the scale of gossip. Longer ones are left to periodic polling.
     void requestRecheck(base::Instant due) const;
     /// Returns the latest time passed to requestRecheck(), or nullopt if there was no request.
-    std::optional<base::Instant> recheckAt() const { return m_recheckAt; }
+    std::optional<base::Instant> recheckTime() const { return m_recheckTime; }
 
 private:
     base::Instant m_now;
     const ViewMatrix& m_matrix;
     const MemberStatuses& m_members;
-    const std::vector<std::size_t>& m_notable;
+    const std::vector<std::size_t>& m_nontrivialRows;
     const std::vector<MemberTraits>& m_traits;
     const MemberIndex& m_memberIndex;
     const ReachabilityTracker& m_reachability;
@@ -134,10 +136,10 @@ private:
     /// Index of the key that most responders use. Empty if all respond in plaintext.
     std::optional<std::size_t> m_majorityKey;
     bool m_hasAnyPacketLoss = false;
-    base::Duration m_gossipTime;
-    base::Duration m_repairTime;
+    base::Duration m_gossipPropagationTime;
+    base::Duration m_antiEntropyTime;
     /// Mutable because the rules, which have only const access, request rechecks.
-    mutable std::optional<base::Instant> m_recheckAt;
+    mutable std::optional<base::Instant> m_recheckTime;
 };
 
 }  // namespace swimscope::diagnosis

@@ -13,8 +13,8 @@ namespace {
 /// `rotation` bits, and only its low bits are compared. About 1 in 16 rows is returned as a false
 /// positive.
 template <typename RowOf>
-std::vector<std::size_t> filterCollisions(std::span<const MemberTraits> members, std::size_t rows,
-                                          RowOf rowOf, int rotation) {
+std::vector<std::size_t> findHashCollisions(std::span<const MemberTraits> members, std::size_t rows,
+                                            RowOf rowOf, int rotation) {
     const std::size_t size = std::bit_ceil(16 * rows);
     std::vector<bool> once(size);
     std::vector<bool> twice(size);
@@ -35,18 +35,18 @@ std::vector<std::size_t> filterCollisions(std::span<const MemberTraits> members,
 }
 
 std::vector<std::size_t> findAddressCollisions(std::span<const MemberTraits> members) {
-    const std::vector<std::size_t> some = filterCollisions(
+    const std::vector<std::size_t> some = findHashCollisions(
         members, members.size(), [](std::size_t i) { return i; }, /*rotation=*/0);
-    return filterCollisions(
+    return findHashCollisions(
         members, some.size(), [&some](std::size_t i) { return some[i]; }, /*rotation=*/16);
 }
 
-std::vector<std::size_t> findVersionSamples(std::span<const MemberTraits> members) {
+std::vector<std::size_t> selectOnePerVersion(std::span<const MemberTraits> members) {
     std::vector<std::size_t> found;
     std::array<std::optional<std::size_t>, MemberTraits::kOverflowId + 1> slotByVersion;
     for (std::size_t row = 0; row < members.size(); ++row) {
         const MemberTraits& traits = members[row];
-        if (!traits.hasRecord || traits.isSwimscope) {
+        if (!traits.wasEverListed || traits.isSwimscopeNode) {
             continue;
         }
         std::optional<std::size_t>& slot = slotByVersion[traits.versionId];
@@ -64,7 +64,7 @@ std::vector<std::size_t> findVersionSamples(std::span<const MemberTraits> member
 
 MemberIndex::MemberIndex(std::span<const MemberTraits> members)
     : addressCollisions(findAddressCollisions(members)),
-      versionSamples(findVersionSamples(members)) {
+      versionSamples(selectOnePerVersion(members)) {
     constexpr std::uint8_t kNoProduct = 0;
     std::uint8_t product = kNoProduct;
     for (std::size_t row = 0; row < members.size(); ++row) {

@@ -63,20 +63,20 @@ Phrase formatTagChanges(base::BytesView before, base::BytesView now) {
 
 /// Returns the newest record of a member. For the local node it prefers the local entry, because
 /// peers may still have a higher incarnation from an earlier local node.
-const poller::ViewRow* selectRecord(const MemberTracker::Inputs& inputs, std::size_t row) {
+const poller::ViewRow* selectNewestEntry(const MemberTracker::Inputs& inputs, std::size_t row) {
     const std::string_view name = inputs.matrix.members()[row];
     const bool isLocal = !name.empty() && name == inputs.self;
     const auto column = isLocal ? inputs.matrix.findObserver(name) : std::nullopt;
     const poller::ViewRow* selfEntry = column ? inputs.matrix.row(row, *column) : nullptr;
-    return selfEntry ? selfEntry : inputs.matrix.newest(row);
+    return selfEntry ? selfEntry : inputs.matrix.newestEntry(row);
 }
 
 }  // namespace
 
 MemberTracker::MemberTracker(MemberStatuses evaluated) : m_members(std::move(evaluated)) {
     for (std::size_t row = 0; row < m_members.size(); ++row) {
-        m_notable.push_back(row);
-        m_traits.push_back(m_reader.read(m_members[row]));
+        m_nontrivialRows.push_back(row);
+        m_traits.push_back(m_traitsBuilder.build(m_members[row]));
     }
     m_memberIndex.emplace(m_traits);
 }
@@ -90,9 +90,9 @@ const MemberStatuses& MemberTracker::evaluate(const Inputs& inputs) {
                                          inputs.matrix.columnReader(i));
         }
     }
-    const Mode mode{inputs.self, inputs.isPolling, inputs.hasCompletedRound, inputs.serfKnown,
-                    m_hasBaseline};
-    const bool sameMode = std::exchange(m_mode, mode) == mode;
+    const EvaluationSettings mode{inputs.self, inputs.isPolling, inputs.hasCompletedRound,
+                                  inputs.serfKnown, m_hasBaseline};
+    const bool sameMode = std::exchange(m_settings, mode) == mode;
     std::vector<std::size_t> rows = rowsWithExtraData(inputs);
     m_hasExtraData.assign(inputs.matrix.members().size(), false);
     for (const std::size_t row : rows) {
@@ -109,7 +109,7 @@ const MemberStatuses& MemberTracker::evaluate(const Inputs& inputs) {
         for (const std::size_t row : rows) {
             evaluate(inputs, row);
         }
-        updateNotable(rows);
+        updateNontrivialRows(rows);
     } else {
         evaluateAll(inputs, sameMode);
     }
@@ -122,13 +122,13 @@ const MemberStatuses& MemberTracker::evaluate(const Inputs& inputs) {
 
 void MemberTracker::evaluateAll(const Inputs& inputs, bool sameMode) {
     syncRows(inputs.matrix.members());
-    insertRestored(inputs.matrix);
-    m_notable.clear();
+    insertRestoredMembers(inputs.matrix);
+    m_nontrivialRows.clear();
     std::optional<CachedResult> cached;
     for (std::size_t row = 0; row < m_members.size(); ++row) {
         if (const std::size_t soon = row + wire::IdentityRef::kPrefetchDistance;
             soon < m_members.size() && !m_tracking[soon]) {
-            inputs.matrix.members().source(soon).prefetch();
+            inputs.matrix.members().identity(soon).prefetch();
         }
         const bool wasStable = m_tracking[row] && m_tracking[row]->stable;
         const bool done = (sameMode && wasStable && isStable(inputs, row, m_members[row])) ||
@@ -140,26 +140,26 @@ void MemberTracker::evaluateAll(const Inputs& inputs, bool sameMode) {
                 cached = std::move(next);
             }
         }
-        if (isNotable(row)) {
-            m_notable.push_back(row);
+        if (isNontrivialRow(row)) {
+            m_nontrivialRows.push_back(row);
         }
     }
 }
 
-bool MemberTracker::isNotable(std::size_t row) const {
+bool MemberTracker::isNontrivialRow(std::size_t row) const {
     return !m_tracking[row]->stable || m_members[row].history() != base::Shared<MemberHistory>();
 }
 
-void MemberTracker::updateNotable(const std::vector<std::size_t>& evaluated) {
+void MemberTracker::updateNontrivialRows(const std::vector<std::size_t>& evaluated) {
     std::vector<std::size_t> unchangedRows;
-    std::set_difference(m_notable.begin(), m_notable.end(), evaluated.begin(), evaluated.end(),
-                        std::back_inserter(unchangedRows));
+    std::set_difference(m_nontrivialRows.begin(), m_nontrivialRows.end(), evaluated.begin(),
+                        evaluated.end(), std::back_inserter(unchangedRows));
     std::vector<std::size_t> now;
     std::copy_if(evaluated.begin(), evaluated.end(), std::back_inserter(now),
-                 [this](std::size_t row) { return isNotable(row); });
-    m_notable.clear();
+                 [this](std::size_t row) { return isNontrivialRow(row); });
+    m_nontrivialRows.clear();
     std::merge(unchangedRows.begin(), unchangedRows.end(), now.begin(), now.end(),
-               std::back_inserter(m_notable));
+               std::back_inserter(m_nontrivialRows));
 }
 
 std::vector<std::size_t> MemberTracker::rowsWithExtraData(const Inputs& inputs) {
@@ -187,7 +187,7 @@ std::vector<std::size_t> MemberTracker::rowsWithExtraData(const Inputs& inputs) 
 /// Aligns the tracked rows with the rows of the matrix. New rows have no tracking state yet.
 void MemberTracker::syncRows(const MemberNames& names) {
     const auto isSame = [&](std::size_t oldRow, std::size_t row) {
-        return m_members[oldRow].identity() == names.source(row) ||
+        return m_members[oldRow].identity() == names.identity(row) ||
                m_members[oldRow].name() == names[row];
     };
     bool unchanged = m_members.size() == names.size();
@@ -216,7 +216,7 @@ void MemberTracker::syncRows(const MemberNames& names) {
     m_memberIndex.reset();
 }
 
-void MemberTracker::insertRestored(const ViewMatrix& matrix) {
+void MemberTracker::insertRestoredMembers(const ViewMatrix& matrix) {
     for (MemberStatus& status : std::exchange(m_restored, {})) {
         if (const auto row = matrix.findMember(status.name())) {
             m_tracking[*row] = base::Ref<TrackingState>::make();
@@ -226,14 +226,14 @@ void MemberTracker::insertRestored(const ViewMatrix& matrix) {
 }
 
 void MemberTracker::setStatus(std::size_t row, MemberStatus status) {
-    const MemberTraits traits = m_reader.read(status);
+    const MemberTraits traits = m_traitsBuilder.build(status);
     if (std::exchange(m_traits[row], traits) != traits) {
         m_memberIndex.reset();
     }
     m_members.edit(row) = std::move(status);
 }
 
-base::Ref<NodeEvaluation> MemberTracker::intern(NodeEvaluation evaluation) {
+base::Ref<NodeEvaluation> MemberTracker::internEvaluation(NodeEvaluation evaluation) {
     // Hash only the incarnation and the role. In a healthy cluster, members differ only in these
     // fields.
     const std::size_t hash =
@@ -268,7 +268,8 @@ void MemberTracker::evaluate(const Inputs& inputs, std::size_t row) {
     const bool same = !isNew && update.before->identity() == update.identity &&
                       *update.before->evaluation() == update.evaluation;
     if (!same) {
-        MemberStatus now(std::move(update.identity), intern(std::move(update.evaluation)));
+        MemberStatus now(std::move(update.identity),
+                         internEvaluation(std::move(update.evaluation)));
         emitChanges(inputs.now, update, now);
         setStatus(row, std::move(now));
     }
@@ -296,7 +297,7 @@ void MemberTracker::evaluate(const Inputs& inputs, std::size_t row) {
 bool MemberTracker::reuseEvaluation(const Inputs& inputs, std::size_t row,
                                     const CachedResult& cached) {
     const MemberStatus& other = m_members[cached.row];
-    const poller::ViewRow* newest = inputs.matrix.newest(row);
+    const poller::ViewRow* newest = inputs.matrix.newestEntry(row);
     if (!newest || m_tracking[row] != cached.before) {
         return false;
     }
@@ -322,16 +323,16 @@ bool MemberTracker::reuseEvaluation(const Inputs& inputs, std::size_t row,
 void MemberTracker::checkExpiry(const Inputs& inputs, RowUpdate& update) {
     const NodeEvaluation& now = update.evaluation;
     const bool unlisted = inputs.matrix.responderCount() > 0 &&
-                          inputs.matrix.tally(update.row).listed() == 0 &&
+                          inputs.matrix.tally(update.row).listedCount() == 0 &&
                           !inputs.serf.contains(update.name);
     const auto column = inputs.matrix.selfColumn(update.row);
     const bool answers = column && inputs.matrix.isResponding(*column);
     const bool left = now.verdict() == Verdict::Left && now.reapedSince && !answers &&
                       inputs.now > *now.reapedSince + kLeftRetention;
-    const bool serfReaped = isReapedBySerf(inputs, unlisted, update);
+    const bool serfReaped = checkSerfReap(inputs, unlisted, update);
     if (serfReaped) {
-        add(Change::Kind::Left, Severity::Info, inputs.now, update.name,
-            phrase("Failed node {0} was reaped by all agents", update.name));
+        addChange(Change::Kind::Left, Severity::Info, inputs.now, update.name,
+                  phrase("Failed node {0} was reaped by all agents", update.name));
     }
     if (serfReaped || (unlisted && left)) {
         m_expired.emplace_back(update.name);
@@ -340,10 +341,10 @@ void MemberTracker::checkExpiry(const Inputs& inputs, RowUpdate& update) {
 
 /// Returns true if a failed member has disappeared from all Serf lists. Serf keeps failed nodes for
 /// a day, so an earlier removal means that an operator pruned the node or all agents restarted.
-bool MemberTracker::isReapedBySerf(const Inputs& inputs, bool unlisted, RowUpdate& update) {
+bool MemberTracker::checkSerfReap(const Inputs& inputs, bool unlisted, RowUpdate& update) {
     TrackingState& tracking = update.tracking;
-    tracking.failedForSerf = tracking.failedForSerf || update.evaluation.serfStatus == "failed";
-    if (!unlisted || !tracking.failedForSerf || update.evaluation.verdict() != Verdict::Dead) {
+    tracking.wasFailedInSerf = tracking.wasFailedInSerf || update.evaluation.serfStatus == "failed";
+    if (!unlisted || !tracking.wasFailedInSerf || update.evaluation.verdict() != Verdict::Dead) {
         tracking.serfReapedSince.reset();
         return false;
     }
@@ -354,15 +355,15 @@ bool MemberTracker::isReapedBySerf(const Inputs& inputs, bool unlisted, RowUpdat
 bool MemberTracker::isStable(const Inputs& inputs, std::size_t row,
                              const MemberStatus& status) const {
     const Tally tally = inputs.matrix.tally(row);
-    const poller::ViewRow* newest = inputs.matrix.newest(row);
-    return newest && sameIdentity(newest->identity, status.identity()) &&
+    const poller::ViewRow* newest = inputs.matrix.newestEntry(row);
+    return newest && isSameIdentity(newest->identity, status.identity()) &&
            newest->incarnation == status.incarnation() && tally.alive > 0 &&
-           tally.alive == tally.all() && tally.all() == status.voters() && !m_hasExtraData[row] &&
-           !inputs.matrix.selfColumn(row) && status.ring()->empty() &&
-           (inputs.rings.empty() || inputs.rings.tagsFor(status.name()).empty());
+           tally.alive == tally.total() && tally.total() == status.observerCount() &&
+           !m_hasExtraData[row] && !inputs.matrix.selfColumn(row) && status.ringTags()->empty() &&
+           (inputs.rings.empty() || inputs.rings.memberTags(status.name()).empty());
 }
 
-std::string MemberTracker::findSoleMemberAt(const base::Endpoint& address) const {
+std::string MemberTracker::findUniqueMemberByAddress(const base::Endpoint& address) const {
     std::string found;
     for (const MemberStatus& member : m_members) {
         if (member.address() == address && member.verdict() != Verdict::Left) {
@@ -375,7 +376,7 @@ std::string MemberTracker::findSoleMemberAt(const base::Endpoint& address) const
     return found;
 }
 
-std::optional<std::size_t> MemberTracker::rowOf(std::string_view member) const {
+std::optional<std::size_t> MemberTracker::findRow(std::string_view member) const {
     std::size_t first = 0;
     for (std::size_t end = m_members.size(); first < end;) {
         const std::size_t middle = first + (end - first) / 2;
@@ -390,7 +391,7 @@ std::optional<std::size_t> MemberTracker::rowOf(std::string_view member) const {
 }
 
 void MemberTracker::remove(const std::string& member) {
-    if (const auto row = rowOf(member)) {
+    if (const auto row = findRow(member)) {
         m_tracking[*row] = base::Ref<TrackingState>::make();
         m_tracking[*row].edit().removed = true;
         m_matrixRevision.reset();
@@ -398,7 +399,7 @@ void MemberTracker::remove(const std::string& member) {
 }
 
 bool MemberTracker::acknowledge(std::string_view member, bool acknowledged) {
-    const auto row = rowOf(member);
+    const auto row = findRow(member);
     if (!row || !(acknowledged ? m_members[*row].verdict() == Verdict::Dead
                                : m_tracking[*row]->acknowledged)) {
         return false;
@@ -432,29 +433,29 @@ bool MemberTracker::isRecentJoin(const Inputs& inputs, const MemberStatus* befor
         return m_hasBaseline;
     }
     return before->joinedAt() &&
-           inputs.now <
-               *before->joinedAt() + ClusterSnapshot::repairTimeFor(inputs.matrix.members().size());
+           inputs.now < *before->joinedAt() + ClusterSnapshot::estimateAntiEntropyTime(
+                                                  inputs.matrix.members().size());
 }
 
-bool MemberTracker::isOnsetUnknown(base::Instant now, const RowUpdate& update) const {
+bool MemberTracker::isStartTimeUnknown(base::Instant now, const RowUpdate& update) const {
     const bool arrives =
         m_hasBaseline && !update.before && update.evaluation.verdict() == Verdict::Alive;
     return !arrives && !(update.tracking.observedSince && *update.tracking.observedSince < now);
 }
 
-StateVotes MemberTracker::collectVotes(const Inputs& inputs, RowUpdate& update) const {
+VerdictInputs MemberTracker::collectVerdictInputs(const Inputs& inputs, RowUpdate& update) const {
     const std::size_t row = update.row;
     const std::string_view name = update.name;
     const Reachability* reach = update.reach;
     TrackingState& tracking = update.tracking;
-    StateVotes votes;
+    VerdictInputs votes;
     votes.tally = inputs.matrix.tally(row);
     if (reach) {
         const auto last = reach->lastResponse();
-        votes.responds = last && *last >= inputs.freshnessCutoff && !reach->isSilent();
+        votes.responds = last && *last >= inputs.freshnessCutoff && !reach->isUnresponsive();
     }
     votes.responds = votes.responds || (!name.empty() && name == inputs.self);
-    votes.isRecentJoin = isRecentJoin(inputs, update.before) && !(reach && reach->isFailing());
+    votes.isRecentJoin = isRecentJoin(inputs, update.before) && !(reach && reach->isFetchFailing());
     votes.reportsSelfAsLeft = diagnosis::reportsSelfAsLeft(inputs.matrix, row);
     if (const auto counts = inputs.serf.find(name); counts != inputs.serf.end()) {
         votes.serfFailed = counts->second.failed;
@@ -465,7 +466,7 @@ StateVotes MemberTracker::collectVotes(const Inputs& inputs, RowUpdate& update) 
         if (inputs.isPolling && inputs.hasCompletedRound) {
             votes.previous = update.lastKnown->verdict();
         }
-        const poller::ViewRow* newest = inputs.matrix.newest(row);
+        const poller::ViewRow* newest = inputs.matrix.newestEntry(row);
         votes.hasLeft = update.lastKnown->verdict() == Verdict::Left &&
                         (!newest || newest->incarnation <= update.lastKnown->incarnation);
     }
@@ -475,29 +476,30 @@ StateVotes MemberTracker::collectVotes(const Inputs& inputs, RowUpdate& update) 
         votes.reportsSelfAsLeft = false;
     }
     if (!hasConflict(votes.tally, votes.responds)) {
-        tracking.contradictedSince.reset();
+        tracking.conflictSince.reset();
         tracking.reportedGone = false;
         return votes;
     }
-    tracking.contradictedSince = tracking.contradictedSince.value_or(inputs.now);
+    tracking.conflictSince = tracking.conflictSince.value_or(inputs.now);
     const std::size_t members = inputs.matrix.members().size();
     tracking.reportedGone = tracking.reportedGone || votes.tally.dead + votes.tally.left > 0;
-    const base::Duration timeout = tracking.reportedGone ? ClusterSnapshot::gossipTimeFor(members)
-                                                         : ClusterSnapshot::repairTimeFor(members);
-    votes.contradicted = inputs.topology != Topology::SeparateClusters &&
-                         (inputs.topology == Topology::Partitioned ||
-                          inputs.now >= *tracking.contradictedSince + timeout);
+    const base::Duration timeout = tracking.reportedGone
+                                       ? ClusterSnapshot::estimateGossipPropagationTime(members)
+                                       : ClusterSnapshot::estimateAntiEntropyTime(members);
+    votes.hasPersistentConflict = inputs.topology != Topology::SeparateClusters &&
+                                  (inputs.topology == Topology::Partitioned ||
+                                   inputs.now >= *tracking.conflictSince + timeout);
     return votes;
 }
 
 void MemberTracker::computeEvaluation(const Inputs& inputs, RowUpdate& update) {
     const NodeEvaluation* before = update.before ? &*update.before->evaluation() : nullptr;
-    const StateVotes votes = collectVotes(inputs, update);
+    const VerdictInputs votes = collectVerdictInputs(inputs, update);
     NodeEvaluation& now = update.evaluation;
     TrackingState& tracking = update.tracking;
-    updateIdentity(selectRecord(inputs, update.row), update);
-    if (const apps::Tags& ring = inputs.rings.tagsFor(update.name); !ring.empty()) {
-        now.ring = ring;
+    updateIdentity(selectNewestEntry(inputs, update.row), update);
+    if (const apps::Tags& ring = inputs.rings.memberTags(update.name); !ring.empty()) {
+        now.ringTags = ring;
         now.role.modify([&ring](apps::MemberRole& role) { applyRingTags(ring, role); });
     }
     if (const auto state = inputs.states.find(update.name); state != inputs.states.end()) {
@@ -514,21 +516,22 @@ void MemberTracker::computeEvaluation(const Inputs& inputs, RowUpdate& update) {
     // verdict is unknown, which happens when the connection to the cluster is lost.
     tracking.acknowledged = tracking.acknowledged &&
                             (now.verdict() == Verdict::Dead || now.verdict() == Verdict::Unknown);
-    now.acknowledged = tracking.acknowledged;
+    now.isAcknowledged = tracking.acknowledged;
     const NodeEvaluation* known = update.lastKnown ? &*update.lastKnown : nullptr;
     const NodeEvaluation* last = now.verdict() == Verdict::Unknown ? before : known;
     const bool same = last && last->verdict() == now.verdict() &&
                       last->nodeVerdict.disputed == now.nodeVerdict.disputed;
     now.since = same ? last->since : inputs.now;
-    now.sinceIsUpperBound = same ? last->sinceIsUpperBound : isOnsetUnknown(inputs.now, update);
-    now.flaps = before ? before->flaps : 0;
+    now.isStartTimeEstimated =
+        same ? last->isStartTimeEstimated : isStartTimeUnknown(inputs.now, update);
+    now.flapCount = before ? before->flapCount : 0;
     now.joinedAt = before          ? before->joinedAt
                    : m_hasBaseline ? std::optional(inputs.now)
                                    : std::nullopt;
     const bool back = known && now.verdict() == Verdict::Alive &&
                       (known->verdict() == Verdict::Dead || known->verdict() == Verdict::Suspect);
-    now.flaps += back ? 1 : 0;
-    countAgreement(inputs, votes, update);
+    now.flapCount += back ? 1 : 0;
+    countAgreeingObservers(inputs, votes, update);
     if (inputs.serfKnown) {
         now.serfStatus = votes.serfLeft > votes.serfFailed ? "left"
                          : votes.serfFailed > 0            ? "failed"
@@ -536,19 +539,20 @@ void MemberTracker::computeEvaluation(const Inputs& inputs, RowUpdate& update) {
                                                            : "";
     }
     const bool isReaped =
-        inputs.matrix.responderCount() > 0 && votes.tally.listed() == 0 && !votes.responds;
+        inputs.matrix.responderCount() > 0 && votes.tally.listedCount() == 0 && !votes.responds;
     if (isReaped) {
         const bool longer = before && before->reapedSince;
         now.reapedSince = longer ? before->reapedSince : inputs.now;
-        now.reapedSinceIsUpperBound =
-            longer ? before->reapedSinceIsUpperBound : isOnsetUnknown(inputs.now, update);
+        now.isReapTimeEstimated =
+            longer ? before->isReapTimeEstimated : isStartTimeUnknown(inputs.now, update);
     }
     if (update.reach) {
         now.lastResponse = update.reach->lastResponse();
-        now.loss = update.reach->loss();
+        now.lossRate = update.reach->lossRate();
     }
-    now.isSwimscope = now.isSwimscope || (!update.name.empty() && update.name == inputs.self) ||
-                      (now.verdict() == Verdict::Dead && inputs.staleSelfEntries.find(update.name));
+    now.isSwimscopeNode =
+        now.isSwimscopeNode || (!update.name.empty() && update.name == inputs.self) ||
+        (now.verdict() == Verdict::Dead && inputs.staleSelfEntries.find(update.name));
     MemberHistory history = before ? *before->history : MemberHistory();
     history.firstSuspicion = inputs.suspicions.firstSuspicion(update.name);
     updateAbsence(inputs, update, history);
@@ -556,7 +560,7 @@ void MemberTracker::computeEvaluation(const Inputs& inputs, RowUpdate& update) {
     now.history = before && *before->history == history
                       ? before->history
                       : base::Shared<MemberHistory>(std::move(history));
-    updateLinkValidity(update);
+    updateLinkFailureCutoff(update);
 }
 
 void MemberTracker::updateAbsence(const Inputs& inputs, const RowUpdate& update,
@@ -579,14 +583,14 @@ void MemberTracker::updateAbsence(const Inputs& inputs, const RowUpdate& update,
     // If a member responded at an address that it does not advertise, later polls are expected to
     // fail. Such failures do not mean that the member is absent.
     const bool silent =
-        reach && reach->lastResponse() && reach->isSilent() && !reach->unadvertisedAddress;
+        reach && reach->lastResponse() && reach->isUnresponsive() && !reach->unadvertisedAddress;
     const bool isUnknown = now.verdict() == Verdict::Unknown;
     if (now.verdict() == Verdict::Dead || (silent && !isUnknown)) {
         history.currentAbsence = history.currentAbsence.value_or(
-            Absence{silent ? reach->silentSince() : now.since, base::Instant{}, false});
+            Absence{silent ? reach->unresponsiveSince() : now.since, base::Instant{}, false});
         history.currentAbsence->refused =
             history.currentAbsence->refused ||
-            (reach && reach->isFailing() && reach->failureKind == poller::FetchError::Refused);
+            (reach && reach->isFetchFailing() && reach->failureKind == poller::FetchError::Refused);
         return;
     }
     if (history.currentAbsence && now.verdict() == Verdict::Alive && !now.nodeVerdict.indirect) {
@@ -616,14 +620,14 @@ void MemberTracker::updateAbsence(const Inputs& inputs, const RowUpdate& update,
 /// Sets the time before which the member's link failures are ignored, based on when it last
 /// returned. For a Swimscope node, the start of its current verdict is used, because such nodes
 /// often rejoin from a different address.
-void MemberTracker::updateLinkValidity(RowUpdate& update) {
+void MemberTracker::updateLinkFailureCutoff(RowUpdate& update) {
     const Reachability* reach = update.reach;
     NodeEvaluation& now = update.evaluation;
-    const base::Instant back = now.isSwimscope ? now.since
-                               : reach         ? reach->returnedAt
-                                               : base::Instant::min();
+    const base::Instant back = now.isSwimscopeNode ? now.since
+                               : reach             ? reach->returnedAt
+                                                   : base::Instant::min();
     if (back != base::Instant::min()) {
-        now.linksValidFrom = back + kLinkFailureDelay;
+        now.linkFailureCutoff = back + kLinkFailureDelay;
     }
 }
 
@@ -632,13 +636,13 @@ void MemberTracker::updateDispute(const Inputs& inputs, const Tally& tally, cons
     const NodeEvaluation& now = update.evaluation;
     // Peers need time to learn about a member that has just joined or returned.
     const base::Duration propagationTime =
-        ClusterSnapshot::repairTimeFor(inputs.matrix.members().size());
+        ClusterSnapshot::estimateAntiEntropyTime(inputs.matrix.members().size());
     const bool isNew =
         isRecentJoin(inputs, update.before) ||
         (!history.absences.empty() && inputs.now < history.absences.back().until + propagationTime);
     const std::uint32_t against = tally.dead + tally.suspect + (isNew ? 0 : tally.absent);
     const bool answers = now.verdict() == Verdict::Alive && !now.nodeVerdict.indirect;
-    if (answers && against > 0 && 2 * against >= tally.all()) {
+    if (answers && against > 0 && 2 * against >= tally.total()) {
         history.disputedSince = history.disputedSince.value_or(inputs.now);
     } else if (history.disputedSince) {
         appendBounded(history.disputes, Absence{*history.disputedSince, inputs.now, false},
@@ -651,16 +655,16 @@ void MemberTracker::updateIdentity(const poller::ViewRow* newest, RowUpdate& upd
     const MemberStatus* before = update.before;
     NodeEvaluation& now = update.evaluation;
     if (newest) {
-        const bool same =
-            before && before->hasRecord() && sameIdentity(before->identity(), newest->identity);
+        const bool same = before && before->wasEverListed() &&
+                          isSameIdentity(before->identity(), newest->identity);
         update.identity = same ? before->identity() : newest->identity;
         now.incarnation = newest->incarnation;
     } else if (before) {
         update.identity = before->identity();
         now.incarnation = before->incarnation();
     }
-    now.hasRecord = newest || (before && before->hasRecord());
-    if (!now.hasRecord) {
+    now.wasEverListed = newest || (before && before->wasEverListed());
+    if (!now.wasEverListed) {
         const base::Endpoint polledAddress =
             update.reach ? update.reach->address : base::Endpoint{};
         if (!before || (update.reach && before->address() != polledAddress)) {
@@ -670,8 +674,8 @@ void MemberTracker::updateIdentity(const poller::ViewRow* newest, RowUpdate& upd
     }
     // Decode the role again if ring data was merged into it, or if the name belonged to a Swimscope
     // node and may have been reused.
-    if (before && before->identity() == update.identity && before->ring()->empty() &&
-        !before->isSwimscope()) {
+    if (before && before->identity() == update.identity && before->ringTags()->empty() &&
+        !before->isSwimscopeNode()) {
         now.role = before->role();
         return;
     }
@@ -680,29 +684,29 @@ void MemberTracker::updateIdentity(const poller::ViewRow* newest, RowUpdate& upd
         m_role = apps::describeMember(update.identity->meta());
     }
     now.role = m_role;
-    now.isSwimscope = apps::isSwimscope(update.identity->meta());
+    now.isSwimscopeNode = apps::isSwimscope(update.identity->meta());
 }
 
-void MemberTracker::countAgreement(const Inputs& inputs, const StateVotes& votes,
-                                   RowUpdate& update) const {
+void MemberTracker::countAgreeingObservers(const Inputs& inputs, const VerdictInputs& votes,
+                                           RowUpdate& update) const {
     const std::size_t row = update.row;
     NodeEvaluation& now = update.evaluation;
     const Tally& tally = votes.tally;
     const auto column = inputs.matrix.selfColumn(row);
     const std::uint32_t selfVote = column && inputs.matrix.isResponding(*column) ? 1 : 0;
-    now.voters = tally.all() + selfVote;
+    now.observerCount = tally.total() + selfVote;
     switch (now.verdict()) {
         case Verdict::Alive:
-            now.agreeing = tally.alive + selfVote;
+            now.agreeingObserverCount = tally.alive + selfVote;
             break;
         case Verdict::Suspect:
-            now.agreeing = tally.suspect;
+            now.agreeingObserverCount = tally.suspect;
             break;
         case Verdict::Dead:
-            now.agreeing = tally.dead + tally.absent;
+            now.agreeingObserverCount = tally.dead + tally.absent;
             break;
         case Verdict::Left:
-            now.agreeing = tally.left + tally.absent;
+            now.agreeingObserverCount = tally.left + tally.absent;
             break;
         case Verdict::Unknown:
             break;
@@ -733,7 +737,7 @@ void MemberTracker::emitJoin(base::Instant at, const MemberStatus& now) {
         return;
     }
     if (m_changes.empty() || m_changes.back().kind != Change::Kind::Joined) {
-        add(Change::Kind::Joined, Severity::Info, at, {}, {});
+        addChange(Change::Kind::Joined, Severity::Info, at, {}, {});
     }
     m_changes.back().newcomers.push_back(now.identity());
 }
@@ -748,16 +752,17 @@ void MemberTracker::emitChanges(base::Instant at, const RowUpdate& update,
         emitVerdictChange(update.lastKnown->verdict(), now);
     }
     if (now.nodeVerdict().disputed && !before->nodeVerdict().disputed) {
-        add(Change::Kind::Disputed, Severity::Warning, at, now.name(),
+        addChange(
+            Change::Kind::Disputed, Severity::Warning, at, now.name(),
             phrase("Inconsistent views: {2} of {3} nodes report {0} as {1}", now.name(),
-                   formatVerdict(now.verdict()), now.agreeing(), now.voters()));
+                   formatVerdict(now.verdict()), now.agreeingObserverCount(), now.observerCount()));
     } else if (before->nodeVerdict().disputed && !now.nodeVerdict().disputed &&
                before->verdict() == now.verdict()) {
-        add(Change::Kind::Returned, Severity::Info, at, now.name(),
-            phrase("Views consistent again: all nodes report {0} as {1}", now.name(),
-                   formatVerdict(now.verdict())));
+        addChange(Change::Kind::Returned, Severity::Info, at, now.name(),
+                  phrase("Views consistent again: all nodes report {0} as {1}", now.name(),
+                         formatVerdict(now.verdict())));
     }
-    if (before->hasRecord() && before->identity() != now.identity()) {
+    if (before->wasEverListed() && before->identity() != now.identity()) {
         emitIdentityChange(at, *before->identity(), *now.identity());
     }
 }
@@ -767,43 +772,43 @@ void MemberTracker::emitVerdictChange(Verdict before, const MemberStatus& now) {
         case Verdict::Unknown:
             break;
         case Verdict::Alive:
-            add(Change::Kind::Returned, Severity::Info, now.since(), now.name(),
-                phrase("{0} recovered (was {1})", now.name(), formatVerdict(before)));
+            addChange(Change::Kind::Returned, Severity::Info, now.since(), now.name(),
+                      phrase("{0} recovered (was {1})", now.name(), formatVerdict(before)));
             break;
         case Verdict::Suspect:
-            add(Change::Kind::Suspected, Severity::Warning, now.since(), now.name(),
-                now.suspectedBy().empty()
-                    ? phrase("{0} is suspected", now.name())
-                    : phrase("{0} is suspected by {1}", now.name(), formatList(now.suspectedBy())));
+            addChange(Change::Kind::Suspected, Severity::Warning, now.since(), now.name(),
+                      now.suspectedBy().empty() ? phrase("{0} is suspected", now.name())
+                                                : phrase("{0} is suspected by {1}", now.name(),
+                                                         formatList(now.suspectedBy())));
             break;
         case Verdict::Dead:
-            add(Change::Kind::Died, Severity::Critical, now.since(), now.name(),
-                phrase("{0} was marked dead by {1} of {2} nodes", now.name(), now.agreeing(),
-                       now.voters()));
+            addChange(Change::Kind::Died, Severity::Critical, now.since(), now.name(),
+                      phrase("{0} was marked dead by {1} of {2} nodes", now.name(),
+                             now.agreeingObserverCount(), now.observerCount()));
             break;
         case Verdict::Left:
-            add(Change::Kind::Left, Severity::Info, now.since(), now.name(),
-                phrase("{0} left", now.name()));
+            addChange(Change::Kind::Left, Severity::Info, now.since(), now.name(),
+                      phrase("{0} left", now.name()));
             break;
     }
 }
 
 void MemberTracker::emitIdentityChange(base::Instant at, const wire::Identity& before,
                                        const wire::Identity& now) {
-    if (!sameMetadata(before.meta(), now.meta())) {
-        add(Change::Kind::TagsChanged, Severity::Info, at, now.name(),
-            phrase("Tags updated on {0}: {1}", now.name(),
-                   formatTagChanges(before.meta(), now.meta())));
+    if (!isSameMetadata(before.meta(), now.meta())) {
+        addChange(Change::Kind::TagsChanged, Severity::Info, at, now.name(),
+                  phrase("Tags updated on {0}: {1}", now.name(),
+                         formatTagChanges(before.meta(), now.meta())));
     }
     if (!before.address().isSameAddress(now.address())) {
-        add(Change::Kind::Moved, Severity::Info, at, now.name(),
-            phrase("{0} moved from {1} to {2}", now.name(), before.address().toString(),
-                   now.address().toString()));
+        addChange(Change::Kind::Moved, Severity::Info, at, now.name(),
+                  phrase("{0} moved from {1} to {2}", now.name(), before.address().toString(),
+                         now.address().toString()));
     }
 }
 
-void MemberTracker::add(Change::Kind kind, Severity severity, base::Instant at,
-                        std::string_view node, base::Phrase text) {
+void MemberTracker::addChange(Change::Kind kind, Severity severity, base::Instant at,
+                              std::string_view node, base::Phrase text) {
     m_changes.push_back({kind, at, std::string(node), severity, std::move(text)});
 }
 

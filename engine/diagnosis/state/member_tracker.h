@@ -14,8 +14,8 @@
 #include "engine/diagnosis/state/member_traits.h"
 #include "engine/diagnosis/state/reachability.h"
 #include "engine/diagnosis/state/ring_membership.h"
-#include "engine/diagnosis/state/serf_lists.h"
-#include "engine/diagnosis/state/stale_self_entries.h"
+#include "engine/diagnosis/state/serf_status_tracker.h"
+#include "engine/diagnosis/state/stale_self_entry_tracker.h"
 #include "engine/diagnosis/state/suspicion_tracker.h"
 #include "engine/diagnosis/state/view_matrix.h"
 
@@ -45,7 +45,7 @@ public:
         const ViewMatrix& matrix;
         const ReachabilityTracker& reachability;
         const SuspicionTracker& suspicions;
-        const SerfLists::StatusCounts& serf;
+        const SerfStatusTracker::StatusCounts& serf;
         bool serfKnown = false;
         const RingMembership& rings;
         const AppStateMap& states;
@@ -55,7 +55,7 @@ public:
         bool hasCompletedRound = false;
         /// Name of the local node, or empty if not joined.
         const std::string& self;
-        const StaleSelfEntries& staleSelfEntries;
+        const StaleSelfEntryTracker& staleSelfEntries;
         /// In a partition, disagreement between observers counts as a dispute without delay.
         Topology topology = Topology::Connected;
     };
@@ -70,17 +70,17 @@ public:
     const MemberStatuses& members() const { return m_members; }
     /// Returns the sorted rows for which more is known than a unanimous alive state. In a large
     /// cluster whose nodes are not polled individually, there are very few.
-    const std::vector<std::size_t>& notable() const { return m_notable; }
+    const std::vector<std::size_t>& nontrivialRows() const { return m_nontrivialRows; }
     /// Returns the traits of the members, indexed by row.
     const std::vector<MemberTraits>& traits() const { return m_traits; }
     const MemberIndex& memberIndex() const { return *m_memberIndex; }
     /// Returns the name of the only member at `address`, or an empty string if there is none or
     /// several.
-    std::string findSoleMemberAt(const base::Endpoint& address) const;
+    std::string findUniqueMemberByAddress(const base::Endpoint& address) const;
     /// Returns and clears the changes that evaluate() has detected.
     std::vector<Change> takeChanges();
     /// Returns and clears the names of the members whose rows can be removed.
-    std::vector<std::string> takeExpired() { return std::exchange(m_expired, {}); }
+    std::vector<std::string> takeExpiredMembers() { return std::exchange(m_expired, {}); }
     /// Discards the history of a member whose matrix row was removed.
     void remove(const std::string& member);
 
@@ -93,14 +93,14 @@ public:
 private:
     /// The inputs other than the member views that affect the verdict of a stable member (see
     /// isStable()).
-    struct Mode {
+    struct EvaluationSettings {
         std::string self;
         bool isPolling = false;
         bool hasCompletedRound = false;
         bool serfKnown = false;
         bool hasBaseline = false;
 
-        bool operator==(const Mode&) const = default;
+        bool operator==(const EvaluationSettings&) const = default;
     };
     /// Internal per-member state that is not published.
     struct TrackingState {
@@ -109,10 +109,10 @@ private:
         /// True if the status was discarded. If the row remains, the member is treated as new.
         bool removed = false;
         /// When the observers began to disagree about the member.
-        std::optional<base::Instant> contradictedSince;
+        std::optional<base::Instant> conflictSince;
         /// `failedForSerf` is true if Serf has listed the member as failed. `serfReapedSince` is
         /// the time since which no agent has listed the member.
-        bool failedForSerf = false;
+        bool wasFailedInSerf = false;
         std::optional<base::Instant> serfReapedSince;
         /// True if some observers reported the member dead or left, rather than just not listing
         /// it.
@@ -150,15 +150,15 @@ private:
     /// it, so reevaluating it would give the same result. This holds for nearly all members of a
     /// large cluster.
     bool isStable(const Inputs& inputs, std::size_t row, const MemberStatus& status) const;
-    static bool isReapedBySerf(const Inputs& inputs, bool unlisted, RowUpdate& update);
+    static bool checkSerfReap(const Inputs& inputs, bool unlisted, RowUpdate& update);
     /// Returns the rows with data from sources other than the member views. May contain duplicates.
     static std::vector<std::size_t> rowsWithExtraData(const Inputs& inputs);
     void syncRows(const MemberNames& names);
-    void insertRestored(const ViewMatrix& matrix);
-    std::optional<std::size_t> rowOf(std::string_view member) const;
-    bool isNotable(std::size_t row) const;
+    void insertRestoredMembers(const ViewMatrix& matrix);
+    std::optional<std::size_t> findRow(std::string_view member) const;
+    bool isNontrivialRow(std::size_t row) const;
     /// Updates m_notable for the `evaluated` rows. No other row can have changed.
-    void updateNotable(const std::vector<std::size_t>& evaluated);
+    void updateNontrivialRows(const std::vector<std::size_t>& evaluated);
     void evaluateAll(const Inputs& inputs, bool sameMode);
     void evaluate(const Inputs& inputs, std::size_t row);
     /// Copies the evaluation of the `cached` member to `row`. Returns false if a full evaluation
@@ -167,17 +167,18 @@ private:
     RowUpdate beginUpdate(const Inputs& inputs, std::size_t row) const;
     void computeEvaluation(const Inputs& inputs, RowUpdate& update);
     void checkExpiry(const Inputs& inputs, RowUpdate& update);
-    base::Ref<NodeEvaluation> intern(NodeEvaluation evaluation);
+    base::Ref<NodeEvaluation> internEvaluation(NodeEvaluation evaluation);
     void setStatus(std::size_t row, MemberStatus status);
     bool isRecentJoin(const Inputs& inputs, const MemberStatus* before) const;
     /// Returns true if the member's current state may have begun before it could be observed.
-    bool isOnsetUnknown(base::Instant now, const RowUpdate& update) const;
-    StateVotes collectVotes(const Inputs& inputs, RowUpdate& update) const;
+    bool isStartTimeUnknown(base::Instant now, const RowUpdate& update) const;
+    VerdictInputs collectVerdictInputs(const Inputs& inputs, RowUpdate& update) const;
     void updateIdentity(const poller::ViewRow* newest, RowUpdate& update);
-    void countAgreement(const Inputs& inputs, const StateVotes& votes, RowUpdate& update) const;
+    void countAgreeingObservers(const Inputs& inputs, const VerdictInputs& votes,
+                                RowUpdate& update) const;
     static void updateAbsence(const Inputs& inputs, const RowUpdate& update,
                               MemberHistory& history);
-    static void updateLinkValidity(RowUpdate& update);
+    static void updateLinkFailureCutoff(RowUpdate& update);
     void updateDispute(const Inputs& inputs, const Tally& tally, const RowUpdate& update,
                        MemberHistory& history) const;
     void emitChanges(base::Instant at, const RowUpdate& update, const MemberStatus& now);
@@ -185,8 +186,8 @@ private:
     void emitVerdictChange(Verdict before, const MemberStatus& now);
     void emitIdentityChange(base::Instant at, const wire::Identity& before,
                             const wire::Identity& now);
-    void add(Change::Kind kind, Severity severity, base::Instant at, std::string_view node,
-             base::Phrase text);
+    void addChange(Change::Kind kind, Severity severity, base::Instant at, std::string_view node,
+                   base::Phrase text);
 
     /// Sorted by name.
     MemberStatuses m_members;
@@ -201,11 +202,11 @@ private:
     /// time.
     std::vector<std::size_t> m_unstableRows;
     std::optional<std::uint64_t> m_matrixRevision;
-    std::vector<std::size_t> m_notable;
+    std::vector<std::size_t> m_nontrivialRows;
     std::vector<MemberTraits> m_traits;
     /// Derived from m_traits. Empty only during evaluate().
     std::optional<MemberIndex> m_memberIndex = MemberIndex(m_traits);
-    TraitsReader m_reader;
+    MemberTraitsBuilder m_traitsBuilder;
     /// Caches the last decoded metadata and its role, because many members have the same metadata.
     wire::IdentityRef m_roleIdentity;
     base::Shared<apps::MemberRole> m_role;
@@ -213,7 +214,7 @@ private:
     std::vector<std::pair<const std::string*, ViewMatrix::ColumnReader>> m_columnReaders;
     /// One flag per row for rowsWithExtraData(). Valid during evaluate().
     std::vector<bool> m_hasExtraData;
-    Mode m_mode;
+    EvaluationSettings m_settings;
     std::vector<Change> m_changes;
     std::vector<std::string> m_expired;
     /// True once all initial members are known.

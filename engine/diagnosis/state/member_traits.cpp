@@ -24,13 +24,13 @@ bool isNormalizedName(std::string_view name) {
     });
 }
 
-MemberTraits TraitsReader::read(const MemberStatus& status) {
+MemberTraits MemberTraitsBuilder::build(const MemberStatus& status) {
     const base::Endpoint address = status.address();
     MemberTraits traits;
     traits.addressHash = static_cast<std::uint32_t>(base::EndpointHash()(address));
     traits.nodeVerdict = status.nodeVerdict();
-    traits.hasRecord = status.hasRecord();
-    traits.isSwimscope = status.isSwimscope();
+    traits.wasEverListed = status.wasEverListed();
+    traits.isSwimscopeNode = status.isSwimscopeNode();
     traits.isNew = status.joinedAt().has_value();
     traits.undialable = address.ip.empty() || address.ip.isUnspecified();
     traits.loopback = address.ip.isLoopback();

@@ -22,9 +22,9 @@ struct MemberTraits {
     std::uint8_t productId = 0;
     NodeVerdict nodeVerdict;
     /// True if a member list has included the member.
-    bool hasRecord : 1 = false;
+    bool wasEverListed : 1 = false;
     /// True for a Swimscope node.
-    bool isSwimscope : 1 = false;
+    bool isSwimscopeNode : 1 = false;
     /// True if the member joined after monitoring began.
     bool isNew : 1 = false;
     /// True if the address is empty or unspecified.
@@ -39,7 +39,7 @@ struct MemberTraits {
     /// Returns true if the member takes part in comparisons: it has a record, is not dead or left,
     /// and is not a Swimscope node.
     bool isLivePeer() const {
-        return hasRecord && !isSwimscope && verdict() != Verdict::Dead &&
+        return wasEverListed && !isSwimscopeNode && verdict() != Verdict::Dead &&
                verdict() != Verdict::Left;
     }
     /// Returns true for a live peer whose address can be dialed.
@@ -49,9 +49,9 @@ struct MemberTraits {
 static_assert(sizeof(MemberTraits) == 12);
 
 /// Computes MemberTraits and assigns the version and product IDs.
-class TraitsReader {
+class MemberTraitsBuilder {
 public:
-    MemberTraits read(const MemberStatus& status);
+    MemberTraits build(const MemberStatus& status);
 
 private:
     std::vector<std::string> m_versions;

@@ -9,7 +9,7 @@ namespace {
 
 /// Two groups count as partitioned even if one in this many entries for the other group is still
 /// alive, because nodes detect the partition at different times.
-constexpr std::size_t kStillAliveOneIn = 10;
+constexpr std::size_t kAliveToleranceRatio = 10;
 
 bool isAlive(std::optional<poller::ReportedState> reported) {
     return reported == poller::ReportedState::Alive;
@@ -26,11 +26,11 @@ Partitions::Partitions(const ClusterSnapshot& snapshot)
     if (isFullyConnected()) {
         std::fill(m_parents.begin(), m_parents.end(), std::size_t{0});
     } else {
-        mergeConnected();
-        mergeUnidentified();
+        groupConnectedNodes();
+        groupUnidentifiedNodes();
     }
     rebuildGroups();
-    mergeUnseparated();
+    mergeOverlappingGroups();
 }
 
 /// Returns true if every observer reports every responder alive. This is the common case and needs
@@ -41,13 +41,13 @@ bool Partitions::isFullyConnected() const {
             return false;
         }
         const Tally tally = m_snapshot.matrix().tally(*row);
-        return tally.alive == tally.all();
+        return tally.alive == tally.total();
     });
 }
 
 /// Adds each unidentified observer to the group of the first responder that it reports alive. Peers
 /// cannot list it, because it has no name.
-void Partitions::mergeUnidentified() {
+void Partitions::groupUnidentifiedNodes() {
     for (std::size_t a = 0; a < m_parents.size(); ++a) {
         for (std::size_t b = 0; b < m_parents.size() && !m_rows[a]; ++b) {
             const bool reportsAlive = m_rows[b] && isAlive(m_snapshot.reportedState(*m_rows[b], a));
@@ -66,7 +66,7 @@ bool Partitions::areMutuallyAlive(std::size_t a, std::size_t b) const {
 
 /// Groups the responders that report each other alive. Most match the first node of a group, so
 /// only the groups need pairwise comparison.
-void Partitions::mergeConnected() {
+void Partitions::groupConnectedNodes() {
     std::vector<Group> groups;
     for (std::size_t responder = 0; responder < m_parents.size(); ++responder) {
         const auto known = std::find_if(groups.begin(), groups.end(), [&](const Group& group) {
@@ -82,7 +82,7 @@ void Partitions::mergeConnected() {
     for (std::size_t a = 0; a < groups.size(); ++a) {
         for (std::size_t b = a + 1; b < groups.size(); ++b) {
             if (findRoot(groups[a].front()) != findRoot(groups[b].front()) &&
-                haveLivePair(groups[a], groups[b])) {
+                hasMutuallyAlivePair(groups[a], groups[b])) {
                 unite(groups[a].front(), groups[b].front());
             }
         }
@@ -90,7 +90,7 @@ void Partitions::mergeConnected() {
 }
 
 /// Returns true if some node of `a` and some node of `b` report each other alive.
-bool Partitions::haveLivePair(const Group& a, const Group& b) const {
+bool Partitions::hasMutuallyAlivePair(const Group& a, const Group& b) const {
     return std::any_of(a.begin(), a.end(), [&](std::size_t left) {
         const ViewMatrix::ColumnReader reader = m_snapshot.columnReader(left);
         return std::any_of(b.begin(), b.end(), [&](std::size_t right) {
@@ -125,22 +125,22 @@ void Partitions::rebuildGroups() {
     }
     std::stable_sort(m_groups.begin(), m_groups.end(),
                      [](const auto& a, const auto& b) { return a.size() > b.size(); });
-    m_groupOf.assign(m_parents.size(), 0);
+    m_groupIndexes.assign(m_parents.size(), 0);
     for (std::size_t group = 0; group < m_groups.size(); ++group) {
         for (const std::size_t responder : m_groups[group]) {
-            m_groupOf[responder] = group;
+            m_groupIndexes[responder] = group;
         }
     }
 }
 
 /// Merges groups that are not really partitioned. This is the case if only one group, or only part
 /// of a group, has stopped reporting the other group alive.
-void Partitions::mergeUnseparated() {
+void Partitions::mergeOverlappingGroups() {
     for (bool again = true; again;) {
         again = false;
         for (std::size_t a = 0; a < m_groups.size() && !again; ++a) {
             for (std::size_t b = a + 1; b < m_groups.size() && !again; ++b) {
-                if (!areSeparated(m_groups[a], m_groups[b])) {
+                if (!arePartitioned(m_groups[a], m_groups[b])) {
                     unite(m_groups[a][0], m_groups[b][0]);
                     again = true;
                 }
@@ -165,7 +165,7 @@ bool Partitions::areSeparateClusters() const {
     // If Serf lists a responding node as failed, the groups were once one cluster. A failed node
     // that does not respond may really be dead, so it is no evidence.
     bool hasSerfStatus = false;
-    for (const std::size_t member : m_snapshot.notable()) {
+    for (const std::size_t member : m_snapshot.nontrivialRows()) {
         const std::string_view serfStatus = m_snapshot.status(member).serfStatus();
         hasSerfStatus = hasSerfStatus || !serfStatus.empty();
         if (serfStatus == "failed" && answers[member]) {
@@ -177,7 +177,7 @@ bool Partitions::areSeparateClusters() const {
     }
     for (std::size_t a = 0; a < m_rows.size(); ++a) {
         for (std::size_t b = 0; b < m_rows.size(); ++b) {
-            if (m_groupOf[a] != m_groupOf[b] &&
+            if (m_groupIndexes[a] != m_groupIndexes[b] &&
                 (!m_rows[b] || m_snapshot.reportedState(*m_rows[b], a))) {
                 return false;
             }
@@ -201,11 +201,11 @@ std::size_t Partitions::countAlive(const Group& a, const Group& b) const {
 /// Returns true if two groups are partitioned. One group may detect the partition before the other.
 /// Such one-sided detection is accepted only if both groups have several nodes, because a single
 /// node that loses many peers may itself be faulty.
-bool Partitions::areSeparated(const Group& a, const Group& b) const {
+bool Partitions::arePartitioned(const Group& a, const Group& b) const {
     const std::size_t pairs = a.size() * b.size();
     const auto [fewer, more] = std::minmax({countAlive(a, b), countAlive(b, a)});
     const bool forming = std::min(a.size(), b.size()) > 1 && fewer == 0 && 2 * more <= pairs;
-    return forming || (fewer + more) * kStillAliveOneIn <= 2 * pairs;
+    return forming || (fewer + more) * kAliveToleranceRatio <= 2 * pairs;
 }
 
 }  // namespace swimscope::diagnosis

@@ -24,28 +24,28 @@ public:
     /// for days.
     bool areSeparateClusters() const;
     /// Returns the index of the group that contains `responder`.
-    std::size_t groupOf(std::size_t responder) const { return m_groupOf[responder]; }
+    std::size_t groupIndex(std::size_t responder) const { return m_groupIndexes[responder]; }
 
 private:
     using Group = std::vector<std::size_t>;
 
     bool isFullyConnected() const;
-    void mergeConnected();
+    void groupConnectedNodes();
     bool areMutuallyAlive(std::size_t a, std::size_t b) const;
-    void mergeUnidentified();
+    void groupUnidentifiedNodes();
     void unite(std::size_t a, std::size_t b);
     std::size_t findRoot(std::size_t responder);
     std::size_t countAlive(const Group& a, const Group& b) const;
-    bool areSeparated(const Group& a, const Group& b) const;
-    bool haveLivePair(const Group& a, const Group& b) const;
+    bool arePartitioned(const Group& a, const Group& b) const;
+    bool hasMutuallyAlivePair(const Group& a, const Group& b) const;
     void rebuildGroups();
-    void mergeUnseparated();
+    void mergeOverlappingGroups();
 
     const ClusterSnapshot& m_snapshot;
     /// For each responder, its member row and its parent in the union-find forest.
     std::vector<std::optional<std::size_t>> m_rows;
     std::vector<std::size_t> m_parents;
-    std::vector<std::size_t> m_groupOf;
+    std::vector<std::size_t> m_groupIndexes;
     std::vector<std::vector<std::size_t>> m_groups;
 };
 

@@ -25,9 +25,9 @@ public:
             m_lastRoundTime = progress.elapsed;
         }
     }
-    void handleWakeUp(base::Instant now) { m_awakeSince = now; }
+    void handleSystemResume(base::Instant now) { m_lastResumeTime = now; }
     /// Returns when this host last resumed from suspend. Earlier responses are stale.
-    base::Instant awakeSince() const { return m_awakeSince; }
+    base::Instant lastResumeTime() const { return m_lastResumeTime; }
 
     /// Returns true if every node has been polled at least once.
     bool hasCompletedRound() const { return m_hasCompletedRound; }
@@ -35,7 +35,7 @@ public:
     bool isOneShot() const { return m_interval == base::Duration{}; }
     /// Returns the age at which a response is stale, which allows for two missed polls. Returns
     /// nullopt without periodic polling.
-    std::optional<base::Duration> staleAfter() const {
+    std::optional<base::Duration> staleTimeout() const {
         return isOneShot()
                    ? std::nullopt
                    : std::optional(3 * m_interval +
@@ -50,7 +50,7 @@ private:
     base::Duration m_lastRoundTime{};
     /// Elapsed time of the unfinished round, which may take longer than the previous one.
     base::Duration m_currentRoundTime{};
-    base::Instant m_awakeSince = base::Instant::min();
+    base::Instant m_lastResumeTime = base::Instant::min();
 };
 
 }  // namespace swimscope::diagnosis

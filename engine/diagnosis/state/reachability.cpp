@@ -44,7 +44,7 @@ constexpr std::size_t kMaxMissed = 64;
 constexpr std::size_t kMaxOutages = 32;
 
 /// Clears the longest run of lost pings, which indicates downtime rather than packet loss.
-std::uint64_t withoutLongestRun(std::uint64_t lost) {
+std::uint64_t clearLongestRun(std::uint64_t lost) {
     // Each step shortens every run by one bit, until only the longest run is left.
     std::uint64_t last = lost;
     int length = 0;
@@ -60,11 +60,11 @@ std::uint64_t withoutLongestRun(std::uint64_t lost) {
 }
 
 /// Clears every run of lost pings that is long enough to count as downtime.
-std::uint64_t withoutAbsences(std::uint64_t lost) {
-    std::uint64_t rest = withoutLongestRun(lost);
+std::uint64_t clearDowntimeRuns(std::uint64_t lost) {
+    std::uint64_t rest = clearLongestRun(lost);
     while (std::popcount(lost) - std::popcount(rest) >= static_cast<int>(kAbsenceRunLength)) {
         lost = rest;
-        rest = withoutLongestRun(lost);
+        rest = clearLongestRun(lost);
     }
     return lost;
 }
@@ -92,13 +92,14 @@ bool Reachability::isHostReachable() const {
     }
 }
 
-bool Reachability::isSilent() const {
+bool Reachability::isUnresponsive() const {
     const bool pingsLost = consecutiveLosses >= kSilentPings &&
                            (!fetchedAt || lastLossAt > *fetchedAt + kFetchValidity);
-    return !hasTcpAckSinceFailure() && ((isFailing() && !hasUdpAckSinceFailure()) || pingsLost);
+    return !hasTcpAckSinceFailure() &&
+           ((isFetchFailing() && !hasUdpAckSinceFailure()) || pingsLost);
 }
 
-std::optional<double> Reachability::loss() const {
+std::optional<double> Reachability::lossRate() const {
     if (consecutiveLosses >= kAbsenceRunLength || isTcpOnly()) {
         return 1;
     }
@@ -106,7 +107,7 @@ std::optional<double> Reachability::loss() const {
         return std::nullopt;
     }
     // Once the node responds again, downtime at either end does not count as loss.
-    const std::uint64_t lost = consecutiveLosses == 0 ? withoutAbsences(lostBits) : lostBits;
+    const std::uint64_t lost = consecutiveLosses == 0 ? clearDowntimeRuns(lostBits) : lostBits;
     return double(std::popcount(lost)) / double(std::min(pings, kPingWindow));
 }
 
@@ -114,18 +115,18 @@ bool Reachability::hasPacketLoss() const {
     const double of = std::min(pings, kPingWindow);
     const double typical = kNormalLoss * of;
     // A single run of losses, however short, does not indicate persistent packet loss.
-    const std::uint64_t rest = withoutAbsences(lostBits);
-    return std::popcount(rest == lostBits ? withoutLongestRun(rest) : rest) >=
+    const std::uint64_t rest = clearDowntimeRuns(lostBits);
+    return std::popcount(rest == lostBits ? clearLongestRun(rest) : rest) >=
            2 + typical + 4 * std::sqrt(typical);
 }
 
-bool Reachability::respondsToPings() const {
+bool Reachability::isAckingPings() const {
     return udpAckAt && consecutiveLosses < kSilentPings &&
-           (!isFailing() || hasUdpAckSinceFailure());
+           (!isFetchFailing() || hasUdpAckSinceFailure());
 }
 
 bool Reachability::isTcpOnly() const {
-    return !isFailing() && tcpOnlySince && lossesSinceTcpOnly > 1;
+    return !isFetchFailing() && tcpOnlySince && lossesSinceTcpOnly > 1;
 }
 
 void Reachability::resetPingStats() {
@@ -139,7 +140,7 @@ void Reachability::resetPingStats() {
 
 bool Reachability::hasRecentLoss() const {
     constexpr std::uint64_t kRecentMask = 0xffff;
-    return std::popcount(withoutLongestRun(lostBits & kRecentMask)) > 0;
+    return std::popcount(clearLongestRun(lostBits & kRecentMask)) > 0;
 }
 
 Reachability* ReachabilityTracker::findOrAdd(const std::string& member) {
@@ -179,7 +180,7 @@ bool ReachabilityTracker::isInClusterNetwork(const base::IpAddress& ip) const {
     });
 }
 
-std::vector<const ReachabilityTracker::Entry*> ReachabilityTracker::referenceNodes() const {
+std::vector<const ReachabilityTracker::Entry*> ReachabilityTracker::connectivityCheckNodes() const {
     std::vector<const Entry*> remote;
     std::vector<const Entry*> all;
     bool answered = false;
@@ -216,10 +217,10 @@ bool ReachabilityTracker::isUdpUnavailable() const {
     std::size_t responding = 0;
     std::size_t tcpOnlyCount = 0;
     for (const auto& [name, reach] : m_members) {
-        if (reach.respondsToPings()) {
+        if (reach.isAckingPings()) {
             return false;
         }
-        responding += reach.fetchedAt && !reach.isFailing() ? 1 : 0;
+        responding += reach.fetchedAt && !reach.isFetchFailing() ? 1 : 0;
         tcpOnlyCount += reach.isTcpOnly() ? 1 : 0;
     }
     return isUdpBlockedLocally(0, tcpOnlyCount) || (responding == 1 && tcpOnlyCount == 1);
@@ -230,7 +231,7 @@ void ReachabilityTracker::handleUdpRestored(base::Instant now) {
         return;
     }
     for (auto& [name, entry] : m_members) {
-        if (!entry.isFailing()) {
+        if (!entry.isFetchFailing()) {
             entry.discardOutageLosses(now);
             entry.tcpOnlySince.reset();
         }
@@ -377,7 +378,7 @@ void ReachabilityTracker::handlePing(base::Instant now, const poller::PingComple
         reach->tcpAckAt = ping.rtt ? std::optional(now) : reach->tcpAckAt;
         return;
     }
-    if (ping.failure == io::Failure::Forbidden && reach->isFailing()) {
+    if (ping.failure == io::Failure::Forbidden && reach->isFetchFailing()) {
         reach->failureKind = poller::FetchError::Forbidden;
         reach->failureReason = phrase("this host blocks outbound pings");
     }

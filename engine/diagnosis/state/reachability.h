@@ -80,34 +80,34 @@ struct Reachability {
     /// was replaced since.
     std::optional<base::Instant> lastResponse() const;
     /// Returns true if the last member list fetch failed.
-    bool isFailing() const { return failures > 0; }
+    bool isFetchFailing() const { return failures > 0; }
     /// Returns true if the last failure shows that the host is up, such as a refused connection, a
     /// hung process or an undecodable response.
     bool isHostReachable() const;
     /// Returns true if the node has acked a UDP ping since its fetches began to fail.
     bool hasUdpAckSinceFailure() const {
-        return isFailing() && udpAckAt && *udpAckAt >= *failedSince;
+        return isFetchFailing() && udpAckAt && *udpAckAt >= *failedSince;
     }
     /// Returns true if the node's host refuses connections and the node has not acked a ping since.
-    bool isRefusing() const {
-        return isFailing() && failureKind == poller::FetchError::Refused &&
+    bool isConnectionRefused() const {
+        return isFetchFailing() && failureKind == poller::FetchError::Refused &&
                !hasUdpAckSinceFailure();
     }
     /// Returns true if the node has acked a TCP ping since its fetches began to fail.
     bool hasTcpAckSinceFailure() const {
-        return isFailing() && tcpAckAt && *tcpAckAt >= *failedSince;
+        return isFetchFailing() && tcpAckAt && *tcpAckAt >= *failedSince;
     }
     /// Returns true if the node no longer responds over any transport.
-    bool isSilent() const;
+    bool isUnresponsive() const;
     /// Returns when the node stopped responding. Requires isSilent().
-    base::Instant silentSince() const { return isFailing() ? *failedSince : *lostSince; }
+    base::Instant unresponsiveSince() const { return isFetchFailing() ? *failedSince : *lostSince; }
     /// Returns true if the node's address is unreliable, so pings may reach a different node.
     bool hasAmbiguousAddress() const { return unadvertisedAddress || sharesAddress; }
     /// Returns true if the node loses significantly more pings than kNormalLoss, not counting
     /// downtime.
     bool hasPacketLoss() const;
     /// Returns true if the node has acked a recent ping and has not gone down since.
-    bool respondsToPings() const;
+    bool isAckingPings() const;
     /// Returns true if fetches succeed while UDP pings are lost both before and after them.
     bool isTcpOnly() const;
     /// Clears the ping statistics, which are stale once the node is no longer pinged.
@@ -116,7 +116,7 @@ struct Reachability {
     bool hasRecentLoss() const;
     /// Returns the fraction of recent pings that were lost, or nullopt if there are too few.
     /// Returns 1 while the node acks none.
-    std::optional<double> loss() const;
+    std::optional<double> lossRate() const;
     /// Discards the current run of lost pings after an outage of this host.
     void discardOutageLosses(base::Instant now);
 };
@@ -154,7 +154,7 @@ public:
     using Entry = std::pair<const std::string, Reachability>;
     /// Returns the nodes whose silence indicates a lost connection: the remote nodes if any has
     /// ever responded, otherwise all nodes.
-    std::vector<const Entry*> referenceNodes() const;
+    std::vector<const Entry*> connectivityCheckNodes() const;
     /// Returns true if a node's absence from `from` to `until` coincides with an outage of this
     /// host.
     bool wasLocalOutage(base::Instant from, base::Instant until) const;

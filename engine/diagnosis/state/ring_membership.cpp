@@ -62,7 +62,7 @@ RingMembership::RingMembership(const poller::MemberView& view, const apps::UserS
     }
 }
 
-const apps::Tags& RingMembership::tagsFor(std::string_view member) const {
+const apps::Tags& RingMembership::memberTags(std::string_view member) const {
     static const apps::Tags kNone;
     const auto found = m_tags.find(member);
     return found == m_tags.end() ? kNone : found->second;

@@ -23,7 +23,7 @@ public:
 
     bool empty() const { return m_tags.empty(); }
     /// Returns the member's ring tags. Empty if it is in no ring.
-    const apps::Tags& tagsFor(std::string_view member) const;
+    const apps::Tags& memberTags(std::string_view member) const;
 
 private:
     std::map<std::string, apps::Tags, std::less<>> m_tags;

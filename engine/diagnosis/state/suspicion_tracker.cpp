@@ -37,11 +37,11 @@ bool isSuspectOrDead(poller::ReportedState state) {
 
 /// Returns true if an observer has reported `member` as suspect or dead for longer than a
 /// refutation takes.
-bool isSuspectedPastTimeout(const ClusterSnapshot& snapshot, std::size_t member) {
+bool isPersistentlySuspected(const ClusterSnapshot& snapshot, std::size_t member) {
     const ObserversByState sides = snapshot.observersByState(member);
     const auto old = [&](std::size_t responder) {
         return snapshot.isOneShot() ||
-               snapshot.now() > snapshot.since(member, responder) + kRefuteTimeout;
+               snapshot.now() > snapshot.reportedSince(member, responder) + kRefuteTimeout;
     };
     return std::any_of(sides.suspect.begin(), sides.suspect.end(), old) ||
            std::any_of(sides.dead.begin(), sides.dead.end(), old);
@@ -51,7 +51,7 @@ bool isSuspectedPastTimeout(const ClusterSnapshot& snapshot, std::size_t member)
 bool hasRespondedSince(const ClusterSnapshot& snapshot, std::string_view member, base::Instant at) {
     const Reachability* reach = snapshot.reachability().find(member);
     const auto last = reach ? reach->lastResponse() : std::nullopt;
-    return last && *last > at && !reach->isFailing();
+    return last && *last > at && !reach->isFetchFailing();
 }
 
 /// Returns true if the node was down around `at`, so suspecting it was correct.
@@ -102,37 +102,38 @@ Phrase formatEvidence(const SuspicionRecord& suspicion, const std::string& self)
     return phrase("{0} (learned from another node through push/pull)", summary);
 }
 
-SuspicionTracker::Case* SuspicionTracker::findOrAddCase(std::string_view target) {
-    const auto known = m_cases.find(target);
-    if (known != m_cases.end()) {
+SuspicionTracker::TargetState* SuspicionTracker::findOrAddTarget(std::string_view target) {
+    const auto known = m_targets.find(target);
+    if (known != m_targets.end()) {
         return &known->second;
     }
-    if (m_cases.size() >= kMaxSuspectedNodes) {
-        const auto closed = std::find_if(m_cases.begin(), m_cases.end(),
+    if (m_targets.size() >= kMaxSuspectedNodes) {
+        const auto closed = std::find_if(m_targets.begin(), m_targets.end(),
                                          [](const auto& entry) { return !entry.second.open; });
-        if (closed == m_cases.end()) {
+        if (closed == m_targets.end()) {
             return nullptr;
         }
         m_changed.erase(closed->first);
-        m_cases.erase(closed);
+        m_targets.erase(closed);
     }
-    return &m_cases[std::string(target)];
+    return &m_targets[std::string(target)];
 }
 
-void SuspicionTracker::reopen(std::string_view target, Case& entry, std::uint32_t incarnation) {
+void SuspicionTracker::openSuspicion(std::string_view target, TargetState& entry,
+                                     std::uint32_t incarnation) {
     if (!entry.open || incarnation > entry.incarnation) {
         m_changed.emplace(target);
         entry.first.reset();
-        entry.onsetUnknown = false;
+        entry.isStartTimeUnknown = false;
         entry.dead = false;
     }
     entry.open = true;
     entry.incarnation = std::max(entry.incarnation, incarnation);
 }
 
-bool SuspicionTracker::refute(std::string_view target, std::uint32_t incarnation) {
-    const auto known = m_cases.find(target);
-    if (known == m_cases.end() || incarnation <= known->second.incarnation) {
+bool SuspicionTracker::handleAlive(std::string_view target, std::uint32_t incarnation) {
+    const auto known = m_targets.find(target);
+    if (known == m_targets.end() || incarnation <= known->second.incarnation) {
         return false;
     }
     const bool wasOpen = known->second.open;
@@ -141,32 +142,32 @@ bool SuspicionTracker::refute(std::string_view target, std::uint32_t incarnation
     return wasOpen;
 }
 
-void SuspicionTracker::close(const std::string& target, Case& entry) {
+void SuspicionTracker::closeSuspicion(const std::string& target, TargetState& entry) {
     if (std::exchange(entry.open, false)) {
         m_changed.insert(target);
     }
 }
 
-void SuspicionTracker::closeAsRefuted(const std::string& target, Case& entry) {
+void SuspicionTracker::closeAsRefuted(const std::string& target, TargetState& entry) {
     if (entry.open && entry.first) {
         if (entry.refuted.size() >= kMaxRefutations) {
             entry.refuted.erase(entry.refuted.begin());
         }
         entry.refuted.push_back(*entry.first);
     }
-    close(target, entry);
+    closeSuspicion(target, entry);
 }
 
 void SuspicionTracker::handleGossip(base::Instant now, const poller::GossipReceived& gossip) {
     if (gossip.kind == poller::GossipKind::Alive) {
-        refute(gossip.node, gossip.incarnation);
+        handleAlive(gossip.node, gossip.incarnation);
         return;
     }
     const bool dead = gossip.kind == poller::GossipKind::Dead;
     if (gossip.kind == poller::GossipKind::User || (dead && gossip.from == gossip.node)) {
         return;
     }
-    Case* entry = findOrAddCase(gossip.node);
+    TargetState* entry = findOrAddTarget(gossip.node);
     if (!entry || gossip.incarnation < entry->incarnation) {
         return;
     }
@@ -175,14 +176,14 @@ void SuspicionTracker::handleGossip(base::Instant now, const poller::GossipRecei
             ? SuspicionSource::PushPull
         : gossip.from == gossip.sender ? SuspicionSource::Direct
                                        : SuspicionSource::Relayed;
-    reopen(gossip.node, *entry, gossip.incarnation);
+    openSuspicion(gossip.node, *entry, gossip.incarnation);
     entry->dead = entry->dead || dead;
     entry->lastGossipAt = now;
     // If an observer's member list showed the suspicion before gossip could have delivered it, keep
     // that observer as the origin. The gossip may name a different node, because a node that merges
     // the observer's list raises the suspicion in its own name.
     const bool sooner = entry->first && now > entry->first->at + kGossipDelay;
-    if (!entry->onsetUnknown &&
+    if (!entry->isStartTimeUnknown &&
         (!entry->first ||
          (!entry->first->fromGossip && source != SuspicionSource::PushPull && !sooner))) {
         entry->first = FirstSuspicion{gossip.from, now, /*fromGossip=*/true};
@@ -214,22 +215,22 @@ void SuspicionTracker::handleView(const ViewMatrix& matrix, const poller::Member
         if (!isSuspectOrDead(row.state)) {
             continue;
         }
-        Case* entry = findOrAddCase(row.name());
+        TargetState* entry = findOrAddTarget(row.name());
         const auto member = matrix.findMember(row.name());
         if (!entry || !member || row.incarnation < entry->incarnation) {
             continue;
         }
-        reopen(row.name(), *entry, row.incarnation);
+        openSuspicion(row.name(), *entry, row.incarnation);
         entry->dead = entry->dead || row.state == poller::ReportedState::Dead;
-        const bool hasChanged = matrix.changed(*member, *column);
-        if (!entry->first && !entry->onsetUnknown) {
-            entry->onsetUnknown = !hasChanged;
+        const bool hasChanged = matrix.hasEntryChanged(*member, *column);
+        if (!entry->first && !entry->isStartTimeUnknown) {
+            entry->isStartTimeUnknown = !hasChanged;
             if (hasChanged) {
                 entry->first = FirstSuspicion{view.observer, view.receivedAt, /*fromGossip=*/false};
             }
         }
     }
-    for (auto& [target, entry] : m_cases) {
+    for (auto& [target, entry] : m_targets) {
         const auto member = matrix.findMember(target);
         if (member) {
             entry.listed = true;
@@ -240,26 +241,27 @@ void SuspicionTracker::handleView(const ViewMatrix& matrix, const poller::Member
                 reported->incarnation > entry.incarnation) {
                 closeIfAlive(matrix, *member, target, entry);
             } else if (reported && reported->state == poller::ReportedState::Alive) {
-                withdraw(matrix, target, entry, view.observer, view.requestedAt);
+                withdrawSuspicions(matrix, target, entry, view.observer, view.requestedAt);
             }
         } else if (entry.listed) {
             // All observers have reaped the node. The next node with this name starts at
             // incarnation 1.
             entry.listed = false;
-            close(target, entry);
+            closeSuspicion(target, entry);
             entry.incarnation = 0;
         }
     }
 }
 
 void SuspicionTracker::removeSuspecter(const ViewMatrix& matrix, std::string_view suspecter) {
-    for (auto& [target, entry] : m_cases) {
-        withdraw(matrix, target, entry, suspecter, base::Instant::max());
+    for (auto& [target, entry] : m_targets) {
+        withdrawSuspicions(matrix, target, entry, suspecter, base::Instant::max());
     }
 }
 
-void SuspicionTracker::withdraw(const ViewMatrix& matrix, const std::string& target, Case& entry,
-                                std::string_view suspecter, base::Instant until) {
+void SuspicionTracker::withdrawSuspicions(const ViewMatrix& matrix, const std::string& target,
+                                          TargetState& entry, std::string_view suspecter,
+                                          base::Instant until) {
     const auto withdrawn = std::erase_if(entry.suspicions, [&](const SuspicionRecord& item) {
         return item.suspecter == suspecter && item.at < until;
     });
@@ -275,12 +277,12 @@ void SuspicionTracker::withdraw(const ViewMatrix& matrix, const std::string& tar
             isOpen || (row && isSuspectOrDead(row->state) && row->incarnation >= entry.incarnation);
     }
     if (!isOpen) {
-        close(target, entry);
+        closeSuspicion(target, entry);
     }
 }
 
 void SuspicionTracker::closeIfAlive(const ViewMatrix& matrix, std::size_t member,
-                                    const std::string& target, Case& entry) {
+                                    const std::string& target, TargetState& entry) {
     if (!entry.open) {
         return;
     }
@@ -302,16 +304,16 @@ void SuspicionTracker::closeIfAlive(const ViewMatrix& matrix, std::size_t member
 
 std::vector<std::string_view> SuspicionTracker::trackedNodes() const {
     std::vector<std::string_view> all;
-    all.reserve(m_cases.size());
-    for (const auto& entry : m_cases) {
+    all.reserve(m_targets.size());
+    for (const auto& entry : m_targets) {
         all.emplace_back(entry.first);
     }
     return all;
 }
 
 std::optional<FirstSuspicion> SuspicionTracker::firstSuspicion(std::string_view node) const {
-    const auto known = m_cases.find(node);
-    if (known == m_cases.end() || !known->second.open) {
+    const auto known = m_targets.find(node);
+    if (known == m_targets.end() || !known->second.open) {
         return std::nullopt;
     }
     return known->second.first;
@@ -319,8 +321,8 @@ std::optional<FirstSuspicion> SuspicionTracker::firstSuspicion(std::string_view 
 
 std::vector<std::string> SuspicionTracker::suspectedBy(std::string_view node) const {
     std::vector<std::string> names;
-    const auto known = m_cases.find(node);
-    if (known == m_cases.end() || !known->second.open) {
+    const auto known = m_targets.find(node);
+    if (known == m_targets.end() || !known->second.open) {
         return names;
     }
     for (const SuspicionRecord& suspicion : known->second.suspicions) {
@@ -333,8 +335,8 @@ std::vector<std::string> SuspicionTracker::suspectedBy(std::string_view node) co
 
 std::vector<SuspicionRecord> SuspicionTracker::openSuspicions(std::string_view node) const {
     std::vector<SuspicionRecord> result;
-    const auto known = m_cases.find(node);
-    if (known == m_cases.end() || !known->second.open) {
+    const auto known = m_targets.find(node);
+    if (known == m_targets.end() || !known->second.open) {
         return result;
     }
     const auto& all = known->second.suspicions;
@@ -347,26 +349,27 @@ std::vector<SuspicionRecord> SuspicionTracker::openSuspicions(std::string_view n
     return result;
 }
 
-std::vector<std::string> SuspicionTracker::takeChanged() {
+std::vector<std::string> SuspicionTracker::takeChangedNodes() {
     const auto changed = std::exchange(m_changed, {});
     return {changed.begin(), changed.end()};
 }
 
-bool SuspicionTracker::isStillGossiped(const ClusterSnapshot& snapshot,
-                                       std::string_view target) const {
-    const auto known = m_cases.find(target);
-    if (known == m_cases.end() || !known->second.open || known->second.suspicions.empty() ||
+bool SuspicionTracker::isSuspectedInGossip(const ClusterSnapshot& snapshot,
+                                           std::string_view target) const {
+    const auto known = m_targets.find(target);
+    if (known == m_targets.end() || !known->second.open || known->second.suspicions.empty() ||
         snapshot.now() > known->second.lastGossipAt + kMaxSuspicionAge) {
         return false;
     }
-    const Case& entry = known->second;
+    const TargetState& entry = known->second;
     if (!snapshot.matrix().findMember(target)) {
         return true;
     }
     // Member lists fetched after the gossip had time to spread take precedence.
     std::size_t later = 0;
     for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
-        later += snapshot.view(responder).requestedAt > entry.lastGossipAt + snapshot.gossipTime()
+        later += snapshot.view(responder).requestedAt >
+                         entry.lastGossipAt + snapshot.gossipPropagationTime()
                      ? 1
                      : 0;
     }
@@ -375,7 +378,7 @@ bool SuspicionTracker::isStillGossiped(const ClusterSnapshot& snapshot,
 
 std::vector<std::string> SuspicionTracker::suspectedNodes() const {
     std::vector<std::string> names;
-    for (const auto& [target, entry] : m_cases) {
+    for (const auto& [target, entry] : m_targets) {
         if (entry.open) {
             names.push_back(target);
         }
@@ -396,9 +399,9 @@ std::string SuspicionTracker::firstSuspecter(const ClusterSnapshot& snapshot,
     return snapshot.responderName(sides.dead.empty() ? sides.suspect.front() : sides.dead.front());
 }
 
-std::set<std::string> SuspicionTracker::refutedSuspecters(std::string_view target) const {
+std::set<std::string> SuspicionTracker::refutedSuspicionOrigins(std::string_view target) const {
     std::set<std::string> names;
-    if (const auto known = m_cases.find(target); known != m_cases.end()) {
+    if (const auto known = m_targets.find(target); known != m_targets.end()) {
         for (const FirstSuspicion& suspicion : known->second.refuted) {
             names.insert(suspicion.suspecter);
         }
@@ -411,9 +414,9 @@ void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot) {
     std::map<std::string_view, std::size_t> involvement;
     std::size_t suspicionCount = 0;
     std::size_t maxInvolved = 0;
-    for (const std::size_t member : snapshot.notable()) {
-        const auto known = m_cases.find(snapshot.memberName(member));
-        if (known == m_cases.end() || !snapshot.isResponding(member)) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
+        const auto known = m_targets.find(snapshot.memberName(member));
+        if (known == m_targets.end() || !snapshot.isResponding(member)) {
             continue;
         }
         bool isRecent = false;
@@ -433,7 +436,7 @@ void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot) {
     // Hysteresis: once detected, mutual suspicion persists until one node is involved in a clear
     // majority of the suspicions.
     const bool mutual =
-        m_mutual.empty()
+        m_mutuallySuspectedNodes.empty()
             ? suspicionCount >= kMinMutualSuspicions && 9 * maxInvolved <= 5 * suspicionCount
             : 2 * suspicionCount >= kMinMutualSuspicions && 3 * maxInvolved <= 2 * suspicionCount;
     // A rolling restart causes one suspicion per node, so require repeated suspicions.
@@ -441,7 +444,7 @@ void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot) {
     if (!mutual || !isRepeated || targets.size() < kMinMutualTargets) {
         targets.clear();
     }
-    m_mutual = std::move(targets);
+    m_mutuallySuspectedNodes = std::move(targets);
 }
 
 std::vector<FalseSuspecter> SuspicionTracker::findFalseSuspecters(
@@ -453,17 +456,17 @@ std::vector<FalseSuspecter> SuspicionTracker::findFalseSuspecters(
         suspecter.name = nodeName;
         suspecter.targets.insert(target);
         if (proven) {
-            suspecter.proven.insert(target);
+            suspecter.confirmedTargets.insert(target);
         }
         ++suspecter.suspicionCount;
         ++all;
     };
-    for (const std::size_t member : snapshot.notable()) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         const std::string_view target = snapshot.memberName(member);
-        if (!snapshot.isResponding(member) || snapshot.status(member).isSwimscope()) {
+        if (!snapshot.isResponding(member) || snapshot.status(member).isSwimscopeNode()) {
             continue;
         }
-        if (const auto known = m_cases.find(target); known != m_cases.end()) {
+        if (const auto known = m_targets.find(target); known != m_targets.end()) {
             for (const FirstSuspicion& suspicion : known->second.refuted) {
                 if (snapshot.now() < suspicion.at + kSuspecterWindow &&
                     !wasDown(snapshot.status(member), suspicion.at) &&
@@ -485,7 +488,7 @@ std::vector<FalseSuspecter> SuspicionTracker::findFalseSuspecters(
         if (snapshot.isOneShot() || !first || hasRespondedSince(snapshot, target, first->at)) {
             const std::string nodeName = firstSuspecter(snapshot, member);
             if (!nodeName.empty() && !wasIsolated(snapshot, nodeName, snapshot.now())) {
-                count(nodeName, std::string(target), isSuspectedPastTimeout(snapshot, member));
+                count(nodeName, std::string(target), isPersistentlySuspected(snapshot, member));
                 ++suspecters[nodeName].openCount;
             }
         }

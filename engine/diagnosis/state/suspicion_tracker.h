@@ -19,7 +19,7 @@ struct FalseSuspecter {
     std::string name;
     std::set<std::string> targets;
     /// The targets that have refuted, or have stayed suspected for longer than a refutation takes.
-    std::set<std::string> proven;
+    std::set<std::string> confirmedTargets;
     /// Number of targets that are currently suspected.
     std::size_t openCount = 0;
     /// Number of false suspicions that this node started, out of `totalCount` in the cluster.
@@ -40,7 +40,7 @@ public:
     void handleGossip(base::Instant now, const poller::GossipReceived& gossip);
     /// Handles an alive message for `target` at `incarnation`. Returns true if the message ends an
     /// open suspicion.
-    bool refute(std::string_view target, std::uint32_t incarnation);
+    bool handleAlive(std::string_view target, std::uint32_t incarnation);
     /// Updates the suspicions from a member view. Call it after adding the view to `matrix`.
     void handleView(const ViewMatrix& matrix, const poller::MemberView& view);
     /// Withdraws all suspicions raised by `suspecter`. Used when the local node shuts down.
@@ -57,14 +57,14 @@ public:
     std::vector<SuspicionRecord> openSuspicions(std::string_view node) const;
     /// Returns the nodes whose openSuspicions() may have changed since the last call, without
     /// duplicates.
-    std::vector<std::string> takeChanged();
+    std::vector<std::string> takeChangedNodes();
 
     /// Returns true if gossip suspects `target` and most member lists are too old to contradict it.
-    bool isStillGossiped(const ClusterSnapshot& snapshot, std::string_view target) const;
+    bool isSuspectedInGossip(const ClusterSnapshot& snapshot, std::string_view target) const;
     /// Returns the nodes with an open suspicion from gossip or from a member list.
     std::vector<std::string> suspectedNodes() const;
     /// Returns the nodes that started the suspicions that `target` has refuted.
-    std::set<std::string> refutedSuspecters(std::string_view target) const;
+    std::set<std::string> refutedSuspicionOrigins(std::string_view target) const;
     /// Returns the nodes that suspected live nodes, sorted by name. A node that most peers
     /// considered dead at the time was isolated and does not count.
     std::vector<FalseSuspecter> findFalseSuspecters(const ClusterSnapshot& snapshot) const;
@@ -72,21 +72,23 @@ public:
     void updateMutualSuspicions(const ClusterSnapshot& snapshot);
     /// Returns the live nodes that were recently suspected, if no single node is involved in most
     /// of those suspicions. Empty if one node is, or if there are too few suspicions.
-    const std::vector<std::string>& mutuallySuspected() const { return m_mutual; }
+    const std::vector<std::string>& mutuallySuspectedNodes() const {
+        return m_mutuallySuspectedNodes;
+    }
     /// Returns the node that started the current suspicion of `member`. This is the first suspecter
     /// that was observed. If none was observed and only one observer reports the suspicion, that
     /// observer is returned. Otherwise the result is empty.
     std::string firstSuspecter(const ClusterSnapshot& snapshot, std::size_t member) const;
 
 private:
-    struct Case {
+    struct TargetState {
         std::vector<SuspicionRecord> suspicions;
         std::uint32_t incarnation = 0;
         std::optional<FirstSuspicion> first;
         /// Origins of the most recent refuted suspicions, at most kMaxRefutations.
         std::vector<FirstSuspicion> refuted;
         /// True if the node was already suspect or dead when first observed.
-        bool onsetUnknown = false;
+        bool isStartTimeUnknown = false;
         bool open = false;
         /// True if a member list has included the target.
         bool listed = false;
@@ -95,19 +97,19 @@ private:
         base::Instant lastGossipAt{};
     };
 
-    Case* findOrAddCase(std::string_view target);
-    void reopen(std::string_view target, Case& entry, std::uint32_t incarnation);
-    void close(const std::string& target, Case& entry);
+    TargetState* findOrAddTarget(std::string_view target);
+    void openSuspicion(std::string_view target, TargetState& entry, std::uint32_t incarnation);
+    void closeSuspicion(const std::string& target, TargetState& entry);
     /// Closes the case and records that the suspicion was false.
-    void closeAsRefuted(const std::string& target, Case& entry);
+    void closeAsRefuted(const std::string& target, TargetState& entry);
     /// Withdraws the suspicions that `suspecter` raised before `until`.
-    void withdraw(const ViewMatrix& matrix, const std::string& target, Case& entry,
-                  std::string_view suspecter, base::Instant until);
+    void withdrawSuspicions(const ViewMatrix& matrix, const std::string& target, TargetState& entry,
+                            std::string_view suspecter, base::Instant until);
     void closeIfAlive(const ViewMatrix& matrix, std::size_t member, const std::string& target,
-                      Case& entry);
+                      TargetState& entry);
 
-    std::map<std::string, Case, std::less<>> m_cases;
-    std::vector<std::string> m_mutual;
+    std::map<std::string, TargetState, std::less<>> m_targets;
+    std::vector<std::string> m_mutuallySuspectedNodes;
     /// Nodes whose open suspicions have changed.
     std::set<std::string, std::less<>> m_changed;
 };

@@ -9,12 +9,12 @@ namespace {
 constexpr std::uint32_t kMinMajority = 3;
 
 /// Drops a single vote that opposes three or more unanimous votes.
-Tally dropLoneOutlier(Tally tally) {
+Tally dropSingleOutlier(Tally tally) {
     std::uint32_t* const counts[] = {&tally.alive, &tally.suspect, &tally.dead, &tally.left,
                                      &tally.absent};
     const auto majority = std::max_element(std::begin(counts), std::end(counts),
                                            [](const auto* a, const auto* b) { return *a < *b; });
-    if (**majority >= kMinMajority && tally.all() - **majority == 1) {
+    if (**majority >= kMinMajority && tally.total() - **majority == 1) {
         for (std::uint32_t* count : counts) {
             *count = count == *majority ? *count : 0;
         }
@@ -22,20 +22,20 @@ Tally dropLoneOutlier(Tally tally) {
     return tally;
 }
 
-NodeVerdict verdictFromPeers(const StateVotes& votes) {
+NodeVerdict verdictFromPeers(const VerdictInputs& votes) {
     Tally counted = votes.tally;
-    if (votes.isRecentJoin && counted.listed() > 0) {
+    if (votes.isRecentJoin && counted.listedCount() > 0) {
         counted.absent = 0;
     }
-    const Tally tally = dropLoneOutlier(counted);
+    const Tally tally = dropSingleOutlier(counted);
     const bool isDown = tally.liveCount() == 0;
     // A report of "left" takes precedence. An observer that received the leave has better
     // information than one that omits the member or has not received the leave yet.
-    const bool leftGracefully = tally.left > 0 && (isDown || 2 * tally.left > tally.all());
+    const bool leftGracefully = tally.left > 0 && (isDown || 2 * tally.left > tally.total());
     if (votes.hasLeft || leftGracefully || (isDown && votes.serfLeft > votes.serfFailed)) {
         return {Verdict::Left, false, false};
     }
-    if (tally.alive > 0 && tally.alive == tally.all()) {
+    if (tally.alive > 0 && tally.alive == tally.total()) {
         return {Verdict::Alive, false, /*unread=*/true};
     }
     if (tally.alive == 0 && tally.suspect > 0) {
@@ -45,10 +45,10 @@ NodeVerdict verdictFromPeers(const StateVotes& votes) {
         return {Verdict::Dead, false, false};
     }
     const Verdict majority =
-        tally.alive >= tally.all() - tally.alive ? Verdict::Alive : Verdict::Dead;
+        tally.alive >= tally.total() - tally.alive ? Verdict::Alive : Verdict::Dead;
     const bool known = votes.previous && *votes.previous != Verdict::Unknown;
     const Verdict verdict = known ? *votes.previous : majority;
-    return {verdict, votes.contradicted, /*unread=*/verdict == Verdict::Alive};
+    return {verdict, votes.hasPersistentConflict, /*unread=*/verdict == Verdict::Alive};
 }
 
 }  // namespace
@@ -70,19 +70,19 @@ const char* verdictName(Verdict verdict) {
 }
 
 bool hasConflict(const Tally& all, bool responds) {
-    const Tally tally = dropLoneOutlier(all);
+    const Tally tally = dropSingleOutlier(all);
     const bool isAlive = responds || tally.alive > 0;
     return isAlive && tally.dead + tally.left + tally.absent > 0;
 }
 
-NodeVerdict computeVerdict(const StateVotes& votes) {
+NodeVerdict computeVerdict(const VerdictInputs& votes) {
     if (votes.responds) {
         if (votes.reportsSelfAsLeft && votes.tally.liveCount() == 0) {
             return {Verdict::Left, false, false};
         }
-        return {Verdict::Alive, votes.contradicted, false};
+        return {Verdict::Alive, votes.hasPersistentConflict, false};
     }
-    if (votes.tally.all() == 0 && votes.serfFailed + votes.serfLeft == 0) {
+    if (votes.tally.total() == 0 && votes.serfFailed + votes.serfLeft == 0) {
         return {votes.hasLeft ? Verdict::Left : Verdict::Unknown, false, false};
     }
     return verdictFromPeers(votes);

@@ -20,7 +20,7 @@ const char* verdictName(Verdict verdict);
 
 /// The inputs for one member's verdict. Only responding observers count, so stale views have no
 /// influence.
-struct StateVotes {
+struct VerdictInputs {
     Tally tally;
     /// True if the member has responded in this round over any transport.
     bool responds = false;
@@ -38,7 +38,7 @@ struct StateVotes {
     /// The previous verdict, if any.
     std::optional<Verdict> previous = {};
     /// True if the observers have disagreed for longer than propagation takes.
-    bool contradicted = false;
+    bool hasPersistentConflict = false;
 };
 
 struct NodeVerdict {
@@ -61,7 +61,7 @@ struct NodeVerdict {
 ///    if all report it alive, suspect if none report alive and some suspect, and dead if none
 ///    report alive or suspect. Otherwise the previous verdict stays, and becomes disputed if the
 ///    conflict persists.
-NodeVerdict computeVerdict(const StateVotes& votes);
+NodeVerdict computeVerdict(const VerdictInputs& votes);
 
 /// Returns true if the member is alive for some observers and gone for the rest, ignoring a single
 /// outlier.

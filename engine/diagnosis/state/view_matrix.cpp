@@ -17,10 +17,10 @@ namespace {
 /// minorities.
 constexpr std::size_t kMaxMetadataGroups = 32;
 
-bool sameEntry(const poller::ViewRow& a, const poller::ViewRow& b) {
+bool isSameEntry(const poller::ViewRow& a, const poller::ViewRow& b) {
     return a.state == b.state && a.incarnation == b.incarnation &&
            (a.identity == b.identity || (a.identity->address() == b.identity->address() &&
-                                         sameMetadata(a.identity->meta(), b.identity->meta())));
+                                         isSameMetadata(a.identity->meta(), b.identity->meta())));
 }
 
 bool isLive(const poller::ViewRow& row) {
@@ -35,18 +35,18 @@ bool isNewer(const poller::ViewRow& row, const poller::ViewRow& than) {
 
 /// Compares the identity pointers first. Identities are shared, so most names need no string
 /// comparison.
-bool sameName(const poller::ViewRow& a, const poller::ViewRow& b) {
+bool hasSameName(const poller::ViewRow& a, const poller::ViewRow& b) {
     return a.identity == b.identity || a.name() == b.name();
 }
 
 /// Returns true if two views are equal, which is the usual case between rounds in an idle cluster.
-bool sameContents(const poller::MemberView& a, const poller::MemberView& b) {
+bool hasSameContents(const poller::MemberView& a, const poller::MemberView& b) {
     return a.partial == b.partial && a.rows == b.rows;
 }
 
 }  // namespace
 
-bool sameMetadata(base::BytesView a, base::BytesView b) {
+bool isSameMetadata(base::BytesView a, base::BytesView b) {
     if (base::equal(a, b)) {
         return true;
     }
@@ -68,18 +68,18 @@ void ViewMatrix::Column::setSlots(std::vector<Slot> now) {
     slotSpan = *slots;
 }
 
-ViewMatrix::ViewMatrix() : m_names(base::Ref<Names>::make()) {}
+ViewMatrix::ViewMatrix() : m_names(base::Ref<NameTable>::make()) {}
 
 void ViewMatrix::invalidateSummary(Id id) {
     m_summariesComplete = false;
     if (m_summaries[id].known) {
         m_summaries.edit(id) = {};
-        m_commonMeta.erase(id);
-        m_differing.erase(id);
+        m_majorityMetadata.erase(id);
+        m_conflictingMembers.erase(id);
     }
 }
 
-void ViewMatrix::moveColumns(std::string_view observer, std::size_t from, int by) {
+void ViewMatrix::shiftColumnIndexes(std::string_view observer, std::size_t from, int by) {
     static_assert(kMaxObservers < kNoColumn);
     if (const auto member = findMember(observer)) {
         invalidateSummary(m_names->order[*member]);
@@ -107,7 +107,7 @@ bool ViewMatrix::updateView(poller::MemberViewRef view) {
         m_epoch = view->receivedAt;
     }
     Column& column = m_columns[findOrAddColumn(observer, view->receivedAt)];
-    if (column.responding && !column.changed && sameContents(*column.view, *view)) {
+    if (column.responding && !column.hasEntryChanged && hasSameContents(*column.view, *view)) {
         column.view = std::move(view);
         return true;
     }
@@ -133,7 +133,7 @@ std::size_t ViewMatrix::findOrAddColumn(const std::string& observer, base::Insta
         Column column;
         column.first = first;
         m_columns.insert(m_columns.begin() + static_cast<std::ptrdiff_t>(index), column);
-        moveColumns(observer, index, 1);
+        shiftColumnIndexes(observer, index, 1);
     }
     return index;
 }
@@ -141,7 +141,7 @@ std::size_t ViewMatrix::findOrAddColumn(const std::string& observer, base::Insta
 void ViewMatrix::fillColumn(Column& column, const std::string& observer,
                             const poller::MemberView& view) {
     static_assert(std::max(poller::kMaxRows, swim::kMaxMembers) < std::size_t{1} << kRowBits);
-    const std::uint64_t now = toStamp(view.receivedAt);
+    const std::uint64_t now = toTimestamp(view.receivedAt);
     const poller::MemberViewRef before = column.view;
     const std::shared_ptr<const std::vector<Id>> oldIds = column.ids;
     std::vector<Slot> slots = column.slots ? *column.slots : std::vector<Slot>();
@@ -158,7 +158,7 @@ void ViewMatrix::fillColumn(Column& column, const std::string& observer,
     const bool alike = column.responding && wasComplete == !view.partial;
     std::size_t old = 0;
     std::size_t from = 0;
-    column.changed = false;
+    column.hasEntryChanged = false;
     const auto markChanged = [&](Id id) {
         ++m_revision;
         invalidateSummary(id);
@@ -166,7 +166,7 @@ void ViewMatrix::fillColumn(Column& column, const std::string& observer,
     const auto dropUntil = [&](const poller::ViewRow* next) {
         for (; old < oldRows; ++old) {
             const poller::ViewRow& removed = before->rows[old];
-            if (next && (sameName(removed, *next) || removed.name() > next->name())) {
+            if (next && (hasSameName(removed, *next) || removed.name() > next->name())) {
                 return;
             }
             const Id id = (*oldIds)[old];
@@ -183,15 +183,15 @@ void ViewMatrix::fillColumn(Column& column, const std::string& observer,
             view.prefetch(row);
         }
         dropUntil(&row);
-        const bool known = old < oldRows && sameName(before->rows[old], row);
+        const bool known = old < oldRows && hasSameName(before->rows[old], row);
         const Id id = known ? (*oldIds)[old] : findOrAddId(row.identity, from);
         const poller::ViewRow* was = known ? &before->rows[old++] : nullptr;
         ids.push_back(id);
         if (slots.size() <= id) {
             slots.resize(std::max<std::size_t>(m_names->byId.size(), id + 1));
         }
-        const bool same = was && sameEntry(*was, row);
-        column.changed = column.changed || (!same && before);
+        const bool same = was && isSameEntry(*was, row);
+        column.hasEntryChanged = column.hasEntryChanged || (!same && before);
         slots[id] = {static_cast<std::uint32_t>(i + 1), static_cast<std::uint32_t>(row.state),
                      !same && before ? 1u : 0u, same ? slots[id].since : now};
         if (!was || !alike || was->state != row.state) {
@@ -200,7 +200,7 @@ void ViewMatrix::fillColumn(Column& column, const std::string& observer,
             }
             adjustCounts(observer, id, row, !view.partial, 1);
         }
-        if (!same || !sameIdentity(was->identity, row.identity)) {
+        if (!same || !isSameIdentity(was->identity, row.identity)) {
             markChanged(id);
         }
     }
@@ -215,7 +215,7 @@ void ViewMatrix::adjustCounts(const std::string& observer, Id id, const poller::
         return;
     }
     ++m_revision;
-    Count& counts = m_counts.edit(id);
+    StateCounts& counts = m_counts.edit(id);
     const auto add = [by](ColumnIndex& number) {
         base::check(by > 0 || number > 0);
         number = static_cast<ColumnIndex>(number + by);
@@ -267,7 +267,7 @@ void ViewMatrix::removeObserver(std::string_view observer) {
     for (const Id id : *m_columns[*index].ids) {
         invalidateSummary(id);
     }
-    moveColumns(observer, *index, -1);
+    shiftColumnIndexes(observer, *index, -1);
     m_columns.erase(m_columns.begin() + static_cast<std::ptrdiff_t>(*index));
     m_observers.erase(m_observers.begin() + static_cast<std::ptrdiff_t>(*index));
 }
@@ -280,7 +280,7 @@ void ViewMatrix::addMember(const std::string& member) {
 }
 
 void ViewMatrix::removeMembers(const std::vector<std::string>& members) {
-    Names& names = m_names.edit();
+    NameTable& names = m_names.edit();
     std::vector<bool> removed(names.byId.size());
     for (const std::string& member : members) {
         const std::optional<std::size_t> known = findMember(member);
@@ -322,7 +322,7 @@ ViewMatrix::Id ViewMatrix::findOrAddId(const wire::IdentityRef& identity, std::s
 }
 
 ViewMatrix::Id ViewMatrix::allocateId(wire::IdentityRef named) {
-    Names& names = m_names.edit();
+    NameTable& names = m_names.edit();
     Id id = static_cast<Id>(names.byId.size());
     if (names.free.empty()) {
         names.byId.emplace_back();
@@ -344,7 +344,7 @@ void ViewMatrix::sortNames() {
         return;
     }
     ++m_revision;
-    Names& names = m_names.edit();
+    NameTable& names = m_names.edit();
     const auto byName = [&names](Id a, Id b) {
         return names.byId[a]->name() < names.byId[b]->name();
     };
@@ -356,7 +356,7 @@ void ViewMatrix::sortNames() {
     names.sorted = names.order.size();
 }
 
-std::uint64_t ViewMatrix::toStamp(base::Instant instant) const {
+std::uint64_t ViewMatrix::toTimestamp(base::Instant instant) const {
     using std::chrono::milliseconds;
     const auto elapsed = std::chrono::duration_cast<milliseconds>(instant - *m_epoch).count();
     constexpr std::int64_t kMaxStamp = (std::int64_t{1} << kStampBits) - 1;
@@ -390,15 +390,15 @@ const poller::ViewRow* ViewMatrix::row(std::size_t member, std::size_t observer)
     return rowById(m_names->order[member], m_columns[observer]);
 }
 
-bool ViewMatrix::changed(std::size_t member, std::size_t observer) const {
-    return m_columns[observer].slot(m_names->order[member]).changed != 0;
+bool ViewMatrix::hasEntryChanged(std::size_t member, std::size_t observer) const {
+    return m_columns[observer].slot(m_names->order[member]).hasEntryChanged != 0;
 }
 
 ViewCell ViewMatrix::cell(std::size_t member, std::size_t observer) const {
     ViewCell result;
-    result.since = since(member, observer);
-    result.sinceIsUpperBound = result.since <= m_columns[observer].first;
-    result.changed = changed(member, observer);
+    result.since = reportedSince(member, observer);
+    result.isStartTimeEstimated = result.since <= m_columns[observer].first;
+    result.changed = hasEntryChanged(member, observer);
     const poller::ViewRow* reported = row(member, observer);
     if (reported == nullptr) {
         return result;
@@ -406,15 +406,15 @@ ViewCell ViewMatrix::cell(std::size_t member, std::size_t observer) const {
     result.listed = true;
     result.state = reported->state;
     result.incarnation = reported->incarnation;
-    if (!metadataDiffers(member)) {
+    if (!hasMetadataConflict(member)) {
         return result;
     }
     bool known = false;
-    for (const auto& [incarnation, common] : m_commonMeta.at(m_names->order[member])) {
+    for (const auto& [incarnation, common] : m_majorityMetadata.at(m_names->order[member])) {
         if (incarnation == reported->incarnation) {
             known = true;
             if (common == reported->identity ||
-                sameMetadata(common->meta(), reported->identity->meta())) {
+                isSameMetadata(common->meta(), reported->identity->meta())) {
                 return result;
             }
         }
@@ -424,7 +424,7 @@ ViewCell ViewMatrix::cell(std::size_t member, std::size_t observer) const {
 }
 
 Tally ViewMatrix::tally(std::size_t member) const {
-    const Count& counts = m_counts[m_names->order[member]];
+    const StateCounts& counts = m_counts[m_names->order[member]];
     Tally tally{counts.alive, counts.suspect, counts.dead, counts.left, 0};
     const std::optional<std::size_t> self = selfColumn(member);
     const bool countsSelf = self && m_columns[*self].responding && !m_columns[*self].view->partial;
@@ -433,10 +433,10 @@ Tally ViewMatrix::tally(std::size_t member) const {
     return tally;
 }
 
-std::vector<std::size_t> ViewMatrix::differingMembers() const {
+std::vector<std::size_t> ViewMatrix::conflictingMembers() const {
     computeSummaries();
     std::vector<std::size_t> found;
-    for (const Id id : m_differing) {
+    for (const Id id : m_conflictingMembers) {
         found.push_back(*findMember(m_names->byId[id]->name()));
     }
     std::sort(found.begin(), found.end());
@@ -468,8 +468,8 @@ const ViewMatrix::Summary& ViewMatrix::computeSummary(Id id) const {
             summary.newestColumn = static_cast<ColumnIndex>(&column - m_columns.data());
         }
         if (column.responding && isLive(*row)) {
-            summary.addressDiffers =
-                summary.addressDiffers ||
+            summary.hasAddressConflict =
+                summary.hasAddressConflict ||
                 (lastLive && lastLive->identity != row->identity &&
                  !lastLive->identity->address().isSameAddress(row->identity->address()));
             lastLive = row;
@@ -478,23 +478,23 @@ const ViewMatrix::Summary& ViewMatrix::computeSummary(Id id) const {
         // incarnation can be missed. The flag only triggers a more detailed check. Pointers are
         // compared first, because equal identities are usually the same object.
         if (first && first->incarnation == row->incarnation && first->identity != row->identity &&
-            !sameMetadata(first->identity->meta(), row->identity->meta())) {
-            summary.metadataDiffers = true;
+            !isSameMetadata(first->identity->meta(), row->identity->meta())) {
+            summary.hasMetadataConflict = true;
         }
         if (!first || first->incarnation < row->incarnation) {
             first = row;
         }
     }
-    if (summary.metadataDiffers) {
-        m_commonMeta[id] = commonMeta(id);
+    if (summary.hasMetadataConflict) {
+        m_majorityMetadata[id] = findMajorityMetadata(id);
     }
-    if (summary.metadataDiffers || summary.addressDiffers) {
-        m_differing.insert(id);
+    if (summary.hasMetadataConflict || summary.hasAddressConflict) {
+        m_conflictingMembers.insert(id);
     }
     return summary;
 }
 
-ViewMatrix::CommonMeta ViewMatrix::commonMeta(Id id) const {
+ViewMatrix::MajorityMetadata ViewMatrix::findMajorityMetadata(Id id) const {
     struct Group {
         const poller::ViewRow* row;
         std::size_t count;
@@ -508,7 +508,7 @@ ViewMatrix::CommonMeta ViewMatrix::commonMeta(Id id) const {
         const auto known = std::find_if(groups.begin(), groups.end(), [row](const Group& group) {
             return group.row->incarnation == row->incarnation &&
                    (group.row->identity == row->identity ||
-                    sameMetadata(group.row->identity->meta(), row->identity->meta()));
+                    isSameMetadata(group.row->identity->meta(), row->identity->meta()));
         });
         if (known != groups.end()) {
             ++known->count;
@@ -516,7 +516,7 @@ ViewMatrix::CommonMeta ViewMatrix::commonMeta(Id id) const {
             groups.push_back({row, 1});
         }
     }
-    CommonMeta common;
+    MajorityMetadata common;
     for (const Group& group : groups) {
         const bool beaten = std::any_of(groups.begin(), groups.end(), [&group](const Group& other) {
             return other.row->incarnation == group.row->incarnation && other.count > group.count;

@@ -30,7 +30,7 @@ struct ViewCell {
     base::Instant since{};
     /// True if the observer's first member list already had this entry, so it may be older than
     /// `since`.
-    bool sinceIsUpperBound = false;
+    bool isStartTimeEstimated = false;
 };
 
 /// Counts the states that the responding observers report for a member, excluding the member's own
@@ -43,8 +43,8 @@ struct Tally {
     /// Number of complete member lists that do not include the member.
     std::uint32_t absent = 0;
 
-    std::uint32_t listed() const { return alive + suspect + dead + left; }
-    std::uint32_t all() const { return listed() + absent; }
+    std::uint32_t listedCount() const { return alive + suspect + dead + left; }
+    std::uint32_t total() const { return listedCount() + absent; }
     /// Returns the number of observers that report the member alive or suspect, and so still probe
     /// it.
     std::uint32_t liveCount() const { return alive + suspect; }
@@ -72,10 +72,10 @@ public:
     MemberNames(const wire::IdentityRef* byId, std::span<const std::uint32_t> order)
         : m_byId(byId), m_order(order) {}
     std::size_t size() const { return m_order.size(); }
-    std::string_view operator[](std::size_t member) const { return source(member)->name(); }
+    std::string_view operator[](std::size_t member) const { return identity(member)->name(); }
     /// Returns the identity from which the name was taken. The member's current identity may be
     /// newer.
-    const wire::IdentityRef& source(std::size_t member) const { return m_byId[m_order[member]]; }
+    const wire::IdentityRef& identity(std::size_t member) const { return m_byId[m_order[member]]; }
     Iterator begin() const { return {m_byId, m_order.data()}; }
     Iterator end() const { return {m_byId, m_order.data() + m_order.size()}; }
 
@@ -104,7 +104,7 @@ private:
         /// Index into the view's rows plus one, or 0 if the member is not listed.
         std::uint64_t row : kRowBits = 0;
         std::uint64_t state : 3 = 0;
-        std::uint64_t changed : 1 = 0;
+        std::uint64_t hasEntryChanged : 1 = 0;
         /// Milliseconds since m_epoch. The range is 69 years.
         std::uint64_t since : kStampBits = 0;
     };
@@ -123,7 +123,7 @@ public:
                        : std::nullopt;
         }
         /// See ViewCell::since.
-        base::Instant since(std::size_t member) const {
+        base::Instant reportedSince(std::size_t member) const {
             const Id id = m_order[member];
             const Slot slot = id < m_slots.size() ? m_slots[id] : Slot{};
             return slot.row == 0 && slot.since == 0
@@ -188,26 +188,28 @@ public:
                 column.first};
     }
     /// See ViewCell::changed and ViewCell::since.
-    bool changed(std::size_t member, std::size_t observer) const;
-    base::Instant since(std::size_t member, std::size_t observer) const {
-        return columnReader(observer).since(member);
+    bool hasEntryChanged(std::size_t member, std::size_t observer) const;
+    base::Instant reportedSince(std::size_t member, std::size_t observer) const {
+        return columnReader(observer).reportedSince(member);
     }
 
     Tally tally(std::size_t member) const;
     /// Returns the entry with the highest incarnation, preferring an alive one. Returns null if no
     /// observer lists the member.
-    const poller::ViewRow* newest(std::size_t member) const {
+    const poller::ViewRow* newestEntry(std::size_t member) const {
         const ColumnIndex column = summary(member).newestColumn;
         return column == kNoColumn ? nullptr : row(member, column);
     }
     /// Returns true if two observers report different metadata for the same incarnation of
     /// `member`.
-    bool metadataDiffers(std::size_t member) const { return summary(member).metadataDiffers; }
+    bool hasMetadataConflict(std::size_t member) const {
+        return summary(member).hasMetadataConflict;
+    }
     /// Returns true if two observers that do not report `member` as dead or left have different
     /// addresses for it.
-    bool addressDiffers(std::size_t member) const { return summary(member).addressDiffers; }
+    bool hasAddressConflict(std::size_t member) const { return summary(member).hasAddressConflict; }
     /// Returns the sorted rows for which metadataDiffers() or addressDiffers() is true.
-    std::vector<std::size_t> differingMembers() const;
+    std::vector<std::size_t> conflictingMembers() const;
     /// Computes all lazily cached summaries. Afterward, const methods do not modify the object, so
     /// several threads can read a copy.
     void computeSummaries() const;
@@ -219,7 +221,7 @@ private:
         base::Instant first{};
         bool responding = false;
         /// True if some entries of `view` differ from the previous view.
-        bool changed = false;
+        bool hasEntryChanged = false;
         /// `ids` maps each row of the view to its member Id. `slots` is indexed by Id, and an Id
         /// beyond its end is not listed in the view. Copies of the matrix share both vectors.
         std::shared_ptr<const std::vector<Id>> ids;
@@ -233,7 +235,7 @@ private:
         Slot slot(Id id) const { return id < slotSpan.size() ? slotSpan[id] : Slot{}; }
         void setSlots(std::vector<Slot> now);
     };
-    struct Names {
+    struct NameTable {
         std::vector<wire::IdentityRef> byId;
         std::vector<Id> free;
         /// Ids sorted by name. While a view is being added, only the first `sorted` entries are in
@@ -241,7 +243,7 @@ private:
         std::vector<Id> order;
         std::size_t sorted = 0;
     };
-    struct Count {
+    struct StateCounts {
         ColumnIndex alive = 0;
         ColumnIndex suspect = 0;
         ColumnIndex dead = 0;
@@ -254,16 +256,16 @@ private:
     struct Summary {
         ColumnIndex newestColumn = kNoColumn;
         ColumnIndex selfColumn = kNoColumn;
-        bool metadataDiffers : 1 = false;
-        bool addressDiffers : 1 = false;
+        bool hasMetadataConflict : 1 = false;
+        bool hasAddressConflict : 1 = false;
         bool known : 1 = false;
     };
     /// The most common metadata for each incarnation, including all ties.
-    using CommonMeta = std::vector<std::pair<std::uint32_t, wire::IdentityRef>>;
+    using MajorityMetadata = std::vector<std::pair<std::uint32_t, wire::IdentityRef>>;
 
     /// Shifts the cached column indexes after the observer's column was inserted (`by` is 1) or
     /// removed (`by` is -1).
-    void moveColumns(std::string_view observer, std::size_t from, int by);
+    void shiftColumnIndexes(std::string_view observer, std::size_t from, int by);
     void invalidateSummary(Id id);
     /// Returns the Id for a name, adding it if needed. The search starts at `from` and advances it,
     /// so names must be looked up in sorted order.
@@ -276,36 +278,36 @@ private:
     /// false for a partial view.
     void adjustCounts(const std::string& observer, Id id, const poller::ViewRow& row,
                       bool isComplete, int by);
-    std::uint64_t toStamp(base::Instant instant) const;
+    std::uint64_t toTimestamp(base::Instant instant) const;
     const poller::ViewRow* rowById(Id id, const Column& column) const;
     const Summary& summary(std::size_t member) const {
         const Id id = m_names->order[member];
         return m_summaries[id].known ? m_summaries[id] : computeSummary(id);
     }
     const Summary& computeSummary(Id id) const;
-    CommonMeta commonMeta(Id id) const;
+    MajorityMetadata findMajorityMetadata(Id id) const;
 
     std::optional<base::Instant> m_epoch;
-    base::Ref<Names> m_names;
+    base::Ref<NameTable> m_names;
     std::uint64_t m_revision = 0;
     std::vector<std::string> m_observers;
     std::vector<Column> m_columns;
     std::size_t m_responderCount = 0;
     std::size_t m_completeViewCount = 0;
     // Indexed by Id.
-    base::CowArray<Count> m_counts;
+    base::CowArray<StateCounts> m_counts;
     mutable base::CowArray<Summary> m_summaries;
     /// Has entries only for members whose metadata differs between observers.
-    mutable std::map<Id, CommonMeta> m_commonMeta;
+    mutable std::map<Id, MajorityMetadata> m_majorityMetadata;
     /// Members whose cached summary shows differing metadata or addresses.
-    mutable std::set<Id> m_differing;
+    mutable std::set<Id> m_conflictingMembers;
     /// True if all summaries are cached.
     mutable bool m_summariesComplete = false;
 };
 
 /// Returns true if the metadata is identical or has the same tags in a different order. Go encodes
 /// maps in random order.
-bool sameMetadata(base::BytesView a, base::BytesView b);
+bool isSameMetadata(base::BytesView a, base::BytesView b);
 /// Returns the column name for a view: the observer's name, or the polled address if the observer
 /// is unidentified.
 std::string observerKey(const poller::MemberView& view);

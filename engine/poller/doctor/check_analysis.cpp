@@ -180,8 +180,8 @@ namespace {
 
 /// Returns the first of `kinds` that has not been tried. Returns nullopt once one of them has
 /// produced a response.
-std::optional<CheckRequest> firstUntried(const EndpointCheckResult& result,
-                                         std::span<const CheckKind> kinds) {
+std::optional<CheckRequest> firstUntriedRequest(const EndpointCheckResult& result,
+                                                std::span<const CheckKind> kinds) {
     for (const CheckKind kind : kinds) {
         if (kind == CheckKind::Unlabeled && result.label.empty()) {
             continue;
@@ -199,17 +199,17 @@ std::optional<CheckRequest> firstUntried(const EndpointCheckResult& result,
 
 /// Chooses the next request after the peer closed the connection. A UDP ack already proves the
 /// protocol and label, so in that case only a TCP ping is tried.
-std::optional<CheckRequest> nextAfterClosed(const EndpointCheckResult& result) {
+std::optional<CheckRequest> nextRequestAfterClose(const EndpointCheckResult& result) {
     constexpr std::array kFallbacks{CheckKind::Ping, CheckKind::Unlabeled, CheckKind::PartialLabel,
                                     CheckKind::Dskit, CheckKind::TlsHello};
-    return firstUntried(result,
-                        std::span(kFallbacks).first(result.hasUdpAck() ? 1 : kFallbacks.size()));
+    return firstUntriedRequest(
+        result, std::span(kFallbacks).first(result.hasUdpAck() ? 1 : kFallbacks.size()));
 }
 
-std::optional<CheckRequest> nextAfterTimeout(const EndpointCheckResult& result) {
+std::optional<CheckRequest> nextRequestAfterTimeout(const EndpointCheckResult& result) {
     constexpr std::array kFallbacks{CheckKind::Ping, CheckKind::TlsHello};
-    return firstUntried(result,
-                        std::span(kFallbacks).first(result.hasUdpAck() ? 1 : kFallbacks.size()));
+    return firstUntriedRequest(
+        result, std::span(kFallbacks).first(result.hasUdpAck() ? 1 : kFallbacks.size()));
 }
 
 std::optional<CheckRequest> nextKeyRequest(const EndpointCheckResult& result) {
@@ -239,8 +239,8 @@ std::size_t namedPingCount(const EndpointCheckResult& result, const std::string&
 /// Tests for swapped addresses. `name` is the node that responded at the checked address. If the
 /// member list shows a different node at that address, returns a request that pings this other node
 /// at the listed address of `name`.
-std::optional<CheckRequest> swappedAddressCheck(const EndpointCheckResult& result,
-                                                const std::string& name) {
+std::optional<CheckRequest> makeAddressSwapRequest(const EndpointCheckResult& result,
+                                                   const std::string& name) {
     const auto home = std::find_if(result.members.begin(), result.members.end(),
                                    [&](const ListedMember& entry) { return entry.name == name; });
     const bool checked = std::any_of(
@@ -280,7 +280,7 @@ bool isListedAtAddress(const EndpointCheckResult& result, const std::string& nam
            result.namesAtAddress.end();
 }
 
-std::optional<CheckRequest> nextAfterMemberList(const EndpointCheckResult& result) {
+std::optional<CheckRequest> nextRequestAfterMemberList(const EndpointCheckResult& result) {
     const CheckResponse* last = &result.responses.back();
     if (!result.pingsDone || last->reply == CheckReply::NotConnected ||
         last->reply == CheckReply::Unresponsive) {
@@ -294,7 +294,7 @@ std::optional<CheckRequest> nextAfterMemberList(const EndpointCheckResult& resul
         return nextNameGuess(result);
     }
     if (!result.namesAtAddress.empty() && !isListedAtAddress(result, lookup.name)) {
-        return swappedAddressCheck(result, lookup.name);
+        return makeAddressSwapRequest(result, lookup.name);
     }
     // An address advertised by no node or by several nodes may route to a different node each time.
     const bool ambiguous = result.namesAtAddress.size() != 1 && result.liveCount > 1;
@@ -312,13 +312,13 @@ std::optional<CheckRequest> nextCheckRequest(const EndpointCheckResult& result) 
     }
     switch (first->reply) {
         case CheckReply::Closed:
-            return nextAfterClosed(result);
+            return nextRequestAfterClose(result);
         case CheckReply::Unresponsive:
-            return nextAfterTimeout(result);
+            return nextRequestAfterTimeout(result);
         case CheckReply::KeyRefused:
             return nextKeyRequest(result);
         case CheckReply::MemberList:
-            return nextAfterMemberList(result);
+            return nextRequestAfterMemberList(result);
         default:
             return std::nullopt;
     }

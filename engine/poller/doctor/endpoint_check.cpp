@@ -51,7 +51,7 @@ base::Duration EndpointCheck::stepTimeout() const {
     return m_context.options.streamTimeout / 4;
 }
 
-const wire::Security& EndpointCheck::securityFor(CheckKind kind) const {
+const wire::Security& EndpointCheck::selectSecurity(CheckKind kind) const {
     return kind == CheckKind::Unlabeled  ? m_unlabeled
            : kind == CheckKind::OtherKey ? m_otherKey
                                          : m_context.security;
@@ -123,8 +123,8 @@ void EndpointCheck::startPings(base::Instant now) {
     // A reverse probe across address families would always fail, so it is skipped.
     const PollerOptions& options = m_context.options;
     if (m_result.reversePingRequested && options.self &&
-        options.selfFor(m_result.address).ip.isV4() == m_result.address.ip.isV4()) {
-        m_result.self = options.selfFor(m_result.address);
+        options.localAddressFor(m_result.address).ip.isV4() == m_result.address.ip.isV4()) {
+        m_result.self = options.localAddressFor(m_result.address);
         m_reverse.reverse = true;
         sendPing(now, m_reverse, m_result.reversePing);
     }
@@ -139,11 +139,11 @@ void EndpointCheck::sendPing(base::Instant now, Pinger& pinger, PingResult& ping
     const std::uint32_t seqNo = m_context.sender.nextSeqNo();
     if (pinger.reverse) {
         m_context.probeLimiter.recordRequest(now, m_result.address);
-        m_context.sender.indirectPing(m_result.address, seqNo, m_result.self,
-                                      kReverseProbePrefix + std::to_string(seqNo));
+        m_context.sender.sendIndirectPing(m_result.address, seqNo, m_result.self,
+                                          kReverseProbePrefix + std::to_string(seqNo));
         ++m_context.indirectProbes;
     } else {
-        m_context.sender.ping(m_result.address, seqNo, pinger.name);
+        m_context.sender.sendPing(m_result.address, seqNo, pinger.name);
         ++m_context.pings;
     }
     ++pings.sent;
@@ -176,10 +176,10 @@ bool EndpointCheck::recordReply(base::Instant now, const Pinger& pinger, PingRes
     return true;
 }
 
-bool EndpointCheck::handlePing(base::Instant now, const wire::Ping& handlePing) {
+bool EndpointCheck::handlePing(base::Instant now, const wire::Ping& ping) {
     const auto match = std::find_if(
-        m_reverse.seqNos.begin(), m_reverse.seqNos.end(), [&handlePing](std::uint32_t seqNo) {
-            return handlePing.node == kReverseProbePrefix + std::to_string(seqNo);
+        m_reverse.seqNos.begin(), m_reverse.seqNos.end(), [&ping](std::uint32_t seqNo) {
+            return ping.node == kReverseProbePrefix + std::to_string(seqNo);
         });
     if (match == m_reverse.seqNos.end()) {
         return false;
@@ -190,10 +190,10 @@ bool EndpointCheck::handlePing(base::Instant now, const wire::Ping& handlePing) 
     return true;
 }
 
-bool EndpointCheck::handleAck(base::Instant now, const wire::Ack& handleAck) {
-    if (recordReply(now, m_unnamed, m_result.unnamedPing, handleAck.seqNo)) {
+bool EndpointCheck::handleAck(base::Instant now, const wire::Ack& ack) {
+    if (recordReply(now, m_unnamed, m_result.unnamedPing, ack.seqNo)) {
         m_unnamed.done = true;
-    } else if (recordReply(now, m_named, m_result.namedPing, handleAck.seqNo)) {
+    } else if (recordReply(now, m_named, m_result.namedPing, ack.seqNo)) {
         m_named.done = true;
     } else {
         return false;
@@ -229,7 +229,7 @@ void EndpointCheck::open(base::Instant now, CheckRequest request) {
         request.otherAddress.value_or(m_result.address), stepTimeout(),
         request.targetName.empty() ? m_result.expectedName : request.targetName);
     connection.raw.hasKey = m_result.keys > 0;
-    connection.decoder = std::make_unique<wire::StreamDecoder>(securityFor(request.kind),
+    connection.decoder = std::make_unique<wire::StreamDecoder>(selectSecurity(request.kind),
                                                                wire::StreamDecoder::Role::Dialer);
     connection.request = std::move(request);
 }
@@ -239,25 +239,25 @@ void EndpointCheck::sendRequest(const CheckRequest& request) {
     const io::ExchangeId id = m_connection->id;
     switch (request.kind) {
         case CheckKind::AsConfigured:
-            sender.label(id);
-            return sender.emptyPushPull(id);
+            sender.sendLabel(id);
+            return sender.sendEmptyPushPull(id);
         case CheckKind::OtherKey:
-            sender.label(id);
-            return sender.emptyPushPull(id, m_otherKey);
+            sender.sendLabel(id);
+            return sender.sendEmptyPushPull(id, m_otherKey);
         case CheckKind::Unlabeled:
-            return sender.emptyPushPull(id, m_unlabeled);
+            return sender.sendEmptyPushPull(id, m_unlabeled);
         case CheckKind::PartialLabel:
-            return sender.labelPrefix(id);
+            return sender.sendLabelPrefix(id);
         case CheckKind::Dskit:
-            sender.dskitStream(id);
-            sender.label(id);
-            return sender.emptyPushPull(id);
+            sender.sendDskitStreamType(id);
+            sender.sendLabel(id);
+            return sender.sendEmptyPushPull(id);
         case CheckKind::TlsHello:
-            return sender.tlsHello(id);
+            return sender.sendTlsHello(id);
         case CheckKind::Ping:
         case CheckKind::NamedPing:
-            sender.label(id);
-            return sender.streamPing(id, sender.nextSeqNo(), request.targetName);
+            sender.sendLabel(id);
+            return sender.sendStreamPing(id, sender.nextSeqNo(), request.targetName);
     }
 }
 
@@ -279,7 +279,7 @@ bool EndpointCheck::handleData(base::Instant now, io::ExchangeId id, base::Bytes
         return false;
     }
     Connection& connection = *m_connection;
-    const std::size_t space = kMaxHead - connection.raw.head.size();
+    const std::size_t space = kMaxResponsePrefixBytes - connection.raw.head.size();
     const base::BytesView prefix = bytes.first(std::min(bytes.size(), space));
     connection.raw.head.insert(connection.raw.head.end(), prefix.begin(), prefix.end());
     connection.raw.received += bytes.size();
@@ -467,10 +467,10 @@ void EndpointCheck::sendFollowUp(base::Instant now) {
     m_connection->raw.followUpSent = true;
     m_connection->due = now + stepTimeout() / 2;
     if (m_connection->request.kind == CheckKind::PartialLabel) {
-        m_context.sender.labelSuffix(m_connection->id);
+        m_context.sender.sendLabelSuffix(m_connection->id);
     } else {
         // A line-based server does not respond until it receives a line terminator.
-        m_context.sender.lineTerminators(m_connection->id);
+        m_context.sender.sendLineTerminators(m_connection->id);
     }
 }
 

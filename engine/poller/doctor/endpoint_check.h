@@ -24,8 +24,8 @@ public:
     void cancel();
 
     /// The input handlers return true if the input belongs to this check.
-    bool handlePing(base::Instant now, const wire::Ping& handlePing);
-    bool handleAck(base::Instant now, const wire::Ack& handleAck);
+    bool handlePing(base::Instant now, const wire::Ping& ping);
+    bool handleAck(base::Instant now, const wire::Ack& ack);
     bool handleSendError(base::Instant now, const base::Endpoint& to,
                          const io::NetworkError& error);
     bool handleOpened(base::Instant now, io::ExchangeId id);
@@ -66,7 +66,7 @@ private:
     };
 
     base::Duration stepTimeout() const;
-    const wire::Security& securityFor(CheckKind kind) const;
+    const wire::Security& selectSecurity(CheckKind kind) const;
     void startWithAddresses(base::Instant now, std::vector<base::Endpoint> addresses);
     void startPings(base::Instant now);
     void sendPing(base::Instant now, Pinger& pinger, PingResult& pings);

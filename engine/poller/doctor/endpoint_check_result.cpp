@@ -27,7 +27,7 @@ namespace {
 
 /// Returns true if the endpoint rejected a named ping for every live node in its member list. This
 /// is unexpected, because one of those names should be its own.
-bool allNamesRejected(const EndpointCheckResult& result) {
+bool areAllNamesRejected(const EndpointCheckResult& result) {
     return result.liveCount > 1 && result.liveCount == result.members.size() &&
            std::all_of(result.members.begin(), result.members.end(),
                        [&](const ListedMember& entry) {
@@ -35,7 +35,7 @@ bool allNamesRejected(const EndpointCheckResult& result) {
                        });
 }
 
-bool acksUnnamedPing(const EndpointCheckResult& result) {
+bool hasUnnamedPingAck(const EndpointCheckResult& result) {
     const CheckResponse* ping = result.find(CheckKind::Ping);
     return ping != nullptr && ping->reply == CheckReply::Ack;
 }
@@ -60,7 +60,7 @@ NameLookup lookUpName(const EndpointCheckResult& result) {
             consider(entry.name, /*ackedByUdp=*/false);
         }
     }
-    lookup.varies = lookup.varies || (allNamesRejected(result) && acksUnnamedPing(result));
+    lookup.varies = lookup.varies || (areAllNamesRejected(result) && hasUnnamedPingAck(result));
     return lookup;
 }
 

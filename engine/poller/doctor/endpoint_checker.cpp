@@ -83,8 +83,8 @@ bool EndpointChecker::handleEnded(base::Instant now, io::ExchangeId id) {
     return dispatch([&](EndpointCheck& check) { return check.handleEnded(now, id); });
 }
 
-bool EndpointChecker::onRoundFetchFailed(base::Instant now, io::ExchangeId id,
-                                         const io::NetworkError& error) {
+bool EndpointChecker::handleFailed(base::Instant now, io::ExchangeId id,
+                                   const io::NetworkError& error) {
     return dispatch([&](EndpointCheck& check) { return check.handleFailed(now, id, error); });
 }
 

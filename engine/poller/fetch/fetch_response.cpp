@@ -66,11 +66,11 @@ FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities
         response.rows.push_back(
             {identities.intern(*node, port), node->incarnation, toReportedState(node->state)});
     }
-    if (reader.missing() > 0) {
+    if (reader.unreadNodeCount() > 0) {
         response.partial = true;
         response.reason = response.rows.size() == kMaxRows
                               ? base::phrase("only the first {0} nodes are shown", kMaxRows)
-                              : formatMissingRows(reader.missing(), response.rows.size());
+                              : formatMissingRows(reader.unreadNodeCount(), response.rows.size());
     }
     if (!response.partial && tooLong > 0) {
         response.partial = true;

@@ -38,7 +38,7 @@ void FetchScheduler::cancelRound() {
 bool FetchScheduler::hasDownNodeFetches() const {
     return !m_presumedDown.empty() ||
            std::any_of(m_running.begin(), m_running.end(), [](const auto& entry) {
-               return entry.second.request.presumedDown && !entry.second.fetch->isSettled();
+               return entry.second.request.presumedDown && !entry.second.fetch->hasResult();
            });
 }
 
@@ -57,9 +57,9 @@ TcpRequest* FetchScheduler::findRequest(io::ExchangeId id) {
     return nullptr;
 }
 
-bool FetchScheduler::handleAck(base::Instant now, const wire::Ack& handleAck) {
+bool FetchScheduler::handleAck(base::Instant now, const wire::Ack& ack) {
     const auto found = std::find_if(m_running.begin(), m_running.end(), [&](auto& entry) {
-        return entry.second.fetch->handleAck(now, handleAck);
+        return entry.second.fetch->handleAck(now, ack);
     });
     if (found == m_running.end()) {
         return false;
@@ -86,7 +86,7 @@ void FetchScheduler::process(base::Instant now) {
         }
         running.fetch->expire(now);
         dispatchUpdates(now, running);
-        if (running.hasSlot && now >= running.fetch->idleFrom()) {
+        if (running.hasSlot && now >= running.fetch->idleStartTime()) {
             running.hasSlot = false;
             m_throttle.release();
         }
@@ -98,12 +98,12 @@ void FetchScheduler::process(base::Instant now) {
             running.due = nextDeadline(running);
         }
     }
-    startAll(now);
+    startQueuedFetches(now);
 }
 
 base::Instant FetchScheduler::nextDeadline(const ActiveFetch& running) {
     const base::Instant due = running.fetch->deadline();
-    return running.hasSlot ? std::min(due, running.fetch->idleFrom()) : due;
+    return running.hasSlot ? std::min(due, running.fetch->idleStartTime()) : due;
 }
 
 void FetchScheduler::dispatchUpdates(base::Instant now, ActiveFetch& running) {
@@ -132,7 +132,7 @@ void FetchScheduler::dispatchUpdates(base::Instant now, ActiveFetch& running) {
         m_listener.onCommandFailed(now, *std::exchange(running.request.commandId, std::nullopt),
                                    *running.fetch->failure());
     }
-    if (running.inRound && running.fetch->isSettled()) {
+    if (running.inRound && running.fetch->hasResult()) {
         running.inRound = false;
         m_listener.onRoundFetchFailed(now, running.request, *running.fetch->failure());
     }
@@ -146,7 +146,7 @@ void FetchScheduler::finish(base::Instant now, const ActiveFetch& finished) {
     }
 }
 
-void FetchScheduler::startAll(base::Instant now) {
+void FetchScheduler::startQueuedFetches(base::Instant now) {
     while (!m_deferred.empty() && m_deferred.begin()->first <= now) {
         m_ready.push_back(std::move(m_deferred.begin()->second));
         m_deferred.erase(m_deferred.begin());
@@ -154,10 +154,11 @@ void FetchScheduler::startAll(base::Instant now) {
     m_nextSlot.reset();
     // Fetches from nodes that are presumed down start only while fewer than half of the slots are
     // in use. This leaves capacity for the next round.
-    while (!m_ready.empty() ||
-           (!m_presumedDown.empty() && 2 * m_throttle.active() < m_context.options.concurrent)) {
+    while (!m_ready.empty() || (!m_presumedDown.empty() &&
+                                2 * m_throttle.active() < m_context.options.maxConcurrentFetches)) {
         const auto slot = m_throttle.nextSlotTime(now);
-        if (!slot || m_running.size() >= m_context.options.concurrent + kMaxStalledFetches) {
+        if (!slot ||
+            m_running.size() >= m_context.options.maxConcurrentFetches + kMaxStalledFetches) {
             return;
         }
         if (*slot > now) {

@@ -59,7 +59,7 @@ public:
     /// Returns the request that uses stream `id`, or null. Call process() after passing input to
     /// the request.
     TcpRequest* findRequest(io::ExchangeId id);
-    bool handleAck(base::Instant now, const wire::Ack& handleAck);
+    bool handleAck(base::Instant now, const wire::Ack& ack);
     bool handleSendError(const base::Endpoint& to, const io::NetworkError& error);
     /// Truncates the largest incomplete response if the total exceeds kMaxBufferedBytes. Call after
     /// receiving data.
@@ -83,7 +83,7 @@ private:
     static base::Instant nextDeadline(const ActiveFetch& running);
     void dispatchUpdates(base::Instant now, ActiveFetch& running);
     void finish(base::Instant now, const ActiveFetch& running);
-    void startAll(base::Instant now);
+    void startQueuedFetches(base::Instant now);
     void schedule(base::Instant now, Request request);
     void start(base::Instant now, Request request);
 

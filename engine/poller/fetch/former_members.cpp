@@ -18,7 +18,7 @@ void FormerMembers::add(base::Instant now, const std::string& name, const base::
 
 void FormerMembers::add(const std::string& name, Record former) {
     m_all[name] = former;
-    if (m_all.size() > kMaxFormer) {
+    if (m_all.size() > kMaxFormerMembers) {
         m_all.erase(std::min_element(m_all.begin(), m_all.end(), [](const auto& a, const auto& b) {
             return a.second.since < b.second.since;
         }));

@@ -44,7 +44,7 @@ base::Endpoint nodeAddress(const wire::PushNodeState& node, std::uint16_t port) 
 bool matches(const wire::Identity& known, const wire::PushNodeState& node,
              const base::Endpoint& address) {
     return known.name() == node.name && known.port() == address.port &&
-           address.ip.hasBytes(known.ipBytes()) && base::equal(known.meta(), node.meta) &&
+           address.ip.equalsBytes(known.ipBytes()) && base::equal(known.meta(), node.meta) &&
            base::equal(known.versionBytes(), node.vsn);
 }
 

@@ -29,12 +29,12 @@ struct Timeouts {
 constexpr Timeouts kDefaultTimeouts{1s, 2, 1s, 3s, base::Duration::max()};
 constexpr Timeouts kShortTimeouts{500ms, 1, 500ms, 1s, 4s};
 /// A fetch without activity for this long releases its concurrency slot.
-constexpr base::Duration kIdle = 500ms;
+constexpr base::Duration kIdleTimeout = 500ms;
 /// Maximum time that a fetched view is withheld while the node that supplied it is being
 /// identified.
 constexpr base::Duration kNameSearchWait = 1s;
 
-const Timeouts& timeoutsFor(const MemberFetch::Task& task) {
+const Timeouts& selectTimeouts(const MemberFetch::Task& task) {
     return task.presumedDown ? kShortTimeouts : kDefaultTimeouts;
 }
 
@@ -117,7 +117,7 @@ bool isSoleAdvertiser(const MemberView& view, const std::string& name) {
 }
 
 MemberFetch::FailureInfo makeTimeoutFailure(const TcpRequest& request, base::Duration waited) {
-    return request.accepted()
+    return request.isAccepted()
                ? MemberFetch::FailureInfo{FetchError::Unresponsive,
                                           base::phrase("connected, but no response within {0}",
                                                        formatTimeout(waited))}
@@ -145,7 +145,7 @@ MemberFetch::MemberFetch(base::Instant now, PollerContext& context, IdentityCach
 
 void MemberFetch::dial(base::Instant now) {
     const base::Duration timeout =
-        std::min(m_context.options.streamTimeout, timeoutsFor(m_task).connectTimeout);
+        std::min(m_context.options.streamTimeout, selectTimeouts(m_task).connectTimeout);
     const base::Duration left = timeout - (now - m_requestedAt);
     const std::string& name = m_task.responder.name;
     if (m_step == Step::VerifyingName) {
@@ -169,13 +169,13 @@ TcpRequest* MemberFetch::findRequest(io::ExchangeId id) {
     return m_check ? m_check->findPing(id) : nullptr;
 }
 
-bool MemberFetch::handleAck(base::Instant now, const wire::Ack& handleAck) {
-    if (!m_check || !m_check->handleAck(now, handleAck)) {
+bool MemberFetch::handleAck(base::Instant now, const wire::Ack& ack) {
+    if (!m_check || !m_check->handleAck(now, ack)) {
         return false;
     }
     // The ack shows that the host is up, so the SYN was probably lost. Reconnect instead of waiting
     // for the kernel's exponential backoff.
-    if (isWaiting() && !pendingRequest().accepted()) {
+    if (isWaiting() && !pendingRequest().isAccepted()) {
         dial(now);
     }
     return true;
@@ -238,7 +238,7 @@ void MemberFetch::handleNamePingDone(base::Instant now) {
     }
     if (ping->timedOut()) {
         return fail(now, makeTimeoutFailure(*ping, m_context.options.streamTimeout),
-                    ping->accepted());
+                    ping->isAccepted());
     }
     m_nameBefore = ping->rtt() ? ping->name() : std::string();
     startFetch(now);
@@ -255,7 +255,7 @@ void MemberFetch::handleFetchDone(base::Instant now) {
     if (!request->view()) {
         if (!tryOtherTransport(now, *request)) {
             fail(now, m_firstFailure.value_or(FailureInfo{request->errorKind(), request->reason()}),
-                 request->accepted());
+                 request->isAccepted());
         }
         return;
     }
@@ -270,11 +270,11 @@ void MemberFetch::handleFetchDone(base::Instant now) {
 /// (dskit or standard). The retry is skipped if an earlier fetch found that the peer closes the
 /// connection on both transports.
 bool MemberFetch::tryOtherTransport(base::Instant now, const PushPullRequest& request) {
-    const bool closed = request.accepted() && request.errorKind() == FetchError::Closed;
+    const bool closed = request.isAccepted() && request.errorKind() == FetchError::Closed;
     if (!m_firstFailure && (!closed || m_task.responder.closesOnBothTransports)) {
         return false;
     }
-    m_context.knownMembers.setTcpOnly(m_task.address, !request.tcpOnly());
+    m_context.knownMembers.setTcpOnly(m_task.address, !request.isTcpOnly());
     if (m_firstFailure) {
         m_task.responder.closesOnBothTransports = true;
         return false;
@@ -288,16 +288,17 @@ void MemberFetch::startNameSearch(base::Instant now) {
     const ResponderHistory& responder = m_task.responder;
     NameSearch::Params params;
     params.address = m_task.address;
-    params.beforeIsStale = responder.isStable();
-    params.before = params.beforeIsStale ? responder.name : m_nameBefore;
+    params.isFromEarlierRound = responder.isStable();
+    params.nameBeforeFetch = params.isFromEarlierRound ? responder.name : m_nameBefore;
     const bool begun = responder.triedRowCount == m_view->rows.size();
-    params.names =
-        candidateNames(*m_view, params.before, begun ? responder.triedUpTo : std::string());
+    params.names = candidateNames(*m_view, params.nameBeforeFetch,
+                                  begun ? responder.triedUpTo : std::string());
     if (params.names.empty()) {
         // All names have been tried. Start over, because the node at the address may have changed.
-        params.names = candidateNames(*m_view, params.before, {});
+        params.names = candidateNames(*m_view, params.nameBeforeFetch, {});
     }
-    params.singleAckSuffices = responder.isStable() || isSoleAdvertiser(*m_view, params.before);
+    params.singleAckSuffices =
+        responder.isStable() || isSoleAdvertiser(*m_view, params.nameBeforeFetch);
     m_search = std::make_unique<NameSearch>(now, m_context, std::move(params));
 }
 
@@ -305,13 +306,13 @@ void MemberFetch::startNameSearch(base::Instant now) {
 void MemberFetch::handleNameSearchDone() {
     const std::unique_ptr<NameSearch> search = std::move(m_search);
     MemberView& view = *m_view;
-    view.nameBefore = search->before();
-    view.nameAfter = search->after();
+    view.nameBefore = search->nameBeforeFetch();
+    view.nameAfter = search->nameAfterFetch();
     view.observer = view.nameBefore == view.nameAfter ? view.nameAfter : std::string();
     if (search->ignoresNames()) {
         view.observer = soleNameAtAddress(view);
     }
-    m_task.responder.update(view, search->lastTried());
+    m_task.responder.update(view, search->lastTriedName());
     if (!m_viewEmitted || !view.observer.empty()) {
         m_viewEmitted = true;
         m_updates.view = std::make_shared<const MemberView>(std::move(view));
@@ -328,20 +329,20 @@ base::Instant MemberFetch::lastActivity() const {
     return std::max(m_requestedAt, pendingRequest().lastReceivedAt());
 }
 
-base::Instant MemberFetch::idleFrom() const {
+base::Instant MemberFetch::idleStartTime() const {
     if (isWaiting()) {
-        return lastActivity() + kIdle;
+        return lastActivity() + kIdleTimeout;
     }
     return m_step == Step::Done || m_viewEmitted ? base::Instant::min() : base::Instant::max();
 }
 
 void MemberFetch::checkTimeouts(base::Instant now) {
-    const Timeouts& timeouts = timeoutsFor(m_task);
+    const Timeouts& timeouts = selectTimeouts(m_task);
     const base::Duration silent = now - lastActivity();
     if (!m_check && silent >= timeouts.udpPingAfter) {
         startPresenceCheck(now);
     }
-    if (m_check && !m_check->hasTcpPing() && pendingRequest().accepted() &&
+    if (m_check && !m_check->hasTcpPing() && pendingRequest().isAccepted() &&
         silent >= timeouts.tcpPingAfter) {
         m_check->startTcpPing(now);
     }
@@ -367,12 +368,12 @@ base::Instant MemberFetch::deadline() const {
     if (!isWaiting()) {
         return due;
     }
-    const Timeouts& timeouts = timeoutsFor(m_task);
+    const Timeouts& timeouts = selectTimeouts(m_task);
     const base::Instant lastActive = lastActivity();
     consider(pendingRequest().deadline());
     if (!m_check) {
         consider(lastActive + timeouts.udpPingAfter);
-    } else if (!m_check->hasTcpPing() && pendingRequest().accepted()) {
+    } else if (!m_check->hasTcpPing() && pendingRequest().isAccepted()) {
         consider(lastActive + timeouts.tcpPingAfter);
     }
     if (!m_failure) {
@@ -400,7 +401,7 @@ void MemberFetch::truncate(base::Instant now, const base::LocalizedText& reason)
 
 void MemberFetch::startPresenceCheck(base::Instant now) {
     m_check = std::make_unique<PresenceCheck>(now, m_context, m_task.address, m_task.responder.name,
-                                              timeoutsFor(m_task).pings);
+                                              selectTimeouts(m_task).pings);
 }
 
 void MemberFetch::reportFailure(FailureInfo failure) {

@@ -49,7 +49,7 @@ public:
     /// Returns the request that uses stream `id`, or null. The caller must call expire() after
     /// passing input to the request.
     TcpRequest* findRequest(io::ExchangeId id);
-    bool handleAck(base::Instant now, const wire::Ack& handleAck);
+    bool handleAck(base::Instant now, const wire::Ack& ack);
     bool handleSendError(const base::Endpoint& to, const io::NetworkError& error);
     void expire(base::Instant now);
     base::Instant deadline() const;
@@ -65,11 +65,11 @@ public:
     Updates takeUpdates();
     /// Returns true if a view was reported, or if a failure was reported and the presence check is
     /// done.
-    bool isSettled() const {
+    bool hasResult() const {
         return m_viewEmitted || (m_failure && (!m_check || m_check->isDone()));
     }
     /// Returns the time from which the fetch counts as idle, unless more data arrives.
-    base::Instant idleFrom() const;
+    base::Instant idleStartTime() const;
     /// Returns true while the member list is still expected.
     bool isWaiting() const { return m_step == Step::VerifyingName || m_step == Step::Fetching; }
     /// Returns true if the fetch ended without a member list.

@@ -16,7 +16,7 @@ StreamPing* NameSearch::findPing(io::ExchangeId id) {
 }
 
 void NameSearch::sendPing(base::Instant now, std::string name) {
-    m_lastTried = name;
+    m_lastTriedName = name;
     m_ping = std::make_unique<StreamPing>(now, m_context, m_params.address, std::move(name),
                                           m_context.options.pingTimeout);
 }
@@ -32,9 +32,9 @@ void NameSearch::expire(base::Instant now) {
         const auto& refusal = m_ping->connectError();
         const bool silent =
             m_ping->timedOut() || (refusal && toFetchError(refusal->kind) == FetchError::TimedOut);
-        if (silent && !m_repeated && now < m_end) {
-            m_repeated = true;
-            return sendPing(now, m_lastTried);
+        if (silent && !m_retried && now < m_end) {
+            m_retried = true;
+            return sendPing(now, m_lastTriedName);
         }
         const bool acked = m_ping->rtt().has_value();
         const bool connectFailed = m_ping->connectError().has_value();
@@ -48,15 +48,15 @@ void NameSearch::expire(base::Instant now) {
 }
 
 void NameSearch::handlePingResult(base::Instant now, bool acked) {
-    std::string& before = m_params.before;
-    if (!m_after.empty()) {
+    std::string& before = m_params.nameBeforeFetch;
+    if (!m_nameAfterFetch.empty()) {
         // A name was already acked, so this result belongs to the second ping, which confirms that
         // name.
         if (before.empty()) {
-            before = m_after;
+            before = m_nameAfterFetch;
         }
         if (!acked) {
-            m_after.clear();
+            m_nameAfterFetch.clear();
         }
     } else if (acked) {
         handleMatch(now);
@@ -64,20 +64,20 @@ void NameSearch::handlePingResult(base::Instant now, bool acked) {
         std::string next = std::move(m_params.names.front());
         m_params.names.pop_front();
         sendPing(now, std::move(next));
-    } else if (m_params.beforeIsStale) {
+    } else if (m_params.isFromEarlierRound) {
         before.clear();
     }
 }
 
 void NameSearch::handleMatch(base::Instant now) {
-    std::string& before = m_params.before;
-    m_after = m_lastTried;
-    if (before != m_after && m_params.beforeIsStale) {
+    std::string& before = m_params.nameBeforeFetch;
+    m_nameAfterFetch = m_lastTriedName;
+    if (before != m_nameAfterFetch && m_params.isFromEarlierRound) {
         before.clear();
     }
-    const bool contradicts = !before.empty() && before != m_after;
+    const bool contradicts = !before.empty() && before != m_nameAfterFetch;
     if (!contradicts && (before.empty() || !m_params.singleAckSuffices)) {
-        sendPing(now, m_after);
+        sendPing(now, m_nameAfterFetch);
     }
 }
 

@@ -18,10 +18,10 @@ public:
         /// Candidate names, most likely first.
         std::deque<std::string> names;
         /// Name of the node that acked a ping before the fetch. Empty if there was none.
-        std::string before;
+        std::string nameBeforeFetch;
         /// True if `before` comes from an earlier poll round. Such a name is discarded unless the
         /// node acks a ping for it again.
-        bool beforeIsStale = false;
+        bool isFromEarlierRound = false;
         /// Skips the confirming ping if the acked name equals `before`.
         bool singleAckSuffices = false;
     };
@@ -37,13 +37,13 @@ public:
     /// before() and after() return the name of the node that acked a ping just before and just
     /// after the fetch, or an empty string. If no name was known in advance, both pings were sent
     /// after the fetch.
-    const std::string& before() const { return m_params.before; }
-    const std::string& after() const { return m_after; }
+    const std::string& nameBeforeFetch() const { return m_params.nameBeforeFetch; }
+    const std::string& nameAfterFetch() const { return m_nameAfterFetch; }
     /// Returns true if the peer does not support named pings and can only be identified from its
     /// member list.
     bool ignoresNames() const { return m_ignoresNames; }
     /// Returns the last name that was pinged.
-    const std::string& lastTried() const { return m_lastTried; }
+    const std::string& lastTriedName() const { return m_lastTriedName; }
 
 private:
     void sendPing(base::Instant now, std::string name);
@@ -53,11 +53,11 @@ private:
     PollerContext& m_context;
     Params m_params;
     std::unique_ptr<StreamPing> m_ping;
-    std::string m_after;
-    std::string m_lastTried;
+    std::string m_nameAfterFetch;
+    std::string m_lastTriedName;
     bool m_ignoresNames = false;
     /// True once a timed-out ping has been retried.
-    bool m_repeated = false;
+    bool m_retried = false;
     base::Instant m_end;
 };
 

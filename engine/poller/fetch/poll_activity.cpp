@@ -145,7 +145,7 @@ void PollActivity::startRound(base::Instant now) {
         for (const KnownMember& member : knownMembers.all()) {
             if (member.isLive() && knownMembers.canPoll(member) &&
                 hasView == (knownMembers.findView(member.name()) != nullptr)) {
-                poll.round->addKnown({member.address(), std::string(member.name())});
+                poll.round->addKnownNode({member.address(), std::string(member.name())});
             }
         }
     }
@@ -154,7 +154,7 @@ void PollActivity::startRound(base::Instant now) {
         // because no view has reported them as down.
         for (const auto& [name, former] : m_former.all()) {
             if (former.wasLive) {
-                poll.round->addKnown({former.address, name});
+                poll.round->addKnownNode({former.address, name});
             }
         }
     }
@@ -233,7 +233,7 @@ bool PollActivity::handleSendError(base::Instant now, const base::Endpoint& to,
 bool PollActivity::handleOpened(base::Instant now, io::ExchangeId id) {
     TcpRequest* request = m_scheduler.findRequest(id);
     if (request != nullptr) {
-        request->opened(now);
+        request->handleOpened(now);
         advance(now);
     }
     return request != nullptr;
@@ -242,7 +242,7 @@ bool PollActivity::handleOpened(base::Instant now, io::ExchangeId id) {
 bool PollActivity::handleData(base::Instant now, io::ExchangeId id, base::BytesView bytes) {
     TcpRequest* request = m_scheduler.findRequest(id);
     if (request != nullptr) {
-        request->data(now, bytes);
+        request->handleData(now, bytes);
         m_scheduler.enforceBufferLimit(now);
         advance(now);
     }
@@ -252,17 +252,17 @@ bool PollActivity::handleData(base::Instant now, io::ExchangeId id, base::BytesV
 bool PollActivity::handleEnded(base::Instant now, io::ExchangeId id) {
     TcpRequest* request = m_scheduler.findRequest(id);
     if (request != nullptr) {
-        request->ended(now);
+        request->handleEnded(now);
         advance(now);
     }
     return request != nullptr;
 }
 
-bool PollActivity::onRoundFetchFailed(base::Instant now, io::ExchangeId id,
-                                      const io::NetworkError& error) {
+bool PollActivity::handleFailed(base::Instant now, io::ExchangeId id,
+                                const io::NetworkError& error) {
     TcpRequest* request = m_scheduler.findRequest(id);
     if (request != nullptr) {
-        request->failed(now, error);
+        request->handleFailed(now, error);
         advance(now);
     }
     return request != nullptr;
@@ -333,7 +333,7 @@ bool PollActivity::queueDownNodes() {
     for (const KnownMember& member : context().knownMembers.all()) {
         if (context().knownMembers.canPoll(member) &&
             (!member.isLive() ||
-             m_poll->round->wasMissed(std::string(member.name()), member.address()))) {
+             m_poll->round->isNodeUnpolled(std::string(member.name()), member.address()))) {
             any = queueDownNode(std::string(member.name()), member.address()) || any;
         }
     }
@@ -371,7 +371,7 @@ void PollActivity::endRoundIfComplete(base::Instant now) {
         // interval has random jitter, because a fixed interval could always miss an event that
         // recurs with the same period.
         const base::Duration pause =
-            poll.interval * static_cast<std::int64_t>(80 + context().random.below(41)) / 100;
+            poll.interval * static_cast<std::int64_t>(80 + context().random.nextBelow(41)) / 100;
         poll.nextRound = std::max(now + std::chrono::milliseconds(1), poll.lastWork + pause);
         context().emitEvent(
             PollerResult{poll.id, /*final=*/false, round->hasAnyResponse(), round->summary(now)});

@@ -31,8 +31,7 @@ public:
     bool handleOpened(base::Instant now, io::ExchangeId id) override;
     bool handleData(base::Instant now, io::ExchangeId id, base::BytesView bytes) override;
     bool handleEnded(base::Instant now, io::ExchangeId id) override;
-    bool onRoundFetchFailed(base::Instant now, io::ExchangeId id,
-                            const io::NetworkError& error) override;
+    bool handleFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error) override;
     bool handleResolved(base::Instant now, io::ResolveId id,
                         std::span<const base::Endpoint> addresses,
                         const base::LocalizedText& reason) override;

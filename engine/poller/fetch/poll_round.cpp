@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t kMaxAlternateAddresses = 3;
 /// Maximum number of failures listed in a summary.
 constexpr std::size_t kMaxListedFailures = 3;
-constexpr std::size_t kMaxConsidered = 8 * kMaxHosts;
+constexpr std::size_t kMaxProcessedIdentities = 8 * kMaxHosts;
 
 bool isUsable(const base::IpAddress& ip, const base::Endpoint& seenFrom) {
     return (ip.isV4() || ip.isV6()) && !ip.isUnspecified() &&
@@ -79,7 +79,7 @@ bool PollRound::add(PollTarget target) {
     return true;
 }
 
-void PollRound::addKnown(const PollTarget& target) {
+void PollRound::addKnownNode(const PollTarget& target) {
     const auto named = m_names.find(target.name);
     if (named == m_names.end() || !named->second.pending) {
         add(target);
@@ -123,13 +123,13 @@ void PollRound::recordResponse(const PollTarget& target, const MemberView& view,
             break;
         }
         if (!isLiveState(row.state) || row.name().empty() || isFiltered(row, view) ||
-            m_considered.contains(row.identity.get())) {
+            m_processedIdentities.contains(row.identity.get())) {
             continue;
         }
-        if (m_considered.size() < kMaxConsidered) {
-            m_considered.emplace(row.identity.get(), row.identity);
+        if (m_processedIdentities.size() < kMaxProcessedIdentities) {
+            m_processedIdentities.emplace(row.identity.get(), row.identity);
         }
-        consider(row, view, unusable);
+        queueListedNode(row, view, unusable);
     }
     queueAdvertisedAddress(view);
 }
@@ -172,7 +172,7 @@ void PollRound::countResponse(const PollTarget& target) {
     }
 }
 
-bool PollRound::wasMissed(const std::string& name, const base::Endpoint& address) const {
+bool PollRound::isNodeUnpolled(const std::string& name, const base::Endpoint& address) const {
     const auto known = m_names.find(name);
     return !m_addresses.contains(address) && (known == m_names.end() || !known->second.responded);
 }
@@ -182,8 +182,8 @@ bool PollRound::hasResponseFrom(const base::Endpoint& address) const {
     return found != m_addresses.end() && found->second == AddressState::Responded;
 }
 
-void PollRound::consider(const ViewRow& row, const MemberView& view,
-                         std::vector<FetchFailed>& unusable) {
+void PollRound::queueListedNode(const ViewRow& row, const MemberView& view,
+                                std::vector<FetchFailed>& unusable) {
     const base::Endpoint address = row.identity->address();
     if (isFull() || m_addresses.contains(address)) {
         return;

@@ -45,7 +45,7 @@ public:
     bool add(PollTarget target);
     /// Queues a node known from an earlier round. If its name is already pending, stores the
     /// address as an alternate.
-    void addKnown(const PollTarget& target);
+    void addKnownNode(const PollTarget& target);
     /// Records a seed that could not be parsed or resolved.
     void addUnusable(std::string_view seed, const base::LocalizedText& reason);
 
@@ -69,7 +69,7 @@ public:
     bool hasResponseFrom(const base::Endpoint& address) const;
     /// Returns true if this round neither queued the address nor received a response from the node.
     /// This happens when only the node's own view reports it as live.
-    bool wasMissed(const std::string& name, const base::Endpoint& address) const;
+    bool isNodeUnpolled(const std::string& name, const base::Endpoint& address) const;
     /// Returns a summary such as "3 of 3 members answered in 12 ms", followed by the failures.
     base::Phrase summary(base::Instant now) const;
 
@@ -85,7 +85,8 @@ private:
     /// advertised address. The address is queued only after at least one node has responded at its
     /// own advertised address.
     void queueAdvertisedAddress(const MemberView& view);
-    void consider(const ViewRow& row, const MemberView& view, std::vector<FetchFailed>& unusable);
+    void queueListedNode(const ViewRow& row, const MemberView& view,
+                         std::vector<FetchFailed>& unusable);
     bool isFull() const { return m_progress.known >= kMaxHosts; }
     bool isFiltered(const ViewRow& row, const MemberView& view) const;
     void countResponse(const PollTarget& target);
@@ -97,7 +98,7 @@ private:
     std::unordered_map<base::Endpoint, AddressState, base::EndpointHash> m_addresses;
     std::unordered_map<std::string, NodeProgress> m_names;
     /// Identities already processed. Most rows in a round repeat those of earlier responses.
-    std::unordered_map<const wire::Identity*, wire::IdentityRef> m_considered;
+    std::unordered_map<const wire::Identity*, wire::IdentityRef> m_processedIdentities;
     /// True if any node responded at its advertised address.
     bool m_advertisedAddressReached = false;
     /// Advertised addresses of nodes that responded at a different address.

@@ -11,18 +11,18 @@ PresenceCheck::PresenceCheck(base::Instant now, PollerContext& context,
       m_address(address),
       m_name(std::move(name)),
       m_triesLeft(tries),
-      m_udpDone(context.knownMembers.tcpOnly(address)) {
+      m_udpDone(context.knownMembers.isTcpOnly(address)) {
     if (!m_udpDone) {
-        send(now);
+        sendUdpPing(now);
     }
 }
 
-void PresenceCheck::send(base::Instant now) {
+void PresenceCheck::sendUdpPing(base::Instant now) {
     --m_triesLeft;
     m_due = now + m_context.options.pingTimeout;
     m_sent.push_back({m_context.sender.nextSeqNo(), now});
     ++m_context.pings;
-    m_context.sender.ping(m_address, m_sent.back().seqNo, m_name);
+    m_context.sender.sendPing(m_address, m_sent.back().seqNo, m_name);
 }
 
 void PresenceCheck::startTcpPing(base::Instant now) {
@@ -34,7 +34,7 @@ void PresenceCheck::startTcpPing(base::Instant now) {
 
 void PresenceCheck::finishUdpPing(PingCompleted result) {
     m_udpDone = true;
-    if (m_context.knownMembers.tcpOnly(m_address)) {
+    if (m_context.knownMembers.isTcpOnly(m_address)) {
         // The node turned out to be TCP-only after the ping was sent, so the UDP result is
         // meaningless.
         return;
@@ -44,17 +44,16 @@ void PresenceCheck::finishUdpPing(PingCompleted result) {
     m_results.push_back(std::move(result));
 }
 
-bool PresenceCheck::handleAck(base::Instant now, const wire::Ack& handleAck) {
-    const auto sent = std::find_if(m_sent.begin(), m_sent.end(), [&](const SentPing& entry) {
-        return entry.seqNo == handleAck.seqNo;
-    });
+bool PresenceCheck::handleAck(base::Instant now, const wire::Ack& ack) {
+    const auto sent = std::find_if(m_sent.begin(), m_sent.end(),
+                                   [&](const SentPing& entry) { return entry.seqNo == ack.seqNo; });
     if (sent == m_sent.end()) {
         return false;
     }
     if (!m_udpDone) {
         PingCompleted result;
         result.rtt = now - sent->time;
-        result.payload = base::toBytes(handleAck.payload.value_or(base::BytesView{}));
+        result.payload = base::toBytes(ack.payload.value_or(base::BytesView{}));
         finishUdpPing(std::move(result));
     }
     return true;
@@ -76,7 +75,7 @@ StreamPing* PresenceCheck::findPing(io::ExchangeId id) {
 
 void PresenceCheck::expire(base::Instant now) {
     if (!m_udpDone && now >= m_due) {
-        m_triesLeft > 0 ? send(now) : finishUdpPing({});
+        m_triesLeft > 0 ? sendUdpPing(now) : finishUdpPing({});
     }
     if (!m_stream || m_tcpReported) {
         return;

@@ -24,7 +24,7 @@ public:
     void startTcpPing(base::Instant now);
     bool hasTcpPing() const { return m_stream != nullptr; }
 
-    bool handleAck(base::Instant now, const wire::Ack& handleAck);
+    bool handleAck(base::Instant now, const wire::Ack& ack);
     bool handleSendError(const base::Endpoint& to, const io::NetworkError& error);
     /// Returns the TCP ping if it uses stream `id`, otherwise null.
     StreamPing* findPing(io::ExchangeId id);
@@ -42,7 +42,7 @@ private:
         base::Instant time{};
     };
 
-    void send(base::Instant now);
+    void sendUdpPing(base::Instant now);
     void finishUdpPing(PingCompleted result);
 
     PollerContext& m_context;

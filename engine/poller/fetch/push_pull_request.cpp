@@ -64,14 +64,14 @@ void PushPullRequest::sendRequest(base::Instant now) {
     m_decoder =
         std::make_unique<wire::StreamDecoder>(context().security, wire::StreamDecoder::Role::Dialer,
                                               wire::StreamDecoder::NodeParsing::Deferred);
-    context().sender.emptyPushPull(stream());
+    context().sender.sendEmptyPushPull(stream());
 }
 
 void PushPullRequest::read(base::Instant now, base::BytesView bytes) {
     handleProgress(now, m_decoder->feed(bytes));
 }
 
-void PushPullRequest::ended(base::Instant now) {
+void PushPullRequest::handleEnded(base::Instant now) {
     if (m_decoder) {
         handleProgress(now, m_decoder->endOfInput());
     } else {
@@ -101,7 +101,7 @@ void PushPullRequest::handleError(base::Instant now, const io::NetworkError& err
     if (!m_decoder) {
         return fail(toFetchError(error.kind), base::phrase("cannot connect: {0}", error.reason));
     }
-    if (m_decoder->received() == 0) {
+    if (m_decoder->bytesReceived() == 0) {
         return fail(FetchError::Closed,
                     base::phrase("connection closed without a response: {0}", error.reason));
     }
@@ -117,7 +117,7 @@ void PushPullRequest::expire(base::Instant now) {
         return fail(FetchError::TimedOut,
                     base::phrase("connection timed out after {0}", formatTimeout(m_timeout)));
     }
-    if (m_decoder->received() == 0) {
+    if (m_decoder->bytesReceived() == 0) {
         return fail(FetchError::Unresponsive, base::phrase("connected, but no response within {0}",
                                                            formatTimeout(m_timeout)));
     }
@@ -148,11 +148,11 @@ void PushPullRequest::finishResponse(base::Instant now, FetchError errorKind,
     result.userState = std::move(response.userState);
     result.requestedAt = m_requestedAt;
     result.receivedAt = now;
-    result.wireBytes = m_decoder->received();
+    result.wireBytes = m_decoder->bytesReceived();
     result.encrypted = m_decoder->keyIndex().has_value();
     result.keyIndex = m_decoder->keyIndex().value_or(0);
     result.compressed = m_decoder->wasCompressed();
-    result.tcpOnly = tcpOnly();
+    result.tcpOnly = isTcpOnly();
     result.partial = response.partial || !truncationReason.empty();
     if (result.partial) {
         result.reason = truncationReason.empty() ? response.reason
@@ -179,7 +179,7 @@ base::Phrase PushPullRequest::faultText() const {
         case wire::StreamFault::EncryptedWithoutKey:
             return base::phrase("the response is encrypted, but no gossip key is configured");
         case wire::StreamFault::Truncated:
-            if (m_decoder->received() == 0) {
+            if (m_decoder->bytesReceived() == 0) {
                 return base::phrase(
                     "connection closed without a response (missing or wrong label, busy node, or "
                     "not a memberlist port)");
@@ -202,7 +202,7 @@ FetchError PushPullRequest::faultKind() const {
         case wire::StreamFault::EncryptedWithoutKey:
             return FetchError::KeyMismatch;
         case wire::StreamFault::Truncated:
-            return m_decoder->received() == 0 ? FetchError::Closed : FetchError::Truncated;
+            return m_decoder->bytesReceived() == 0 ? FetchError::Closed : FetchError::Truncated;
         case wire::StreamFault::TooLarge:
         case wire::StreamFault::BadCompress:
         case wire::StreamFault::BadMessage:

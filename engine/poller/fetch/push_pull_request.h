@@ -24,11 +24,13 @@ public:
                     const base::Endpoint& address, std::string_view expected,
                     base::Duration timeout);
 
-    void ended(base::Instant now) override;
+    void handleEnded(base::Instant now) override;
     void expire(base::Instant now) override;
     base::Instant deadline() const override { return m_deadline; }
     /// Returns the number of bytes buffered for an incomplete response.
-    std::size_t bufferedBytes() const { return m_decoder && !isDone() ? m_decoder->received() : 0; }
+    std::size_t bufferedBytes() const {
+        return m_decoder && !isDone() ? m_decoder->bytesReceived() : 0;
+    }
     /// Ends the request and returns the data received so far as a partial view.
     void truncate(base::Instant now, const base::LocalizedText& reason);
 

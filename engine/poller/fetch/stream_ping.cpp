@@ -17,7 +17,7 @@ void StreamPing::sendRequest(base::Instant now) {
     m_decoder = std::make_unique<wire::StreamDecoder>(context().security,
                                                       wire::StreamDecoder::Role::Dialer);
     ++context().pings;
-    context().sender.streamPing(stream(), m_seqNo, m_name);
+    context().sender.sendStreamPing(stream(), m_seqNo, m_name);
 }
 
 void StreamPing::read(base::Instant now, base::BytesView bytes) {
@@ -36,7 +36,7 @@ void StreamPing::read(base::Instant now, base::BytesView bytes) {
 }
 
 void StreamPing::handleError(base::Instant, const io::NetworkError& error) {
-    if (!accepted()) {
+    if (!isAccepted()) {
         m_connectError = error;
     }
     finish();

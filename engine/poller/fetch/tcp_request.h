@@ -20,40 +20,40 @@ public:
                base::Duration timeout)
         : m_context(context),
           m_stream(context.sender.open(at, timeout, name)),
-          m_tcpOnly(context.knownMembers.tcpOnly(at)) {}
+          m_tcpOnly(context.knownMembers.isTcpOnly(at)) {}
     virtual ~TcpRequest() { close(); }
     TcpRequest(const TcpRequest&) = delete;
     TcpRequest& operator=(const TcpRequest&) = delete;
 
     io::ExchangeId stream() const { return m_stream; }
     /// Returns true if the peer accepted the connection.
-    bool accepted() const { return m_accepted; }
+    bool isAccepted() const { return m_accepted; }
     bool isDone() const { return m_done; }
     /// Returns true if the request uses dskit's TCP transport.
-    bool tcpOnly() const { return m_tcpOnly; }
+    bool isTcpOnly() const { return m_tcpOnly; }
     /// Returns the time at which data last arrived, or Instant::min() if none has.
     base::Instant lastReceivedAt() const { return m_lastReceivedAt; }
 
-    void opened(base::Instant now) {
+    void handleOpened(base::Instant now) {
         if (m_accepted || m_done) {
             return;
         }
         m_accepted = true;
         if (m_tcpOnly) {
-            m_context.sender.dskitStream(m_stream);
+            m_context.sender.sendDskitStreamType(m_stream);
         }
-        m_context.sender.label(m_stream);
+        m_context.sender.sendLabel(m_stream);
         sendRequest(now);
     }
-    void data(base::Instant now, base::BytesView bytes) {
+    void handleData(base::Instant now, base::BytesView bytes) {
         if (m_accepted && !m_done) {
             m_lastReceivedAt = now;
             read(now, bytes);
         }
     }
-    virtual void ended(base::Instant now) = 0;
+    virtual void handleEnded(base::Instant now) = 0;
     /// Handles a connection failure.
-    void failed(base::Instant now, const io::NetworkError& error) {
+    void handleFailed(base::Instant now, const io::NetworkError& error) {
         m_open = false;
         handleError(now, error);
     }

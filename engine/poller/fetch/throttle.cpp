@@ -17,11 +17,12 @@ constexpr double kSlowdownFactor = 20;
 
 Throttle::Throttle(const PollerOptions& options)
     : m_options(options),
-      m_burst(std::clamp(options.fetchesPerSecond, 1.0, static_cast<double>(options.concurrent))),
+      m_burst(std::clamp(options.fetchesPerSecond, 1.0,
+                         static_cast<double>(options.maxConcurrentFetches))),
       m_tokens(m_burst) {}
 
 std::optional<base::Instant> Throttle::nextSlotTime(base::Instant now) {
-    if (m_active >= std::max<std::size_t>(m_options.concurrent, 1)) {
+    if (m_active >= std::max<std::size_t>(m_options.maxConcurrentFetches, 1)) {
         return std::nullopt;
     }
     refill(now);

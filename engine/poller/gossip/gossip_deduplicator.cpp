@@ -18,21 +18,21 @@ public:
     FieldHasher& add(base::BytesView bytes) {
         add(bytes.size());
         for (const std::uint8_t byte : bytes) {
-            step(byte);
+            addByte(byte);
         }
         return *this;
     }
     FieldHasher& add(std::string_view text) { return add(base::asBytes(text)); }
     FieldHasher& add(std::uint64_t number) {
         for (int shift = 0; shift < 64; shift += 8) {
-            step(static_cast<std::uint8_t>(number >> shift));
+            addByte(static_cast<std::uint8_t>(number >> shift));
         }
         return *this;
     }
     std::uint64_t value() const { return m_value; }
 
 private:
-    void step(std::uint8_t byte) { m_value = (m_value ^ byte) * 1099511628211ull; }
+    void addByte(std::uint8_t byte) { m_value = (m_value ^ byte) * 1099511628211ull; }
 
     std::uint64_t m_value;
 };

@@ -33,8 +33,8 @@ GossipReceived makeAliveEvent(const wire::Alive& alive) {
 }
 
 template <typename T, typename Read>
-std::optional<GossipReceived> readAs(const base::Result<T>& decoded, base::LocalizedText& reason,
-                                     Read read) {
+std::optional<GossipReceived> toGossipEvent(const base::Result<T>& decoded,
+                                            base::LocalizedText& reason, Read read) {
     if (!decoded) {
         reason = decoded.error();
         return std::nullopt;
@@ -49,16 +49,17 @@ std::optional<GossipReceived> decodeGossip(wire::MessageType type, base::BytesVi
     wire::Scratch scratch;
     switch (type) {
         case wire::MessageType::Alive:
-            return readAs(wire::decodeAlive(body, scratch), reason, makeAliveEvent);
+            return toGossipEvent(wire::decodeAlive(body, scratch), reason, makeAliveEvent);
         case wire::MessageType::Suspect:
-            return readAs(wire::decodeSuspect(body, scratch), reason,
-                          [](const wire::Suspect& message) {
-                              return makeStateEvent(GossipKind::Suspect, message);
-                          });
+            return toGossipEvent(wire::decodeSuspect(body, scratch), reason,
+                                 [](const wire::Suspect& message) {
+                                     return makeStateEvent(GossipKind::Suspect, message);
+                                 });
         case wire::MessageType::Dead:
-            return readAs(wire::decodeDead(body, scratch), reason, [](const wire::Dead& message) {
-                return makeStateEvent(GossipKind::Dead, message);
-            });
+            return toGossipEvent(wire::decodeDead(body, scratch), reason,
+                                 [](const wire::Dead& message) {
+                                     return makeStateEvent(GossipKind::Dead, message);
+                                 });
         case wire::MessageType::User: {
             GossipReceived event;
             event.kind = GossipKind::User;
@@ -145,7 +146,7 @@ void GossipSampler::pingNext(base::Instant now) {
     if (m_sent.add(seqNo, now + context().options.pingTimeout,
                    {std::string(next->name()), next->address(), now})) {
         ++context().pings;
-        context().sender.ping(next->address(), seqNo, next->name());
+        context().sender.sendPing(next->address(), seqNo, next->name());
     }
 }
 

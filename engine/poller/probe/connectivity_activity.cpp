@@ -29,8 +29,8 @@ std::optional<base::Instant> earlier(std::optional<base::Instant> a,
 
 bool ConnectivityActivity::handleCommand(base::Instant now, PollerCommandId id,
                                          const PollerCommand& command) {
-    const auto* sendProbe = std::get_if<MeasureConnectivity>(&command);
-    if (sendProbe == nullptr) {
+    const auto* request = std::get_if<MeasureConnectivity>(&command);
+    if (request == nullptr) {
         return false;
     }
     if (m_id) {
@@ -43,15 +43,15 @@ bool ConnectivityActivity::handleCommand(base::Instant now, PollerCommandId id,
             base::phrase("Cannot measure connectivity: this cluster does not use UDP"));
         return true;
     }
-    if (sendProbe->interval <= base::Duration::zero() && context().knownMembers.liveCount() < 2) {
+    if (request->interval <= base::Duration::zero() && context().knownMembers.liveCount() < 2) {
         context().completeCommand(id, /*ok=*/false,
                                   base::phrase("Cannot measure connectivity: fewer than two live "
                                                "nodes are known. Poll the cluster first."));
         return true;
     }
     m_id = id;
-    m_interval = sendProbe->interval;
-    m_nodeNames = sendProbe->nodeNames;
+    m_interval = request->interval;
+    m_nodeNames = request->nodeNames;
     beginRound(now);
     return true;
 }
@@ -69,7 +69,7 @@ void ConnectivityActivity::stop(base::Instant) {
 }
 
 void ConnectivityActivity::beginRound(base::Instant now) {
-    m_members.collect(now, m_nodeNames);
+    m_members.selectNodes(now, m_nodeNames);
     m_failed.clear();
     m_planned.clear();
     m_tasks.clear();
@@ -80,9 +80,9 @@ void ConnectivityActivity::beginRound(base::Instant now) {
         m_nextRound = now + kMemberRecheckInterval;
         return;
     }
-    context().emitEvent(PollerResult{
-        *m_id, /*final=*/false, /*ok=*/true,
-        base::phrase("Measuring {1} node pairs ({0} nodes)", m_members.size(), m_round.pairs())});
+    context().emitEvent(PollerResult{*m_id, /*final=*/false, /*ok=*/true,
+                                     base::phrase("Measuring {1} node pairs ({0} nodes)",
+                                                  m_members.size(), m_round.pairCount())});
     m_phase = Phase::Baseline;
     advance(now);
 }
@@ -130,8 +130,8 @@ void ConnectivityActivity::advance(base::Instant now) {
     }
     if (m_phase == Phase::Probing) {
         sendReadyProbes(now);
-        if (m_tasks.empty() && m_pending.empty() && !m_round.next()) {
-            planRemainingDirections();
+        if (m_tasks.empty() && m_pending.empty() && !m_round.current()) {
+            scheduleRemainingOneWayTests();
             m_phase = Phase::OneWayTests;
         }
     }
@@ -143,7 +143,7 @@ void ConnectivityActivity::advance(base::Instant now) {
     }
 }
 
-std::optional<LinkTask> ConnectivityActivity::takeReady(base::Instant now) {
+std::optional<LinkTask> ConnectivityActivity::takeReadyTask(base::Instant now) {
     if (context().probeLimiter.globalReadyAt() > now) {
         return std::nullopt;
     }
@@ -156,7 +156,7 @@ std::optional<LinkTask> ConnectivityActivity::takeReady(base::Instant now) {
         m_tasks.erase(found);
         return task;
     }
-    while (const auto next = m_phase == Phase::Probing ? m_round.next() : std::nullopt) {
+    while (const auto next = m_phase == Phase::Probing ? m_round.current() : std::nullopt) {
         if (!m_members.isLive(next->from) || !m_members.isLive(next->to)) {
             ++m_counts.skipped;
             m_round.advance();
@@ -190,15 +190,15 @@ std::optional<base::Instant> ConnectivityActivity::readyAt(base::Instant now) co
             return first;
         }
     }
-    if (const auto next = m_phase == Phase::Probing ? m_round.next() : std::nullopt) {
+    if (const auto next = m_phase == Phase::Probing ? m_round.current() : std::nullopt) {
         consider(next->helper());
     }
     return first;
 }
 
 void ConnectivityActivity::sendReadyProbes(base::Instant now) {
-    while (m_pending.size() < kMaxWaiting) {
-        const auto task = takeReady(now);
+    while (m_pending.size() < kMaxPendingAcks) {
+        const auto task = takeReadyTask(now);
         if (!task) {
             return;
         }
@@ -211,18 +211,18 @@ void ConnectivityActivity::sendReadyProbes(base::Instant now) {
 }
 
 void ConnectivityActivity::sendProbe(base::Instant now, const LinkTask& task) {
-    const LinkMembers::Member& helper = m_members[task.from];
-    const LinkMembers::Member& target = m_members[task.to];
+    const ConnectivityParticipants::Member& helper = m_members[task.from];
+    const ConnectivityParticipants::Member& target = m_members[task.to];
     const std::uint32_t seqNo = context().sender.nextSeqNo();
     m_pending.add(seqNo, now + kReplyTimeout, {task, now, {}, false});
     ++context().indirectProbes;
     context().probeLimiter.recordRequest(now, helper.address);
-    context().sender.indirectPing(helper.address, seqNo, target.address, target.name);
+    context().sender.sendIndirectPing(helper.address, seqNo, target.address, target.name);
 }
 
-void ConnectivityActivity::planDirections(std::size_t a, std::size_t b) {
+void ConnectivityActivity::scheduleOneWayTests(std::size_t a, std::size_t b) {
     const bool bothReachable = m_members[a].rtt && m_members[b].rtt;
-    if (!context().options.self || !bothReachable || m_planned.size() >= kMaxDirections ||
+    if (!context().options.self || !bothReachable || m_planned.size() >= kMaxOneWayTestPairs ||
         !m_planned.insert(std::minmax(a, b)).second) {
         return;
     }
@@ -231,20 +231,20 @@ void ConnectivityActivity::planDirections(std::size_t a, std::size_t b) {
 }
 
 /// Schedules one-way tests for pairs in which only one of the two probes failed.
-void ConnectivityActivity::planRemainingDirections() {
+void ConnectivityActivity::scheduleRemainingOneWayTests() {
     for (const auto& [pair, link] : m_failed) {
-        planDirections(pair.first, pair.second);
+        scheduleOneWayTests(pair.first, pair.second);
     }
 }
 
 void ConnectivityActivity::sendOneWayProbe(base::Instant now, const LinkTask& task) {
-    const LinkMembers::Member& helper = m_members[task.to];
+    const ConnectivityParticipants::Member& helper = m_members[task.to];
     const std::uint32_t seqNo = context().sender.nextSeqNo();
     std::string token = kToken + std::to_string(seqNo);
     ++context().indirectProbes;
     context().probeLimiter.recordRequest(now, helper.address);
-    context().sender.indirectPing(helper.address, seqNo, context().options.selfFor(helper.address),
-                                  token);
+    context().sender.sendIndirectPing(helper.address, seqNo,
+                                      context().options.localAddressFor(helper.address), token);
     m_pending.add(seqNo, now + kReplyTimeout, {task, now, std::move(token), false});
 }
 
@@ -263,12 +263,13 @@ bool ConnectivityActivity::handlePing(base::Instant, const base::Endpoint&,
         return true;
     }
     probe->pingReceived = true;
-    const LinkMembers::Member& from = m_members[probe->task.from];
-    const LinkMembers::Member& to = m_members[probe->task.to];
+    const ConnectivityParticipants::Member& from = m_members[probe->task.from];
+    const ConnectivityParticipants::Member& to = m_members[probe->task.to];
     // Send twice, because the packet from this host may itself be lost.
     for (int i = 0; i < 2; ++i) {
         ++context().pings;
-        context().sender.pingWithReplyTo(from.address, ping.seqNo, from.name, to.address, to.name);
+        context().sender.sendPingWithReplyAddress(from.address, ping.seqNo, from.name, to.address,
+                                                  to.name);
     }
     return true;
 }
@@ -280,8 +281,8 @@ LinkProbed ConnectivityActivity::makeLinkEvent(const LinkTask& task) const {
     return link;
 }
 
-base::Duration ConnectivityActivity::adjustedElapsed(const PendingProbe& probe,
-                                                     base::Instant now) const {
+base::Duration ConnectivityActivity::elapsedMinusHelperRtt(const PendingProbe& probe,
+                                                           base::Instant now) const {
     const base::Duration helperRtt =
         m_members[probe.task.from].rtt.value_or(base::Duration::zero());
     return std::max(base::Duration::zero(), now - probe.sentAt - helperRtt);
@@ -296,7 +297,7 @@ void ConnectivityActivity::handleProbeAck(base::Instant now, const PendingProbe&
     LinkProbed link = makeLinkEvent(probe.task);
     link.verdict = LinkProbed::Verdict::Reachable;
     if (m_members[probe.task.from].rtt) {
-        link.rtt = adjustedElapsed(probe, now);
+        link.rtt = elapsedMinusHelperRtt(probe, now);
     }
     context().emitEvent(std::move(link));
 }
@@ -317,7 +318,7 @@ void ConnectivityActivity::handleProbeNack(base::Instant now, const PendingProbe
     LinkProbed link = makeLinkEvent(probe.task);
     link.verdict = LinkProbed::Verdict::Unreachable;
     if (m_members[probe.task.from].rtt) {
-        link.probeTimeout = adjustedElapsed(probe, now);
+        link.probeTimeout = elapsedMinusHelperRtt(probe, now);
     }
     context().emitEvent(link);
     if (m_failed.size() >= kMaxFailedLinks) {
@@ -325,7 +326,7 @@ void ConnectivityActivity::handleProbeNack(base::Instant now, const PendingProbe
     }
     m_failed[{probe.task.from, probe.task.to}] = std::move(link);
     if (m_failed.contains({probe.task.to, probe.task.from})) {
-        planDirections(probe.task.from, probe.task.to);
+        scheduleOneWayTests(probe.task.from, probe.task.to);
     }
 }
 
@@ -400,8 +401,9 @@ std::optional<base::Instant> ConnectivityActivity::deadline() const {
         case Phase::OneWayTests:
             break;
     }
-    return earlier(m_pending.deadline(),
-                   m_pending.size() < kMaxWaiting ? readyAt(base::Instant::min()) : std::nullopt);
+    return earlier(m_pending.deadline(), m_pending.size() < kMaxPendingAcks
+                                             ? readyAt(base::Instant::min())
+                                             : std::nullopt);
 }
 
 }  // namespace swimscope::poller

@@ -9,7 +9,7 @@
 
 #include "engine/poller/activity.h"
 #include "engine/poller/pending_acks.h"
-#include "engine/poller/probe/link_members.h"
+#include "engine/poller/probe/connectivity_participants.h"
 #include "engine/poller/probe/link_round.h"
 
 namespace swimscope::poller {
@@ -60,19 +60,19 @@ private:
     void advance(base::Instant now);
     /// takeReady() removes the first task that the rate limit allows now. readyAt() returns the
     /// time at which one will be allowed.
-    std::optional<LinkTask> takeReady(base::Instant now);
+    std::optional<LinkTask> takeReadyTask(base::Instant now);
     std::optional<base::Instant> readyAt(base::Instant now) const;
     void sendReadyProbes(base::Instant now);
     void sendProbe(base::Instant now, const LinkTask& task);
     void sendOneWayProbe(base::Instant now, const LinkTask& task);
-    void planDirections(std::size_t a, std::size_t b);
-    void planRemainingDirections();
+    void scheduleOneWayTests(std::size_t a, std::size_t b);
+    void scheduleRemainingOneWayTests();
     void handleProbeAck(base::Instant now, const PendingProbe& probe);
     void handleProbeNack(base::Instant now, const PendingProbe& probe);
     void handleProbeTimeout(const PendingProbe& probe);
     void emitOneWayResult(const PendingProbe& probe, bool delivers);
     LinkProbed makeLinkEvent(const LinkTask& task) const;
-    base::Duration adjustedElapsed(const PendingProbe& probe, base::Instant now) const;
+    base::Duration elapsedMinusHelperRtt(const PendingProbe& probe, base::Instant now) const;
 
     std::optional<PollerCommandId> m_id;
     base::Duration m_interval{};
@@ -80,7 +80,7 @@ private:
     Phase m_phase = Phase::Idle;
     base::Instant m_nextRound{};
 
-    LinkMembers m_members{context()};
+    ConnectivityParticipants m_members{context()};
 
     LinkRound m_round;
     /// Retries, deferred probes and one-way tests.

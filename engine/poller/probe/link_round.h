@@ -26,10 +26,10 @@ public:
     LinkRound() = default;
     explicit LinkRound(std::size_t members) : m_members(members) {}
 
-    std::size_t pairs() const { return m_members < 2 ? 0 : m_members * (m_members - 1); }
+    std::size_t pairCount() const { return m_members < 2 ? 0 : m_members * (m_members - 1); }
     /// Returns the current pair without advancing, or nullopt at the end.
-    std::optional<LinkTask> next() const {
-        if (m_index >= pairs()) {
+    std::optional<LinkTask> current() const {
+        if (m_index >= pairCount()) {
             return std::nullopt;
         }
         const std::size_t from = m_index % m_members;

@@ -79,8 +79,8 @@ void ReverseProbeActivity::sendNextProbe(base::Instant now) {
     const std::string token = pending.token;
     if (m_pending.add(seqNo, now + kNackTimeout, std::move(pending))) {
         ++context().indirectProbes;
-        context().sender.indirectPing(helper->address(), seqNo,
-                                      context().options.selfFor(helper->address()), token);
+        context().sender.sendIndirectPing(
+            helper->address(), seqNo, context().options.localAddressFor(helper->address()), token);
     }
 }
 
@@ -121,7 +121,7 @@ void ReverseProbeActivity::compareWithPrevious(base::Instant now, std::uint32_t 
         const PreviousProbe& last = found->second;
         // Ignore a reordered ping. After a network outage, the ping for an older request may arrive
         // late.
-        if (number - last.number > std::numeric_limits<std::uint32_t>::max() / 2) {
+        if (number - last.requestSeqNo > std::numeric_limits<std::uint32_t>::max() / 2) {
             return;
         }
         const bool counted = pending.requests >= last.requests;

@@ -41,7 +41,7 @@ private:
         std::uint64_t requests = 0;
         base::Instant time{};
         /// Sequence number of the poller's request.
-        std::uint32_t number = 0;
+        std::uint32_t requestSeqNo = 0;
     };
 
     void sendNextProbe(base::Instant now);

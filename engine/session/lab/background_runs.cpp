@@ -6,14 +6,15 @@
 
 namespace swimscope::session {
 
-base::Status BackgroundRuns::compare(const sim::SavedRun& run, const sim::OptionMap& options,
-                                     const sim::Timeline& timeline) {
-    auto variant = sim::withOptions(run.script, run.overrides, options);
+base::Status BackgroundRuns::startComparison(const sim::SavedRun& run,
+                                             const sim::OptionMap& options,
+                                             const sim::Timeline& timeline) {
+    auto variant = sim::parseScriptWithOptions(run.script, run.overrides, options);
     if (!variant) {
         return base::Error{variant.error()};
     }
     auto comparison = std::make_unique<sim::Comparison>(*std::move(variant), options, timeline);
-    if (!comparison->isDifferent()) {
+    if (!comparison->hasDifferences()) {
         return base::Error{base::phrase("the options are identical to those of the current run")};
     }
     m_comparison = std::move(comparison);
@@ -22,18 +23,19 @@ base::Status BackgroundRuns::compare(const sim::SavedRun& run, const sim::Option
     return {};
 }
 
-void BackgroundRuns::stopComparing() {
+void BackgroundRuns::stopComparison() {
     m_comparison = nullptr;
     m_comparisonSnapshot = nullptr;
 }
 
-void BackgroundRuns::follow(const sim::Mark& mark, const sim::Timeline& timeline) {
+void BackgroundRuns::startDisseminationRun(const sim::TimelineMark& mark,
+                                           const sim::Timeline& timeline) {
     m_dissemination = std::make_unique<sim::DisseminationRun>(timeline, mark);
     m_disseminationSnapshot = m_dissemination->snapshot();
     m_stale = true;
 }
 
-void BackgroundRuns::stopFollowing() {
+void BackgroundRuns::stopDisseminationRun() {
     m_dissemination = nullptr;
     m_disseminationSnapshot = nullptr;
 }
@@ -52,7 +54,7 @@ void BackgroundRuns::stopTrace() {
     m_traceSnapshot = nullptr;
 }
 
-void BackgroundRuns::work(const sim::Timeline& timeline, net::Loop& loop) {
+void BackgroundRuns::runTimeSlice(const sim::Timeline& timeline, net::Loop& loop) {
     m_stale = m_stale || m_busy || m_position != timeline.run().position();
     m_position = timeline.run().position();
     m_busy = false;

@@ -18,17 +18,17 @@ namespace swimscope::session {
 class BackgroundRuns {
 public:
     /// Starts a comparison run with different options. On error the state is unchanged.
-    base::Status compare(const sim::SavedRun& run, const sim::OptionMap& options,
-                         const sim::Timeline& timeline);
-    void stopComparing();
-    void follow(const sim::Mark& mark, const sim::Timeline& timeline);
-    void stopFollowing();
+    base::Status startComparison(const sim::SavedRun& run, const sim::OptionMap& options,
+                                 const sim::Timeline& timeline);
+    void stopComparison();
+    void startDisseminationRun(const sim::TimelineMark& mark, const sim::Timeline& timeline);
+    void stopDisseminationRun();
     /// Starts or updates the message trace. The host named by `window` must exist.
     void startTrace(const sim::TraceWindow& window, const sim::Timeline& timeline);
     void stopTrace();
 
     /// Advances each background run by one time slice.
-    void work(const sim::Timeline& timeline, net::Loop& loop);
+    void runTimeSlice(const sim::Timeline& timeline, net::Loop& loop);
     /// Returns true if a background run has work left.
     bool isBusy() const { return m_busy; }
     /// Returns true if the published snapshots are out of date.

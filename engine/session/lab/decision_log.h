@@ -39,24 +39,25 @@ public:
     void assign(std::vector<sim::Decision> decisions);
     /// Generates explanations for the decisions that have none yet. Returns the most recent
     /// explained decisions, oldest first.
-    std::shared_ptr<const std::vector<sim::LabDecision>> explain(const ContextLookup& findContext);
+    std::shared_ptr<const std::vector<sim::LabDecision>> explainPending(
+        const ContextLookup& findContext);
 
-    std::shared_ptr<const std::vector<sim::LabDecision>> steps() const { return m_steps; }
+    std::shared_ptr<const std::vector<sim::LabDecision>> decisions() const { return m_decisions; }
 
 private:
-    struct Store {
+    struct DecisionBuffer {
         void add(sim::Decision decision);
-        bool explain(const ContextLookup& findContext);
+        bool explainPending(const ContextLookup& findContext);
 
         std::deque<sim::Decision> unexplained;
         /// Explained decisions with their sequence numbers, in increasing order.
-        std::deque<std::pair<std::uint64_t, sim::LabDecision>> steps;
+        std::deque<std::pair<std::uint64_t, sim::LabDecision>> explained;
     };
 
-    Store m_routine;
-    Store m_rare;
+    DecisionBuffer m_routine;
+    DecisionBuffer m_rare;
     std::uint64_t m_lastNumber = 0;
-    std::shared_ptr<const std::vector<sim::LabDecision>> m_steps =
+    std::shared_ptr<const std::vector<sim::LabDecision>> m_decisions =
         std::make_shared<const std::vector<sim::LabDecision>>();
 };
 

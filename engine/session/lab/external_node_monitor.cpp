@@ -56,10 +56,10 @@ base::Status ExternalNodeMonitor::bind(const base::IpAddress& address) {
     m_address = address;
     poller::PollerOptions options;
     options.self = (*sockets)->local();
-    m_poller = std::make_unique<poller::Poller>(options, m_world.options().secrets.security(),
-                                                randomSeed());
+    m_poller = std::make_unique<poller::Poller>(
+        options, m_world.options().security.toWireSecurity(), randomSeed());
     m_driver = std::make_unique<net::Driver>(m_loop, *std::move(sockets), *m_poller,
-                                             [this](base::Instant) { drain(); });
+                                             [this](base::Instant) { drainEvents(); });
     return {};
 }
 
@@ -76,7 +76,7 @@ void ExternalNodeMonitor::close() {
 void ExternalNodeMonitor::tick() {
     fetchMemberLists();
     measureConnectivity();
-    publish();
+    publishSnapshot();
     m_loop.after(kExternalPollInterval, [weak = std::weak_ptr<ExternalNodeMonitor*>(m_alive)] {
         if (const auto alive = weak.lock()) {
             (*alive)->tick();
@@ -85,7 +85,7 @@ void ExternalNodeMonitor::tick() {
 }
 
 void ExternalNodeMonitor::submit(poller::PollerCommand command) {
-    m_poller->command(m_loop.now(), ++m_lastId, std::move(command));
+    m_poller->submitCommand(m_loop.now(), ++m_lastId, std::move(command));
     m_driver->flush();
 }
 
@@ -117,20 +117,20 @@ void ExternalNodeMonitor::measureConnectivity() {
         }
     }
     const base::Instant now = m_loop.now();
-    const bool due = present != m_measured || now - m_measuredAt > kExternalMeasureInterval;
+    const bool due = present != m_measuredNodes || now - m_measuredAt > kExternalMeasureInterval;
     if (m_address.isLoopback() || m_measuring != 0 || present.size() < 2 || !due) {
         return;
     }
     std::erase_if(m_links, [&present](const auto& link) {
         return !present.contains(link.first.first) || !present.contains(link.first.second);
     });
-    m_measured = present;
+    m_measuredNodes = present;
     m_measuredAt = now;
     m_measuring = m_lastId + 1;
     submit(poller::MeasureConnectivity{{}, std::move(present)});
 }
 
-void ExternalNodeMonitor::drain() {
+void ExternalNodeMonitor::drainEvents() {
     m_poller->takeEvents(m_events);
     for (const poller::PollerEvent& event : std::exchange(m_events, {})) {
         if (const auto* answered = std::get_if<poller::FetchSucceeded>(&event)) {
@@ -174,7 +174,7 @@ bool ExternalNodeMonitor::areOnSeparateHosts(const std::string& from, const std:
 /// Detects client isolation, where the network blocks traffic between its hosts. A measurement
 /// round starts by probing one pair per external node, so its first results are already a
 /// representative sample.
-void ExternalNodeMonitor::evaluateLinks(sim::LabExternalNodes& snapshot) const {
+void ExternalNodeMonitor::detectClientIsolation(sim::LabExternalNodes& snapshot) const {
     std::size_t pairs = 0;
     std::size_t unreachable = 0;
     for (const auto& [pair, reaches] : m_links) {
@@ -186,7 +186,7 @@ void ExternalNodeMonitor::evaluateLinks(sim::LabExternalNodes& snapshot) const {
     if (pairs == 0) {
         return;
     }
-    if (pairs < m_measured.size()) {
+    if (pairs < m_measuredNodes.size()) {
         snapshot.reachability = m_snapshot->reachability;
         snapshot.separated = m_snapshot->separated;
         return;
@@ -207,7 +207,7 @@ void ExternalNodeMonitor::evaluateLinks(sim::LabExternalNodes& snapshot) const {
     }
 }
 
-void ExternalNodeMonitor::publish() {
+void ExternalNodeMonitor::publishSnapshot() {
     sim::LabExternalNodes snapshot;
     for (const auto& [id, node] : m_pollStates) {
         if (node.view != nullptr) {
@@ -215,7 +215,7 @@ void ExternalNodeMonitor::publish() {
             addReportedStates(m_world.truth(), id, *node.view, snapshot.reportedStates);
         }
     }
-    evaluateLinks(snapshot);
+    detectClientIsolation(snapshot);
     if (snapshot.separated != m_snapshot->separated && !snapshot.reachability.empty()) {
         m_onIsolation(snapshot.separated, snapshot.reachability);
     }

@@ -42,16 +42,16 @@ private:
         poller::MemberViewRef view;
         base::Instant nextPoll{};
     };
-    using Pair = std::pair<std::string, std::string>;
+    using NodePair = std::pair<std::string, std::string>;
 
     void tick();
     void fetchMemberLists();
     void measureConnectivity();
     void submit(poller::PollerCommand command);
-    void drain();
+    void drainEvents();
     void onView(const poller::MemberViewRef& view);
-    void publish();
-    void evaluateLinks(sim::LabExternalNodes& snapshot) const;
+    void publishSnapshot();
+    void detectClientIsolation(sim::LabExternalNodes& snapshot) const;
     bool areOnSeparateHosts(const std::string& from, const std::string& to) const;
 
     net::Loop& m_loop;
@@ -62,10 +62,10 @@ private:
     std::unique_ptr<net::Driver> m_driver;
     std::map<sim::HostId, PollState> m_pollStates;
     /// For each pair of nodes, whether the first can reach the second.
-    std::map<Pair, bool> m_links;
+    std::map<NodePair, bool> m_links;
     /// `m_measured` and `m_measuredAt` are the nodes and the start time of the last connectivity
     /// measurement. The ID is that of the measurement in progress, or 0 if there is none.
-    std::set<std::string> m_measured;
+    std::set<std::string> m_measuredNodes;
     base::Instant m_measuredAt{};
     poller::PollerCommandId m_measuring = 0;
     poller::PollerCommandId m_lastId = 0;

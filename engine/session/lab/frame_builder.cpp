@@ -23,10 +23,11 @@ void forEachNode(const sim::LabWorld& world, Visitor visit) {
     }
 }
 
-VerdictCalculator makeVerdictCalculator(const sim::LabWorld& world, const sim::LabJournal& notes) {
+VerdictCalculator makeVerdictCalculator(const sim::LabWorld& world,
+                                        const sim::LabJournal& journal) {
     std::size_t running = 0;
     forEachNode(world, [&running](const swim::Node&) { ++running; });
-    return {notes.stateTally(), notes.marks(), running, world.now()};
+    return {journal.stateTally(), journal.marks(), running, world.now()};
 }
 
 const swim::Node* viewpointNode(const sim::LabWorld& world, sim::HostId viewpoint) {
@@ -94,8 +95,8 @@ void fillCombinedView(const sim::LabWorld& world, const std::vector<LabReportedS
     }
 }
 
-void fillNodes(const sim::LabWorld& world, const sim::LabJournal& notes, LabFrame& frame) {
-    VerdictCalculator verdicts = makeVerdictCalculator(world, notes);
+void fillNodes(const sim::LabWorld& world, const sim::LabJournal& journal, LabFrame& frame) {
+    VerdictCalculator verdicts = makeVerdictCalculator(world, journal);
     const swim::Node* viewed = viewpointNode(world, frame.viewpoint);
     const HostLookup findHost = [&world](std::string_view name) {
         return world.truth().find(name);
@@ -106,10 +107,10 @@ void fillNodes(const sim::LabWorld& world, const sim::LabJournal& notes, LabFram
         node.id = static_cast<sim::HostId>(i + 1);
         node.external = world.truth().host(node.id).external;
         node.truth = hostStatus(world, node.id);
-        node.stateCounts = notes.stateTally().stateCounts(node.id);
+        node.stateCounts = journal.stateTally().stateCounts(node.id);
         const swim::Node* hostNode = world.node(node.id);
         if (node.truth != HostStatus::NotStarted) {
-            node.verdict = verdicts.verdictFor(node.id, hostNode != nullptr);
+            node.verdict = verdicts.computeNodeVerdict(node.id, hostNode != nullptr);
         }
         if (node.external) {
             node.truth = inferExternalState(node);
@@ -134,11 +135,11 @@ void fillMessages(const sim::LabWorld& world, LabFrame& frame) {
     });
 }
 
-void fillMetrics(const sim::LabWorld& world, const sim::LabJournal& notes, LabFrame& frame) {
+void fillMetrics(const sim::LabWorld& world, const sim::LabJournal& journal, LabFrame& frame) {
     frame.now = world.now();
     frame.end = frame.now;
     frame.steps = world.steps();
-    frame.counts = notes.counts();
+    frame.counts = journal.counts();
     frame.traffic = world.traffic();
     frame.falseDeaths = world.statistics().falseDeaths();
     frame.suspicions = world.statistics().suspicions();
@@ -158,17 +159,17 @@ swim::Member makeReapedMember(const sim::LabWorld& world, sim::HostId id) {
 
 }  // namespace
 
-std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world, const sim::LabJournal& notes,
-                                           sim::HostId viewpoint) {
+std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world,
+                                           const sim::LabJournal& journal, sim::HostId viewpoint) {
     if (viewpoint != sim::kNoHost) {
         const swim::Node* node = viewpointNode(world, viewpoint);
         return node != nullptr ? node->members() : std::vector<swim::Member>();
     }
-    VerdictCalculator verdicts = makeVerdictCalculator(world, notes);
+    VerdictCalculator verdicts = makeVerdictCalculator(world, journal);
     // Use the time of each host's latest timeline mark as an estimate of when most nodes learned
     // its current state.
     std::vector<base::Instant> since(world.truth().size() + 1);
-    for (const sim::Mark& mark : notes.marks()) {
+    for (const sim::TimelineMark& mark : journal.marks()) {
         if (mark.host < since.size()) {
             since[mark.host] = mark.at;
         }
@@ -176,9 +177,10 @@ std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world, const sim
     std::vector<swim::Member> members;
     for (std::size_t i = 0; i < world.truth().size(); ++i) {
         const auto id = static_cast<sim::HostId>(i + 1);
-        const auto state = world.truth().host(id).generation > 0
-                               ? toSwimState(verdicts.verdictFor(id, world.node(id) != nullptr))
-                               : std::nullopt;
+        const auto state =
+            world.truth().host(id).generation > 0
+                ? toSwimState(verdicts.computeNodeVerdict(id, world.node(id) != nullptr))
+                : std::nullopt;
         if (state) {
             auto row = findMember(world, id);
             members.push_back(row ? *std::move(row) : makeReapedMember(world, id));
@@ -190,18 +192,18 @@ std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world, const sim
 }
 
 std::shared_ptr<LabFrame> LabFrameBuilder::build(const sim::LabWorld& world,
-                                                 const sim::LabJournal& notes,
+                                                 const sim::LabJournal& journal,
                                                  sim::HostId viewpoint) {
     auto frame = std::make_shared<LabFrame>();
     frame->number = ++m_number;
     frame->viewpoint = viewpoint;
-    fillMetrics(world, notes, *frame);
-    fillNodes(world, notes, *frame);
-    fillKeys(world, notes, *frame);
+    fillMetrics(world, journal, *frame);
+    fillNodes(world, journal, *frame);
+    fillKeys(world, journal, *frame);
     fillMessages(world, *frame);
     updateIdentities(world);
     updateLinks(m_links, world.network(), world.options().link, frame->nodes.size());
-    updateReportedStates(notes, frame->nodes.size());
+    updateReportedStates(journal, frame->nodes.size());
     if (viewpoint == sim::kNoHost) {
         fillCombinedView(world, *m_states, frame->nodes);
     }
@@ -216,9 +218,9 @@ std::shared_ptr<LabFrame> LabFrameBuilder::build(const sim::LabWorld& world,
     return frame;
 }
 
-void LabFrameBuilder::fillKeys(const sim::LabWorld& world, const sim::LabJournal& notes,
+void LabFrameBuilder::fillKeys(const sim::LabWorld& world, const sim::LabJournal& journal,
                                LabFrame& frame) {
-    m_keys.merge(notes.keys());
+    m_keys.merge(journal.keys());
     for (LabNode& node : frame.nodes) {
         if (const swim::Node* hostNode = world.node(node.id)) {
             node.keys = m_keys.assignNumbers(hostNode->security().keyring);
@@ -245,8 +247,8 @@ void LabFrameBuilder::updateIdentities(const sim::LabWorld& world) {
     m_identities = std::move(identities);
 }
 
-void LabFrameBuilder::updateReportedStates(const sim::LabJournal& notes, std::size_t hosts) {
-    const sim::StateTally& tally = notes.stateTally();
+void LabFrameBuilder::updateReportedStates(const sim::LabJournal& journal, std::size_t hosts) {
+    const sim::StateTally& tally = journal.stateTally();
     if (m_states == nullptr || m_stateChanges != tally.changes()) {
         const ReportedStateList list = listReportedStates(tally, hosts);
         m_states = list.states;

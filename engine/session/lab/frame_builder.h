@@ -14,7 +14,7 @@ namespace swimscope::session {
 class LabFrameBuilder {
 public:
     /// Builds a frame of the current state. The run fills in the playback fields afterward.
-    std::shared_ptr<LabFrame> build(const sim::LabWorld& world, const sim::LabJournal& notes,
+    std::shared_ptr<LabFrame> build(const sim::LabWorld& world, const sim::LabJournal& journal,
                                     sim::HostId viewpoint);
     /// Clears the cached state. Call this when the world is replaced, for example after a seek.
     void reset() {
@@ -23,9 +23,9 @@ public:
     }
 
 private:
-    void fillKeys(const sim::LabWorld& world, const sim::LabJournal& notes, LabFrame& frame);
+    void fillKeys(const sim::LabWorld& world, const sim::LabJournal& journal, LabFrame& frame);
     void updateIdentities(const sim::LabWorld& world);
-    void updateReportedStates(const sim::LabJournal& notes, std::size_t hosts);
+    void updateReportedStates(const sim::LabJournal& journal, std::size_t hosts);
 
     std::uint64_t m_number = 0;
     std::shared_ptr<const std::vector<LabIdentity>> m_identities;
@@ -41,7 +41,7 @@ private:
 
 /// Returns the member list of the viewpoint host. For kNoHost, returns all members with their
 /// combined verdicts.
-std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world, const sim::LabJournal& notes,
-                                           sim::HostId viewpoint);
+std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world,
+                                           const sim::LabJournal& journal, sim::HostId viewpoint);
 
 }  // namespace swimscope::session

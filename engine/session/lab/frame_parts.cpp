@@ -9,7 +9,7 @@ namespace swimscope::session {
 namespace {
 
 bool isUnlistedEverywhere(const diagnosis::Tally& tally) {
-    return tally.absent > 0 && tally.absent == tally.all();
+    return tally.absent > 0 && tally.absent == tally.total();
 }
 
 }  // namespace
@@ -57,20 +57,20 @@ void keepEarlierSuspicion(std::optional<sim::LabSuspicion>& labNode,
 }
 
 VerdictCalculator::VerdictCalculator(const sim::StateTally& states,
-                                     const std::vector<sim::Mark>& marks, std::size_t running,
-                                     base::Instant now)
+                                     const std::vector<sim::TimelineMark>& marks,
+                                     std::size_t running, base::Instant now)
     : m_states(states), m_marks(marks), m_running(running), m_now(now) {}
 
-diagnosis::NodeVerdict VerdictCalculator::verdictFor(sim::HostId subject, bool isRunning) {
+diagnosis::NodeVerdict VerdictCalculator::computeNodeVerdict(sim::HostId subject, bool isRunning) {
     const std::array<std::uint32_t, 4>& against = m_states.stateCounts(subject);
-    diagnosis::StateVotes votes;
+    diagnosis::VerdictInputs votes;
     diagnosis::Tally& tally = votes.tally;
     tally.suspect = against[static_cast<std::size_t>(swim::State::Suspect)];
     tally.dead = against[static_cast<std::size_t>(swim::State::Dead)];
     tally.left = against[static_cast<std::size_t>(swim::State::Left)];
     tally.absent = m_states.unlistedCount(subject);
     const std::size_t voters = m_running - (isRunning && m_running > 0 ? 1 : 0);
-    tally.alive = static_cast<std::uint32_t>(voters - std::min<std::size_t>(voters, tally.all()));
+    tally.alive = static_cast<std::uint32_t>(voters - std::min<std::size_t>(voters, tally.total()));
     votes.responds = isRunning && voters == 0;
     votes.isRecentJoin = m_states.isNewcomer(subject);
     if (isRunning && votes.isRecentJoin && isUnlistedEverywhere(tally)) {
@@ -80,27 +80,27 @@ diagnosis::NodeVerdict VerdictCalculator::verdictFor(sim::HostId subject, bool i
         votes.previous = diagnosis::Verdict::Alive;
         return diagnosis::computeVerdict(votes);
     }
-    const sim::Mark* last = lastMark(subject);
-    if (last != nullptr && last->kind == sim::MarkKind::Left) {
+    const sim::TimelineMark* last = lastMark(subject);
+    if (last != nullptr && last->kind == sim::TimelineMarkKind::Left) {
         votes.previous = diagnosis::Verdict::Left;
         votes.hasLeft = true;
     }
-    votes.contradicted = diagnosis::hasConflict(tally, /*responds=*/false) &&
-                         (last == nullptr || m_now - last->at > kLabPropagationTime);
+    votes.hasPersistentConflict = diagnosis::hasConflict(tally, /*responds=*/false) &&
+                                  (last == nullptr || m_now - last->at > kLabPropagationTime);
     return diagnosis::computeVerdict(votes);
 }
 
-const sim::Mark* VerdictCalculator::lastMark(sim::HostId host) {
-    if (m_last.empty()) {
-        m_last.resize(1);
-        for (const sim::Mark& mark : m_marks) {
-            if (mark.host >= m_last.size()) {
-                m_last.resize(mark.host + 1);
+const sim::TimelineMark* VerdictCalculator::lastMark(sim::HostId host) {
+    if (m_lastMarks.empty()) {
+        m_lastMarks.resize(1);
+        for (const sim::TimelineMark& mark : m_marks) {
+            if (mark.host >= m_lastMarks.size()) {
+                m_lastMarks.resize(mark.host + 1);
             }
-            m_last[mark.host] = &mark;
+            m_lastMarks[mark.host] = &mark;
         }
     }
-    return host < m_last.size() ? m_last[host] : nullptr;
+    return host < m_lastMarks.size() ? m_lastMarks[host] : nullptr;
 }
 
 std::optional<swim::State> toSwimState(const diagnosis::NodeVerdict& verdict) {
@@ -132,10 +132,10 @@ ReportedStateList listReportedStates(const sim::StateTally& tally, std::size_t h
     };
     for (std::size_t i = 0; i < hosts; ++i) {
         const auto observer = static_cast<sim::HostId>(i + 1);
-        for (const auto& [subject, state] : tally.statesReportedBy(observer)) {
+        for (const auto& [subject, state] : tally.reportedStates(observer)) {
             add({observer, subject, state});
         }
-        for (const sim::HostId subject : tally.unlistedBy(observer)) {
+        for (const sim::HostId subject : tally.unlistedMembers(observer)) {
             add({observer, subject, std::nullopt});
         }
     }

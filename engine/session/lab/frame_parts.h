@@ -11,7 +11,7 @@
 
 #include "engine/diagnosis/state/verdict.h"
 #include "engine/sim/frame/lab_frame.h"
-#include "engine/sim/frame/mark.h"
+#include "engine/sim/frame/timeline_mark.h"
 #include "engine/sim/tracking/state_tally.h"
 #include "engine/swim/node.h"
 
@@ -44,23 +44,23 @@ class VerdictCalculator {
 public:
     /// The arguments must outlive this object. `running` is the number of nodes that contribute a
     /// view.
-    VerdictCalculator(const sim::StateTally& states, const std::vector<sim::Mark>& marks,
+    VerdictCalculator(const sim::StateTally& states, const std::vector<sim::TimelineMark>& marks,
                       std::size_t running, base::Instant now);
 
     /// Returns the verdict for `subject`. `isRunning` is true if the subject is itself one of the
     /// running nodes.
-    diagnosis::NodeVerdict verdictFor(sim::HostId subject, bool isRunning);
+    diagnosis::NodeVerdict computeNodeVerdict(sim::HostId subject, bool isRunning);
 
 private:
     /// Returns the latest timeline mark of a host, or null if there is none.
-    const sim::Mark* lastMark(sim::HostId host);
+    const sim::TimelineMark* lastMark(sim::HostId host);
 
     const sim::StateTally& m_states;
-    const std::vector<sim::Mark>& m_marks;
+    const std::vector<sim::TimelineMark>& m_marks;
     std::size_t m_running;
     base::Instant m_now;
     /// Latest mark per host. Built on first use, which never happens in a healthy cluster.
-    std::vector<const sim::Mark*> m_last;
+    std::vector<const sim::TimelineMark*> m_lastMarks;
 };
 /// Converts a verdict to a member state. Returns nullopt if the verdict is unknown.
 std::optional<swim::State> toSwimState(const diagnosis::NodeVerdict& verdict);

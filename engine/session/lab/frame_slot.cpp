@@ -6,13 +6,13 @@
 
 namespace swimscope::session {
 
-std::shared_ptr<const sim::LabFrame> FrameSlot::get() const {
+std::shared_ptr<const sim::LabFrame> FrameSlot::latest() const {
     const std::lock_guard lock(m_mutex);
     return m_frame;
 }
 
-void FrameSlot::put(std::shared_ptr<const sim::LabFrame> frame, base::Instant buildStart,
-                    base::Instant now) {
+void FrameSlot::publish(std::shared_ptr<const sim::LabFrame> frame, base::Instant buildStart,
+                        base::Instant now) {
     m_nextDue = now + std::max(kFrameInterval, (now - buildStart) * kFrameDelayFactor);
     // Swap so that the old frame is destroyed after the lock is released.
     const std::lock_guard lock(m_mutex);

@@ -13,11 +13,11 @@ namespace swimscope::session {
 class FrameSlot {
 public:
     /// Returns the latest frame. Thread-safe.
-    std::shared_ptr<const sim::LabFrame> get() const;
+    std::shared_ptr<const sim::LabFrame> latest() const;
     /// Publishes a frame that was built between `buildStart` and `now`.
-    void put(std::shared_ptr<const sim::LabFrame> frame, base::Instant buildStart,
-             base::Instant now);
-    base::Instant nextDue() const { return m_nextDue; }
+    void publish(std::shared_ptr<const sim::LabFrame> frame, base::Instant buildStart,
+                 base::Instant now);
+    base::Instant nextFrameTime() const { return m_nextDue; }
 
 private:
     mutable std::mutex m_mutex;

@@ -13,9 +13,9 @@ void LabCommandHandler::execute(const LabCommand& command) {
     } else if (const auto* set = std::get_if<SetViewpoint>(&command)) {
         setViewpoint(set->host);
     } else if (const auto* request = std::get_if<InspectPacket>(&command)) {
-        inspect(request->serial);
+        inspectMessage(request->serial);
     } else {
-        m_run.control(m_id, command);
+        m_run.executePlaybackCommand(m_id, command);
     }
 }
 
@@ -29,24 +29,24 @@ void LabCommandHandler::execute(const SessionCommand& command) {
     } else if (std::holds_alternative<HealthCommand>(command)) {
         reportHealth();
     } else if (std::holds_alternative<LeaveCommand>(command)) {
-        applyAtViewpoint([](sim::HostId host) { return sim::LeaveGracefully{host}; });
+        applyFaultToViewpoint([](sim::HostId host) { return sim::LeaveGracefully{host}; });
     } else if (broadcast != nullptr) {
-        applyAtViewpoint([&](sim::HostId host) {
+        applyFaultToViewpoint([&](sim::HostId host) {
             return sim::BroadcastText{host, broadcast->payload, broadcast->envelope};
         });
     } else if (const auto* set = std::get_if<SetMetaCommand>(&command)) {
-        applyAtViewpoint([&](sim::HostId host) { return sim::SetMeta{host, set->meta}; });
+        applyFaultToViewpoint([&](sim::HostId host) { return sim::SetMeta{host, set->meta}; });
     } else if (send != nullptr) {
         const sim::HostId from = requireViewpoint();
         if (from != sim::kNoHost) {
-            applyAtNode(send->node, [&](sim::HostId to) {
+            applyFaultToNode(send->node, [&](sim::HostId to) {
                 return sim::SendText{from, to, send->payload, send->reliable, send->envelope};
             });
         }
     } else if (const auto* kill = std::get_if<KillNodeCommand>(&command)) {
-        applyAtNode(kill->node, [](sim::HostId host) { return sim::Kill{host}; });
+        applyFaultToNode(kill->node, [](sim::HostId host) { return sim::Kill{host}; });
     } else if (const auto* restart = std::get_if<RestartNodeCommand>(&command)) {
-        applyAtNode(restart->node, [](sim::HostId host) {
+        applyFaultToNode(restart->node, [](sim::HostId host) {
             return sim::Restart{host, /*newAddress=*/false, std::nullopt};
         });
     } else if (!m_run.supports(command)) {
@@ -69,14 +69,14 @@ void LabCommandHandler::applyAction(const sim::LabAction& action) {
 }
 
 template <typename MakeFault>
-void LabCommandHandler::applyAtViewpoint(MakeFault makeFault) {
+void LabCommandHandler::applyFaultToViewpoint(MakeFault makeFault) {
     if (const sim::HostId host = requireViewpoint(); host != sim::kNoHost) {
         applyAction(sim::Fault(makeFault(host)));
     }
 }
 
 template <typename MakeFault>
-void LabCommandHandler::applyAtNode(const std::string& name, MakeFault makeFault) {
+void LabCommandHandler::applyFaultToNode(const std::string& name, MakeFault makeFault) {
     if (const sim::HostId host = requireHost(name); host != sim::kNoHost) {
         applyAction(sim::Fault(makeFault(host)));
     }
@@ -99,7 +99,7 @@ void LabCommandHandler::setViewpoint(sim::HostId host) {
                     : base::phrase("viewpoint set to {0}", truth().host(host).name));
 }
 
-void LabCommandHandler::inspect(std::uint64_t serial) {
+void LabCommandHandler::inspectMessage(std::uint64_t serial) {
     if (serial == 0) {
         m_engine.m_inspection = nullptr;
         return reply(true, base::phrase("packet selection cleared"));
@@ -111,8 +111,8 @@ void LabCommandHandler::inspect(std::uint64_t serial) {
         if (message.serial == serial) {
             inspection->notInFlight = false;
             inspection->message = sim::toLabMessage(message);
-            inspection->parts =
-                decodeMessageParts(message.bytes, m_run.world().options().secrets.security());
+            inspection->parts = decodeMessageParts(
+                message.bytes, m_run.world().options().security.toWireSecurity());
         }
     });
     const bool missing = inspection->notInFlight;

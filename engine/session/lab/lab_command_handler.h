@@ -20,14 +20,14 @@ public:
 
 private:
     void setViewpoint(sim::HostId host);
-    void inspect(std::uint64_t serial);
+    void inspectMessage(std::uint64_t serial);
     void applyAction(const sim::LabAction& action);
     /// Applies the fault that `makeFault` creates for the viewpoint host.
     template <typename MakeFault>
-    void applyAtViewpoint(MakeFault makeFault);
+    void applyFaultToViewpoint(MakeFault makeFault);
     /// Applies the fault that `makeFault` creates for the named host.
     template <typename MakeFault>
-    void applyAtNode(const std::string& name, MakeFault makeFault);
+    void applyFaultToNode(const std::string& name, MakeFault makeFault);
     void reportMembers();
     void reportHealth();
 

@@ -12,12 +12,12 @@ namespace swimscope::session {
 
 namespace {
 
-events::PayloadLimitsByKind payloadLimitsFor(const swim::Node& node) {
+events::PayloadLimitsByKind nodePayloadLimits(const swim::Node& node) {
     return {node.payloadLimits(), node.payloadLimits()};
 }
 
 /// Returns the name of the host at `address`, or an empty string if the address is unknown.
-std::string nameAt(const sim::LabWorld& world, const base::Endpoint& address) {
+std::string hostNameForAddress(const sim::LabWorld& world, const base::Endpoint& address) {
     const sim::HostId host = world.findSender(address);
     return host == sim::kNoHost ? std::string() : world.truth().host(host).name;
 }
@@ -33,7 +33,7 @@ events::SessionEvent toAppEvent(const events::SessionEvent& event, const sim::La
     }
     apps::AppMessage message;
     message.from = received->from;
-    message.sender = nameAt(world, received->from);
+    message.sender = hostNameForAddress(world, received->from);
     message.via = received->via;
     message.bytes = received->bytes;
     message.kind = "text";
@@ -41,7 +41,7 @@ events::SessionEvent toAppEvent(const events::SessionEvent& event, const sim::La
 }
 
 events::SessionStarted makeStartedEvent(const LabSettings& given, const sim::LabWorld& world) {
-    const sim::Secrets& secrets = world.options().secrets;
+    const sim::SecurityConfig& secrets = world.options().security;
     events::SessionStarted started;
     started.name = world.truth().host(1).name;
     started.address = world.addressOf(1);
@@ -50,7 +50,7 @@ events::SessionStarted makeStartedEvent(const LabSettings& given, const sim::Lab
     started.encrypted = !secrets.keys.empty();
     // The limits are the same for all nodes. Live nodes report them once they are running.
     if (const swim::Node* node = world.node(1)) {
-        started.payloadLimits = payloadLimitsFor(*node);
+        started.payloadLimits = nodePayloadLimits(*node);
     }
     return started;
 }
@@ -75,11 +75,11 @@ base::Status LabEngine::bind() {
     auto empty = std::make_shared<LabFrame>();
     empty->identities = std::make_shared<const std::vector<LabIdentity>>();
     empty->reportedStates = std::make_shared<const std::vector<LabReportedState>>();
-    empty->marks = std::make_shared<const std::vector<sim::Mark>>();
+    empty->marks = std::make_shared<const std::vector<sim::TimelineMark>>();
     empty->branches = std::make_shared<const std::vector<LabBranch>>();
     empty->script = m_config.script;
-    empty->decisions = m_decisionLog.steps();
-    m_frames.put(std::move(empty), {}, {});
+    empty->decisions = m_decisionLog.decisions();
+    m_frames.publish(std::move(empty), {}, {});
     base::Status status = m_run->bind();
     if (status && m_run->isLive()) {
         publishFrame();
@@ -88,23 +88,23 @@ base::Status LabEngine::bind() {
 }
 
 void LabEngine::start() {
-    m_run->create();
+    m_run->createWorld();
     publishFrame();
     report(makeStartedEvent(m_config.settings, world()));
-    m_run->begin();
+    m_run->start();
     announceViewpoint({});
     tick();
-    wake();
+    scheduleAdvance();
 }
 
 void LabEngine::execute(swim::CommandId id, const SessionCommand& command) {
     LabCommandHandler(*this, id).execute(command);
-    wake();
+    scheduleAdvance();
 }
 
 void LabEngine::execute(swim::CommandId id, const LabCommand& command) {
     LabCommandHandler(*this, id).execute(command);
-    wake();
+    scheduleAdvance();
 }
 
 void LabEngine::finish(const std::function<void()>& done) {
@@ -116,7 +116,7 @@ void LabEngine::finish(const std::function<void()>& done) {
 
 events::MemberListing LabEngine::memberListing() const {
     events::MemberListing listing;
-    listing.members = viewpointMembers(world(), m_run->notes(), m_viewpoint);
+    listing.members = viewpointMembers(world(), m_run->journal(), m_viewpoint);
     return listing;
 }
 
@@ -131,7 +131,7 @@ void LabEngine::onNodeEvent(sim::HostId observer, const events::SessionEvent& ev
 }
 
 void LabEngine::emitEvent(sim::HostId observer, events::SessionEvent event) {
-    m_sink({observer, world().now(), m_run->date(), std::move(event)});
+    m_sink({observer, world().now(), m_run->wallClockTime(), std::move(event)});
 }
 
 void LabEngine::report(events::SessionEvent event) {
@@ -163,12 +163,12 @@ void LabEngine::onSeek(base::Instant undoneFrom) {
 
 void LabEngine::refresh() {
     m_dirty = true;
-    const bool changed = m_reported.stateChanges != m_run->notes().stateTally().changes() ||
+    const bool changed = m_reported.stateChanges != m_run->journal().stateTally().changes() ||
                          m_reported.hosts != world().truth().size();
     // In the all-nodes viewpoint, the member list cannot be derived from the events of a single
     // node.
     if (m_viewpoint == sim::kNoHost && changed) {
-        resync();
+        reportMemberList();
     }
     reportMetrics();
 }
@@ -194,17 +194,17 @@ void LabEngine::announceViewpoint(events::ViewpointChanged change) {
         change.address = world().addressOf(m_viewpoint);
     }
     m_reported.generation = viewpointGeneration();
-    m_decisionLog.assign(m_run->notes().decisions().forObserver(m_viewpoint));
+    m_decisionLog.assign(m_run->journal().decisions().forObserver(m_viewpoint));
     report(std::move(change));
-    resync();
+    reportMemberList();
     reportMetrics();
 }
 
-void LabEngine::resync() {
+void LabEngine::reportMemberList() {
     events::MemberListing all = memberListing();
     all.resync = true;
     report(std::move(all));
-    m_reported.stateChanges = m_run->notes().stateTally().changes();
+    m_reported.stateChanges = m_run->journal().stateTally().changes();
     m_reported.hosts = world().truth().size();
 }
 
@@ -217,7 +217,7 @@ void LabEngine::reportMetrics(swim::CommandId id) {
         metrics.members = node->countByState();
         metrics.id = id;
         metrics.encrypted = node->security().encryptionEnabled();
-        metrics.payloadLimits = payloadLimitsFor(*node);
+        metrics.payloadLimits = nodePayloadLimits(*node);
         report(metrics);
     }
 }
@@ -230,44 +230,45 @@ void LabEngine::tick() {
     schedule(kTickInterval, [](LabEngine& self) { self.tick(); });
 }
 
-void LabEngine::wake() {
-    if (!m_pumpScheduled) {
-        m_pumpScheduled = true;
-        schedule({}, [](LabEngine& self) { self.pump(); });
+void LabEngine::scheduleAdvance() {
+    if (!m_advanceScheduled) {
+        m_advanceScheduled = true;
+        schedule({}, [](LabEngine& self) { self.advance(); });
     }
 }
 
-void LabEngine::pump() {
-    m_pumpScheduled = false;
-    m_run->work();
+void LabEngine::advance() {
+    m_advanceScheduled = false;
+    m_run->runTimeSlice();
     checkViewpointRestart();
     const base::Instant now = m_loop.now();
-    if (now >= m_frames.nextDue() && (m_dirty || m_run->isChanging())) {
+    if (now >= m_frames.nextFrameTime() && (m_dirty || m_run->needsNewFrame())) {
         publishFrame();
     }
-    if (m_dirty || m_run->isChanging()) {
+    if (m_dirty || m_run->needsNewFrame()) {
         constexpr base::Duration kShortest = std::chrono::milliseconds(1);
-        m_pumpScheduled = true;
-        schedule(m_run->isBusy() ? base::Duration{}
-                                 : std::clamp(m_frames.nextDue() - now, kShortest, kFrameInterval),
-                 [](LabEngine& self) { self.pump(); });
+        m_advanceScheduled = true;
+        schedule(m_run->isBusy()
+                     ? base::Duration{}
+                     : std::clamp(m_frames.nextFrameTime() - now, kShortest, kFrameInterval),
+                 [](LabEngine& self) { self.advance(); });
     }
 }
 
 void LabEngine::publishFrame() {
     const base::Instant begin = m_loop.now();
-    auto frame = m_frameBuilder.build(world(), m_run->notes(), m_viewpoint);
+    auto frame = m_frameBuilder.build(world(), m_run->journal(), m_viewpoint);
     frame->live = m_run->isLive();
     frame->script = m_config.script;
     frame->inspection = m_inspection;
-    frame->decisions = m_decisionLog.explain([this](sim::HostId host) {
+    frame->decisions = m_decisionLog.explainPending([this](sim::HostId host) {
         return LabDecisionLog::NodeContext{
             world().truth().host(host).name, &world().options().optionsFor(host),
-            [this](const base::Endpoint& address) { return nameAt(world(), address); },
+            [this](const base::Endpoint& address) { return hostNameForAddress(world(), address); },
             world().truth().host(host).nodeName};
     });
     m_run->fillFrame(*frame);
-    m_frames.put(std::move(frame), begin, m_loop.now());
+    m_frames.publish(std::move(frame), begin, m_loop.now());
     m_dirty = false;
 }
 

@@ -35,14 +35,16 @@ public:
     /// Stops the lab immediately and calls `done`. Live nodes do not leave gracefully.
     void finish(const std::function<void()>& done);
     events::MemberListing memberListing() const;
-    void countDropped(std::function<std::uint64_t()> dropped) { m_dropped = std::move(dropped); }
+    void setDroppedEventCounter(std::function<std::uint64_t()> dropped) {
+        m_dropped = std::move(dropped);
+    }
     /// Returns the latest frame. Thread-safe.
-    std::shared_ptr<const LabFrame> frame() const { return m_frames.get(); }
+    std::shared_ptr<const LabFrame> frame() const { return m_frames.latest(); }
 
 private:
     friend class LabCommandHandler;
     /// State at the time of the last report, used to detect changes.
-    struct LastReported {
+    struct LastReportedState {
         /// Process generation of the viewpoint host. It increases each time the host's node is
         /// started.
         std::uint32_t generation = 0;
@@ -67,13 +69,13 @@ private:
     void checkViewpointRestart();
     /// Reports a viewpoint change, followed by the full member list and the metrics.
     void announceViewpoint(events::ViewpointChanged change);
-    void resync();
+    void reportMemberList();
     void reportMetrics(swim::CommandId id = 0);
     void tick();
     void emitEvent(sim::HostId observer, events::SessionEvent event);
 
-    void wake();
-    void pump();
+    void scheduleAdvance();
+    void advance();
     void publishFrame();
     void schedule(base::Duration delay, std::function<void(LabEngine&)> work);
 
@@ -86,8 +88,8 @@ private:
     LabDecisionLog m_decisionLog;
     sim::HostId m_viewpoint = 1;
     std::shared_ptr<const LabInspection> m_inspection;
-    LastReported m_reported;
-    bool m_pumpScheduled = false;
+    LastReportedState m_reported;
+    bool m_advanceScheduled = false;
     /// Set when the state has changed and a new frame is needed.
     bool m_dirty = true;
     FrameSlot m_frames;

@@ -41,20 +41,20 @@ public:
     /// Binds the sockets of a live lab. Call this before the engine thread starts.
     virtual base::Status bind() = 0;
     /// Creates the world. This can be slow for a large cluster.
-    virtual void create() = 0;
-    virtual void begin() = 0;
+    virtual void createWorld() = 0;
+    virtual void start() = 0;
     virtual void close() = 0;
 
     /// Returns the world. Valid after create(); a seek replaces the world.
     virtual const sim::LabWorld& world() const = 0;
-    virtual const sim::LabJournal& notes() const = 0;
+    virtual const sim::LabJournal& journal() const = 0;
     /// Returns the world's current time as a wall-clock time.
-    virtual std::chrono::system_clock::time_point date() const = 0;
+    virtual std::chrono::system_clock::time_point wallClockTime() const = 0;
 
     /// Applies a lab action. On error the world is unchanged.
     virtual base::Status applyAction(const sim::LabAction& action) = 0;
     /// Executes a playback command, such as pause, step or seek, and reports its result.
-    virtual void control(swim::CommandId id, const LabCommand& command) = 0;
+    virtual void executePlaybackCommand(swim::CommandId id, const LabCommand& command) = 0;
     /// Returns true if sendToNode() supports the command. Commands that map to lab actions are
     /// handled separately.
     virtual bool supports(const SessionCommand& command) const = 0;
@@ -63,11 +63,11 @@ public:
                             const SessionCommand& command) = 0;
 
     /// Advances the run by one time slice.
-    virtual void work() = 0;
+    virtual void runTimeSlice() = 0;
     /// Returns true if time is advancing, false if the run is paused.
     virtual bool isRunning() const = 0;
     /// Returns true if the next frame will differ from the last one.
-    virtual bool isChanging() const = 0;
+    virtual bool needsNewFrame() const = 0;
     /// Returns true if there is work that should not wait for the next frame.
     virtual bool isBusy() const = 0;
     /// Adds the run's own state to `frame`: playback state, timeline marks, branches and background

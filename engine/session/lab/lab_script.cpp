@@ -68,7 +68,7 @@ std::string makeLabScript(const LabSettings& settings) {
 namespace {
 
 /// Rejects settings that a live lab does not support. Runs before the script is parsed.
-base::Status checkLive(const LabSettings& settings) {
+base::Status validateLiveLabSettings(const LabSettings& settings) {
     if (!settings.savedRun.empty()) {
         return base::Error{
             base::phrase("a saved run can be replayed only in a simulation, not in a live lab")};
@@ -87,7 +87,7 @@ base::Status checkLive(const LabSettings& settings) {
     return {};
 }
 
-base::Status checkLive(const sim::Script& script) {
+base::Status validateLiveLabSettings(const sim::Script& script) {
     if (!script.entries.empty() || !script.finalAssertions.empty()) {
         return base::Error{
             base::phrase("a live lab script can contain only setup statements; timed statements "
@@ -113,7 +113,7 @@ void removeDefaultLatency(sim::Script& script) {
 base::Result<LabConfig> parseLabConfig(LabSettings settings) {
     LabConfig checked;
     if (settings.live) {
-        if (auto status = checkLive(settings); !status) {
+        if (auto status = validateLiveLabSettings(settings); !status) {
             return base::Error{status.error()};
         }
         if (settings.script.empty() && !settings.nodes) {
@@ -138,7 +138,7 @@ base::Result<LabConfig> parseLabConfig(LabSettings settings) {
         return base::Error{base::phrase("a lab supports at most {0} nodes", kMaxLabNodes)};
     }
     if (settings.live) {
-        if (auto status = checkLive(**script); !status) {
+        if (auto status = validateLiveLabSettings(**script); !status) {
             return base::Error{status.error()};
         }
         auto real = std::make_shared<sim::Script>(**script);

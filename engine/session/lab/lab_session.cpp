@@ -12,7 +12,9 @@ class LabSession final : public EngineSession<LabEngine, LabConfig, Lab> {
 public:
     using EngineSession::EngineSession;
 
-    swim::CommandId control(LabCommand command) override { return post(std::move(command)); }
+    swim::CommandId submitLabCommand(LabCommand command) override {
+        return post(std::move(command));
+    }
     std::shared_ptr<const LabFrame> frame() const override { return engine().frame(); }
 };
 

@@ -33,14 +33,14 @@ LiveCluster::LiveCluster(net::Loop& loop, LiveClusterOptions options, EventHandl
       m_onEvent(std::move(handler)),
       m_network(m_options.cluster.link, randomSeed(),
                 {[this](sim::MessageKind kind, bool lost) {
-                     m_notes.countSent(kind);
+                     m_journal.countSent(kind);
                      if (lost) {
-                         m_notes.countLost(kind);
+                         m_journal.countLost(kind);
                      }
                  },
                  [this](const base::Endpoint& from) {
                      return std::any_of(m_peers.begin(), m_peers.end(), [&](const Peer& peer) {
-                         return peer.host != nullptr && peer.host->hasDialedFrom(from);
+                         return peer.host != nullptr && peer.host->hasOutboundConnection(from);
                      });
                  }}),
       m_nextPort(m_options.address.isLoopback() ? kLivePort : kDefaultPort) {
@@ -80,7 +80,7 @@ void LiveCluster::start() {
         const auto id = static_cast<sim::HostId>(i + 1);
         boot(id);
         if (id > 1) {
-            command(id, swim::Join{{addressOf(1).toString()}}, sim::kInternalJoinId);
+            sendCommand(id, swim::Join{{addressOf(1).toString()}}, sim::kInternalJoinId);
         }
     }
 }
@@ -95,7 +95,7 @@ void LiveCluster::close() {
 }
 
 const swim::Node* LiveCluster::node(sim::HostId id) const {
-    const LiveHost* host = ownHost(id);
+    const LiveHost* host = findLabHost(id);
     return host != nullptr && host->isRunning() ? &host->node() : nullptr;
 }
 
@@ -105,16 +105,16 @@ const base::Endpoint& LiveCluster::addressOf(sim::HostId id) const {
 }
 
 bool LiveCluster::isDelayed(sim::HostId id) const {
-    const LiveHost* host = ownHost(id);
+    const LiveHost* host = findLabHost(id);
     return host != nullptr && (host->isSlow() || host->isBlocked());
 }
 
 std::uint64_t LiveCluster::datagramsLost(sim::HostId id) const {
-    return ownHost(id) != nullptr ? ownHost(id)->datagramsLost() : 0;
+    return findLabHost(id) != nullptr ? findLabHost(id)->datagramsLost() : 0;
 }
 
 void LiveCluster::forEachMessage(const std::function<void(const sim::MessageView&)>& visit) const {
-    for (const LiveMessage& flight : m_network.inFlight(m_loop.now())) {
+    for (const LiveMessage& flight : m_network.messagesInFlight(m_loop.now())) {
         visit({flight.serial, flight.kind, flight.from, flight.to, flight.sent, flight.arrival,
                flight.size, flight.bytes});
     }
@@ -139,10 +139,10 @@ void LiveCluster::onSwimEvent(sim::HostId id, base::Instant now, const swim::Eve
     const auto* died = std::get_if<swim::Died>(&event);
     const sim::HostId dead = died == nullptr ? sim::kNoHost : m_truth.find(died->member.name());
     // The actual state of an external node is unknown, so its death is left out of the statistics.
-    if (dead == sim::kNoHost || ownHost(dead) != nullptr) {
+    if (dead == sim::kNoHost || findLabHost(dead) != nullptr) {
         m_statistics.handleEvent(m_truth, id, now, event);
     }
-    m_notes.handleEvent(id, event);
+    m_journal.handleEvent(id, event);
 }
 
 /// Registers a member that is not a lab node as an external node, and tracks its address.
@@ -156,7 +156,7 @@ void LiveCluster::trackMember(const swim::Member& member) {
         m_truth.host(id).markStarted();
         m_truth.host(id).external = true;
         m_peers.push_back({nullptr, {}});
-        m_notes.handleHostStarted(id);
+        m_journal.handleHostStarted(id);
     }
     Peer& peer = m_peers[sim::indexOf(id)];
     if (peer.host == nullptr && peer.address != member.identity->address()) {
@@ -166,7 +166,7 @@ void LiveCluster::trackMember(const swim::Member& member) {
 }
 
 void LiveCluster::onInternalResult(sim::HostId id, const swim::CommandResult& result) {
-    const std::uint32_t generation = ownHost(id)->generation();
+    const std::uint32_t generation = findLabHost(id)->generation();
     if (result.id == sim::kInternalLeaveId && result.final) {
         const base::Instant deadline = m_loop.now() + kExitDrain;
         schedule(kExitPoll,
@@ -179,7 +179,7 @@ void LiveCluster::onInternalResult(sim::HostId id, const swim::CommandResult& re
         return onInitialJoin();
     }
     schedule(sim::kJoinRetry, [this, id, generation] {
-        const LiveHost& joiner = *ownHost(id);
+        const LiveHost& joiner = *findLabHost(id);
         if (joiner.isRunning() && joiner.generation() == generation && !joiner.isLeaving() &&
             !joiner.isPaused()) {
             joinAnyPeer(id);
@@ -196,19 +196,19 @@ void LiveCluster::onInitialJoin() {
     }
     for (std::size_t i = 1; i < m_peers.size(); ++i) {
         const auto id = static_cast<sim::HostId>(i + 1);
-        if (const LiveHost* host = ownHost(id); host != nullptr && host->isRunning()) {
-            command(id, swim::Join{{addressOf(1).toString()}}, sim::kInternalCommandId);
+        if (const LiveHost* host = findLabHost(id); host != nullptr && host->isRunning()) {
+            sendCommand(id, swim::Join{{addressOf(1).toString()}}, sim::kInternalCommandId);
         }
     }
 }
 
 /// Stops the process once its leave messages have been sent, or at the deadline.
 void LiveCluster::stopAfterLeave(sim::HostId id, std::uint32_t generation, base::Instant deadline) {
-    const LiveHost& host = *ownHost(id);
+    const LiveHost& host = *findLabHost(id);
     if (!host.isRunning() || host.generation() != generation) {
         return;
     }
-    if (host.isIdle() || m_loop.now() >= deadline) {
+    if (host.isFlushed() || m_loop.now() >= deadline) {
         return terminate(id);
     }
     schedule(kExitPoll,

@@ -60,7 +60,7 @@ public:
     const swim::Node* node(sim::HostId id) const override;
     const base::Endpoint& addressOf(sim::HostId id) const override;
     sim::HostId findSender(const base::Endpoint& from) const override {
-        return m_network.hostAt(from);
+        return m_network.findHostByAddress(from);
     }
     bool isDelayed(sim::HostId id) const override;
     std::uint64_t datagramsLost(sim::HostId id) const override;
@@ -69,16 +69,18 @@ public:
     void forEachMessage(const std::function<void(const sim::MessageView&)>& visit) const override;
     const sim::Statistics& statistics() const override { return m_statistics; }
 
-    const sim::LabJournal& notes() const { return m_notes; }
+    const sim::LabJournal& journal() const { return m_journal; }
     /// Returns the host of a lab node, or null for an external node.
-    LiveHost* ownHost(sim::HostId id) { return m_peers[sim::indexOf(id)].host.get(); }
-    const LiveHost* ownHost(sim::HostId id) const { return m_peers[sim::indexOf(id)].host.get(); }
+    LiveHost* findLabHost(sim::HostId id) { return m_peers[sim::indexOf(id)].host.get(); }
+    const LiveHost* findLabHost(sim::HostId id) const {
+        return m_peers[sim::indexOf(id)].host.get();
+    }
 
     /// Applies a lab action. On error the cluster is unchanged.
     base::Status applyAction(const sim::LabAction& action) { return m_faults.applyAction(action); }
     /// Sends a command to a running lab node. Results carry `id`, which must be below the
     /// simulator's range of internal command IDs.
-    void command(sim::HostId host, swim::Command command, swim::CommandId id) override;
+    void sendCommand(sim::HostId host, swim::Command command, swim::CommandId id) override;
 
 private:
     struct Peer {
@@ -99,7 +101,7 @@ private:
 
     // `HostControl` interface, implemented in live_lab_control.cpp.
     base::Status checkSupported(const sim::Fault& fault) const override;
-    void onFaultApplied(const sim::Fault& fault) override { m_notes.handleFault(fault); }
+    void onFaultApplied(const sim::Fault& fault) override { m_journal.handleFault(fault); }
     base::Result<sim::HostId> addHost(const std::string& name,
                                       const std::string& nodeName) override;
     base::Status prepareRestart(const sim::Restart& restart) override;
@@ -124,7 +126,7 @@ private:
     EventHandler m_onEvent;
     LiveNetwork m_network;
     sim::GroundTruth m_truth;
-    sim::LabJournal m_notes{*this};
+    sim::LabJournal m_journal{*this};
     sim::Statistics m_statistics;
     std::vector<Peer> m_peers;
     std::uint16_t m_nextPort;

@@ -36,7 +36,7 @@ base::Result<sim::HostId> LiveCluster::addHost(const std::string& name, const st
     plan.name = name.empty() ? m_options.name(id) : name;
     plan.tags = m_options.tags ? m_options.tags(id) : apps::Tags();
     plan.options = m_options.cluster.optionsFor(id);
-    plan.secrets = m_options.cluster.secrets;
+    plan.secrets = m_options.cluster.security;
     plan.app = m_options.app;
     m_truth.add(plan.name);
     m_peers.push_back(
@@ -45,14 +45,14 @@ base::Result<sim::HostId> LiveCluster::addHost(const std::string& name, const st
                                         onEvent(id, now, std::move(event));
                                     }),
          {}});
-    if (auto status = bindFreePort(*ownHost(id)); !status) {
+    if (auto status = bindFreePort(*findLabHost(id)); !status) {
         return base::Error{status.error()};
     }
     return id;
 }
 
 base::Status LiveCluster::prepareRestart(const sim::Restart& restart) {
-    LiveHost& host = *ownHost(restart.host);
+    LiveHost& host = *findLabHost(restart.host);
     base::Status bound = restart.newAddress ? bindFreePort(host) : host.bind(host.address());
     if (bound && restart.meta) {
         host.setMeta(*restart.meta);
@@ -62,11 +62,11 @@ base::Status LiveCluster::prepareRestart(const sim::Restart& restart) {
 
 void LiveCluster::boot(sim::HostId id) {
     m_truth.host(id).markStarted();
-    ownHost(id)->start();
+    findLabHost(id)->start();
 }
 
 void LiveCluster::terminate(sim::HostId id) {
-    ownHost(id)->kill();
+    findLabHost(id)->kill();
     m_truth.host(id).markStopped(m_loop.now());
 }
 
@@ -88,64 +88,64 @@ void LiveCluster::joinAnyPeer(sim::HostId id) {
         join.seeds = std::move(outside);
     }
     if (!join.seeds.empty()) {
-        const std::size_t seedIndex = m_network.random().below(join.seeds.size());
-        command(id, swim::Join{{join.seeds[seedIndex]}}, sim::kInternalJoinId);
+        const std::size_t seedIndex = m_network.random().nextBelow(join.seeds.size());
+        sendCommand(id, swim::Join{{join.seeds[seedIndex]}}, sim::kInternalJoinId);
     }
 }
 
-void LiveCluster::command(sim::HostId host, swim::Command command, swim::CommandId id) {
-    ownHost(host)->command(id, std::move(command));
+void LiveCluster::sendCommand(sim::HostId host, swim::Command command, swim::CommandId id) {
+    findLabHost(host)->submitCommand(id, std::move(command));
 }
 
 void LiveCluster::setPaused(sim::HostId id, bool paused) {
-    if (ownHost(id)->isPaused() != paused) {
+    if (findLabHost(id)->isPaused() != paused) {
         m_truth.host(id).paused = paused;
-        ownHost(id)->setPaused(paused);
+        findLabHost(id)->setPaused(paused);
     }
 }
 
 void LiveCluster::setInputDelay(sim::HostId id, const sim::Latency& delay) {
-    ownHost(id)->setProcessingDelay(delay);
+    findLabHost(id)->setProcessingDelay(delay);
 }
 
 void LiveCluster::setBlocked(sim::HostId id, bool blocked) {
-    ownHost(id)->setBlocked(blocked);
+    findLabHost(id)->setBlocked(blocked);
 }
 
 void LiveCluster::setLeaving(sim::HostId id) {
     m_truth.host(id).leaving = true;
-    ownHost(id)->setLeaving();
+    findLabHost(id)->setLeaving();
 }
 
 void LiveCluster::heal(sim::HostId id) {
     setInputDelay(id, {});
-    if (ownHost(id)->isRunning()) {
+    if (findLabHost(id)->isRunning()) {
         setBlocked(id, false);
         setPaused(id, false);
     }
 }
 
 base::Status LiveCluster::setMeta(sim::HostId id, const base::Bytes& meta) {
-    base::Status status = ownHost(id)->appNode().protocol().setMeta(meta);
+    base::Status status = findLabHost(id)->appNode().protocol().setMeta(meta);
     if (status) {
-        ownHost(id)->setMeta(meta);
+        findLabHost(id)->setMeta(meta);
     }
     return status;
 }
 
 base::Result<base::Bytes> LiveCluster::encodeMessage(const sim::SendText& send) {
     using apps::Application;
-    const Application recipient = m_options.app != "serf"       ? Application::Unknown
-                                  : ownHost(send.to) != nullptr ? Application::SwimscopeOnSerf
-                                                                : Application::Serf;
+    const Application recipient = m_options.app != "serf"           ? Application::Unknown
+                                  : findLabHost(send.to) != nullptr ? Application::SwimscopeOnSerf
+                                                                    : Application::Serf;
     if (auto status = apps::checkMessage(recipient, send.bytes, send.envelope); !status) {
         return base::Error{status.error()};
     }
     if (!send.envelope) {
         return send.bytes;
     }
-    return ownHost(send.host)->appNode().protocol().wrap(send.bytes, "text/plain",
-                                                         std::chrono::system_clock::now());
+    return findLabHost(send.host)->appNode().protocol().wrapMessage(
+        send.bytes, "text/plain", std::chrono::system_clock::now());
 }
 
 base::Result<swim::Broadcast> LiveCluster::encodeBroadcast(const sim::BroadcastText& broadcast) {
@@ -159,7 +159,7 @@ base::Result<swim::Broadcast> LiveCluster::encodeBroadcast(const sim::BroadcastT
     if (!broadcast.envelope) {
         return swim::Broadcast{broadcast.bytes};
     }
-    apps::AppProtocol& sender = ownHost(broadcast.host)->appNode().protocol();
+    apps::AppProtocol& sender = findLabHost(broadcast.host)->appNode().protocol();
     return sender.wrapBroadcast(broadcast.bytes, "text/plain", std::chrono::system_clock::now());
 }
 
@@ -167,10 +167,10 @@ base::Status LiveCluster::dropMessage(std::uint64_t serial) {
     for (const Peer& peer : m_peers) {
         if (peer.host != nullptr && peer.host->dropMessage(serial)) {
             if (const LiveMessage* flight = m_network.findMessage(serial)) {
-                m_notes.countLost(flight->kind);
+                m_journal.countLost(flight->kind);
             }
             m_network.removeMessage(serial);
-            m_notes.markPacketAction();
+            m_journal.markPacketAction();
             return {};
         }
     }
@@ -183,7 +183,7 @@ base::Status LiveCluster::delayMessage(std::uint64_t serial, base::Duration by) 
             if (LiveMessage* flight = m_network.findMessage(serial)) {
                 flight->arrival += by;
             }
-            m_notes.markPacketAction();
+            m_journal.markPacketAction();
             return {};
         }
     }

@@ -9,12 +9,12 @@ namespace swimscope::session {
 struct LiveHost::Process {
     Process(LiveHost& host, swim::Options options, apps::AppOptions appOptions,
             std::unique_ptr<net::Sockets> sockets)
-        : appNode(std::move(options), host.m_config.secrets.security(),
+        : appNode(std::move(options), host.m_config.secrets.toWireSecurity(),
                   apps::makeAppProtocol(host.m_config.app, std::move(appOptions)), randomSeed()),
           gate(host.m_network.makeGate(host.m_id, host.m_processingDelay)),
           gated(appNode, *gate),
           driver(host.m_loop, std::move(sockets), gated,
-                 [&host](base::Instant now) { host.drain(now); }) {}
+                 [&host](base::Instant now) { host.drainEvents(now); }) {}
 
     apps::AppNode appNode;
     std::unique_ptr<net::TrafficGate> gate;
@@ -23,7 +23,7 @@ struct LiveHost::Process {
 };
 
 LiveHost::LiveHost(net::Loop& loop, LiveNetwork& network, sim::HostId id, LiveHostConfig config,
-                   OnEvent onEvent)
+                   EventHandler onEvent)
     : m_loop(loop),
       m_network(network),
       m_id(id),
@@ -64,7 +64,7 @@ void LiveHost::start() {
     m_process = std::make_unique<Process>(*this, std::move(options), std::move(appOptions),
                                           std::move(m_sockets));
     m_process->appNode.start(m_loop.now());
-    m_process->gated.setNow(m_loop.now());
+    m_process->gated.setCurrentTime(m_loop.now());
     m_process->driver.start();
 }
 
@@ -82,9 +82,9 @@ apps::AppNode& LiveHost::appNode() {
     return m_process->appNode;
 }
 
-void LiveHost::command(swim::CommandId id, swim::Command command) {
-    m_process->gated.setNow(m_loop.now());
-    m_process->appNode.command(m_loop.now(), id, std::move(command));
+void LiveHost::submitCommand(swim::CommandId id, swim::Command command) {
+    m_process->gated.setCurrentTime(m_loop.now());
+    m_process->appNode.submitCommand(m_loop.now(), id, std::move(command));
     flush();
 }
 
@@ -135,11 +135,11 @@ bool LiveHost::delayMessage(std::uint64_t serial, base::Duration by) {
     return found;
 }
 
-bool LiveHost::hasDialedFrom(const base::Endpoint& from) const {
-    return m_process != nullptr && m_process->driver.hasOutboundFrom(from);
+bool LiveHost::hasOutboundConnection(const base::Endpoint& from) const {
+    return m_process != nullptr && m_process->driver.hasOutboundStream(from);
 }
 
-bool LiveHost::isIdle() const {
+bool LiveHost::isFlushed() const {
     return m_process == nullptr || m_process->driver.isIdle();
 }
 
@@ -150,11 +150,11 @@ std::uint64_t LiveHost::datagramsLost() const {
 }
 
 void LiveHost::flush() {
-    m_process->gated.setNow(m_loop.now());
+    m_process->gated.setCurrentTime(m_loop.now());
     m_process->driver.flush();
 }
 
-void LiveHost::drain(base::Instant now) {
+void LiveHost::drainEvents(base::Instant now) {
     m_process->appNode.takeEvents(m_events);
     for (apps::AppNode::AnyEvent& event : m_events) {
         m_onEvent(now, std::move(event));

@@ -23,7 +23,7 @@ struct LiveHostConfig {
     std::string name;
     /// The name, advertise address and bind port are overwritten at startup.
     swim::Options options;
-    sim::Secrets secrets;
+    sim::SecurityConfig secrets;
     /// Application protocol, "plain" or "serf".
     std::string app = "plain";
     base::Bytes meta;
@@ -35,10 +35,10 @@ struct LiveHostConfig {
 /// as one class because every process fault acts on the same node and sockets.
 class LiveHost {
 public:
-    using OnEvent = std::function<void(base::Instant now, apps::AppNode::AnyEvent event)>;
+    using EventHandler = std::function<void(base::Instant now, apps::AppNode::AnyEvent event)>;
 
     LiveHost(net::Loop& loop, LiveNetwork& network, sim::HostId id, LiveHostConfig config,
-             OnEvent onEvent);
+             EventHandler onEvent);
     ~LiveHost();
 
     sim::HostId id() const { return m_id; }
@@ -61,7 +61,7 @@ public:
     /// Returns the node. Valid only while the host is running.
     const swim::Node& node() const;
     apps::AppNode& appNode();
-    void command(swim::CommandId id, swim::Command command);
+    void submitCommand(swim::CommandId id, swim::Command command);
     /// Makes the node pick up messages that were queued in its application protocol.
     void wake();
     void setMeta(base::Bytes meta) { m_config.meta = std::move(meta); }
@@ -78,9 +78,9 @@ public:
 
     bool dropMessage(std::uint64_t serial);
     bool delayMessage(std::uint64_t serial, base::Duration by);
-    bool hasDialedFrom(const base::Endpoint& from) const;
+    bool hasOutboundConnection(const base::Endpoint& from) const;
     /// Returns true if all pending TCP data has been sent.
-    bool isIdle() const;
+    bool isFlushed() const;
     /// Returns the number of UDP packets dropped because a kernel buffer or an internal queue was
     /// full.
     std::uint64_t datagramsLost() const;
@@ -88,14 +88,14 @@ public:
 private:
     struct Process;
 
-    void drain(base::Instant now);
+    void drainEvents(base::Instant now);
     void flush();
 
     net::Loop& m_loop;
     LiveNetwork& m_network;
     sim::HostId m_id;
     LiveHostConfig m_config;
-    OnEvent m_onEvent;
+    EventHandler m_onEvent;
     base::Endpoint m_address;
     std::unique_ptr<net::Sockets> m_sockets;
     std::unique_ptr<net::PortHolder> m_portHolder;

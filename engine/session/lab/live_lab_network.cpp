@@ -17,31 +17,31 @@ namespace {
 /// kAnyExternalParty is an external node that could not be identified.
 /// kSharedAddressFlag is combined with a host ID. It stands for any external node that has the IP
 /// address of that host.
-constexpr net::StreamPeerId kLabNodeParty = UINT32_MAX;
-constexpr net::StreamPeerId kAnyExternalParty = UINT32_MAX - 1;
+constexpr net::StreamPeerId kLabNodePeer = UINT32_MAX;
+constexpr net::StreamPeerId kAnyExternalPeer = UINT32_MAX - 1;
 constexpr net::StreamPeerId kSharedAddressFlag = 1u << 31;
 
-bool isHost(net::StreamPeerId party) {
-    return party != sim::kNoHost && party < kSharedAddressFlag;
+bool isHostId(net::StreamPeerId peerId) {
+    return peerId != sim::kNoHost && peerId < kSharedAddressFlag;
 }
 
 }  // namespace
 
 /// Traffic gate of one node. It delegates to LiveNetwork with the node's host ID.
-class LiveGate final : public net::TrafficGate {
+class LiveTrafficGate final : public net::TrafficGate {
 public:
-    LiveGate(LiveNetwork& network, sim::HostId self, const sim::Latency& processingDelay)
+    LiveTrafficGate(LiveNetwork& network, sim::HostId self, const sim::Latency& processingDelay)
         : m_network(network), m_self(self), m_processingDelay(processingDelay) {}
 
     net::PacketDecision filterOutgoing(base::Instant now, const base::Endpoint& to,
                                        base::BytesView bytes) override {
-        const sim::HostId receiver = m_network.hostAt(to);
+        const sim::HostId receiver = m_network.findHostByAddress(to);
         return receiver == sim::kNoHost ? m_network.routeUnknownPacket(m_self, to.ip, bytes)
                                         : m_network.routePacket(now, m_self, receiver, bytes);
     }
     net::PacketDecision filterIncoming(base::Instant now, const base::Endpoint& from,
                                        base::BytesView bytes) override {
-        const sim::HostId sender = m_network.hostAt(from);
+        const sim::HostId sender = m_network.findHostByAddress(from);
         if (sender == sim::kNoHost) {
             return m_network.routeUnknownPacket(m_self, from.ip, bytes);
         }
@@ -53,13 +53,13 @@ public:
     net::StreamPeerId identifyPeer(const base::Endpoint& peer, bool dialed) override {
         return m_network.identifyPeer(peer, dialed);
     }
-    std::optional<base::Duration> segmentDelay(base::Instant now, net::StreamPeerId party,
+    std::optional<base::Duration> segmentDelay(base::Instant now, net::StreamPeerId peerId,
                                                bool leaving, std::size_t bytes) override {
-        if (!m_network.isReachable(m_self, party)) {
+        if (!m_network.isReachable(m_self, peerId)) {
             return std::nullopt;
         }
-        return m_network.routeSegment(now, m_self, isHost(party) ? party : sim::kNoHost, leaving,
-                                      bytes);
+        return m_network.routeSegment(now, m_self, isHostId(peerId) ? peerId : sim::kNoHost,
+                                      leaving, bytes);
     }
     base::Duration inputDelay() override { return m_processingDelay.draw(m_network.m_random); }
 
@@ -74,7 +74,7 @@ LiveNetwork::LiveNetwork(sim::Link defaultLink, std::uint64_t seed, Listener lis
 
 void LiveNetwork::attach(sim::HostId host, const base::Endpoint& address, bool external) {
     const auto former = m_addresses.find(host);
-    if (former != m_addresses.end() && m_network.at(former->second) == host) {
+    if (former != m_addresses.end() && m_network.hostAt(former->second) == host) {
         m_network.detach(former->second);
     }
     m_addresses[host] = address;
@@ -86,8 +86,8 @@ void LiveNetwork::attach(sim::HostId host, const base::Endpoint& address, bool e
     }
 }
 
-sim::HostId LiveNetwork::hostAt(const base::Endpoint& address) const {
-    if (const sim::HostId host = m_network.at(address); host != sim::kNoHost) {
+sim::HostId LiveNetwork::findHostByAddress(const base::Endpoint& address) const {
+    if (const sim::HostId host = m_network.hostAt(address); host != sim::kNoHost) {
         return host;
     }
     sim::HostId found = sim::kNoHost;
@@ -140,7 +140,7 @@ net::PacketDecision LiveNetwork::routeUnknownPacket(sim::HostId self, const base
                                                     base::BytesView bytes) {
     ++m_traffic.datagrams;
     m_traffic.datagramBytes += bytes.size();
-    const bool lost = !isReachable(self, identifyCaller(peerIp));
+    const bool lost = !isReachable(self, identifyInboundPeer(peerIp));
     m_traffic.datagramsLost += lost ? 1 : 0;
     m_listener.sent(sim::classifyPacket(bytes), lost);
     return {lost, {}, {}, 0};
@@ -149,30 +149,30 @@ net::PacketDecision LiveNetwork::routeUnknownPacket(sim::HostId self, const base
 net::StreamPeerId LiveNetwork::identifyPeer(const base::Endpoint& peer, bool dialed) {
     if (dialed) {
         ++m_traffic.streams;
-        return hostAt(peer);
+        return findHostByAddress(peer);
     }
     if (m_listener.isDialedByLabNode(peer)) {
-        return kLabNodeParty;
+        return kLabNodePeer;
     }
     ++m_traffic.streams;
-    return identifyCaller(peer.ip);
+    return identifyInboundPeer(peer.ip);
 }
 
 /// Identifies the source of an inbound connection by its IP address alone, because the source port
 /// is ephemeral. In a loopback lab, a program may listen on one loopback address and connect from
 /// another.
-net::StreamPeerId LiveNetwork::identifyCaller(const base::IpAddress& ip) const {
-    const std::vector<sim::HostId> hosts = externalHostsAt(ip);
+net::StreamPeerId LiveNetwork::identifyInboundPeer(const base::IpAddress& ip) const {
+    const std::vector<sim::HostId> hosts = findExternalHosts(ip);
     if (!hosts.empty()) {
         return hosts.size() == 1 ? hosts.front() : kSharedAddressFlag | hosts.front();
     }
     if (m_openToNetwork || m_external.empty()) {
         return sim::kNoHost;
     }
-    return m_external.size() == 1 ? *m_external.begin() : kAnyExternalParty;
+    return m_external.size() == 1 ? *m_external.begin() : kAnyExternalPeer;
 }
 
-std::vector<sim::HostId> LiveNetwork::externalHostsAt(const base::IpAddress& ip) const {
+std::vector<sim::HostId> LiveNetwork::findExternalHosts(const base::IpAddress& ip) const {
     std::vector<sim::HostId> hosts;
     std::copy_if(
         m_external.begin(), m_external.end(), std::back_inserter(hosts),
@@ -180,22 +180,22 @@ std::vector<sim::HostId> LiveNetwork::externalHostsAt(const base::IpAddress& ip)
     return hosts;
 }
 
-std::vector<sim::HostId> LiveNetwork::resolveParty(net::StreamPeerId party) const {
-    if (party == kLabNodeParty || party == sim::kNoHost) {
+std::vector<sim::HostId> LiveNetwork::resolvePeerHosts(net::StreamPeerId peerId) const {
+    if (peerId == kLabNodePeer || peerId == sim::kNoHost) {
         return {};
     }
-    if (party == kAnyExternalParty) {
+    if (peerId == kAnyExternalPeer) {
         return {m_external.begin(), m_external.end()};
     }
-    return isHost(party) ? std::vector{party}
-                         : externalHostsAt(m_addresses.at(party & ~kSharedAddressFlag).ip);
+    return isHostId(peerId) ? std::vector{peerId}
+                            : findExternalHosts(m_addresses.at(peerId & ~kSharedAddressFlag).ip);
 }
 
 /// If `party` could be any of several external nodes, traffic passes only when it is allowed for
 /// all of them. This ensures that no traffic crosses a cut link. The nodes that are not cut off can
 /// still communicate through their advertised sockets.
-bool LiveNetwork::isReachable(sim::HostId self, net::StreamPeerId party) const {
-    const std::vector<sim::HostId> hosts = resolveParty(party);
+bool LiveNetwork::isReachable(sim::HostId self, net::StreamPeerId peerId) const {
+    const std::vector<sim::HostId> hosts = resolvePeerHosts(peerId);
     return std::all_of(hosts.begin(), hosts.end(), [this, self](sim::HostId other) {
         return m_network.canReach(self, other) && m_network.canReach(other, self);
     });
@@ -236,7 +236,7 @@ void LiveNetwork::recordMessage(LiveMessage message) {
     m_inFlight.push_back(std::move(message));
 }
 
-const std::deque<LiveMessage>& LiveNetwork::inFlight(base::Instant now) const {
+const std::deque<LiveMessage>& LiveNetwork::messagesInFlight(base::Instant now) const {
     std::erase_if(m_inFlight, [now](const LiveMessage& message) { return message.arrival <= now; });
     return m_inFlight;
 }
@@ -255,7 +255,7 @@ void LiveNetwork::removeMessage(std::uint64_t serial) {
 
 std::unique_ptr<net::TrafficGate> LiveNetwork::makeGate(sim::HostId host,
                                                         const sim::Latency& processingDelay) {
-    return std::make_unique<LiveGate>(*this, host, processingDelay);
+    return std::make_unique<LiveTrafficGate>(*this, host, processingDelay);
 }
 
 }  // namespace swimscope::session

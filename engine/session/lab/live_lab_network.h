@@ -56,11 +56,11 @@ public:
     /// Returns the host at `address`, or kNoHost if it is unknown. In a loopback lab, an external
     /// node may send from a different local IP address than it advertises. Such a node is
     /// identified by its port.
-    sim::HostId hostAt(const base::Endpoint& address) const;
+    sim::HostId findHostByAddress(const base::Endpoint& address) const;
     bool isExternal(sim::HostId host) const { return m_external.contains(host); }
 
     /// Returns the messages to display at `now`, oldest first.
-    const std::deque<LiveMessage>& inFlight(base::Instant now) const;
+    const std::deque<LiveMessage>& messagesInFlight(base::Instant now) const;
     /// Returns null if the message is no longer displayed.
     LiveMessage* findMessage(std::uint64_t serial);
     /// Stops displaying a message that the user has dropped.
@@ -71,7 +71,7 @@ public:
                                                const sim::Latency& processingDelay);
 
 private:
-    friend class LiveGate;
+    friend class LiveTrafficGate;
 
     net::PacketDecision routePacket(base::Instant now, sim::HostId from, sim::HostId to,
                                     base::BytesView bytes);
@@ -81,10 +81,10 @@ private:
     std::optional<base::Duration> routeSegment(base::Instant now, sim::HostId self,
                                                sim::HostId other, bool leaving, std::size_t bytes);
     /// Returns true if traffic passes in both directions.
-    bool isReachable(sim::HostId self, net::StreamPeerId party) const;
-    net::StreamPeerId identifyCaller(const base::IpAddress& ip) const;
-    std::vector<sim::HostId> externalHostsAt(const base::IpAddress& ip) const;
-    std::vector<sim::HostId> resolveParty(net::StreamPeerId party) const;
+    bool isReachable(sim::HostId self, net::StreamPeerId peerId) const;
+    net::StreamPeerId identifyInboundPeer(const base::IpAddress& ip) const;
+    std::vector<sim::HostId> findExternalHosts(const base::IpAddress& ip) const;
+    std::vector<sim::HostId> resolvePeerHosts(net::StreamPeerId peerId) const;
     void recordMessage(LiveMessage message);
 
     sim::Network m_network;

@@ -19,15 +19,14 @@ LiveClusterOptions makeClusterOptions(const LabConfig& settings) {
 }
 
 /// Returns instructions for joining the lab, including a command line to copy.
-base::Phrase formatInvitation(const LabJoinInfo& invitation, const std::string& app) {
-    const std::string address = invitation.address.toString();
-    const std::string bind = invitation.openToNetwork ? "" : "--bind 127.0.0.1:7950 ";
-    const std::string label =
-        invitation.label.empty() ? "" : " --label \"" + invitation.label + "\"";
-    const std::string example = app == "serf" && !invitation.programs.empty()
-                                    ? invitation.programs.front().text
+base::Phrase formatJoinInstructions(const LabJoinInfo& joinInfo, const std::string& app) {
+    const std::string address = joinInfo.address.toString();
+    const std::string bind = joinInfo.openToNetwork ? "" : "--bind 127.0.0.1:7950 ";
+    const std::string label = joinInfo.label.empty() ? "" : " --label \"" + joinInfo.label + "\"";
+    const std::string example = app == "serf" && !joinInfo.programs.empty()
+                                    ? joinInfo.programs.front().text
                                     : "swimscope-node " + bind + "--join " + address + label;
-    if (invitation.openToNetwork) {
+    if (joinInfo.openToNetwork) {
         return base::phrase(
             "Live lab started. Any host on this network can join at {0} and send messages, and is "
             "visible to all nodes. Example: {1}",
@@ -58,19 +57,19 @@ base::Status LiveRun::bind() {
     if (base::Status bound = m_cluster.bind(); !bound) {
         return bound;
     }
-    LabJoinInfo invitation;
-    invitation.address = m_cluster.addressOf(1);
-    invitation.label = m_config.settings.label;
-    invitation.openToNetwork = !invitation.address.ip.isLoopback();
-    invitation.programs = examplePrograms(m_config.settings, invitation.address);
-    m_invitation = std::make_shared<const LabJoinInfo>(std::move(invitation));
-    return m_externalMonitor.bind(m_invitation->address.ip);
+    LabJoinInfo joinInfo;
+    joinInfo.address = m_cluster.addressOf(1);
+    joinInfo.label = m_config.settings.label;
+    joinInfo.openToNetwork = !joinInfo.address.ip.isLoopback();
+    joinInfo.programs = examplePrograms(m_config.settings, joinInfo.address);
+    m_joinInfo = std::make_shared<const LabJoinInfo>(std::move(joinInfo));
+    return m_externalMonitor.bind(m_joinInfo->address.ip);
 }
 
-void LiveRun::begin() {
+void LiveRun::start() {
     m_listener.report(
         events::SessionNotice{events::SessionNotice::Severity::Info,
-                              formatInvitation(*m_invitation, m_config.settings.app)});
+                              formatJoinInstructions(*m_joinInfo, m_config.settings.app)});
     m_cluster.start();
     m_externalMonitor.start();
 }
@@ -95,7 +94,7 @@ void LiveRun::onNodeEvent(sim::HostId host, apps::AppNode::AnyEvent event) {
     }
 }
 
-void LiveRun::control(swim::CommandId id, const LabCommand& command) {
+void LiveRun::executePlaybackCommand(swim::CommandId id, const LabCommand& command) {
     if (std::holds_alternative<ResumePlayback>(command)) {
         return m_listener.reply(id, true, base::phrase("the lab is running in real time"));
     }
@@ -114,7 +113,7 @@ bool LiveRun::supports(const SessionCommand& command) const {
 }
 
 void LiveRun::sendToNode(swim::CommandId id, sim::HostId host, const SessionCommand& command) {
-    const sim::HostTruth& truth = m_cluster.truth().host(host);
+    const sim::ActualHostState& truth = m_cluster.truth().host(host);
     if (!truth.running || truth.paused) {
         return m_listener.reply(id, false, base::phrase("{0} is not running", truth.name));
     }
@@ -122,13 +121,13 @@ void LiveRun::sendToNode(swim::CommandId id, sim::HostId host, const SessionComm
     if (!request) {
         return m_listener.reply(id, false, request.error());
     }
-    m_cluster.command(host, *std::move(request), id);
+    m_cluster.sendCommand(host, *std::move(request), id);
 }
 
 base::Result<swim::Command> LiveRun::toNodeCommand(sim::HostId host,
                                                    const SessionCommand& command) {
     if (const auto* event = std::get_if<UserEventCommand>(&command)) {
-        auto broadcast = m_cluster.ownHost(host)->appNode().protocol().wrapEvent(
+        auto broadcast = m_cluster.findLabHost(host)->appNode().protocol().wrapEvent(
             event->name, event->payload, event->coalesce);
         return broadcast ? base::Result<swim::Command>(*std::move(broadcast))
                          : base::Error{broadcast.error()};
@@ -153,12 +152,12 @@ base::Result<swim::Command> LiveRun::toNodeCommand(sim::HostId host,
 }
 
 void LiveRun::fillFrame(LabFrame& frame) {
-    const std::vector<sim::Mark>& marks = notes().marks();
+    const std::vector<sim::TimelineMark>& marks = journal().marks();
     if (m_marks == nullptr || m_marks->size() != marks.size()) {
-        m_marks = std::make_shared<const std::vector<sim::Mark>>(marks);
+        m_marks = std::make_shared<const std::vector<sim::TimelineMark>>(marks);
     }
     frame.running = true;
-    frame.joinInfo = m_invitation;
+    frame.joinInfo = m_joinInfo;
     frame.externalNodes = m_externalMonitor.externalNodes();
     frame.marks = m_marks;
     frame.branches = m_noBranches;

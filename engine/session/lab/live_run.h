@@ -20,26 +20,26 @@ public:
 
     bool isLive() const override { return true; }
     base::Status bind() override;
-    void create() override {}
-    void begin() override;
+    void createWorld() override {}
+    void start() override;
     void close() override;
 
     const sim::LabWorld& world() const override { return m_cluster; }
-    const sim::LabJournal& notes() const override { return m_cluster.notes(); }
-    std::chrono::system_clock::time_point date() const override {
+    const sim::LabJournal& journal() const override { return m_cluster.journal(); }
+    std::chrono::system_clock::time_point wallClockTime() const override {
         return std::chrono::system_clock::now();
     }
 
     base::Status applyAction(const sim::LabAction& action) override {
         return m_cluster.applyAction(action);
     }
-    void control(swim::CommandId id, const LabCommand& command) override;
+    void executePlaybackCommand(swim::CommandId id, const LabCommand& command) override;
     bool supports(const SessionCommand& command) const override;
     void sendToNode(swim::CommandId id, sim::HostId host, const SessionCommand& command) override;
 
-    void work() override {}
+    void runTimeSlice() override {}
     bool isRunning() const override { return true; }
-    bool isChanging() const override { return true; }
+    bool needsNewFrame() const override { return true; }
     bool isBusy() const override { return false; }
     void fillFrame(LabFrame& frame) override;
 
@@ -52,9 +52,9 @@ private:
     LabRunListener& m_listener;
     LiveCluster m_cluster;
     ExternalNodeMonitor m_externalMonitor;
-    std::shared_ptr<const LabJoinInfo> m_invitation;
+    std::shared_ptr<const LabJoinInfo> m_joinInfo;
     /// Shared between frames until the marks change.
-    std::shared_ptr<const std::vector<sim::Mark>> m_marks;
+    std::shared_ptr<const std::vector<sim::TimelineMark>> m_marks;
     std::shared_ptr<const std::vector<LabBranch>> m_noBranches =
         std::make_shared<const std::vector<LabBranch>>();
 };

@@ -14,11 +14,11 @@ base::Duration scaled(base::Duration duration, double factor) {
 }  // namespace
 
 void Pacer::setSpeed(double factor, base::Instant wall, base::Instant virtualNow) {
-    anchor(wall, virtualNow);
+    setAnchor(wall, virtualNow);
     m_speed = std::isfinite(factor) ? std::clamp(factor, kSlowest, kFastest) : 1;
 }
 
-void Pacer::anchor(base::Instant wall, base::Instant virtualNow) {
+void Pacer::setAnchor(base::Instant wall, base::Instant virtualNow) {
     m_wall = wall;
     m_virtual = virtualNow;
 }
@@ -33,7 +33,7 @@ base::Instant Pacer::toWallTime(base::Instant virtualAt) const {
 
 void Pacer::limitLag(base::Instant wall, base::Instant virtualNow) {
     if (targetTime(wall) - virtualNow > scaled(kMaxLag, m_speed)) {
-        anchor(wall, virtualNow);
+        setAnchor(wall, virtualNow);
     }
 }
 

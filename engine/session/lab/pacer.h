@@ -17,7 +17,7 @@ public:
     /// Sets the speed factor, clamped to the range kSlowest to kFastest.
     void setSpeed(double factor, base::Instant wall, base::Instant virtualNow);
     /// Makes `wall` correspond to `virtualNow`.
-    void anchor(base::Instant wall, base::Instant virtualNow);
+    void setAnchor(base::Instant wall, base::Instant virtualNow);
     /// Returns the virtual time that the run should have reached at `wall`.
     base::Instant targetTime(base::Instant wall) const;
     /// Returns the wall-clock time for a virtual time; never earlier than the anchor.

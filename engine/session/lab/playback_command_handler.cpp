@@ -114,18 +114,18 @@ void PlaybackCommandHandler::operator()(const SaveRun& save) {
     reply(true, base::phrase("run saved up to {0}", timeText(cluster().now())));
 }
 
-void PlaybackCommandHandler::operator()(const CompareWith& compare) {
-    reply(m_run.m_background.compare(m_run.m_config.run, compare.options, timeline()),
+void PlaybackCommandHandler::operator()(const StartComparison& compare) {
+    reply(m_run.m_background.startComparison(m_run.m_config.run, compare.options, timeline()),
           base::phrase("comparison started"));
 }
 
-void PlaybackCommandHandler::operator()(const StopComparing&) {
-    m_run.m_background.stopComparing();
+void PlaybackCommandHandler::operator()(const StopComparison&) {
+    m_run.m_background.stopComparison();
     reply(true, base::phrase("comparison stopped"));
 }
 
 void PlaybackCommandHandler::operator()(const TrackDissemination& follow) {
-    m_run.m_background.follow(follow.mark, timeline());
+    m_run.m_background.startDisseminationRun(follow.mark, timeline());
     reply(true, base::phrase("dissemination tracking started"));
 }
 
@@ -136,13 +136,13 @@ void PlaybackCommandHandler::operator()(const StartBroadcast& start) {
     const base::Status status =
         m_run.applyAction(sim::Fault(sim::BroadcastText{start.host, base::toBytes(text)}));
     if (status) {
-        m_run.m_background.follow(timeline().run().log().marks().back(), timeline());
+        m_run.m_background.startDisseminationRun(timeline().run().log().marks().back(), timeline());
     }
     reply(status, base::phrase("started broadcasting \"{0}\"", text));
 }
 
 void PlaybackCommandHandler::operator()(const StopTracking&) {
-    m_run.m_background.stopFollowing();
+    m_run.m_background.stopDisseminationRun();
     reply(true, base::phrase("dissemination tracking stopped"));
 }
 

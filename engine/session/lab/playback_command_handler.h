@@ -22,8 +22,8 @@ public:
     void operator()(const UndoAction& undo);
     void operator()(const RedoAction& redo);
     void operator()(const SaveRun& save);
-    void operator()(const CompareWith& compare);
-    void operator()(const StopComparing& stop);
+    void operator()(const StartComparison& compare);
+    void operator()(const StopComparison& stop);
     void operator()(const TrackDissemination& follow);
     void operator()(const StartBroadcast& start);
     void operator()(const StopTracking& stop);

@@ -18,7 +18,7 @@ base::Status SimulatedRun::bind() {
     return {};
 }
 
-void SimulatedRun::create() {
+void SimulatedRun::createWorld() {
     m_timeline = std::make_unique<sim::Timeline>(m_config.script, m_config.run.actions);
     // If the saved run has no name, the rename fails and the branch keeps its default name.
     static_cast<void>(m_timeline->rename(1, m_config.run.name));
@@ -31,7 +31,7 @@ void SimulatedRun::create() {
     });
 }
 
-void SimulatedRun::begin() {
+void SimulatedRun::start() {
     if (m_config.settings.savedRun.empty()) {
         return setRunning(m_config.settings.running);
     }
@@ -41,7 +41,7 @@ void SimulatedRun::begin() {
     }
 }
 
-std::chrono::system_clock::time_point SimulatedRun::date() const {
+std::chrono::system_clock::time_point SimulatedRun::wallClockTime() const {
     return m_start + std::chrono::duration_cast<std::chrono::system_clock::duration>(
                          now().time_since_epoch());
 }
@@ -53,7 +53,7 @@ base::Status SimulatedRun::applyAction(const sim::LabAction& action) {
     return status;
 }
 
-void SimulatedRun::control(swim::CommandId id, const LabCommand& command) {
+void SimulatedRun::executePlaybackCommand(swim::CommandId id, const LabCommand& command) {
     std::visit(PlaybackCommandHandler(*this, id), command);
 }
 
@@ -73,21 +73,21 @@ void SimulatedRun::sendToNode(swim::CommandId id, sim::HostId host, const Sessio
     m_listener.reply(id, applyAction(fault), base::verbatim(sim::formatAction(fault)));
 }
 
-bool SimulatedRun::isChanging() const {
+bool SimulatedRun::needsNewFrame() const {
     return m_task || m_running || m_background.isBusy() || m_background.isStale();
 }
 
 bool SimulatedRun::isBusy() const {
     const base::Instant due = m_pacer.targetTime(m_loop.now());
-    const auto next = m_timeline->run().next();
+    const auto next = m_timeline->run().nextEventTime();
     return m_task || m_background.isBusy() || (m_running && due > now() && next && *next <= due);
 }
 
-void SimulatedRun::work() {
+void SimulatedRun::runTimeSlice() {
     if (m_task || m_running) {
         advance();
     }
-    m_background.work(*m_timeline, m_loop);
+    m_background.runTimeSlice(*m_timeline, m_loop);
     measureSpeed();
 }
 
@@ -175,7 +175,7 @@ void SimulatedRun::startSeekTask(swim::CommandId id, const base::Status& status,
 void SimulatedRun::setRunning(bool running) {
     m_running = running;
     m_speedSample = {m_loop.now(), now(), std::nullopt};
-    m_pacer.anchor(m_speedSample.wall, m_speedSample.at);
+    m_pacer.setAnchor(m_speedSample.wall, m_speedSample.at);
 }
 
 void SimulatedRun::measureSpeed() {
@@ -219,7 +219,7 @@ void SimulatedRun::fillFrame(LabFrame& frame) {
         frame.problems.resize(kMaxFrameProblems);
     }
     if (m_marks == nullptr || m_marks->size() != branch.marks.size()) {
-        m_marks = std::make_shared<const std::vector<sim::Mark>>(branch.marks);
+        m_marks = std::make_shared<const std::vector<sim::TimelineMark>>(branch.marks);
     }
     if (m_branches == nullptr) {
         auto branches = std::make_shared<std::vector<LabBranch>>();

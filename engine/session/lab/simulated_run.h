@@ -22,22 +22,22 @@ public:
 
     bool isLive() const override { return false; }
     base::Status bind() override;
-    void create() override;
-    void begin() override;
+    void createWorld() override;
+    void start() override;
     void close() override {}
 
     const sim::LabWorld& world() const override { return m_timeline->run().cluster(); }
-    const sim::LabJournal& notes() const override { return m_timeline->run().log().journal(); }
-    std::chrono::system_clock::time_point date() const override;
+    const sim::LabJournal& journal() const override { return m_timeline->run().log().journal(); }
+    std::chrono::system_clock::time_point wallClockTime() const override;
 
     base::Status applyAction(const sim::LabAction& action) override;
-    void control(swim::CommandId id, const LabCommand& command) override;
+    void executePlaybackCommand(swim::CommandId id, const LabCommand& command) override;
     bool supports(const SessionCommand& command) const override;
     void sendToNode(swim::CommandId id, sim::HostId host, const SessionCommand& command) override;
 
-    void work() override;
+    void runTimeSlice() override;
     bool isRunning() const override { return m_running; }
-    bool isChanging() const override;
+    bool needsNewFrame() const override;
     bool isBusy() const override;
     void fillFrame(LabFrame& frame) override;
 
@@ -89,7 +89,7 @@ private:
     bool m_running = false;
     SpeedSample m_speedSample;
     /// Shared between frames until invalidated.
-    std::shared_ptr<const std::vector<sim::Mark>> m_marks;
+    std::shared_ptr<const std::vector<sim::TimelineMark>> m_marks;
     std::shared_ptr<const std::vector<LabBranch>> m_branches;
 };
 

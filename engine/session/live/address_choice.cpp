@@ -45,8 +45,9 @@ private:
     bool m_first = true;
 };
 
-std::optional<base::Phrase> makeNote(const base::Endpoint& chosen,
-                                     const std::vector<base::IpAddress>& interfaces, bool onlyV4) {
+std::optional<base::Phrase> makeAlternativesNote(const base::Endpoint& chosen,
+                                                 const std::vector<base::IpAddress>& interfaces,
+                                                 bool onlyV4) {
     std::string alternatives;
     for (const base::IpAddress& ip : interfaces) {
         const bool usable = !ip.isLoopback() && !ip.isLinkLocal() && (!onlyV4 || ip.isV4());
@@ -63,8 +64,8 @@ std::optional<base::Phrase> makeNote(const base::Endpoint& chosen,
         chosen.toString(), alternatives);
 }
 
-std::optional<base::Phrase> makeWarning(const base::IpAddress& ip, bool autoSelected,
-                                        bool listensExternally, bool encrypted) {
+std::optional<base::Phrase> makeAddressWarning(const base::IpAddress& ip, bool autoSelected,
+                                               bool listensExternally, bool encrypted) {
     if (!autoSelected && ip.isLoopback() && listensExternally) {
         return base::phrase(
             "The advertise address {0} is reachable only from this host, although the local node "
@@ -99,20 +100,20 @@ AddressChoice chooseAddress(const base::Endpoint& bound,
         choice.address.ip = configured->ip;
         choice.address.port = configured->port == 0 ? bound.port : configured->port;
     } else if (bound.ip.isUnspecified()) {
-        const auto source = peer ? net::sourceAddressFor(*peer) : std::nullopt;
+        const auto source = peer ? net::findSourceAddress(*peer) : std::nullopt;
         // A link-local source address is useless to a peer beyond the link. A routable address may
         // be assigned later.
         const bool usable =
             source && !source->isLoopback() && (!source->isLinkLocal() || peer->isLinkLocal());
         choice.address.ip =
-            usable ? *source : net::pickInterface(interfaces, bound.ip.isV4(), peer);
+            usable ? *source : net::pickInterfaceAddress(interfaces, bound.ip.isV4(), peer);
         autoSelected = true;
     }
     choice.address.ip = choice.address.ip.unmapped();
     choice.warning =
-        makeWarning(choice.address.ip, autoSelected, !bound.ip.isLoopback(), encrypted);
+        makeAddressWarning(choice.address.ip, autoSelected, !bound.ip.isLoopback(), encrypted);
     if (autoSelected && !choice.warning) {
-        choice.note = makeNote(choice.address, interfaces, bound.ip.isV4());
+        choice.note = makeAlternativesNote(choice.address, interfaces, bound.ip.isV4());
     }
     return choice;
 }

@@ -16,7 +16,7 @@ bool AddressLookup::update(const diagnosis::ClusterStatus& status) {
         return false;
     }
     for (const diagnosis::MemberStatus& member : status.members) {
-        if (member.isAddressLost() && pending.size() < kMaxLookups) {
+        if (member.isDeadWithoutAddress() && pending.size() < kMaxLookups) {
             const auto known = m_nextQuery.find(std::string(member.name()));
             pending.emplace(member.name(),
                             known == m_nextQuery.end() ? base::Instant{} : known->second);

@@ -24,7 +24,7 @@ public:
     bool update(const diagnosis::ClusterStatus& status);
     std::size_t count() const { return m_nextQuery.size(); }
     /// Sets the agent to query, which is the one that responded most recently.
-    void setResponder(const poller::MemberViewRef& view) { m_view = view; }
+    void setQueryTarget(const poller::MemberViewRef& view) { m_view = view; }
     /// Returns the queries that are due, addressed to the most recent responder. `replyTo` is the
     /// poller's address.
     std::vector<poller::SendAppQuery> takeDueQueries(base::Instant now,

@@ -33,7 +33,7 @@ std::string localPollAddress(const base::Endpoint& bound, const base::Endpoint& 
 }
 
 /// Strips the optional "NAME/" prefix from a seed.
-std::string withoutName(const std::string& seed) {
+std::string stripNodeName(const std::string& seed) {
     return seed.substr(seed.find('/') + 1);
 }
 
@@ -97,7 +97,7 @@ base::Status ClusterMonitor::bind() {
     m_poller = std::make_unique<poller::Poller>(options, *std::move(security), randomSeed());
     const std::string& dns = m_settings.settings.dnsConfig;
     m_driver = std::make_unique<net::Driver>(
-        m_loop, *std::move(sockets), *m_poller, [this](base::Instant now) { drain(now); },
+        m_loop, *std::move(sockets), *m_poller, [this](base::Instant now) { drainEvents(now); },
         dns.empty() ? net::kResolvConf : dns);
     return {};
 }
@@ -117,7 +117,7 @@ base::Result<std::unique_ptr<net::Sockets>> ClusterMonitor::bindSockets() {
 /// configured address, the bound address, or the source address of the route to the cluster.
 base::Endpoint ClusterMonitor::selectSelfAddress(base::Endpoint bound) const {
     if (bound.ip.isUnspecified() && !m_settings.advertise && m_settings.clusterIp) {
-        if (const auto source = net::sourceAddressFor(*m_settings.clusterIp)) {
+        if (const auto source = net::findSourceAddress(*m_settings.clusterIp)) {
             return {*source, bound.port};
         }
     }
@@ -283,7 +283,7 @@ void ClusterMonitor::requestPoll() {
     }
 }
 
-void ClusterMonitor::wake() {
+void ClusterMonitor::cancelIdleBackoff() {
     if (m_idle) {
         // Defer the poll, because this runs inside a callback of the local node.
         m_idle = false;
@@ -338,7 +338,7 @@ void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand co
             poll->interval = m_settings.settings.pollInterval;
             poll->idleBackoff = m_settings.settings.idleBackoff && !m_idleSuppressed;
             std::transform(m_settings.settings.seeds.begin(), m_settings.settings.seeds.end(),
-                           std::back_inserter(poll->seeds), withoutName);
+                           std::back_inserter(poll->seeds), stripNodeName);
             if (!m_localNodeAddress.empty()) {
                 poll->seeds.push_back(m_localNodeAddress);
             }
@@ -366,7 +366,7 @@ void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand co
     } else if (std::holds_alternative<poller::FetchMembers>(command) && id < kInternalIds) {
         m_fetchId = id;
     }
-    m_poller->command(m_loop.now(), id, std::move(command));
+    m_poller->submitCommand(m_loop.now(), id, std::move(command));
     m_driver->flush();
 }
 
@@ -374,7 +374,7 @@ void ClusterMonitor::submitInternal(poller::PollerCommand command) {
     submit(++m_lastInternalId, std::move(command));
 }
 
-void ClusterMonitor::drain(base::Instant now) {
+void ClusterMonitor::drainEvents(base::Instant now) {
     m_poller->takeGossip(m_gossip);
     for (const poller::GossipMessage& message : std::exchange(m_gossip, {})) {
         m_onGossip(message);
@@ -406,7 +406,7 @@ void ClusterMonitor::onEvent(base::Instant now, poller::PollerEvent event) {
                                     (pinged != nullptr && pinged->node == m_excludedName))) {
         return;
     }
-    if (seen == nullptr || !isForeign(*seen->view)) {
+    if (seen == nullptr || !isForeignCluster(*seen->view)) {
         m_analyzer.handle(now, event);
     }
     if (const auto* answered = std::get_if<poller::FetchSucceeded>(&event)) {
@@ -416,10 +416,10 @@ void ClusterMonitor::onEvent(base::Instant now, poller::PollerEvent event) {
             updateSelfAddress();
         }
         m_lastView = answered->view;
-        m_addressLookup.setResponder(answered->view);
-        onResponse(*answered->view);
+        m_addressLookup.setQueryTarget(answered->view);
+        onFetchSucceeded(*answered->view);
     } else if (const auto* silent = std::get_if<poller::FetchFailed>(&event)) {
-        onNoResponse(silent->address);
+        onFetchFailed(silent->address);
     } else if (const auto* progress = std::get_if<poller::PollProgress>(&event)) {
         onProgress(*progress);
     } else if (m_tcpFallback && m_sampling && pinged != nullptr && pinged->rtt && !pinged->viaTcp) {
@@ -506,14 +506,14 @@ void ClusterMonitor::onResult(const poller::PollerResult& result) {
     m_report(
         swim::Event(swim::CommandResult{result.id,
                                         result.final,
-                                        checked ? finding.healthy() : result.ok,
+                                        checked ? finding.isHealthy() : result.ok,
                                         checked ? base::LocalizedText(finding.text) : result.text,
                                         {}}));
 }
 
 /// Returns true if the view comes from a different cluster that the user fetched manually. It is
 /// displayed but not analyzed.
-bool ClusterMonitor::isForeign(const poller::MemberView& view) const {
+bool ClusterMonitor::isForeignCluster(const poller::MemberView& view) const {
     const diagnosis::ClusterStatus& status = m_analyzer.status();
     const auto isSeed = [&view](const auto& seed) { return seed.first == view.address; };
     return m_settings.settings.autoStart && !status.members.empty() &&
@@ -524,7 +524,7 @@ bool ClusterMonitor::isForeign(const poller::MemberView& view) const {
            });
 }
 
-void ClusterMonitor::onResponse(const poller::MemberView& view) {
+void ClusterMonitor::onFetchSucceeded(const poller::MemberView& view) {
     m_diagnosed.erase(view.address);
     m_diagnosed.erase(base::Endpoint{});
     if (view.tcpOnly && !std::exchange(m_tcpOnly, true)) {
@@ -540,7 +540,7 @@ void ClusterMonitor::onResponse(const poller::MemberView& view) {
 }
 
 /// Diagnoses an unresponsive seed once per outage, even if other nodes respond.
-void ClusterMonitor::onNoResponse(const base::Endpoint& at) {
+void ClusterMonitor::onFetchFailed(const base::Endpoint& at) {
     // The local node joins through the seeds and reports their failures itself.
     if (!m_localNodeAddress.empty()) {
         return;
@@ -624,7 +624,7 @@ void ClusterMonitor::updateSelfAddress() {
     m_analyzer.setLocalAddresses(interfaceAddresses());
     if (const base::Endpoint self = selectSelfAddress(m_bound); self != m_self) {
         m_self = self;
-        m_poller->setSelf(self, secondarySelfAddress());
+        m_poller->setLocalAddresses(self, secondarySelfAddress());
     }
 }
 

@@ -68,7 +68,7 @@ public:
     void requestPoll();
     /// Ends the idle backoff. Called when the local node reports a membership change that the
     /// poller may not have seen yet.
-    void wake();
+    void cancelIdleBackoff();
     /// Submits a poller command. Its result is reported like that of any other session command.
     void submit(poller::PollerCommandId id, poller::PollerCommand command);
     /// Submits a poller command whose result is not reported.
@@ -76,7 +76,9 @@ public:
     /// Updates the poller's keys after the cluster's keys have changed.
     void setSecurity(wire::Security security);
     /// Returns true if `from` is the source address of a TCP connection opened by the poller.
-    bool hasDialedFrom(const base::Endpoint& from) const { return m_driver->hasOutboundFrom(from); }
+    bool hasOutboundConnection(const base::Endpoint& from) const {
+        return m_driver->hasOutboundStream(from);
+    }
     LiveAnalyzer& analyzer() { return m_analyzer; }
     const LiveAnalyzer& analyzer() const { return m_analyzer; }
     /// Enables address lookup for failed members (see LocateFailedCommand) and returns the result
@@ -99,14 +101,14 @@ private:
     void startSampling();
     void fallBackToTcp();
     void resumeUdp();
-    void drain(base::Instant now);
+    void drainEvents(base::Instant now);
     void onEvent(base::Instant now, poller::PollerEvent event);
     void onEndpointChecked(const poller::EndpointChecked& checked);
     void switchKey();
     void onResult(const poller::PollerResult& result);
-    void onResponse(const poller::MemberView& view);
-    bool isForeign(const poller::MemberView& view) const;
-    void onNoResponse(const base::Endpoint& at);
+    void onFetchSucceeded(const poller::MemberView& view);
+    bool isForeignCluster(const poller::MemberView& view) const;
+    void onFetchFailed(const base::Endpoint& at);
     void onProgress(const poller::PollProgress& progress);
     void reportTraffic();
     /// Measures connectivity when a finding suggests link problems, to determine which member views

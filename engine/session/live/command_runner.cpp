@@ -34,7 +34,7 @@ base::Phrase summarizeMembers(const std::vector<swim::Member>& members) {
 }
 
 /// Returns true if the command requires the local node, which exists only in Join mode.
-bool needsNode(const SessionCommand& command) {
+bool needsLocalNode(const SessionCommand& command) {
     return std::visit(
         [](const auto& alternative) {
             using Alternative = std::decay_t<decltype(alternative)>;
@@ -46,7 +46,7 @@ bool needsNode(const SessionCommand& command) {
                    std::is_same_v<Alternative, SetTagsCommand> ||
                    std::is_same_v<Alternative, HealthCommand> ||
                    std::is_same_v<Alternative, KeysCommand> ||
-                   std::is_same_v<Alternative, VerifyCommand>;
+                   std::is_same_v<Alternative, SetVerificationCommand>;
         },
         command);
 }
@@ -54,7 +54,7 @@ bool needsNode(const SessionCommand& command) {
 }  // namespace
 
 void CommandRunner::run(SessionCommand command) {
-    if (!m_engine.m_controller && needsNode(command)) {
+    if (!m_engine.m_controller && needsLocalNode(command)) {
         return reply(false,
                      base::phrase("This command requires Join mode. Run \"mode join\" first."));
     }
@@ -78,7 +78,7 @@ void CommandRunner::operator()(const JoinCommand& join) {
         m_engine.setMode(m_id, AccessMode::Join);
         return join.allowMerge && m_engine.m_controller ? controller().allowMerge() : void();
     }
-    controller().joinThrough(m_id, join.seeds, join.allowMerge);
+    controller().joinViaSeeds(m_id, join.seeds, join.allowMerge);
 }
 
 void CommandRunner::operator()(const LeaveCommand&) {
@@ -102,8 +102,8 @@ void CommandRunner::operator()(const MembersCommand&) {
     reply(true, text);
 }
 
-std::string_view CommandRunner::stateName() {
-    return app().name() == "serf" ? "serf" : controller().stateName();
+std::string_view CommandRunner::userStateFormat() {
+    return app().name() == "serf" ? "serf" : controller().userStateFormat();
 }
 
 std::set<apps::Application> CommandRunner::findApplications(
@@ -125,7 +125,7 @@ std::set<apps::Application> CommandRunner::findApplications(
             // state in its push/pull response.
             role = *polled->role();
         }
-        applications.insert(apps::detectApplication(name, role, stateName()));
+        applications.insert(apps::detectApplication(name, role, userStateFormat()));
     }
     return applications;
 }
@@ -138,7 +138,7 @@ void CommandRunner::operator()(const SendCommand& send) {
     }
     const auto wallClock = std::chrono::system_clock::now();
     auto bytes =
-        send.envelope ? app().wrap(send.payload, send.contentType, wallClock) : send.payload;
+        send.envelope ? app().wrapMessage(send.payload, send.contentType, wallClock) : send.payload;
     if (!bytes) {
         reply(false, bytes.error());
     } else if (send.reliable) {
@@ -154,7 +154,7 @@ void CommandRunner::operator()(const BroadcastCommand& broadcast) {
     std::vector<Application> recipients(applications.begin(), applications.end());
     // The broadcast stays queued and may reach a node that joins later. Also check the payload
     // against the application that such a node would be assumed to run.
-    recipients.push_back(apps::detectApplication({}, {}, stateName()));
+    recipients.push_back(apps::detectApplication({}, {}, userStateFormat()));
     for (const Application application : recipients) {
         if (auto status = apps::checkMessage(application, broadcast.payload, broadcast.envelope);
             !status) {
@@ -266,7 +266,7 @@ void CommandRunner::storeMetadata(apps::Tags tags, base::Bytes meta) {
     controller().storeMetadata(settings);
 }
 
-std::optional<base::Phrase> CommandRunner::findTagRefusal(const apps::Tags& tags) {
+std::optional<base::Phrase> CommandRunner::checkTags(const apps::Tags& tags) {
     const auto valueOf = [&tags](const char* key) {
         const auto tag = tags.find(key);
         return tag == tags.end() ? std::string() : tag->second;
@@ -287,7 +287,7 @@ std::optional<base::Phrase> CommandRunner::findTagRefusal(const apps::Tags& tags
 }
 
 void CommandRunner::operator()(const SetMetaCommand& set) {
-    if (auto reason = findTagRefusal(apps::readTagsAsSerf(set.meta))) {
+    if (auto reason = checkTags(apps::readTagsAsSerf(set.meta))) {
         return reply(false, *std::move(reason));
     }
     const base::Status status = app().setMeta(set.meta);
@@ -315,7 +315,7 @@ void CommandRunner::operator()(const SetTagsCommand& set) {
             tags[key] = value;
         }
     }
-    if (auto reason = findTagRefusal(tags)) {
+    if (auto reason = checkTags(tags)) {
         return reply(false, *std::move(reason));
     }
     const base::Status status = app().setTags(tags);
@@ -332,7 +332,7 @@ void CommandRunner::operator()(const SetTagsCommand& set) {
 
 void CommandRunner::announceMetadata() {
     swim::UpdateNode update;
-    update.pushPulls = controller().isInboundUdpBlocked() ? swim::kAnnouncingPushPulls : 0;
+    update.pushPulls = controller().isInboundUdpBlocked() ? swim::kAnnouncementPushPulls : 0;
     sendToNode(update);
 }
 
@@ -366,7 +366,7 @@ void CommandRunner::operator()(const KeysCommand& keys) {
     }
 }
 
-void CommandRunner::operator()(const VerifyCommand& verify) {
+void CommandRunner::operator()(const SetVerificationCommand& verify) {
     sendToNode(swim::SetVerify{verify.incoming, verify.outgoing});
 }
 
@@ -411,7 +411,7 @@ void CommandRunner::operator()(const AcknowledgeCommand& command) {
     }
 }
 
-void CommandRunner::operator()(const LocateFailedCommand&) {
+void CommandRunner::operator()(const LookUpFailedNodesCommand&) {
     reply(true, m_engine.m_monitor->enableAddressLookup());
 }
 
@@ -443,7 +443,7 @@ void CommandRunner::operator()(const poller::PollerCommand& command) {
 }
 
 void CommandRunner::sendToNode(swim::Command command) {
-    controller().host().command(m_id, std::move(command));
+    controller().host().submitCommand(m_id, std::move(command));
 }
 
 void CommandRunner::reply(bool ok, base::LocalizedText text) {

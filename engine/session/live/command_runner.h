@@ -31,12 +31,12 @@ public:
     void operator()(const SetTagsCommand& set);
     void operator()(const HealthCommand& health);
     void operator()(const KeysCommand& keys);
-    void operator()(const VerifyCommand& verify);
+    void operator()(const SetVerificationCommand& verify);
     void operator()(const SetModeCommand& set);
     void operator()(const KillNodeCommand& kill);
     void operator()(const RestartNodeCommand& restart);
     void operator()(const AcknowledgeCommand& command);
-    void operator()(const LocateFailedCommand&);
+    void operator()(const LookUpFailedNodesCommand&);
     void operator()(const ConnectivityCommand& measure);
     void operator()(const poller::PollerCommand& command);
 
@@ -54,9 +54,9 @@ private:
     std::set<apps::Application> findApplications(
         const std::optional<std::string>& recipient = std::nullopt);
     /// Returns the cluster's state format, for apps::detectApplication().
-    std::string_view stateName();
+    std::string_view userStateFormat();
     /// Returns why the local node must not announce `tags`, if there is a reason.
-    std::optional<base::Phrase> findTagRefusal(const apps::Tags& tags);
+    std::optional<base::Phrase> checkTags(const apps::Tags& tags);
     void reportProgress(base::Phrase text);
     void reply(bool ok, base::LocalizedText text);
     void reply(const base::Status& status, base::LocalizedText successText);

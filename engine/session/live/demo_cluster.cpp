@@ -20,7 +20,7 @@ LiveClusterOptions makeClusterOptions(const LiveSettings& settings) {
     LiveClusterOptions options;
     options.cluster.nodes = settings.demoNodes;
     options.cluster.node = swim::Options::preset(settings.timing);
-    options.cluster.secrets = {settings.keys, settings.label};
+    options.cluster.security = {settings.keys, settings.label};
     options.app = effectiveApp(settings);
     options.name = [](sim::HostId id) { return "demo-" + std::to_string(id); };
     options.tags = makeTags;
@@ -30,7 +30,7 @@ LiveClusterOptions makeClusterOptions(const LiveSettings& settings) {
 
 }  // namespace
 
-DemoCluster::DemoCluster(net::Loop& loop, const LiveSettings& settings, OnChange onChange)
+DemoCluster::DemoCluster(net::Loop& loop, const LiveSettings& settings, ChangeHandler onChange)
     : m_loop(loop),
       m_cluster(loop, makeClusterOptions(settings),
                 [](sim::HostId, base::Instant, const apps::AppNode::AnyEvent&) {}),
@@ -56,13 +56,13 @@ void DemoCluster::reportNodes() {
 }
 
 void DemoCluster::report(sim::HostId id) {
-    const sim::HostTruth& host = m_cluster.truth().host(id);
+    const sim::ActualHostState& host = m_cluster.truth().host(id);
     m_onChange({host.name, m_cluster.addressOf(id), host.running});
 }
 
 base::Result<sim::HostId> DemoCluster::find(const std::string& name) const {
     const sim::HostId id = m_cluster.truth().find(name);
-    if (id == sim::kNoHost || m_cluster.ownHost(id) == nullptr) {
+    if (id == sim::kNoHost || m_cluster.findLabHost(id) == nullptr) {
         return base::Error{base::phrase("The demo cluster has no node named {0}", name)};
     }
     return id;

@@ -14,10 +14,10 @@ namespace swimscope::session {
 /// node joins as an external node. Runs on the loop thread.
 class DemoCluster {
 public:
-    using OnChange = std::function<void(const events::DemoNode&)>;
+    using ChangeHandler = std::function<void(const events::DemoNode&)>;
 
     /// `settings` provides the node count, timing, keys, label and application protocol.
-    DemoCluster(net::Loop& loop, const LiveSettings& settings, OnChange onChange);
+    DemoCluster(net::Loop& loop, const LiveSettings& settings, ChangeHandler onChange);
 
     /// Starts the nodes and runs the loop until the seed lists all of them. Call it before the
     /// engine thread starts. Fails if a port cannot be bound.
@@ -38,7 +38,7 @@ private:
 
     net::Loop& m_loop;
     LiveCluster m_cluster;
-    OnChange m_onChange;
+    ChangeHandler m_onChange;
 };
 
 }  // namespace swimscope::session

@@ -71,8 +71,8 @@ struct FallbackPingResponder::Impl final : wire::PacketSink {
 
     /// Tracks the packets that are queued for the engine thread, and how long that thread has made
     /// no progress.
-    struct Handover {
-        explicit Handover(FallbackPingResponder::PacketHandler handler)
+    struct PacketHandoff {
+        explicit PacketHandoff(FallbackPingResponder::PacketHandler handler)
             : onPacket(std::move(handler)) {}
 
         const FallbackPingResponder::PacketHandler onPacket;
@@ -86,7 +86,7 @@ struct FallbackPingResponder::Impl final : wire::PacketSink {
         : loop(eventLoop),
           socket(udpSocket),
           node(std::move(localNode)),
-          handover(std::make_shared<Handover>(std::move(onPacket))),
+          handover(std::make_shared<PacketHandoff>(std::move(onPacket))),
           security(cloneSecurity(initialSecurity)) {
         setTimer(wakeTimer.fd, base::Duration(1));
         thread = std::thread([this] { run(); });
@@ -97,7 +97,7 @@ struct FallbackPingResponder::Impl final : wire::PacketSink {
     bool waitReadable(int descriptor) const;
     bool isEngineHung() const;
     bool receivePacket();
-    void handOver(const base::Endpoint& endpoint, base::BytesView bytes);
+    void forwardToEngine(const base::Endpoint& endpoint, base::BytesView bytes);
     void message(wire::MessageType type, base::BytesView body) override;
     void fault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {}
     void sendAck(const base::Endpoint& to, std::uint32_t seqNo);
@@ -110,7 +110,7 @@ struct FallbackPingResponder::Impl final : wire::PacketSink {
     const OwnedDescriptor wakeTimer{::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC),
                                     "timerfd_create"};
     const Node node;
-    const std::shared_ptr<Handover> handover;
+    const std::shared_ptr<PacketHandoff> handover;
 
     /// Used only by the helper thread.
     std::array<std::uint8_t, wire::kMaxDatagram> buffer{};
@@ -159,11 +159,12 @@ bool FallbackPingResponder::Impl::receivePacket() {
         const std::lock_guard lock(mutex);
         decoder.decode(bytes, security, *this);
     }
-    handOver(net::fromAsio(from), bytes);
+    forwardToEngine(net::fromAsio(from), bytes);
     return true;
 }
 
-void FallbackPingResponder::Impl::handOver(const base::Endpoint& endpoint, base::BytesView bytes) {
+void FallbackPingResponder::Impl::forwardToEngine(const base::Endpoint& endpoint,
+                                                  base::BytesView bytes) {
     {
         const std::lock_guard lock(handover->mutex);
         if (handover->bytes + bytes.size() > kMaxFallbackBytes) {
@@ -172,14 +173,15 @@ void FallbackPingResponder::Impl::handOver(const base::Endpoint& endpoint, base:
         handover->bytes += bytes.size();
         handover->since = handover->since.value_or(Clock::now());
     }
-    loop.post([weak = std::weak_ptr<Handover>(handover), endpoint, copy = base::toBytes(bytes)] {
-        if (const auto to = weak.lock()) {
-            to->onPacket(endpoint, copy);
-            const std::lock_guard lock(to->mutex);
-            to->bytes -= copy.size();
-            to->since = to->bytes > 0 ? std::optional(Clock::now()) : std::nullopt;
-        }
-    });
+    loop.post(
+        [weak = std::weak_ptr<PacketHandoff>(handover), endpoint, copy = base::toBytes(bytes)] {
+            if (const auto to = weak.lock()) {
+                to->onPacket(endpoint, copy);
+                const std::lock_guard lock(to->mutex);
+                to->bytes -= copy.size();
+                to->since = to->bytes > 0 ? std::optional(Clock::now()) : std::nullopt;
+            }
+        });
 }
 
 void FallbackPingResponder::Impl::message(wire::MessageType type, base::BytesView body) {

@@ -17,18 +17,18 @@ using events::SessionNotice;
 
 namespace {
 
-const swim::Leave kLeave{.pushPulls = swim::kAnnouncingPushPulls};
+const swim::Leave kLeave{.pushPulls = swim::kAnnouncementPushPulls};
 /// Ping several peers, because a single peer's UDP might be blocked.
 constexpr std::uint32_t kSilencePingCount = 3;
 
 /// Returns the reason why the cluster in this view cannot be joined, or nullopt if it can.
-std::optional<base::Phrase> findJoinBarrier(const poller::MemberView& view) {
+std::optional<base::Phrase> findJoinBlocker(const poller::MemberView& view) {
     if (view.tcpOnly) {
         return base::phrase(
             "Cannot join: this cluster uses only TCP, like Loki, Mimir, Tempo and Cortex, and its "
             "nodes do not accept UDP packets. Use Observe mode.");
     }
-    const auto barrier = diagnosis::serverOnlyReason(view.rows);
+    const auto barrier = diagnosis::describeJoinRestriction(view.rows);
     return barrier ? std::optional(base::phrase(
                          "{0} Swimscope is observing instead. Select Join again to try anyway.",
                          *barrier))
@@ -76,8 +76,8 @@ base::Status JoinController::makeHost(std::vector<base::Endpoint> listen) {
     // down. The second is after an address change, until the leave for the old address has been
     // sent.
     const bool offline = address.address.ip.isLoopback() && !m_address.address.ip.isLoopback();
-    const bool keepAddress = m_move == MovePhase::Reviving || offline;
-    if (m_host != nullptr || !m_announced || !keepAddress) {
+    const bool keepAddress = m_addressChangePhase == AddressChangePhase::Rejoining || offline;
+    if (m_host != nullptr || !m_joinStarted || !keepAddress) {
         m_address = std::move(address);
     }
     m_warnings = SetupWarnings(m_address.address);
@@ -155,7 +155,7 @@ void JoinController::start(std::vector<std::string> seeds) {
 void JoinController::handleView(const poller::MemberView& view) {
     const std::string& name = m_settings.settings.name;
     m_lastPolled = view.observer == name ? m_lastPolled : m_loop.now();
-    if (!m_announced || m_pendingJoin) {
+    if (!m_joinStarted || m_pendingJoin) {
         if (const auto queryLTime = m_nameCheck.checkView(m_loop.now(), view)) {
             m_hooks.lookUpName(view.address, *queryLTime);
         }
@@ -167,7 +167,7 @@ void JoinController::handleView(const poller::MemberView& view) {
         m_listedAddress = entry->identity->address();
         elsewhere = false;
     }
-    if (!m_announced && entry && m_hooks.hasUnackedLeave &&
+    if (!m_joinStarted && entry && m_hooks.hasUnackedLeave &&
         m_hooks.hasUnackedLeave(entry->identity->address()) &&
         (entry->state == poller::ReportedState::Suspect ||
          entry->state == poller::ReportedState::Dead)) {
@@ -181,11 +181,11 @@ void JoinController::handleView(const poller::MemberView& view) {
     }
     if (m_pendingJoin && !m_pendingJoin->allowsMerge && !m_settings.settings.allowServerTags &&
         containsAddress(m_pendingJoin->seeds, view.address)) {
-        if (auto barrier = findJoinBarrier(view)) {
+        if (auto barrier = findJoinBlocker(view)) {
             return failPendingJoin(*std::move(barrier));
         }
     }
-    if (view.observer != name && !m_announced) {
+    if (view.observer != name && !m_joinStarted) {
         compareSeeds(view);
     }
     const bool canResume =
@@ -194,10 +194,10 @@ void JoinController::handleView(const poller::MemberView& view) {
     if (canResume && elsewhere) {
         resumePendingJoin(entry->identity->address());
     }
-    if (view.observer == name && (m_announced || !elsewhere)) {
+    if (view.observer == name && (m_joinStarted || !elsewhere)) {
         return;
     }
-    if (elsewhere && !m_announced) {
+    if (elsewhere && !m_joinStarted) {
         if (view.observer == name) {
             m_nameWaitDeadline = base::Instant::max();
             return m_hooks.onNameTaken(entry->identity->address());
@@ -227,14 +227,14 @@ bool JoinController::detectApp(const poller::MemberView& view) {
     if (!m_host || m_seeds.empty()) {
         return false;
     }
-    if (auto barrier = findJoinBarrier(view); barrier && !m_announced &&
+    if (auto barrier = findJoinBlocker(view); barrier && !m_joinStarted &&
                                               m_inbound == InboundCheck::Unknown &&
                                               !m_settings.settings.allowServerTags) {
         m_refusal = std::move(barrier);
-        m_inbound = InboundCheck::Barred;
+        m_inbound = InboundCheck::Blocked;
     }
     bool addressChanged = false;
-    if (!m_announced) {
+    if (!m_joinStarted) {
         matchAddressFamily(view.address.ip);
         addressChanged = selectAddress().address != m_address.address;
     }
@@ -251,7 +251,7 @@ bool JoinController::detectApp(const poller::MemberView& view) {
                                    "the application to \"auto\" to match the cluster."));
         }
         if (!addressChanged) {
-            if (!m_announced && m_inbound != InboundCheck::Barred) {
+            if (!m_joinStarted && m_inbound != InboundCheck::Blocked) {
                 join();
             }
             return false;
@@ -330,19 +330,19 @@ void JoinController::join() {
     if (m_nameWaitDeadline && m_loop.now() < *m_nameWaitDeadline) {
         return;
     }
-    if (!m_announced && (m_nameCheck.blocksJoin() || wouldMerge())) {
+    if (!m_joinStarted && (m_nameCheck.isBlockingJoin() || checkMergeRisk())) {
         return;
     }
-    if (!std::exchange(m_announced, true) && m_staleEntry) {
+    if (!std::exchange(m_joinStarted, true) && m_staleEntry) {
         if (*m_staleEntry != m_address.address) {
-            return reviveStaleEntry();
+            return rejoinAtStaleAddress();
         }
         // The stale entry has the same address as the new node. Peers treat the two as one member,
         // so the leave does not have to be repeated.
         m_staleEntry.reset();
     }
     std::vector<std::string> all = m_seeds;
-    for (const std::string& known : m_lastKnown) {
+    for (const std::string& known : m_lastKnownPeers) {
         if (std::find(all.begin(), all.end(), known) == all.end()) {
             all.push_back(known);
         }
@@ -374,9 +374,9 @@ void JoinController::onReverseProbe() {
 void JoinController::forceJoin() {
     // If the join was refused because of the name, override only the name check. The other checks
     // still apply.
-    if (!isUnreachable() && m_nameCheck.refusal(m_loop.now())) {
-        m_nameCheck.confirm();
-        if (!m_announced) {
+    if (!isUnreachable() && m_nameCheck.refusalReason(m_loop.now())) {
+        m_nameCheck.allowName();
+        if (!m_joinStarted) {
             m_bound.port = m_settings.listen.front().port;
             return restartNode(m_settings.listen);
         }
@@ -405,22 +405,22 @@ void JoinController::finishInboundCheck(InboundCheck result) {
 void JoinController::onResume() {
     if (m_inbound == InboundCheck::Pending) {
         m_inboundDeadline = m_loop.now() + kInboundCheckTimeout;
-    } else if (m_inbound != InboundCheck::Unreachable && m_inbound != InboundCheck::Barred &&
+    } else if (m_inbound != InboundCheck::Unreachable && m_inbound != InboundCheck::Blocked &&
                !m_leaving && !m_left) {
         join();
     }
 }
 
-void JoinController::joinThrough(swim::CommandId id, std::vector<std::string> seeds,
-                                 bool allowsMerge) {
+void JoinController::joinViaSeeds(swim::CommandId id, std::vector<std::string> seeds,
+                                  bool allowsMerge) {
     if (!m_settings.settings.autoStart) {
-        return m_host->command(id, swim::Join{std::move(seeds)});
+        return m_host->submitCommand(id, swim::Join{std::move(seeds)});
     }
     if (m_pendingJoin) {
         m_pendingJoin->deadline = m_loop.now();
         resumePendingJoin(std::nullopt);
     }
-    if (m_announced) {
+    if (m_joinStarted) {
         m_nameCheck.reset();
     }
     m_pendingJoin = {id, std::move(seeds), allowsMerge, m_loop.now() + kPreJoinPollTimeout};
@@ -434,12 +434,12 @@ void JoinController::resumePendingJoin(const std::optional<base::Endpoint>& owne
         failPendingJoin(
             base::phrase("The name {0} is in use by the node at {1}. Join with a different name.",
                          m_settings.settings.name, owner->toString()));
-    } else if (m_pendingJoin && m_nameCheck.blocksJoin()) {
+    } else if (m_pendingJoin && m_nameCheck.isBlockingJoin()) {
         if (m_loop.now() >= m_pendingJoin->deadline) {
-            failPendingJoin(*m_nameCheck.refusal(base::Instant::max()));
+            failPendingJoin(*m_nameCheck.refusalReason(base::Instant::max()));
         }
     } else if (auto waiting = std::exchange(m_pendingJoin, std::nullopt)) {
-        m_host->command(waiting->id, swim::Join{std::move(waiting->seeds)});
+        m_host->submitCommand(waiting->id, swim::Join{std::move(waiting->seeds)});
     }
 }
 
@@ -478,7 +478,7 @@ void JoinController::compareSeeds(const poller::MemberView& view) {
 
 /// Also returns true while a seed's member list has not arrived yet. The next tick then retries the
 /// join.
-bool JoinController::wouldMerge() {
+bool JoinController::checkMergeRisk() {
     if (m_inbound == InboundCheck::Overridden) {
         return false;
     }
@@ -489,7 +489,7 @@ bool JoinController::wouldMerge() {
     m_refusal = base::phrase(
         "The seeds belong to different clusters, and joining would merge them. Use the seeds of "
         "only one cluster, or select Join again to merge the clusters.");
-    m_inbound = InboundCheck::Barred;
+    m_inbound = InboundCheck::Blocked;
     return true;
 }
 
@@ -507,13 +507,15 @@ bool JoinController::leave(swim::CommandId id, const diagnosis::ClusterStatus& s
         livePeerCount() > 0 && m_state.state().kind == events::ConnectionState::Kind::Refused;
     // Without seeds, m_announced is true from the start, even if every join was refused. The flag
     // alone therefore does not show that peers may list the node.
-    const bool hasSeeds = (!m_seeds.empty() || !m_lastKnown.empty()) && !m_nameCheck.blocksJoin();
+    const bool hasSeeds =
+        (!m_seeds.empty() || !m_lastKnownPeers.empty()) && !m_nameCheck.isBlockingJoin();
     const bool mayBeListed =
-        !m_state.isOutside() && ((m_announced && hasSeeds) || livePeerCount() > 0);
+        !m_state.isAwaitingAdmission() && ((m_joinStarted && hasSeeds) || livePeerCount() > 0);
     // Notify peers that are known to respond first, because the member list may contain thousands
     // of bogus entries. Skip this if the node was never admitted.
     for (const diagnosis::MemberStatus& member : status.members) {
-        if (mayBeListed && leave.priorityPeers.size() < kMaxLastKnown && isRespondingPeer(member)) {
+        if (mayBeListed && leave.priorityPeers.size() < kMaxLastKnownPeers &&
+            isRespondingPeer(member)) {
             leave.priorityPeers.push_back(member.address());
         }
     }
@@ -521,7 +523,7 @@ bool JoinController::leave(swim::CommandId id, const diagnosis::ClusterStatus& s
     // is down.
     std::stable_partition(leave.priorityPeers.begin(), leave.priorityPeers.end(),
                           [this](const base::Endpoint& at) { return !isColocated(at.ip); });
-    m_host->command(id, std::move(leave));
+    m_host->submitCommand(id, std::move(leave));
     return true;
 }
 
@@ -530,7 +532,7 @@ void JoinController::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent even
     const auto* result = swimEvent ? std::get_if<swim::CommandResult>(swimEvent) : nullptr;
     if (result && result->id == kMoveLeave) {
         if (result->final) {
-            m_move = MovePhase::None;
+            m_addressChangePhase = AddressChangePhase::None;
             m_staleEntry.reset();
             restartNode(m_settings.listen);
         }
@@ -587,7 +589,7 @@ void JoinController::finishLeave(swim::CommandResult result) {
     m_left = true;
     // Without a network, the local node has already marked its peers dead, and they have marked it
     // dead. The leave then reaches no peer and counts as unacknowledged.
-    const bool cutOff = !isOnline() && !m_state.isOutside();
+    const bool cutOff = !isOnline() && !m_state.isAwaitingAdmission();
     m_leaveUnacked = !m_leaveAcked && (result.elapsed || cutOff);
     if (m_leaveUnacked) {
         result.ok = false;
@@ -616,7 +618,7 @@ void JoinController::onSeedResult(bool failed, const base::LocalizedText& text) 
 /// Reports a seed failure once per reason, regardless of the number of retries.
 void JoinController::onSeedsDiagnosed(const diagnosis::EndpointDiagnoses& findings) {
     // Peers may have contacted the local node while the seeds were being diagnosed.
-    if ((m_seedFailure.reason.empty() && m_announced) || livePeerCount() > 0) {
+    if ((m_seedFailure.reason.empty() && m_joinStarted) || livePeerCount() > 0) {
         return;
     }
     // The key index is valid here, because the poller has the same keys as the local node.
@@ -624,8 +626,8 @@ void JoinController::onSeedsDiagnosed(const diagnosis::EndpointDiagnoses& findin
     for (const diagnosis::EndpointDiagnosis& finding : findings) {
         if (finding.key && *finding.key < keys.size()) {
             // The next attempt to join the seeds uses this key.
-            m_host->command(kSwitchKey, swim::KeyUse{keys[*finding.key]});
-            if (!m_announced) {
+            m_host->submitCommand(kSwitchKey, swim::KeyUse{keys[*finding.key]});
+            if (!m_joinStarted) {
                 m_earliestJoin = m_loop.now() + kPreJoinPollTimeout;
                 m_needsPoll = true;
             }
@@ -634,7 +636,7 @@ void JoinController::onSeedsDiagnosed(const diagnosis::EndpointDiagnoses& findin
                 base::phrase("{0} Swimscope has switched to that key.", finding.text));
         }
     }
-    if (!m_announced) {
+    if (!m_joinStarted) {
         return;
     }
     const auto barrier = std::find_if(findings.begin(), findings.end(), diagnosis::preventsJoin);
@@ -642,7 +644,7 @@ void JoinController::onSeedsDiagnosed(const diagnosis::EndpointDiagnoses& findin
                     ? std::nullopt
                     : std::optional(base::phrase("{0} {1}", barrier->text, barrier->advice));
     const auto* worst = findings.empty() ? nullptr : &diagnosis::worstDiagnosis(findings);
-    const bool explained = worst != nullptr && !worst->healthy();
+    const bool explained = worst != nullptr && !worst->isHealthy();
     base::LocalizedText text =
         explained
             ? base::phrase("Join failed and will be retried. {0} {1}", worst->text, worst->advice)
@@ -664,17 +666,17 @@ bool JoinController::isRespondingPeer(const diagnosis::MemberStatus& member) con
 
 void JoinController::addKnownPeers(const diagnosis::ClusterStatus& status) {
     for (const diagnosis::MemberStatus& member : status.members) {
-        if (m_lastKnown.size() < kMaxLastKnown && isRespondingPeer(member)) {
-            m_lastKnown.push_back(member.address().toString());
+        if (m_lastKnownPeers.size() < kMaxLastKnownPeers && isRespondingPeer(member)) {
+            m_lastKnownPeers.push_back(member.address().toString());
         }
     }
 }
 
-void JoinController::rememberPeers() {
+void JoinController::updateLastKnownPeers() {
     const swim::MemberTable& table = std::as_const(*m_host).appNode().node().table();
     std::vector<std::string> alive;
-    for (const swim::Slot row : table.order()) {
-        if (alive.size() == kMaxLastKnown) {
+    for (const swim::Slot row : table.probeOrder()) {
+        if (alive.size() == kMaxLastKnownPeers) {
             break;
         }
         if (table.state(row) == swim::State::Alive && table.name(row) != m_settings.settings.name) {
@@ -684,7 +686,7 @@ void JoinController::rememberPeers() {
         }
     }
     if (!alive.empty()) {
-        m_lastKnown = std::move(alive);
+        m_lastKnownPeers = std::move(alive);
     }
 }
 
@@ -696,7 +698,7 @@ std::size_t JoinController::livePeerCount() const {
         return peers;
     }
     const swim::MemberTable& table = std::as_const(*m_host).appNode().node().table();
-    const auto& rows = table.order();
+    const auto& rows = table.probeOrder();
     return static_cast<std::size_t>(std::count_if(rows.begin(), rows.end(), [&](swim::Slot row) {
         return table.state(row) == swim::State::Alive &&
                table.name(row) != m_settings.settings.name &&
@@ -722,13 +724,13 @@ bool JoinController::isOnline() const {
     });
 }
 
-JoinInputs JoinController::collectInputs(const diagnosis::ClusterStatus& status) const {
-    JoinInputs inputs;
+JoinStateInputs JoinController::collectInputs(const diagnosis::ClusterStatus& status) const {
+    JoinStateInputs inputs;
     inputs.online = isOnline();
     inputs.leaving = m_leaving.has_value();
     inputs.left = m_left;
     inputs.leaveUnacked = m_leaveUnacked;
-    inputs.hasSeeds = !m_seeds.empty() || !m_lastKnown.empty();
+    inputs.hasSeeds = !m_seeds.empty() || !m_lastKnownPeers.empty();
     inputs.livePeers = livePeerCount();
     inputs.onlyColocatedPeers =
         inputs.livePeers == 0 && std::as_const(*m_host).appNode().node().liveCount() > 1;
@@ -739,7 +741,7 @@ JoinInputs JoinController::collectInputs(const diagnosis::ClusterStatus& status)
     inputs.unrefutable = m_unrefutable;
     inputs.checkingInbound = m_inbound == InboundCheck::Pending;
     inputs.inboundBlocked = m_inbound == InboundCheck::Unreachable;
-    const auto nameRefusal = m_announced ? std::nullopt : m_nameCheck.refusal(m_loop.now());
+    const auto nameRefusal = m_joinStarted ? std::nullopt : m_nameCheck.refusalReason(m_loop.now());
     inputs.refusal = nameRefusal ? nameRefusal : m_refusal;
     const diagnosis::ViewMatrix& views = status.matrix;
     const auto own = views.findMember(m_settings.settings.name);
@@ -765,7 +767,7 @@ JoinInputs JoinController::collectInputs(const diagnosis::ClusterStatus& status)
     if (inputs.observers > 0 && inputs.listedBy == 0) {
         const auto product =
             std::find_if(status.members.begin(), status.members.end(), [](const auto& member) {
-                return !member.isSwimscope() && !member.role()->product.empty();
+                return !member.isSwimscopeNode() && !member.role()->product.empty();
             });
         inputs.product = product == status.members.end() ? "" : (*product).role()->product;
     }
@@ -776,9 +778,9 @@ void JoinController::tick(const diagnosis::ClusterStatus& status) {
     if (const base::Status started = m_host->startFallbackResponder(); !started) {
         reportNotice(SessionNotice::Severity::Warning, started.error().phrase());
     }
-    const JoinInputs inputs = collectInputs(status);
+    const JoinStateInputs inputs = collectInputs(status);
     if (inputs.livePeers > 0) {
-        rememberPeers();
+        updateLastKnownPeers();
     }
     if (auto state = m_state.update(m_loop.now(), inputs)) {
         m_hooks.report(*std::move(state));
@@ -792,7 +794,7 @@ void JoinController::tick(const diagnosis::ClusterStatus& status) {
     if (std::exchange(m_needsPoll, false)) {
         m_hooks.fetch({});
     }
-    if (m_move == MovePhase::None && inputs.conflictAddress &&
+    if (m_addressChangePhase == AddressChangePhase::None && inputs.conflictAddress &&
         isAlternateLocalAddress(*inputs.conflictAddress)) {
         m_listedAddress = inputs.conflictAddress;
         reportNotice(SessionNotice::Severity::Info,
@@ -801,17 +803,17 @@ void JoinController::tick(const diagnosis::ClusterStatus& status) {
                                   m_listedAddress->toString()));
         return restartNode(m_settings.listen);
     }
-    if (!m_announced && m_nameCheck.isTakenAt({m_address.address.ip, m_bound.port})) {
+    if (!m_joinStarted && m_nameCheck.isOwnerAddress({m_address.address.ip, m_bound.port})) {
         // Move to another port. Serf agents try to reconnect to a failed member's address, and they
         // would add the local node to the cluster if it listened there.
         m_bound.port = 0;
         return restartNode(m_settings.listen);
     }
     pingRespondingPeers(status, inputs);
-    resetIfIsolated(inputs);
+    restartIfIsolated(inputs);
     pollUntilListed();
     const bool hasLivePeers = inputs.livePeers > 0;
-    if (hasLivePeers && !m_announced) {
+    if (hasLivePeers && !m_joinStarted) {
         // A peer tried to reconnect to an earlier node at this address. As a result, the peer added
         // the local node to the cluster before the local node started to join.
         startInboundCheck();
@@ -824,7 +826,7 @@ void JoinController::tick(const diagnosis::ClusterStatus& status) {
     }
     const bool mayJoin = m_inbound != InboundCheck::Pending &&
                          m_inbound != InboundCheck::Unreachable &&
-                         m_inbound != InboundCheck::Barred;
+                         m_inbound != InboundCheck::Blocked;
     if (!hasLivePeers && inputs.hasSeeds && mayJoin && !m_host->isJoining() &&
         m_loop.now() >= m_earliestJoin) {
         join();
@@ -857,7 +859,7 @@ std::uint64_t countReceived(const swim::Counters& counters) {
 /// Pings peers that are known to respond. If most members are down, all regular probes may go to
 /// those members. Missing acks for regular probes therefore do not prove a local network problem.
 void JoinController::pingRespondingPeers(const diagnosis::ClusterStatus& status,
-                                         const JoinInputs& inputs) {
+                                         const JoinStateInputs& inputs) {
     const swim::Node& node = std::as_const(*m_host).appNode().node();
     const base::Duration quiet =
         std::max<base::Duration>(kIsolationTimeout / 2, 2 * node.options().probeInterval);
@@ -872,7 +874,7 @@ void JoinController::pingRespondingPeers(const diagnosis::ClusterStatus& status,
                                    ? node.table().find(member.name())
                                    : swim::MemberTable::kNone;
         if (row != swim::MemberTable::kNone && node.table().state(row) == swim::State::Alive) {
-            m_host->command(/*id=*/0, swim::SendPing{std::string(member.name())});
+            m_host->submitCommand(/*id=*/0, swim::SendPing{std::string(member.name())});
             if (--remaining == 0) {
                 return;
             }
@@ -880,7 +882,7 @@ void JoinController::pingRespondingPeers(const diagnosis::ClusterStatus& status,
     }
 }
 
-void JoinController::resetIfIsolated(const JoinInputs& inputs) {
+void JoinController::restartIfIsolated(const JoinStateInputs& inputs) {
     const swim::Node& node = std::as_const(*m_host).appNode().node();
     const std::uint64_t received = countReceived(node.counters());
     // No traffic is expected while no peer lists the local node.
@@ -903,7 +905,8 @@ void JoinController::resetIfIsolated(const JoinInputs& inputs) {
         m_lastSilencePoll = m_loop.now();
         m_hooks.fetch({});
     }
-    if (m_move == MovePhase::Leaving || m_loop.now() < m_lastReceived + timeout) {
+    if (m_addressChangePhase == AddressChangePhase::Leaving ||
+        m_loop.now() < m_lastReceived + timeout) {
         return;
     }
     // If polls still succeed over TCP, only UDP is blocked.
@@ -915,8 +918,8 @@ void JoinController::resetIfIsolated(const JoinInputs& inputs) {
         node.table().incarnation(self) == inputs.suspectedIncarnation) {
         // Refute through push/pull, because UDP delivers neither the suspicion nor the refutation.
         swim::UpdateNode refutation;
-        refutation.pushPulls = swim::kAnnouncingPushPulls;
-        m_host->command(/*id=*/0, refutation);
+        refutation.pushPulls = swim::kAnnouncementPushPulls;
+        m_host->submitCommand(/*id=*/0, refutation);
     }
     // Skip the restart in three cases. If only UDP is blocked, TCP probes still succeed, so the
     // node suspects no peer. If the node has never received anything, it has a different problem.
@@ -953,13 +956,13 @@ void JoinController::pollUntilListed() {
 
 void JoinController::pingNameOwner() {
     if (m_nameOwner) {
-        m_host->command(kConflictPing, swim::SendPing{m_settings.settings.name, m_nameOwner});
+        m_host->submitCommand(kConflictPing, swim::SendPing{m_settings.settings.name, m_nameOwner});
     }
 }
 
-void JoinController::reviveStaleEntry() {
-    m_move = MovePhase::Reviving;
-    m_moveStart = m_loop.now();
+void JoinController::rejoinAtStaleAddress() {
+    m_addressChangePhase = AddressChangePhase::Rejoining;
+    m_addressChangeStart = m_loop.now();
     m_address.address = *m_staleEntry;
     reportNotice(SessionNotice::Severity::Info,
                  base::phrase("The leave of the previous local node at {0} was not acknowledged. "
@@ -971,43 +974,46 @@ void JoinController::reviveStaleEntry() {
 /// The leave must follow the rejoin quickly, because the peers' probes to the old address fail.
 /// Live entries in the member list do not prove that the rejoin has completed, because the list is
 /// stale after a suspend.
-void JoinController::leaveOnceRevived(bool hasLivePeers) {
-    if (m_move == MovePhase::Reviving &&
-        ((hasLivePeers && !m_host->isJoining()) || m_loop.now() > *m_moveStart + kReviveTimeout)) {
+void JoinController::leaveIfRejoined(bool hasLivePeers) {
+    if (m_addressChangePhase == AddressChangePhase::Rejoining &&
+        ((hasLivePeers && !m_host->isJoining()) ||
+         m_loop.now() > *m_addressChangeStart + kRejoinTimeout)) {
         leaveAndRejoin();
     }
 }
 
 void JoinController::handleAddressChange(bool hasLivePeers) {
-    if (m_move != MovePhase::None && m_staleEntry) {
-        return leaveOnceRevived(hasLivePeers);
+    if (m_addressChangePhase != AddressChangePhase::None && m_staleEntry) {
+        return leaveIfRejoined(hasLivePeers);
     }
     if (m_settings.advertise || !m_bound.ip.isUnspecified() ||
         isLocalAddress(interfaceAddresses(), m_address.address.ip)) {
-        m_move = m_move == MovePhase::Reviving ? MovePhase::None : m_move;
+        m_addressChangePhase = m_addressChangePhase == AddressChangePhase::Rejoining
+                                   ? AddressChangePhase::None
+                                   : m_addressChangePhase;
         return;
     }
     const AddressChoice now = selectAddress();
     if (now.address.ip.isLoopback()) {
         return;
     }
-    if (m_move == MovePhase::None) {
-        m_move = MovePhase::Reviving;
-        m_moveStart = m_loop.now();
+    if (m_addressChangePhase == AddressChangePhase::None) {
+        m_addressChangePhase = AddressChangePhase::Rejoining;
+        m_addressChangeStart = m_loop.now();
         reportNotice(SessionNotice::Severity::Info,
                      base::phrase("The address of this host changed from {0} to {1}. Leaving with "
                                   "the old address and rejoining with the new one.",
                                   m_address.address.toString(), now.address.toString()));
         join();
     } else {
-        leaveOnceRevived(hasLivePeers);
+        leaveIfRejoined(hasLivePeers);
     }
 }
 
 void JoinController::leaveAndRejoin() {
-    m_move = MovePhase::Leaving;
+    m_addressChangePhase = AddressChangePhase::Leaving;
     m_host->stopJoining();
-    m_host->command(kMoveLeave, kLeave);
+    m_host->submitCommand(kMoveLeave, kLeave);
 }
 
 void JoinController::reportNotice(SessionNotice::Severity severity, base::LocalizedText text) {

@@ -79,7 +79,9 @@ public:
     void handleDiagnosis(diagnosis::EndpointDiagnosis finding) {
         m_seedDiagnoser.handleDiagnosis(std::move(finding));
     }
-    void handleLookup(const apps::SerfMemberAddress& member) { m_nameCheck.handleLookup(member); }
+    void handleNameLookup(const apps::SerfMemberAddress& member) {
+        m_nameCheck.handleLookup(member);
+    }
     /// Called when a member's ping has reached this host.
     void onReverseProbe();
     /// Allows the join even if the seeds belong to different clusters. Call this after start().
@@ -91,18 +93,18 @@ public:
     /// Joins through the given seeds only and reports the result with `id`. The seeds' member lists
     /// are fetched first, for two reasons. First, a name conflict can make a Serf agent shut itself
     /// down (protocol.md 8.2, _serf_conflict). Second, two clusters must be merged only on request.
-    void joinThrough(swim::CommandId id, std::vector<std::string> seeds, bool allowsMerge);
+    void joinViaSeeds(swim::CommandId id, std::vector<std::string> seeds, bool allowsMerge);
     /// Returns true if the node has not joined because members can be polled but cannot ping this
     /// host.
     bool isUnreachable() const { return m_inbound == InboundCheck::Unreachable; }
     /// Returns true if the node has left or is leaving and no peer on another host has acknowledged
     /// the leave.
     bool isLeaveUnacked() const {
-        return m_left ? m_leaveUnacked : isLeaving() && !m_leaveAcked && !isOutside();
+        return m_left ? m_leaveUnacked : isLeaving() && !m_leaveAcked && !isAwaitingAdmission();
     }
     /// Returns the name of the cluster's user state format, as given by apps::userStateName(), or
     /// "plain". Returns an empty string before the first poll.
-    std::string_view stateName() const { return m_detectedApp; }
+    std::string_view userStateFormat() const { return m_detectedApp; }
     /// Returns true if peers list the local node but no UDP packet has arrived from them recently,
     /// so probes succeed only over TCP.
     bool isInboundUdpBlocked() const { return m_inboundUdpBlocked; }
@@ -116,13 +118,13 @@ public:
     bool leave(swim::CommandId id, const diagnosis::ClusterStatus& status);
     bool hasLeft() const { return m_left; }
     /// See JoinStateTracker::isOutside().
-    bool isOutside() const { return m_state.isOutside(); }
+    bool isAwaitingAdmission() const { return m_state.isAwaitingAdmission(); }
     bool isLeaving() const { return m_leaving.has_value(); }
 
     LocalNodeHost& host() { return *m_host; }
     const LocalNodeHost& host() const { return *m_host; }
     const base::Endpoint& address() const { return m_address.address; }
-    const base::Endpoint& bound() const { return m_bound; }
+    const base::Endpoint& boundAddress() const { return m_bound; }
     events::PayloadLimitsByKind payloadLimits() const;
     /// Reports likely configuration problems of the local node, once per kind.
     void checkWarnings(const swim::Counters& counters);
@@ -137,12 +139,12 @@ private:
         Pending,
         Passed,
         Unreachable,
-        Barred,
+        Blocked,
         Overridden
     };
     /// Phase of an address change. In Reviving, the node rejoins under its old address. In Leaving,
     /// it leaves under that address.
-    enum class MovePhase : std::uint8_t { None, Reviving, Leaving };
+    enum class AddressChangePhase : std::uint8_t { None, Rejoining, Leaving };
     /// Initial delay between a join and the poll that checks whether peers list the local node. The
     /// delay doubles until a peer lists the node.
     static constexpr base::Duration kListingPollDelay = std::chrono::milliseconds(700);
@@ -173,7 +175,7 @@ private:
     bool isForeignCluster(const poller::MemberView& view) const;
     /// Returns true if the join must wait because the seeds may belong to different clusters and
     /// the user has not confirmed a merge.
-    bool wouldMerge();
+    bool checkMergeRisk();
     void compareSeeds(const poller::MemberView& view);
     /// Detects the cluster's application protocol from a view. Returns true if the local node is
     /// restarted as a result.
@@ -185,14 +187,14 @@ private:
     AddressChoice selectAddress() const;
     /// Returns true if the address belongs to the local node but is not the advertised one.
     bool isAlternateLocalAddress(const base::Endpoint& address) const;
-    void rememberPeers();
+    void updateLastKnownPeers();
     bool isRespondingPeer(const diagnosis::MemberStatus& member) const;
     bool isColocated(const base::IpAddress& ip) const;
     /// Returns the number of peers that the local node considers alive. If the node has ever had a
     /// peer on another host, peers on this host are not counted. Otherwise, nodes on this host that
     /// lose the network together would keep each other as live peers and never rejoin.
     std::size_t livePeerCount() const;
-    JoinInputs collectInputs(const diagnosis::ClusterStatus& status) const;
+    JoinStateInputs collectInputs(const diagnosis::ClusterStatus& status) const;
     /// Polls early after a join to confirm that peers list the local node, instead of waiting for
     /// the next round.
     void pollUntilListed();
@@ -201,16 +203,16 @@ private:
     void leaveAndRejoin();
     /// Restarts the node under the address of an earlier local node that peers still list as
     /// failed. The node can then send the missing leave for that entry.
-    void reviveStaleEntry();
+    void rejoinAtStaleAddress();
     /// Leaves once peers have seen the node alive at its old address.
-    void leaveOnceRevived(bool hasLivePeers);
+    void leaveIfRejoined(bool hasLivePeers);
     /// If peers list the local node's name at a different address, pings that address to check
     /// whether a node responds there.
     void pingNameOwner();
     /// Restarts the node if it receives nothing from its peers. An isolated node marks all peers
     /// dead and would gossip that on reconnecting, so it discards its member list and rejoins.
-    void resetIfIsolated(const JoinInputs& inputs);
-    void pingRespondingPeers(const diagnosis::ClusterStatus& status, const JoinInputs& inputs);
+    void restartIfIsolated(const JoinStateInputs& inputs);
+    void pingRespondingPeers(const diagnosis::ClusterStatus& status, const JoinStateInputs& inputs);
     bool isOnline() const;
     /// Replaces the local node with a new one of the same name. The replacement is deferred so that
     /// it never happens inside a call to the old node.
@@ -233,7 +235,7 @@ private:
     std::unique_ptr<LocalNodeHost> m_host;
     std::vector<std::string> m_seeds;
     /// Addresses of the most recently seen live peers.
-    std::vector<std::string> m_lastKnown;
+    std::vector<std::string> m_lastKnownPeers;
     /// True if a peer on another host has been alive.
     bool m_hadRemotePeers = false;
     /// A join request that waits for a seed's member list until `deadline`.
@@ -255,7 +257,7 @@ private:
     /// time for that node to respond. Empty if no such node is listed.
     std::optional<base::Instant> m_nameWaitDeadline;
     /// True once the node has started to join through the seeds.
-    bool m_announced = false;
+    bool m_joinStarted = false;
     NameCheck m_nameCheck;
     SeedDiagnoser m_seedDiagnoser;
     SeedClusterCheck m_seedClusters;
@@ -290,8 +292,8 @@ private:
     bool m_inboundUdpBlocked = false;
     /// Time of the last poll requested because the local node received nothing.
     base::Instant m_lastSilencePoll{};
-    MovePhase m_move = MovePhase::None;
-    std::optional<base::Instant> m_moveStart;
+    AddressChangePhase m_addressChangePhase = AddressChangePhase::None;
+    std::optional<base::Instant> m_addressChangeStart;
     std::optional<swim::CommandId> m_leaving;
     bool m_left = false;
     /// True if a peer has completed a push/pull with the current node since it left.

@@ -5,7 +5,7 @@
 namespace swimscope::session {
 
 std::optional<events::ConnectionState> JoinStateTracker::update(base::Instant now,
-                                                                const JoinInputs& inputs) {
+                                                                const JoinStateInputs& inputs) {
     events::ConnectionState next;
     next.mode = events::AccessMode::Join;
     next.kind = classify(now, inputs);
@@ -13,7 +13,7 @@ std::optional<events::ConnectionState> JoinStateTracker::update(base::Instant no
     next.listedBy = inputs.listedBy;
     next.observerCount = inputs.observers;
     if (next.kind != Kind::Leaving && next.kind != Kind::Left) {
-        m_isOutside = next.kind == Kind::Connecting || next.kind == Kind::Refused;
+        m_awaitingAdmission = next.kind == Kind::Connecting || next.kind == Kind::Refused;
     }
     next.text = describe(next.kind, inputs);
     if (m_initialized && next == m_state) {
@@ -24,7 +24,8 @@ std::optional<events::ConnectionState> JoinStateTracker::update(base::Instant no
     return next;
 }
 
-JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now, const JoinInputs& inputs) {
+JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
+                                                  const JoinStateInputs& inputs) {
     if (inputs.left) {
         return Kind::Left;
     }
@@ -67,7 +68,7 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now, const JoinI
     return now >= *m_unlistedSince + timeout ? Kind::Refused : Kind::Joining;
 }
 
-base::Phrase JoinStateTracker::describe(Kind kind, const JoinInputs& inputs) const {
+base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs) const {
     switch (kind) {
         case Kind::Connecting:
             return base::phrase("No node has responded yet. Retrying.");
@@ -158,7 +159,7 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinInputs& inputs) con
         case Kind::Leaving:
             return base::phrase("Sending the leave message to peers.");
         case Kind::Left:
-            return m_isOutside
+            return m_awaitingAdmission
                        ? base::phrase(
                              "No leave message was needed because the local node had not joined.")
                    : inputs.leaveUnacked

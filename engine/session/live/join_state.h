@@ -9,7 +9,7 @@
 namespace swimscope::session {
 
 /// Snapshot of the inputs that determine the local node's connection state.
-struct JoinInputs {
+struct JoinStateInputs {
     /// True if this host has a reachable address, or the local node runs on loopback.
     bool online = true;
     bool leaving = false;
@@ -60,20 +60,20 @@ public:
     static constexpr base::Duration kNameConflictTimeout = std::chrono::seconds(120);
 
     /// Returns the new state if it or its text has changed, and nullopt otherwise.
-    std::optional<events::ConnectionState> update(base::Instant now, const JoinInputs& inputs);
+    std::optional<events::ConnectionState> update(base::Instant now, const JoinStateInputs& inputs);
     const events::ConnectionState& state() const { return m_state; }
     /// Returns true if the cluster has not admitted the local node. After a leave, returns the
     /// value from the time of the leave.
-    bool isOutside() const { return m_isOutside; }
+    bool isAwaitingAdmission() const { return m_awaitingAdmission; }
 
 private:
     using Kind = events::ConnectionState::Kind;
-    Kind classify(base::Instant now, const JoinInputs& inputs);
-    base::Phrase describe(Kind kind, const JoinInputs& inputs) const;
+    Kind classify(base::Instant now, const JoinStateInputs& inputs);
+    base::Phrase describe(Kind kind, const JoinStateInputs& inputs) const;
 
     events::ConnectionState m_state;
     bool m_initialized = false;
-    bool m_isOutside = true;
+    bool m_awaitingAdmission = true;
     /// True if a peer has listed the local node at some point.
     bool m_wasListed = false;
     /// Time since which the local node has live peers but none of them lists it.

@@ -27,7 +27,7 @@ void LiveAnalyzer::restore() {
         m_report(events::SessionNotice{events::SessionNotice::Severity::Warning,
                                        members.error().phrase()});
     } else if (!members->empty()) {
-        m_analyzer.restore(m_loop.now(), *members);
+        m_analyzer.restoreMembers(m_loop.now(), *members);
     }
 }
 
@@ -94,7 +94,7 @@ base::Instant LiveAnalyzer::syncClocks(base::Instant now) {
     m_now = std::max(m_now, now);
     const ClockReading reading = readClocks(m_now);
     if (m_clocks.detectSuspend(reading)) {
-        m_analyzer.handleWakeUp(m_now);
+        m_analyzer.handleSystemResume(m_now);
     }
     if (m_clocks.detectWallClockJump(reading)) {
         m_analyzer.syncWallClock(m_now, reading.wall);
@@ -114,7 +114,7 @@ void LiveAnalyzer::save() {
     if (!m_file.isEnabled()) {
         return;
     }
-    const base::Status written = m_file.write(m_analyzer.save());
+    const base::Status written = m_file.write(m_analyzer.saveMembers());
     if (!written && !std::exchange(m_writeFailed, true)) {
         m_report(events::SessionNotice{events::SessionNotice::Severity::Warning,
                                        written.error().phrase()});

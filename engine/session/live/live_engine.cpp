@@ -21,7 +21,7 @@ std::optional<base::Endpoint> findNameOwner(const std::string& name,
                                             const diagnosis::ClusterStatus& status) {
     const diagnosis::MemberStatus* member = status.find(name);
     const bool answers = member && member->verdict() == diagnosis::Verdict::Alive &&
-                         !member->nodeVerdict().indirect && member->hasRecord() &&
+                         !member->nodeVerdict().indirect && member->wasEverListed() &&
                          !apps::isSwimscope(member->identity()->meta());
     return answers ? std::optional(member->address()) : std::nullopt;
 }
@@ -139,7 +139,7 @@ void LiveEngine::start() {
     if (m_controller) {
         startLocalNode();
     } else {
-        reportObserving();
+        reportObserverStarted();
     }
     m_monitor->start();
     m_monitor->analyzer().setUnackedLeaves(m_unackedLeaves.all());
@@ -147,7 +147,7 @@ void LiveEngine::start() {
 }
 
 void LiveEngine::warnAboutTags() {
-    if (auto warning = catalogWarning(m_settings.settings)) {
+    if (auto warning = consulCatalogWarning(m_settings.settings)) {
         report(events::SessionNotice{events::SessionNotice::Severity::Warning, *std::move(warning),
                                      /*persistent=*/true});
     }
@@ -166,7 +166,7 @@ void LiveEngine::startLocalNode() {
 
 void LiveEngine::attachToMonitor() {
     m_monitor->attachLocalNode(
-        m_settings.settings.name, m_controller->bound(), m_controller->address(),
+        m_settings.settings.name, m_controller->boundAddress(), m_controller->address(),
         [this](const poller::GossipMessage& message) {
             if (m_controller) {
                 m_controller->host().injectGossip(message);
@@ -188,7 +188,7 @@ poller::MemberViewRef LiveEngine::readLocalView(base::Instant now, const base::E
 /// excluded and the cluster is displayed as in Observe mode.
 void LiveEngine::onControllerEvent(events::SessionEvent event) {
     if (std::holds_alternative<events::SessionStarted>(event) && isAdmitted()) {
-        m_monitor->onLocalNodeMoved(m_settings.settings.name, m_controller->bound(),
+        m_monitor->onLocalNodeMoved(m_settings.settings.name, m_controller->boundAddress(),
                                     m_controller->address());
     }
     report(std::move(event));
@@ -206,7 +206,7 @@ bool LiveEngine::isAdmitted() const {
            m_connection.kind != events::ConnectionState::Kind::Refused;
 }
 
-void LiveEngine::reportObserving() {
+void LiveEngine::reportObserverStarted() {
     events::SessionStarted started;
     started.address = m_monitor->address();
     started.app = m_settings.settings.app;
@@ -257,7 +257,7 @@ void LiveEngine::setMode(swim::CommandId id, AccessMode mode) {
     }
     m_settings.settings.mode = mode;
     m_monitor->setMode(mode);
-    reportObserving();
+    reportObserverStarted();
     reply(id, true, base::phrase("Observing the cluster without joining"));
 }
 
@@ -373,7 +373,8 @@ void LiveEngine::renameAfterConflict(const base::Endpoint& claimant) {
 void LiveEngine::joinIfNameFree() {
     const auto* owner =
         m_waitsForName ? m_monitor->analyzer().status().find(m_settings.settings.name) : nullptr;
-    if (owner != nullptr && owner->isSwimscope() && owner->verdict() == diagnosis::Verdict::Left) {
+    if (owner != nullptr && owner->isSwimscopeNode() &&
+        owner->verdict() == diagnosis::Verdict::Left) {
         m_waitsForName = false;
         // enterJoinMode() reports a failure itself.
         (void)enterJoinMode(std::nullopt);
@@ -421,7 +422,7 @@ void LiveEngine::finishModeChange() {
     m_settings.settings.mode = std::min(chosen, AccessMode::Observe);
     m_monitor->detachLocalNode();
     m_monitor->setMode(m_settings.settings.mode);
-    reportObserving();
+    reportObserverStarted();
     if (chosen == AccessMode::Join) {
         // The user selected Join mode again during the leave. enterJoinMode() reports a failure
         // itself.
@@ -448,7 +449,7 @@ base::Status LiveEngine::saveUnackedLeave() {
     entry.node = {m_settings.settings.name, m_controller->address(), diagnosis::Verdict::Dead, now,
                   now};
     for (const diagnosis::MemberStatus& member : m_monitor->analyzer().status().members) {
-        if (entry.peers.size() < kMaxLastKnown && !member.isSwimscope() &&
+        if (entry.peers.size() < kMaxLastKnownPeers && !member.isSwimscopeNode() &&
             !member.address().ip.empty() && member.verdict() != diagnosis::Verdict::Left) {
             entry.peers.push_back(
                 {std::string(member.name()), member.address(), member.verdict(), now, now});
@@ -481,7 +482,7 @@ void LiveEngine::finish(std::function<void()> done) {
         done();
     };
     if (m_controller->hasLeft()) {
-        continueWhenDrained(m_loop.now() + kExitDrain);
+        finishLeaveAfterDrain(m_loop.now() + kExitDrain);
     } else if (!m_controller->isLeaving()) {
         beginLeave(kFinalLeave);
     }
@@ -495,7 +496,8 @@ void LiveEngine::leaveAndSwitchMode(AccessMode mode, swim::CommandId id) {
                                          saved.error().phrase()});
         }
         if (m_controller->isLeaveUnacked()) {
-            m_pendingLeave = PendingLeave{{m_controller->address().ip, m_controller->bound().port}};
+            m_pendingLeave =
+                PendingLeave{{m_controller->address().ip, m_controller->boundAddress().port}};
         }
         finishModeChange();
     };
@@ -512,14 +514,14 @@ void LiveEngine::beginLeave(swim::CommandId id) {
     m_controller->leave(id, m_monitor->analyzer().status());
 }
 
-void LiveEngine::continueWhenDrained(base::Instant deadline) {
+void LiveEngine::finishLeaveAfterDrain(base::Instant deadline) {
     if (!m_afterLeave) {
         return;
     }
-    if (!m_controller || m_controller->host().isIdle() || m_loop.now() >= deadline) {
+    if (!m_controller || m_controller->host().isFlushed() || m_loop.now() >= deadline) {
         return std::exchange(m_afterLeave, {})();
     }
-    schedule(kExitPoll, [deadline](LiveEngine& self) { self.continueWhenDrained(deadline); });
+    schedule(kExitPoll, [deadline](LiveEngine& self) { self.finishLeaveAfterDrain(deadline); });
 }
 
 events::MemberListing LiveEngine::memberListing() const {
@@ -561,7 +563,7 @@ void LiveEngine::onMonitorEvent(events::SessionEvent event) {
     if (const auto lookup = received != nullptr && received->kind == poller::GossipKind::User
                                 ? apps::decodeAddressResponse(received->bytes)
                                 : std::nullopt) {
-        return m_controller ? m_controller->handleLookup(*lookup) : void();
+        return m_controller ? m_controller->handleNameLookup(*lookup) : void();
     }
     const auto* reverseProbe =
         pollerEvent == nullptr ? nullptr : std::get_if<poller::ReverseProbeReceived>(pollerEvent);
@@ -602,7 +604,7 @@ void LiveEngine::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event) {
     }
     swim::Event& swimEvent = std::get<swim::Event>(event);
     if (isMembershipEvent(swimEvent)) {
-        m_monitor->wake();
+        m_monitor->cancelIdleBackoff();
     }
     if (isAdmitted()) {
         m_monitor->analyzer().handle(now, swimEvent);
@@ -626,7 +628,7 @@ void LiveEngine::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event) {
     // Skip raw user messages, because the application protocol reports them in decoded form. Also
     // skip push/pulls with the session's own poller.
     const auto* exchange = std::get_if<swim::PushPullDone>(&swimEvent);
-    const bool isOwnPoll = exchange != nullptr && m_monitor->hasDialedFrom(exchange->peer);
+    const bool isOwnPoll = exchange != nullptr && m_monitor->hasOutboundConnection(exchange->peer);
     // An ack from another node with the local node's name indicates a name conflict. The conflict
     // is reported as a finding, so skip the event.
     const auto* answered = std::get_if<swim::ProbeAnswered>(&swimEvent);
@@ -641,13 +643,14 @@ void LiveEngine::onLeft(const swim::CommandResult& result) {
     if (!m_pendingMode && !m_ended) {
         m_ended = true;
         const base::LocalizedText done =
-            m_controller->isOutside() ? base::phrase("Session ended without joining a cluster.")
-                                      : base::phrase("Left the cluster.");
+            m_controller->isAwaitingAdmission()
+                ? base::phrase("Session ended without joining a cluster.")
+                : base::phrase("Left the cluster.");
         report(events::SessionEnded{result.ok ? done : result.text});
     }
     // Defer this, because it runs inside a callback of the local node.
     schedule({},
-             [](LiveEngine& self) { self.continueWhenDrained(self.m_loop.now() + kExitDrain); });
+             [](LiveEngine& self) { self.finishLeaveAfterDrain(self.m_loop.now() + kExitDrain); });
 }
 
 void LiveEngine::batchJoins(std::vector<swim::Member> members) {
@@ -662,7 +665,7 @@ events::EventRecord LiveEngine::makeRecord(events::SessionEvent event) const {
     return {0, m_loop.now(), std::chrono::system_clock::now(), std::move(event)};
 }
 
-void LiveEngine::flushDeferred() {
+void LiveEngine::flushDeferredEvents() {
     for (events::EventRecord& report : m_deferred) {
         m_sink(std::move(report));
     }
@@ -670,7 +673,7 @@ void LiveEngine::flushDeferred() {
 }
 
 void LiveEngine::flushJoins() {
-    flushDeferred();
+    flushDeferredEvents();
     std::vector<swim::Member> members = std::exchange(m_pendingJoins, {});
     if (members.size() >= kMinJoinBatch) {
         return m_sink(makeRecord(swim::Event(swim::JoinedBatch{std::move(members)})));
@@ -715,7 +718,7 @@ bool LiveEngine::isIdle() const {
 void LiveEngine::tick() {
     // Peers have declared the local node dead while this host was suspended.
     if (m_clocks.detectSuspend(readClocks(m_loop.now())) && m_controller) {
-        m_monitor->wake();
+        m_monitor->cancelIdleBackoff();
         m_controller->onResume();
     }
     if (!isIdle() || m_loop.now() >= m_lastRefresh + kHealthyInterval - kTickInterval / 2) {
@@ -749,7 +752,7 @@ void LiveEngine::refresh() {
             }
         }
     }
-    flushDeferred();
+    flushDeferredEvents();
 }
 
 void LiveEngine::schedule(base::Duration delay, std::function<void(LiveEngine&)> work) {

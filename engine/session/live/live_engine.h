@@ -43,7 +43,9 @@ public:
     events::MemberListing memberListing() const;
     /// Sets the callback that returns the number of events dropped by the event queue, for the
     /// metrics.
-    void countDropped(std::function<std::uint64_t()> dropped) { m_dropped = std::move(dropped); }
+    void setDroppedEventCounter(std::function<std::uint64_t()> dropped) {
+        m_dropped = std::move(dropped);
+    }
 
 private:
     friend class CommandRunner;
@@ -90,12 +92,12 @@ private:
     void onLeft(const swim::CommandResult& result);
     void beginLeave(swim::CommandId id);
     void leaveAndSwitchMode(AccessMode mode, swim::CommandId id);
-    void reportObserving();
+    void reportObserverStarted();
     void report(events::SessionEvent event);
     void batchJoins(std::vector<swim::Member> members);
     /// Reports the batched joins. Called before any other event is reported, to preserve the order.
     void flushJoins();
-    void flushDeferred();
+    void flushDeferredEvents();
     events::EventRecord makeRecord(events::SessionEvent event) const;
     void reply(swim::CommandId id, bool ok, base::LocalizedText text);
     events::NodeMetrics collectMetrics() const;
@@ -104,7 +106,7 @@ private:
     void tick();
     void refresh();
     /// Runs the post-leave callback once the sockets have been flushed or the deadline has passed.
-    void continueWhenDrained(base::Instant deadline);
+    void finishLeaveAfterDrain(base::Instant deadline);
     void schedule(base::Duration delay, std::function<void(LiveEngine&)> work);
 
     net::Loop& m_loop;
@@ -129,7 +131,7 @@ private:
     std::unique_ptr<DemoCluster> m_demo;
     std::unique_ptr<JoinController> m_controller;
     LocalMemberView m_localView;
-    OneTimeState m_once;
+    SessionHistory m_once;
     /// Joins waiting to be reported as a batch. One push/pull can add thousands of members.
     std::vector<swim::Member> m_pendingJoins;
     /// Routine events deferred while the session is idle.

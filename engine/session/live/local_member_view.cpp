@@ -80,12 +80,12 @@ void LocalMemberView::publish(base::Instant now, apps::AppNode& appNode, Cluster
 /// An unchanged list is republished at the poll interval, because only recent views count.
 bool LocalMemberView::isDue(base::Instant now, const swim::MemberTable& table) const {
     const base::Duration delay =
-        std::min(kLocalViewDelayPerRow * std::ssize(table.order()), kLocalViewInterval);
+        std::min(kLocalViewDelayPerRow * std::ssize(table.probeOrder()), kLocalViewInterval);
     return now - m_lastPublished >= (isUpToDate(table) ? kLocalViewInterval : delay);
 }
 
 bool LocalMemberView::isUpToDate(const swim::MemberTable& table) const {
-    return m_lastChange == table.lastChange() && m_pools.lock() == table.pools();
+    return m_lastChange == table.revision() && m_pools.lock() == table.pools();
 }
 
 poller::MemberViewRef LocalMemberView::makeView(base::Instant now, apps::AppNode& appNode,
@@ -103,7 +103,7 @@ poller::MemberViewRef LocalMemberView::makeView(base::Instant now, apps::AppNode
     if (!isUpToDate(table)) {
         m_rows = makeRows(table);
         m_pools = table.pools();
-        m_lastChange = table.lastChange();
+        m_lastChange = table.revision();
     }
     view->rows = m_rows;
     return view;
@@ -112,12 +112,12 @@ poller::MemberViewRef LocalMemberView::makeView(base::Instant now, apps::AppNode
 poller::ViewRows LocalMemberView::makeRows(const swim::MemberTable& table) {
     updateOrder(table);
     // Visit the rows and their identities in memory order for cache locality.
-    std::vector<std::uint32_t> positions(table.pools()->identities.nameLimit());
+    std::vector<std::uint32_t> positions(table.pools()->identities.nameIdLimit());
     for (std::uint32_t position = 0; position < m_order.size(); ++position) {
         positions[m_order[position]] = position;
     }
     std::vector<poller::ViewRow> rows;
-    base::reserveToFill(rows, m_order.size());
+    base::reserveAndPrefault(rows, m_order.size());
     rows.resize(m_order.size());
     table.forEach([&](swim::Slot row) {
         rows[positions[row]] = {table.identityRef(row), table.incarnation(row),
@@ -141,7 +141,7 @@ void LocalMemberView::updateOrder(const swim::MemberTable& table) {
     if (count == table.size()) {
         return;
     }
-    std::vector<bool> listed(table.pools()->identities.nameLimit());
+    std::vector<bool> listed(table.pools()->identities.nameIdLimit());
     for (const swim::Slot row : m_order) {
         listed[row] = true;
     }
@@ -167,7 +167,7 @@ void LocalMemberView::updateOrder(const swim::MemberTable& table) {
 void LocalMemberView::syncKeys(const wire::Security& security, ClusterMonitor& monitor) {
     std::vector<base::Bytes> keys = security.keyring.keys();
     const std::pair verifies(security.verifyIncoming, security.verifyOutgoing);
-    if (keys == m_keys && verifies == m_verifies) {
+    if (keys == m_keys && verifies == m_verifyFlags) {
         return;
     }
     auto changed = makeSecurity(keys, security.label);
@@ -178,7 +178,7 @@ void LocalMemberView::syncKeys(const wire::Security& security, ClusterMonitor& m
         monitor.setSecurity(*std::move(changed));
     }
     m_keys = std::move(keys);
-    m_verifies = verifies;
+    m_verifyFlags = verifies;
 }
 
 }  // namespace swimscope::session

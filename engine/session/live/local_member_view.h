@@ -41,7 +41,7 @@ private:
     /// Keys last passed to the poller, which starts with the keys from the settings.
     std::vector<base::Bytes> m_keys;
     /// The verifyIncoming and verifyOutgoing flags last passed to the poller.
-    std::pair<bool, bool> m_verifies{true, true};
+    std::pair<bool, bool> m_verifyFlags{true, true};
 };
 
 }  // namespace swimscope::session

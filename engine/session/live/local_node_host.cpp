@@ -19,9 +19,9 @@ LocalNodeHost::LocalNodeHost(net::Loop& loop, std::unique_ptr<net::Sockets> sock
     : m_loop(loop),
       m_callbacks(std::move(callbacks)),
       m_appNode(std::move(options), std::move(security), std::move(app), seed),
-      m_udpSocket(sockets->bound().front().udp.native_handle()),
+      m_udpSocket(sockets->boundSockets().front().udp.native_handle()),
       m_driver(
-          loop, std::move(sockets), m_appNode, [this](base::Instant now) { drain(now); },
+          loop, std::move(sockets), m_appNode, [this](base::Instant now) { drainEvents(now); },
           resolvConf) {}
 
 LocalNodeHost::~LocalNodeHost() = default;
@@ -80,8 +80,8 @@ void LocalNodeHost::stopJoining() {
     m_seeds.markAnswered();
 }
 
-void LocalNodeHost::command(swim::CommandId id, swim::Command command) {
-    m_appNode.command(m_loop.now(), id, std::move(command));
+void LocalNodeHost::submitCommand(swim::CommandId id, swim::Command command) {
+    m_appNode.submitCommand(m_loop.now(), id, std::move(command));
     m_driver.flush();
 }
 
@@ -90,7 +90,7 @@ void LocalNodeHost::command(swim::CommandId id, swim::Command command) {
 void LocalNodeHost::injectGossip(const poller::GossipMessage& message) {
     const swim::MemberTable& table = std::as_const(m_appNode).node().table();
     const bool isLive =
-        std::any_of(table.order().begin(), table.order().end(), [&](swim::Slot row) {
+        std::any_of(table.probeOrder().begin(), table.probeOrder().end(), [&](swim::Slot row) {
             return (table.state(row) == swim::State::Alive ||
                     table.state(row) == swim::State::Suspect) &&
                    table.identity(row).address().isSameAddress(message.from);
@@ -102,13 +102,13 @@ void LocalNodeHost::injectGossip(const poller::GossipMessage& message) {
     m_driver.flush();
 }
 
-void LocalNodeHost::drain(base::Instant now) {
+void LocalNodeHost::drainEvents(base::Instant now) {
     m_appNode.takeEvents(m_events);
     for (apps::AppNode::AnyEvent& event : m_events) {
         const auto* swimEvent = std::get_if<swim::Event>(&event);
         const auto* result = swimEvent ? std::get_if<swim::CommandResult>(swimEvent) : nullptr;
         const auto* exchange = swimEvent ? std::get_if<swim::PushPullDone>(swimEvent) : nullptr;
-        m_dialedSelf = m_dialedSelf || (exchange && m_driver.hasOutboundFrom(exchange->peer));
+        m_dialedSelf = m_dialedSelf || (exchange && m_driver.hasOutboundStream(exchange->peer));
         if (result && result->id == kSeedJoin) {
             handleSeedResult(*result);
         } else {
@@ -121,11 +121,11 @@ void LocalNodeHost::drain(base::Instant now) {
 void LocalNodeHost::contactSeeds() {
     if (m_seeds.shouldRetry()) {
         m_dialedSelf = false;
-        command(kSeedJoin, swim::Join{m_seeds.seeds()});
+        submitCommand(kSeedJoin, swim::Join{m_seeds.seeds()});
     }
 }
 
-bool LocalNodeHost::joinedOnlySelf() const {
+bool LocalNodeHost::hasJoinedOnlySelf() const {
     const auto alive =
         m_appNode.node().countByState()[static_cast<std::size_t>(swim::State::Alive)];
     return m_dialedSelf && alive <= 1;
@@ -135,7 +135,7 @@ void LocalNodeHost::handleSeedResult(const swim::CommandResult& result) {
     if (!result.final || !m_seeds.shouldRetry()) {
         return;
     }
-    const bool onlySelf = result.ok && joinedOnlySelf();
+    const bool onlySelf = result.ok && hasJoinedOnlySelf();
     if (result.ok && !onlySelf) {
         m_seeds.markAnswered();
         m_callbacks.onSeedResult(/*problem=*/false, result.text);

@@ -47,22 +47,22 @@ public:
     void stopJoining();
     /// Returns true while the seeds are being contacted and none has responded.
     bool isJoining() const { return m_seeds.shouldRetry(); }
-    void command(swim::CommandId id, swim::Command command);
+    void submitCommand(swim::CommandId id, swim::Command command);
     /// Passes gossip that the poller received to the local node.
     void injectGossip(const poller::GossipMessage& message);
 
     apps::AppNode& appNode() { return m_appNode; }
     const apps::AppNode& appNode() const { return m_appNode; }
-    bool isIdle() const { return m_driver.isIdle(); }
+    bool isFlushed() const { return m_driver.isIdle(); }
     std::uint64_t datagramsLost() const { return m_driver.droppedPackets(); }
 
 private:
     static constexpr swim::CommandId kSeedJoin = kInternalIds + 1;
 
-    void drain(base::Instant now);
+    void drainEvents(base::Instant now);
     void handleSeedResult(const swim::CommandResult& result);
     /// Returns true if the seeds led only to the local node itself.
-    bool joinedOnlySelf() const;
+    bool hasJoinedOnlySelf() const;
     void contactSeeds();
 
     net::Loop& m_loop;

@@ -54,7 +54,7 @@ void NameCheck::handleLookup(const apps::SerfMemberAddress& member) {
     }
 }
 
-std::optional<base::Phrase> NameCheck::refusal(base::Instant now) const {
+std::optional<base::Phrase> NameCheck::refusalReason(base::Instant now) const {
     if (m_state == State::Taken) {
         return base::phrase(
             "Cannot join as {0}: the name belongs to the agent last seen at {1}. If that agent "

@@ -28,17 +28,17 @@ public:
     /// Handles the response to a tag lookup. Ignores responses for other names.
     void handleLookup(const apps::SerfMemberAddress& member);
     /// Allows the name from now on.
-    void confirm() { m_state = State::Allowed; }
+    void allowName() { m_state = State::Allowed; }
     /// Discards an earlier refusal. Call this before joining what may be a different cluster.
     void reset() { *this = NameCheck(m_name, m_state == State::Allowed); }
 
     /// True while the name belongs to another node or a lookup is unanswered.
-    bool blocksJoin() const { return m_state == State::Unverified || m_state == State::Taken; }
+    bool isBlockingJoin() const { return m_state == State::Unverified || m_state == State::Taken; }
     /// Returns the reason why blocksJoin() is true. Returns nullopt while a lookup has been
     /// unanswered for less than kPreJoinPollTimeout.
-    std::optional<base::Phrase> refusal(base::Instant now) const;
+    std::optional<base::Phrase> refusalReason(base::Instant now) const;
     /// Returns true if the name belongs to another node that was last seen at `address`.
-    bool isTakenAt(const base::Endpoint& address) const {
+    bool isOwnerAddress(const base::Endpoint& address) const {
         return m_state == State::Taken && m_owner.isSameAddress(address);
     }
 

@@ -5,7 +5,7 @@
 
 #include <unistd.h>
 
-#include "engine/diagnosis/state/stale_self_entries.h"
+#include "engine/diagnosis/state/stale_self_entry_tracker.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/state_file.h"
 

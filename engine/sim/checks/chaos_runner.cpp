@@ -24,7 +24,7 @@ constexpr int kMaxJoinAttempts = 2;
 std::vector<HostId> runningHosts(const Cluster& cluster) {
     std::vector<HostId> running;
     for (HostId id = 1; id <= cluster.size(); ++id) {
-        if (cluster.host(id).running() && !cluster.host(id).leaving()) {
+        if (cluster.host(id).isRunning() && !cluster.host(id).isLeaving()) {
             running.push_back(id);
         }
     }
@@ -104,24 +104,24 @@ bool isFullyConverged(const Cluster& cluster) {
 ChaosRunner::ChaosRunner(std::uint64_t seed) : m_random(seed ^ 0xad5e75a1u) {
     m_result.seed = seed;
     m_options.seed = seed;
-    m_options.nodes = 5 + m_random.below(5);
+    m_options.nodes = 5 + m_random.nextBelow(5);
     m_options.node = ClusterOptions::defaultNodeOptions(swim::Timing::Local);
-    m_options.converged = m_random.below(2) == 0;
-    m_options.exchangesTables = m_random.below(2) == 0;
-    m_mildFaultsOnly = m_random.below(4) == 0;
+    m_options.converged = m_random.nextBelow(2) == 0;
+    m_options.inMemoryPushPull = m_random.nextBelow(2) == 0;
+    m_mildFaultsOnly = m_random.nextBelow(4) == 0;
     // Raise the retransmit multiplier. With the local profile's value of 2, two nodes that suspect
     // each other can both miss the refutation. They then stop probing each other, and convergence
     // time is unbounded.
     m_options.node.retransmitMult = m_mildFaultsOnly ? 40 : 8;
-    if (m_random.below(4) == 0) {
-        m_options.secrets.keys.emplace_back(16, static_cast<std::uint8_t>(seed));
+    if (m_random.nextBelow(4) == 0) {
+        m_options.security.keys.emplace_back(16, static_cast<std::uint8_t>(seed));
     }
-    if (m_random.below(4) == 0) {
-        m_options.secrets.label = "adversary";
+    if (m_random.nextBelow(4) == 0) {
+        m_options.security.label = "adversary";
     }
-    m_options.node.enableCompression = m_random.below(4) == 0;
-    m_options.node.disableTcpPings = m_random.below(4) == 0;
-    if (m_random.below(2) == 0) {
+    m_options.node.enableCompression = m_random.nextBelow(4) == 0;
+    m_options.node.disableTcpPings = m_random.nextBelow(4) == 0;
+    if (m_random.nextBelow(2) == 0) {
         m_options.link.latency = Latency::lognormal(milliseconds(2), 50);
     }
     m_result.nodes = m_options.nodes;
@@ -132,22 +132,22 @@ base::Duration ChaosRunner::randomDuration(base::Duration from, base::Duration t
 }
 
 HostId ChaosRunner::randomHost(const Cluster& cluster) {
-    return static_cast<HostId>(1 + m_random.below(cluster.size()));
+    return static_cast<HostId>(1 + m_random.nextBelow(cluster.size()));
 }
 
 HostId ChaosRunner::randomRunningHost(const Cluster& cluster) {
     const auto running = runningHosts(cluster);
-    return running[m_random.below(running.size())];
+    return running[m_random.nextBelow(running.size())];
 }
 
 HostId ChaosRunner::randomUnpausedHost(const Cluster& cluster) {
     std::vector<HostId> awake;
     for (const HostId id : runningHosts(cluster)) {
-        if (!cluster.host(id).paused()) {
+        if (!cluster.host(id).isPaused()) {
             awake.push_back(id);
         }
     }
-    return awake.empty() ? kNoHost : awake[m_random.below(awake.size())];
+    return awake.empty() ? kNoHost : awake[m_random.nextBelow(awake.size())];
 }
 
 ChaosResult ChaosRunner::run(RunListener* listener) {
@@ -160,7 +160,7 @@ ChaosResult ChaosRunner::run(RunListener* listener) {
     cluster.runFor(seconds(5));
     injectFaults(cluster, cluster.now() + randomDuration(seconds(20), seconds(90)));
     heal(cluster);
-    checker->end(cluster);
+    checker->finish(cluster);
     for (const Violation& violation : checker->violations().stored()) {
         m_result.problems.push_back(InvariantChecker::describe(cluster.truth(), violation));
     }
@@ -189,18 +189,19 @@ void ChaosRunner::injectRandomFault(Cluster& cluster) {
     apply(cluster, m_mildFaultsOnly ? randomMildFault(cluster) : randomFault(cluster));
 }
 
-Fault ChaosRunner::killOrRestart(Cluster& cluster) {
+Fault ChaosRunner::randomKillOrRestart(Cluster& cluster) {
     const HostId host = randomHost(cluster);
     const bool enough = runningHosts(cluster).size() > kMinRunningHosts;
-    if (!cluster.host(host).running() || cluster.host(host).leaving() || m_random.below(3) == 0) {
-        Restart restart{host, !m_mildFaultsOnly && m_random.below(4) == 0, std::nullopt};
-        if (m_random.below(2) == 0) {
+    if (!cluster.host(host).isRunning() || cluster.host(host).isLeaving() ||
+        m_random.nextBelow(3) == 0) {
+        Restart restart{host, !m_mildFaultsOnly && m_random.nextBelow(4) == 0, std::nullopt};
+        if (m_random.nextBelow(2) == 0) {
             restart.meta =
                 base::toBytes("life " + std::to_string(cluster.host(host).generation() + 1));
         }
         return restart;
     }
-    if (enough && !cluster.host(host).paused() && m_random.below(3) == 0) {
+    if (enough && !cluster.host(host).isPaused() && m_random.nextBelow(3) == 0) {
         return LeaveGracefully{host};
     }
     if (enough) {
@@ -210,7 +211,7 @@ Fault ChaosRunner::killOrRestart(Cluster& cluster) {
 }
 
 Fault ChaosRunner::randomMildFault(Cluster& cluster) {
-    switch (m_random.below(4)) {
+    switch (m_random.nextBelow(4)) {
         case 0:
         case 1:
             return randomHarmlessAction(cluster);
@@ -227,7 +228,7 @@ Fault ChaosRunner::randomMildFault(Cluster& cluster) {
     if (2 * runningHosts(cluster).size() <= cluster.size() + 2) {
         return randomHarmlessAction(cluster);
     }
-    return killOrRestart(cluster);
+    return randomKillOrRestart(cluster);
 }
 
 Fault ChaosRunner::randomHarmlessAction(const Cluster& cluster) {
@@ -236,7 +237,7 @@ Fault ChaosRunner::randomHarmlessAction(const Cluster& cluster) {
         return Resume{randomRunningHost(cluster)};
     }
     const std::string text = "text " + std::to_string(++m_textCount);
-    if (m_random.below(2) == 0) {
+    if (m_random.nextBelow(2) == 0) {
         return SetMeta{host, base::toBytes(text)};
     }
     return BroadcastText{host, base::toBytes(text)};
@@ -245,32 +246,32 @@ Fault ChaosRunner::randomHarmlessAction(const Cluster& cluster) {
 Partition ChaosRunner::randomPartition(const Cluster& cluster) {
     Partition partition{{{}, {}}};
     for (HostId id = 1; id <= cluster.size(); ++id) {
-        partition.groups[m_random.below(2)].push_back(id);
+        partition.groups[m_random.nextBelow(2)].push_back(id);
     }
     return partition;
 }
 
 Fault ChaosRunner::randomLinkFault(Cluster& cluster) {
     LinkSelector where;
-    if (m_random.below(2) == 0) {
+    if (m_random.nextBelow(2) == 0) {
         where.from = randomHost(cluster);
     }
-    switch (m_random.below(4)) {
+    switch (m_random.nextBelow(4)) {
         case 0:
-            return SetLoss{where, m_random.unit() / 2};
+            return SetLoss{where, m_random.nextDouble() / 2};
         case 1:
             return SetLatency{
                 where, Latency::uniform({}, randomDuration(milliseconds(1), milliseconds(400)))};
         case 2:
-            return SetDuplicate{where, m_random.unit() / 2};
+            return SetDuplicate{where, m_random.nextDouble() / 2};
         default:
-            return SetReorder{where, m_random.unit(),
+            return SetReorder{where, m_random.nextDouble(),
                               randomDuration(milliseconds(1), milliseconds(300))};
     }
 }
 
 Fault ChaosRunner::randomFault(Cluster& cluster) {
-    switch (m_random.below(10)) {
+    switch (m_random.nextBelow(10)) {
         case 0:
             return Pause{randomRunningHost(cluster)};
         case 1:
@@ -284,7 +285,7 @@ Fault ChaosRunner::randomFault(Cluster& cluster) {
         case 4: {
             const HostId from = randomHost(cluster);
             return Cut{from, static_cast<HostId>(1 + from % cluster.size()),
-                       m_random.below(2) == 0};
+                       m_random.nextBelow(2) == 0};
         }
         case 5:
             return randomPartition(cluster);
@@ -295,7 +296,7 @@ Fault ChaosRunner::randomFault(Cluster& cluster) {
         case 8:
             return randomMildFault(cluster);
         default:
-            return killOrRestart(cluster);
+            return randomKillOrRestart(cluster);
     }
 }
 
@@ -309,7 +310,7 @@ void ChaosRunner::heal(Cluster& cluster) {
         const base::Instant until = cluster.now() + bound;
         while (!agreed && cluster.now() < until) {
             cluster.runFor(seconds(1));
-            agreed = cluster.agreement().isConverged() && isFullyConverged(cluster);
+            agreed = cluster.convergence().isConverged() && isFullyConverged(cluster);
         }
     }
     m_result.convergenceTime = cluster.now() - healed;

@@ -46,7 +46,7 @@ private:
     Fault randomMildFault(Cluster& cluster);
     Fault randomFault(Cluster& cluster);
     Fault randomLinkFault(Cluster& cluster);
-    Fault killOrRestart(Cluster& cluster);
+    Fault randomKillOrRestart(Cluster& cluster);
     Partition randomPartition(const Cluster& cluster);
     void heal(Cluster& cluster);
     void apply(Cluster& cluster, const Fault& fault);

@@ -65,7 +65,7 @@ struct RowChange {
     std::optional<TrackedRow> before;
     std::optional<TrackedRow> after;
     /// False if the entry's history started before the checker was attached.
-    bool known = true;
+    bool hasFullHistory = true;
 };
 
 /// A rule that must hold in every run. Receives the events of the run and keeps its own state.
@@ -82,7 +82,7 @@ public:
     virtual void audit(const GroundTruth&, HostId, base::Instant, std::span<const swim::Member>,
                        std::span<const std::optional<TrackedRow>>, Violations&) {}
     /// Called once at the end of the run.
-    virtual void end(const GroundTruth&, base::Instant, Violations&) {}
+    virtual void onRunEnded(const GroundTruth&, base::Instant, Violations&) {}
 };
 
 }  // namespace swimscope::sim

@@ -89,7 +89,7 @@ void InvariantChecker::onNodeEvent(const GroundTruth& truth, HostId observer, ba
         }
         const RowTracker::Entry seen =
             m_rows.exchange(observer, generation, change.subject, change.after);
-        change.known = seen.hasHistory || hasFullHistory(observer);
+        change.hasFullHistory = seen.hasHistory || hasFullHistory(observer);
         change.before = seen.row;
     }
     for (const auto& invariant : m_invariants) {
@@ -113,7 +113,7 @@ void InvariantChecker::onFaultApplied(const GroundTruth& truth, base::Instant no
 
 void InvariantChecker::audit(const Cluster& cluster) {
     for (HostId id = 1; id <= cluster.size(); ++id) {
-        if (!cluster.host(id).running()) {
+        if (!cluster.host(id).isRunning()) {
             continue;
         }
         const std::uint32_t generation = cluster.host(id).generation();
@@ -132,13 +132,13 @@ void InvariantChecker::audit(const Cluster& cluster) {
     }
 }
 
-void InvariantChecker::end(const Cluster& cluster) {
+void InvariantChecker::finish(const Cluster& cluster) {
     constexpr std::size_t kMaxAuditedNodes = 300;
     if (cluster.size() <= kMaxAuditedNodes) {
         audit(cluster);
     }
     for (const auto& invariant : m_invariants) {
-        invariant->end(cluster.truth(), cluster.now(), m_violations);
+        invariant->onRunEnded(cluster.truth(), cluster.now(), m_violations);
     }
 }
 

@@ -31,7 +31,7 @@ public:
     /// events.
     void audit(const Cluster& cluster);
     /// Runs the final checks at the end of the run.
-    void end(const Cluster& cluster);
+    void finish(const Cluster& cluster);
 
     bool passed() const { return m_violations.count() == 0; }
     const Violations& violations() const { return m_violations; }

@@ -27,7 +27,7 @@ std::string subjectName(const RowChange& change) {
 }  // namespace
 
 void MonotonicIncarnations::onEvent(const RowChange& change, Violations& violations) {
-    if (!change.known || !change.before || !change.after) {
+    if (!change.hasFullHistory || !change.before || !change.after) {
         return;
     }
     const TrackedRow& before = *change.before;
@@ -43,7 +43,7 @@ void MonotonicIncarnations::onEvent(const RowChange& change, Violations& violati
 }
 
 void LegalTransitions::onEvent(const RowChange& change, Violations& violations) {
-    if (!change.known || change.subject == kNoHost) {
+    if (!change.hasFullHistory || change.subject == kNoHost) {
         return;
     }
     const auto& before = change.before;
@@ -99,7 +99,7 @@ void SelfAlwaysAlive::onEvent(const RowChange& change, Violations& violations) {
         change.after->state == swim::State::Alive) {
         return;
     }
-    const HostTruth& host = change.truth.host(change.observer);
+    const ActualHostState& host = change.truth.host(change.observer);
     if (host.running && !host.leaving) {
         violations.add({name(), change.observer, change.now,
                         host.name + " is running but lists itself as " + formatRow(change.after)});
@@ -112,7 +112,7 @@ void OneEventPerChange::onEvent(const RowChange& change, Violations& violations)
                          std::holds_alternative<swim::Refuted>(change.event) ||
                          std::holds_alternative<swim::Died>(change.event) ||
                          std::holds_alternative<swim::Left>(change.event);
-    if (changes && change.known && change.before && change.after &&
+    if (changes && change.hasFullHistory && change.before && change.after &&
         change.before->state == change.after->state) {
         violations.add({name(), change.observer, change.now,
                         "a duplicate event reports that " + subjectName(change) + " is " +

@@ -58,7 +58,7 @@ void BroadcastsDelivered::onFaultApplied(const GroundTruth& truth, base::Instant
     }
     PendingBroadcast sent{broadcast->host, truth.host(broadcast->host).generation, now, {}};
     for (HostId id = 1; id <= truth.size(); ++id) {
-        const HostTruth& host = truth.host(id);
+        const ActualHostState& host = truth.host(id);
         if (id != broadcast->host && host.running && !host.affected) {
             sent.recipients[id] = host.generation;
         }
@@ -78,18 +78,19 @@ void BroadcastsDelivered::onEvent(const RowChange& change, Violations&) {
     }
 }
 
-void BroadcastsDelivered::end(const GroundTruth& truth, base::Instant now, Violations& violations) {
+void BroadcastsDelivered::onRunEnded(const GroundTruth& truth, base::Instant now,
+                                     Violations& violations) {
     if (truth.lossy || truth.degraded) {
         return;
     }
     for (const auto& [bytes, sent] : m_sent) {
-        const HostTruth& sender = truth.host(sent.from);
+        const ActualHostState& sender = truth.host(sent.from);
         if (now - sent.at < kBroadcastTimeout || !sender.running ||
             sender.generation != sent.generation) {
             continue;
         }
         for (const auto& [id, generation] : sent.recipients) {
-            const HostTruth& host = truth.host(id);
+            const ActualHostState& host = truth.host(id);
             if (host.running && host.generation == generation && !host.affected) {
                 violations.add({name(), id, now,
                                 host.name + " did not receive a broadcast from " + sender.name +

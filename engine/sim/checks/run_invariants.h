@@ -51,7 +51,7 @@ public:
     void onEvent(const RowChange& change, Violations& violations) override;
     void onFaultApplied(const GroundTruth& truth, base::Instant now, const Fault& fault,
                         Violations& violations) override;
-    void end(const GroundTruth& truth, base::Instant now, Violations& violations) override;
+    void onRunEnded(const GroundTruth& truth, base::Instant now, Violations& violations) override;
 
 private:
     struct PendingBroadcast {

@@ -30,7 +30,7 @@ void AgentState::markLeft(const std::string& name) {
     }
 }
 
-base::Bytes AgentState::encoded() const {
+base::Bytes AgentState::encode() const {
     apps::SerfPushPull state;
     state.ltime = state.queryLTime = kCurrentLTime;
     state.eventLTime = kCurrentLTime + m_events;

@@ -17,7 +17,7 @@ public:
     void addMember(const std::string& name) { m_known.insert(name); }
     void handleEvent(const swim::Event& event);
     void markLeft(const std::string& name);
-    base::Bytes encoded() const;
+    base::Bytes encode() const;
 
     /// Advances the user event clock by `count`.
     void addUserEvents(std::uint64_t count) { m_events += count; }
@@ -25,7 +25,7 @@ public:
     /// join.
     void addLeaveIntent(const std::string& name) { m_leaveIntents.insert(name); }
     /// Simulates a missed leave message, so that the agent treats the member as failed.
-    void dropLeave(const std::string& name) {
+    void dropLeaveMessage(const std::string& name) {
         m_left.erase(name);
         m_missedLeaves.insert(name);
     }

@@ -30,7 +30,7 @@ void AttachedMachines::drainActions(HostId id) {
     if (due && (attachment.armedSequence == 0 || *due < attachment.armedAt)) {
         attachment.armedAt = std::max(*due, m_clock.now());
         attachment.armedSequence =
-            m_clock.scheduler().schedule(attachment.armedAt, ScheduledKind::Deadline, id);
+            m_clock.scheduler().schedule(attachment.armedAt, ScheduledEventKind::Deadline, id);
     }
     if (attachment.onOutput) {
         const auto onOutput = attachment.onOutput;
@@ -43,8 +43,8 @@ void AttachedMachines::deliver(HostId id, Input input) {
     drainActions(id);
 }
 
-void AttachedMachines::datagramFailed(HostId id, const base::Endpoint& to,
-                                      const io::NetworkError& error) {
+void AttachedMachines::onDatagramFailed(HostId id, const base::Endpoint& to,
+                                        const io::NetworkError& error) {
     at(id).machine->datagramFailed(m_clock.now(), to, error);
     drainActions(id);
 }

@@ -23,12 +23,12 @@ public:
     const base::Endpoint& addressOf(HostId id) const {
         return m_attachments[attachedIndex(id)].address;
     }
-    io::ExchangeId nextAccepted(HostId id) { return {at(id).nextAccepted += 2}; }
+    io::ExchangeId allocateInboundId(HostId id) { return {at(id).allocateInboundId += 2}; }
 
     /// Performs the machine's pending actions. Call this after every call into the machine.
     void drainActions(HostId id);
     void deliver(HostId id, Input input);
-    void datagramFailed(HostId id, const base::Endpoint& to, const io::NetworkError& error);
+    void onDatagramFailed(HostId id, const base::Endpoint& to, const io::NetworkError& error);
     /// Handles the deadline event with the given sequence number. Stale events are ignored.
     void expire(HostId id, std::uint64_t sequence);
 
@@ -37,7 +37,7 @@ private:
         io::StateMachine* machine = nullptr;
         base::Endpoint address;
         std::function<void()> onOutput;
-        std::uint64_t nextAccepted = 0;
+        std::uint64_t allocateInboundId = 0;
         base::Instant armedAt{};
         std::uint64_t armedSequence = 0;
     };

@@ -20,16 +20,16 @@ Cluster::Cluster(ClusterOptions options)
 Cluster::~Cluster() = default;
 
 bool Cluster::step() {
-    if (!next()) {
+    if (!nextEventTime()) {
         return false;
     }
-    dispatch(m_clock.take());
+    dispatch(m_clock.takeNextEvent());
     return true;
 }
 
 void Cluster::runUntil(base::Instant end) {
-    while (next() && *next() <= end) {
-        dispatch(m_clock.take());
+    while (nextEventTime() && *nextEventTime() <= end) {
+        dispatch(m_clock.takeNextEvent());
     }
     m_clock.skipTo(end);
 }
@@ -37,11 +37,11 @@ void Cluster::runUntil(base::Instant end) {
 bool Cluster::runUntil(const std::function<bool()>& done, base::Duration timeout) {
     const base::Instant end = now() + timeout;
     while (!done()) {
-        if (!next() || *next() > end) {
+        if (!nextEventTime() || *nextEventTime() > end) {
             m_clock.skipTo(end);
             return false;
         }
-        dispatch(m_clock.take());
+        dispatch(m_clock.takeNextEvent());
     }
     return true;
 }
@@ -49,19 +49,19 @@ bool Cluster::runUntil(const std::function<bool()>& done, base::Duration timeout
 void Cluster::dispatch(const ScheduledEvent& event) {
     prefetchUpcoming();
     switch (event.kind) {
-        case ScheduledKind::Deadline:
+        case ScheduledEventKind::Deadline:
             return isAttached(event.index)
                        ? m_attached.expire(event.index, event.sequence)
                        : m_hosts.runner().handleDeadline(m_hosts.at(event.index), event.sequence);
-        case ScheduledKind::Datagram:
+        case ScheduledEventKind::Datagram:
             return handleArrival(event);
-        case ScheduledKind::Segment:
+        case ScheduledEventKind::Segment:
             return m_transport.streams().handleSegment(now(), event.index);
-        case ScheduledKind::Connection:
+        case ScheduledEventKind::Connection:
             return m_transport.streams().handleConnectionTimer(now(), event.index, event.detail);
-        case ScheduledKind::Inbox:
+        case ScheduledEventKind::Inbox:
             return m_hosts.runner().processInbox(m_hosts.at(event.index));
-        case ScheduledKind::Callback:
+        case ScheduledEventKind::Callback:
             return m_clock.runCallback(event.index);
     }
 }
@@ -83,9 +83,9 @@ void Cluster::handleArrival(const ScheduledEvent& event) {
 
 const Host* Cluster::targetHost(const ScheduledEvent& event) const {
     HostId host = kNoHost;
-    if (event.kind == ScheduledKind::Deadline) {
+    if (event.kind == ScheduledEventKind::Deadline) {
         host = event.index;
-    } else if (event.kind == ScheduledKind::Datagram) {
+    } else if (event.kind == ScheduledEventKind::Datagram) {
         host = m_transport.receiver(event);
     }
     return host == kNoHost || isAttached(host) ? nullptr : &m_hosts.at(host);
@@ -100,19 +100,19 @@ void Cluster::prefetchUpcoming() const {
     for (std::size_t i = 0; i < std::min(kSteps, upcoming.size()); ++i) {
         const Host* host = targetHost(upcoming[i]);
         if (host != nullptr) {
-            host->prefetch(kSteps - 1 - i, upcoming[i].kind == ScheduledKind::Deadline);
+            host->prefetch(kSteps - 1 - i, upcoming[i].kind == ScheduledEventKind::Deadline);
         }
     }
 }
 
-swim::CommandId Cluster::command(HostId host, swim::Command command) {
+swim::CommandId Cluster::sendCommand(HostId host, swim::Command command) {
     const swim::CommandId id = ++m_lastCommand;
-    m_hosts.command(host, std::move(command), id);
+    m_hosts.sendCommand(host, std::move(command), id);
     return id;
 }
 
 HostId Cluster::findSender(const base::Endpoint& from) const {
-    const HostId host = network().at({from.ip, kSimPort});
+    const HostId host = network().hostAt({from.ip, kSimPort});
     return isAttached(host) ? kNoHost : host;
 }
 
@@ -122,7 +122,7 @@ void Cluster::deliver(HostId to, Input input) {
     }
     const auto* stream = std::get_if<StreamInput>(&input);
     const bool ignored = stream != nullptr && stream->kind == StreamInput::Kind::Accepted &&
-                         host(to).disabled == Disable::Part::Streams;
+                         host(to).disabled == Disable::Subsystem::Tcp;
     if (!ignored) {
         m_hosts.runner().deliver(m_hosts.at(to), std::move(input));
     }
@@ -132,8 +132,8 @@ std::uint32_t Cluster::generationOf(HostId id) const {
     return isAttached(id) ? 1 : m_hosts.generationOf(id);
 }
 
-io::ExchangeId Cluster::nextAccepted(HostId id) {
-    return isAttached(id) ? m_attached.nextAccepted(id) : m_hosts.at(id).nextAccepted();
+io::ExchangeId Cluster::allocateInboundId(HostId id) {
+    return isAttached(id) ? m_attached.allocateInboundId(id) : m_hosts.at(id).allocateInboundId();
 }
 
 const base::Endpoint& Cluster::addressOf(HostId id) const {
@@ -141,12 +141,13 @@ const base::Endpoint& Cluster::addressOf(HostId id) const {
 }
 
 bool Cluster::canPerform(HostId from, const io::Action& action) const {
-    return isAttached(from) || host(from).disabled == Disable::Part::None ||
+    return isAttached(from) || host(from).disabled == Disable::Subsystem::None ||
            sim::canPerform(host(from), action);
 }
 
-void Cluster::datagramFailed(HostId from, const base::Endpoint& to, const io::NetworkError& error) {
-    m_attached.datagramFailed(from, to, error);
+void Cluster::onDatagramFailed(HostId from, const base::Endpoint& to,
+                               const io::NetworkError& error) {
+    m_attached.onDatagramFailed(from, to, error);
 }
 
 }  // namespace swimscope::sim

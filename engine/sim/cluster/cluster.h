@@ -34,7 +34,7 @@ public:
     base::Instant now() const override { return m_clock.now(); }
     const ClusterOptions& options() const override { return m_options; }
     /// Returns the time of the next event, or nullopt if none is scheduled.
-    std::optional<base::Instant> next() const { return m_clock.next(); }
+    std::optional<base::Instant> nextEventTime() const { return m_clock.nextEventTime(); }
     /// Processes one event. Returns false if none is scheduled.
     bool step();
     /// Processes all events up to and including `end`, then sets the clock to `end`.
@@ -50,29 +50,29 @@ public:
     base::Status apply(const Fault& fault) { return m_faults.apply(fault); }
     base::Status applyAction(const LabAction& action) { return m_faults.applyAction(action); }
     /// Schedules `callback` for the time `when`. The callback must not run or step the cluster.
-    void at(base::Instant when, std::function<void()> callback) {
-        m_clock.at(when, std::move(callback));
+    void scheduleAt(base::Instant when, std::function<void()> callback) {
+        m_clock.scheduleAt(when, std::move(callback));
     }
     /// Sends a command to a host's node. Returns the ID that the command's result will carry.
-    swim::CommandId command(HostId host, swim::Command command);
+    swim::CommandId sendCommand(HostId host, swim::Command command);
 
     std::size_t size() const { return m_hosts.size(); }
     const Host& host(HostId id) const { return m_hosts.at(id); }
     HostId find(std::string_view name) const { return m_truth.find(name); }
     const swim::Node* node(HostId id) const override {
-        return host(id).running() ? &host(id).node() : nullptr;
+        return host(id).isRunning() ? &host(id).node() : nullptr;
     }
     const base::Endpoint& addressOf(HostId id) const override;
     HostId findSender(const base::Endpoint& from) const override;
-    bool isDelayed(HostId id) const override { return host(id).slow() || host(id).blocked(); }
+    bool isDelayed(HostId id) const override { return host(id).isSlow() || host(id).isBlocked(); }
     const GroundTruth& truth() const override { return m_truth; }
     const Network& network() const override { return m_transport.network(); }
-    const Agreement& agreement() const { return m_monitor.agreement(); }
+    const ConvergenceTracker& convergence() const { return m_monitor.convergence(); }
     const Statistics& statistics() const override { return m_monitor.statistics(); }
     Traffic traffic() const override { return m_transport.traffic(); }
     /// Returns a hash of all events reported so far.
     std::uint64_t traceHash() const { return m_monitor.trace().value(); }
-    std::uint64_t eventsReported() const { return m_monitor.trace().events(); }
+    std::uint64_t reportedEventCount() const { return m_monitor.trace().eventCount(); }
     /// Visits all messages in flight, in an arbitrary but deterministic order.
     void forEachMessage(const std::function<void(const MessageView&)>& visitor) const override {
         m_transport.forEachMessage(visitor);
@@ -89,7 +89,7 @@ public:
     }
     /// Forwards TCP connections to `at` to the given host, like a port forward. UDP is not
     /// forwarded.
-    void forward(const base::Endpoint& at, HostId to) { m_transport.network().attach(to, at); }
+    void forwardPort(const base::Endpoint& at, HostId to) { m_transport.network().attach(to, at); }
     /// Performs the pending actions of an attached machine. Call this after calling the machine
     /// directly.
     void drainActions(HostId id) { m_attached.drainActions(id); }
@@ -111,10 +111,10 @@ private:
     // attach()).
     void deliver(HostId to, Input input) override;
     std::uint32_t generationOf(HostId host) const override;
-    io::ExchangeId nextAccepted(HostId host) override;
+    io::ExchangeId allocateInboundId(HostId host) override;
     bool canPerform(HostId from, const io::Action& action) const override;
-    void datagramFailed(HostId from, const base::Endpoint& to,
-                        const io::NetworkError& error) override;
+    void onDatagramFailed(HostId from, const base::Endpoint& to,
+                          const io::NetworkError& error) override;
 
     ClusterOptions m_options;
     base::Random m_random;

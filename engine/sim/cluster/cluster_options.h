@@ -23,7 +23,7 @@ struct ClusterOptions {
     swim::Options node = defaultNodeOptions(swim::Timing::Lan);
     /// Per-host replacements for `node`.
     std::map<HostId, swim::Options> nodeOverrides;
-    Secrets secrets;
+    SecurityConfig security;
     Link link;
     /// If true, all nodes start with a complete member list. Otherwise the nodes join the first
     /// node one after another, spread over the time `joinSpread`.
@@ -32,9 +32,9 @@ struct ClusterOptions {
     /// If true, push/pulls pass member lists in memory instead of encoding them. The result is the
     /// same, but the cost depends only on the changed entries. Encrypted or labeled clusters always
     /// exchange bytes.
-    bool exchangesTables = true;
+    bool inMemoryPushPull = true;
     /// If true, the nodes simulate Serf agents and send Serf's member state with every push/pull.
-    bool agents = false;
+    bool simulateSerf = false;
     /// Returns the initial metadata of each host. If unset, hosts have no metadata.
     std::function<base::Bytes(HostId)> meta;
 

@@ -59,17 +59,17 @@ struct Slow {
 };
 /// Disables one part of a process while the rest keeps running.
 struct Disable {
-    enum class Part : std::uint8_t {
+    enum class Subsystem : std::uint8_t {
         None,  ///< Restores normal operation.
         /// Simulates file descriptor exhaustion. The kernel still accepts TCP connections, but the
         /// process does not read from them and cannot open new ones.
-        Streams,
+        Tcp,
         /// Simulates a callback that never returns. The process answers only TCP pings, and its
         /// timers do not fire.
         Gossip,
     };
     HostId host = kNoHost;
-    Part part = Part::None;
+    Subsystem subsystem = Subsystem::None;
 };
 /// Repeatedly blocks all of a host's traffic for `blocked` and then lets it pass for `open`, as in
 /// the Lifeguard experiment. Timers keep running. A `blocked` of 0 ends the cycle.

@@ -129,8 +129,8 @@ base::Status FaultApplier::operator()(const LeaveGracefully& fault) {
     }
     markAffected(fault.host);
     m_hosts.setLeaving(fault.host);
-    m_hosts.command(fault.host, swim::Leave{},
-                    fault.keepRunning ? kInternalCommandId : kInternalLeaveId);
+    m_hosts.sendCommand(fault.host, swim::Leave{},
+                        fault.keepRunning ? kInternalCommandId : kInternalLeaveId);
     return {};
 }
 
@@ -194,8 +194,8 @@ base::Status FaultApplier::operator()(const Cut& fault) {
 }
 
 base::Status FaultApplier::operator()(const RestoreLink& fault) {
-    m_network.heal(fault.from, fault.to);
-    m_network.heal(fault.to, fault.from);
+    m_network.restoreLink(fault.from, fault.to);
+    m_network.restoreLink(fault.to, fault.from);
     return {};
 }
 
@@ -238,7 +238,7 @@ base::Status FaultApplier::operator()(const Disable& fault) {
     }
     markAffected(fault.host);
     m_truth.degraded = true;
-    m_hosts.disable(fault.host, fault.part);
+    m_hosts.disable(fault.host, fault.subsystem);
     return {};
 }
 
@@ -349,12 +349,12 @@ base::Status FaultApplier::operator()(const JoinHosts& fault) {
     }
     for (std::size_t i = 0; fault.seeds.empty() && i < m_truth.size(); ++i) {
         const auto other = static_cast<HostId>(i + 1);
-        const HostTruth& truth = m_truth.host(other);
+        const ActualHostState& truth = m_truth.host(other);
         if (other != fault.host && truth.running && !truth.leaving) {
             join.seeds.push_back(m_world.addressOf(other).toString());
         }
     }
-    m_hosts.command(fault.host, std::move(join), kInternalCommandId);
+    m_hosts.sendCommand(fault.host, std::move(join), kInternalCommandId);
     return {};
 }
 
@@ -366,7 +366,7 @@ base::Status FaultApplier::operator()(const BroadcastText& fault) {
     if (!broadcast) {
         return base::Error{broadcast.error()};
     }
-    m_hosts.command(fault.host, *std::move(broadcast), kInternalCommandId);
+    m_hosts.sendCommand(fault.host, *std::move(broadcast), kInternalCommandId);
     return {};
 }
 
@@ -383,10 +383,11 @@ base::Status FaultApplier::operator()(const SendText& fault) {
     }
     const std::string& to = m_truth.host(fault.to).name;
     if (fault.reliable) {
-        m_hosts.command(fault.host, swim::SendReliable{to, *std::move(bytes)}, kInternalCommandId);
+        m_hosts.sendCommand(fault.host, swim::SendReliable{to, *std::move(bytes)},
+                            kInternalCommandId);
     } else {
-        m_hosts.command(fault.host, swim::SendBestEffort{to, *std::move(bytes)},
-                        kInternalCommandId);
+        m_hosts.sendCommand(fault.host, swim::SendBestEffort{to, *std::move(bytes)},
+                            kInternalCommandId);
     }
     return {};
 }
@@ -398,7 +399,7 @@ base::Status FaultApplier::operator()(const SetMeta& fault) {
     if (auto status = m_hosts.setMeta(fault.host, fault.meta); !status) {
         return status;
     }
-    m_hosts.command(fault.host, swim::UpdateNode{}, kInternalCommandId);
+    m_hosts.sendCommand(fault.host, swim::UpdateNode{}, kInternalCommandId);
     return {};
 }
 
@@ -408,13 +409,13 @@ base::Status FaultApplier::operator()(const RotateKey& fault) {
     }
     switch (fault.step) {
         case RotateKey::Step::Add:
-            m_hosts.command(fault.host, swim::KeyAdd{fault.key}, kInternalCommandId);
+            m_hosts.sendCommand(fault.host, swim::KeyAdd{fault.key}, kInternalCommandId);
             break;
         case RotateKey::Step::Use:
-            m_hosts.command(fault.host, swim::KeyUse{fault.key}, kInternalCommandId);
+            m_hosts.sendCommand(fault.host, swim::KeyUse{fault.key}, kInternalCommandId);
             break;
         case RotateKey::Step::Remove:
-            m_hosts.command(fault.host, swim::KeyRemove{fault.key}, kInternalCommandId);
+            m_hosts.sendCommand(fault.host, swim::KeyRemove{fault.key}, kInternalCommandId);
             break;
     }
     checkKeyMismatch(fault.host);

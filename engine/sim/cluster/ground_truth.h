@@ -12,7 +12,7 @@
 namespace swimscope::sim {
 
 /// The actual state of a host, regardless of what the nodes report.
-struct HostTruth {
+struct ActualHostState {
     std::string name;
     /// Node name, if it differs from the host name.
     std::string nodeName = {};
@@ -49,14 +49,14 @@ struct HostTruth {
 class GroundTruth {
 public:
     HostId add(std::string name) {
-        m_hosts.push_back(HostTruth{});
+        m_hosts.push_back(ActualHostState{});
         m_hosts.back().name = std::move(name);
         const auto id = static_cast<HostId>(m_hosts.size());
         m_byName.insert_or_assign(m_hosts.back().name, id);
         return id;
     }
-    HostTruth& host(HostId id) { return m_hosts[indexOf(id)]; }
-    const HostTruth& host(HostId id) const { return m_hosts[indexOf(id)]; }
+    ActualHostState& host(HostId id) { return m_hosts[indexOf(id)]; }
+    const ActualHostState& host(HostId id) const { return m_hosts[indexOf(id)]; }
     std::size_t size() const { return m_hosts.size(); }
     /// Returns the host with this name, or kNoHost.
     HostId find(std::string_view name) const {
@@ -94,7 +94,7 @@ private:
         return number;
     }
 
-    std::vector<HostTruth> m_hosts;
+    std::vector<ActualHostState> m_hosts;
     std::map<std::string, HostId, std::less<>> m_byName;
 };
 

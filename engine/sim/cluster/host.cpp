@@ -47,7 +47,7 @@ void dispatchInput(io::StateMachine& machine, base::Instant now, Input& input) {
     std::visit([&](auto& item) { dispatchInput(machine, now, item); }, input);
 }
 
-wire::Security Secrets::security() const {
+wire::Security SecurityConfig::toWireSecurity() const {
     wire::Security security;
     security.label = label;
     security.verifyIncoming = !acceptsPlaintext;
@@ -79,7 +79,7 @@ void Host::boot(std::uint64_t seed, std::shared_ptr<swim::SharedPools> pools) {
     options.name = m_config.nodeName.empty() ? m_config.name : m_config.nodeName;
     options.advertise = m_config.advertised.value_or(m_address);
     options.bindPort = m_address.port;
-    m_node = std::make_unique<swim::Node>(std::move(options), m_config.secrets.security(),
+    m_node = std::make_unique<swim::Node>(std::move(options), m_config.security.toWireSecurity(),
                                           *m_application, seed, std::move(pools));
 }
 
@@ -89,7 +89,7 @@ void Host::halt() {
     m_inboxBytes = 0;
     m_outbox.clear();
     m_paused = false;
-    disabled = Disable::Part::None;
+    disabled = Disable::Subsystem::None;
     armedSequence = 0;
 }
 
@@ -102,7 +102,7 @@ void Host::setIdentity(const std::string& nodeName, std::optional<base::Endpoint
 
 void Host::setInputDelay(Latency delay) {
     m_inputDelay = delay;
-    if (slow()) {
+    if (isSlow()) {
         return;
     }
     m_lastReady = base::Instant{};
@@ -134,7 +134,7 @@ std::optional<Input> Host::takeReadyInput(base::Instant now) {
     return input;
 }
 
-void Host::prefetch(std::size_t step, bool toExpire) const {
+void Host::prefetch(std::size_t step, bool forTimeout) const {
     if (step == 0) {
         base::prefetch(this);
         base::prefetch(&m_address);
@@ -143,7 +143,7 @@ void Host::prefetch(std::size_t step, bool toExpire) const {
     } else if (step == 1) {
         base::prefetch(m_node.get());
     } else if (m_node != nullptr) {
-        m_node->prefetch(step - 2, toExpire);
+        m_node->prefetch(step - 2, forTimeout);
     }
 }
 
@@ -152,7 +152,7 @@ void Host::handle(base::Instant now, Input input) {
 }
 
 bool canPerform(const Host& host, const io::Action& action) {
-    if (host.disabled == Disable::Part::Streams) {
+    if (host.disabled == Disable::Subsystem::Tcp) {
         return !std::holds_alternative<io::OpenStream>(action);
     }
     if (std::holds_alternative<io::CloseStream>(action)) {
@@ -162,7 +162,7 @@ bool canPerform(const Host& host, const io::Action& action) {
     // distinguishes the two: an ack fits within this limit, but a member list does not.
     constexpr std::size_t kMaxAckSize = 96;
     const auto* written = std::get_if<io::SendOnStream>(&action);
-    return written != nullptr && sizeOf(*written) <= kMaxAckSize;
+    return written != nullptr && payloadSize(*written) <= kMaxAckSize;
 }
 
 }  // namespace swimscope::sim

@@ -21,7 +21,7 @@ namespace swimscope::sim {
 
 /// Delegate of a simulated application. Provides the metadata and, for a Serf agent, the push/pull
 /// state.
-class PlainApplication : public swim::Delegate {
+class SimulatedApplication : public swim::Delegate {
 public:
     base::Bytes meta;
     std::optional<AgentState> agent;
@@ -29,7 +29,7 @@ public:
     base::Bytes nodeMeta(std::size_t) override { return meta; }
     void broadcasts(std::size_t, std::size_t, std::vector<base::Bytes>&) override {}
     bool hasBroadcasts() const override { return false; }
-    base::Bytes localState(bool) override { return agent ? agent->encoded() : base::Bytes(); }
+    base::Bytes localState(bool) override { return agent ? agent->encode() : base::Bytes(); }
     void mergeRemoteState(base::BytesView, bool) override {}
     std::optional<base::Bytes> ackPayload() override { return std::nullopt; }
     std::optional<std::string> vetoMerge(std::span<const swim::PeerInfo>) override {
@@ -52,14 +52,14 @@ void dispatchInput(io::StateMachine& machine, base::Instant now, Input& input);
 
 /// Cluster-wide encryption keys and label. The first key is the primary key; no keys means no
 /// encryption.
-struct Secrets {
+struct SecurityConfig {
     std::vector<base::Bytes> keys;
     std::string label;
     /// Accepts plaintext even though keys are set, as during a rollout of encryption.
     bool acceptsPlaintext = false;
 
     /// Builds the security settings. Keys with an invalid length are skipped.
-    wire::Security security() const;
+    wire::Security toWireSecurity() const;
 };
 
 /// Configuration from which a host is created.
@@ -68,7 +68,7 @@ struct HostConfig {
     /// Node name, if it differs from the host name.
     std::string nodeName;
     swim::Options options;
-    Secrets secrets;
+    SecurityConfig security;
     base::Bytes meta;
     /// True if the application is a simulated Serf agent.
     bool agent = false;
@@ -90,22 +90,22 @@ public:
     const swim::Node& node() const { return *m_node; }
     swim::Node& node() { return *m_node; }
     /// Returns true if the process exists, even if it is paused.
-    bool running() const { return m_node != nullptr; }
-    bool paused() const { return m_paused; }
-    bool blocked() const { return m_blocked; }
-    bool slow() const { return m_inputDelay != Latency{}; }
+    bool isRunning() const { return m_node != nullptr; }
+    bool isPaused() const { return m_paused; }
+    bool isBlocked() const { return m_blocked; }
+    bool isSlow() const { return m_inputDelay != Latency{}; }
     /// Returns the number of processes started on this host so far; 0 before the first boot.
     std::uint32_t generation() const { return m_generation; }
     /// Returns true if the current process received a leave command.
-    bool leaving() const { return m_leaving; }
+    bool isLeaving() const { return m_leaving; }
 
     /// Creates a new process. Its node is not started yet.
     void boot(std::uint64_t seed, std::shared_ptr<swim::SharedPools> pools);
     /// Terminates the process and discards its queued input and output.
     void halt();
-    void moveTo(base::Endpoint address) { m_address = address; }
+    void setAddress(base::Endpoint address) { m_address = address; }
     /// Returns the delegate, which cluster setup code may modify.
-    PlainApplication& application() const { return *m_application; }
+    SimulatedApplication& application() const { return *m_application; }
     void setPaused(bool paused) { m_paused = paused; }
     void setBlocked(bool blocked) { m_blocked = blocked; }
     /// Sets the input delay. A zero latency removes the delay and makes queued input ready
@@ -117,13 +117,13 @@ public:
     void setLeaving() { m_leaving = true; }
     /// Prefetches the memory needed for the next input. Step 0 covers the host, step 1 the node,
     /// and later steps are delegated to the node.
-    void prefetch(std::size_t step, bool toExpire) const;
+    void prefetch(std::size_t step, bool forTimeout) const;
 
-    io::ExchangeId nextAccepted() { return {m_nextAccepted += 2}; }
+    io::ExchangeId allocateInboundId() { return {m_nextInboundId += 2}; }
 
     /// Returns true if new input must be queued, because the process is not ready or earlier input
     /// is waiting.
-    bool mustQueueInput() const { return m_paused || m_blocked || slow() || !m_inbox.empty(); }
+    bool mustQueueInput() const { return m_paused || m_blocked || isSlow() || !m_inbox.empty(); }
     /// Queues an input and returns the time at which it may be handled. Returns nullopt if the
     /// socket buffer is full and the packet was dropped.
     std::optional<base::Instant> queueInput(base::Instant now, Input input, base::Random& random);
@@ -141,7 +141,7 @@ public:
     /// The node's deadline after its most recent input.
     std::optional<base::Instant> nextDeadline;
     /// The part of the process that is disabled.
-    Disable::Part disabled = Disable::Part::None;
+    Disable::Subsystem disabled = Disable::Subsystem::None;
 
 private:
     struct QueuedInput {
@@ -152,14 +152,14 @@ private:
     HostId m_id;
     HostConfig m_config;
     base::Endpoint m_address;
-    std::unique_ptr<PlainApplication> m_application = std::make_unique<PlainApplication>();
+    std::unique_ptr<SimulatedApplication> m_application = std::make_unique<SimulatedApplication>();
     std::unique_ptr<swim::Node> m_node;
     std::deque<QueuedInput> m_inbox;
     std::size_t m_inboxBytes = 0;
     base::Instant m_lastReady{};
     std::vector<io::Action> m_outbox;
     Latency m_inputDelay;
-    std::uint64_t m_nextAccepted = 0;
+    std::uint64_t m_nextInboundId = 0;
     std::uint32_t m_generation = 0;
     bool m_paused = false;
     bool m_blocked = false;
@@ -168,7 +168,7 @@ private:
 
 /// Returns true if the host's timers do not fire.
 inline bool areTimersStalled(const Host& host) {
-    return host.paused() || host.disabled == Disable::Part::Gossip;
+    return host.isPaused() || host.disabled == Disable::Subsystem::Gossip;
 }
 /// Returns whether a partly disabled process can still perform `action`.
 bool canPerform(const Host& host, const io::Action& action);

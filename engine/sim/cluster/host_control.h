@@ -37,13 +37,13 @@ public:
     virtual void terminate(HostId host) = 0;
     /// Joins the host through one of its peers, retrying until the join succeeds.
     virtual void joinAnyPeer(HostId host) = 0;
-    virtual void command(HostId host, swim::Command command, swim::CommandId id) = 0;
+    virtual void sendCommand(HostId host, swim::Command command, swim::CommandId id) = 0;
 
     virtual void setPaused(HostId host, bool paused) = 0;
     virtual void setInputDelay(HostId host, const Latency& delay) = 0;
     virtual void setBlocked(HostId host, bool blocked) = 0;
     virtual void setLeaving(HostId host) = 0;
-    virtual void disable(HostId, Disable::Part) {}
+    virtual void disable(HostId, Disable::Subsystem) {}
     /// Clears all reversible faults on the host. A leave in progress continues.
     virtual void heal(HostId host) = 0;
 

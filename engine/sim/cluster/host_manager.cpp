@@ -30,7 +30,7 @@ HostManager::HostManager(const ClusterOptions& options, VirtualClock& clock,
       m_random(random),
       m_pools(std::make_shared<swim::SharedPools>(swim::IdentityPool::Retention::Always)),
       m_runner(clock, transport, monitor, random, *m_pools, *this) {
-    m_pools->exchangesTables = options.exchangesTables;
+    m_pools->directTableExchange = options.inMemoryPushPull;
 }
 
 void HostManager::start() {
@@ -58,10 +58,11 @@ void HostManager::startCold() {
     const auto count = static_cast<std::int64_t>(m_hosts.size());
     for (std::int64_t i = 0; i < count; ++i) {
         const auto id = static_cast<HostId>(i + 1);
-        m_clock.at(m_clock.now() + m_options.joinSpread * i / count, [this, id] {
+        m_clock.scheduleAt(m_clock.now() + m_options.joinSpread * i / count, [this, id] {
             boot(id);
             if (id > 1) {
-                command(id, swim::Join{{m_hosts.front()->address().toString()}}, kInternalJoinId);
+                sendCommand(id, swim::Join{{m_hosts.front()->address().toString()}},
+                            kInternalJoinId);
             }
         });
     }
@@ -78,14 +79,14 @@ void HostManager::startConverged() {
     for (const auto& item : m_hosts) {
         Host& host = *item;
         createProcess(host.id());
-        m_monitor.agreement().addConvergedParticipant(host.id(), host.name());
-        for (std::size_t i = 0; m_options.agents && i < m_hosts.size(); ++i) {
+        m_monitor.convergence().addConvergedParticipant(host.id(), host.name());
+        for (std::size_t i = 0; m_options.simulateSerf && i < m_hosts.size(); ++i) {
             host.application().agent->addMember(m_hosts[i]->name());
         }
         host.node().start(m_clock.now(), allMembers);
-        m_runner.drain(host);
+        m_runner.drainOutput(host);
     }
-    m_monitor.agreement().markConverged(m_clock.now());
+    m_monitor.convergence().markConverged(m_clock.now());
 }
 
 void HostManager::onFaultApplied(const Fault& fault) {
@@ -101,13 +102,13 @@ base::Result<HostId> HostManager::addHost(const std::string& name, const std::st
     plan.name = name.empty() ? defaultHostName(id) : name;
     plan.nodeName = nodeName;
     plan.options = m_options.optionsFor(id);
-    plan.secrets = m_options.secrets;
-    plan.agent = m_options.agents;
+    plan.security = m_options.security;
+    plan.agent = m_options.simulateSerf;
     if (m_options.meta) {
         plan.meta = m_options.meta(id);
     }
     m_truth.add(plan.name);
-    m_monitor.agreement().addHost();
+    m_monitor.convergence().addHost();
     m_hosts.push_back(
         std::make_unique<Host>(id, std::move(plan), makeSimAddress(++m_lastAddressNumber)));
     return id;
@@ -117,7 +118,7 @@ base::Status HostManager::prepareRestart(const Restart& restart) {
     Host& host = at(restart.host);
     if (restart.newAddress) {
         m_transport.network().detach(host.address());
-        host.moveTo(makeSimAddress(++m_lastAddressNumber));
+        host.setAddress(makeSimAddress(++m_lastAddressNumber));
     }
     if (restart.meta) {
         host.application().meta = *restart.meta;
@@ -128,53 +129,53 @@ base::Status HostManager::prepareRestart(const Restart& restart) {
 
 void HostManager::boot(HostId id) {
     Host& host = createProcess(id);
-    m_monitor.agreement().addParticipant(id, host.name(), m_clock.now());
+    m_monitor.convergence().addParticipant(id, host.name(), m_clock.now());
     m_monitor.onBoot(m_clock.now(), id);
     host.node().start(m_clock.now());
-    m_runner.drain(host);
+    m_runner.drainOutput(host);
 }
 
 void HostManager::terminate(HostId id) {
     Host& host = at(id);
     // End the connections while the process still counts as running, so that they can send resets.
-    m_transport.streams().processEnded(m_clock.now(), id);
+    m_transport.streams().onProcessEnded(m_clock.now(), id);
     host.halt();
     m_truth.host(id).markStopped(m_clock.now());
-    m_monitor.agreement().removeParticipant(id, m_clock.now());
+    m_monitor.convergence().removeParticipant(id, m_clock.now());
 }
 
 void HostManager::joinAnyPeer(HostId id) {
     std::vector<HostId> peers;
     for (const auto& item : m_hosts) {
         const Host& other = *item;
-        if (other.id() != id && other.running() && !other.leaving()) {
+        if (other.id() != id && other.isRunning() && !other.isLeaving()) {
             peers.push_back(other.id());
         }
     }
     if (!peers.empty()) {
-        const HostId seed = peers[m_random.below(peers.size())];
-        command(id, swim::Join{{at(seed).address().toString()}}, kInternalJoinId);
+        const HostId seed = peers[m_random.nextBelow(peers.size())];
+        sendCommand(id, swim::Join{{at(seed).address().toString()}}, kInternalJoinId);
     }
 }
 
-void HostManager::command(HostId id, swim::Command command, swim::CommandId commandId) {
+void HostManager::sendCommand(HostId id, swim::Command command, swim::CommandId commandId) {
     Host& host = at(id);
-    if (host.running()) {
+    if (host.isRunning()) {
         host.node().command(m_clock.now(), commandId, std::move(command));
-        m_runner.drain(host);
+        m_runner.drainOutput(host);
     }
 }
 
 void HostManager::setPaused(HostId id, bool paused) {
     Host& host = at(id);
-    if (host.paused() == paused) {
+    if (host.isPaused() == paused) {
         return;
     }
     host.setPaused(paused);
     m_truth.host(id).paused = paused;
     if (!paused) {
         m_runner.processInbox(host);
-        m_runner.expire(host);
+        m_runner.runExpiredTimers(host);
     }
 }
 
@@ -185,7 +186,7 @@ void HostManager::setInputDelay(HostId id, const Latency& delay) {
 
 void HostManager::setBlocked(HostId id, bool blocked) {
     Host& host = at(id);
-    if (host.blocked() == blocked) {
+    if (host.isBlocked() == blocked) {
         return;
     }
     host.setBlocked(blocked);
@@ -202,15 +203,15 @@ void HostManager::setBlocked(HostId id, bool blocked) {
 void HostManager::setLeaving(HostId id) {
     at(id).setLeaving();
     m_truth.host(id).leaving = true;
-    m_monitor.agreement().removeParticipant(id, m_clock.now());
+    m_monitor.convergence().removeParticipant(id, m_clock.now());
 }
 
-void HostManager::disable(HostId id, Disable::Part part) {
+void HostManager::disable(HostId id, Disable::Subsystem part) {
     Host& host = at(id);
     const bool wasStalled = areTimersStalled(host);
     host.disabled = part;
     if (wasStalled && !areTimersStalled(host)) {
-        m_runner.expire(host);
+        m_runner.runExpiredTimers(host);
     }
 }
 
@@ -218,9 +219,9 @@ void HostManager::heal(HostId id) {
     Host& host = at(id);
     host.setInputDelay({});
     setBlocked(id, false);
-    if (host.running()) {
+    if (host.isRunning()) {
         setPaused(id, false);
-        disable(id, Disable::Part::None);
+        disable(id, Disable::Subsystem::None);
         m_runner.processInbox(host);
     }
 }
@@ -244,7 +245,7 @@ base::Status HostManager::delayMessage(std::uint64_t serial, base::Duration dela
 }
 
 void HostManager::schedule(base::Duration delay, std::function<void()> callback) {
-    m_clock.at(m_clock.now() + delay, std::move(callback));
+    m_clock.scheduleAt(m_clock.now() + delay, std::move(callback));
 }
 
 void HostManager::onNodeEvent(Host& host, swim::Event& event) {
@@ -279,9 +280,9 @@ void HostManager::relayBroadcast(HostId id, const swim::MessageReceived& message
         return;
     }
     const std::uint32_t generation = at(id).generation();
-    m_clock.at(m_clock.now(), [this, id, generation, bytes = message.bytes] {
+    m_clock.scheduleAt(m_clock.now(), [this, id, generation, bytes = message.bytes] {
         if (generationOf(id) == generation) {
-            command(id, swim::Broadcast{bytes}, kInternalCommandId);
+            sendCommand(id, swim::Broadcast{bytes}, kInternalCommandId);
         }
     });
 }
@@ -289,7 +290,7 @@ void HostManager::relayBroadcast(HostId id, const swim::MessageReceived& message
 void HostManager::handleInternalResult(HostId id, const swim::CommandResult& result) {
     const std::uint32_t generation = at(id).generation();
     if (result.id == kInternalLeaveId && result.final) {
-        m_clock.at(m_clock.now(), [this, id, generation] {
+        m_clock.scheduleAt(m_clock.now(), [this, id, generation] {
             if (generationOf(id) == generation) {
                 terminate(id);
             }
@@ -298,9 +299,9 @@ void HostManager::handleInternalResult(HostId id, const swim::CommandResult& res
     if (result.id != kInternalJoinId || !result.final || result.ok) {
         return;
     }
-    m_clock.at(m_clock.now() + kJoinRetry, [this, id, generation] {
+    m_clock.scheduleAt(m_clock.now() + kJoinRetry, [this, id, generation] {
         const Host& host = at(id);
-        if (host.running() && host.generation() == generation && !host.leaving()) {
+        if (host.isRunning() && host.generation() == generation && !host.isLeaving()) {
             joinAnyPeer(id);
         }
     });

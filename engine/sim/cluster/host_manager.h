@@ -29,7 +29,7 @@ public:
     NodeRunner& runner() { return m_runner; }
     /// Returns the generation of the host's running process, or 0 if it is not running.
     std::uint32_t generationOf(HostId id) const {
-        return at(id).running() ? at(id).generation() : 0;
+        return at(id).isRunning() ? at(id).generation() : 0;
     }
 
     // Implementation of HostControl.
@@ -39,12 +39,12 @@ public:
     void boot(HostId id) override;
     void terminate(HostId id) override;
     void joinAnyPeer(HostId id) override;
-    void command(HostId id, swim::Command command, swim::CommandId commandId) override;
+    void sendCommand(HostId id, swim::Command command, swim::CommandId commandId) override;
     void setPaused(HostId id, bool paused) override;
     void setInputDelay(HostId id, const Latency& delay) override;
     void setBlocked(HostId id, bool blocked) override;
     void setLeaving(HostId id) override;
-    void disable(HostId id, Disable::Part part) override;
+    void disable(HostId id, Disable::Subsystem part) override;
     void heal(HostId id) override;
     base::Status setMeta(HostId id, const base::Bytes& meta) override;
     base::Result<swim::Broadcast> encodeBroadcast(const BroadcastText& broadcast) override;

@@ -9,9 +9,9 @@
 namespace swimscope::sim {
 
 void NodeRunner::handleArrival(Host& host, InFlightPacket packet) {
-    if (packet.dropped || !host.running() ||
+    if (packet.dropped || !host.isRunning() ||
         (host.address() != packet.target && host.config().advertised != packet.target) ||
-        host.disabled == Disable::Part::Gossip) {
+        host.disabled == Disable::Subsystem::Gossip) {
         return m_transport.recordLoss(packet);
     }
     m_transport.recordArrival(packet);
@@ -20,33 +20,33 @@ void NodeRunner::handleArrival(Host& host, InFlightPacket packet) {
     }
     host.node().datagram(m_clock.now(), packet.source, packet.bytes);
     m_pools.buffers.spare.recycle(std::move(packet.bytes));
-    drain(host);
+    drainOutput(host);
 }
 
 void NodeRunner::deliver(Host& host, Input input) {
-    if (!host.running()) {
+    if (!host.isRunning()) {
         return;
     }
     if (!host.mustQueueInput()) {
         host.handle(m_clock.now(), std::move(input));
-        return drain(host);
+        return drainOutput(host);
     }
     const auto ready = host.queueInput(m_clock.now(), std::move(input), m_random);
     if (!ready) {
         m_transport.recordOverflow();
-    } else if (*ready > m_clock.now() || !host.paused()) {
-        m_clock.scheduler().schedule(*ready, ScheduledKind::Inbox, host.id());
+    } else if (*ready > m_clock.now() || !host.isPaused()) {
+        m_clock.scheduler().schedule(*ready, ScheduledEventKind::Inbox, host.id());
     }
 }
 
 void NodeRunner::processInbox(Host& host) {
-    while (host.running()) {
+    while (host.isRunning()) {
         auto input = host.takeReadyInput(m_clock.now());
         if (!input) {
             return;
         }
         host.handle(m_clock.now(), std::move(*input));
-        drain(host);
+        drainOutput(host);
     }
 }
 
@@ -55,24 +55,24 @@ void NodeRunner::handleDeadline(Host& host, std::uint64_t sequence) {
         return;
     }
     host.armedSequence = 0;
-    if (!host.running() || areTimersStalled(host)) {
+    if (!host.isRunning() || areTimersStalled(host)) {
         return;
     }
     if (host.nextDeadline && *host.nextDeadline > m_clock.now()) {
         return scheduleDeadline(host);
     }
-    expire(host);
+    runExpiredTimers(host);
 }
 
-void NodeRunner::expire(Host& host) {
+void NodeRunner::runExpiredTimers(Host& host) {
     host.node().expire(m_clock.now());
-    drain(host);
+    drainOutput(host);
     m_monitor.onTimersExpired(m_clock.now(), m_clock.steps(), host);
 }
 
-void NodeRunner::drain(Host& host) {
+void NodeRunner::drainOutput(Host& host) {
     host.node().takeActions(m_actions);
-    if (host.blocked()) {
+    if (host.isBlocked()) {
         std::move(m_actions.begin(), m_actions.end(), std::back_inserter(host.outbox()));
     } else {
         for (io::Action& action : m_actions) {
@@ -96,7 +96,7 @@ void NodeRunner::scheduleDeadline(Host& host) {
     }
     host.armedAt = std::max(*host.nextDeadline, m_clock.now());
     host.armedSequence =
-        m_clock.scheduler().schedule(host.armedAt, ScheduledKind::Deadline, host.id());
+        m_clock.scheduler().schedule(host.armedAt, ScheduledEventKind::Deadline, host.id());
 }
 
 }  // namespace swimscope::sim

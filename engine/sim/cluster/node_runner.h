@@ -40,9 +40,9 @@ public:
     /// Handles the deadline event with the given sequence number. Stale events are ignored.
     void handleDeadline(Host& host, std::uint64_t sequence);
     /// Runs the node's expired timers.
-    void expire(Host& host);
+    void runExpiredTimers(Host& host);
     /// Processes the node's pending actions and events. Call this after every call into the node.
-    void drain(Host& host);
+    void drainOutput(Host& host);
 
 private:
     void scheduleDeadline(Host& host);

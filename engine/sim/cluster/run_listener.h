@@ -56,7 +56,7 @@ class RunChecker {
 public:
     virtual ~RunChecker() = default;
     virtual void onNodeEvent(const GroundTruth& truth, HostId observer, base::Instant now,
-                             const swim::Event& onNodeEvent) = 0;
+                             const swim::Event& event) = 0;
     virtual void onSample(const GroundTruth& truth, HostId observer, const NodeSample& sample) = 0;
     virtual void onBoot(const GroundTruth& truth, HostId host, base::Instant now) = 0;
     virtual void onFaultApplied(const GroundTruth& truth, base::Instant now,

@@ -21,7 +21,7 @@ void RunMonitor::onFaultApplied(base::Instant now, const Fault& fault) {
 
 void RunMonitor::recordEvent(base::Instant now, HostId host, const swim::Event& event) {
     m_trace.add(now, host, event);
-    m_agreement.handleEvent(host, now, event);
+    m_convergence.handleEvent(host, now, event);
     m_statistics.handleEvent(m_truth, host, now, event);
     if (m_checker != nullptr) {
         m_checker->onNodeEvent(m_truth, host, now, event);

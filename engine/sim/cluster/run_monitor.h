@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "engine/sim/cluster/agreement.h"
+#include "engine/sim/cluster/convergence_tracker.h"
 #include "engine/sim/cluster/ground_truth.h"
 #include "engine/sim/cluster/host.h"
 #include "engine/sim/cluster/run_listener.h"
@@ -18,8 +18,8 @@ class RunMonitor {
 public:
     explicit RunMonitor(const GroundTruth& truth) : m_truth(truth) {}
 
-    Agreement& agreement() { return m_agreement; }
-    const Agreement& agreement() const { return m_agreement; }
+    ConvergenceTracker& convergence() { return m_convergence; }
+    const ConvergenceTracker& convergence() const { return m_convergence; }
     const Statistics& statistics() const { return m_statistics; }
     const TraceHash& trace() const { return m_trace; }
 
@@ -40,7 +40,7 @@ public:
 
 private:
     const GroundTruth& m_truth;
-    Agreement m_agreement;
+    ConvergenceTracker m_convergence;
     Statistics m_statistics;
     TraceHash m_trace;
     std::vector<RunListener*> m_listeners;

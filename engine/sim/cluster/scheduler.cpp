@@ -14,7 +14,7 @@ bool isEarlier(const ScheduledEvent& a, const ScheduledEvent& b) {
 
 }  // namespace
 
-std::uint64_t Scheduler::schedule(base::Instant at, ScheduledKind kind, std::uint32_t index,
+std::uint64_t Scheduler::schedule(base::Instant at, ScheduledEventKind kind, std::uint32_t index,
                                   std::uint32_t detail) {
     const ScheduledEvent event{at, ++m_sequence, kind, index, detail};
     if (m_sortedCount > 0 && !isEarlier(event, m_next[m_sortedCount - 1])) {
@@ -32,7 +32,7 @@ std::uint64_t Scheduler::schedule(base::Instant at, ScheduledKind kind, std::uin
     return event.sequence;
 }
 
-ScheduledEvent Scheduler::take() {
+ScheduledEvent Scheduler::takeFirst() {
     const ScheduledEvent first = m_next[0];
     std::copy(m_next.begin() + 1, m_next.begin() + static_cast<std::ptrdiff_t>(m_sortedCount),
               m_next.begin());

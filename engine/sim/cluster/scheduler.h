@@ -11,7 +11,7 @@
 namespace swimscope::sim {
 
 /// The kind of a scheduled event. It determines what the event's index refers to.
-enum class ScheduledKind : std::uint8_t {
+enum class ScheduledEventKind : std::uint8_t {
     /// A node's deadline; the index is its host.
     Deadline,
     /// A UDP packet arrives; the index is its slot in the packet pool.
@@ -31,7 +31,7 @@ enum class ScheduledKind : std::uint8_t {
 struct ScheduledEvent {
     base::Instant at{};
     std::uint64_t sequence = 0;
-    ScheduledKind kind = ScheduledKind::Callback;
+    ScheduledEventKind kind = ScheduledEventKind::Callback;
     std::uint32_t index = 0;
     std::uint32_t detail = 0;
 };
@@ -44,7 +44,7 @@ struct ScheduledEvent {
 class Scheduler {
 public:
     /// Schedules an event and returns its sequence number.
-    std::uint64_t schedule(base::Instant at, ScheduledKind kind, std::uint32_t index,
+    std::uint64_t schedule(base::Instant at, ScheduledEventKind kind, std::uint32_t index,
                            std::uint32_t detail = 0);
 
     bool empty() const { return m_sortedCount == 0; }
@@ -56,7 +56,7 @@ public:
     std::span<const ScheduledEvent> upcoming() const { return {m_next.data(), m_sortedCount}; }
     static constexpr std::size_t kLookahead = 8;
     /// Removes and returns the earliest event. The queue must not be empty.
-    ScheduledEvent take();
+    ScheduledEvent takeFirst();
 
 private:
     void push(const ScheduledEvent& event);

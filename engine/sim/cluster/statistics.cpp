@@ -23,7 +23,7 @@ void Statistics::handleEvent(const GroundTruth& truth, HostId observer, base::In
     if (dead == kNoHost) {
         return;
     }
-    const HostTruth& host = truth.host(dead);
+    const ActualHostState& host = truth.host(dead);
     if (host.leaving) {
         return;
     }
@@ -32,7 +32,7 @@ void Statistics::handleEvent(const GroundTruth& truth, HostId observer, base::In
         return;
     }
     ++m_falseDeaths;
-    m_falseDeathsOfHealthy += host.affected ? 0 : 1;
+    m_healthyNodeFalseDeaths += host.affected ? 0 : 1;
     m_directFalseDeaths += died->from == truth.host(observer).name ? 1 : 0;
 }
 

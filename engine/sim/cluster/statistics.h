@@ -34,7 +34,7 @@ public:
     /// hosts.
     std::uint64_t falseDeaths() const { return m_falseDeaths; }
     /// Returns the number of false deaths of hosts that no host or link fault has affected.
-    std::uint64_t falseDeathsOfHealthy() const { return m_falseDeathsOfHealthy; }
+    std::uint64_t healthyNodeFalseDeaths() const { return m_healthyNodeFalseDeaths; }
     /// Returns how often an observer declared a running host dead by itself, instead of learning of
     /// the death through gossip.
     std::uint64_t directFalseDeaths() const { return m_directFalseDeaths; }
@@ -44,7 +44,7 @@ public:
 private:
     std::vector<Detection> m_detections;
     std::uint64_t m_falseDeaths = 0;
-    std::uint64_t m_falseDeathsOfHealthy = 0;
+    std::uint64_t m_healthyNodeFalseDeaths = 0;
     std::uint64_t m_directFalseDeaths = 0;
     std::uint64_t m_suspicions = 0;
     std::uint64_t m_refutations = 0;

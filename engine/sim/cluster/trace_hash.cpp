@@ -15,7 +15,7 @@ std::uint64_t mix(std::uint64_t state, std::uint64_t word) {
 
 /// Reads up to eight bytes as a little-endian number. Full words and four-byte addresses take a
 /// single load.
-std::uint64_t littleEndian(const std::uint8_t* data, std::size_t size) {
+std::uint64_t readLittleEndian(const std::uint8_t* data, std::size_t size) {
     std::uint64_t word = 0;
     if constexpr (std::endian::native == std::endian::little) {
         if (size == 8) {
@@ -36,9 +36,9 @@ std::uint64_t littleEndian(const std::uint8_t* data, std::size_t size) {
 std::uint64_t mixBytes(std::uint64_t state, const std::uint8_t* data, std::size_t size) {
     std::size_t i = 0;
     for (; i + 8 <= size; i += 8) {
-        state = mix(state, littleEndian(data + i, 8));
+        state = mix(state, readLittleEndian(data + i, 8));
     }
-    return mix(mix(state, littleEndian(data + i, size - i)), size);
+    return mix(mix(state, readLittleEndian(data + i, size - i)), size);
 }
 
 /// Hashes the fields of events. Each event type has its own overload and a tag number that must
@@ -48,23 +48,25 @@ public:
     explicit EventHasher(std::uint64_t state) : m_state(state) {}
     std::uint64_t state() const { return m_state; }
 
-    void word(std::uint64_t value) { m_state = mix(m_state, value); }
-    void time(base::Duration value) { word(static_cast<std::uint64_t>(value.count())); }
-    void bytes(base::BytesView value) { m_state = mixBytes(m_state, value.data(), value.size()); }
-    void text(std::string_view value) { bytes(base::asBytes(value)); }
-    void endpoint(const base::Endpoint& value) {
-        bytes(value.ip.bytes());
-        word(value.port);
+    void addWord(std::uint64_t value) { m_state = mix(m_state, value); }
+    void addTime(base::Duration value) { addWord(static_cast<std::uint64_t>(value.count())); }
+    void addBytes(base::BytesView value) {
+        m_state = mixBytes(m_state, value.data(), value.size());
     }
-    void member(const swim::Member& value) {
-        text(value.identity->name());
-        word(value.incarnation);
-        word(static_cast<std::uint64_t>(value.state));
+    void addText(std::string_view value) { addBytes(base::asBytes(value)); }
+    void addEndpoint(const base::Endpoint& value) {
+        addBytes(value.ip.bytes());
+        addWord(value.port);
     }
-    void memberWithIdentity(const swim::Member& value) {
-        member(value);
-        endpoint(value.identity->address());
-        bytes(value.identity->meta());
+    void addMember(const swim::Member& value) {
+        addText(value.identity->name());
+        addWord(value.incarnation);
+        addWord(static_cast<std::uint64_t>(value.state));
+    }
+    void addMemberWithIdentity(const swim::Member& value) {
+        addMember(value);
+        addEndpoint(value.identity->address());
+        addBytes(value.identity->meta());
     }
 
     void operator()(const swim::JoinedBatch& event) {
@@ -73,98 +75,98 @@ public:
         }
     }
     void operator()(const swim::Joined& event) {
-        word(1);
-        memberWithIdentity(event.member);
+        addWord(1);
+        addMemberWithIdentity(event.member);
     }
     void operator()(const swim::Suspected& event) {
-        word(2);
-        member(event.member);
-        text(event.from);
-        time(event.deadline.time_since_epoch());
+        addWord(2);
+        addMember(event.member);
+        addText(event.from);
+        addTime(event.deadline.time_since_epoch());
     }
     void operator()(const swim::SuspicionConfirmed& event) {
-        word(3);
-        member(event.member);
-        text(event.from);
-        word(event.confirmations);
-        time(event.deadline.time_since_epoch());
+        addWord(3);
+        addMember(event.member);
+        addText(event.from);
+        addWord(event.confirmations);
+        addTime(event.deadline.time_since_epoch());
     }
     void operator()(const swim::Refuted& event) {
-        word(4);
-        member(event.member);
+        addWord(4);
+        addMember(event.member);
     }
     void operator()(const swim::Died& event) {
-        word(5);
-        member(event.member);
-        text(event.from);
+        addWord(5);
+        addMember(event.member);
+        addText(event.from);
     }
     void operator()(const swim::Left& event) {
-        word(6);
-        member(event.member);
+        addWord(6);
+        addMember(event.member);
     }
     void operator()(const swim::Updated& event) {
-        word(7);
-        memberWithIdentity(event.member);
+        addWord(7);
+        addMemberWithIdentity(event.member);
     }
     void operator()(const swim::Conflict& event) {
-        word(8);
-        member(event.existing);
-        endpoint(event.other);
+        addWord(8);
+        addMember(event.existing);
+        addEndpoint(event.other);
     }
     void operator()(const swim::Reaped& event) {
-        word(9);
-        text(event.name);
+        addWord(9);
+        addText(event.name);
     }
     void operator()(const swim::SelfRefuted& event) {
-        word(10);
-        word(event.incarnation);
-        text(event.suspectedBy);
+        addWord(10);
+        addWord(event.incarnation);
+        addText(event.suspectedBy);
     }
     void operator()(const swim::NameTaken& event) {
-        word(11);
-        endpoint(event.holder);
+        addWord(11);
+        addEndpoint(event.holder);
     }
     void operator()(const swim::MessageReceived& event) {
-        word(12);
-        endpoint(event.from);
-        word(static_cast<std::uint64_t>(event.via));
-        bytes(event.bytes);
+        addWord(12);
+        addEndpoint(event.from);
+        addWord(static_cast<std::uint64_t>(event.via));
+        addBytes(event.bytes);
     }
     void operator()(const swim::ProbeAnswered& event) {
-        word(13);
-        text(event.node);
-        word(static_cast<std::uint64_t>(event.kind));
-        time(event.rtt.value_or(base::Duration(-1)));
+        addWord(13);
+        addText(event.node);
+        addWord(static_cast<std::uint64_t>(event.kind));
+        addTime(event.rtt.value_or(base::Duration(-1)));
     }
     void operator()(const swim::ProbeFailed& event) {
-        word(14);
-        text(event.node);
-        word(event.nacksExpected);
-        word(event.nacksReceived);
+        addWord(14);
+        addText(event.node);
+        addWord(event.nacksExpected);
+        addWord(event.nacksReceived);
     }
     void operator()(const swim::UdpBlocked& event) {
-        word(15);
-        text(event.node);
+        addWord(15);
+        addText(event.node);
     }
     void operator()(const swim::HealthChanged& event) {
-        word(16);
-        word(event.score);
+        addWord(16);
+        addWord(event.score);
     }
     void operator()(const swim::PushPullDone& event) {
-        word(17);
-        endpoint(event.peer);
-        word(static_cast<std::uint64_t>(event.initiated) << 1 | (event.join ? 1u : 0u));
-        word(event.nodes);
-        word(event.userStateBytes);
+        addWord(17);
+        addEndpoint(event.peer);
+        addWord(static_cast<std::uint64_t>(event.initiated) << 1 | (event.join ? 1u : 0u));
+        addWord(event.nodes);
+        addWord(event.userStateBytes);
     }
     void operator()(const swim::Rejected& event) {
-        word(18);
-        endpoint(event.from);
+        addWord(18);
+        addEndpoint(event.from);
     }
     void operator()(const swim::CommandResult& event) {
-        word(19);
-        word(event.id);
-        word(static_cast<std::uint64_t>(event.final) << 1 | (event.ok ? 1u : 0u));
+        addWord(19);
+        addWord(event.id);
+        addWord(static_cast<std::uint64_t>(event.final) << 1 | (event.ok ? 1u : 0u));
     }
 
 private:
@@ -182,10 +184,10 @@ std::uint64_t stableHash(std::string_view text) {
 }
 
 void TraceHash::add(base::Instant instant, HostId observer, const swim::Event& event) {
-    ++m_events;
+    ++m_eventCount;
     EventHasher hasher(m_state);
-    hasher.time(instant.time_since_epoch());
-    hasher.word(observer);
+    hasher.addTime(instant.time_since_epoch());
+    hasher.addWord(observer);
     std::visit(hasher, event);
     m_state = hasher.state();
 }

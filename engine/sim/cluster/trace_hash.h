@@ -23,11 +23,11 @@ public:
     void add(base::Instant instant, HostId observer, const swim::Event& event);
     std::uint64_t value() const { return m_state; }
     /// Returns the number of events added so far.
-    std::uint64_t events() const { return m_events; }
+    std::uint64_t eventCount() const { return m_eventCount; }
 
 private:
     std::uint64_t m_state = 0x5377696d73636f70u;
-    std::uint64_t m_events = 0;
+    std::uint64_t m_eventCount = 0;
 };
 
 }  // namespace swimscope::sim

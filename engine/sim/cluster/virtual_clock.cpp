@@ -5,14 +5,14 @@
 
 namespace swimscope::sim {
 
-ScheduledEvent VirtualClock::take() {
-    const ScheduledEvent event = m_scheduler.take();
+ScheduledEvent VirtualClock::takeNextEvent() {
+    const ScheduledEvent event = m_scheduler.takeFirst();
     m_now = event.at;
     ++m_steps;
     return event;
 }
 
-void VirtualClock::at(base::Instant when, std::function<void()> callback) {
+void VirtualClock::scheduleAt(base::Instant when, std::function<void()> callback) {
     std::uint32_t slot = 0;
     if (m_freeSlots.empty()) {
         slot = static_cast<std::uint32_t>(m_callbacks.size());
@@ -22,7 +22,7 @@ void VirtualClock::at(base::Instant when, std::function<void()> callback) {
         m_freeSlots.pop_back();
     }
     m_callbacks[slot] = std::move(callback);
-    m_scheduler.schedule(std::max(when, m_now), ScheduledKind::Callback, slot);
+    m_scheduler.schedule(std::max(when, m_now), ScheduledEventKind::Callback, slot);
 }
 
 void VirtualClock::runCallback(std::uint32_t slot) {

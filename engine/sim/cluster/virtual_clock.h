@@ -20,17 +20,17 @@ public:
     Scheduler& scheduler() { return m_scheduler; }
     const Scheduler& scheduler() const { return m_scheduler; }
     /// Returns the time of the next event, or nullopt if none is scheduled.
-    std::optional<base::Instant> next() const {
+    std::optional<base::Instant> nextEventTime() const {
         return m_scheduler.empty() ? std::nullopt : std::optional(m_scheduler.first().at);
     }
 
     /// Removes the next event and advances the clock to its time. An event must be scheduled.
-    ScheduledEvent take();
+    ScheduledEvent takeNextEvent();
     /// Advances the clock without processing events.
     void skipTo(base::Instant when) { m_now = std::max(m_now, when); }
 
     /// Schedules `callback` for `when`, or for now if `when` is in the past.
-    void at(base::Instant when, std::function<void()> callback);
+    void scheduleAt(base::Instant when, std::function<void()> callback);
     /// Runs and releases the callback of a scheduled Callback event.
     void runCallback(std::uint32_t slot);
 

@@ -35,7 +35,7 @@ bool isIsolated(const LabWorld& world, HostId host) {
 }  // namespace
 
 HostStatus hostStatus(const LabWorld& world, HostId id) {
-    const HostTruth& host = world.truth().host(id);
+    const ActualHostState& host = world.truth().host(id);
     if (host.generation == 0) {
         return HostStatus::NotStarted;
     }
@@ -63,7 +63,7 @@ HostId resolveHost(const LabWorld& world, std::string_view name, const base::End
 }
 
 swim::Slot findSlot(const LabWorld& world, const swim::MemberTable& table, HostId host) {
-    const HostTruth& truth = world.truth().host(host);
+    const ActualHostState& truth = world.truth().host(host);
     const std::string& name = truth.nodeName.empty() ? truth.name : truth.nodeName;
     const swim::Slot slot = table.find(name);
     const bool matches = slot != swim::MemberTable::kNone &&

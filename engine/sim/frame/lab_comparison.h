@@ -20,7 +20,7 @@ struct CurvePoint {
     base::Instant at{};
     std::uint64_t falseDeaths = 0;
     /// False deaths of nodes that no fault has affected.
-    std::uint64_t falseDeathsOfHealthy = 0;
+    std::uint64_t healthyNodeFalseDeaths = 0;
     std::uint64_t suspicions = 0;
     std::uint64_t refutations = 0;
     std::uint64_t datagrams = 0;

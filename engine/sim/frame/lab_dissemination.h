@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "engine/base/time.h"
-#include "engine/sim/frame/mark.h"
+#include "engine/sim/frame/timeline_mark.h"
 #include "engine/sim/ids.h"
 
 /// Immutable values that describe how one update spread.
@@ -30,7 +30,7 @@ struct CoverageSample {
 };
 
 /// Parameters and predictions of the logistic dissemination model.
-struct SpreadTheory {
+struct DisseminationPrediction {
     std::size_t members = 0;
     double fanOut = 0;
     base::Duration interval{};
@@ -47,7 +47,7 @@ struct SpreadTheory {
 struct LabDissemination {
     /// Increases with every change.
     std::uint64_t revision = 0;
-    Mark mark;
+    TimelineMark mark;
     UpdateKind kind = UpdateKind::Text;
     /// `subject` is the node that the update is about, or kNoHost for a user message. `origin` is
     /// the node where the update originated.
@@ -81,7 +81,7 @@ struct LabDissemination {
     /// Number of UDP packets that carried the update, including probes on which it was piggybacked.
     /// Unset if packets are encrypted.
     std::optional<std::uint64_t> transmissions;
-    SpreadTheory theory;
+    DisseminationPrediction prediction;
 };
 
 }  // namespace swimscope::sim

@@ -20,8 +20,8 @@
 #include "engine/sim/frame/lab_keys.h"
 #include "engine/sim/frame/lab_links.h"
 #include "engine/sim/frame/lab_suspicion.h"
-#include "engine/sim/frame/mark.h"
 #include "engine/sim/frame/message_trace.h"
+#include "engine/sim/frame/timeline_mark.h"
 #include "engine/sim/script/script.h"
 #include "engine/sim/timeline/lab_action.h"
 #include "engine/sim/timeline/timeline.h"
@@ -160,13 +160,13 @@ struct LabFrame {
     bool statesTruncated = false;
     /// Never null. Shared between frames while unchanged.
     std::shared_ptr<const LabLinks> links = std::make_shared<const LabLinks>();
-    KindCounts counts;
+    MessageKindCounts counts;
     Traffic traffic;
     std::uint64_t falseDeaths = 0;
     std::uint64_t suspicions = 0;
     std::uint64_t refutations = 0;
     /// Timeline marks on the current branch, including those after the current position.
-    std::shared_ptr<const std::vector<Mark>> marks;
+    std::shared_ptr<const std::vector<TimelineMark>> marks;
     std::shared_ptr<const std::vector<LabBranch>> branches;
     std::shared_ptr<const LabInspection> inspection;
     /// Recent decisions of the viewpoint node, oldest first.

@@ -6,15 +6,15 @@
 
 namespace swimscope::sim {
 
-base::Instant deadlineWith(const LabSuspicion& suspicion, std::uint32_t confirmations,
-                           base::Instant now) {
+base::Instant computeSuspicionDeadline(const LabSuspicion& suspicion, std::uint32_t confirmations,
+                                       base::Instant now) {
     if (confirmations <= suspicion.confirmations) {
         return suspicion.deadline;
     }
-    const std::uint32_t counted = std::min(confirmations, suspicion.expected);
-    const base::Duration left =
-        swim::remainingSuspicion(counted, std::max(1u, suspicion.expected), now - suspicion.since,
-                                 suspicion.minTimeout, suspicion.maxTimeout);
+    const std::uint32_t counted = std::min(confirmations, suspicion.expectedConfirmations);
+    const base::Duration left = swim::remainingSuspicionTime(
+        counted, std::max(1u, suspicion.expectedConfirmations), now - suspicion.since,
+        suspicion.minTimeout, suspicion.maxTimeout);
     return now + std::max(left, base::Duration{});
 }
 

@@ -13,7 +13,7 @@ struct LabSuspicion {
     base::Instant deadline{};
     std::uint32_t confirmations = 0;
     /// Number of confirmations that reduce the timeout to its minimum.
-    std::uint32_t expected = 0;
+    std::uint32_t expectedConfirmations = 0;
     /// `minTimeout` applies once all expected confirmations have arrived. `maxTimeout` applies
     /// without any confirmation.
     base::Duration minTimeout{};
@@ -22,7 +22,7 @@ struct LabSuspicion {
 
 /// Returns the deadline that the suspicion would have with this many confirmations, if the last one
 /// arrived at `now`.
-base::Instant deadlineWith(const LabSuspicion& suspicion, std::uint32_t confirmations,
-                           base::Instant now);
+base::Instant computeSuspicionDeadline(const LabSuspicion& suspicion, std::uint32_t confirmations,
+                                       base::Instant now);
 
 }  // namespace swimscope::sim

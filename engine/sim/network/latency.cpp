@@ -33,7 +33,7 @@ base::Duration Latency::draw(base::Random& random) const {
             return m_low;
         case Shape::Uniform: {
             const auto span = static_cast<std::uint64_t>((m_high - m_low).count());
-            return m_low + base::Duration(static_cast<std::int64_t>(random.below(span + 1)));
+            return m_low + base::Duration(static_cast<std::int64_t>(random.nextBelow(span + 1)));
         }
         case Shape::Lognormal: {
             // exp(sigma * z) = 2^(sigma * z * log2(e)), log2(e) = 94548 / 65536.

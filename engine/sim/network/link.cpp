@@ -15,7 +15,7 @@ base::Duration drawDelay(const Link& link, base::Random& random) {
 }  // namespace
 
 bool drawChance(double probability, base::Random& random) {
-    return probability > 0 && (probability >= 1 || random.unit() < probability);
+    return probability > 0 && (probability >= 1 || random.nextDouble() < probability);
 }
 
 PacketDelivery drawDelivery(const Link& link, base::Random& random) {

@@ -47,7 +47,7 @@ void Network::detach(const base::Endpoint& address) {
     }
 }
 
-HostId Network::at(const base::Endpoint& address) const {
+HostId Network::hostAt(const base::Endpoint& address) const {
     if (const auto number = simAddressNumber(address)) {
         return *number < m_byNumber.size() ? m_byNumber[*number] : kNoHost;
     }
@@ -86,7 +86,7 @@ void Network::setPairLink(HostId from, HostId to, Link link) {
     m_pairLinks[{from, to}] = link;
 }
 
-void Network::resetLinksOf(HostId host) {
+void Network::resetHostLinks(HostId host) {
     m_hostLinks.erase(host);
     std::erase_if(m_pairLinks, [host](const auto& entry) {
         return entry.first.first == host || entry.first.second == host;
@@ -102,7 +102,7 @@ void Network::cut(HostId from, HostId to) {
     m_cuts.insert({from, to});
 }
 
-void Network::heal(HostId from, HostId to) {
+void Network::restoreLink(HostId from, HostId to) {
     m_cuts.erase({from, to});
 }
 

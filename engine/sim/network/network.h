@@ -25,7 +25,7 @@ public:
     void attach(HostId host, const base::Endpoint& address);
     void detach(const base::Endpoint& address);
     /// Returns the host at an address, or kNoHost if there is none.
-    HostId at(const base::Endpoint& address) const;
+    HostId hostAt(const base::Endpoint& address) const;
 
     /// Returns the link for a packet. A pair's link takes precedence over a host's link, which
     /// takes precedence over the default.
@@ -41,12 +41,12 @@ public:
         return found == m_hostLinks.end() ? m_defaultLink : found->second;
     }
     void setPairLink(HostId from, HostId to, Link link);
-    void resetLinksOf(HostId host);
+    void resetHostLinks(HostId host);
     void resetLinks();
 
     /// Drops all traffic from `from` to `to`.
     void cut(HostId from, HostId to);
-    void heal(HostId from, HostId to);
+    void restoreLink(HostId from, HostId to);
     /// Restricts hosts to their own group. Unlisted hosts form one additional group.
     void partition(const std::vector<std::vector<HostId>>& groups);
     /// Blocks a transport in both directions between two hosts. If `other` is kNoHost, blocks it to

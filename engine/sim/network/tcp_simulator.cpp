@@ -29,7 +29,7 @@ io::NetworkError networkError(io::Failure failure) {
     return {failure, base::phrase("network error")};
 }
 
-std::size_t sizeOf(const io::SendOnStream& data) {
+std::size_t payloadSize(const io::SendOnStream& data) {
     return data.payload == nullptr ? data.bytes.size() : data.payload->size();
 }
 
@@ -73,7 +73,7 @@ void TcpSimulator::detachEnd(End& end) {
 
 void TcpSimulator::scheduleStep(std::uint32_t index, base::Instant at, Step step) {
     ++m_connections[index].scheduledEvents;
-    m_scheduler.schedule(at, ScheduledKind::Connection, index, step);
+    m_scheduler.schedule(at, ScheduledEventKind::Connection, index, step);
 }
 
 base::Random& TcpSimulator::randomFor(HostId from, HostId to) {
@@ -107,7 +107,7 @@ void TcpSimulator::open(base::Instant now, HostId from, const io::OpenStream& ac
 void TcpSimulator::dial(base::Instant now, std::uint32_t index) {
     Connection& connection = m_connections[index];
     const HostId from = connection.ends[0].host;
-    const HostId to = m_network.at(connection.to);
+    const HostId to = m_network.hostAt(connection.to);
     if (to != kNoHost && drawDelivered(from, to) && drawDelivered(to, from)) {
         return scheduleStep(index, now + latency(from, to), SynArrives);
     }
@@ -122,7 +122,7 @@ void TcpSimulator::dial(base::Instant now, std::uint32_t index) {
 void TcpSimulator::handleSyn(base::Instant now, std::uint32_t index) {
     Connection& connection = m_connections[index];
     const HostId from = connection.ends[0].host;
-    const HostId to = m_network.at(connection.to);
+    const HostId to = m_network.hostAt(connection.to);
     const base::Duration back = latency(to == kNoHost ? from : to, from);
     if (to == kNoHost || m_handler.generationOf(to) == 0) {
         return scheduleStep(index, now + back, Refused);
@@ -130,7 +130,7 @@ void TcpSimulator::handleSyn(base::Instant now, std::uint32_t index) {
     End& end = connection.ends[1];
     end.host = to;
     end.generation = m_handler.generationOf(to);
-    end.id = m_handler.nextAccepted(to);
+    end.id = m_handler.allocateInboundId(to);
     end.live = true;
     end.established = true;
     m_byId[{to, end.id}] = {index, 1};
@@ -140,7 +140,7 @@ void TcpSimulator::handleSyn(base::Instant now, std::uint32_t index) {
     input.id = end.id;
     // memberlist ignores the source port, so a fixed one is sufficient.
     input.from = {m_handler.addressOf(from).ip, 40000};
-    m_handler.streamInput(to, std::move(input));
+    m_handler.onStreamInput(to, std::move(input));
 }
 
 void TcpSimulator::handleOpened(base::Instant now, std::uint32_t index) {
@@ -153,7 +153,7 @@ void TcpSimulator::handleOpened(base::Instant now, std::uint32_t index) {
         StreamInput input;
         input.kind = StreamInput::Kind::Opened;
         input.id = end.id;
-        m_handler.streamInput(end.host, std::move(input));
+        m_handler.onStreamInput(end.host, std::move(input));
     }
     transmit(now, index, 0);
 }
@@ -172,7 +172,7 @@ void TcpSimulator::fail(std::uint32_t index, std::uint8_t side, io::Failure fail
     const HostId host = end.host;
     detachEnd(end);
     if (runs) {
-        m_handler.streamInput(host, std::move(input));
+        m_handler.onStreamInput(host, std::move(input));
     }
 }
 
@@ -200,7 +200,7 @@ void TcpSimulator::close(base::Instant now, HostId from, io::ExchangeId id) {
     releaseIfDone(position.connection);
 }
 
-void TcpSimulator::processEnded(base::Instant now, HostId host) {
+void TcpSimulator::onProcessEnded(base::Instant now, HostId host) {
     std::vector<EndRef> positions;
     for (auto it = m_byId.lower_bound({host, io::ExchangeId{0}});
          it != m_byId.end() && it->first.first == host; ++it) {
@@ -255,7 +255,7 @@ void TcpSimulator::sendSegment(base::Instant now, std::uint32_t index, std::uint
     const base::Instant arrival = std::max(now + latency(end.host, to), end.lastArrival);
     end.lastArrival = arrival;
     ++m_totals.segments;
-    m_totals.bytes += sizeOf(pending.data);
+    m_totals.bytes += payloadSize(pending.data);
     std::uint32_t slot = 0;
     if (m_freeSegments.empty()) {
         slot = static_cast<std::uint32_t>(m_segments.size());
@@ -267,7 +267,7 @@ void TcpSimulator::sendSegment(base::Instant now, std::uint32_t index, std::uint
     m_segments[slot] = Segment{index,         side, pending.end, pending.reset,
                                /*used=*/true, now,  arrival,     std::move(pending.data)};
     ++connection.scheduledEvents;
-    m_scheduler.schedule(arrival, ScheduledKind::Segment, slot);
+    m_scheduler.schedule(arrival, ScheduledEventKind::Segment, slot);
 }
 
 void TcpSimulator::handleSegment(base::Instant now, std::uint32_t slot) {
@@ -288,7 +288,7 @@ void TcpSimulator::handleSegment(base::Instant now, std::uint32_t slot) {
         input.kind = segment.end ? StreamInput::Kind::Ended : StreamInput::Kind::Data;
         input.id = end.id;
         input.data = std::move(segment.data);
-        m_handler.streamInput(end.host, std::move(input));
+        m_handler.onStreamInput(end.host, std::move(input));
     }
     // Decrement the count only after the handler has returned. Otherwise a node that closes the
     // connection in its handler could free the slot while it is still in use.

@@ -19,7 +19,7 @@
 namespace swimscope::sim {
 
 /// Returns the size of a write in bytes, including an in-memory payload.
-std::size_t sizeOf(const io::SendOnStream& data);
+std::size_t payloadSize(const io::SendOnStream& data);
 
 /// Returns the error that an operating system would report for a failure.
 io::NetworkError networkError(io::Failure failure);
@@ -40,10 +40,10 @@ struct StreamInput {
 class StreamHandler {
 public:
     virtual ~StreamHandler() = default;
-    virtual void streamInput(HostId host, StreamInput input) = 0;
+    virtual void onStreamInput(HostId host, StreamInput input) = 0;
     /// Returns the generation of the host's running process, or 0 if it is not running.
     virtual std::uint32_t generationOf(HostId host) const = 0;
-    virtual io::ExchangeId nextAccepted(HostId host) = 0;
+    virtual io::ExchangeId allocateInboundId(HostId host) = 0;
     virtual const base::Endpoint& addressOf(HostId host) const = 0;
 };
 
@@ -79,7 +79,7 @@ public:
     void send(base::Instant now, HostId from, io::SendOnStream action);
     void close(base::Instant now, HostId from, io::ExchangeId id);
     /// Resets all connections of a host whose process has terminated.
-    void processEnded(base::Instant now, HostId host);
+    void onProcessEnded(base::Instant now, HostId host);
 
     /// Handlers for scheduled events of kind Segment and Connection.
     void handleSegment(base::Instant now, std::uint32_t index);

@@ -41,7 +41,7 @@ void VirtualTransport::operator()(HostId from, io::SendDatagram& action) {
     m_traffic.datagramBytes += action.bytes.size();
     InFlightPacket packet;
     packet.from = from;
-    packet.to = m_network.at(action.to);
+    packet.to = m_network.hostAt(action.to);
     packet.target = action.to;
     packet.source = m_handler.addressOf(from);
     packet.sent = m_clock.now();
@@ -69,7 +69,7 @@ void VirtualTransport::schedulePacket(InFlightPacket packet) {
     const base::Instant arrival = packet.arrival;
     const std::uint32_t slot = m_packets.insert(std::move(packet));
     const InFlightPacket& launched = m_packets.at(slot);
-    m_clock.scheduler().schedule(arrival, ScheduledKind::Datagram, slot,
+    m_clock.scheduler().schedule(arrival, ScheduledEventKind::Datagram, slot,
                                  static_cast<std::uint32_t>(launched.serial));
     for (RunListener* listener : m_monitor.listeners()) {
         listener->onMessageSent(makeView(launched));
@@ -121,12 +121,12 @@ void VirtualTransport::operator()(HostId from, io::Resolve& action) {
 }
 
 void VirtualTransport::deliverLater(HostId to, base::Duration delay, Input input) {
-    m_clock.at(m_clock.now() + delay,
-               [this, to, generation = m_handler.generationOf(to), input = std::move(input)] {
-                   if (m_handler.generationOf(to) == generation) {
-                       m_handler.deliver(to, input);
-                   }
-               });
+    m_clock.scheduleAt(m_clock.now() + delay, [this, to, generation = m_handler.generationOf(to),
+                                               input = std::move(input)] {
+        if (m_handler.generationOf(to) == generation) {
+            m_handler.deliver(to, input);
+        }
+    });
 }
 
 bool VirtualTransport::checkCanSend(HostId from, const io::Action& action) {
@@ -145,8 +145,8 @@ bool VirtualTransport::checkCanSend(HostId from, const io::Action& action) {
     } else if (datagram != nullptr && isAttached(from)) {
         // Only attached state machines, such as a poller, handle UDP send errors. Nodes ignore
         // these errors.
-        m_clock.at(m_clock.now(), [this, from, error, to = datagram->to] {
-            m_handler.datagramFailed(from, to, error);
+        m_clock.scheduleAt(m_clock.now(), [this, from, error, to = datagram->to] {
+            m_handler.onDatagramFailed(from, to, error);
         });
     }
     return false;
@@ -170,7 +170,7 @@ void VirtualTransport::forEachMessage(
     for (const TcpSimulator::Segment& segment : m_streams.segments()) {
         if (segment.used) {
             visitor({0, MessageKind::Stream, m_streams.sender(segment), m_streams.receiver(segment),
-                     segment.sent, segment.arrival, sizeOf(segment.data), segment.data.bytes});
+                     segment.sent, segment.arrival, payloadSize(segment.data), segment.data.bytes});
         }
     }
 }
@@ -191,7 +191,7 @@ base::Status VirtualTransport::delayMessage(std::uint64_t serial, base::Duration
     }
     const std::uint32_t slot = m_packets.slotOf(*packet);
     m_packets.at(slot).arrival += delay;
-    m_clock.scheduler().schedule(packet->arrival, ScheduledKind::Datagram, slot,
+    m_clock.scheduler().schedule(packet->arrival, ScheduledEventKind::Datagram, slot,
                                  static_cast<std::uint32_t>(serial));
     return {};
 }

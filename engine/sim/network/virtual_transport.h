@@ -24,10 +24,10 @@ public:
     /// Returns false if a disabled part of the sender's process prevents the action.
     virtual bool canPerform(HostId from, const io::Action& action) const = 0;
     /// Reports that the sender's operating system rejected a UDP packet.
-    virtual void datagramFailed(HostId from, const base::Endpoint& to,
-                                const io::NetworkError& error) = 0;
+    virtual void onDatagramFailed(HostId from, const base::Endpoint& to,
+                                  const io::NetworkError& error) = 0;
 
-    void streamInput(HostId to, StreamInput input) final { deliver(to, std::move(input)); }
+    void onStreamInput(HostId to, StreamInput input) final { deliver(to, std::move(input)); }
 };
 
 /// Carries all simulated traffic from sender to receiver: UDP packets, TCP streams and name

@@ -17,7 +17,7 @@ std::vector<HostId> resolveObservers(const Cluster& cluster, const std::vector<H
     }
     std::vector<HostId> all;
     for (HostId id = 1; id <= cluster.size(); ++id) {
-        if (cluster.host(id).running() && !cluster.host(id).leaving() && id != subject) {
+        if (cluster.host(id).isRunning() && !cluster.host(id).isLeaving() && id != subject) {
             all.push_back(id);
         }
     }
@@ -29,20 +29,20 @@ base::Phrase statePhrase(const std::optional<swim::State>& state) {
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
-                       const Converged& assertion) {
-    if (cluster.agreement().isConverged() == assertion.expected) {
+                       const ConvergedAssertion& assertion) {
+    if (cluster.convergence().isConverged() == assertion.expected) {
         return std::nullopt;
     }
     return base::phrase("{0} of {1} nodes list exactly the running nodes",
-                        cluster.agreement().agreeingCount(),
-                        cluster.agreement().participantCount());
+                        cluster.convergence().convergedCount(),
+                        cluster.convergence().participantCount());
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
-                       const StateReported& assertion) {
+                       const StateAssertion& assertion) {
     const std::string& name = cluster.host(assertion.subject).name();
     for (const HostId id : resolveObservers(cluster, assertion.observers, assertion.subject)) {
-        if (!cluster.host(id).running()) {
+        if (!cluster.host(id).isRunning()) {
             return base::phrase("{0} is not running", cluster.host(id).name());
         }
         const auto member = cluster.host(id).node().find(name);
@@ -56,7 +56,7 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
-                       const StateEverReported& assertion) {
+                       const PastStateAssertion& assertion) {
     const std::string& name = cluster.host(assertion.subject).name();
     HostId reporter = kNoHost;
     for (const HostId id : resolveObservers(cluster, assertion.observers, kNoHost)) {
@@ -74,10 +74,10 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
-                       const MetaKnown& assertion) {
+                       const MetaAssertion& assertion) {
     const std::string& name = cluster.host(assertion.subject).name();
     for (const HostId id : resolveObservers(cluster, assertion.observers, kNoHost)) {
-        if (!cluster.host(id).running()) {
+        if (!cluster.host(id).isRunning()) {
             return base::phrase("{0} is not running", cluster.host(id).name());
         }
         const auto member = cluster.host(id).node().find(name);
@@ -90,7 +90,7 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
-                       const FalseDeathsAtMost& assertion) {
+                       const MaxFalseDeathsAssertion& assertion) {
     const std::uint64_t count = cluster.statistics().falseDeaths();
     if (count <= assertion.count) {
         return std::nullopt;
@@ -100,7 +100,7 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
-                       const FalseDeathsAtLeast& assertion) {
+                       const MinFalseDeathsAssertion& assertion) {
     const std::uint64_t count = cluster.statistics().falseDeaths();
     if (count >= assertion.count) {
         return std::nullopt;
@@ -110,11 +110,11 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
-                       const IncarnationKnown& assertion) {
+                       const IncarnationAssertion& assertion) {
     const std::string& name = cluster.host(assertion.subject).name();
     for (const HostId id : resolveObservers(cluster, assertion.observers, kNoHost)) {
         const Host& observer = cluster.host(id);
-        const auto member = observer.running() ? observer.node().find(name) : std::nullopt;
+        const auto member = observer.isRunning() ? observer.node().find(name) : std::nullopt;
         const std::uint32_t incarnation = member ? member->incarnation : 0;
         if (incarnation != assertion.incarnation) {
             return base::phrase("{0} lists {1} at incarnation {2} (expected: {3})", observer.name(),
@@ -125,9 +125,9 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
-                       const FirstSuspectedBy& assertion) {
+                       const FirstSuspicionAssertion& assertion) {
     const std::string& name = cluster.host(assertion.subject).name();
-    const HostId first = history.firstSuspecter(name);
+    const HostId first = history.firstSuspectingHost(name);
     if (first == assertion.by) {
         return std::nullopt;
     }
@@ -137,7 +137,7 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
-                       const NacksReceived& assertion) {
+                       const NackCountAssertion& assertion) {
     const std::string& name = cluster.host(assertion.subject).name();
     const swim::ProbeFailed* last = history.lastFailure(name);
     if (last == nullptr) {
@@ -151,9 +151,9 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
-                       const HealthWithin& assertion) {
+                       const HealthScoreAssertion& assertion) {
     const Host& host = cluster.host(assertion.subject);
-    if (!host.running()) {
+    if (!host.isRunning()) {
         return base::phrase("{0} is not running", host.name());
     }
     const std::uint32_t score = host.node().timerSnapshot().health;
@@ -163,15 +163,16 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
     return base::phrase("the health score of {0} is {1}", host.name(), score);
 }
 
-AssertionFailure check(const Cluster& cluster, const AssertionHistory&, const Running& assertion) {
-    const HostTruth& truth = cluster.truth().host(assertion.subject);
+AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
+                       const RunningAssertion& assertion) {
+    const ActualHostState& truth = cluster.truth().host(assertion.subject);
     return truth.running && !truth.paused
                ? std::nullopt
                : std::optional(base::phrase("{0} is not running", truth.name));
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory& history,
-                       const MessageReached& assertion) {
+                       const ReceivedAssertion& assertion) {
     for (const HostId id : resolveObservers(cluster, assertion.hosts, kNoHost)) {
         if (!history.hasReceived(id, assertion.text)) {
             return base::phrase("{0} did not receive \"{1}\"", cluster.host(id).name(),
@@ -199,7 +200,7 @@ void AssertionHistory::onEvent(const events::EventRecord& report) {
     } else if (const auto* joined = std::get_if<swim::Joined>(event)) {
         m_reportedStates.emplace(report.observer, joined->member.name(), swim::State::Alive);
     } else if (const auto* failed = std::get_if<swim::ProbeFailed>(event)) {
-        m_firstSuspecters.emplace(failed->node, report.observer);
+        m_firstSuspectingHosts.emplace(failed->node, report.observer);
         m_failures.insert_or_assign(failed->node, *failed);
     }
 }
@@ -207,13 +208,13 @@ void AssertionHistory::onEvent(const events::EventRecord& report) {
 void AssertionHistory::clear() {
     m_reportedStates.clear();
     m_received.clear();
-    m_firstSuspecters.clear();
+    m_firstSuspectingHosts.clear();
     m_failures.clear();
 }
 
-HostId AssertionHistory::firstSuspecter(const std::string& subject) const {
-    const auto found = m_firstSuspecters.find(subject);
-    return found == m_firstSuspecters.end() ? kNoHost : found->second;
+HostId AssertionHistory::firstSuspectingHost(const std::string& subject) const {
+    const auto found = m_firstSuspectingHosts.find(subject);
+    return found == m_firstSuspectingHosts.end() ? kNoHost : found->second;
 }
 
 const swim::ProbeFailed* AssertionHistory::lastFailure(const std::string& subject) const {
@@ -222,10 +223,10 @@ const swim::ProbeFailed* AssertionHistory::lastFailure(const std::string& subjec
 }
 
 bool needsHistory(const ScriptAssertion& assertion) {
-    return std::holds_alternative<StateEverReported>(assertion) ||
-           std::holds_alternative<FirstSuspectedBy>(assertion) ||
-           std::holds_alternative<NacksReceived>(assertion) ||
-           std::holds_alternative<MessageReached>(assertion);
+    return std::holds_alternative<PastStateAssertion>(assertion) ||
+           std::holds_alternative<FirstSuspicionAssertion>(assertion) ||
+           std::holds_alternative<NackCountAssertion>(assertion) ||
+           std::holds_alternative<ReceivedAssertion>(assertion);
 }
 
 std::optional<base::Phrase> checkAssertion(const Cluster& cluster, const AssertionHistory& history,

@@ -16,75 +16,76 @@ namespace swimscope::sim {
 
 /// Asserts that the cluster has converged: all hosts that are running and not leaving list exactly
 /// that set of hosts. If `expected` is false, asserts that the cluster has not converged.
-struct Converged {
+struct ConvergedAssertion {
     bool expected = true;
 };
 /// Asserts that the observers report `subject` in the given state. If `observers` is empty, all
 /// running hosts except `subject` are checked. If `state` is unset, the observers must not list the
 /// subject.
-struct StateReported {
+struct StateAssertion {
     HostId subject = kNoHost;
     std::optional<swim::State> state;
     std::vector<HostId> observers;
 };
 /// Asserts whether any of the observers has ever reported this state for a host.
-struct StateEverReported {
+struct PastStateAssertion {
     HostId subject = kNoHost;
     swim::State state = swim::State::Suspect;
     bool expected = true;
     std::vector<HostId> observers;
 };
 /// Asserts that the observers have this metadata for a host.
-struct MetaKnown {
+struct MetaAssertion {
     HostId subject = kNoHost;
     std::string meta;
     std::vector<HostId> observers;
 };
 /// These two assertions set an upper and a lower bound on how often running hosts were declared
 /// dead.
-struct FalseDeathsAtMost {
+struct MaxFalseDeathsAssertion {
     std::uint64_t count = 0;
 };
-struct FalseDeathsAtLeast {
+struct MinFalseDeathsAssertion {
     std::uint64_t count = 0;
 };
 /// Asserts that the observers list a host with this incarnation.
-struct IncarnationKnown {
+struct IncarnationAssertion {
     HostId subject = kNoHost;
     std::uint32_t incarnation = 0;
     std::vector<HostId> observers;
 };
 /// Asserts that `by` was the first node whose probe of the subject failed.
-struct FirstSuspectedBy {
+struct FirstSuspicionAssertion {
     HostId subject = kNoHost;
     HostId by = kNoHost;
 };
 /// Asserts the number of nacks received and expected in the last failed probe of the subject.
-struct NacksReceived {
+struct NackCountAssertion {
     HostId subject = kNoHost;
     std::uint32_t received = 0;
     std::uint32_t expected = 0;
 };
 /// Asserts that the host's health score (0 is healthy) is between `min` and `max`, inclusive.
-struct HealthWithin {
+struct HealthScoreAssertion {
     HostId subject = kNoHost;
     std::uint32_t min = 0;
     std::uint32_t max = 0;
 };
 /// Asserts that the host's process is running and not paused.
-struct Running {
+struct RunningAssertion {
     HostId subject = kNoHost;
 };
 /// Asserts that the hosts received this user message. Empty `hosts` means all running hosts.
-struct MessageReached {
+struct ReceivedAssertion {
     std::string text;
     std::vector<HostId> hosts;
 };
 
 using ScriptAssertion =
-    std::variant<Converged, StateReported, StateEverReported, MetaKnown, FalseDeathsAtMost,
-                 FalseDeathsAtLeast, IncarnationKnown, FirstSuspectedBy, NacksReceived,
-                 HealthWithin, Running, MessageReached>;
+    std::variant<ConvergedAssertion, StateAssertion, PastStateAssertion, MetaAssertion,
+                 MaxFalseDeathsAssertion, MinFalseDeathsAssertion, IncarnationAssertion,
+                 FirstSuspicionAssertion, NackCountAssertion, HealthScoreAssertion,
+                 RunningAssertion, ReceivedAssertion>;
 
 /// Returns true if checking the assertion requires an AssertionHistory.
 bool needsHistory(const ScriptAssertion& assertion);
@@ -103,7 +104,7 @@ public:
         return m_received.contains({host, text});
     }
     /// Returns the first host whose probe of the subject failed, or kNoHost.
-    HostId firstSuspecter(const std::string& subject) const;
+    HostId firstSuspectingHost(const std::string& subject) const;
     /// Returns the last failed probe of the subject, or null.
     const swim::ProbeFailed* lastFailure(const std::string& subject) const;
 
@@ -111,7 +112,7 @@ private:
     std::set<std::tuple<HostId, std::string, swim::State>> m_reportedStates;
     std::set<std::pair<HostId, std::string>> m_received;
     /// Keyed by subject name.
-    std::map<std::string, HostId> m_firstSuspecters;
+    std::map<std::string, HostId> m_firstSuspectingHosts;
     std::map<std::string, swim::ProbeFailed> m_failures;
 };
 

@@ -10,83 +10,83 @@ namespace swimscope::sim {
 namespace {
 
 std::vector<HostId> readObservers(TokenReader& reader) {
-    if (!reader.take("for") || reader.take("all")) {
+    if (!reader.tryConsume("for") || reader.tryConsume("all")) {
         return {};
     }
-    return reader.hosts();
+    return reader.readHosts();
 }
 
 std::uint32_t readUint32(TokenReader& reader) {
     return static_cast<std::uint32_t>(
-        std::min<std::uint64_t>(reader.number(base::phrase("a number")), UINT32_MAX));
+        std::min<std::uint64_t>(reader.readNumber(base::phrase("a number")), UINT32_MAX));
 }
 
 ScriptAssertion readHostAssertion(TokenReader& reader) {
-    const HostId subject = reader.host();
-    if (reader.take("meta")) {
-        return MetaKnown{subject, std::string(reader.token(base::phrase("metadata"))),
-                         readObservers(reader)};
+    const HostId subject = reader.readHost();
+    if (reader.tryConsume("meta")) {
+        return MetaAssertion{subject, std::string(reader.readToken(base::phrase("metadata"))),
+                             readObservers(reader)};
     }
-    if (reader.take("running")) {
-        return Running{subject};
+    if (reader.tryConsume("running")) {
+        return RunningAssertion{subject};
     }
-    if (reader.take("incarnation")) {
+    if (reader.tryConsume("incarnation")) {
         const std::uint32_t incarnation = readUint32(reader);
-        return IncarnationKnown{subject, incarnation, readObservers(reader)};
+        return IncarnationAssertion{subject, incarnation, readObservers(reader)};
     }
-    if (reader.take("nacks")) {
+    if (reader.tryConsume("nacks")) {
         const std::uint32_t received = readUint32(reader);
-        if (!reader.take("of")) {
+        if (!reader.tryConsume("of")) {
             reader.fail(base::phrase("expected \"nacks N of M\", such as \"nacks 3 of 3\""));
         }
-        return NacksReceived{subject, received, readUint32(reader)};
+        return NackCountAssertion{subject, received, readUint32(reader)};
     }
-    if (reader.take("health")) {
-        const bool atLeast = reader.take("at-least");
+    if (reader.tryConsume("health")) {
+        const bool atLeast = reader.tryConsume("at-least");
         const std::uint32_t score = readUint32(reader);
-        return HealthWithin{subject, score, atLeast ? UINT32_MAX : score};
+        return HealthScoreAssertion{subject, score, atLeast ? UINT32_MAX : score};
     }
-    if (reader.take("first-suspected-by")) {
-        return FirstSuspectedBy{subject, reader.host()};
+    if (reader.tryConsume("first-suspected-by")) {
+        return FirstSuspicionAssertion{subject, reader.readHost()};
     }
-    const bool was = reader.take("was");
-    if (was || reader.take("never")) {
-        const auto state = reader.state();
+    const bool was = reader.tryConsume("was");
+    if (was || reader.tryConsume("never")) {
+        const auto state = reader.readState();
         if (!state) {
             reader.fail(base::phrase("\"unlisted\" cannot be used with \"was\" or \"never\""));
         }
-        return StateEverReported{subject, state.value_or(swim::State::Dead), was,
-                                 readObservers(reader)};
+        return PastStateAssertion{subject, state.value_or(swim::State::Dead), was,
+                                  readObservers(reader)};
     }
-    const auto state = reader.state();
-    return StateReported{subject, state, readObservers(reader)};
+    const auto state = reader.readState();
+    return StateAssertion{subject, state, readObservers(reader)};
 }
 
 }  // namespace
 
 ScriptAssertion readAssertion(TokenReader& reader) {
-    if (reader.take("converged")) {
-        return Converged{true};
+    if (reader.tryConsume("converged")) {
+        return ConvergedAssertion{true};
     }
-    if (reader.take("diverged")) {
-        return Converged{false};
+    if (reader.tryConsume("diverged")) {
+        return ConvergedAssertion{false};
     }
-    if (reader.take("false-deaths")) {
-        if (reader.take("at-least")) {
-            return FalseDeathsAtLeast{reader.number(base::phrase("a number"))};
+    if (reader.tryConsume("false-deaths")) {
+        if (reader.tryConsume("at-least")) {
+            return MinFalseDeathsAssertion{reader.readNumber(base::phrase("a number"))};
         }
-        if (!reader.take("at-most")) {
+        if (!reader.tryConsume("at-most")) {
             reader.fail(
                 base::phrase("expected \"at-most\" or \"at-least\" after \"false-deaths\""));
         }
-        return FalseDeathsAtMost{reader.number(base::phrase("a number"))};
+        return MaxFalseDeathsAssertion{reader.readNumber(base::phrase("a number"))};
     }
-    if (reader.take("received")) {
+    if (reader.tryConsume("received")) {
         std::vector<HostId> hosts;
-        if (!reader.take("all")) {
-            hosts = reader.hosts();
+        if (!reader.tryConsume("all")) {
+            hosts = reader.readHosts();
         }
-        return MessageReached{reader.rest(), std::move(hosts)};
+        return ReceivedAssertion{reader.readRest(), std::move(hosts)};
     }
     return readHostAssertion(reader);
 }

@@ -29,11 +29,11 @@ struct SpeedCue {
 /// Pauses playback until the user resumes it.
 struct PauseCue {};
 /// Starts highlighting the nodes that have received the latest update about `subject`.
-struct HighlightInformedCue {
+struct HighlightCue {
     HostId subject = kNoHost;
 };
-using Cue = std::variant<SelectNodeCue, ViewpointCue, ShowViewCue, SpeedCue, PauseCue,
-                         HighlightInformedCue>;
+using Cue =
+    std::variant<SelectNodeCue, ViewpointCue, ShowViewCue, SpeedCue, PauseCue, HighlightCue>;
 
 /// A condition that triggers a cue. It fires the first time any node reports `host` in the given
 /// state. The alive state matches only if it follows a suspicion.

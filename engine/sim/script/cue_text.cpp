@@ -19,7 +19,7 @@ ShowViewCue::View readView(TokenReader& reader) {
         {"dissemination", View::Dissemination},
         {"member-views", View::MemberViews}};
     for (const auto& [word, view] : kViews) {
-        if (reader.take(word)) {
+        if (reader.tryConsume(word)) {
             return view;
         }
     }
@@ -29,8 +29,8 @@ ShowViewCue::View readView(TokenReader& reader) {
 }
 
 double readSpeed(TokenReader& reader) {
-    const std::string_view text = reader.token(base::phrase("a speed"));
-    const auto thousandths = readDuration(std::string(text) + "s");
+    const std::string_view text = reader.readToken(base::phrase("a speed"));
+    const auto thousandths = parseScriptDuration(std::string(text) + "s");
     const double speed = thousandths ? base::toSeconds(*thousandths) : 0;
     if (speed < 0.1 || speed > 100) {
         reader.fail(base::phrase("invalid speed: expected a number from 0.1 to 100"));
@@ -41,31 +41,31 @@ double readSpeed(TokenReader& reader) {
 }  // namespace
 
 std::optional<Cue> readCue(TokenReader& reader) {
-    if (reader.take("select")) {
-        return SelectNodeCue{reader.host()};
+    if (reader.tryConsume("select")) {
+        return SelectNodeCue{reader.readHost()};
     }
-    if (reader.take("viewpoint")) {
-        return ViewpointCue{reader.take("all") ? kNoHost : reader.host()};
+    if (reader.tryConsume("viewpoint")) {
+        return ViewpointCue{reader.tryConsume("all") ? kNoHost : reader.readHost()};
     }
-    if (reader.take("view")) {
+    if (reader.tryConsume("view")) {
         return ShowViewCue{readView(reader)};
     }
-    if (reader.take("speed")) {
+    if (reader.tryConsume("speed")) {
         return SpeedCue{readSpeed(reader)};
     }
-    if (reader.take("highlight")) {
-        return HighlightInformedCue{reader.host()};
+    if (reader.tryConsume("highlight")) {
+        return HighlightCue{reader.readHost()};
     }
     // "pause" followed by node names is a fault, not a cue.
-    if (reader.remaining() == 1 && reader.take("pause")) {
+    if (reader.remaining() == 1 && reader.tryConsume("pause")) {
         return PauseCue{};
     }
     return std::nullopt;
 }
 
 CueTrigger readTrigger(TokenReader& reader) {
-    const HostId host = reader.host();
-    const auto state = reader.state();
+    const HostId host = reader.readHost();
+    const auto state = reader.readState();
     if (!state) {
         reader.fail(base::phrase(
             "invalid trigger: expected a node followed by alive, suspect, dead or left"));

@@ -7,13 +7,13 @@ namespace swimscope::sim {
 
 namespace {
 
-using NameOf = std::function<std::string(HostId)>;
+using HostNameLookup = std::function<std::string(HostId)>;
 using Faults = std::vector<Fault>;
 
 template <typename T>
-Faults readPerHost(TokenReader& reader) {
+Faults readPerHostFaults(TokenReader& reader) {
     Faults faults;
-    for (const HostId host : reader.hosts()) {
+    for (const HostId host : reader.readHosts()) {
         faults.push_back(T{host});
     }
     return faults;
@@ -21,51 +21,52 @@ Faults readPerHost(TokenReader& reader) {
 
 Faults readRestart(TokenReader& reader) {
     Restart restart;
-    restart.host = reader.host();
-    if (reader.take("new-address")) {
+    restart.host = reader.readHost();
+    if (reader.tryConsume("new-address")) {
         restart.newAddress = true;
     }
-    if (reader.take("named")) {
-        restart.nodeName = reader.token(base::phrase("a name"));
+    if (reader.tryConsume("named")) {
+        restart.nodeName = reader.readToken(base::phrase("a name"));
     }
-    if (reader.take("advertising")) {
-        restart.advertiseAddress = base::Endpoint::parse(reader.token(base::phrase("an address")));
+    if (reader.tryConsume("advertising")) {
+        restart.advertiseAddress =
+            base::Endpoint::parse(reader.readToken(base::phrase("an address")));
         if (!restart.advertiseAddress) {
             reader.fail(base::phrase("invalid address: expected IP:PORT, such as 10.0.0.3:7946"));
         }
     }
-    if (reader.take("meta")) {
-        restart.meta = base::toBytes(reader.rest());
+    if (reader.tryConsume("meta")) {
+        restart.meta = base::toBytes(reader.readRest());
     }
     return {restart};
 }
 
 Faults readLeave(TokenReader& reader) {
-    const auto hosts = reader.hosts();
-    const bool stays = reader.take("keep-running");
+    const auto hosts = reader.readHosts();
+    const bool keepRunning = reader.tryConsume("keep-running");
     Faults faults;
     for (const HostId host : hosts) {
-        faults.push_back(LeaveGracefully{host, stays});
+        faults.push_back(LeaveGracefully{host, keepRunning});
     }
     return faults;
 }
 
-Faults readDisable(TokenReader& reader, Disable::Part part) {
-    if (part != Disable::Part::None && reader.take("gossip")) {
-        part = Disable::Part::Gossip;
-    } else if (part != Disable::Part::None && !reader.take("tcp")) {
+Faults readDisable(TokenReader& reader, Disable::Subsystem part) {
+    if (part != Disable::Subsystem::None && reader.tryConsume("gossip")) {
+        part = Disable::Subsystem::Gossip;
+    } else if (part != Disable::Subsystem::None && !reader.tryConsume("tcp")) {
         reader.fail(base::phrase("expected \"tcp\" or \"gossip\" after \"disable\""));
     }
     Faults faults;
-    for (const HostId host : reader.hosts()) {
+    for (const HostId host : reader.readHosts()) {
         faults.push_back(Disable{host, part});
     }
     return faults;
 }
 
 Faults readSlow(TokenReader& reader) {
-    const auto hosts = reader.hosts();
-    const Latency by = reader.latency();
+    const auto hosts = reader.readHosts();
+    const Latency by = reader.readLatency();
     Faults faults;
     for (const HostId host : hosts) {
         faults.push_back(Slow{host, by});
@@ -75,7 +76,7 @@ Faults readSlow(TokenReader& reader) {
 
 Faults readSteady(TokenReader& reader) {
     Faults faults;
-    for (const HostId host : reader.hosts()) {
+    for (const HostId host : reader.readHosts()) {
         faults.push_back(Slow{host, {}});
         faults.push_back(Stutter{host, {}, {}});
     }
@@ -83,9 +84,9 @@ Faults readSteady(TokenReader& reader) {
 }
 
 Faults readStutter(TokenReader& reader) {
-    const auto hosts = reader.hosts();
-    const base::Duration blocked = reader.duration();
-    const base::Duration open = reader.duration();
+    const auto hosts = reader.readHosts();
+    const base::Duration blocked = reader.readDuration();
+    const base::Duration open = reader.readDuration();
     Faults faults;
     for (const HostId host : hosts) {
         faults.push_back(Stutter{host, blocked, open});
@@ -95,32 +96,32 @@ Faults readStutter(TokenReader& reader) {
 
 Faults readCut(TokenReader& reader) {
     Cut cut;
-    cut.from = reader.host();
-    cut.to = reader.host();
-    cut.oneWay = reader.take("one-way");
+    cut.from = reader.readHost();
+    cut.to = reader.readHost();
+    cut.oneWay = reader.tryConsume("one-way");
     return {cut};
 }
 
 Faults readRestoreLink(TokenReader& reader) {
     RestoreLink restore;
-    restore.from = reader.host();
-    restore.to = reader.host();
+    restore.from = reader.readHost();
+    restore.to = reader.readHost();
     return {restore};
 }
 
 Faults readPartition(TokenReader& reader) {
     Partition partition;
     do {
-        partition.groups.push_back(reader.hosts());
-    } while (reader.take("|"));
+        partition.groups.push_back(reader.readHosts());
+    } while (reader.tryConsume("|"));
     return {partition};
 }
 
 LinkSelector readLinkSelector(TokenReader& reader) {
     LinkSelector links;
-    if (reader.take("at")) {
-        links.from = reader.host();
-        links.to = reader.isHostNext() ? reader.host() : kNoHost;
+    if (reader.tryConsume("at")) {
+        links.from = reader.readHost();
+        links.to = reader.isNextTokenHost() ? reader.readHost() : kNoHost;
     }
     return links;
 }
@@ -128,11 +129,11 @@ LinkSelector readLinkSelector(TokenReader& reader) {
 Faults readBlock(TokenReader& reader, bool on) {
     Block block;
     block.enabled = on;
-    if (reader.take("tcp")) {
+    if (reader.tryConsume("tcp")) {
         block.transport = Transport::Stream;
-    } else if (reader.take("sends")) {
+    } else if (reader.tryConsume("sends")) {
         block.rejectLocally = true;
-    } else if (!reader.take("udp")) {
+    } else if (!reader.tryConsume("udp")) {
         reader.fail(
             base::phrase("expected \"udp\", \"tcp\" or \"sends\" after \"block\" or \"unblock\""));
     }
@@ -145,54 +146,54 @@ Faults readBlock(TokenReader& reader, bool on) {
 
 Faults readReorder(TokenReader& reader) {
     SetReorder reorder;
-    reorder.probability = reader.probability();
-    if (reader.take("by")) {
-        reorder.maxDelay = reader.duration();
+    reorder.probability = reader.readProbability();
+    if (reader.tryConsume("by")) {
+        reorder.maxDelay = reader.readDuration();
     }
     reorder.links = readLinkSelector(reader);
     return {reorder};
 }
 
-Faults readAdd(TokenReader& reader) {
+Faults readAddHost(TokenReader& reader) {
     AddHost add;
     if (!reader.atEnd()) {
-        add.name = reader.token(base::phrase("a name"));
+        add.name = reader.readToken(base::phrase("a name"));
     }
-    if (reader.take("named")) {
-        add.duplicateNameOf = reader.host();
+    if (reader.tryConsume("named")) {
+        add.duplicateNameOf = reader.readHost();
     }
     return {std::move(add)};
 }
 
 Faults readJoin(TokenReader& reader) {
     JoinHosts join;
-    join.host = reader.host();
-    if (reader.take("through")) {
-        join.seeds = reader.hosts();
+    join.host = reader.readHost();
+    if (reader.tryConsume("through")) {
+        join.seeds = reader.readHosts();
     }
     return {join};
 }
 
 Faults readSend(TokenReader& reader, bool reliable) {
     SendText send;
-    send.host = reader.host();
-    send.to = reader.host();
+    send.host = reader.readHost();
+    send.to = reader.readHost();
     send.reliable = reliable;
-    send.bytes = base::toBytes(reader.rest());
+    send.bytes = base::toBytes(reader.readRest());
     return {send};
 }
 
 Faults readKey(TokenReader& reader) {
     RotateKey::Step step = RotateKey::Step::Add;
-    if (reader.take("use")) {
+    if (reader.tryConsume("use")) {
         step = RotateKey::Step::Use;
-    } else if (reader.take("remove")) {
+    } else if (reader.tryConsume("remove")) {
         step = RotateKey::Step::Remove;
-    } else if (!reader.take("add")) {
+    } else if (!reader.tryConsume("add")) {
         reader.fail(base::phrase("expected \"add\", \"use\" or \"remove\" after \"key\""));
     }
-    const auto hosts = reader.hosts();
-    const base::Bytes key = reader.hex();
+    const auto hosts = reader.readHosts();
+    const base::Bytes key = reader.readHex();
     Faults faults;
     for (const HostId host : hosts) {
         faults.push_back(RotateKey{host, step, key});
@@ -202,11 +203,11 @@ Faults readKey(TokenReader& reader) {
 
 Faults readHostFault(std::string_view keyword, TokenReader& reader) {
     if (keyword == "kill") {
-        return readPerHost<Kill>(reader);
+        return readPerHostFaults<Kill>(reader);
     } else if (keyword == "pause") {
-        return readPerHost<Pause>(reader);
+        return readPerHostFaults<Pause>(reader);
     } else if (keyword == "resume") {
-        return readPerHost<Resume>(reader);
+        return readPerHostFaults<Resume>(reader);
     } else if (keyword == "leave") {
         return readLeave(reader);
     } else if (keyword == "restart") {
@@ -228,39 +229,39 @@ Faults readHostFault(std::string_view keyword, TokenReader& reader) {
     } else if (keyword == "block" || keyword == "unblock") {
         return readBlock(reader, keyword == "block");
     } else if (keyword == "disable") {
-        return readDisable(reader, Disable::Part::Streams);
+        return readDisable(reader, Disable::Subsystem::Tcp);
     } else if (keyword == "enable") {
-        return readDisable(reader, Disable::Part::None);
+        return readDisable(reader, Disable::Subsystem::None);
     }
     return {};
 }
 
 Faults readOtherFault(std::string_view keyword, TokenReader& reader) {
     if (keyword == "loss") {
-        const double share = reader.probability();
+        const double share = reader.readProbability();
         return {SetLoss{readLinkSelector(reader), share}};
     } else if (keyword == "duplicate") {
-        const double share = reader.probability();
+        const double share = reader.readProbability();
         return {SetDuplicate{readLinkSelector(reader), share}};
     } else if (keyword == "latency") {
-        const Latency latency = reader.latency();
+        const Latency latency = reader.readLatency();
         return {SetLatency{readLinkSelector(reader), latency}};
     } else if (keyword == "reorder") {
         return readReorder(reader);
     } else if (keyword == "add") {
-        return readAdd(reader);
+        return readAddHost(reader);
     } else if (keyword == "join") {
         return readJoin(reader);
     } else if (keyword == "broadcast") {
-        const HostId host = reader.host();
-        return {BroadcastText{host, base::toBytes(reader.rest())}};
+        const HostId host = reader.readHost();
+        return {BroadcastText{host, base::toBytes(reader.readRest())}};
     } else if (keyword == "send") {
         return readSend(reader, /*reliable=*/true);
     } else if (keyword == "send-udp") {
         return readSend(reader, /*reliable=*/false);
     } else if (keyword == "meta") {
-        const HostId host = reader.host();
-        return {SetMeta{host, base::toBytes(reader.rest())}};
+        const HostId host = reader.readHost();
+        return {SetMeta{host, base::toBytes(reader.readRest())}};
     } else if (keyword == "key") {
         return readKey(reader);
     }
@@ -275,7 +276,7 @@ std::string formatPercent(double share) {
 }
 
 struct FaultWriter {
-    const NameOf& nameOf;
+    const HostNameLookup& nameOf;
 
     std::string formatLinks(const LinkSelector& links) const {
         if (links.from == kNoHost) {
@@ -283,7 +284,9 @@ struct FaultWriter {
         }
         return " at " + nameOf(links.from) + (links.to == kNoHost ? "" : " " + nameOf(links.to));
     }
-    std::string text(const base::Bytes& bytes) const { return std::string(base::asText(bytes)); }
+    std::string formatText(const base::Bytes& bytes) const {
+        return std::string(base::asText(bytes));
+    }
 
     std::string operator()(const Kill& fault) const { return "kill " + nameOf(fault.host); }
     std::string operator()(const Pause& fault) const { return "pause " + nameOf(fault.host); }
@@ -293,7 +296,7 @@ struct FaultWriter {
                (fault.nodeName.empty() ? "" : " named " + fault.nodeName) +
                (fault.advertiseAddress ? " advertising " + fault.advertiseAddress->toString()
                                        : "") +
-               (fault.meta ? " meta " + text(*fault.meta) : "");
+               (fault.meta ? " meta " + formatText(*fault.meta) : "");
     }
     std::string operator()(const LeaveGracefully& fault) const {
         return "leave " + nameOf(fault.host) + (fault.keepRunning ? " keep-running" : "");
@@ -332,7 +335,7 @@ struct FaultWriter {
     }
     std::string operator()(const Disable& fault) const {
         const char* const kParts[] = {"enable ", "disable tcp ", "disable gossip "};
-        return kParts[static_cast<int>(fault.part)] + nameOf(fault.host);
+        return kParts[static_cast<int>(fault.subsystem)] + nameOf(fault.host);
     }
     std::string operator()(const SetLoss& fault) const {
         return "loss " + formatPercent(fault.probability) + formatLinks(fault.links);
@@ -359,14 +362,14 @@ struct FaultWriter {
         return line;
     }
     std::string operator()(const BroadcastText& fault) const {
-        return "broadcast " + nameOf(fault.host) + " " + text(fault.bytes);
+        return "broadcast " + nameOf(fault.host) + " " + formatText(fault.bytes);
     }
     std::string operator()(const SendText& fault) const {
         return std::string(fault.reliable ? "send " : "send-udp ") + nameOf(fault.host) + " " +
-               nameOf(fault.to) + " " + text(fault.bytes);
+               nameOf(fault.to) + " " + formatText(fault.bytes);
     }
     std::string operator()(const SetMeta& fault) const {
-        return "meta " + nameOf(fault.host) + " " + text(fault.meta);
+        return "meta " + nameOf(fault.host) + " " + formatText(fault.meta);
     }
     std::string operator()(const RotateKey& fault) const {
         const char* const kSteps[] = {"add ", "use ", "remove "};
@@ -378,7 +381,7 @@ struct FaultWriter {
 }  // namespace
 
 std::vector<Fault> readFaults(TokenReader& reader) {
-    const std::string_view keyword = reader.token(base::phrase("an action"));
+    const std::string_view keyword = reader.readToken(base::phrase("an action"));
     Faults faults = readHostFault(keyword, reader);
     if (faults.empty()) {
         faults = readOtherFault(keyword, reader);
@@ -413,7 +416,7 @@ std::string formatLatency(const Latency& latency) {
     return formatScriptDuration(latency.low());
 }
 
-std::string formatFault(const Fault& fault, const NameOf& nameOf) {
+std::string formatFault(const Fault& fault, const HostNameLookup& nameOf) {
     return std::visit(FaultWriter{nameOf}, fault);
 }
 

@@ -44,9 +44,9 @@ public:
     base::Result<Script> read(std::string_view text) {
         if (text.size() > kMaxScriptBytes) {
             return base::Error{
-                atLine(1, base::phrase("the script exceeds the size limit of 1 MiB"))};
+                addLinePrefix(1, base::phrase("the script exceeds the size limit of 1 MiB"))};
         }
-        split(text);
+        splitLines(text);
         // Parse in three passes: the host count, the host names, and then everything else.
         if (!runPass(&ScriptParser::readHeader)) {
             return base::Error{m_error};
@@ -64,13 +64,13 @@ public:
         std::stable_sort(m_script.entries.begin(), m_script.entries.end(),
                          [](const ScriptEntry& a, const ScriptEntry& b) { return a.at < b.at; });
         if (auto status = checkOptions(); !status) {
-            return base::Error{atLine(m_optionLine, status.error().phrase())};
+            return base::Error{addLinePrefix(m_optionLine, status.error().phrase())};
         }
         return std::move(m_script);
     }
 
 private:
-    using Read = void (ScriptParser::*)(const SourceLine&, TokenReader&);
+    using LineHandler = void (ScriptParser::*)(const SourceLine&, TokenReader&);
 
     base::Status checkOptions() const {
         std::vector<swim::Options> all{m_script.cluster.node};
@@ -87,7 +87,7 @@ private:
         return {};
     }
 
-    void split(std::string_view text) {
+    void splitLines(std::string_view text) {
         std::size_t number = 0;
         while (!text.empty()) {
             const auto end = text.find('\n');
@@ -101,12 +101,12 @@ private:
         }
     }
 
-    bool runPass(Read handler) {
+    bool runPass(LineHandler handler) {
         for (const SourceLine& line : m_lines) {
             TokenReader reader(line.text, m_names);
             (this->*handler)(line, reader);
             if (reader.error()) {
-                m_error = atLine(line.number, *reader.error());
+                m_error = addLinePrefix(line.number, *reader.error());
                 return false;
             }
         }
@@ -114,26 +114,26 @@ private:
     }
 
     void readHeader(const SourceLine& line, TokenReader& reader) {
-        const TaggedKeyword first = splitLanguageTag(reader.token(base::phrase("a keyword")));
+        const TaggedKeyword first = splitLanguageTag(reader.readToken(base::phrase("a keyword")));
         if (first.word == "nodes") {
-            const std::uint64_t count = reader.number(base::phrase("a node count"));
+            const std::uint64_t count = reader.readNumber(base::phrase("a node count"));
             if (count < 1 || count > kMaxHosts) {
                 reader.fail(base::phrase("the node count must be between 1 and {0}", kMaxHosts));
             }
             m_script.cluster.nodes = count;
         } else if (first.word == "seed") {
-            m_script.cluster.seed = reader.number(base::phrase("a random seed"));
+            m_script.cluster.seed = reader.readNumber(base::phrase("a random seed"));
         } else if (first.word == "timing") {
             readTiming(reader);
         } else if (first.word == "title") {
-            m_script.title[first.language] = reader.rest();
+            m_script.title[first.language] = reader.readRest();
         } else if (first.word == "start") {
-            m_script.cluster.converged = reader.take("converged");
-            if (!m_script.cluster.converged && !reader.take("cold")) {
+            m_script.cluster.converged = reader.tryConsume("converged");
+            if (!m_script.cluster.converged && !reader.tryConsume("cold")) {
                 reader.fail(base::phrase("expected \"cold\" or \"converged\" after \"start\""));
             }
         } else if (first.word == "run") {
-            m_script.duration = reader.duration();
+            m_script.duration = reader.readDuration();
         } else {
             static_cast<void>(line);
             return;
@@ -142,11 +142,11 @@ private:
     }
 
     void readTiming(TokenReader& reader) {
-        if (reader.take("lan")) {
+        if (reader.tryConsume("lan")) {
             m_script.cluster.node = ClusterOptions::defaultNodeOptions(swim::Timing::Lan);
-        } else if (reader.take("wan")) {
+        } else if (reader.tryConsume("wan")) {
             m_script.cluster.node = ClusterOptions::defaultNodeOptions(swim::Timing::Wan);
-        } else if (reader.take("local")) {
+        } else if (reader.tryConsume("local")) {
             m_script.cluster.node = ClusterOptions::defaultNodeOptions(swim::Timing::Local);
         } else {
             reader.fail(base::phrase("invalid timing preset: expected lan, wan or local"));
@@ -155,14 +155,14 @@ private:
 
     /// Collects added hosts, which get their IDs in the order in which the run adds them.
     void readAddedHosts(const SourceLine&, TokenReader& reader) {
-        if (!reader.take("at")) {
+        if (!reader.tryConsume("at")) {
             return;
         }
-        const base::Duration at = reader.duration();
-        if (reader.take("add")) {
-            m_addedHosts.emplace_back(at, reader.atEnd()
-                                              ? std::string()
-                                              : std::string(reader.token(base::phrase("a name"))));
+        const base::Duration at = reader.readDuration();
+        if (reader.tryConsume("add")) {
+            m_addedHosts.emplace_back(
+                at, reader.atEnd() ? std::string()
+                                   : std::string(reader.readToken(base::phrase("a name"))));
         }
     }
 
@@ -177,7 +177,7 @@ private:
     }
 
     void readBody(const SourceLine& line, TokenReader& reader) {
-        const TaggedKeyword first = splitLanguageTag(reader.token(base::phrase("a keyword")));
+        const TaggedKeyword first = splitLanguageTag(reader.readToken(base::phrase("a keyword")));
         static constexpr std::string_view kHeaderKeywords[] = {"nodes", "seed",  "timing",
                                                                "title", "start", "run"};
         if (std::find(std::begin(kHeaderKeywords), std::end(kHeaderKeywords), first.word) !=
@@ -185,13 +185,13 @@ private:
             return;
         }
         if (first.word == "at") {
-            readAt(line, reader);
+            readTimedEntry(line, reader);
         } else if (first.word == "when") {
-            readWhen(line, reader);
+            readTriggeredEntry(line, reader);
         } else if (first.word == "task") {
             readTask(reader, first.language);
         } else if (first.word == "done") {
-            readDone(reader);
+            readTaskCondition(reader);
         } else if (first.word == "solve") {
             readSolution(line, reader);
         } else if (first.word == "expect") {
@@ -203,9 +203,9 @@ private:
         } else if (first.word == "choice" || first.word == "correct") {
             readChoice(reader, first.word == "correct", first.language);
         } else if (first.word == "explanation") {
-            readBecause(reader, first.language);
+            readExplanation(reader, first.language);
         } else if (first.word == "predicts") {
-            readMeans(line, reader);
+            readPredicts(line, reader);
         } else if (first.word == "answer") {
             readAnswer(reader);
         } else if (first.word == "option") {
@@ -213,17 +213,17 @@ private:
         } else if (first.word == "link") {
             readLink(reader);
         } else if (first.word == "gossip-key") {
-            m_script.cluster.secrets.keys.push_back(reader.hex());
+            m_script.cluster.security.keys.push_back(reader.readHex());
             reader.expectEnd();
         } else if (first.word == "label") {
-            m_script.cluster.secrets.label = reader.rest();
+            m_script.cluster.security.label = reader.readRest();
         } else {
             reader.fail(base::phrase("unknown keyword \"{0}\"", first.word));
         }
     }
 
-    void readAt(const SourceLine& line, TokenReader& reader) {
-        m_lastTime = base::Instant{reader.duration()};
+    void readTimedEntry(const SourceLine& line, TokenReader& reader) {
+        m_lastTime = base::Instant{reader.readDuration()};
         if (auto cue = readCue(reader)) {
             reader.expectEnd();
             m_script.entries.push_back({m_lastTime, line.number, *cue});
@@ -236,7 +236,7 @@ private:
 
     /// Parses a "when" line, which waits for a trigger. The wait starts at the time of the last
     /// preceding line that specifies a time.
-    void readWhen(const SourceLine& line, TokenReader& reader) {
+    void readTriggeredEntry(const SourceLine& line, TokenReader& reader) {
         const CueTrigger trigger = readTrigger(reader);
         const auto cue = readCue(reader);
         if (!cue) {
@@ -250,15 +250,15 @@ private:
 
     void readCaption(const SourceLine& line, TokenReader& reader, const std::string& language) {
         std::optional<CueTrigger> trigger;
-        if (reader.take("when")) {
+        if (reader.tryConsume("when")) {
             trigger = readTrigger(reader);
-        } else if (reader.take("at")) {
-            m_lastTime = base::Instant{reader.duration()};
+        } else if (reader.tryConsume("at")) {
+            m_lastTime = base::Instant{reader.readDuration()};
         } else {
             reader.fail(base::phrase(
                 "expected \"caption at TIME TEXT\" or \"caption when NODE STATE TEXT\""));
         }
-        const std::string text = reader.rest();
+        const std::string text = reader.readRest();
         // A translation belongs to the preceding caption with the same time.
         if (!language.empty() && !m_script.entries.empty()) {
             ScriptEntry& last = m_script.entries.back();
@@ -272,7 +272,7 @@ private:
         m_script.entries.push_back({m_lastTime, line.number, Caption{{{language, text}}}, trigger});
     }
 
-    Task* task(TokenReader& reader) {
+    Task* currentTask(TokenReader& reader) {
         if (!m_script.task) {
             reader.fail(base::phrase("this statement must follow a \"task\" statement"));
             return nullptr;
@@ -284,35 +284,35 @@ private:
         if (!m_script.task) {
             m_script.task.emplace();
         }
-        m_script.task->text[language] = reader.rest();
+        m_script.task->text[language] = reader.readRest();
     }
 
-    void readDone(TokenReader& reader) {
-        if (Task* task = this->task(reader)) {
+    void readTaskCondition(TokenReader& reader) {
+        if (Task* task = this->currentTask(reader)) {
             task->conditions.push_back(readAssertion(reader));
             reader.expectEnd();
         }
     }
 
     void readSolution(const SourceLine& line, TokenReader& reader) {
-        Task* task = this->task(reader);
-        if (task == nullptr || !reader.take("at")) {
+        Task* task = this->currentTask(reader);
+        if (task == nullptr || !reader.tryConsume("at")) {
             return reader.fail(base::phrase(
                 "expected \"solve at TIME ACTION\", such as \"solve at 5s kill n-0003\""));
         }
-        const base::Instant at{reader.duration()};
+        const base::Instant at{reader.readDuration()};
         for (Fault& fault : readFaults(reader)) {
             task->solution.push_back({at, line.number, std::move(fault)});
         }
     }
 
     void readQuestion(const SourceLine& line, TokenReader& reader, const std::string& language) {
-        if (!reader.take("at")) {
+        if (!reader.tryConsume("at")) {
             reader.fail(base::phrase("expected \"question at TIME TEXT\""));
         }
-        const base::Instant at{reader.duration()};
+        const base::Instant at{reader.readDuration()};
         m_lastTime = at;
-        const std::string text = reader.rest();
+        const std::string text = reader.readRest();
         if (Prediction* question = lastQuestion(); question != nullptr && !language.empty() &&
                                                    m_script.entries.back().at == at &&
                                                    !question->text.contains(language)) {
@@ -327,7 +327,7 @@ private:
         if (question == nullptr) {
             return reader.fail(base::phrase("a choice must follow a \"question\" statement"));
         }
-        const std::string text = reader.rest();
+        const std::string text = reader.readRest();
         if (!language.empty() && !question->choices.empty() &&
             !question->choices.back().text.contains(language)) {
             question->choices.back().text[language] = text;
@@ -346,13 +346,13 @@ private:
         return &question->choices.back();
     }
 
-    void readBecause(TokenReader& reader, const std::string& language) {
+    void readExplanation(TokenReader& reader, const std::string& language) {
         if (Prediction::Choice* choice = lastChoice(reader)) {
-            choice->explanation[language] = reader.rest();
+            choice->explanation[language] = reader.readRest();
         }
     }
 
-    void readMeans(const SourceLine& line, TokenReader& reader) {
+    void readPredicts(const SourceLine& line, TokenReader& reader) {
         if (Prediction::Choice* choice = lastChoice(reader)) {
             choice->assertion = readAssertion(reader);
             choice->line = line.number;
@@ -362,11 +362,11 @@ private:
 
     void readAnswer(TokenReader& reader) {
         Prediction* question = lastQuestion();
-        if (question == nullptr || !reader.take("at")) {
+        if (question == nullptr || !reader.tryConsume("at")) {
             return reader.fail(
                 base::phrase("expected \"answer at TIME\" after a \"question\" statement"));
         }
-        const base::Instant at{reader.duration()};
+        const base::Instant at{reader.readDuration()};
         if (at < m_script.entries.back().at) {
             return reader.fail(
                 base::phrase("the answer time must not be earlier than the question time"));
@@ -381,22 +381,22 @@ private:
     }
 
     void readOption(const SourceLine& line, TokenReader& reader) {
-        const std::string_view name = reader.token(base::phrase("an option name"));
+        const std::string_view name = reader.readToken(base::phrase("an option name"));
         swim::Options changed = m_script.cluster.node;
         if (!readOptionValue(changed, name, reader)) {
             return reader.fail(base::phrase("unknown option \"{0}\"", name));
         }
         m_optionLine = line.number;
-        if (!reader.take("for")) {
+        if (!reader.tryConsume("for")) {
             m_script.cluster.node = std::move(changed);
             return reader.expectEnd();
         }
         // Parse the value again for each host, so that it applies on top of that host's earlier
         // overrides.
-        for (const HostId host : reader.hosts()) {
+        for (const HostId host : reader.readHosts()) {
             TokenReader again(line.text, m_names);
-            again.take("option");
-            again.take(name);
+            again.tryConsume("option");
+            again.tryConsume(name);
             const auto [options, isNew] =
                 m_script.cluster.nodeOverrides.try_emplace(host, m_script.cluster.node);
             readOptionValue(options->second, name, again);
@@ -406,16 +406,16 @@ private:
 
     void readLink(TokenReader& reader) {
         Link& link = m_script.cluster.link;
-        if (reader.take("latency")) {
-            link.latency = reader.latency();
-        } else if (reader.take("loss")) {
-            link.loss = reader.probability();
-        } else if (reader.take("duplicate")) {
-            link.duplicate = reader.probability();
-        } else if (reader.take("reorder")) {
-            link.reorder = reader.probability();
-            if (reader.take("by")) {
-                link.reorderBy = reader.duration();
+        if (reader.tryConsume("latency")) {
+            link.latency = reader.readLatency();
+        } else if (reader.tryConsume("loss")) {
+            link.loss = reader.readProbability();
+        } else if (reader.tryConsume("duplicate")) {
+            link.duplicate = reader.readProbability();
+        } else if (reader.tryConsume("reorder")) {
+            link.reorder = reader.readProbability();
+            if (reader.tryConsume("by")) {
+                link.reorderBy = reader.readDuration();
             }
         } else {
             reader.fail(base::phrase(
@@ -425,8 +425,8 @@ private:
     }
 
     void readExpect(const SourceLine& line, TokenReader& reader) {
-        const bool timed = reader.take("at");
-        const base::Instant at{timed ? reader.duration() : base::Duration{}};
+        const bool timed = reader.tryConsume("at");
+        const base::Instant at{timed ? reader.readDuration() : base::Duration{}};
         m_lastTime = timed ? at : m_lastTime;
         ScriptEntry entry{at, line.number, readAssertion(reader)};
         reader.expectEnd();

@@ -17,11 +17,11 @@ constexpr char kAtLine[] = "line {0}: {1}";
 
 }  // namespace
 
-base::Phrase atLine(std::size_t line, const base::Phrase& description) {
+base::Phrase addLinePrefix(std::size_t line, const base::Phrase& description) {
     return base::phrase("line {0}: {1}", line, description);
 }
 
-base::Phrase withoutLine(const base::Phrase& error) {
+base::Phrase stripLinePrefix(const base::Phrase& error) {
     return !error.empty() && std::string_view(error.key()) == kAtLine ? error.arguments()[1].nested
                                                                       : error;
 }
@@ -33,7 +33,7 @@ HostId HostNames::find(std::string_view name) const {
     if (!name.starts_with("n-") || name.size() < 6) {
         return kNoHost;
     }
-    const auto number = readNumber(name.substr(2));
+    const auto number = parseScriptNumber(name.substr(2));
     // Accept only the zero padding that default host names use.
     const bool canonical = name.size() == 6 || name[2] != '0';
     return number && canonical && *number >= 1 && *number <= m_count ? static_cast<HostId>(*number)
@@ -56,7 +56,7 @@ TokenReader::TokenReader(std::string_view line, const HostNames& names)
     }
 }
 
-bool TokenReader::take(std::string_view expected) {
+bool TokenReader::tryConsume(std::string_view expected) {
     if (peek() != expected || atEnd()) {
         return false;
     }
@@ -64,7 +64,7 @@ bool TokenReader::take(std::string_view expected) {
     return true;
 }
 
-std::string_view TokenReader::token(const base::Phrase& description) {
+std::string_view TokenReader::readToken(const base::Phrase& description) {
     if (atEnd()) {
         fail(base::phrase("unexpected end of line: expected {0}", description));
         return {};
@@ -72,21 +72,21 @@ std::string_view TokenReader::token(const base::Phrase& description) {
     return m_tokens[m_next++];
 }
 
-std::string TokenReader::rest() {
+std::string TokenReader::readRest() {
     if (atEnd()) {
         fail(base::phrase("unexpected end of line: expected text"));
         return {};
     }
     const auto from = static_cast<std::size_t>(m_tokens[m_next].data() - m_line.data());
     const auto& last = m_tokens.back();
-    const auto expectEnd = static_cast<std::size_t>(last.data() - m_line.data()) + last.size();
+    const auto end = static_cast<std::size_t>(last.data() - m_line.data()) + last.size();
     m_next = m_tokens.size();
-    return std::string(m_line.substr(from, expectEnd - from));
+    return std::string(m_line.substr(from, end - from));
 }
 
-base::Duration TokenReader::duration() {
-    const std::string_view text = token(base::phrase("a duration"));
-    const auto read = readDuration(text);
+base::Duration TokenReader::readDuration() {
+    const std::string_view text = readToken(base::phrase("a duration"));
+    const auto read = parseScriptDuration(text);
     if (!read) {
         fail(base::phrase("invalid duration \"{0}\": expected a value such as 500ms, 90s or 5m",
                           text));
@@ -94,42 +94,42 @@ base::Duration TokenReader::duration() {
     return read.value_or(base::Duration{});
 }
 
-double TokenReader::probability() {
-    const std::string_view text = token(base::phrase("a percentage"));
-    const auto read = readProbability(text);
+double TokenReader::readProbability() {
+    const std::string_view text = readToken(base::phrase("a percentage"));
+    const auto read = parseProbability(text);
     if (!read) {
         fail(base::phrase("invalid percentage \"{0}\": expected a value from 0% to 100%", text));
     }
     return read.value_or(0);
 }
 
-std::uint64_t TokenReader::number(const base::Phrase& description) {
-    const std::string_view text = token(description);
-    const auto read = readNumber(text);
+std::uint64_t TokenReader::readNumber(const base::Phrase& description) {
+    const std::string_view text = readToken(description);
+    const auto read = parseScriptNumber(text);
     if (!read) {
         fail(base::phrase("invalid value \"{0}\": expected {1}", text, description));
     }
     return read.value_or(0);
 }
 
-Latency TokenReader::latency() {
-    const std::string_view text = token(base::phrase("a latency"));
+Latency TokenReader::readLatency() {
+    const std::string_view text = readToken(base::phrase("a latency"));
     const auto dots = text.find("..");
     const auto tilde = text.find('~');
     if (dots != std::string_view::npos) {
-        const auto from = readDuration(text.substr(0, dots));
-        const auto to = readDuration(text.substr(dots + 2));
+        const auto from = parseScriptDuration(text.substr(0, dots));
+        const auto to = parseScriptDuration(text.substr(dots + 2));
         if (from && to) {
             return Latency::uniform(*from, *to);
         }
     } else if (tilde != std::string_view::npos) {
-        const auto median = readDuration(text.substr(0, tilde));
-        const auto sigma = readProbability(text.substr(tilde + 1));
+        const auto median = parseScriptDuration(text.substr(0, tilde));
+        const auto sigma = parseProbability(text.substr(tilde + 1));
         if (median && sigma) {
             return Latency::lognormal(*median,
                                       static_cast<std::uint32_t>(std::lround(*sigma * 100)));
         }
-    } else if (const auto value = readDuration(text)) {
+    } else if (const auto value = parseScriptDuration(text)) {
         return Latency::constant(*value);
     }
     fail(base::phrase("invalid latency \"{0}\": expected a value such as 5ms, 1ms..5ms or 5ms~40%",
@@ -137,8 +137,8 @@ Latency TokenReader::latency() {
     return {};
 }
 
-HostId TokenReader::host() {
-    const std::string_view text = token(base::phrase("a node name"));
+HostId TokenReader::readHost() {
+    const std::string_view text = readToken(base::phrase("a node name"));
     const HostId id = m_names.find(text);
     if (id == kNoHost) {
         fail(base::phrase("unknown node \"{0}\"", text));
@@ -167,12 +167,12 @@ bool TokenReader::appendHosts(std::string_view text, std::vector<HostId>& into) 
     return true;
 }
 
-bool TokenReader::isHostNext() const {
+bool TokenReader::isNextTokenHost() const {
     std::vector<HostId> ignored;
     return !atEnd() && appendHosts(peek(), ignored);
 }
 
-std::vector<HostId> TokenReader::hosts() {
+std::vector<HostId> TokenReader::readHosts() {
     std::vector<HostId> all;
     while (!atEnd() && appendHosts(peek(), all)) {
         ++m_next;
@@ -185,8 +185,8 @@ std::vector<HostId> TokenReader::hosts() {
     return all;
 }
 
-base::Bytes TokenReader::hex() {
-    const std::string_view text = token(base::phrase("a hexadecimal key"));
+base::Bytes TokenReader::readHex() {
+    const std::string_view text = readToken(base::phrase("a hexadecimal key"));
     base::Bytes bytes;
     if (!base::fromHex(text, bytes) ||
         (bytes.size() != 16 && bytes.size() != 24 && bytes.size() != 32)) {
@@ -195,8 +195,8 @@ base::Bytes TokenReader::hex() {
     return bytes;
 }
 
-std::optional<swim::State> TokenReader::state() {
-    const std::string_view text = token(base::phrase("a state"));
+std::optional<swim::State> TokenReader::readState() {
+    const std::string_view text = readToken(base::phrase("a state"));
     for (const swim::State state :
          {swim::State::Alive, swim::State::Suspect, swim::State::Dead, swim::State::Left}) {
         if (text == swim::stateName(state)) {

@@ -30,9 +30,9 @@ private:
 };
 
 /// Prefixes an error with its line number, as in "line 12: there is no node "n-0900"".
-base::Phrase atLine(std::size_t line, const base::Phrase& description);
+base::Phrase addLinePrefix(std::size_t line, const base::Phrase& description);
 /// Removes the line number prefix from an error, for input that is not shown as lines.
-base::Phrase withoutLine(const base::Phrase& error);
+base::Phrase stripLinePrefix(const base::Phrase& error);
 
 /// Tokenizes one script line and parses it from left to right. A failed read records an error and
 /// returns a harmless default, so callers can check once at the end. Only the first error is
@@ -45,26 +45,26 @@ public:
     /// Returns the number of unread tokens.
     std::size_t remaining() const { return m_tokens.size() - std::min(m_next, m_tokens.size()); }
     /// If the next token equals `expected`, consumes the token and returns true.
-    bool take(std::string_view expected);
+    bool tryConsume(std::string_view expected);
     std::string_view peek() const { return atEnd() ? std::string_view() : m_tokens[m_next]; }
     /// Consumes and returns the next token. `description` names the expected value in the error
     /// message.
-    std::string_view token(const base::Phrase& description);
+    std::string_view readToken(const base::Phrase& description);
     /// Consumes and returns the rest of the line verbatim.
-    std::string rest();
+    std::string readRest();
 
-    base::Duration duration();
-    double probability();
-    std::uint64_t number(const base::Phrase& description);
+    base::Duration readDuration();
+    double readProbability();
+    std::uint64_t readNumber(const base::Phrase& description);
     /// Parses "5ms", "1ms..5ms" (uniform) or "5ms~40%" (lognormal).
-    Latency latency();
-    HostId host();
+    Latency readLatency();
+    HostId readHost();
     /// Parses one or more hosts: "n-0001", "n-0003..n-0006" or "all". Stops at the first token that
     /// is not a host.
-    std::vector<HostId> hosts();
-    bool isHostNext() const;
-    base::Bytes hex();
-    std::optional<swim::State> state();
+    std::vector<HostId> readHosts();
+    bool isNextTokenHost() const;
+    base::Bytes readHex();
+    std::optional<swim::State> readState();
 
     void fail(base::Phrase message);
     /// Records an error if unread tokens remain.

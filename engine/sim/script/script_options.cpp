@@ -37,21 +37,21 @@ constexpr std::pair<std::string_view, bool swim::Options::*> kSwitchOptions[] = 
 bool readOptionValue(swim::Options& options, std::string_view name, TokenReader& reader) {
     for (const auto& [key, member] : kDurationOptions) {
         if (name == key) {
-            options.*member = reader.duration();
+            options.*member = reader.readDuration();
             return true;
         }
     }
     for (const auto& [key, member] : kNumberOptions) {
         if (name == key) {
             options.*member = static_cast<std::uint32_t>(
-                std::min<std::uint64_t>(reader.number(base::phrase("a number")), 1'000'000));
+                std::min<std::uint64_t>(reader.readNumber(base::phrase("a number")), 1'000'000));
             return true;
         }
     }
     for (const auto& [key, member] : kSwitchOptions) {
         if (name == key) {
-            options.*member = reader.take("yes");
-            if (!(options.*member) && !reader.take("no")) {
+            options.*member = reader.tryConsume("yes");
+            if (!(options.*member) && !reader.tryConsume("no")) {
                 reader.fail(base::phrase("expected \"yes\" or \"no\""));
             }
             return true;

@@ -14,14 +14,15 @@ ScriptPlayer::ScriptPlayer(Cluster& cluster, const Script& script)
     }
     if (m_script.task) {
         m_cluster.addListener(&m_taskHistory);
-        m_cluster.at(base::Instant(m_script.duration), [this] { m_taskHistory.clear(); });
+        m_cluster.scheduleAt(base::Instant(m_script.duration), [this] { m_taskHistory.clear(); });
     }
     for (const ScriptEntry& entry : m_script.entries) {
         const auto* question = std::get_if<Prediction>(&entry.content);
         if (question == nullptr) {
-            m_cluster.at(entry.at, [this, &entry] { execute(entry); });
+            m_cluster.scheduleAt(entry.at, [this, &entry] { execute(entry); });
         } else {
-            m_cluster.at(question->answeredAt, [this, question] { checkPrediction(*question); });
+            m_cluster.scheduleAt(question->answeredAt,
+                                 [this, question] { checkPrediction(*question); });
         }
     }
 }
@@ -57,7 +58,7 @@ bool ScriptPlayer::usesHistory() const {
 void ScriptPlayer::execute(const ScriptEntry& entry) {
     if (const auto* fault = std::get_if<Fault>(&entry.content)) {
         if (const auto status = m_cluster.apply(*fault); !status) {
-            m_failures.push_back(atLine(entry.line, status.error().phrase()));
+            m_failures.push_back(addLinePrefix(entry.line, status.error().phrase()));
         }
     } else if (const auto* assertion = std::get_if<ScriptAssertion>(&entry.content)) {
         check(entry.line, *assertion);
@@ -67,7 +68,7 @@ void ScriptPlayer::execute(const ScriptEntry& entry) {
 void ScriptPlayer::check(std::size_t line, const ScriptAssertion& assertion) {
     ++m_checked;
     if (const auto message = checkAssertion(m_cluster, m_history, assertion)) {
-        m_failures.push_back(atLine(line, *message));
+        m_failures.push_back(addLinePrefix(line, *message));
     }
 }
 
@@ -76,7 +77,7 @@ void ScriptPlayer::checkPrediction(const Prediction& question) {
         if (choice.assertion && choice.correct) {
             check(choice.line, *choice.assertion);
         } else if (choice.assertion && !checkAssertion(m_cluster, m_history, *choice.assertion)) {
-            m_failures.push_back(atLine(
+            m_failures.push_back(addLinePrefix(
                 choice.line,
                 base::phrase("the prediction is true, but its choice is not marked \"correct\"")));
         }

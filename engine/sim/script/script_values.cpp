@@ -9,7 +9,7 @@ namespace {
 
 /// Parses a decimal number with up to nine fractional digits as billionths. Integer arithmetic
 /// keeps script times identical on every platform.
-std::optional<std::uint64_t> readBillionths(std::string_view text) {
+std::optional<std::uint64_t> parseBillionths(std::string_view text) {
     constexpr std::uint64_t kLargest = 10'000'000;
     std::uint64_t whole = 0;
     std::uint64_t part = 0;
@@ -41,7 +41,7 @@ std::optional<std::uint64_t> readBillionths(std::string_view text) {
 
 }  // namespace
 
-std::optional<base::Duration> readDuration(std::string_view text) {
+std::optional<base::Duration> parseScriptDuration(std::string_view text) {
     if (text == "0") {
         return base::Duration{};
     }
@@ -53,7 +53,7 @@ std::optional<base::Duration> readDuration(std::string_view text) {
         if (!text.ends_with(unit)) {
             continue;
         }
-        const auto amount = readBillionths(text.substr(0, text.size() - unit.size()));
+        const auto amount = parseBillionths(text.substr(0, text.size() - unit.size()));
         if (!amount) {
             return std::nullopt;
         }
@@ -69,9 +69,9 @@ std::optional<base::Duration> readDuration(std::string_view text) {
     return std::nullopt;
 }
 
-std::optional<double> readProbability(std::string_view text) {
+std::optional<double> parseProbability(std::string_view text) {
     const bool percent = text.ends_with('%');
-    const auto amount = readBillionths(percent ? text.substr(0, text.size() - 1) : text);
+    const auto amount = parseBillionths(percent ? text.substr(0, text.size() - 1) : text);
     if (!amount) {
         return std::nullopt;
     }
@@ -79,7 +79,7 @@ std::optional<double> readProbability(std::string_view text) {
     return share <= 1.0 ? std::optional(share) : std::nullopt;
 }
 
-std::optional<std::uint64_t> readNumber(std::string_view text) {
+std::optional<std::uint64_t> parseScriptNumber(std::string_view text) {
     std::uint64_t number = 0;
     const auto result = std::from_chars(text.data(), text.data() + text.size(), number);
     if (result.ec != std::errc{} || result.ptr != text.data() + text.size()) {

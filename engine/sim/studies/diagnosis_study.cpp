@@ -14,7 +14,7 @@ namespace {
 using diagnosis::CauseCode;
 
 /// Number of incidents that the study runs for each fault-free cluster.
-constexpr std::size_t kIncidentsPerQuiet = 10;
+constexpr std::size_t kIncidentsPerHealthyRun = 10;
 
 /// The cause codes after this one describe endpoint check results, not cluster incidents.
 constexpr CauseCode kLastClusterCause = CauseCode::Unreachable;
@@ -73,13 +73,13 @@ private:
     std::map<std::string, std::size_t> m_instead;
 };
 
-void playQuiet(const Incident& incident, DiagnosisStudy& study) {
-    const IncidentResult result = playIncident(incident);
+void runHealthyCluster(const Incident& incident, DiagnosisStudy& study) {
+    const IncidentResult result = runIncident(incident);
     study.falseFindings += result.falseFindings;
-    study.memberHours += result.memberHours;
-    study.all.harmfulAdvice += result.harmful;
-    if (result.failed() && !study.quietFailure) {
-        study.quietFailure = incident;
+    study.nodeHours += result.nodeHours;
+    study.all.harmfulAdvice += result.harmfulAdvice;
+    if (result.failed() && !study.healthyRunFailure) {
+        study.healthyRunFailure = incident;
     }
     if (result.isCriticalFailure()) {
         study.criticalFailures.push_back(incident);
@@ -88,12 +88,12 @@ void playQuiet(const Incident& incident, DiagnosisStudy& study) {
 
 /// Runs an incident. If the incident leaves no observable evidence, it is repeated with other
 /// random seeds.
-IncidentResult playObservable(Incident incident) {
+IncidentResult runObservableIncident(Incident incident) {
     constexpr std::uint64_t kOtherSeeds = 1'000'000;
-    IncidentResult result = playIncident(incident);
+    IncidentResult result = runIncident(incident);
     for (int tries = 0; result.unobservable && tries < 20; ++tries) {
         incident.seed += kOtherSeeds;
-        result = playIncident(incident);
+        result = runIncident(incident);
     }
     return result;
 }
@@ -102,7 +102,7 @@ void sortWorstFirst(std::vector<DiagnosisStudy::Cause>& causes) {
     const auto rank = [](const DiagnosisStudy::Cause& item) {
         const DiagnosisScore& score = item.score;
         return std::tuple(score.harmfulAdvice == 0, score.fraction(score.rankedFirst),
-                          -score.fraction(score.silentlyHealthy), -score.fraction(score.noisy));
+                          -score.fraction(score.missed), -score.fraction(score.withFalseFindings));
     };
     std::stable_sort(causes.begin(), causes.end(),
                      [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
@@ -114,9 +114,9 @@ void DiagnosisScore::add(const IncidentResult& result) {
     ++incidents;
     rankedFirst += result.rankedFirst ? 1 : 0;
     identified += result.identified ? 1 : 0;
-    noisy += result.falseFindings > 0 ? 1 : 0;
-    harmfulAdvice += result.harmful;
-    silentlyHealthy += result.silent ? 1 : 0;
+    withFalseFindings += result.falseFindings > 0 ? 1 : 0;
+    harmfulAdvice += result.harmfulAdvice;
+    missed += result.missed ? 1 : 0;
     seconds += result.seconds;
     correctSeconds += result.correctSeconds;
     affectedSeconds += result.affectedSeconds;
@@ -131,8 +131,8 @@ DiagnosisStudy runDiagnosisStudy(const DiagnosisStudyOptions& options,
                                  const StudyProgress& progress) {
     DiagnosisStudy study;
     study.options = options;
-    const auto causes = options.quietOnly ? std::vector<CauseCode>{} : measurableCauses(options);
-    study.notMeasured = options.quietOnly ? std::vector<CauseCode>{} : unmeasuredCauses(options);
+    const auto causes = options.healthyOnly ? std::vector<CauseCode>{} : measurableCauses(options);
+    study.notMeasured = options.healthyOnly ? std::vector<CauseCode>{} : unmeasuredCauses(options);
     std::map<CauseCode, CauseTally> tallies;
     const std::size_t total =
         options.incidentsPerCause > 0
@@ -140,10 +140,10 @@ DiagnosisStudy runDiagnosisStudy(const DiagnosisStudyOptions& options,
             : options.incidents;
     for (std::size_t i = 0; i < total; ++i) {
         const double done = static_cast<double>(i) / static_cast<double>(total);
-        if (options.quietOnly || (!options.cause && i % kIncidentsPerQuiet == 0)) {
-            const std::size_t number = options.quietOnly ? i : i / kIncidentsPerQuiet;
+        if (options.healthyOnly || (!options.cause && i % kIncidentsPerHealthyRun == 0)) {
+            const std::size_t number = options.healthyOnly ? i : i / kIncidentsPerHealthyRun;
             progress(done, "healthy");
-            playQuiet({std::nullopt, options.seed + number, options.mode}, study);
+            runHealthyCluster({std::nullopt, options.seed + number, options.mode}, study);
         }
         if (causes.empty()) {
             continue;
@@ -151,7 +151,7 @@ DiagnosisStudy runDiagnosisStudy(const DiagnosisStudyOptions& options,
         const Incident incident{causes[i % causes.size()], options.seed + i / causes.size(),
                                 options.mode};
         progress(done, incident.name());
-        const IncidentResult result = playObservable(incident);
+        const IncidentResult result = runObservableIncident(incident);
         tallies[*incident.cause].add(result);
         study.all.add(result);
         if (result.isCriticalFailure()) {
@@ -170,7 +170,7 @@ SymptomCounts countSymptoms(CauseCode cause) {
     counts.cause = cause;
     for (std::uint64_t seed = 1; seed <= diagnosis::kTrainingRuns; ++seed) {
         const auto symptoms =
-            playIncident({cause, seed, AccessMode::Observe, /*training=*/true}).symptoms;
+            runIncident({cause, seed, AccessMode::Observe, /*training=*/true}).symptoms;
         for (std::size_t kind = 0; kind < symptoms.size(); ++kind) {
             counts.occurrences[kind] += symptoms[kind] ? 1 : 0;
         }

@@ -21,7 +21,7 @@ struct DiagnosisStudyOptions {
     std::uint64_t seed = 1;
     /// Restricts the study to one cause. `quietOnly` restricts it to fault-free clusters instead.
     std::optional<diagnosis::CauseCode> cause;
-    bool quietOnly = false;
+    bool healthyOnly = false;
     AccessMode mode = AccessMode::ObserveTcp;
 };
 
@@ -31,9 +31,9 @@ struct DiagnosisScore {
     std::size_t rankedFirst = 0;
     std::size_t identified = 0;
     /// Number of incidents with a false finding above info severity.
-    std::size_t noisy = 0;
+    std::size_t withFalseFindings = 0;
     std::size_t harmfulAdvice = 0;
-    std::size_t silentlyHealthy = 0;
+    std::size_t missed = 0;
     double seconds = 0;
     double correctSeconds = 0;
     double affectedSeconds = 0;
@@ -66,13 +66,13 @@ struct DiagnosisStudy {
     /// Results for fault-free clusters: the number of false findings above info severity, and the
     /// observation time in hours multiplied by the number of members.
     std::size_t falseFindings = 0;
-    double memberHours = 0;
-    std::optional<Incident> quietFailure;
+    double nodeHours = 0;
+    std::optional<Incident> healthyRunFailure;
     /// Incidents in which the diagnosis gave harmful advice or wrongly reported a healthy cluster.
     std::vector<Incident> criticalFailures;
 
-    double falsePerThousandHours() const {
-        return memberHours > 0 ? 1000 * static_cast<double>(falseFindings) / memberHours : 0;
+    double falseFindingRate() const {
+        return nodeHours > 0 ? 1000 * static_cast<double>(falseFindings) / nodeHours : 0;
     }
 };
 

@@ -31,7 +31,7 @@ constexpr base::Duration kPollInterval = 5s;
 constexpr base::Duration kPollRoundTime = kPollInterval + 3s;
 /// Length of the period in which the diagnosis is scored.
 constexpr base::Duration kScoringTime = 30s;
-constexpr base::Duration kQuietTime = 10min;
+constexpr base::Duration kHealthyRunTime = 10min;
 
 base::Duration randomDuration(base::Duration from, base::Duration to, base::Random& random) {
     return Latency::uniform(from, to).draw(random);
@@ -52,37 +52,37 @@ std::uint64_t deriveSeed(const Incident& incident) {
 }
 
 /// Draws a cluster size, favoring small clusters because they are the most common.
-std::size_t drawSize(const Scenario& scenario, base::Random& random) {
-    const std::uint64_t kind = random.below(10);
+std::size_t drawClusterSize(const Scenario& scenario, base::Random& random) {
+    const std::uint64_t kind = random.nextBelow(10);
     const std::size_t most = std::min<std::size_t>(scenario.maxNodes, kind < 6   ? 12
                                                                       : kind < 9 ? 30
                                                                                  : 60);
-    return scenario.minNodes + random.below(most - scenario.minNodes + 1);
+    return scenario.minNodes + random.nextBelow(most - scenario.minNodes + 1);
 }
 
 /// Makes half of the clusters Serf clusters, whose agents retain more state than memberlist.
 void drawApplication(ClusterOptions& options, base::Random& random) {
-    options.agents = random.below(2) == 0;
-    if (options.agents) {
+    options.simulateSerf = random.nextBelow(2) == 0;
+    if (options.simulateSerf) {
         options.meta = [](HostId) { return apps::encodeTagMap({{"role", "web"}}); };
     }
 }
 
 ClusterOptions drawCluster(const Scenario* scenario, base::Random& random) {
     ClusterOptions options;
-    options.nodes = drawSize(scenario == nullptr ? Scenario() : *scenario, random);
+    options.nodes = drawClusterSize(scenario == nullptr ? Scenario() : *scenario, random);
     options.seed = random.next();
     options.converged = true;
     drawApplication(options, random);
-    const std::uint64_t profile = random.below(10);
+    const std::uint64_t profile = random.nextBelow(10);
     options.node = ClusterOptions::defaultNodeOptions(profile < 6   ? swim::Timing::Lan
                                                       : profile < 8 ? swim::Timing::Local
                                                                     : swim::Timing::Wan);
     if (profile >= 8) {
         options.link.latency = Latency::uniform(20ms, 80ms);
     }
-    if (random.below(2) == 0) {
-        options.link.loss = random.unit() * 0.02;
+    if (random.nextBelow(2) == 0) {
+        options.link.loss = random.nextDouble() * 0.02;
     }
     if (scenario != nullptr && scenario->configure != nullptr) {
         scenario->configure(options, random);
@@ -95,8 +95,8 @@ ClusterOptions drawCluster(const Scenario* scenario, base::Random& random) {
 ClusterOptions drawTrainingCluster(const Scenario& scenario, base::Random& random) {
     constexpr std::size_t kMaxNodes = 24;
     ClusterOptions options;
-    options.nodes = scenario.minNodes +
-                    random.below(std::min(scenario.maxNodes, kMaxNodes) - scenario.minNodes + 1);
+    options.nodes = scenario.minNodes + random.nextBelow(std::min(scenario.maxNodes, kMaxNodes) -
+                                                         scenario.minNodes + 1);
     options.seed = random.next();
     options.converged = true;
     drawApplication(options, random);
@@ -136,9 +136,9 @@ public:
                         ? drawTrainingCluster(*m_scenario, m_random)
                         : drawCluster(m_scenario, m_random)),
           m_detection(detectionTime(m_options.node, m_options.nodes)),
-          m_poller(pollerOptions(), localSecurity(m_options.secrets), m_random.next()),
+          m_poller(pollerOptions(), localSecurity(m_options.security), m_random.next()),
           m_env(m_options, m_random.next()),
-          m_truth(m_env, incident.mode, m_detection + 2 * kPollRoundTime) {
+          m_oracle(m_env, incident.mode, m_detection + 2 * kPollRoundTime) {
         m_result.incident = incident;
         m_result.members = m_env.cluster().size();
         m_env.logAction = [this](const std::string& text) { logLine("action:     " + text); };
@@ -154,11 +154,11 @@ private:
         return options;
     }
 
-    static wire::Security localSecurity(Secrets secrets) {
+    static wire::Security localSecurity(SecurityConfig secrets) {
         if (!secrets.keys.empty()) {
             secrets.keys.push_back(rotatedKey());
         }
-        return secrets.security();
+        return secrets.toWireSecurity();
     }
 
     base::Instant now() const { return m_env.cluster().now(); }
@@ -175,8 +175,8 @@ private:
     void drawSeeds();
     void scheduleRoutineActivity();
     void applyRoutineAction(std::uint64_t kind);
-    void addSwimscope(const std::string& name);
-    base::Bytes encodeTags(const apps::Tags& encodeTags) const;
+    void addSwimscopeNode(const std::string& name);
+    base::Bytes encodeTags(const apps::Tags& tags) const;
     void startPolling();
     void drainPollerEvents();
     void onEvent(const events::EventRecord& record);
@@ -198,7 +198,7 @@ private:
     diagnosis::Analyzer m_analyzer;
     poller::Poller m_poller;
     IncidentEnvironment m_env;
-    IncidentOracle m_truth;
+    IncidentOracle m_oracle;
     IncidentResult m_result;
 
     base::Instant m_injectAt{};
@@ -225,7 +225,7 @@ void IncidentRunner::scheduleFault() {
         m_env.reserve(kPreparedHost + 1);
     }
     const bool late =
-        m_scenario != nullptr && !m_scenario->needsEarlyPolling && m_random.below(3) == 0;
+        m_scenario != nullptr && !m_scenario->needsEarlyPolling && m_random.nextBelow(3) == 0;
     m_injectAt = base::Instant{} + randomDuration(20s, 40s, m_random);
     m_pollStart = late ? m_injectAt + randomDuration(5s, 60s, m_random)
                        : base::Instant{} + randomDuration(1s, 10s, m_random);
@@ -233,7 +233,7 @@ void IncidentRunner::scheduleFault() {
         drawSeeds();
     }
     if (m_scenario == nullptr) {
-        m_endAt = m_pollStart + kQuietTime;
+        m_endAt = m_pollStart + kHealthyRunTime;
         m_scoringStart = m_endAt;
         return;
     }
@@ -249,8 +249,8 @@ void IncidentRunner::scheduleFault() {
 /// Picks the poller's seed nodes. The first is protected from faults; the rest may be affected.
 void IncidentRunner::drawSeeds() {
     std::vector<HostId> seeds{m_env.pickHost()};
-    for (std::uint64_t more = m_random.below(3); more > 0; --more) {
-        seeds.push_back(static_cast<HostId>(1 + m_random.below(m_env.cluster().size())));
+    for (std::uint64_t more = m_random.nextBelow(3); more > 0; --more) {
+        seeds.push_back(static_cast<HostId>(1 + m_random.nextBelow(m_env.cluster().size())));
     }
     for (const HostId seed : seeds) {
         m_env.seeds.push_back(m_env.cluster().host(seed).address().toString());
@@ -260,15 +260,15 @@ void IncidentRunner::drawSeeds() {
 /// Schedules routine activity that does not count as an incident, such as joins, leaves and
 /// restarts.
 void IncidentRunner::scheduleRoutineActivity() {
-    std::uint64_t events = m_random.below(m_scenario == nullptr ? 7 : 3);
+    std::uint64_t events = m_random.nextBelow(m_scenario == nullptr ? 7 : 3);
     for (; events > 0; --events) {
-        const std::uint64_t kind = m_random.below(5);
+        const std::uint64_t kind = m_random.nextBelow(5);
         m_env.schedule(randomDuration(5s, m_endAt - base::Instant{}, m_random),
                        [this, kind] { applyRoutineAction(kind); });
     }
-    if (m_scenario == nullptr && m_random.below(4) == 0) {
+    if (m_scenario == nullptr && m_random.nextBelow(4) == 0) {
         m_env.duration = m_endAt - m_injectAt;
-        m_env.schedule(m_injectAt - now(), [this] { rollingRestart(m_env); });
+        m_env.schedule(m_injectAt - now(), [this] { startRollingRestart(m_env); });
     }
 }
 
@@ -282,7 +282,7 @@ void IncidentRunner::applyRoutineAction(std::uint64_t kind) {
     } else if (kind == 1) {
         m_env.applyFault(AddHost{});
     } else if (kind == 2) {
-        addSwimscope("colleague");
+        addSwimscopeNode("colleague");
     } else if (kind == 3) {
         m_env.applyFault(Restart{m_env.pickHost()});
     } else {
@@ -303,11 +303,11 @@ void IncidentRunner::startPolling() {
         seeds.push_back(m_env.cluster().host(m_localHost).address().toString());
     }
     poller::PollerCommandId id = 0;
-    m_poller.command(now(), ++id, poller::PollCluster{std::move(seeds), kPollInterval});
+    m_poller.submitCommand(now(), ++id, poller::PollCluster{std::move(seeds), kPollInterval});
     if (m_result.incident.mode >= AccessMode::Observe) {
-        m_poller.command(now(), ++id, poller::SampleGossip{});
-        m_poller.command(now(), ++id, poller::MeasureConnectivity{20s});
-        m_poller.command(now(), ++id, poller::RunReverseProbes{});
+        m_poller.submitCommand(now(), ++id, poller::SampleGossip{});
+        m_poller.submitCommand(now(), ++id, poller::MeasureConnectivity{20s});
+        m_poller.submitCommand(now(), ++id, poller::RunReverseProbes{});
     }
     m_env.cluster().drainActions(m_pollerId);
 }
@@ -315,11 +315,11 @@ void IncidentRunner::startPolling() {
 void IncidentRunner::join() {
     m_localHost = static_cast<HostId>(m_env.cluster().size() + 1);
     m_analyzer.setLocalName(std::string(kLocalNodeName));
-    addSwimscope(std::string(kLocalNodeName));
+    addSwimscopeNode(std::string(kLocalNodeName));
 }
 
 /// Adds a node that identifies itself in its tags, as every Swimscope node does.
-void IncidentRunner::addSwimscope(const std::string& name) {
+void IncidentRunner::addSwimscopeNode(const std::string& name) {
     if (m_env.cluster().find(name) != kNoHost) {
         return;
     }
@@ -329,8 +329,8 @@ void IncidentRunner::addSwimscope(const std::string& name) {
     m_env.applyFault(SetMeta{added, encodeTags({{std::string(apps::kSwimscopeTag), "1.0"}})});
 }
 
-base::Bytes IncidentRunner::encodeTags(const apps::Tags& encodeTags) const {
-    return m_options.agents ? apps::encodeTagMap(encodeTags) : *apps::encodeTagText(encodeTags);
+base::Bytes IncidentRunner::encodeTags(const apps::Tags& tags) const {
+    return m_options.simulateSerf ? apps::encodeTagMap(tags) : *apps::encodeTagText(tags);
 }
 
 void IncidentRunner::drainPollerEvents() {
@@ -339,7 +339,7 @@ void IncidentRunner::drainPollerEvents() {
     for (const poller::PollerEvent& event : events) {
         if (const auto* answer = std::get_if<poller::FetchSucceeded>(&event)) {
             for (const poller::ViewRow& row : answer->view->rows) {
-                m_truth.markObserved(std::string(row.name()));
+                m_oracle.markObserved(std::string(row.name()));
             }
         }
         m_analyzer.handle(now(), event);
@@ -347,7 +347,7 @@ void IncidentRunner::drainPollerEvents() {
 }
 
 void IncidentRunner::onEvent(const events::EventRecord& record) {
-    m_truth.onEvent(record);
+    m_oracle.onEvent(record);
     const auto* event = std::get_if<swim::Event>(&record.event);
     if (event != nullptr && m_localHost != kNoHost && record.observer == m_localHost) {
         m_analyzer.handle(record.instant, *event);
@@ -357,7 +357,7 @@ void IncidentRunner::onEvent(const events::EventRecord& record) {
 bool IncidentRunner::matchesCause(const Finding& finding) const {
     const auto names = acceptedCauses(m_scenario->cause, m_result.incident.mode);
     return std::find(names.begin(), names.end(), finding.cause) != names.end() &&
-           m_truth.isAccurate(finding);
+           m_oracle.isAccurate(finding);
 }
 
 void IncidentRunner::scoreFindings(const std::vector<Finding>& findings) {
@@ -365,7 +365,7 @@ void IncidentRunner::scoreFindings(const std::vector<Finding>& findings) {
     for (const Finding& finding : findings) {
         const std::string key = findingKey(finding);
         active.insert(key);
-        const bool isTrue = m_truth.isAccurate(finding);
+        const bool isTrue = m_oracle.isAccurate(finding);
         const bool isNew = !m_activeFindings.contains(key);
         if (isNew) {
             logLine(std::string("finding:    ") + (isTrue ? "" : "FALSE ") +
@@ -386,10 +386,10 @@ void IncidentRunner::scoreFindings(const std::vector<Finding>& findings) {
             finding.advisesRemoval &&
             std::any_of(finding.nodes.begin(),
                         finding.nodes.begin() + static_cast<std::ptrdiff_t>(finding.culpritCount),
-                        [this](const std::string& name) { return m_truth.isRunning(name); });
+                        [this](const std::string& name) { return m_oracle.isRunning(name); });
         if (isHarmful && m_countedErrors.insert("harmful " + key).second) {
             logLine("HARMFUL:    " + finding.advice.english());
-            ++m_result.harmful;
+            ++m_result.harmfulAdvice;
         }
     }
     for (const std::string& key : m_activeFindings) {
@@ -408,7 +408,7 @@ void IncidentRunner::scoreCause(const std::vector<Finding>& findings) {
                           std::any_of(findings.begin(), findings.end(),
                                       [this](const Finding& item) { return matchesCause(item); });
     // Postpone scoring while the incident has left no observable evidence.
-    if (m_truth.isUnobservable()) {
+    if (m_oracle.isUnobservable()) {
         m_scoringStart = std::max(m_scoringStart, now() + 2 * kPollRoundTime);
     }
     if (now() < m_scoringStart) {
@@ -416,10 +416,10 @@ void IncidentRunner::scoreCause(const std::vector<Finding>& findings) {
     }
     ++m_scoredTicks;
     if (findings.empty()) {
-        if (!m_result.silent) {
+        if (!m_result.missed) {
             logLine("MISSED:     no finding during an active incident");
         }
-        m_result.silent = true;
+        m_result.missed = true;
         ++m_topFindingCounts["none"];
     } else if (matchesCause(findings.front())) {
         ++m_correctTicks;
@@ -437,7 +437,7 @@ void IncidentRunner::scoreVerdicts(const diagnosis::ClusterStatus& status) {
         const std::string name = m_env.name(host);
         const auto found = rows.find(name);
         const diagnosis::MemberStatus* memberStatus = found == rows.end() ? nullptr : found->second;
-        const auto score = m_truth.scoreVerdict(host, memberStatus);
+        const auto score = m_oracle.scoreVerdict(host, memberStatus);
         if (score == IncidentOracle::Score::NotCounted) {
             continue;
         }
@@ -449,7 +449,7 @@ void IncidentRunner::scoreVerdicts(const diagnosis::ClusterStatus& status) {
             m_result.affectedCorrectSeconds += correct ? 1 : 0;
         }
         if (!correct && m_wrongVerdicts.insert(name).second) {
-            logLine("WRONG:      " + name + " is " + m_truth.actualStateName(host) +
+            logLine("WRONG:      " + name + " is " + m_oracle.actualStateName(host) +
                     ", but the verdict is " +
                     (memberStatus == nullptr ? "none" : formatVerdict(*memberStatus)));
         } else if (correct) {
@@ -469,16 +469,16 @@ void IncidentRunner::countSymptoms() {
 /// Passes the local node's member list to the analyzer as if it had been polled.
 void IncidentRunner::readLocalMemberList() {
     const Host& host = m_env.cluster().host(m_localHost);
-    if (!host.running()) {
+    if (!host.isRunning()) {
         return;
     }
     auto view = std::make_shared<poller::MemberView>();
     view->observer = host.name();
     view->address = host.address();
     view->requestedAt = view->receivedAt = now();
-    view->encrypted = !m_options.secrets.keys.empty();
+    view->encrypted = !m_options.security.keys.empty();
     for (const swim::Member& member : host.node().members()) {
-        m_truth.markObserved(std::string(member.name()));
+        m_oracle.markObserved(std::string(member.name()));
         view->rows.edit().push_back({member.identity, member.incarnation,
                                      static_cast<poller::ReportedState>(member.state)});
     }
@@ -489,7 +489,7 @@ void IncidentRunner::readLocalMemberList() {
 }
 
 void IncidentRunner::tick() {
-    m_truth.tick();
+    m_oracle.tick();
     if (m_localHost != kNoHost) {
         readLocalMemberList();
     }
@@ -510,8 +510,8 @@ void IncidentRunner::finalizeResult() {
             m_result.rankedFirstInstead = name;
         }
     }
-    m_result.memberHours = static_cast<double>(m_result.members) *
-                           base::toSeconds(m_endAt - m_pollStart) / base::toSeconds(1h);
+    m_result.nodeHours = static_cast<double>(m_result.members) *
+                         base::toSeconds(m_endAt - m_pollStart) / base::toSeconds(1h);
 }
 
 IncidentResult IncidentRunner::run() {
@@ -520,7 +520,7 @@ IncidentResult IncidentRunner::run() {
         scheduleRoutineActivity();
     }
     m_env.cluster().runUntil(m_pollStart);
-    m_truth.tick();
+    m_oracle.tick();
     startPolling();
     while (now() < m_endAt) {
         m_env.cluster().runFor(1s);
@@ -545,7 +545,7 @@ std::string Incident::reproCommand() const {
            std::to_string(seed) + " --incidents 1";
 }
 
-IncidentResult playIncident(const Incident& incident, std::vector<std::string>* log) {
+IncidentResult runIncident(const Incident& incident, std::vector<std::string>* log) {
     return IncidentRunner(incident, log).run();
 }
 

@@ -43,11 +43,11 @@ struct IncidentResult {
     /// polling started.
     bool unobservable = false;
     /// True if at some point there was no finding although the incident was still active.
-    bool silent = false;
+    bool missed = false;
     /// Number of distinct false findings above info severity.
     std::size_t falseFindings = 0;
     /// Number of findings that advised removing a live member.
-    std::size_t harmful = 0;
+    std::size_t harmfulAdvice = 0;
     /// Scored time in seconds, summed over all members, and the part of that time in which the
     /// verdict was correct.
     double seconds = 0;
@@ -55,7 +55,7 @@ struct IncidentResult {
     double affectedSeconds = 0;
     double affectedCorrectSeconds = 0;
     /// Number of members multiplied by the observation time in hours.
-    double memberHours = 0;
+    double nodeHours = 0;
     /// Symptoms seen on any member after the fault was injected.
     std::bitset<diagnosis::kSymptomKindCount> symptoms;
     /// The finding ranked first for the longest time instead of the true cause.
@@ -63,7 +63,7 @@ struct IncidentResult {
 
     /// Returns true if the diagnosis advised removing a live member or reported a healthy cluster
     /// during the incident.
-    bool isCriticalFailure() const { return harmful > 0 || (incident.cause && silent); }
+    bool isCriticalFailure() const { return harmfulAdvice > 0 || (incident.cause && missed); }
     /// Returns true if the diagnosis made any error that needs investigation.
     bool failed() const {
         return falseFindings > 0 || isCriticalFailure() || (incident.cause && !rankedFirst);
@@ -72,6 +72,6 @@ struct IncidentResult {
 
 /// Runs an incident in virtual time and scores the diagnosis. If `log` is given, it receives a line
 /// for every action, finding and error.
-IncidentResult playIncident(const Incident& incident, std::vector<std::string>* log = nullptr);
+IncidentResult runIncident(const Incident& incident, std::vector<std::string>* log = nullptr);
 
 }  // namespace swimscope::sim

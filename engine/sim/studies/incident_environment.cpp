@@ -28,7 +28,7 @@ void IncidentEnvironment::applyFault(const Fault& fault) {
 }
 
 void IncidentEnvironment::schedule(base::Duration delay, std::function<void()> callback) {
-    m_cluster.at(m_cluster.now() + delay, std::move(callback));
+    m_cluster.scheduleAt(m_cluster.now() + delay, std::move(callback));
 }
 
 std::vector<HostId> IncidentEnvironment::availableHosts() const {
@@ -39,8 +39,8 @@ std::vector<HostId> IncidentEnvironment::availableHosts() const {
 
 HostId IncidentEnvironment::pickHost() {
     const auto hosts = availableHosts();
-    const HostId picked =
-        hosts.empty() ? static_cast<HostId>(m_cluster.size()) : hosts[m_random.below(hosts.size())];
+    const HostId picked = hosts.empty() ? static_cast<HostId>(m_cluster.size())
+                                        : hosts[m_random.nextBelow(hosts.size())];
     reserve(picked);
     return picked;
 }
@@ -52,7 +52,7 @@ void IncidentEnvironment::reserve(HostId host) {
 std::vector<HostId> IncidentEnvironment::runningHosts() const {
     std::vector<HostId> hosts;
     for (HostId id = 1; id <= m_cluster.size(); ++id) {
-        const HostTruth& truth = m_cluster.truth().host(id);
+        const ActualHostState& truth = m_cluster.truth().host(id);
         if (truth.running && !truth.paused && !truth.leaving) {
             hosts.push_back(id);
         }

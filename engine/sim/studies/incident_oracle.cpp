@@ -14,7 +14,7 @@ namespace {
 using diagnosis::CauseCode;
 
 /// Returns the nodes that a finding blames, or all its nodes if it blames none in particular.
-std::span<const std::string> culpritsOf(const diagnosis::Finding& finding) {
+std::span<const std::string> blamedNodes(const diagnosis::Finding& finding) {
     const std::span<const std::string> nodes(finding.nodes);
     return finding.culpritCount == 0 ? nodes
                                      : nodes.first(std::min(finding.culpritCount, nodes.size()));
@@ -38,12 +38,12 @@ void IncidentOracle::onEvent(const events::EventRecord& record) {
     const auto subjectName = event == nullptr ? std::nullopt : suspectedOrDeadName(*event);
     const HostId host = subjectName ? m_env.cluster().find(*subjectName) : kNoHost;
     if (host != kNoHost && host <= m_hosts.size()) {
-        m_hosts[indexOf(host)].isSuspected = record.instant;
+        m_hosts[indexOf(host)].lastSuspected = record.instant;
     }
 }
 
-IncidentOracle::ActualState IncidentOracle::stateOf(HostId id) const {
-    const HostTruth& host = m_env.cluster().truth().host(id);
+IncidentOracle::ActualState IncidentOracle::actualState(HostId id) const {
+    const ActualHostState& host = m_env.cluster().truth().host(id);
     const std::string& nodeName = m_env.cluster().host(id).config().nodeName;
     const bool renamed = !nodeName.empty() && nodeName != host.name;
     const bool isLocal = host.name == kLocalNodeName;
@@ -66,9 +66,9 @@ bool IncidentOracle::isSuspected(HostId host) const {
 }
 
 bool IncidentOracle::suspectsLiveNode(HostId host) const {
-    const auto& states = m_env.log().stateTally().statesReportedBy(host);
+    const auto& states = m_env.log().stateTally().reportedStates(host);
     return std::any_of(states.begin(), states.end(), [this](const auto& entry) {
-        const HostTruth& subject = m_env.cluster().truth().host(entry.first);
+        const ActualHostState& subject = m_env.cluster().truth().host(entry.first);
         return subject.running && !subject.paused && entry.second != swim::State::Left;
     });
 }
@@ -127,7 +127,7 @@ void IncidentOracle::updateCutLinks() {
     }
 }
 
-bool IncidentOracle::isCut(const diagnosis::Finding& finding) const {
+bool IncidentOracle::isLinkCut(const diagnosis::Finding& finding) const {
     if (finding.nodes.size() < 2) {
         return false;
     }
@@ -144,7 +144,7 @@ void IncidentOracle::tick() {
     m_hosts.resize(cluster.size());
     for (HostId id = 1; id <= cluster.size(); ++id) {
         HostHistory& host = m_hosts[indexOf(id)];
-        if (const ActualState state = stateOf(id); state != host.state) {
+        if (const ActualState state = actualState(id); state != host.state) {
             host.state = state;
             host.since = now;
         }
@@ -158,14 +158,14 @@ void IncidentOracle::tick() {
             cluster.truth().host(id).running && cluster.host(id).config().nodeName.empty();
         host.lastUnreachable = host.state == ActualState::Alive ? host.lastUnreachable : now;
         host.lastDead = host.state == ActualState::Dead ? now : host.lastDead;
-        host.isSuspected = isSuspected(id) ? now : host.isSuspected;
+        host.lastSuspected = isSuspected(id) ? now : host.lastSuspected;
         host.lastFalseSuspicion = suspectsLiveNode(id) ? now : host.lastFalseSuspicion;
         const bool isMajorityDown = m_env.isAffected(id) && isDownForMajority(id);
         if (isMajorityDown && !host.isMajorityDown) {
             ++host.downCount;
         }
         host.isMajorityDown = isMajorityDown;
-        host.isDownForMajority = isMajorityDown ? now : host.isDownForMajority;
+        host.lastMajorityDown = isMajorityDown ? now : host.lastMajorityDown;
         const bool stopped = host.state == ActualState::Dead || host.state == ActualState::Left;
         host.lastStaleAlive = stopped && isReportedAlive(id) ? now : host.lastStaleAlive;
     }
@@ -187,7 +187,7 @@ bool IncidentOracle::matches(const InjectedCondition& condition,
         (condition.until && !isRecent(*condition.until))) {
         return false;
     }
-    const auto named = culpritsOf(finding);
+    const auto named = blamedNodes(finding);
     return condition.culprits.empty() || named.empty() ||
            std::any_of(named.begin(), named.end(), [&condition](const std::string& name) {
                return std::find(condition.culprits.begin(), condition.culprits.end(), name) !=
@@ -195,7 +195,7 @@ bool IncidentOracle::matches(const InjectedCondition& condition,
            });
 }
 
-bool IncidentOracle::isAccurateFor(CauseCode cause, const HostHistory& history) const {
+bool IncidentOracle::isCauseAccurate(CauseCode cause, const HostHistory& history) const {
     switch (cause) {
         case CauseCode::Dead:
         case CauseCode::NothingListens:
@@ -203,7 +203,7 @@ bool IncidentOracle::isAccurateFor(CauseCode cause, const HostHistory& history) 
         case CauseCode::Unreachable:
             return isRecent(history.lastUnreachable) || m_env.isAffected(idOf(history));
         case CauseCode::Suspected:
-            return isRecent(history.isSuspected) || isMissing(history);
+            return isRecent(history.lastSuspected) || isMissing(history);
         case CauseCode::FalseSuspicions:
             return isRecent(history.lastFalseSuspicion);
         // The following causes can be secondary effects of the injected cause. Such findings also
@@ -211,7 +211,7 @@ bool IncidentOracle::isAccurateFor(CauseCode cause, const HostHistory& history) 
         case CauseCode::PacketLoss:
             return hasPacketLoss(history);
         case CauseCode::Isolated:
-            return isRecent(history.isDownForMajority) || hasPacketLoss(history);
+            return isRecent(history.lastMajorityDown) || hasPacketLoss(history);
         case CauseCode::Flapping:
             return history.downCount > 1;
         case CauseCode::BehindNat:
@@ -232,10 +232,10 @@ bool IncidentOracle::isAccurate(const diagnosis::Finding& finding) const {
             return true;
         }
     }
-    if (finding.cause == CauseCode::LinkBroken && isCut(finding)) {
+    if (finding.cause == CauseCode::LinkBroken && isLinkCut(finding)) {
         return true;
     }
-    const auto named = culpritsOf(finding);
+    const auto named = blamedNodes(finding);
     // An occasional false suspicion by an unaffected node justifies only an info finding.
     const auto isAffected = [this](const std::string& name) {
         const HostId host = m_env.cluster().find(name);
@@ -254,7 +254,7 @@ bool IncidentOracle::isAccurate(const diagnosis::Finding& finding) const {
                    (finding.cause == CauseCode::Dead || finding.cause == CauseCode::Unreachable ||
                     finding.cause == CauseCode::Suspected);
         }
-        return history != nullptr && isAccurateFor(finding.cause, *history);
+        return history != nullptr && isCauseAccurate(finding.cause, *history);
     });
 }
 
@@ -303,7 +303,7 @@ IncidentOracle::Score IncidentOracle::scoreVerdict(
 
 bool IncidentOracle::isVerdictCorrect(const HostHistory& history,
                                       const diagnosis::NodeVerdict& reportedStatus) const {
-    const bool recentlySuspected = isRecent(history.isSuspected);
+    const bool recentlySuspected = isRecent(history.lastSuspected);
     switch (history.state) {
         case ActualState::Alive:
             return reportedStatus.disputed ? recentlySuspected

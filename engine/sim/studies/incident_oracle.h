@@ -59,11 +59,11 @@ private:
         /// The last time at which each condition held. The zero instant means never.
         base::Instant lastUnreachable{};
         base::Instant lastDead{};
-        base::Instant isSuspected{};
+        base::Instant lastSuspected{};
         /// These fields track periods in which the incident affects this host and a majority of the
         /// nodes does not report it as alive. They store the last time at which that was true,
         /// whether it is still true, and the number of such periods.
-        base::Instant isDownForMajority{};
+        base::Instant lastMajorityDown{};
         bool isMajorityDown = false;
         std::size_t downCount = 0;
         /// The last time at which the host was dead or had left but was still reported alive.
@@ -76,21 +76,21 @@ private:
         std::uint32_t generation = 0;
     };
 
-    ActualState stateOf(HostId host) const;
+    ActualState actualState(HostId host) const;
     bool isVerdictCorrect(const HostHistory& history,
                           const diagnosis::NodeVerdict& reportedStatus) const;
     bool isRecent(base::Instant time) const;
     bool isSuspected(HostId host) const;
     bool suspectsLiveNode(HostId host) const;
     void updateCutLinks();
-    bool isCut(const diagnosis::Finding& finding) const;
+    bool isLinkCut(const diagnosis::Finding& finding) const;
     HostId idOf(const HostHistory& history) const;
     bool hasPacketLoss(const HostHistory& history) const;
     bool isDownForMajority(HostId host) const;
     bool isReportedAlive(HostId subject) const;
     bool isMissing(const HostHistory& history) const;
     bool matches(const InjectedCondition& condition, const diagnosis::Finding& finding) const;
-    bool isAccurateFor(diagnosis::CauseCode cause, const HostHistory& history) const;
+    bool isCauseAccurate(diagnosis::CauseCode cause, const HostHistory& history) const;
     const HostHistory* find(const std::string& name) const;
 
     const IncidentEnvironment& m_env;

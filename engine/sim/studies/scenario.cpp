@@ -15,7 +15,7 @@ using diagnosis::CauseCode;
 using namespace std::chrono_literals;
 
 /// Returns a partition that separates `hosts` from all remaining hosts, including ones added later.
-Partition isolate(std::vector<HostId> hosts) {
+Partition makeIsolatingPartition(std::vector<HostId> hosts) {
     Partition partition;
     partition.groups.push_back(std::move(hosts));
     return partition;
@@ -50,10 +50,10 @@ void partitionCluster(IncidentEnvironment& env) {
     }
     const std::vector<HostId> all = hosts;
     const auto cut =
-        hosts.begin() + static_cast<std::ptrdiff_t>(2 + env.random().below(hosts.size() - 3));
+        hosts.begin() + static_cast<std::ptrdiff_t>(2 + env.random().nextBelow(hosts.size() - 3));
     hosts.erase(cut, hosts.end());
     env.partitionGroup = hosts;
-    env.applyFault(isolate(hosts));
+    env.applyFault(makeIsolatingPartition(hosts));
     env.beginCondition(CauseCode::Partition, {});
     // Each host in the smaller group is also isolated from the majority.
     const bool larger = 2 * hosts.size() > all.size();
@@ -64,37 +64,37 @@ void partitionCluster(IncidentEnvironment& env) {
 void isolateNode(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
-    env.applyFault(isolate({target}));
+    env.applyFault(makeIsolatingPartition({target}));
     env.beginCondition(CauseCode::Isolated, {target});
 }
 
 /// Repeatedly isolates a node until most peers suspect it, and reconnects it before it is declared
 /// dead. A node that all peers consider dead gets no more gossip and would stay isolated.
-void flap(IncidentEnvironment& env, HostId target) {
+void runFlapCycle(IncidentEnvironment& env, HostId target) {
     const swim::Options& node = env.cluster().options().node;
     const base::Duration suspicion =
         swim::suspicionTimeout(node.suspicionMult, env.cluster().size(), node.probeInterval);
-    env.applyFault(isolate({target}));
+    env.applyFault(makeIsolatingPartition({target}));
     const std::size_t cut = env.beginCondition(CauseCode::Isolated, {target});
     env.schedule(2 * node.probeInterval + 3 * suspicion / 4, [&env, cut] {
         env.applyFault(Partition{});
         env.endCondition(cut);
     });
-    env.schedule(suspicion + 8 * node.probeInterval, [&env, target] { flap(env, target); });
+    env.schedule(suspicion + 8 * node.probeInterval, [&env, target] { runFlapCycle(env, target); });
 }
 
 void startFlapping(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
     env.beginCondition(CauseCode::Flapping, {target});
-    flap(env, target);
+    runFlapCycle(env, target);
 }
 
 void addPacketLoss(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
     // The loss affects UDP. TCP traffic still gets through.
-    env.applyFault(SetLoss{{target, kNoHost}, 0.25 + 0.15 * env.random().unit()});
+    env.applyFault(SetLoss{{target, kNoHost}, 0.25 + 0.15 * env.random().nextDouble()});
     env.beginCondition(CauseCode::PacketLoss, {target});
 }
 
@@ -121,11 +121,11 @@ void cutPair(IncidentEnvironment& env, bool oneWay) {
 void breakLink(IncidentEnvironment& env) {
     cutPair(env, /*oneWay=*/false);
 }
-void breakOneWay(IncidentEnvironment& env) {
+void breakLinkOneWay(IncidentEnvironment& env) {
     cutPair(env, /*oneWay=*/true);
 }
 
-void slowDown(IncidentEnvironment& env) {
+void addLinkLatency(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
     // Choose a latency well above normal for this timing, but low enough that probes still succeed.
@@ -162,9 +162,9 @@ void addSimilarName(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::SimilarNames, {target, added});
 }
 
-void setOtherTiming(ClusterOptions& options, base::Random& random) {
+void setMismatchedTiming(ClusterOptions& options, base::Random& random) {
     swim::Options& node = options.nodeOverrides[kPreparedHost] = options.node;
-    node.probeInterval *= random.below(2) == 0 ? 2 : 3;
+    node.probeInterval *= random.nextBelow(2) == 0 ? 2 : 3;
     node.probeTimeout *= 2;
 }
 void beginSettingMismatch(IncidentEnvironment& env) {
@@ -172,7 +172,7 @@ void beginSettingMismatch(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::SettingDiffers, {kPreparedHost});
 }
 
-void setOtherVersion(ClusterOptions& options, base::Random&) {
+void setMismatchedVersion(ClusterOptions& options, base::Random&) {
     options.nodeOverrides[kPreparedHost] = options.node;
     options.nodeOverrides[kPreparedHost].versions.pMax = 4;
 }
@@ -181,8 +181,8 @@ void beginVersionMismatch(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::VersionDiffers, {kPreparedHost});
 }
 
-void encrypt(ClusterOptions& options, base::Random&) {
-    options.secrets.keys = {base::Bytes(16, 1)};
+void enableEncryption(ClusterOptions& options, base::Random&) {
+    options.security.keys = {base::Bytes(16, 1)};
 }
 /// Rotates all nodes except one to a new primary key.
 void skipNodeInRotation(IncidentEnvironment& env) {
@@ -200,25 +200,25 @@ void skipNodeInRotation(IncidentEnvironment& env) {
 }
 
 void startEncryptionRollout(ClusterOptions& options, base::Random& random) {
-    encrypt(options, random);
-    options.secrets.acceptsPlaintext = true;
+    enableEncryption(options, random);
+    options.security.acceptsPlaintext = true;
 }
 void sendPlaintext(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
-    env.cluster().command(target, swim::SetVerify{std::nullopt, /*outgoing=*/false});
+    env.cluster().sendCommand(target, swim::SetVerify{std::nullopt, /*outgoing=*/false});
     env.beginCondition(CauseCode::PartlyEncrypted, {target});
 }
 
-void runAgents(ClusterOptions& options, base::Random&) {
-    options.agents = true;
+void enableSerf(ClusterOptions& options, base::Random&) {
+    options.simulateSerf = true;
     options.meta = [](HostId) { return apps::encodeTagMap({{"role", "web"}}); };
 }
 /// Gives some agents a stale leave intent that was issued before the target last joined.
 void addStaleLeaveIntent(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
-    std::size_t holders = 1 + env.random().below(3);
+    std::size_t holders = 1 + env.random().nextBelow(3);
     for (const HostId host : env.availableHosts()) {
         if (holders > 0) {
             env.cluster().host(host).application().agent->addLeaveIntent(env.name(target));
@@ -229,20 +229,20 @@ void addStaleLeaveIntent(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::StaleLeaveIntent, {target});
 }
 /// Makes a node leave while one agent misses the leave message and keeps trying to reconnect.
-void missLeaveMessage(IncidentEnvironment& env) {
+void dropLeaveMessage(IncidentEnvironment& env) {
     const HostId leaver = env.pickHost();
     const HostId holder = env.pickHost();
     env.markAffected(leaver);
     env.markAffected(holder);
     env.applyFault(LeaveGracefully{leaver});
     env.schedule(10s, [&env, leaver, holder] {
-        env.cluster().host(holder).application().agent->dropLeave(env.name(leaver));
+        env.cluster().host(holder).application().agent->dropLeaveMessage(env.name(leaver));
         env.beginCondition(CauseCode::StaleMember, {leaver});
     });
 }
 /// Makes one agent miss user events. No culprit is recorded, because restarted agents miss them
 /// too.
-void missEvents(IncidentEnvironment& env) {
+void dropUserEvents(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
     for (const HostId host : env.runningHosts()) {
@@ -266,36 +266,37 @@ void blockTcp(IncidentEnvironment& env) {
     blockTransport(env, Transport::Stream, CauseCode::TcpBlocked);
 }
 
-void disable(IncidentEnvironment& env, Disable::Part part, CauseCode cause) {
+void disableSubsystem(IncidentEnvironment& env, Disable::Subsystem part, CauseCode cause) {
     const HostId target = env.pickHost();
     env.markAffected(target);
     env.applyFault(Disable{target, part});
     env.beginCondition(cause, {target});
 }
 void exhaustDescriptors(IncidentEnvironment& env) {
-    disable(env, Disable::Part::Streams, CauseCode::FdExhaustion);
+    disableSubsystem(env, Disable::Subsystem::Tcp, CauseCode::FdExhaustion);
 }
 void stallGossip(IncidentEnvironment& env) {
-    disable(env, Disable::Part::Gossip, CauseCode::GossipStalled);
+    disableSubsystem(env, Disable::Subsystem::Gossip, CauseCode::GossipStalled);
 }
 
 /// Restarts the process every few seconds, each time under a new name.
-void crash(IncidentEnvironment& env, HostId target, int time) {
+void crashRepeatedly(IncidentEnvironment& env, HostId target, int time) {
     Restart restart{target};
     restart.nodeName = env.name(target) + "-" + std::to_string(time);
     env.applyFault(restart);
     env.schedule(Latency::uniform(8s, 15s).draw(env.random()),
-                 [&env, target, time] { crash(env, target, time + 1); });
+                 [&env, target, time] { crashRepeatedly(env, target, time + 1); });
 }
-void crashLoop(IncidentEnvironment& env) {
+void startCrashLoop(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
-    crash(env, target, 1);
+    crashRepeatedly(env, target, 1);
     // No culprit is recorded, because a finding may use any of the node's names.
     env.beginCondition(CauseCode::CrashLoop, {});
 }
 
-void restartAdvertising(IncidentEnvironment& env, HostId host, const base::Endpoint& address) {
+void restartWithAdvertiseAddress(IncidentEnvironment& env, HostId host,
+                                 const base::Endpoint& address) {
     Restart restart{host};
     restart.advertiseAddress = address;
     env.markAffected(host);
@@ -305,7 +306,7 @@ void restartAdvertising(IncidentEnvironment& env, HostId host, const base::Endpo
 /// Forwards TCP connections for one address to each of two hosts in turn.
 void alternateForwarding(IncidentEnvironment& env, base::Endpoint address, HostId current,
                          HostId other) {
-    env.cluster().forward(address, current);
+    env.cluster().forwardPort(address, current);
     env.schedule(Latency::uniform(2s, 6s).draw(env.random()), [&env, address, current, other] {
         alternateForwarding(env, address, other, current);
     });
@@ -315,7 +316,7 @@ void shareAddress(IncidentEnvironment& env) {
     const HostId other = env.pickHost();
     const base::Endpoint address = env.cluster().host(target).address();
     env.markAffected(target);
-    restartAdvertising(env, other, address);
+    restartWithAdvertiseAddress(env, other, address);
     alternateForwarding(env, address, other, target);
     env.beginCondition(CauseCode::DuplicateAddress, {target, other});
 }
@@ -334,8 +335,8 @@ void swapAddresses(IncidentEnvironment& env) {
     const HostId host = env.pickHost();
     const HostId other = env.pickHost();
     const base::Endpoint first = env.cluster().host(host).address();
-    restartAdvertising(env, host, env.cluster().host(other).address());
-    restartAdvertising(env, other, first);
+    restartWithAdvertiseAddress(env, host, env.cluster().host(other).address());
+    restartWithAdvertiseAddress(env, other, first);
     env.beginCondition(CauseCode::SwappedAddresses, {host, other});
 }
 
@@ -344,14 +345,14 @@ void swapAddresses(IncidentEnvironment& env) {
 void hideBehindNat(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     const base::Endpoint outer{base::IpAddress::v4(198, 51, 100, 7), kSimPort};
-    env.cluster().forward(outer, target);
-    restartAdvertising(env, target, outer);
+    env.cluster().forwardPort(outer, target);
+    restartWithAdvertiseAddress(env, target, outer);
     env.beginCondition(CauseCode::BehindNat, {target});
 }
 
 void advertiseLoopback(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
-    restartAdvertising(env, target, {base::IpAddress::v4(127, 0, 0, 1), kSimPort});
+    restartWithAdvertiseAddress(env, target, {base::IpAddress::v4(127, 0, 0, 1), kSimPort});
     env.beginCondition(CauseCode::BadAdvertiseAddress, {target});
 }
 
@@ -396,12 +397,12 @@ void formTwoClusters(IncidentEnvironment& env) {
         env.reserve(second.back() - nth);
     }
     env.partitionGroup = second;
-    env.applyFault(isolate(second));
+    env.applyFault(makeIsolatingPartition(second));
     for (const HostId host : second) {
         env.schedule(1s, [&env, host, last = second.back()] { joinWithRetry(env, host, last); });
     }
 }
-void merge(IncidentEnvironment& env) {
+void mergeClusters(IncidentEnvironment& env) {
     env.applyFault(Partition{});
     joinWithRetry(env, 1, static_cast<HostId>(env.cluster().options().nodes));
     env.beginCondition(CauseCode::Merged, {});
@@ -467,7 +468,7 @@ constexpr EquivalentCause kEquivalents[] = {
 }  // namespace
 
 /// Each host is down for a few seconds. The restarts are spread over the whole incident.
-void rollingRestart(IncidentEnvironment& env) {
+void startRollingRestart(IncidentEnvironment& env) {
     const std::vector<HostId> hosts = env.availableHosts();
     for (const HostId host : hosts) {
         env.reserve(host);
@@ -494,7 +495,7 @@ const std::vector<Scenario>& scenarios() {
     static const std::vector<Scenario> kScenarios = {
         {.cause = CauseCode::Dead, .inject = killNode},
         {.cause = CauseCode::Restarting,
-         .inject = rollingRestart,
+         .inject = startRollingRestart,
          .minNodes = 8,
          .extraDelay = 20s},
         {.cause = CauseCode::Partition, .inject = partitionCluster, .minNodes = 4},
@@ -524,7 +525,7 @@ const std::vector<Scenario>& scenarios() {
          .extraDelay = 60s},
         {.cause = CauseCode::LinkOneWay,
          .minMode = AccessMode::Observe,
-         .inject = breakOneWay,
+         .inject = breakLinkOneWay,
          .minNodes = 4,
          .maxNodes = 16,
          .extraDelay = 60s},
@@ -539,7 +540,7 @@ const std::vector<Scenario>& scenarios() {
          .inject = exhaustDescriptors},
         {.cause = CauseCode::GossipStalled, .inject = stallGossip},
         {.cause = CauseCode::Flapping, .inject = startFlapping, .minNodes = 4, .extraDelay = 60s},
-        {.cause = CauseCode::CrashLoop, .inject = crashLoop, .extraDelay = 20s},
+        {.cause = CauseCode::CrashLoop, .inject = startCrashLoop, .extraDelay = 20s},
         {.cause = CauseCode::DuplicateAddress, .inject = shareAddress, .minNodes = 4},
         {.cause = CauseCode::LoadBalancer,
          .inject = beginLoadBalancer,
@@ -561,20 +562,20 @@ const std::vector<Scenario>& scenarios() {
          .configure = assignDuplicateId,
          .presentFromStart = true},
         {.cause = CauseCode::Merged,
-         .inject = merge,
+         .inject = mergeClusters,
          .minNodes = 6,
          .configure = startSeparately,
          .setUp = formTwoClusters,
          .needsEarlyPolling = true},
         {.cause = CauseCode::StaleMember,
-         .inject = missLeaveMessage,
+         .inject = dropLeaveMessage,
          .minNodes = 6,
-         .configure = runAgents,
+         .configure = enableSerf,
          .extraDelay = 10s},
         {.cause = CauseCode::StaleLeaveIntent,
          .inject = addStaleLeaveIntent,
          .minNodes = 6,
-         .configure = runAgents},
+         .configure = enableSerf},
         {.cause = CauseCode::LeftButRunning, .inject = leaveAndKeepRunning, .extraDelay = 10s},
         {.cause = CauseCode::PartlyEncrypted,
          .inject = sendPlaintext,
@@ -582,29 +583,29 @@ const std::vector<Scenario>& scenarios() {
          .configure = startEncryptionRollout},
         // Detection needs two polls of every node, each after gossip has had time to spread.
         {.cause = CauseCode::StateDiverged,
-         .inject = missEvents,
+         .inject = dropUserEvents,
          .minNodes = 5,
-         .configure = runAgents,
+         .configure = enableSerf,
          .extraDelay = 10s},
         {.cause = CauseCode::KeyMismatch,
          .inject = skipNodeInRotation,
          .minNodes = 5,
-         .configure = encrypt},
+         .configure = enableEncryption},
         {.cause = CauseCode::SettingDiffers,
          .minMode = AccessMode::Observe,
          .inject = beginSettingMismatch,
          .minNodes = 4,
          .maxNodes = 30,
-         .configure = setOtherTiming,
+         .configure = setMismatchedTiming,
          .presentFromStart = true,
          .extraDelay = 130s},
         {.cause = CauseCode::VersionDiffers,
          .inject = beginVersionMismatch,
-         .configure = setOtherVersion,
+         .configure = setMismatchedVersion,
          .presentFromStart = true},
         {.cause = CauseCode::SlowLink,
          .minMode = AccessMode::Observe,
-         .inject = slowDown,
+         .inject = addLinkLatency,
          .minNodes = 5,
          .extraDelay = 20s},
     };

@@ -41,7 +41,7 @@ struct Scenario {
 
 const std::vector<Scenario>& scenarios();
 /// Restarts the available hosts one at a time. Also used as routine activity.
-void rollingRestart(IncidentEnvironment& env);
+void startRollingRestart(IncidentEnvironment& env);
 /// Returns the scenario for a cause, or null if the simulator cannot inject it.
 const Scenario* findScenario(diagnosis::CauseCode cause);
 

@@ -5,7 +5,7 @@
 
 #include "engine/sim/cluster/cluster.h"
 #include "engine/sim/studies/study.h"
-#include "engine/sim/tracking/spread_formula.h"
+#include "engine/sim/tracking/dissemination_model.h"
 
 namespace swimscope::sim {
 
@@ -26,20 +26,20 @@ public:
 };
 
 /// Measurements of how one update spread.
-struct SpreadTrial {
+struct DisseminationTrial {
     /// Seconds until each host received the update, in ascending order. The first entry is the
     /// origin.
     std::vector<double> seconds;
     std::size_t members = 0;
     double messages = 0;
 
-    double coverageAfter(double after) const {
+    double coverage(double after) const {
         const auto informedEnd = std::upper_bound(seconds.begin(), seconds.end(), after);
         return static_cast<double>(informedEnd - seconds.begin()) / static_cast<double>(members);
     }
     /// Returns the seconds until the given fraction of members had the update, or infinity if it
     /// was never reached.
-    double timeToReach(double target) const {
+    double timeToCoverage(double target) const {
         const auto count =
             static_cast<std::size_t>(std::ceil(target * static_cast<double>(members)));
         return count <= seconds.size() && count > 0 ? seconds[count - 1]
@@ -49,32 +49,33 @@ struct SpreadTrial {
 
 /// Several consecutive trials. A single trial is too noisy: 4,096 members can appear faster than
 /// 1,024.
-struct SpreadTrials {
-    std::vector<SpreadTrial> all;
+struct DisseminationTrials {
+    std::vector<DisseminationTrial> all;
 
     template <typename Metric>
     std::vector<double> collect(Metric metric) const {
         std::vector<double> values;
-        for (const SpreadTrial& item : all) {
+        for (const DisseminationTrial& item : all) {
             values.push_back(metric(item));
         }
         return values;
     }
-    std::vector<double> timesToReach(double target) const {
-        return collect([target](const SpreadTrial& item) { return item.timeToReach(target); });
+    std::vector<double> timesToCoverage(double target) const {
+        return collect(
+            [target](const DisseminationTrial& item) { return item.timeToCoverage(target); });
     }
-    double coverageAfter(double after) const {
+    double coverage(double after) const {
         return computeMean(
-            collect([after](const SpreadTrial& item) { return item.coverageAfter(after); }));
+            collect([after](const DisseminationTrial& item) { return item.coverage(after); }));
     }
     double messages() const {
-        return computeMean(collect([](const SpreadTrial& item) { return item.messages; }));
+        return computeMean(collect([](const DisseminationTrial& item) { return item.messages; }));
     }
 };
 
 /// Updates the metadata of one host per trial, waiting for each update to finish spreading.
-SpreadTrials runTrials(std::size_t nodes, double loss, std::uint32_t retransmitMult,
-                       std::uint64_t seed, std::size_t times) {
+DisseminationTrials runTrials(std::size_t nodes, double loss, std::uint32_t retransmitMult,
+                              std::uint64_t seed, std::size_t times) {
     ClusterOptions options;
     options.nodes = nodes;
     options.seed = seed;
@@ -86,7 +87,7 @@ SpreadTrials runTrials(std::size_t nodes, double loss, std::uint32_t retransmitM
     options.node.probeInterval = {};
     Cluster cluster(options);
     cluster.runFor(10s);
-    SpreadTrials spreads;
+    DisseminationTrials spreads;
     if (!cluster.apply(SetLoss{{}, loss})) {
         return spreads;
     }
@@ -99,7 +100,7 @@ SpreadTrials runTrials(std::size_t nodes, double loss, std::uint32_t retransmitM
         static_cast<void>(cluster.apply(SetMeta{origin, base::toBytes(std::to_string(i))}));
         cluster.runFor(20s);
         cluster.removeListener(&recorder);
-        SpreadTrial item;
+        DisseminationTrial item;
         item.members = nodes;
         for (const base::Instant when : recorder.times) {
             item.seconds.push_back(base::toSeconds(when - start));
@@ -145,18 +146,18 @@ StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgre
                       false,
                       {}};
     const auto formulaTime = [&](std::size_t n, double loss, double share) {
-        return SpreadFormula{n, fanOut, interval, loss}.secondsTo(share);
+        return DisseminationModel{n, fanOut, interval, loss}.secondsToCoverage(share);
     };
     for (const std::size_t nodes : sizes) {
         for (const double loss : losses) {
             progress(done++ / steps, std::to_string(nodes) + " nodes");
-            const SpreadTrials trials =
+            const DisseminationTrials trials =
                 runTrials(nodes, loss, node.retransmitMult, options.seed, times);
-            const std::vector<double> most = trials.timesToReach(0.99);
+            const std::vector<double> most = trials.timesToCoverage(0.99);
             table.rows.push_back({static_cast<double>(nodes), 100 * loss,
-                                  computeQuantile(trials.timesToReach(0.5), 0.5),
+                                  computeQuantile(trials.timesToCoverage(0.5), 0.5),
                                   formulaTime(nodes, loss, 0.5), computeQuantile(most, 0.5),
-                                  formulaTime(nodes, loss, 0.99), 100 * trials.coverageAfter(1e9),
+                                  formulaTime(nodes, loss, 0.99), 100 * trials.coverage(1e9),
                                   trials.messages(), *std::min_element(most.begin(), most.end()),
                                   *std::max_element(most.begin(), most.end())});
             if (loss > 0) {
@@ -165,9 +166,9 @@ StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgre
             StudyChart::Line measured{std::to_string(nodes), false, {}};
             StudyChart::Line formula{std::to_string(nodes) + " (model)", true, {}};
             for (double t = 0; t <= 2.5; t += 0.05) {
-                measured.points.emplace_back(t, trials.coverageAfter(t));
+                measured.points.emplace_back(t, trials.coverage(t));
                 formula.points.emplace_back(
-                    t, SpreadFormula{nodes, fanOut, interval, loss}.coverageAfter(t));
+                    t, DisseminationModel{nodes, fanOut, interval, loss}.coverage(t));
             }
             curves.lines.push_back(std::move(measured));
             curves.lines.push_back(std::move(formula));
@@ -179,11 +180,11 @@ StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgre
                       {}};
     for (const std::uint32_t multiplier : multipliers) {
         progress(done++ / steps, "retransmit multiplier " + std::to_string(multiplier));
-        const SpreadTrials clean = runTrials(middle, 0, multiplier, options.seed, times);
-        const SpreadTrials lossy = runTrials(middle, 0.3, multiplier, options.seed, times);
+        const DisseminationTrials clean = runTrials(middle, 0, multiplier, options.seed, times);
+        const DisseminationTrials lossy = runTrials(middle, 0.3, multiplier, options.seed, times);
         limits.rows.push_back({static_cast<double>(multiplier),
                                static_cast<double>(swim::retransmitLimit(multiplier, middle)),
-                               100 * clean.coverageAfter(1e9), 100 * lossy.coverageAfter(1e9),
+                               100 * clean.coverage(1e9), 100 * lossy.coverage(1e9),
                                clean.messages()});
     }
     const auto& last = table.rows[table.rows.size() - losses.size()];

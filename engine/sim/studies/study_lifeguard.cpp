@@ -66,7 +66,7 @@ private:
     std::size_t m_slowed;
 };
 
-struct SlowSetting {
+struct SlowNodeConfig {
     std::size_t members = 128;
     std::size_t slow = 0;
     base::Duration blocked{};
@@ -74,7 +74,7 @@ struct SlowSetting {
     base::Duration length{};
 };
 
-struct SlowRun {
+struct SlowNodeResult {
     double falsePositives = 0;
     double falsePositivesAtHealthy = 0;
     double messages = 0;
@@ -83,7 +83,8 @@ struct SlowRun {
     std::vector<double> lastSeconds;
 };
 
-SlowRun runSetting(const Variant& variant, const SlowSetting& setting, std::uint64_t seed) {
+SlowNodeResult runExperiment(const Variant& variant, const SlowNodeConfig& setting,
+                             std::uint64_t seed) {
     ClusterOptions options;
     options.nodes = setting.members;
     options.seed = seed;
@@ -102,7 +103,7 @@ SlowRun runSetting(const Variant& variant, const SlowSetting& setting, std::uint
     cluster.runFor(setting.length);
     cluster.removeListener(&deaths);
     const Traffic during = cluster.traffic() - before;
-    SlowRun result;
+    SlowNodeResult result;
     result.falsePositives = static_cast<double>(deaths.falsePositives);
     result.falsePositivesAtHealthy = static_cast<double>(deaths.falsePositivesAtHealthy);
     result.messages = static_cast<double>(during.datagrams) / static_cast<double>(setting.members);
@@ -116,7 +117,7 @@ SlowRun runSetting(const Variant& variant, const SlowSetting& setting, std::uint
     return result;
 }
 
-void accumulate(SlowRun& sum, const SlowRun& item) {
+void accumulate(SlowNodeResult& sum, const SlowNodeResult& item) {
     sum.falsePositives += item.falsePositives;
     sum.falsePositivesAtHealthy += item.falsePositivesAtHealthy;
     sum.messages += item.messages;
@@ -128,11 +129,11 @@ void accumulate(SlowRun& sum, const SlowRun& item) {
 
 /// Returns the experiment settings in which members block and resume repeatedly, like an overloaded
 /// host.
-std::vector<SlowSetting> intervalSettings(bool quick) {
+std::vector<SlowNodeConfig> intervalSettings(bool quick) {
     if (quick) {
         return {{32, 2, 16s, 1ms, 60s}, {32, 4, 16s, 1ms, 60s}, {32, 8, 16s, 1ms, 60s}};
     }
-    std::vector<SlowSetting> settings;
+    std::vector<SlowNodeConfig> settings;
     for (const std::size_t slow : {4, 8, 16, 32}) {
         for (const base::Duration blocked : {2s, 8s, 16s, 32s}) {
             for (const base::Duration open :
@@ -146,14 +147,14 @@ std::vector<SlowSetting> intervalSettings(bool quick) {
 
 /// Returns the experiment settings in which members block once, for longer than the maximum
 /// suspicion timeout.
-std::vector<SlowSetting> thresholdSettings(bool quick) {
+std::vector<SlowNodeConfig> thresholdSettings(bool quick) {
     if (quick) {
         return {{32, 4, 60s, 1h, 60s}};
     }
     return {{128, 1, 90s, 1h, 90s}, {128, 4, 90s, 1h, 90s}, {128, 8, 90s, 1h, 90s}};
 }
 
-double percentOf(double part, double whole) {
+double percentage(double part, double whole) {
     return whole > 0 ? 100 * part / whole : 0;
 }
 
@@ -167,22 +168,22 @@ StudyResult runLifeguardStudy(const StudyOptions& options, const StudyProgress& 
                                              (intervals.size() + thresholds.size()));
     double done = 0;
     std::map<std::size_t, std::vector<double>> bySlow;
-    std::vector<SlowRun> totals;
-    std::vector<SlowRun> latencies;
+    std::vector<SlowNodeResult> totals;
+    std::vector<SlowNodeResult> latencies;
     for (const Variant& variant : kVariants) {
-        SlowRun total;
-        SlowRun latency;
+        SlowNodeResult total;
+        SlowNodeResult latency;
         std::map<std::size_t, double> slowCounts;
         for (std::uint64_t repeat = 0; repeat < repeats; ++repeat) {
-            for (const SlowSetting& setting : intervals) {
+            for (const SlowNodeConfig& setting : intervals) {
                 progress(done++ / steps, variant.name);
-                const SlowRun item = runSetting(variant, setting, options.seed + repeat);
+                const SlowNodeResult item = runExperiment(variant, setting, options.seed + repeat);
                 accumulate(total, item);
                 slowCounts[setting.slow] += item.falsePositives;
             }
-            for (const SlowSetting& setting : thresholds) {
+            for (const SlowNodeConfig& setting : thresholds) {
                 progress(done++ / steps, variant.name);
-                accumulate(latency, runSetting(variant, setting, options.seed + repeat));
+                accumulate(latency, runExperiment(variant, setting, options.seed + repeat));
             }
         }
         for (const auto& [slow, count] : slowCounts) {
@@ -219,13 +220,13 @@ StudyResult runLifeguardStudy(const StudyOptions& options, const StudyProgress& 
     StudyChart chart{
         "False positives by number of slow nodes", "slow nodes", "false positives", true, true, {}};
     for (std::size_t i = 0; i < std::size(kVariants); ++i) {
-        const SlowRun& item = totals[i];
-        const SlowRun& swim = totals.front();
+        const SlowNodeResult& item = totals[i];
+        const SlowNodeResult& swim = totals.front();
         positives.rows.push_back(
             {static_cast<double>(i), item.falsePositives,
-             percentOf(item.falsePositives, swim.falsePositives), item.falsePositivesAtHealthy,
-             percentOf(item.falsePositivesAtHealthy, swim.falsePositivesAtHealthy), item.messages,
-             percentOf(item.messages, swim.messages), item.bytes});
+             percentage(item.falsePositives, swim.falsePositives), item.falsePositivesAtHealthy,
+             percentage(item.falsePositivesAtHealthy, swim.falsePositivesAtHealthy), item.messages,
+             percentage(item.messages, swim.messages), item.bytes});
         latency.rows.push_back({static_cast<double>(i),
                                 computeQuantile(latencies[i].firstSeconds, 0.5),
                                 computeQuantile(latencies[i].firstSeconds, 0.99),

@@ -14,23 +14,23 @@ using namespace std::chrono_literals;
 /// Records the time of the first suspicion of one host.
 class SuspicionListener final : public RunListener {
 public:
-    void expect(std::string name) {
+    void setTarget(std::string name) {
         m_name = std::move(name);
-        m_at.reset();
+        m_suspectedAt.reset();
     }
-    std::optional<base::Instant> at() const { return m_at; }
+    std::optional<base::Instant> suspectedAt() const { return m_suspectedAt; }
 
     void onEvent(const events::EventRecord& record) override {
         const auto* event = std::get_if<swim::Event>(&record.event);
         const auto* suspected = event ? std::get_if<swim::Suspected>(event) : nullptr;
-        if (suspected != nullptr && !m_at && suspected->member.name() == m_name) {
-            m_at = record.instant;
+        if (suspected != nullptr && !m_suspectedAt && suspected->member.name() == m_name) {
+            m_suspectedAt = record.instant;
         }
     }
 
 private:
     std::string m_name;
-    std::optional<base::Instant> m_at;
+    std::optional<base::Instant> m_suspectedAt;
 };
 
 ClusterOptions idleClusterOptions(std::size_t nodes, std::uint64_t seed) {
@@ -43,14 +43,14 @@ ClusterOptions idleClusterOptions(std::size_t nodes, std::uint64_t seed) {
 
 /// Returns the number of protocol periods from a host's termination to the probe that detected it.
 /// A probe takes one period to fail.
-double periodsUntil(base::Duration suspectedAfter, base::Duration period) {
+double periodsToDetection(base::Duration suspectedAfter, base::Duration period) {
     const double waited = base::toSeconds(suspectedAfter - period) / base::toSeconds(period);
     return std::max(1.0, std::floor(waited) + 1.0);
 }
 
 /// Kills `kills` hosts one at a time and appends each detection time to `periods`.
-void detectFailures(std::size_t nodes, std::size_t kills, std::uint64_t seed,
-                    std::vector<double>& periods) {
+void measureDetectionTimes(std::size_t nodes, std::size_t kills, std::uint64_t seed,
+                           std::vector<double>& periods) {
     ClusterOptions options = idleClusterOptions(nodes, seed);
     options.node.pushPullInterval = {};
     Cluster cluster(options);
@@ -60,22 +60,22 @@ void detectFailures(std::size_t nodes, std::size_t kills, std::uint64_t seed,
     const base::Duration period = options.node.probeInterval;
     for (std::size_t i = 0; i < kills; ++i) {
         const auto target = static_cast<HostId>(nodes - i);
-        cluster.runFor(base::Duration(
-            static_cast<std::int64_t>(random.below(static_cast<std::uint64_t>(period.count())))));
+        cluster.runFor(base::Duration(static_cast<std::int64_t>(
+            random.nextBelow(static_cast<std::uint64_t>(period.count())))));
         const base::Instant killedAt = cluster.now();
-        listener.expect(cluster.host(target).name());
+        listener.setTarget(cluster.host(target).name());
         if (!cluster.apply(Kill{target}) ||
-            !cluster.runUntil([&] { return listener.at().has_value(); },
+            !cluster.runUntil([&] { return listener.suspectedAt().has_value(); },
                               period * static_cast<std::int64_t>(4 * nodes))) {
             break;
         }
-        periods.push_back(periodsUntil(*listener.at() - killedAt, period));
+        periods.push_back(periodsToDetection(*listener.suspectedAt() - killedAt, period));
     }
     cluster.removeListener(&listener);
 }
 
 /// Returns the number of UDP packets that a member sends per period in an idle cluster.
-double idleLoad(std::size_t nodes, std::uint64_t seed) {
+double measureIdleLoad(std::size_t nodes, std::uint64_t seed) {
     ClusterOptions options = idleClusterOptions(nodes, seed);
     options.node.pushPullInterval = {};
     Cluster cluster(options);
@@ -116,15 +116,15 @@ StudyResult runSwimStudy(const StudyOptions& options, const StudyProgress& progr
         const std::size_t kills = std::max<std::size_t>(1, nodes / 16);
         std::vector<double> periods;
         for (std::uint64_t run = 0; periods.size() < target && run < target; ++run) {
-            detectFailures(nodes, std::min(kills, target - periods.size()),
-                           options.seed + 7919 * run, periods);
+            measureDetectionTimes(nodes, std::min(kills, target - periods.size()),
+                                  options.seed + 7919 * run, periods);
             progress((done + static_cast<double>(periods.size()) / static_cast<double>(target)) /
                          static_cast<double>(sizes.size()),
                      std::to_string(nodes) + " nodes");
         }
         ++done;
         const double mean = computeMean(periods);
-        const double messages = idleLoad(nodes, options.seed);
+        const double messages = measureIdleLoad(nodes, options.seed);
         const auto members = static_cast<double>(nodes);
         table.rows.push_back({members, mean, expected, computeQuantile(periods, 0.99),
                               computeQuantile(periods, 1), 2 * members - 1, messages});

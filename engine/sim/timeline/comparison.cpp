@@ -23,7 +23,7 @@ base::Status validateOptions(const OptionMap& options) {
                 base::phrase("option names and values cannot contain whitespace or \"#\"")};
         }
         if (const auto read = readScript(optionLine(name, value)); !read) {
-            return base::Error{withoutLine(read.error().phrase())};
+            return base::Error{stripLinePrefix(read.error().phrase())};
         }
     }
     return {};
@@ -59,9 +59,9 @@ ComparisonSide makeSide(const Execution& run) {
 
 }  // namespace
 
-base::Result<std::shared_ptr<const Script>> withOptions(std::string_view script,
-                                                        const ScriptOverrides& overrides,
-                                                        const OptionMap& options) {
+base::Result<std::shared_ptr<const Script>> parseScriptWithOptions(std::string_view script,
+                                                                   const ScriptOverrides& overrides,
+                                                                   const OptionMap& options) {
     if (options.empty()) {
         return base::Error{base::phrase("specify at least one option to compare")};
     }
@@ -75,7 +75,7 @@ base::Result<std::shared_ptr<const Script>> withOptions(std::string_view script,
     }
     auto read = readScript(text, overrides);
     if (!read) {
-        return base::Error{withoutLine(read.error().phrase())};
+        return base::Error{stripLinePrefix(read.error().phrase())};
     }
     auto changed = std::make_shared<Script>(*std::move(read));
     applyToHostOverrides(*changed, options);

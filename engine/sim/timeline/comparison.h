@@ -18,9 +18,9 @@ namespace swimscope::sim {
 using OptionMap = std::map<std::string, std::string>;
 
 /// Parses the script with `options` applied to every node, including nodes with per-host overrides.
-base::Result<std::shared_ptr<const Script>> withOptions(std::string_view script,
-                                                        const ScriptOverrides& overrides,
-                                                        const OptionMap& options);
+base::Result<std::shared_ptr<const Script>> parseScriptWithOptions(std::string_view script,
+                                                                   const ScriptOverrides& overrides,
+                                                                   const OptionMap& options);
 
 /// Runs a variant of a timeline's current run with the same script and seed but different options.
 /// The same actions are applied at the same virtual times. The variant follows the current run
@@ -35,7 +35,7 @@ public:
     /// Advances the variant within the event budget. Returns true once it has caught up.
     bool advance(std::uint64_t budget);
     /// Returns true if any option differs from the current run.
-    bool isDifferent() const { return !m_snapshot.differences.empty(); }
+    bool hasDifferences() const { return !m_snapshot.differences.empty(); }
     /// Returns the current state of both runs.
     std::shared_ptr<const LabComparison> snapshot(const Timeline& timeline);
 

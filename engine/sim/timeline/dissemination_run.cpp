@@ -5,15 +5,15 @@
 #include <utility>
 
 #include "engine/sim/limits.h"
-#include "engine/sim/tracking/spread_formula.h"
+#include "engine/sim/tracking/dissemination_model.h"
 
 namespace swimscope::sim {
 
 namespace {
 
 /// Returns the first time at which the given fraction of members had the update.
-std::optional<base::Duration> timeToReach(const std::vector<CoverageSample>& samples,
-                                          double fraction) {
+std::optional<base::Duration> timeToCoverage(const std::vector<CoverageSample>& samples,
+                                             double fraction) {
     const auto found =
         std::find_if(samples.begin(), samples.end(), [fraction](const CoverageSample& item) {
             return item.members > 0 && item.coverage() >= fraction;
@@ -42,28 +42,29 @@ base::Duration fromSeconds(double count) {
 
 }  // namespace
 
-SpreadTheory predictSpread(const Cluster& cluster, std::size_t members) {
+DisseminationPrediction predictDissemination(const Cluster& cluster, std::size_t members) {
     constexpr int kCurveSteps = 120;
     const swim::Options& options = cluster.options().node;
-    SpreadTheory theory;
+    DisseminationPrediction theory;
     theory.members = members;
     theory.fanOut = options.gossipNodes;
     theory.interval = options.gossipInterval;
     theory.loss = cluster.network().defaultLink().loss;
     theory.retransmitLimit = swim::retransmitLimit(options.retransmitMult, members);
-    const SpreadFormula formula{members, theory.fanOut, base::toSeconds(theory.interval),
-                                theory.loss};
-    theory.timeToHalf = fromSeconds(formula.secondsTo(0.5));
-    theory.timeTo99Percent = fromSeconds(formula.secondsTo(0.99));
-    const double end = 2 * formula.secondsTo(0.99);
+    const DisseminationModel formula{members, theory.fanOut, base::toSeconds(theory.interval),
+                                     theory.loss};
+    theory.timeToHalf = fromSeconds(formula.secondsToCoverage(0.5));
+    theory.timeTo99Percent = fromSeconds(formula.secondsToCoverage(0.99));
+    const double end = 2 * formula.secondsToCoverage(0.99);
     for (int i = 0; std::isfinite(end) && i <= kCurveSteps; ++i) {
         const double after = end * i / kCurveSteps;
-        theory.curve.emplace_back(after, formula.coverageAfter(after));
+        theory.curve.emplace_back(after, formula.coverage(after));
     }
     return theory;
 }
 
-DisseminationRun::DisseminationRun(const Timeline& timeline, const Mark& mark) : m_mark(mark) {
+DisseminationRun::DisseminationRun(const Timeline& timeline, const TimelineMark& mark)
+    : m_mark(mark) {
     restart(timeline);
 }
 
@@ -74,50 +75,50 @@ void DisseminationRun::restart(const Timeline& timeline) {
     m_snapshot.mark = m_mark;
     m_snapshot.subject = m_mark.host;
     m_snapshot.searchProgress = 0;
-    m_follower.restart(timeline);
-    m_tracker = std::make_unique<DisseminationTracker>(m_follower.run()->cluster(), m_mark);
-    m_follower.run()->addListener(m_tracker.get());
+    m_replayer.restart(timeline);
+    m_tracker = std::make_unique<DisseminationTracker>(m_replayer.run()->cluster(), m_mark);
+    m_replayer.run()->addListener(m_tracker.get());
 }
 
 void DisseminationRun::sync(const Timeline& timeline) {
-    if (!m_follower.sync(timeline)) {
+    if (!m_replayer.sync(timeline)) {
         restart(timeline);
     }
 }
 
 bool DisseminationRun::advance(std::uint64_t budget) {
-    for (std::uint64_t i = 0; m_follower.run() != nullptr && i < budget; ++i) {
-        const bool reached = m_follower.advance(RunGoal::at(m_follower.knownEnd()), 1);
-        afterEvent();
+    for (std::uint64_t i = 0; m_replayer.run() != nullptr && i < budget; ++i) {
+        const bool reached = m_replayer.advance(RunGoal::at(m_replayer.knownEnd()), 1);
+        updateTracking();
         if (reached) {
             // The update may not have been found, because its mark can belong to another branch and
             // lie beyond the end of this branch.
-            m_snapshot.notFound = !m_tracker->found();
+            m_snapshot.notFound = !m_tracker->isUpdateFound();
             return true;
         }
     }
-    return m_follower.run() == nullptr;
+    return m_replayer.run() == nullptr;
 }
 
-void DisseminationRun::afterEvent() {
+void DisseminationRun::updateTracking() {
     m_tracker->update();
-    if (!m_tracker->found()) {
-        m_snapshot.notFound = m_follower.position().steps > m_mark.steps;
+    if (!m_tracker->isUpdateFound()) {
+        m_snapshot.notFound = m_replayer.position().steps > m_mark.steps;
         if (m_snapshot.notFound) {
-            m_follower.releaseRun();
+            m_replayer.releaseRun();
         }
         return;
     }
     if (m_snapshot.searchProgress) {
-        begin();
+        beginTracking();
     }
-    if (m_follower.position().at >= m_snapshot.startedAt + horizon()) {
+    if (m_replayer.position().at >= m_snapshot.startedAt + trackingDuration()) {
         m_snapshot.finished = true;
-        m_follower.releaseRun();
+        m_replayer.releaseRun();
     }
 }
 
-void DisseminationRun::begin() {
+void DisseminationRun::beginTracking() {
     m_snapshot.searchProgress.reset();
     m_snapshot.notFound = false;
     m_snapshot.kind = m_tracker->kind();
@@ -129,13 +130,14 @@ void DisseminationRun::begin() {
         m_snapshot.subject = kNoHost;
     }
     const auto& samples = m_tracker->samples();
-    m_snapshot.theory =
-        predictSpread(m_follower.run()->cluster(), samples.empty() ? 1 : samples.front().members);
+    m_snapshot.prediction = predictDissemination(m_replayer.run()->cluster(),
+                                                 samples.empty() ? 1 : samples.front().members);
 }
 
-base::Duration DisseminationRun::horizon() const {
-    const base::Duration target = m_snapshot.theory.interval *
-                                  (m_snapshot.theory.retransmitLimit * 2 + kExtraTrackedIntervals);
+base::Duration DisseminationRun::trackingDuration() const {
+    const base::Duration target =
+        m_snapshot.prediction.interval *
+        (m_snapshot.prediction.retransmitLimit * 2 + kExtraTrackedIntervals);
     return std::clamp(target, kMinTrackingTime, kMaxTrackingTime);
 }
 
@@ -143,20 +145,20 @@ std::shared_ptr<const LabDissemination> DisseminationRun::snapshot() {
     ++m_snapshot.revision;
     if (m_snapshot.searchProgress) {
         const double whole = base::toSeconds(m_mark.at.time_since_epoch());
-        const double done = base::toSeconds(m_follower.position().at.time_since_epoch());
+        const double done = base::toSeconds(m_replayer.position().at.time_since_epoch());
         m_snapshot.searchProgress = whole <= 0 ? 1 : std::clamp(done / whole, 0.0, 1.0);
     } else {
         const auto& samples = m_tracker->samples();
-        m_snapshot.until = m_follower.position().at;
+        m_snapshot.until = m_replayer.position().at;
         m_snapshot.samples = downsample(samples);
         m_snapshot.informed = samples.empty() ? 0 : samples.back().informed;
         m_snapshot.members = samples.empty() ? 0 : samples.back().members;
         m_snapshot.informedHosts =
             std::make_shared<const std::vector<HostId>>(m_tracker->informedHosts());
         m_snapshot.supersededCount = m_tracker->supersededCount();
-        m_snapshot.timeToHalf = timeToReach(samples, 0.5);
-        m_snapshot.timeTo99Percent = timeToReach(samples, 0.99);
-        m_snapshot.timeToAll = timeToReach(samples, 1);
+        m_snapshot.timeToHalf = timeToCoverage(samples, 0.5);
+        m_snapshot.timeTo99Percent = timeToCoverage(samples, 0.99);
+        m_snapshot.timeToAll = timeToCoverage(samples, 1);
         m_snapshot.transmissions = m_tracker->transmissions();
     }
     return std::make_shared<const LabDissemination>(m_snapshot);

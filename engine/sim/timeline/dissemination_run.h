@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "engine/sim/frame/lab_dissemination.h"
-#include "engine/sim/timeline/branch_follower.h"
+#include "engine/sim/timeline/branch_replayer.h"
 #include "engine/sim/timeline/timeline.h"
 #include "engine/sim/tracking/dissemination_tracker.h"
 
@@ -17,7 +17,7 @@ namespace swimscope::sim {
 /// clock.
 class DisseminationRun {
 public:
-    DisseminationRun(const Timeline& timeline, const Mark& mark);
+    DisseminationRun(const Timeline& timeline, const TimelineMark& mark);
 
     /// Updates how far the timeline's current branch has been simulated. Restarts the replay if the
     /// part already replayed is not on that branch.
@@ -28,18 +28,18 @@ public:
 
 private:
     void restart(const Timeline& timeline);
-    void afterEvent();
-    void begin();
-    base::Duration horizon() const;
+    void updateTracking();
+    void beginTracking();
+    base::Duration trackingDuration() const;
 
-    Mark m_mark;
+    TimelineMark m_mark;
     /// Declared before m_follower so that the tracker outlives the run that it listens to.
     std::unique_ptr<DisseminationTracker> m_tracker;
-    BranchFollower m_follower;
+    BranchReplayer m_replayer;
     LabDissemination m_snapshot;
 };
 
 /// Returns the theoretical dissemination curve for the cluster's current settings.
-SpreadTheory predictSpread(const Cluster& cluster, std::size_t members);
+DisseminationPrediction predictDissemination(const Cluster& cluster, std::size_t members);
 
 }  // namespace swimscope::sim

@@ -37,8 +37,8 @@ Execution::Execution(std::shared_ptr<const Script> script, std::vector<RecordedA
 
 Execution::~Execution() = default;
 
-std::optional<base::Instant> Execution::next() const {
-    auto next = m_cluster.next();
+std::optional<base::Instant> Execution::nextEventTime() const {
+    auto next = m_cluster.nextEventTime();
     if (m_appliedCount < m_actions.size() &&
         m_actions[m_appliedCount].position.steps == m_cluster.steps()) {
         const base::Instant at = m_actions[m_appliedCount].position.at;
@@ -65,7 +65,7 @@ bool Execution::isActionDue(const RunGoal& goal) const {
 
 void Execution::replayAction() {
     const RecordedAction& next = m_actions[m_appliedCount++];
-    const auto event = m_cluster.next();
+    const auto event = m_cluster.nextEventTime();
     if (next.position.at > m_cluster.now() && !(event && *event <= next.position.at)) {
         m_cluster.runUntil(next.position.at);
     }
@@ -98,11 +98,11 @@ bool Execution::advance(const RunGoal& goal, std::uint64_t budget) {
     for (std::uint64_t done = 0;; ++done) {
         while (isActionDue(goal)) {
             if (m_actions[m_appliedCount].position.at > base::Instant{m_script->duration}) {
-                finishScript(goal, m_cluster.next());
+                finishScript(goal, m_cluster.nextEventTime());
             }
             replayAction();
         }
-        const auto event = m_cluster.next();
+        const auto event = m_cluster.nextEventTime();
         finishScript(goal, event);
         const bool quiet = !event || *event > goal.until;
         if (m_cluster.steps() >= goal.steps || quiet) {

@@ -46,7 +46,7 @@ public:
     const ScriptPlayer& player() const { return m_player; }
     RunPosition position() const { return {m_cluster.steps(), m_cluster.now()}; }
     /// Returns the time of the next event or action, or nullopt if there is none.
-    std::optional<base::Instant> next() const;
+    std::optional<base::Instant> nextEventTime() const;
 
     /// Processes at most `budget` events. Returns true if the goal was reached.
     bool advance(const RunGoal& goal, std::uint64_t budget);

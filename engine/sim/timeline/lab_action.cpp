@@ -31,13 +31,13 @@ LabAction readFaultAction(TokenReader& reader) {
 }
 
 LabAction readAnyAction(TokenReader& reader) {
-    if (reader.take("drop")) {
-        return DropMessage{reader.number(base::phrase("a packet ID"))};
+    if (reader.tryConsume("drop")) {
+        return DropMessage{reader.readNumber(base::phrase("a packet ID"))};
     }
-    if (reader.take("delay")) {
+    if (reader.tryConsume("delay")) {
         DelayMessage delay;
-        delay.serial = reader.number(base::phrase("a packet ID"));
-        delay.delay = reader.duration();
+        delay.serial = reader.readNumber(base::phrase("a packet ID"));
+        delay.delay = reader.readDuration();
         return delay;
     }
     return readFaultAction(reader);

@@ -69,15 +69,15 @@ struct SaveRun {
 };
 /// Starts a comparison run with the same script and seed but different options, replacing any
 /// previous one. Keys are script option names or "timing", and values use script syntax.
-struct CompareWith {
+struct StartComparison {
     std::map<std::string, std::string> options;
 };
-struct StopComparing {};
+struct StopComparison {};
 /// Tracks the spread of the update that started at a timeline mark on the current branch. The
 /// update may be a state change, a broadcast or a metadata update. It replaces the previously
 /// tracked update.
 struct TrackDissemination {
-    Mark mark;
+    TimelineMark mark;
 };
 /// Broadcasts a user message from a node and tracks its spread. The broadcast is recorded as a lab
 /// action.
@@ -97,7 +97,7 @@ struct StopTrace {};
 using LabCommand =
     std::variant<ResumePlayback, PausePlayback, StepPlayback, SetSpeed, SeekTime, SeekSteps,
                  CancelSeek, ApplyAction, SetViewpoint, SwitchBranch, RenameBranch, UndoAction,
-                 RedoAction, InspectPacket, SaveRun, CompareWith, StopComparing, TrackDissemination,
-                 StartBroadcast, StopTracking, StartTrace, StopTrace>;
+                 RedoAction, InspectPacket, SaveRun, StartComparison, StopComparison,
+                 TrackDissemination, StartBroadcast, StopTracking, StartTrace, StopTrace>;
 
 }  // namespace swimscope::sim

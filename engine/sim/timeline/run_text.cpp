@@ -21,13 +21,13 @@ std::string formatPosition(const RunPosition& position) {
 
 RunPosition readPosition(TokenReader& reader) {
     RunPosition position;
-    position.steps = reader.number(base::phrase("an event count"));
-    position.at = base::Instant{reader.duration()};
+    position.steps = reader.readNumber(base::phrase("an event count"));
+    position.at = base::Instant{reader.readDuration()};
     return position;
 }
 
 std::uint64_t readHash(TokenReader& reader) {
-    const std::string_view text = reader.token(base::phrase("a trace hash"));
+    const std::string_view text = reader.readToken(base::phrase("a trace hash"));
     std::uint64_t hash = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), hash, 16);
     if (text.size() != 16 || error != std::errc{} || end != text.data() + text.size()) {
@@ -43,10 +43,10 @@ public:
     base::Result<SavedRun> read() {
         if (m_rest.size() > kMaxRunBytes) {
             return base::Error{
-                atLine(1, base::phrase("the saved run exceeds the size limit of 4 MiB"))};
+                addLinePrefix(1, base::phrase("the saved run exceeds the size limit of 4 MiB"))};
         }
         if (nextLine() != kFirstLine) {
-            return base::Error{atLine(
+            return base::Error{addLinePrefix(
                 1,
                 base::phrase("not a saved run: expected \"{0}\" as the first line", kFirstLine))};
         }
@@ -56,10 +56,10 @@ public:
                 return finish();
             }
             if (auto error = readHeaderLine(line)) {
-                return base::Error{atLine(m_line, *error)};
+                return base::Error{addLinePrefix(m_line, *error)};
             }
         }
-        return base::Error{atLine(m_line, base::phrase("missing \"script\" section"))};
+        return base::Error{addLinePrefix(m_line, base::phrase("missing \"script\" section"))};
     }
 
 private:
@@ -80,22 +80,22 @@ private:
         if (reader.atEnd() || reader.peek().starts_with('#')) {
             return std::nullopt;
         }
-        if (reader.take("action")) {
+        if (reader.tryConsume("action")) {
             return readRecordedAction(reader);
         }
-        if (reader.take("name")) {
-            m_run.name = reader.rest();
-        } else if (reader.take("nodes")) {
-            m_run.overrides.nodes = reader.number(base::phrase("a node count"));
+        if (reader.tryConsume("name")) {
+            m_run.name = reader.readRest();
+        } else if (reader.tryConsume("nodes")) {
+            m_run.overrides.nodes = reader.readNumber(base::phrase("a node count"));
             if (*m_run.overrides.nodes < 1 || *m_run.overrides.nodes > kMaxHosts) {
                 reader.fail(base::phrase("the node count must be between 1 and {0}", kMaxHosts));
             }
-        } else if (reader.take("seed")) {
-            m_run.overrides.seed = reader.number(base::phrase("a random seed"));
-        } else if (reader.take("end")) {
+        } else if (reader.tryConsume("seed")) {
+            m_run.overrides.seed = reader.readNumber(base::phrase("a random seed"));
+        } else if (reader.tryConsume("end")) {
             m_run.end = readPosition(reader);
             m_hasEnd = true;
-        } else if (reader.take("hash")) {
+        } else if (reader.tryConsume("hash")) {
             m_run.hash = readHash(reader);
             m_hasHash = true;
         } else {
@@ -107,7 +107,7 @@ private:
 
     std::optional<base::Phrase> readRecordedAction(TokenReader& reader) {
         const RunPosition position = readPosition(reader);
-        const std::string text = reader.rest();
+        const std::string text = reader.readRest();
         if (reader.error()) {
             return reader.error();
         }
@@ -128,9 +128,9 @@ private:
 
     base::Result<SavedRun> finish() {
         if (!m_hasEnd || !m_hasHash) {
-            return base::Error{
-                atLine(m_line, m_hasEnd ? base::phrase("missing \"hash\" line before the script")
-                                        : base::phrase("missing \"end\" line before the script"))};
+            return base::Error{addLinePrefix(
+                m_line, m_hasEnd ? base::phrase("missing \"hash\" line before the script")
+                                 : base::phrase("missing \"end\" line before the script"))};
         }
         m_run.script = std::string(m_rest);
         // Pad with empty lines so that error line numbers count from the top of the file.

@@ -56,7 +56,7 @@ void Timeline::updateBranch() {
     }
 }
 
-bool Timeline::canGoForward(BranchId branch, const RunGoal& goal) const {
+bool Timeline::canSeekWithoutReplay(BranchId branch, const RunGoal& goal) const {
     return branch == m_branch && !isPast(m_run->position(), goal);
 }
 
@@ -66,7 +66,7 @@ base::Status Timeline::seek(BranchId branch, const RunGoal& goal) {
     }
     cancelSeek();
     PendingSeek seek{branch, goal, nullptr, m_run->position()};
-    if (canGoForward(branch, goal)) {
+    if (canSeekWithoutReplay(branch, goal)) {
         m_run->setEventHandler({});
     } else {
         seek.run = std::make_unique<Execution>(m_script, at(branch).actions);

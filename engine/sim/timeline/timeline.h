@@ -28,7 +28,7 @@ struct Branch {
     std::vector<RecordedAction> actions;
     /// The furthest position simulated on this branch.
     RunPosition end;
-    std::vector<Mark> marks;
+    std::vector<TimelineMark> marks;
 };
 
 /// A seekable run and all of its branches. Seeking backward replays from the start, so a position
@@ -92,7 +92,7 @@ private:
     bool hasBranch(BranchId id) const { return id >= 1 && id <= m_branches.size(); }
     BranchId addBranch(std::string name, std::vector<RecordedAction> actions);
     BranchId findBranch(const std::vector<RecordedAction>& actions) const;
-    bool canGoForward(BranchId branch, const RunGoal& goal) const;
+    bool canSeekWithoutReplay(BranchId branch, const RunGoal& goal) const;
     void updateBranch();
 
     std::shared_ptr<const Script> m_script;

@@ -8,27 +8,27 @@ namespace swimscope::sim {
 
 namespace {
 
-base::Instant earlierBy(base::Instant when, base::Duration offset) {
+base::Instant subtractClamped(base::Instant when, base::Duration offset) {
     return when - std::min(offset, when - base::Instant{});
 }
 
 }  // namespace
 
 void TraceRecorder::restart(const Timeline& timeline) {
-    m_follower.restart(timeline);
+    m_replayer.restart(timeline);
     m_collector = nullptr;
     m_done = false;
 }
 
 void TraceRecorder::sync(const Timeline& timeline) {
-    if (!m_follower.sync(timeline)) {
+    if (!m_replayer.sync(timeline)) {
         restart(timeline);
     }
 }
 
 bool TraceRecorder::canReuseRun(const TraceWindow& window) const {
     return m_collector == nullptr
-               ? m_follower.position().at <= earlierBy(window.from, kTraceLead)
+               ? m_replayer.position().at <= subtractClamped(window.from, kTraceLead)
                : window.subject == m_window.subject && window.from >= m_collector->startedAt();
 }
 
@@ -42,33 +42,33 @@ void TraceRecorder::setWindow(const Timeline& timeline, const TraceWindow& windo
     }
     if (m_collector != nullptr) {
         const base::Duration margin = std::max(window.to - window.from, kTraceLead);
-        m_collector->discardBefore(earlierBy(window.from, margin));
+        m_collector->discardBefore(subtractClamped(window.from, margin));
     }
     sync(timeline);
 }
 
 base::Instant TraceRecorder::recordingStart() const {
-    return earlierBy(m_window.from, kTraceLead);
+    return subtractClamped(m_window.from, kTraceLead);
 }
 
 RunGoal TraceRecorder::goal() const {
-    return m_follower.knownEnd().at <= m_window.to ? RunGoal::at(m_follower.knownEnd())
+    return m_replayer.knownEnd().at <= m_window.to ? RunGoal::at(m_replayer.knownEnd())
                                                    : RunGoal{m_window.to};
 }
 
 bool TraceRecorder::advance(std::uint64_t budget) {
     if (m_collector == nullptr) {
-        const RunGoal start{std::min(recordingStart(), m_follower.knownEnd().at)};
-        if (!m_follower.advance(start, budget)) {
+        const RunGoal start{std::min(recordingStart(), m_replayer.knownEnd().at)};
+        if (!m_replayer.advance(start, budget)) {
             return false;
         }
         m_collector =
-            std::make_unique<TraceCollector>(m_follower.run()->cluster(), m_window.subject);
-        m_follower.run()->addListener(m_collector.get());
+            std::make_unique<TraceCollector>(m_replayer.run()->cluster(), m_window.subject);
+        m_replayer.run()->addListener(m_collector.get());
     }
     for (std::uint64_t i = 0; i < budget; ++i) {
         const bool reached =
-            m_follower.position().at > m_window.to || m_follower.advance(goal(), 1);
+            m_replayer.position().at > m_window.to || m_replayer.advance(goal(), 1);
         m_collector->update();
         if (reached) {
             m_done = true;
@@ -81,21 +81,21 @@ bool TraceRecorder::advance(std::uint64_t budget) {
 std::shared_ptr<const MessageTrace> TraceRecorder::snapshot() {
     if (m_done && m_snapshot != nullptr && !m_snapshot->progress &&
         m_snapshotChanges == m_collector->changes() &&
-        m_snapshot->until == std::min(m_follower.position().at, m_window.to)) {
+        m_snapshot->until == std::min(m_replayer.position().at, m_window.to)) {
         return m_snapshot;
     }
     auto result = std::make_shared<MessageTrace>();
     result->revision = ++m_revision;
     result->window = m_window;
     if (m_done) {
-        result->until = std::min(m_follower.position().at, m_window.to);
+        result->until = std::min(m_replayer.position().at, m_window.to);
         m_collector->fillTrace(*result);
         m_snapshotChanges = m_collector->changes();
     } else {
         const double whole = base::toSeconds(
-            std::min(m_window.to, std::max(m_follower.knownEnd().at, base::Instant{}))
+            std::min(m_window.to, std::max(m_replayer.knownEnd().at, base::Instant{}))
                 .time_since_epoch());
-        const double done = base::toSeconds(m_follower.position().at.time_since_epoch());
+        const double done = base::toSeconds(m_replayer.position().at.time_since_epoch());
         result->progress = whole <= 0 ? 1 : std::clamp(done / whole, 0.0, 1.0);
     }
     m_snapshot = result;

@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "engine/sim/frame/message_trace.h"
-#include "engine/sim/timeline/branch_follower.h"
+#include "engine/sim/timeline/branch_replayer.h"
 #include "engine/sim/timeline/timeline.h"
 #include "engine/sim/tracking/trace_collector.h"
 
@@ -41,7 +41,7 @@ private:
     TraceWindow m_window;
     /// Declared before m_follower so that the collector outlives the run that it listens to.
     std::unique_ptr<TraceCollector> m_collector;
-    BranchFollower m_follower;
+    BranchReplayer m_replayer;
     bool m_done = false;
     std::shared_ptr<const MessageTrace> m_snapshot;
     std::uint64_t m_snapshotChanges = 0;

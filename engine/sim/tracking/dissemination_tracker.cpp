@@ -56,24 +56,25 @@ private:
     std::string_view m_text;
 };
 
-bool isPresent(const Cluster& cluster, HostId host) {
-    const HostTruth& truth = cluster.truth().host(host);
+bool isActiveHost(const Cluster& cluster, HostId host) {
+    const ActualHostState& truth = cluster.truth().host(host);
     return truth.running && !truth.leaving;
 }
 
 }  // namespace
 
-DisseminationTracker::DisseminationTracker(const Cluster& cluster, const Mark& mark)
-    : m_cluster(cluster), m_mark(mark), m_security(cluster.options().secrets.security()) {
+DisseminationTracker::DisseminationTracker(const Cluster& cluster, const TimelineMark& mark)
+    : m_cluster(cluster), m_mark(mark), m_security(cluster.options().security.toWireSecurity()) {
     const ClusterOptions& options = cluster.options();
-    m_readable = options.secrets.keys.empty() && !options.node.enableCompression;
+    m_readable = options.security.keys.empty() && !options.node.enableCompression;
 }
 
-bool DisseminationTracker::atMark() const {
+bool DisseminationTracker::isAtMark() const {
     return m_cluster.steps() == m_mark.steps && m_cluster.now() == m_mark.at;
 }
 
-void DisseminationTracker::begin(UpdateKind kind, HostId origin, std::uint32_t incarnation) {
+void DisseminationTracker::beginTracking(UpdateKind kind, HostId origin,
+                                         std::uint32_t incarnation) {
     m_kind = kind;
     m_origin = origin;
     m_incarnation = incarnation;
@@ -92,21 +93,21 @@ void DisseminationTracker::begin(UpdateKind kind, HostId origin, std::uint32_t i
 
 void DisseminationTracker::onFaultApplied(base::Instant, const Fault& fault) {
     m_recount = m_tracking;
-    if (m_found || m_mark.kind != MarkKind::OtherFault || !atMark()) {
+    if (m_updateFound || m_mark.kind != TimelineMarkKind::OtherFault || !isAtMark()) {
         return;
     }
     if (const auto* broadcast = std::get_if<BroadcastText>(&fault)) {
         if (broadcast->host == m_mark.host) {
             m_text = base::asText(broadcast->bytes);
-            begin(UpdateKind::Text, m_mark.host, 0);
-            m_found = true;
+            beginTracking(UpdateKind::Text, m_mark.host, 0);
+            m_updateFound = true;
         }
     } else if (const auto* meta = std::get_if<SetMeta>(&fault)) {
         if (meta->host == m_mark.host) {
             m_text = base::asText(meta->meta);
-            begin(UpdateKind::Meta, m_mark.host,
-                  m_cluster.host(m_mark.host).node().timerSnapshot().incarnation);
-            m_found = true;
+            beginTracking(UpdateKind::Meta, m_mark.host,
+                          m_cluster.host(m_mark.host).node().timerSnapshot().incarnation);
+            m_updateFound = true;
         }
     }
 }
@@ -116,7 +117,7 @@ void DisseminationTracker::onEvent(const events::EventRecord& record) {
     if (event == nullptr) {
         return;
     }
-    if (!m_found) {
+    if (!m_updateFound) {
         detectStart(record.observer, *event);
     }
     if (!m_tracking) {
@@ -128,16 +129,16 @@ void DisseminationTracker::onEvent(const events::EventRecord& record) {
         indexOf(record.observer) < m_statuses.size()) {
         UpdateStatus& status = m_statuses[indexOf(record.observer)];
         m_informed +=
-            status == UpdateStatus::Missing && isPresent(m_cluster, record.observer) ? 1 : 0;
+            status == UpdateStatus::Missing && isActiveHost(m_cluster, record.observer) ? 1 : 0;
         status = UpdateStatus::Received;
     }
 }
 
 void DisseminationTracker::detectStart(HostId observer, const swim::Event& event) {
-    if (m_mark.kind == MarkKind::Refuted) {
+    if (m_mark.kind == TimelineMarkKind::Refuted) {
         return detectRefutationStart(observer, event);
     }
-    if (!atMark()) {
+    if (!isAtMark()) {
         return;
     }
     const auto is = [&](const swim::Member& member, HostId expectedObserver) {
@@ -147,26 +148,26 @@ void DisseminationTracker::detectStart(HostId observer, const swim::Event& event
     const auto* suspected = std::get_if<swim::Suspected>(&event);
     const auto* died = std::get_if<swim::Died>(&event);
     const auto* left = std::get_if<swim::Left>(&event);
-    if (m_mark.kind == MarkKind::Started && joined && is(joined->member, m_mark.host)) {
-        begin(UpdateKind::Alive, observer, joined->member.incarnation);
-    } else if (m_mark.kind == MarkKind::Suspected && suspected &&
+    if (m_mark.kind == TimelineMarkKind::Started && joined && is(joined->member, m_mark.host)) {
+        beginTracking(UpdateKind::Alive, observer, joined->member.incarnation);
+    } else if (m_mark.kind == TimelineMarkKind::Suspected && suspected &&
                is(suspected->member, m_mark.observer)) {
-        begin(UpdateKind::Suspect, observer, suspected->member.incarnation);
-    } else if (m_mark.kind == MarkKind::Died && died && is(died->member, m_mark.observer)) {
-        begin(UpdateKind::Dead, observer, died->member.incarnation);
-    } else if (m_mark.kind == MarkKind::Left && left && is(left->member, m_mark.observer)) {
-        begin(UpdateKind::Left, observer, left->member.incarnation);
+        beginTracking(UpdateKind::Suspect, observer, suspected->member.incarnation);
+    } else if (m_mark.kind == TimelineMarkKind::Died && died && is(died->member, m_mark.observer)) {
+        beginTracking(UpdateKind::Dead, observer, died->member.incarnation);
+    } else if (m_mark.kind == TimelineMarkKind::Left && left && is(left->member, m_mark.observer)) {
+        beginTracking(UpdateKind::Left, observer, left->member.incarnation);
     }
-    m_found = m_tracking;
+    m_updateFound = m_tracking;
 }
 
 /// A refutation starts at the suspected node, before the first peer clears its suspicion.
 void DisseminationTracker::detectRefutationStart(HostId observer, const swim::Event& event) {
     const auto* answer = std::get_if<swim::SelfRefuted>(&event);
     if (answer != nullptr && observer == m_mark.host && m_cluster.now() <= m_mark.at) {
-        begin(UpdateKind::Alive, observer, answer->incarnation);
+        beginTracking(UpdateKind::Alive, observer, answer->incarnation);
     }
-    if (!atMark() || observer != m_mark.observer) {
+    if (!isAtMark() || observer != m_mark.observer) {
         return;
     }
     const auto* refuted = std::get_if<swim::Refuted>(&event);
@@ -176,9 +177,9 @@ void DisseminationTracker::detectRefutationStart(HostId observer, const swim::Ev
         return;
     }
     if (!m_tracking || m_incarnation != member->incarnation) {
-        begin(UpdateKind::Alive, m_mark.host, member->incarnation);
+        beginTracking(UpdateKind::Alive, m_mark.host, member->incarnation);
     }
-    m_found = true;
+    m_updateFound = true;
 }
 
 void DisseminationTracker::markDirty(HostId host) {
@@ -259,7 +260,7 @@ void DisseminationTracker::recount() {
     m_superseded = 0;
     for (std::size_t i = 0; i < m_statuses.size(); ++i) {
         const auto host = static_cast<HostId>(i + 1);
-        if (!isPresent(m_cluster, host)) {
+        if (!isActiveHost(m_cluster, host)) {
             m_statuses[i] = UpdateStatus::Missing;
             continue;
         }
@@ -294,7 +295,7 @@ void DisseminationTracker::update() {
     for (const HostId host : m_dirty) {
         UpdateStatus& status = m_statuses[indexOf(host)];
         if (status != UpdateStatus::Missing || m_kind == UpdateKind::Text ||
-            !isPresent(m_cluster, host)) {
+            !isActiveHost(m_cluster, host)) {
             continue;
         }
         status = lookUpStatus(host);

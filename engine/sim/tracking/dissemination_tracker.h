@@ -17,13 +17,13 @@ namespace swimscope::sim {
 /// the set of informed nodes depends on every sent packet, every lost packet and every fault.
 class DisseminationTracker final : public RunListener {
 public:
-    DisseminationTracker(const Cluster& cluster, const Mark& mark);
+    DisseminationTracker(const Cluster& cluster, const TimelineMark& mark);
 
     /// Updates the counts. Call this after every simulation event.
     void update();
 
     /// Returns true once the start of the update has been determined for certain.
-    bool found() const { return m_found; }
+    bool isUpdateFound() const { return m_updateFound; }
     UpdateKind kind() const { return m_kind; }
     HostId origin() const { return m_origin; }
     std::uint32_t incarnation() const { return m_incarnation; }
@@ -51,8 +51,8 @@ public:
 private:
     enum class UpdateStatus : std::uint8_t { Missing, Received, Superseded };
 
-    bool atMark() const;
-    void begin(UpdateKind kind, HostId origin, std::uint32_t incarnation);
+    bool isAtMark() const;
+    void beginTracking(UpdateKind kind, HostId origin, std::uint32_t incarnation);
     void detectStart(HostId observer, const swim::Event& event);
     void detectRefutationStart(HostId observer, const swim::Event& event);
     UpdateStatus lookUpStatus(HostId host) const;
@@ -64,9 +64,9 @@ private:
     bool containsUpdate(base::BytesView datagram);
 
     const Cluster& m_cluster;
-    Mark m_mark;
+    TimelineMark m_mark;
     std::string m_subjectName;
-    bool m_found = false;
+    bool m_updateFound = false;
     bool m_tracking = false;
     UpdateKind m_kind = UpdateKind::Text;
     HostId m_origin = kNoHost;

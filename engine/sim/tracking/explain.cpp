@@ -13,7 +13,7 @@ using base::phrase;
 using base::Phrase;
 using MaybeExplanation = std::optional<Explanation>;
 
-Explanation makeExplanation(Rule rule, Phrase text) {
+Explanation makeExplanation(ProtocolRule rule, Phrase text) {
     return {rule, std::move(text), std::nullopt};
 }
 
@@ -54,21 +54,21 @@ struct Explainer {
     /// Describes why the node itself raised a suspicion: a failed probe, or an entry received in a
     /// push/pull.
     Phrase describeLocalCause(std::string_view node) const {
-        if (!context.helpers) {
+        if (!context.indirectProbes) {
             return phrase("{0} suspects {1}, which a peer listed as suspect or dead in a push/pull",
                           context.name, node);
         }
         const Phrase timeout = formatDuration(context.options.probeTimeout);
         Phrase silence =
-            *context.helpers == 0
+            *context.indirectProbes == 0
                 ? phrase("{0} suspects {1}: no ack within {2}, and no helpers were available",
                          context.name, node, timeout)
-                : base::plural(*context.helpers,
+                : base::plural(*context.indirectProbes,
                                "{0} suspects {1}: no direct ack within {2} and no indirect ack "
                                "through {3} helper",
                                "{0} suspects {1}: no direct ack within {2} and no indirect ack "
                                "through {3} helpers",
-                               context.name, node, timeout, *context.helpers);
+                               context.name, node, timeout, *context.indirectProbes);
         return context.options.disableTcpPings ? silence
                                                : phrase("{0}. The TCP ping also failed", silence);
     }
@@ -79,7 +79,7 @@ struct Explainer {
                            ? describeLocalCause(node)
                            : phrase("{0} suspects {1} based on a suspect message from {2}",
                                     context.name, node, event.from);
-        return Explanation{Rule::Suspicion,
+        return Explanation{ProtocolRule::Suspicion,
                            phrase("{0}. {1}", cause, describeTimeout(event.deadline)),
                            event.deadline};
     }
@@ -91,68 +91,69 @@ struct Explainer {
                 : phrase("{0} received a confirmation that {1} also suspects {2}", context.name,
                          event.from, node);
         return Explanation{
-            Rule::Confirmation,
+            ProtocolRule::Confirmation,
             phrase("{0}. Without a refutation, the suspect will be declared dead in {1}.", cause,
                    formatDuration(event.deadline - context.now)),
             event.deadline};
     }
     MaybeExplanation operator()(const swim::Refuted& event) const {
         return makeExplanation(
-            Rule::Refutation,
+            ProtocolRule::Refutation,
             phrase("{0} cleared its suspicion: {1} refuted it with incarnation {2}.", context.name,
                    event.member.name(), event.member.incarnation));
     }
     MaybeExplanation operator()(const swim::Died& event) const {
         if (isSelf(event.from)) {
             return makeExplanation(
-                Rule::Death,
+                ProtocolRule::Death,
                 phrase("{0} declared {1} dead: the suspicion timed out without a refutation.",
                        context.name, event.member.name()));
         }
-        return makeExplanation(Rule::Death,
+        return makeExplanation(ProtocolRule::Death,
                                phrase("{0} marked {1} dead based on a dead message from {2}.",
                                       context.name, event.member.name(), event.from));
     }
     MaybeExplanation operator()(const swim::Left& event) const {
         if (isSelf(event.member.name())) {
-            return makeExplanation(Rule::Leave,
+            return makeExplanation(ProtocolRule::Leave,
                                    phrase("{0} is leaving the cluster gracefully.", context.name));
         }
-        return makeExplanation(Rule::Leave, phrase("{0} marked {1} as left after a graceful leave.",
-                                                   context.name, event.member.name()));
+        return makeExplanation(ProtocolRule::Leave,
+                               phrase("{0} marked {1} as left after a graceful leave.",
+                                      context.name, event.member.name()));
     }
     MaybeExplanation operator()(const swim::Joined& event) const {
         if (isSelf(event.member.name())) {
-            return makeExplanation(Rule::Join, phrase("{0} started.", context.name));
+            return makeExplanation(ProtocolRule::Join, phrase("{0} started.", context.name));
         }
         // Omit the initial incarnation. It adds no information, and beginners do not know the term
         // yet.
         if (event.member.incarnation <= 1) {
-            return makeExplanation(Rule::Join, phrase("{0} added {1} to its member list.",
-                                                      context.name, event.member.name()));
+            return makeExplanation(ProtocolRule::Join, phrase("{0} added {1} to its member list.",
+                                                              context.name, event.member.name()));
         }
-        return makeExplanation(
-            Rule::Join, phrase("{0} added {1} to its member list at incarnation {2}.", context.name,
-                               event.member.name(), event.member.incarnation));
+        return makeExplanation(ProtocolRule::Join,
+                               phrase("{0} added {1} to its member list at incarnation {2}.",
+                                      context.name, event.member.name(), event.member.incarnation));
     }
     MaybeExplanation operator()(const swim::Updated& event) const {
         if (isSelf(event.member.name())) {
-            return makeExplanation(
-                Rule::Update, phrase("{0} announced new metadata at incarnation {1}.", context.name,
-                                     event.member.incarnation));
+            return makeExplanation(ProtocolRule::Update,
+                                   phrase("{0} announced new metadata at incarnation {1}.",
+                                          context.name, event.member.incarnation));
         }
-        return makeExplanation(Rule::Update,
+        return makeExplanation(ProtocolRule::Update,
                                phrase("{0} received new metadata for {1} at incarnation {2}.",
                                       context.name, event.member.name(), event.member.incarnation));
     }
     MaybeExplanation operator()(const swim::Conflict& event) const {
         if (isSelf(event.existing.name())) {
             return makeExplanation(
-                Rule::Conflict,
+                ProtocolRule::Conflict,
                 phrase("{0} detected a name conflict: {1} also uses the name {2}.", context.name,
                        displayName(event.other), event.existing.name()));
         }
-        return makeExplanation(Rule::Conflict,
+        return makeExplanation(ProtocolRule::Conflict,
                                phrase("{0} detected a name conflict: {1} and {3} both use the name "
                                       "{2}. It kept the entry for {3}.",
                                       context.name, displayName(event.other), event.existing.name(),
@@ -161,29 +162,30 @@ struct Explainer {
     MaybeExplanation operator()(const swim::NameTaken& event) const {
         const std::string& name = context.nodeName.empty() ? context.name : context.nodeName;
         if (event.holder == base::Endpoint{}) {
-            return makeExplanation(Rule::Conflict, phrase("{0} is now listed under the name {1}.",
-                                                          context.name, name));
+            return makeExplanation(
+                ProtocolRule::Conflict,
+                phrase("{0} is now listed under the name {1}.", context.name, name));
         }
         return makeExplanation(
-            Rule::Conflict,
+            ProtocolRule::Conflict,
             phrase(
                 "{0} will not be listed until its peers reap {1}, which already uses the name {2}.",
                 context.name, displayName(event.holder), name));
     }
     MaybeExplanation operator()(const swim::Reaped& event) const {
         return makeExplanation(
-            Rule::Reap,
+            ProtocolRule::Reap,
             phrase("{0} reaped {1}, which had been marked dead or left for more than {2}.",
                    context.name, event.name, formatDuration(context.options.gossipToTheDeadTime)));
     }
     MaybeExplanation operator()(const swim::SelfRefuted& event) const {
         if (event.suspectedBy.empty()) {
             return makeExplanation(
-                Rule::Refutation,
+                ProtocolRule::Refutation,
                 phrase("{0} refuted a stale entry for itself with incarnation {1}.", context.name,
                        event.incarnation));
         }
-        return makeExplanation(Rule::Refutation,
+        return makeExplanation(ProtocolRule::Refutation,
                                phrase("{0} refuted a suspicion from {1} with incarnation {2}.",
                                       context.name, event.suspectedBy, event.incarnation));
     }
@@ -191,17 +193,17 @@ struct Explainer {
         switch (event.kind) {
             case swim::ProbeKind::Direct:
                 return makeExplanation(
-                    Rule::Probe,
+                    ProtocolRule::Probe,
                     phrase("{0} received an ack from {1} after {2}.", context.name, event.node,
                            formatDuration(event.rtt.value_or(base::Duration{}))));
             case swim::ProbeKind::Indirect:
                 return makeExplanation(
-                    Rule::IndirectProbe,
+                    ProtocolRule::IndirectProbe,
                     phrase("{0} received an ack from {1} during indirect probing, after the {2} "
                            "timeout.",
                            context.name, event.node, formatDuration(context.options.probeTimeout)));
             case swim::ProbeKind::Stream:
-                return makeExplanation(Rule::StreamProbe,
+                return makeExplanation(ProtocolRule::TcpProbe,
                                        phrase("{0} received an ack from {1} only over TCP, which "
                                               "counts as a successful probe.",
                                               context.name, event.node));
@@ -212,12 +214,13 @@ struct Explainer {
     }
     MaybeExplanation operator()(const swim::ProbeFailed& event) const {
         if (event.nacksExpected == 0) {
-            return makeExplanation(Rule::Probe, phrase("{0} received no ack from {1} before the "
-                                                       "probe ended. No helpers were available.",
-                                                       context.name, event.node));
+            return makeExplanation(ProtocolRule::Probe,
+                                   phrase("{0} received no ack from {1} before the "
+                                          "probe ended. No helpers were available.",
+                                          context.name, event.node));
         }
         return makeExplanation(
-            Rule::Probe,
+            ProtocolRule::Probe,
             base::plural(event.nacksExpected,
                          "{0} received no ack from {1} before the probe ended. {2} of {3} helper "
                          "returned a nack in time.",
@@ -227,14 +230,14 @@ struct Explainer {
     }
     MaybeExplanation operator()(const swim::HealthChanged& event) const {
         return makeExplanation(
-            Rule::LocalHealth,
+            ProtocolRule::LocalHealth,
             phrase("The health score of {0} changed to {1}. Its probe interval is now {2}.",
                    context.name, event.score,
                    formatDuration(context.options.probeInterval * (event.score + 1))));
     }
     MaybeExplanation operator()(const swim::PushPullDone& event) const {
         return makeExplanation(
-            Rule::PushPull,
+            ProtocolRule::PushPull,
             base::plural(event.nodes, "{0} completed a push/pull with {1} and received {2} entry.",
                          "{0} completed a push/pull with {1} and received {2} entries.",
                          context.name, displayName(event.peer), event.nodes));

@@ -16,11 +16,11 @@
 namespace swimscope::sim {
 
 /// The SWIM, Lifeguard and memberlist rules that lessons refer to.
-enum class Rule : std::uint8_t {
+enum class ProtocolRule : std::uint8_t {
     Join,
     Probe,
     IndirectProbe,
-    StreamProbe,
+    TcpProbe,
     Suspicion,
     Confirmation,
     Refutation,
@@ -34,7 +34,7 @@ enum class Rule : std::uint8_t {
 };
 
 struct Explanation {
-    Rule rule = Rule::Probe;
+    ProtocolRule rule = ProtocolRule::Probe;
     base::Phrase text;
     /// Time of the predicted consequence, unless something prevents it.
     std::optional<base::Instant> deadline;
@@ -51,7 +51,7 @@ struct ExplainContext {
     /// addresses are shown.
     std::function<std::string(const base::Endpoint&)> nameAt{};
     /// For a suspicion caused by the node's own probe, the number of indirect probes it requested.
-    std::optional<std::uint32_t> helpers = std::nullopt;
+    std::optional<std::uint32_t> indirectProbes = std::nullopt;
     /// Node name, if it differs from `name`.
     std::string nodeName = {};
 };

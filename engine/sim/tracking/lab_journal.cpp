@@ -21,7 +21,7 @@ inline constexpr bool kEndsProcess =
 }  // namespace
 
 LabJournal::LabJournal(const LabWorld& world) : m_world(world), m_decisions(world.options().nodes) {
-    m_keys.assignNumbers(world.options().secrets.security().keyring);
+    m_keys.assignNumbers(world.options().security.toWireSecurity().keyring);
 }
 
 void LabJournal::handleEvent(HostId observer, const swim::Event& event) {
@@ -51,7 +51,7 @@ void LabJournal::handleEvent(HostId observer, const swim::Event& event) {
 }
 
 void LabJournal::handleHostStarted(HostId newcomer) {
-    addMark(MarkKind::Started, newcomer);
+    addMark(TimelineMarkKind::Started, newcomer);
     if (newcomer <= m_world.options().nodes || m_world.truth().host(newcomer).generation > 1) {
         return;
     }
@@ -80,23 +80,23 @@ void LabJournal::recordState(HostId observer, const swim::Member& member, swim::
 void LabJournal::markStateChange(HostId observer, HostId subject, swim::State state) {
     const auto& stateCounts = m_stateTally.stateCounts(subject);
     if (m_lastStateMark.size() < subject) {
-        m_lastStateMark.resize(subject, MarkKind::Refuted);
+        m_lastStateMark.resize(subject, TimelineMarkKind::Refuted);
     }
-    MarkKind& last = m_lastStateMark[indexOf(subject)];
+    TimelineMarkKind& last = m_lastStateMark[indexOf(subject)];
     const std::size_t dead = stateCounts[stateIndex(swim::State::Dead)];
-    MarkKind now = last;
+    TimelineMarkKind now = last;
     switch (state) {
         case swim::State::Alive:
-            now = last == MarkKind::Left ? last : MarkKind::Refuted;
+            now = last == TimelineMarkKind::Left ? last : TimelineMarkKind::Refuted;
             break;
         case swim::State::Suspect:
-            now = stateCounts[stateIndex(state)] + dead == 0 ? MarkKind::Suspected : last;
+            now = stateCounts[stateIndex(state)] + dead == 0 ? TimelineMarkKind::Suspected : last;
             break;
         case swim::State::Dead:
-            now = dead == 0 ? MarkKind::Died : last;
+            now = dead == 0 ? TimelineMarkKind::Died : last;
             break;
         case swim::State::Left:
-            now = stateCounts[stateIndex(state)] == 0 ? MarkKind::Left : last;
+            now = stateCounts[stateIndex(state)] == 0 ? TimelineMarkKind::Left : last;
             break;
     }
     if (now != last) {
@@ -113,22 +113,22 @@ void LabJournal::handleFault(const Fault& fault) {
                 m_stateTally.clearObserver(item.host);
             }
             if constexpr (std::is_same_v<FaultType, Kill>) {
-                addMark(MarkKind::Killed, item.host);
+                addMark(TimelineMarkKind::Killed, item.host);
             } else if constexpr (std::is_same_v<FaultType, LeaveGracefully>) {
-                addMark(MarkKind::Leaving, item.host);
+                addMark(TimelineMarkKind::Leaving, item.host);
             } else if constexpr (std::is_same_v<FaultType, RotateKey>) {
                 m_keys.assignNumbers(m_world.node(item.host)->security().keyring);
-                addMark(MarkKind::OtherFault, item.host);
+                addMark(TimelineMarkKind::OtherFault, item.host);
             } else if constexpr (requires { item.host; }) {
-                addMark(MarkKind::OtherFault, item.host);
+                addMark(TimelineMarkKind::OtherFault, item.host);
             } else {
-                addMark(MarkKind::OtherFault, kNoHost);
+                addMark(TimelineMarkKind::OtherFault, kNoHost);
             }
         },
         fault);
 }
 
-void LabJournal::addMark(MarkKind kind, HostId host, HostId observer) {
+void LabJournal::addMark(TimelineMarkKind kind, HostId host, HostId observer) {
     if (m_marks.size() < kMaxMarks) {
         m_marks.push_back({m_world.now(), m_world.steps(), kind, host, observer});
     }

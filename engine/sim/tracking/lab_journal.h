@@ -10,7 +10,7 @@
 #include "engine/sim/cluster/fault.h"
 #include "engine/sim/cluster/lab_world.h"
 #include "engine/sim/frame/lab_keys.h"
-#include "engine/sim/frame/mark.h"
+#include "engine/sim/frame/timeline_mark.h"
 #include "engine/sim/network/packet_pool.h"
 #include "engine/sim/tracking/recent_decisions.h"
 #include "engine/sim/tracking/state_tally.h"
@@ -21,11 +21,11 @@ namespace swimscope::sim {
 inline constexpr std::size_t kMessageKinds = static_cast<std::size_t>(MessageKind::Opaque) + 1;
 
 /// UDP packet counts, indexed by sim::MessageKind.
-struct KindCounts {
+struct MessageKindCounts {
     std::array<std::uint64_t, kMessageKinds> sent{};
     std::array<std::uint64_t, kMessageKinds> lost{};
 
-    bool operator==(const KindCounts&) const = default;
+    bool operator==(const MessageKindCounts&) const = default;
 };
 
 /// Collects the history of a lab for display: timeline marks, reported states, decisions, and
@@ -35,9 +35,9 @@ public:
     /// `world` must outlive this object.
     explicit LabJournal(const LabWorld& world);
 
-    const std::vector<Mark>& marks() const { return m_marks; }
+    const std::vector<TimelineMark>& marks() const { return m_marks; }
     const StateTally& stateTally() const { return m_stateTally; }
-    const KindCounts& counts() const { return m_counts; }
+    const MessageKindCounts& counts() const { return m_counts; }
     const RecentDecisions& decisions() const { return m_decisions; }
     /// Returns the numbers that identify the gossip keys. They cover the initial keys and all keys
     /// added later by faults.
@@ -49,7 +49,7 @@ public:
     /// not yet listed by the running nodes.
     void handleHostStarted(HostId newcomer);
     /// Adds a mark for a message that the user dropped or delayed.
-    void markPacketAction() { addMark(MarkKind::Message, kNoHost); }
+    void markPacketAction() { addMark(TimelineMarkKind::Message, kNoHost); }
     void countSent(MessageKind kind) { ++m_counts.sent[static_cast<std::size_t>(kind)]; }
     void countLost(MessageKind kind) { ++m_counts.lost[static_cast<std::size_t>(kind)]; }
 
@@ -58,14 +58,14 @@ private:
     /// Adds a timeline mark if `observer` is the first node to report `subject` in this state. Call
     /// this before updating m_stateTally.
     void markStateChange(HostId observer, HostId subject, swim::State state);
-    void addMark(MarkKind kind, HostId host, HostId observer = kNoHost);
+    void addMark(TimelineMarkKind kind, HostId host, HostId observer = kNoHost);
 
     const LabWorld& m_world;
-    std::vector<Mark> m_marks;
+    std::vector<TimelineMark> m_marks;
     /// For each host, the kind of the last mark about its reported state.
-    std::vector<MarkKind> m_lastStateMark;
+    std::vector<TimelineMarkKind> m_lastStateMark;
     StateTally m_stateTally;
-    KindCounts m_counts;
+    MessageKindCounts m_counts;
     RecentDecisions m_decisions;
     KeyNumbers m_keys;
 };

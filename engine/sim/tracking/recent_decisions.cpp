@@ -97,7 +97,7 @@ void RecentDecisions::keep(Decision decision) {
     NodeHistory& history = m_histories[indexOf(observer)];
     std::deque<Decision>& queue = routine ? history.routine : history.rare;
     decision.number = ++m_lastNumber;
-    decision.helpers = indirectProbeCount(queue.empty() ? nullptr : &queue.back(), decision);
+    decision.indirectProbes = indirectProbeCount(queue.empty() ? nullptr : &queue.back(), decision);
     if (queue.size() >= (routine ? m_maxRoutine : m_maxRare)) {
         queue.pop_front();
     }

@@ -26,7 +26,7 @@ struct Decision {
     swim::Event event;
     /// For a suspicion caused by the observer's own probe, the number of indirect probes it
     /// requested.
-    std::optional<std::uint32_t> helpers = std::nullopt;
+    std::optional<std::uint32_t> indirectProbes = std::nullopt;
     /// Up to two other hosts that the decision concerns. Unused entries are kNoHost.
     std::array<HostId, 2> subjects{};
 };

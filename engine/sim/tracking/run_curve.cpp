@@ -22,7 +22,7 @@ CurvePoint RunCurve::currentPoint() const {
     CurvePoint point;
     point.at = m_cluster.now();
     point.falseDeaths = statistics.falseDeaths();
-    point.falseDeathsOfHealthy = statistics.falseDeathsOfHealthy();
+    point.healthyNodeFalseDeaths = statistics.healthyNodeFalseDeaths();
     point.suspicions = statistics.suspicions();
     point.refutations = statistics.refutations();
     point.datagrams = traffic.datagrams;

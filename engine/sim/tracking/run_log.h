@@ -21,9 +21,9 @@ public:
     RunLog& operator=(const RunLog&) = delete;
 
     const LabJournal& journal() const { return m_journal; }
-    const std::vector<Mark>& marks() const { return m_journal.marks(); }
+    const std::vector<TimelineMark>& marks() const { return m_journal.marks(); }
     const StateTally& stateTally() const { return m_journal.stateTally(); }
-    const KindCounts& counts() const { return m_journal.counts(); }
+    const MessageKindCounts& counts() const { return m_journal.counts(); }
     const RecentMessages& recent() const { return m_recent; }
     const RecentMessages& recentlyLost() const { return m_lost; }
     void setEventHandler(std::function<void(const events::EventRecord&)> handler) {

@@ -91,12 +91,12 @@ std::uint32_t StateTally::unlistedCount(HostId subject) const {
     return indexOf(subject) < m_unlisted.size() ? m_unlisted[indexOf(subject)] : 0;
 }
 
-const std::map<HostId, swim::State>& StateTally::statesReportedBy(HostId observer) const {
+const std::map<HostId, swim::State>& StateTally::reportedStates(HostId observer) const {
     static const std::map<HostId, swim::State> kNone;
     return indexOf(observer) < m_states.size() ? m_states[indexOf(observer)] : kNone;
 }
 
-const std::set<HostId>& StateTally::unlistedBy(HostId observer) const {
+const std::set<HostId>& StateTally::unlistedMembers(HostId observer) const {
     static const std::set<HostId> kNone;
     return indexOf(observer) < m_unlistedBy.size() ? m_unlistedBy[indexOf(observer)] : kNone;
 }

@@ -34,9 +34,9 @@ public:
     /// yet.
     bool isNewcomer(HostId subject) const { return m_newcomers.contains(subject); }
     /// Returns all non-alive states that an observer reports.
-    const std::map<HostId, swim::State>& statesReportedBy(HostId observer) const;
+    const std::map<HostId, swim::State>& reportedStates(HostId observer) const;
     /// Returns the members that an observer has reaped or has never listed.
-    const std::set<HostId>& unlistedBy(HostId observer) const;
+    const std::set<HostId>& unlistedMembers(HostId observer) const;
     std::size_t size() const { return m_size; }
     /// Returns a counter that increases with every change.
     std::uint64_t changes() const { return m_changes; }

@@ -81,9 +81,9 @@ bool isSameState(const TraceStateChange& first, const TraceStateChange& other) {
 
 /// Returns the entries within the time window, ordered by time. The result begins with the entry
 /// that was current for each host at the start of the window.
-template <typename Entry, typename HostOf>
+template <typename Entry, typename HostGetter>
 std::vector<Entry> sliceWindow(const std::vector<Entry>& all, base::Instant from,
-                               base::Instant until, HostOf hostOf) {
+                               base::Instant until, HostGetter hostOf) {
     std::map<HostId, Entry> first;
     std::vector<Entry> later;
     for (const Entry& entry : all) {
@@ -109,7 +109,7 @@ TraceCollector::TraceCollector(const Cluster& cluster, HostId subject)
       m_subject(subject),
       m_startedAt(cluster.now()),
       m_segmentCount(cluster.traffic().streamMessages),
-      m_security(cluster.options().secrets.security()) {
+      m_security(cluster.options().security.toWireSecurity()) {
     resolveSubjectName();
     cluster.forEachMessage([this](const MessageView& message) { onMessageSent(message); });
     updateStatuses();
@@ -265,7 +265,7 @@ void TraceCollector::collectSegments() {
 
 TraceStateChange TraceCollector::lookUpState(HostId id) const {
     TraceStateChange entry{m_cluster.now(), id, std::nullopt, 0};
-    if (isAttached(id) || !m_cluster.host(id).running()) {
+    if (isAttached(id) || !m_cluster.host(id).isRunning()) {
         return entry;
     }
     const swim::MemberTable& table = m_cluster.host(id).node().table();

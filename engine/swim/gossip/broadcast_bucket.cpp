@@ -143,11 +143,11 @@ BroadcastBucket::Run BroadcastBucket::takeRun(std::size_t space, std::size_t ove
     return run;
 }
 
-std::uint32_t BroadcastBucket::last() const {
+std::uint32_t BroadcastBucket::lastSlot() const {
     return m_bins.front().items.front().slot;
 }
 
-std::uint32_t BroadcastBucket::longest() const {
+std::uint32_t BroadcastBucket::longestEntrySlot() const {
     return m_bins.back().items.back().slot;
 }
 

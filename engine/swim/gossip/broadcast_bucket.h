@@ -47,9 +47,9 @@ public:
     /// `max`.
     Run takeRun(std::size_t space, std::size_t overhead, std::size_t max, std::vector<Item>& out);
     /// Returns the slot of the entry that would be transmitted last. The bucket must not be empty.
-    std::uint32_t last() const;
+    std::uint32_t lastSlot() const;
     /// Returns the slot of a longest entry. The bucket must not be empty.
-    std::uint32_t longest() const;
+    std::uint32_t longestEntrySlot() const;
 
     /// Visits the slots in transmit order.
     template <typename Visit>

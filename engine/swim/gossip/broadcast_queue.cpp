@@ -23,9 +23,9 @@ struct TakenRun {
 }  // namespace
 
 void BroadcastQueue::reserve(std::size_t entries) {
-    base::reserveToFill(m_entries, entries);
-    base::reserveToFill(m_messages, entries);
-    base::reserveToFill(m_states, entries);
+    base::reserveAndPrefault(m_entries, entries);
+    base::reserveAndPrefault(m_messages, entries);
+    base::reserveAndPrefault(m_states, entries);
     m_bySubject.resize(std::max(m_bySubject.size(), entries + 1));
 }
 
@@ -76,7 +76,7 @@ void BroadcastQueue::drop(std::uint32_t slot) {
     m_free.push_back(slot);
 }
 
-void BroadcastQueue::release(Subject subject) {
+void BroadcastQueue::releaseSubject(Subject subject) {
     if (subject < m_bySubject.size() && m_bySubject[subject] != 0) {
         const std::uint32_t slot = m_bySubject[subject] - 1;
         if (m_messages[slot] == nullptr) {
@@ -163,7 +163,8 @@ void BroadcastQueue::queue(Subject subject, SharedBytes bytes, std::size_t lengt
     insert(slot);
 }
 
-void BroadcastQueue::queuePlain(SharedBytes bytes, const Invalidates& invalidates, Ticket ticket) {
+void BroadcastQueue::queuePlain(SharedBytes bytes, const InvalidationPredicate& invalidates,
+                                Ticket ticket) {
     const std::uint64_t id = ++m_lastId;
     if (invalidates && m_plainEntries > 0) {
         std::vector<std::uint32_t> invalidated;
@@ -255,14 +256,14 @@ void BroadcastQueue::takeForTransmit(std::size_t overhead, std::size_t limit,
     }
 }
 
-void BroadcastQueue::dropLonger(std::size_t length) {
+void BroadcastQueue::dropOversized(std::size_t length) {
     if (m_longest <= length) {
         return;
     }
     m_longest = length;
     for (BroadcastBucket& bucket : m_buckets) {
-        while (!bucket.empty() && messageLength(bucket.longest()) > length) {
-            const std::uint32_t slot = bucket.longest();
+        while (!bucket.empty() && messageLength(bucket.longestEntrySlot()) > length) {
+            const std::uint32_t slot = bucket.longestEntrySlot();
             erase(slot);
             finish(slot, /*replaced=*/true);
         }
@@ -274,7 +275,7 @@ void BroadcastQueue::prune(std::size_t max, std::size_t maxBytes) {
         while (m_buckets.back().empty()) {
             m_buckets.pop_back();
         }
-        const std::uint32_t slot = m_buckets.back().last();
+        const std::uint32_t slot = m_buckets.back().lastSlot();
         erase(slot);
         finish(slot, /*replaced=*/true);
     }
@@ -294,7 +295,7 @@ void BroadcastQueue::reset() {
     prune(0);
 }
 
-void BroadcastQueue::takeUpdates(std::vector<TicketUpdate>& out) {
+void BroadcastQueue::takeTicketUpdates(std::vector<TicketUpdate>& out) {
     out.clear();
     if (!m_updates.empty()) {
         out.swap(m_updates);

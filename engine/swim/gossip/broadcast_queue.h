@@ -54,14 +54,14 @@ public:
     /// save memory. The Encoder's output for the subject must not change while the entry is queued.
     void queueLazy(Subject subject, std::size_t length, Ticket ticket = 0);
     /// Frees a subject ID for reuse. Its queued broadcast remains but can no longer be replaced.
-    void release(Subject subject);
+    void releaseSubject(Subject subject);
 
     /// Returns true if the new broadcast supersedes the `older` one.
-    using Invalidates = std::function<bool(base::BytesView older)>;
+    using InvalidationPredicate = std::function<bool(base::BytesView older)>;
     /// Queues a plain broadcast, which has no subject and supersedes others through a predicate.
     /// Drops the older plain broadcasts for which `invalidates` returns true. Broadcasts with a
     /// subject and unique broadcasts are not affected. The predicate may be empty.
-    void queuePlain(SharedBytes bytes, const Invalidates& invalidates, Ticket ticket = 0);
+    void queuePlain(SharedBytes bytes, const InvalidationPredicate& invalidates, Ticket ticket = 0);
 
     /// Appends up to `maxCount` messages that fit in `limit` bytes, counting `overhead` bytes for
     /// each. Increments their transmit counts and removes the entries that reach `transmitLimit`.
@@ -72,7 +72,7 @@ public:
     /// Drops the lowest-priority entries until at most `max` entries and `maxBytes` bytes remain.
     void prune(std::size_t max, std::size_t maxBytes = std::numeric_limits<std::size_t>::max());
     /// Drops entries longer than `length` bytes, which would never fit in a packet.
-    void dropLonger(std::size_t length);
+    void dropOversized(std::size_t length);
     /// Drops all entries and reports their tickets as finished.
     void reset();
 
@@ -87,7 +87,7 @@ public:
     void prefetch() const;
 
     /// Replaces the contents of `out` with the ticket updates since the last call.
-    void takeUpdates(std::vector<TicketUpdate>& out);
+    void takeTicketUpdates(std::vector<TicketUpdate>& out);
 
 private:
     struct Entry {

@@ -18,7 +18,7 @@ BroadcastCoverage computeCoverage(const MemberTable& table, Slot self,
         const State state = table.state(row);
         if (row != self && (state == State::Alive || state == State::Suspect)) {
             ++coverage.peers;
-            coverage.sentTo += sentTo.count(sendAddress(table.identity(row)));
+            coverage.sentTo += sentTo.count(destinationAddress(table.identity(row)));
         }
     });
     return coverage;

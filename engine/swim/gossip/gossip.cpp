@@ -12,11 +12,11 @@ namespace swimscope::swim {
 void Gossip::start() {
     const base::Duration interval = m_core.options.gossipInterval;
     if (interval > base::Duration{}) {
-        m_phase = m_core.now + m_core.stagger(interval);
+        m_phase = m_core.now + m_core.randomStagger(interval);
     }
 }
 
-void Gossip::afterInput() {
+void Gossip::updateSchedule() {
     m_queue.prune(kMaxQueuedBroadcasts, kMaxQueuedBytes);
     updateTickets(/*to=*/nullptr);
     if (!hasPendingBroadcasts()) {
@@ -61,11 +61,11 @@ void Gossip::broadcastAlive(Slot row, Ticket ticket) {
     if (row == m_core.self || m_core.table.pools()->aliveCache.isEnabled()) {
         return broadcast(subjectForRow(row), aliveMessage(row), ticket);
     }
-    m_queue.queueLazy(subjectForRow(row), m_core.table.aliveSize(row), ticket);
+    m_queue.queueLazy(subjectForRow(row), m_core.table.aliveMessageSize(row), ticket);
 }
 
 void Gossip::updateTickets(const base::Endpoint* to) {
-    m_queue.takeUpdates(m_core.buffers.ticketUpdates);
+    m_queue.takeTicketUpdates(m_core.buffers.ticketUpdates);
     m_tickets.handleUpdate(m_core.buffers.ticketUpdates, to);
 }
 
@@ -82,7 +82,7 @@ void Gossip::send(const base::Endpoint& to, std::span<const base::BytesView> mes
         wire::PacketOptions options;
         options.compress = m_core.options.enableCompression;
         options.crc = crc;
-        options.nonce = m_core.nonce();
+        options.nonce = m_core.generateNonce();
         sendDatagram(
             to, wire::encodePacket(part, m_core.security, options, m_core.buffers.spare.take()));
     }
@@ -118,9 +118,9 @@ void Gossip::appendBroadcasts(const base::Endpoint& to, std::size_t packetCapaci
 
 void Gossip::sendWithPiggyback(const base::Endpoint& to, base::BytesView message) {
     std::size_t reserved =
-        message.size() + wire::kCompoundHeaderReserve + m_core.security.labelReserve();
+        message.size() + wire::kCompoundHeaderReserve + m_core.security.labelOverhead();
     if (m_core.security.encryptionEnabled() && m_core.security.verifyOutgoing) {
-        reserved += m_core.security.encryptReserve();
+        reserved += m_core.security.encryptionOverhead();
     }
     m_core.buffers.messages.assign({message});
     if (reserved < m_core.options.udpBufferSize) {
@@ -132,8 +132,8 @@ void Gossip::sendWithPiggyback(const base::Endpoint& to, base::BytesView message
 
 std::size_t Gossip::packetCapacity() const {
     const std::size_t reserved =
-        wire::kCompoundHeaderReserve + m_core.security.labelReserve() +
-        (m_core.security.encryptionEnabled() ? m_core.security.encryptReserve() : 0);
+        wire::kCompoundHeaderReserve + m_core.security.labelOverhead() +
+        (m_core.security.encryptionEnabled() ? m_core.security.encryptionOverhead() : 0);
     return m_core.options.udpBufferSize > reserved ? m_core.options.udpBufferSize - reserved : 0;
 }
 
@@ -153,8 +153,9 @@ base::Instant Gossip::nextRoundAfter(base::Instant when) const {
 
 void Gossip::runRestrictedRound() {
     for (std::size_t i = 0;
-         i < std::min<std::size_t>(m_core.options.gossipNodes, m_restrictedTo.size()); ++i) {
-        const base::Endpoint& to = m_restrictedTo[m_restrictedIndex++ % m_restrictedTo.size()];
+         i < std::min<std::size_t>(m_core.options.gossipNodes, m_restrictedTargets.size()); ++i) {
+        const base::Endpoint& to =
+            m_restrictedTargets[m_restrictedIndex++ % m_restrictedTargets.size()];
         m_core.buffers.messages.clear();
         appendBroadcasts(to, packetCapacity(), wire::kMaxCompoundParts);
         if (!m_core.buffers.messages.empty()) {
@@ -164,7 +165,7 @@ void Gossip::runRestrictedRound() {
 }
 
 void Gossip::runRound() {
-    if (!m_restrictedTo.empty()) {
+    if (!m_restrictedTargets.empty()) {
         return runRestrictedRound();
     }
     const auto isEligible = [this](Slot row) {
@@ -182,16 +183,17 @@ void Gossip::runRound() {
         }
         return false;
     };
-    const auto targets = m_core.table.choose(m_core.options.gossipNodes, m_core.random, isEligible);
+    const auto targets =
+        m_core.table.pickRandomRows(m_core.options.gossipNodes, m_core.random, isEligible);
     const std::size_t capacity = packetCapacity();
     // Drop oversized broadcasts, which would keep the gossip timer running forever. Push/pull
     // propagates their content.
-    m_queue.dropLonger(
+    m_queue.dropOversized(
         capacity > wire::kCompoundPartOverhead ? capacity - wire::kCompoundPartOverhead : 0);
     bool counted = false;
     for (const Slot slot : targets) {
         const Identity& identity = m_core.table.identity(slot);
-        const base::Endpoint to = sendAddress(identity);
+        const base::Endpoint to = destinationAddress(identity);
         if (!isSendable(to)) {
             continue;
         }

@@ -35,7 +35,7 @@ public:
     void start();
     /// Called after every input. Reports the progress of tracked broadcasts, and schedules a gossip
     /// round if broadcasts are waiting to be sent.
-    void afterInput();
+    void updateSchedule();
     /// Runs the gossip round if it is due.
     void expire();
     std::optional<base::Instant> deadline() const;
@@ -61,9 +61,11 @@ public:
     void reserve(std::size_t members) { m_queue.reserve(members); }
     /// Sends future gossip rounds only to these addresses, which relay the broadcasts. Used shortly
     /// before leaving.
-    void restrictGossipTo(std::vector<base::Endpoint> peers) { m_restrictedTo = std::move(peers); }
+    void restrictGossipTargets(std::vector<base::Endpoint> peers) {
+        m_restrictedTargets = std::move(peers);
+    }
     /// Frees the subject of a reaped member for reuse.
-    void releaseSubject(Subject subject) { m_queue.release(subject); }
+    void releaseSubject(Subject subject) { m_queue.releaseSubject(subject); }
 
     /// Returns the bytes available in a gossip packet for messages and their per-part overhead.
     std::size_t packetCapacity() const;
@@ -93,7 +95,7 @@ private:
     std::optional<base::Instant> m_next;
     /// Targets set by restrictGossipTo() and the round-robin position among them. If empty, targets
     /// are chosen at random.
-    std::vector<base::Endpoint> m_restrictedTo;
+    std::vector<base::Endpoint> m_restrictedTargets;
     std::size_t m_restrictedIndex = 0;
 };
 

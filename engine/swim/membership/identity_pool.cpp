@@ -35,7 +35,7 @@ std::uint64_t mixHash(std::uint64_t state, std::uint64_t word) {
 }
 
 /// Compares two strings, with a fast path for up to eight bytes.
-bool sameText(std::string_view a, std::string_view b) {
+bool isSameText(std::string_view a, std::string_view b) {
     if (a.size() != b.size()) {
         return false;
     }
@@ -53,7 +53,7 @@ std::uint32_t IdentityPool::hashName(std::string_view name) {
     return static_cast<std::uint32_t>(mixHash(state, loadWord(name.data(), name.size())));
 }
 
-std::uint32_t IdentityPool::guessName(std::uint32_t hash) const {
+std::uint32_t IdentityPool::findNameByHash(std::uint32_t hash) const {
     if (m_index.empty()) {
         return kNone;
     }
@@ -71,7 +71,7 @@ std::uint32_t IdentityPool::findName(std::string_view name, std::uint32_t hash) 
     }
     const std::size_t mask = m_index.size() - 1;
     for (std::size_t i = hash & mask; m_index[i].name != kNone; i = (i + 1) & mask) {
-        if (m_index[i].hash == hash && sameText(m_names[m_index[i].name].latest->name(), name)) {
+        if (m_index[i].hash == hash && isSameText(m_names[m_index[i].name].latest->name(), name)) {
             return m_index[i].name;
         }
     }
@@ -172,8 +172,8 @@ void IdentityPool::insertIntoIndex(IndexEntry indexEntry) {
 }
 
 void IdentityPool::reserve(std::size_t names) {
-    base::reserveToFill(m_names, names);
-    base::reserveToFill(m_identities, names);
+    base::reserveAndPrefault(m_names, names);
+    base::reserveAndPrefault(m_identities, names);
     growIndex(names);
 }
 

@@ -31,7 +31,7 @@ public:
     static std::uint32_t hashName(std::string_view name);
     /// Returns the ID of the first name with this hash, without comparing the text. Returns kNone
     /// if there is none.
-    std::uint32_t guessName(std::uint32_t hash) const;
+    std::uint32_t findNameByHash(std::uint32_t hash) const;
     /// prefetchHash() prefetches the memory that guessName() will read. prefetchName() does the
     /// same for findName().
     void prefetchHash(std::uint32_t hash) const {
@@ -61,7 +61,7 @@ public:
     void reserve(std::size_t names);
     std::size_t nameCount() const { return m_used; }
     /// Returns one more than the highest name ID ever assigned.
-    std::size_t nameLimit() const { return m_names.size(); }
+    std::size_t nameIdLimit() const { return m_names.size(); }
 
 private:
     struct Name {

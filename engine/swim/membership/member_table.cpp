@@ -10,7 +10,7 @@ namespace swimscope::swim {
 namespace {
 
 /// Returns the msgpack size of a string of `length` bytes (protocol.md 1.3).
-std::size_t textSize(std::size_t length) {
+std::size_t encodedStringSize(std::size_t length) {
     if (length < 32) {
         return 1 + length;
     }
@@ -18,7 +18,7 @@ std::size_t textSize(std::size_t length) {
 }
 
 /// Returns the msgpack size of an unsigned integer.
-std::size_t numberSize(std::uint32_t number) {
+std::size_t encodedUintSize(std::uint32_t number) {
     if (number < 0x80) {
         return 1;
     }
@@ -33,9 +33,9 @@ std::size_t numberSize(std::uint32_t number) {
 std::size_t entrySize(const Identity& identity) {
     constexpr std::size_t kMapAndKeys =
         1 + std::string_view("_Addr_Incarnation_Meta_Name_Port_State_Vsn").size();
-    return kMapAndKeys + textSize(identity.ipBytes().size()) + textSize(identity.meta().size()) +
-           textSize(identity.name().size()) + numberSize(identity.port()) +
-           textSize(identity.versions().bytes().size());
+    return kMapAndKeys + encodedStringSize(identity.ipBytes().size()) +
+           encodedStringSize(identity.meta().size()) + encodedStringSize(identity.name().size()) +
+           encodedUintSize(identity.port()) + encodedStringSize(identity.versions().bytes().size());
 }
 
 }  // namespace
@@ -45,10 +45,10 @@ MemberTable::MemberTable(std::shared_ptr<SharedPools> pools) : m_pools(std::move
 MemberTable::MemberTable(const MemberTable& other)
     : m_pools(other.m_pools),
       m_rows(other.m_rows),
-      m_order(other.m_order),
+      m_probeOrder(other.m_probeOrder),
       m_versions(other.m_versions),
       m_wireSize(other.m_wireSize),
-      m_lastChange(other.m_lastChange) {
+      m_revision(other.m_revision) {
     std::copy(std::begin(other.m_count), std::end(other.m_count), std::begin(m_count));
     forEach([this](Slot slot) { m_pools->identities.retain(m_rows[slot].identity - 1); });
 }
@@ -69,13 +69,13 @@ VersionCount& MemberTable::versionCount(const Entry& entry) {
 
 std::size_t MemberTable::entryWireSize(const Entry& entry) const {
     return entrySize(*m_pools->identities.identity(entry.identity - 1)) +
-           numberSize(entry.incarnation) + 1;
+           encodedUintSize(entry.incarnation) + 1;
 }
 
-std::size_t MemberTable::aliveSize(Slot slot) const {
+std::size_t MemberTable::aliveMessageSize(Slot slot) const {
     // An alive message is a push/pull entry without the state field, plus a type byte.
     constexpr std::size_t kStateKey = 1 + std::string_view("State").size();
-    return 1 + entrySize(identity(slot)) - kStateKey + numberSize(incarnation(slot));
+    return 1 + entrySize(identity(slot)) - kStateKey + encodedUintSize(incarnation(slot));
 }
 
 void MemberTable::addToTotals(const Entry& entry) {
@@ -108,7 +108,7 @@ void MemberTable::modify(Slot slot, Change modify) {
 }
 
 void MemberTable::reserve(std::size_t rows) {
-    m_order.reserve(rows);
+    m_probeOrder.reserve(rows);
     m_pools->identities.reserve(rows);
 }
 
@@ -126,9 +126,9 @@ Slot MemberTable::insert(const IdentityView& identity, std::uint32_t incarnation
     entry.since = now.time_since_epoch().count();
     entry.state = static_cast<std::uint8_t>(state);
     addToTotals(entry);
-    const std::size_t position = random.below(m_order.size());
-    m_order.push_back(slot);
-    std::swap(m_order[position], m_order.back());
+    const std::size_t position = random.nextBelow(m_probeOrder.size());
+    m_probeOrder.push_back(slot);
+    std::swap(m_probeOrder[position], m_probeOrder.back());
     return slot;
 }
 
@@ -147,8 +147,8 @@ void MemberTable::setIdentity(Slot slot, const IdentityView& identity) {
 void MemberTable::setIncarnation(Slot slot, std::uint32_t incarnation) {
     if (m_rows[slot].incarnation != incarnation) {
         Entry& entry = edit(slot);
-        m_wireSize += numberSize(incarnation);
-        m_wireSize -= numberSize(entry.incarnation);
+        m_wireSize += encodedUintSize(incarnation);
+        m_wireSize -= encodedUintSize(entry.incarnation);
         entry.incarnation = incarnation;
     }
 }
@@ -180,15 +180,15 @@ Suspicion& MemberTable::startSuspicion(Slot slot, Suspicion suspicion) {
     return m_suspicions.insert_or_assign(slot, std::move(suspicion)).first->second;
 }
 
-Slot MemberTable::nextInRound(base::Random& random) {
-    if (m_probeIndex >= m_order.size()) {
+Slot MemberTable::nextProbeTarget(base::Random& random) {
+    if (m_probeIndex >= m_probeOrder.size()) {
         m_probeIndex = 0;
         return kNone;
     }
     // Incremental Fisher-Yates shuffle, so that the cost is spread over the round.
-    const std::size_t picked = m_probeIndex + random.below(m_order.size() - m_probeIndex);
-    std::swap(m_order[m_probeIndex], m_order[picked]);
-    return m_order[m_probeIndex++];
+    const std::size_t picked = m_probeIndex + random.nextBelow(m_probeOrder.size() - m_probeIndex);
+    std::swap(m_probeOrder[m_probeIndex], m_probeOrder[picked]);
+    return m_probeOrder[m_probeIndex++];
 }
 
 void MemberTable::release(Slot slot) {

@@ -42,14 +42,16 @@ public:
     MemberTable& operator=(MemberTable&& other) noexcept = default;
 
     /// Returns the row with this name, or kNone.
-    Slot find(std::string_view name) const { return rowOf(m_pools->identities.findName(name)); }
+    Slot find(std::string_view name) const {
+        return findRowByNameId(m_pools->identities.findName(name));
+    }
     /// Overload for callers that already have the hash of the name.
     Slot find(std::string_view name, std::uint32_t hash) const {
-        return rowOf(m_pools->identities.findName(name, hash));
+        return findRowByNameId(m_pools->identities.findName(name, hash));
     }
     /// Prefetches the memory that find() will read. Call IdentityPool::prefetchHash() first.
     void prefetch(std::uint32_t hash) const {
-        const Slot name = m_pools->identities.guessName(hash);
+        const Slot name = m_pools->identities.findNameByHash(hash);
         m_pools->identities.prefetchName(name);
         if (name < m_rows.size()) {
             base::prefetch(&m_rows[name]);
@@ -96,7 +98,7 @@ public:
     bool endSuspicion(Slot slot) { return m_suspicions.erase(slot) > 0; }
 
     /// Returns all rows in the current, random probe order.
-    std::span<const Slot> order() const { return m_order; }
+    std::span<const Slot> probeOrder() const { return m_probeOrder; }
     /// Visits all rows in slot order, which is faster than iterating over order().
     template <typename Visit>
     void forEach(Visit visit) const {
@@ -106,7 +108,7 @@ public:
             }
         }
     }
-    std::size_t size() const { return m_order.size(); }
+    std::size_t size() const { return m_probeOrder.size(); }
     /// Returns the number of alive and suspect members.
     std::size_t liveCount() const { return m_count[0] + m_count[1]; }
     std::size_t count(State state) const { return m_count[static_cast<std::size_t>(state)]; }
@@ -114,15 +116,15 @@ public:
     /// Returns the size in bytes of all rows encoded as push/pull entries (protocol.md 2.4).
     std::size_t wireSize() const { return m_wireSize; }
     /// Returns the size in bytes of the alive message for a row (protocol.md 1.2).
-    std::size_t aliveSize(Slot slot) const;
+    std::size_t aliveMessageSize(Slot slot) const;
     const std::shared_ptr<SharedPools>& pools() const { return m_pools; }
     /// Returns a version stamp. Tables that share pools and have equal stamps have identical
     /// contents.
-    std::uint64_t lastChange() const { return m_lastChange; }
+    std::uint64_t revision() const { return m_revision; }
 
     /// Returns the next row to probe. Each round visits every row once in random order and ends
     /// with kNone.
-    Slot nextInRound(base::Random& random);
+    Slot nextProbeTarget(base::Random& random);
 
     /// Removes the rows for which `shouldRemove` returns true, calling `onRemove` before each
     /// removal.
@@ -130,25 +132,25 @@ public:
     void reap(Predicate shouldRemove, Callback onRemove) {
         std::size_t remaining = 0;
         // NOLINTNEXTLINE(modernize-loop-convert): the loop modifies m_order and runs callbacks.
-        for (std::size_t i = 0; i < m_order.size(); ++i) {
-            const Slot slot = m_order[i];
+        for (std::size_t i = 0; i < m_probeOrder.size(); ++i) {
+            const Slot slot = m_probeOrder[i];
             if (shouldRemove(slot)) {
                 onRemove(slot);
                 release(slot);
             } else {
-                m_order[remaining++] = slot;
+                m_probeOrder[remaining++] = slot;
             }
         }
-        m_order.resize(remaining);
+        m_probeOrder.resize(remaining);
     }
 
     /// Picks up to `count` distinct random rows that pass `filter`. Small tables are searched
     /// exhaustively, and large ones with a bounded number of attempts (protocol.md 5.6).
     template <typename Filter>
-    std::vector<Slot> choose(std::size_t count, base::Random& random, Filter filter) const {
+    std::vector<Slot> pickRandomRows(std::size_t count, base::Random& random, Filter filter) const {
         std::vector<Slot> chosen;
-        if (m_order.size() < 3 * count) {
-            std::vector<Slot> all(m_order);
+        if (m_probeOrder.size() < 3 * count) {
+            std::vector<Slot> all(m_probeOrder);
             random.shuffle(std::span<Slot>(all));
             for (std::size_t i = 0; i < all.size() && chosen.size() < count; ++i) {
                 if (filter(all[i])) {
@@ -157,8 +159,8 @@ public:
             }
             return chosen;
         }
-        for (std::size_t i = 0; i < 3 * m_order.size() && chosen.size() < count; ++i) {
-            const Slot slot = m_order[random.below(m_order.size())];
+        for (std::size_t i = 0; i < 3 * m_probeOrder.size() && chosen.size() < count; ++i) {
+            const Slot slot = m_probeOrder[random.nextBelow(m_probeOrder.size())];
             bool taken = false;
             for (const Slot other : chosen) {
                 taken = taken || other == slot;
@@ -196,11 +198,11 @@ private:
     static constexpr std::uint32_t kNoIdentity = 0;
 
     /// Returns the row for a name ID, or kNone if the name is not in this table.
-    Slot rowOf(Slot name) const { return contains(name) ? name : kNone; }
+    Slot findRowByNameId(Slot name) const { return contains(name) ? name : kNone; }
     static base::Instant toInstant(std::int64_t since);
     /// Returns a row for writing and advances the version stamp.
     Entry& edit(Slot slot) {
-        m_lastChange = ++m_pools->lastChange;
+        m_revision = ++m_pools->lastRevision;
         return m_rows.edit(slot);
     }
     void addToTotals(const Entry& entry);
@@ -216,13 +218,13 @@ private:
 
     std::shared_ptr<SharedPools> m_pools;
     Rows m_rows;
-    std::vector<Slot> m_order;
+    std::vector<Slot> m_probeOrder;
     std::size_t m_probeIndex = 0;
     std::map<Slot, Suspicion> m_suspicions;
     std::size_t m_count[4] = {};
     std::vector<VersionCount> m_versions;
     std::size_t m_wireSize = 0;
-    std::uint64_t m_lastChange = 0;
+    std::uint64_t m_revision = 0;
 };
 
 }  // namespace swimscope::swim

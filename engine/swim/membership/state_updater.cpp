@@ -111,7 +111,7 @@ bool StateUpdater::checkSizeLimits(const AliveUpdate& update, Slot row,
 }
 
 bool StateUpdater::isVetoed(const AliveUpdate& update, const base::Endpoint& source) {
-    if (update.bootstrap || !m_core.delegate.checksAlive()) {
+    if (update.bootstrap || !m_core.delegate.hasAliveVeto()) {
         return false;
     }
     const PeerInfo peer{Identity::create(makeIdentityView(update, parseVersions(update.vsn))),
@@ -207,8 +207,8 @@ void StateUpdater::emitJoined(Slot row) {
     }
     if (m_core.events.empty() || !std::holds_alternative<JoinedBatch>(m_core.events.back())) {
         JoinedBatch batch;
-        base::reserveToFill(batch.members,
-                            std::max(std::exchange(m_expectedJoins, 0), kTypicalJoinsPerPacket));
+        base::reserveAndPrefault(
+            batch.members, std::max(std::exchange(m_expectedJoins, 0), kTypicalJoinsPerPacket));
         m_core.emit(std::move(batch));
     }
     std::get<JoinedBatch>(m_core.events.back()).members.push_back(m_core.table.member(row));
@@ -317,7 +317,7 @@ void StateUpdater::handleDead(std::uint32_t incarnation, std::string_view node,
 
 void StateUpdater::refute(Slot row, std::uint32_t accusedIncarnation, std::string_view suspecter) {
     const std::uint32_t nextIncarnation =
-        refutingIncarnation(m_core.incarnation, accusedIncarnation);
+        refutationIncarnation(m_core.incarnation, accusedIncarnation);
     // Avoid incarnation 0 after a wraparound, because peers that reaped this node would not accept
     // it.
     m_core.incarnation = std::max<std::uint32_t>(nextIncarnation, 1);
@@ -327,7 +327,7 @@ void StateUpdater::refute(Slot row, std::uint32_t accusedIncarnation, std::strin
     // that case the event names no suspecter.
     m_core.emit(SelfRefuted{nextIncarnation,
                             m_core.isSelf(suspecter) ? std::string() : std::string(suspecter)});
-    m_core.applyHealth(+1);
+    m_core.applyHealthDelta(+1);
     // memberlist queues a refutation under the node's address, not its name. It therefore replaces
     // only an older refutation, not other broadcasts about this node.
     m_gossip.broadcast(Gossip::kRefutationSubject, m_gossip.aliveMessage(row));
@@ -338,7 +338,7 @@ void StateUpdater::handleSuspicionTimeout(Slot row) {
     if (suspicion == nullptr || m_core.table.state(row) != State::Suspect) {
         return;
     }
-    if (suspicion->lacksConfirmations()) {
+    if (suspicion->isMissingConfirmations()) {
         ++m_core.counters.timeoutsDegraded;
     }
     const IdentityRef identity = m_core.table.identityRef(row);
@@ -367,13 +367,13 @@ void StateUpdater::reap() {
     m_core.table.reap(isExpired, removed);
 }
 
-void StateUpdater::setNameHolder(const base::Endpoint& holder) {
+void StateUpdater::updateNameConflict(const base::Endpoint& holder) {
     if (holder == m_core.options.advertise) {
-        if (std::exchange(m_nameHolder, std::nullopt)) {
+        if (std::exchange(m_conflictingAddress, std::nullopt)) {
             m_core.emit(NameTaken{});
         }
-    } else if (m_nameHolder != holder) {
-        m_nameHolder = holder;
+    } else if (m_conflictingAddress != holder) {
+        m_conflictingAddress = holder;
         m_core.emit(NameTaken{holder});
     }
 }

@@ -37,9 +37,9 @@ public:
 
     /// Records the address at which a peer lists the local node's name. Any address other than the
     /// advertised one is a name conflict. Emits NameTaken when a conflict starts or ends.
-    void setNameHolder(const base::Endpoint& holder);
+    void updateNameConflict(const base::Endpoint& holder);
     /// Returns the address of another node that uses the local node's name, if any.
-    const std::optional<base::Endpoint>& nameHolder() const { return m_nameHolder; }
+    const std::optional<base::Endpoint>& conflictingAddress() const { return m_conflictingAddress; }
 
 private:
     TransitionContext localContext() const;
@@ -63,7 +63,7 @@ private:
 
     NodeCore& m_core;
     Gossip& m_gossip;
-    std::optional<base::Endpoint> m_nameHolder;
+    std::optional<base::Endpoint> m_conflictingAddress;
     /// Expected number of joins, used to size the next JoinedBatch event.
     std::size_t m_expectedJoins = 0;
 };

@@ -7,8 +7,9 @@
 
 namespace swimscope::swim {
 
-base::Duration remainingSuspicion(std::uint32_t confirmations, std::uint32_t k,
-                                  base::Duration elapsed, base::Duration min, base::Duration max) {
+base::Duration remainingSuspicionTime(std::uint32_t confirmations, std::uint32_t k,
+                                      base::Duration elapsed, base::Duration min,
+                                      base::Duration max) {
     const double fraction = std::log(confirmations + 1.0) / std::log(k + 1.0);
     const double whole =
         base::toSeconds(max) - fraction * (base::toSeconds(max) - base::toSeconds(min));
@@ -41,7 +42,7 @@ bool Suspicion::confirm(std::string_view suspecter, base::Instant now) {
     m_suspecters.emplace_back(suspecter);
     ++m_confirmations;
     const auto remaining =
-        remainingSuspicion(m_confirmations, m_expected, now - m_start, m_min, m_max);
+        remainingSuspicionTime(m_confirmations, m_expected, now - m_start, m_min, m_max);
     m_deadline = now + std::max(remaining, base::Duration{});
     return true;
 }

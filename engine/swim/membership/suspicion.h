@@ -12,8 +12,9 @@ namespace swimscope::swim {
 /// Returns the time left for a suspicion that started `elapsed` ago and has `confirmations` of `k`
 /// expected confirmations (protocol.md 5.4). Zero or less means that it has expired. `k` must be at
 /// least 1.
-base::Duration remainingSuspicion(std::uint32_t confirmations, std::uint32_t k,
-                                  base::Duration elapsed, base::Duration min, base::Duration max);
+base::Duration remainingSuspicionTime(std::uint32_t confirmations, std::uint32_t k,
+                                      base::Duration elapsed, base::Duration min,
+                                      base::Duration max);
 
 /// Lifeguard suspicion timer. Independent confirmations shorten the timeout from `max` to `min`.
 class Suspicion {
@@ -37,7 +38,7 @@ public:
     base::Duration minTimeout() const { return m_min; }
     base::Duration maxTimeout() const { return m_max; }
     /// Returns true if fewer confirmations than expected have been received.
-    bool lacksConfirmations() const { return m_confirmations < m_expected; }
+    bool isMissingConfirmations() const { return m_confirmations < m_expected; }
 
 private:
     base::Instant m_start;

@@ -12,7 +12,7 @@ bool isReclaimable(const MemberRef& known, const TransitionContext& localNode) {
            localNode.now - known.since > localNode.deadNodeReclaimTime;
 }
 
-bool isEcho(const MemberRef& known, const AliveUpdate& update) {
+bool isOwnAnnouncement(const MemberRef& known, const AliveUpdate& update) {
     const auto versions = known.identity->versions().bytes();
     return update.incarnation == known.incarnation &&
            base::equal(update.meta, known.identity->meta()) && base::equal(update.vsn, versions);
@@ -30,7 +30,7 @@ AliveAction evaluateAlive(const MemberRef* known, const AliveUpdate& update,
         return AliveAction::Insert;
     }
     bool takeover = false;
-    if (!update.addr.hasBytes(known->identity->ipBytes()) ||
+    if (!update.addr.equalsBytes(known->identity->ipBytes()) ||
         update.port != known->identity->port()) {
         if (!isReclaimable(*known, localNode)) {
             return AliveAction::Conflict;
@@ -44,7 +44,7 @@ AliveAction evaluateAlive(const MemberRef* known, const AliveUpdate& update,
         return AliveAction::Ignore;
     }
     if (local && !update.bootstrap) {
-        return isEcho(*known, update) ? AliveAction::Ignore : AliveAction::Refute;
+        return isOwnAnnouncement(*known, update) ? AliveAction::Ignore : AliveAction::Refute;
     }
     return AliveAction::Apply;
 }
@@ -91,7 +91,7 @@ DeadAction evaluateDead(const MemberRef* known, std::uint32_t incarnation, std::
     return from == known->name() ? DeadAction::Leave : DeadAction::Die;
 }
 
-std::uint32_t refutingIncarnation(std::uint32_t current, std::uint32_t accusedIncarnation) {
+std::uint32_t refutationIncarnation(std::uint32_t current, std::uint32_t accusedIncarnation) {
     const std::uint32_t next = current + 1;
     return accusedIncarnation >= next ? accusedIncarnation + 1 : next;
 }

@@ -64,6 +64,6 @@ DeadAction evaluateDead(const MemberRef* known, std::uint32_t incarnation, std::
 inline constexpr std::uint32_t kMaxIncarnation = 0xffffffff;
 /// Returns the incarnation for a refutation, which exceeds both arguments. Wraps to 0, which peers
 /// ignore, after kMaxIncarnation.
-std::uint32_t refutingIncarnation(std::uint32_t current, std::uint32_t accusedIncarnation);
+std::uint32_t refutationIncarnation(std::uint32_t current, std::uint32_t accusedIncarnation);
 
 }  // namespace swimscope::swim

@@ -7,7 +7,7 @@ namespace swimscope::swim {
 
 namespace {
 
-struct Range {
+struct VersionRange {
     std::uint8_t low = 0;
     std::uint8_t high = 255;
 
@@ -18,12 +18,12 @@ struct Range {
     bool contains(std::uint8_t value) const { return low <= value && value <= high; }
 };
 
-struct Ranges {
-    Range protocol;
-    Range delegate;
+struct VersionRanges {
+    VersionRange protocol;
+    VersionRange delegate;
 };
 
-void narrow(Ranges& ranges, std::span<const wire::PushNodeState> nodes) {
+void narrow(VersionRanges& ranges, std::span<const wire::PushNodeState> nodes) {
     for (const auto& node : nodes) {
         if (node.state == static_cast<int>(wire::NodeState::Alive) && node.vsn.size() >= 5) {
             ranges.protocol.narrow(node.vsn[0], node.vsn[1]);
@@ -32,7 +32,7 @@ void narrow(Ranges& ranges, std::span<const wire::PushNodeState> nodes) {
     }
 }
 
-void narrow(Ranges& ranges, const MemberTable& table) {
+void narrow(VersionRanges& ranges, const MemberTable& table) {
     for (const VersionCount& count : table.versionCounts()) {
         if (count.alive > 0) {
             ranges.protocol.narrow(count.versions.pMin, count.versions.pMax);
@@ -42,7 +42,7 @@ void narrow(Ranges& ranges, const MemberTable& table) {
 }
 
 base::Status checkNode(std::string_view name, std::uint8_t protocol, std::uint8_t delegate,
-                       const Ranges& ranges) {
+                       const VersionRanges& ranges) {
     const bool protocolFits = ranges.protocol.contains(protocol);
     if (protocolFits && ranges.delegate.contains(delegate)) {
         return {};
@@ -58,7 +58,7 @@ base::Status checkNode(std::string_view name, std::uint8_t protocol, std::uint8_
 
 /// Returns the name of any member that announces these versions.
 std::string_view findNodeWithVersions(const Versions& versions, const MemberTable& table) {
-    for (const Slot row : table.order()) {
+    for (const Slot row : table.probeOrder()) {
         if (table.identity(row).versions() == versions) {
             return table.name(row);
         }
@@ -66,7 +66,7 @@ std::string_view findNodeWithVersions(const Versions& versions, const MemberTabl
     return {};
 }
 
-base::Status checkAll(const MemberTable& table, const Ranges& ranges) {
+base::Status checkAllNodes(const MemberTable& table, const VersionRanges& ranges) {
     for (const VersionCount& count : table.versionCounts()) {
         if (!checkNode({}, count.versions.pCur, count.versions.dCur, ranges)) {
             return checkNode(findNodeWithVersions(count.versions, table), count.versions.pCur,
@@ -76,7 +76,8 @@ base::Status checkAll(const MemberTable& table, const Ranges& ranges) {
     return {};
 }
 
-base::Status checkAll(std::span<const wire::PushNodeState> nodes, const Ranges& ranges) {
+base::Status checkAllNodes(std::span<const wire::PushNodeState> nodes,
+                           const VersionRanges& ranges) {
     for (const auto& node : nodes) {
         const bool complete = node.vsn.size() >= 6;
         auto status = checkNode(node.name, complete ? node.vsn[2] : std::uint8_t{0},
@@ -89,22 +90,22 @@ base::Status checkAll(std::span<const wire::PushNodeState> nodes, const Ranges& 
 }
 
 template <typename Remote>
-base::Status check(const Remote& remote, const MemberTable& local) {
-    Ranges ranges;
+base::Status checkCompatibility(const Remote& remote, const MemberTable& local) {
+    VersionRanges ranges;
     narrow(ranges, remote);
     narrow(ranges, local);
-    auto status = checkAll(remote, ranges);
-    return status ? checkAll(local, ranges) : status;
+    auto status = checkAllNodes(remote, ranges);
+    return status ? checkAllNodes(local, ranges) : status;
 }
 
 }  // namespace
 
 base::Status checkVersions(std::span<const wire::PushNodeState> remote, const MemberTable& local) {
-    return check(remote, local);
+    return checkCompatibility(remote, local);
 }
 
 base::Status checkVersions(const MemberTable& remote, const MemberTable& local) {
-    return check(remote, local);
+    return checkCompatibility(remote, local);
 }
 
 }  // namespace swimscope::swim

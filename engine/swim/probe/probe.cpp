@@ -15,7 +15,7 @@ std::optional<base::Duration> Probe::roundTrip(base::Instant now) const {
     return now - m_sentAt;
 }
 
-std::int64_t Probe::failureDelta() const {
+std::int64_t Probe::healthPenalty() const {
     if (m_nacksExpected == 0) {
         return 1;
     }

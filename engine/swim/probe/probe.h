@@ -49,7 +49,7 @@ public:
     std::optional<base::Duration> roundTrip(base::Instant now) const;
     /// Returns the health score penalty for a failed probe. Missing nacks indicate a problem with
     /// the local node.
-    std::int64_t failureDelta() const;
+    std::int64_t healthPenalty() const;
 
 private:
     std::string m_node;

@@ -11,7 +11,7 @@ namespace swimscope::swim {
 void Prober::start() {
     const base::Duration interval = m_core.options.probeInterval;
     if (interval > base::Duration{}) {
-        m_tickAt = m_core.now + m_core.stagger(interval);
+        m_tickAt = m_core.now + m_core.randomStagger(interval);
         m_core.timers.set({TimerKind::ProbeTick, 0}, m_tickAt);
     }
 }
@@ -32,7 +32,7 @@ void Prober::tick() {
 
 Slot Prober::pickTarget() {
     for (std::size_t attempts = 0; attempts < m_core.table.size(); ++attempts) {
-        const Slot row = m_core.table.nextInRound(m_core.random);
+        const Slot row = m_core.table.nextProbeTarget(m_core.random);
         if (row == MemberTable::kNone) {
             m_updater.reap();
             continue;
@@ -52,7 +52,7 @@ void Prober::startProbe() {
     }
     const MemberRef member = m_core.table.view(row);
     ++m_core.counters.probes;
-    m_target = sendAddress(*member.identity);
+    m_target = destinationAddress(*member.identity);
     m_probe.emplace(std::string(member.name()), member.incarnation, m_core.nextSeqNo(), m_core.now,
                     m_core.now + m_core.awareness.scale(m_core.options.probeInterval));
     if (m_core.awareness.score() > 0) {
@@ -86,11 +86,11 @@ void Prober::probeIndirectly() {
     }
     const auto canRelay = [this, row](Slot other) {
         return m_core.table.state(other) == State::Alive && other != row && other != m_core.self &&
-               isSendable(sendAddress(m_core.table.identity(other)));
+               isSendable(destinationAddress(m_core.table.identity(other)));
     };
     const Identity& target = m_core.table.identity(row);
     for (const Slot slot :
-         m_core.table.choose(m_core.options.indirectChecks, m_core.random, canRelay)) {
+         m_core.table.pickRandomRows(m_core.options.indirectChecks, m_core.random, canRelay)) {
         const Identity& helper = m_core.table.identity(slot);
         wire::IndirectPing request;
         request.seqNo = m_probe->seqNo();
@@ -104,7 +104,7 @@ void Prober::probeIndirectly() {
         if (request.nack) {
             m_probe->expectNack();
         }
-        m_gossip.sendWithPiggyback(sendAddress(helper), wire::encoded(request));
+        m_gossip.sendWithPiggyback(destinationAddress(helper), wire::encoded(request));
     }
     if (target.versions().pMax >= 3 && isSendable(m_target)) {
         sendTcpPing();
@@ -119,7 +119,7 @@ void Prober::handleProbeAck(base::BytesView payload) {
         event.kind = ProbeKind::Indirect;
     }
     m_core.emit(std::move(event));
-    m_core.applyHealth(-1);
+    m_core.applyHealthDelta(-1);
     finishProbe();
 }
 
@@ -148,13 +148,13 @@ void Prober::handleDeadline() {
     if (probe.hasStreamAck()) {
         m_core.emit(ProbeAnswered{probe.node(), ProbeKind::Stream, std::nullopt, {}});
         m_core.emit(UdpBlocked{probe.node()});
-        m_core.applyHealth(-1);
+        m_core.applyHealthDelta(-1);
         return finishProbe();
     }
     ++m_core.counters.probesFailed;
     m_core.emit(ProbeFailed{probe.node(), probe.nacksExpected(), probe.nacksReceived()});
     m_updater.handleSuspect(probe.incarnation(), probe.node(), m_core.options.name);
-    m_core.applyHealth(probe.failureDelta());
+    m_core.applyHealthDelta(probe.healthPenalty());
     finishProbe();
 }
 

@@ -59,7 +59,7 @@ base::Phrase Exchange::describeFault() const {
         case wire::StreamFault::BadLabel:
             return base::phrase("{0} uses a different cluster label", peer);
         case wire::StreamFault::Truncated:
-            if (m_decoder->received() == 0) {
+            if (m_decoder->bytesReceived() == 0) {
                 return base::phrase(
                     "{0} closed the connection without a response (possibly a label mismatch or "
                     "not a memberlist port)",

@@ -57,11 +57,11 @@ public:
     base::Instant lastDataAt() const { return m_lastDataAt; }
     void setLastDataAt(base::Instant when) { m_lastDataAt = when; }
     /// Returns true for an inbound push/pull that counts against kMaxServedPushPulls.
-    bool servesPushPull() const { return m_servesPushPull; }
-    void setServesPushPull() { m_servesPushPull = true; }
+    bool isInboundPushPull() const { return m_isInboundPushPull; }
+    void markInboundPushPull() { m_isInboundPushPull = true; }
 
     void setOpened() { m_opened = true; }
-    bool opened() const { return m_opened; }
+    bool isOpened() const { return m_opened; }
 
     /// Describes why the peer's message could not be decoded (see the table in protocol.md 2.4).
     /// Valid only after the decoder has failed.
@@ -86,7 +86,7 @@ private:
     base::Instant m_startedAt{};
     bool m_opened = false;
     base::Instant m_lastDataAt{};
-    bool m_servesPushPull = false;
+    bool m_isInboundPushPull = false;
 };
 
 }  // namespace swimscope::swim

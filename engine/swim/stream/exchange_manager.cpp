@@ -14,11 +14,11 @@ namespace {
 
 using Progress = wire::StreamDecoder::Progress;
 
-PushPullSize measure(const Exchange& exchange, const wire::PushPull& state) {
-    return {state.nodes.size(), state.userState.size(), exchange.decoder().received()};
+PushPullSize measurePushPull(const Exchange& exchange, const wire::PushPull& state) {
+    return {state.nodes.size(), state.userState.size(), exchange.decoder().bytesReceived()};
 }
 
-PushPullSize measure(const TableState& state) {
+PushPullSize measurePushPull(const TableState& state) {
     return {state.table.size(), state.userState.size(), state.size()};
 }
 
@@ -70,13 +70,14 @@ void ExchangeManager::send(io::ExchangeId id, base::Bytes bytes) {
 }
 
 void ExchangeManager::write(const Exchange& exchange, base::BytesView message) {
-    send(exchange.id(), wire::encodeStream(message, m_core.security,
-                                           m_core.options.enableCompression, m_core.nonce()));
+    send(exchange.id(),
+         wire::encodeStream(message, m_core.security, m_core.options.enableCompression,
+                            m_core.generateNonce()));
 }
 
 void ExchangeManager::writeState(const Exchange& exchange, bool join) {
     base::Bytes bytes =
-        wire::sealStream(m_state.encodeLocalState(join), m_core.security, m_core.nonce());
+        wire::sealStream(m_state.encodeLocalState(join), m_core.security, m_core.generateNonce());
     m_core.counters.sizeLocal = bytes.size();
     send(exchange.id(), std::move(bytes));
 }
@@ -88,8 +89,8 @@ void ExchangeManager::remove(io::ExchangeId id) {
     }
     if (found->second.kind() == Exchange::Kind::Inbound) {
         --m_inbound;
-        m_inboundBytes -= found->second.decoder().received();
-        m_servedPushPulls -= found->second.servesPushPull() ? 1 : 0;
+        m_inboundBytes -= found->second.decoder().bytesReceived();
+        m_inboundPushPulls -= found->second.isInboundPushPull() ? 1 : 0;
     }
     if (found->second.kind() == Exchange::Kind::PushPull) {
         m_core.counters.pushPullTimes.add(m_core.now - found->second.startedAt());
@@ -122,7 +123,7 @@ void ExchangeManager::handleAccepted(io::ExchangeId id, const base::Endpoint& fr
 
 void ExchangeManager::handleOpened(io::ExchangeId id) {
     Exchange* exchange = find(id);
-    if (exchange == nullptr || exchange->opened()) {
+    if (exchange == nullptr || exchange->isOpened()) {
         return;
     }
     exchange->setOpened();
@@ -136,7 +137,7 @@ void ExchangeManager::handleOpened(io::ExchangeId id) {
     }
     if (exchange->kind() == Exchange::Kind::PushPull) {
         const bool join = exchange->join() != 0;
-        return m_state.exchangesTables() ? sendTable(id, join) : writeState(*exchange, join);
+        return m_state.canExchangeTables() ? sendTable(id, join) : writeState(*exchange, join);
     }
     write(*exchange, exchange->request());
 }
@@ -148,10 +149,10 @@ void ExchangeManager::handleData(io::ExchangeId id, base::BytesView bytes) {
     }
     exchange->setLastDataAt(m_core.now);
     m_core.counters.streamBytesIn += bytes.size();
-    const std::size_t before = exchange->decoder().received();
+    const std::size_t before = exchange->decoder().bytesReceived();
     const Progress progress = exchange->decoder().feed(bytes);
     if (exchange->kind() == Exchange::Kind::Inbound) {
-        m_inboundBytes += exchange->decoder().received() - before;
+        m_inboundBytes += exchange->decoder().bytesReceived() - before;
         if (m_inboundBytes > kMaxInboundBytes && progress == Progress::NeedMore) {
             m_core.reject(
                 exchange->peer(),
@@ -166,30 +167,30 @@ void ExchangeManager::handleData(io::ExchangeId id, base::BytesView bytes) {
 }
 
 bool ExchangeManager::admitPushPull(Exchange& exchange) {
-    if (exchange.servesPushPull() || exchange.decoder().type() != wire::MessageType::PushPull) {
+    if (exchange.isInboundPushPull() || exchange.decoder().type() != wire::MessageType::PushPull) {
         return true;
     }
     // Evict a stalled push/pull, so that idle connections cannot lock out active peers.
-    if (m_servedPushPulls >= kMaxServedPushPulls) {
+    if (m_inboundPushPulls >= kMaxInboundPushPulls) {
         const auto stalled = std::min_element(
             m_exchanges.begin(), m_exchanges.end(), [](const auto& a, const auto& b) {
-                return std::pair(!a.second.servesPushPull(), a.second.lastDataAt()) <
-                       std::pair(!b.second.servesPushPull(), b.second.lastDataAt());
+                return std::pair(!a.second.isInboundPushPull(), a.second.lastDataAt()) <
+                       std::pair(!b.second.isInboundPushPull(), b.second.lastDataAt());
             });
         if (m_core.now - stalled->second.lastDataAt() >= kPushPullStallTime) {
             ++m_core.counters.streamFaults;
             close(stalled->first);
         }
     }
-    if (m_servedPushPulls >= kMaxServedPushPulls) {
+    if (m_inboundPushPulls >= kMaxInboundPushPulls) {
         ++m_core.counters.pushPullsRefused;
         m_core.reject(
             exchange.peer(),
-            base::phrase("push/pull rejected: {0} are already in progress", m_servedPushPulls));
+            base::phrase("push/pull rejected: {0} are already in progress", m_inboundPushPulls));
         return false;
     }
-    ++m_servedPushPulls;
-    exchange.setServesPushPull();
+    ++m_inboundPushPulls;
+    exchange.markInboundPushPull();
     return true;
 }
 
@@ -198,9 +199,10 @@ void ExchangeManager::handleEnded(io::ExchangeId id) {
     if (exchange == nullptr) {
         return;
     }
-    if (exchange->kind() == Exchange::Kind::UserMessage && exchange->decoder().received() == 0) {
+    if (exchange->kind() == Exchange::Kind::UserMessage &&
+        exchange->decoder().bytesReceived() == 0) {
         m_core.emitResult(
-            exchange->command(), exchange->opened(),
+            exchange->command(), exchange->isOpened(),
             base::phrase("Sent to {0} (TCP, {1} B)", exchange->node(), exchange->length()));
         close(id);
     } else {
@@ -229,7 +231,7 @@ void ExchangeManager::handleRequest(Exchange& exchange) {
         // rejected.
         const bool join = request->header.join;
         writeState(exchange, join);
-        mergeRequest(exchange, *request, join, measure(exchange, *request));
+        mergeRequest(exchange, *request, join, measurePushPull(exchange, *request));
     } else if (const auto* user = std::get_if<wire::UserMessage>(&message)) {
         if (!user->bytes.empty()) {
             m_core.emit(MessageReceived{exchange.peer(), Via::Stream, base::toBytes(user->bytes)});
@@ -261,7 +263,7 @@ void ExchangeManager::handleResponse(Exchange& exchange) {
         }
     } else if (const auto* answer = std::get_if<wire::PushPull>(&message);
                answer != nullptr && exchange.kind() == Exchange::Kind::PushPull) {
-        mergeResponse(exchange, *answer, measure(exchange, *answer));
+        mergeResponse(exchange, *answer, measurePushPull(exchange, *answer));
     } else {
         failOutbound(exchange,
                      base::phrase("unexpected response from {0}", exchange.peer().toString()));
@@ -277,7 +279,7 @@ void ExchangeManager::handleDecodeFailure(Exchange& exchange) {
     const wire::StreamDecoder& decoder = exchange.decoder();
     if (exchange.kind() != Exchange::Kind::Inbound) {
         failOutbound(exchange, exchange.describeFault());
-    } else if (decoder.fault() != wire::StreamFault::Truncated || decoder.received() > 0) {
+    } else if (decoder.fault() != wire::StreamFault::Truncated || decoder.bytesReceived() > 0) {
         m_core.reject(exchange.peer(), exchange.describeFault());
         if (decoder.needsErrResponse()) {
             write(exchange, wire::encoded(wire::Err{decoder.reason()}));
@@ -313,7 +315,7 @@ void ExchangeManager::handleTimeout(io::ExchangeId id) {
         m_core.reject(
             exchange->peer(),
             base::phrase("TCP connection closed: no complete message within {0}", waited));
-    } else if (exchange->kind() == Exchange::Kind::UserMessage && exchange->opened()) {
+    } else if (exchange->kind() == Exchange::Kind::UserMessage && exchange->isOpened()) {
         m_core.emitResult(exchange->command(), /*ok=*/false,
                           base::phrase("Sent to {0} (TCP, {1} B), but the peer did not close the "
                                        "connection within {2} and may not have read the message",
@@ -351,21 +353,21 @@ void ExchangeManager::sendTable(io::ExchangeId id, bool join) {
     m_core.actions.emplace_back(io::SendOnStream{id, {}, std::move(state)});
 }
 
-void ExchangeManager::handlePayload(io::ExchangeId id, const io::PayloadRef& handlePayload) {
+void ExchangeManager::handlePayload(io::ExchangeId id, const io::PayloadRef& payload) {
     Exchange* exchange = find(id);
-    const auto* state = dynamic_cast<const TableState*>(handlePayload.get());
+    const auto* state = dynamic_cast<const TableState*>(payload.get());
     if (exchange == nullptr || state == nullptr) {
         return;
     }
     m_core.counters.streamBytesIn += state->size();
-    if (!m_state.exchangesTables() || state->table.pools() != m_core.table.pools()) {
+    if (!m_state.canExchangeTables() || state->table.pools() != m_core.table.pools()) {
         m_core.reject(exchange->peer(), base::phrase("TCP connection closed: received an in-memory "
                                                      "member list instead of encoded data"));
     } else if (exchange->kind() == Exchange::Kind::Inbound) {
         sendTable(id, state->join);
-        mergeRequest(*exchange, *state, state->join, measure(*state));
+        mergeRequest(*exchange, *state, state->join, measurePushPull(*state));
     } else if (exchange->kind() == Exchange::Kind::PushPull) {
-        mergeResponse(*exchange, *state, measure(*state));
+        mergeResponse(*exchange, *state, measurePushPull(*state));
     }
     // If this exchange belongs to a join, the calls above may have opened a new exchange with the
     // next seed. Close only the current exchange.

@@ -40,7 +40,7 @@ public:
     void handleAccepted(io::ExchangeId id, const base::Endpoint& from);
     void handleOpened(io::ExchangeId id);
     void handleData(io::ExchangeId id, base::BytesView bytes);
-    void handlePayload(io::ExchangeId id, const io::PayloadRef& handlePayload);
+    void handlePayload(io::ExchangeId id, const io::PayloadRef& payload);
     void handleEnded(io::ExchangeId id);
     void handleFailed(io::ExchangeId id, const io::NetworkError& error);
     void handleTimeout(io::ExchangeId id);
@@ -81,7 +81,7 @@ private:
     std::uint64_t m_lastId = static_cast<std::uint64_t>(-1);
     std::size_t m_inbound = 0;
     std::size_t m_inboundBytes = 0;
-    std::size_t m_servedPushPulls = 0;
+    std::size_t m_inboundPushPulls = 0;
 };
 
 }  // namespace swimscope::swim

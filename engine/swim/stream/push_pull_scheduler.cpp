@@ -9,7 +9,8 @@ namespace swimscope::swim {
 void PushPullScheduler::start() {
     const base::Duration interval = m_core.options.pushPullInterval;
     if (interval > base::Duration{}) {
-        m_core.timers.set({TimerKind::PushPullStagger, 0}, m_core.now + m_core.stagger(interval));
+        m_core.timers.set({TimerKind::PushPullStagger, 0},
+                          m_core.now + m_core.randomStagger(interval));
     }
 }
 
@@ -25,7 +26,7 @@ void PushPullScheduler::runPeriodic() {
         return;
     }
     for (const Slot row : choosePeers(1)) {
-        m_last = exchangeWith(row);
+        m_last = startPushPull(row);
     }
 }
 
@@ -37,19 +38,19 @@ void PushPullScheduler::syncNow(std::size_t count, std::span<const base::Endpoin
         return;
     }
     for (const Slot row : choosePeers(count)) {
-        exchangeWith(row);
+        startPushPull(row);
     }
 }
 
 std::vector<Slot> PushPullScheduler::choosePeers(std::size_t count) {
-    return m_core.table.choose(count, m_core.random, [this](Slot row) {
+    return m_core.table.pickRandomRows(count, m_core.random, [this](Slot row) {
         return m_core.table.state(row) == State::Alive && row != m_core.self &&
-               isSendable(sendAddress(m_core.table.identity(row)));
+               isSendable(destinationAddress(m_core.table.identity(row)));
     });
 }
 
-io::ExchangeId PushPullScheduler::exchangeWith(Slot row) {
-    return m_exchanges.pushPull(sendAddress(m_core.table.identity(row)), /*join=*/0,
+io::ExchangeId PushPullScheduler::startPushPull(Slot row) {
+    return m_exchanges.pushPull(destinationAddress(m_core.table.identity(row)), /*join=*/0,
                                 m_core.table.name(row));
 }
 

@@ -28,7 +28,7 @@ public:
 
 private:
     std::vector<Slot> choosePeers(std::size_t count);
-    io::ExchangeId exchangeWith(Slot row);
+    io::ExchangeId startPushPull(Slot row);
 
     NodeCore& m_core;
     ExchangeManager& m_exchanges;

@@ -39,8 +39,8 @@ std::vector<wire::PushNodeState> toWireState(const MemberTable& table) {
 
 }  // namespace
 
-bool StateExchange::exchangesTables() const {
-    return m_core.table.pools()->exchangesTables && m_core.security.label.empty() &&
+bool StateExchange::canExchangeTables() const {
+    return m_core.table.pools()->directTableExchange && m_core.security.label.empty() &&
            !m_core.security.encryptionEnabled();
 }
 
@@ -48,14 +48,14 @@ const base::Bytes& StateExchange::encodeLocalState(bool join) const {
     EncodedState& last = m_core.buffers.state;
     base::Bytes userState = m_core.delegate.localState(join);
     const bool compress = m_core.options.enableCompression;
-    if (last.change != m_core.table.lastChange() || last.join != join ||
+    if (last.revision != m_core.table.revision() || last.join != join ||
         last.compressed != compress || last.userState != userState) {
         last.bytes = wire::encodePushPull(join, toWireState(m_core.table), userState);
         if (compress) {
             last.bytes = wire::compressStream(last.bytes);
         }
         last.userState = std::move(userState);
-        last.change = m_core.table.lastChange();
+        last.revision = m_core.table.revision();
         last.join = join;
         last.compressed = compress;
     }
@@ -65,7 +65,7 @@ const base::Bytes& StateExchange::encodeLocalState(bool join) const {
 base::Status StateExchange::merge(const wire::PushPull& remote, bool join,
                                   const base::Endpoint& peer) {
     auto status = checkVersions(remote.nodes.samples(), m_core.table);
-    if (status && join && m_core.delegate.checksMerge()) {
+    if (status && join && m_core.delegate.hasMergeVeto()) {
         status = checkMergeVeto(remote.nodes.all());
     }
     if (!status) {
@@ -91,7 +91,7 @@ base::Status StateExchange::merge(const wire::PushPull& remote, bool join,
 
 base::Status StateExchange::merge(const TableState& remote, bool join, const base::Endpoint& peer) {
     auto status = checkVersions(remote.table, m_core.table);
-    if (status && join && m_core.delegate.checksMerge()) {
+    if (status && join && m_core.delegate.hasMergeVeto()) {
         status = checkMergeVeto(toWireState(remote.table));
     }
     if (!status) {
@@ -156,17 +156,17 @@ void StateExchange::checkNameConflict(const wire::PushPull& remote) {
         }
         // The name of a node that has left can be reclaimed immediately (protocol.md 4.4).
         if (row.state == static_cast<int>(wire::NodeState::Left)) {
-            return m_updater.setNameHolder(m_core.options.advertise);
+            return m_updater.updateNameConflict(m_core.options.advertise);
         }
         const auto ip = base::IpAddress::fromBytes(row.addr);
-        return m_updater.setNameHolder(
+        return m_updater.updateNameConflict(
             {ip.value_or(base::IpAddress{}), m_core.effectivePort(row.port)});
     }
 }
 
 void StateExchange::checkNameConflict(const TableState& remote) {
     if (const Slot row = remote.table.find(m_core.options.name); row != MemberTable::kNone) {
-        m_updater.setNameHolder(remote.table.identity(row).address());
+        m_updater.updateNameConflict(remote.table.identity(row).address());
     }
 }
 

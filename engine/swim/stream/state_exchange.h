@@ -26,7 +26,7 @@ public:
     StateExchange(NodeCore& core, StateUpdater& updater) : m_core(core), m_updater(updater) {}
 
     /// Returns true if push/pulls pass tables instead of encoded bytes.
-    bool exchangesTables() const;
+    bool canExchangeTables() const;
     /// Returns the encoded member table and application state, compressed if enabled. The result is
     /// cached until either changes.
     const base::Bytes& encodeLocalState(bool join) const;

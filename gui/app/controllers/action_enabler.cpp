@@ -21,17 +21,18 @@ ActionEnabler::ActionEnabler(SessionBridge& bridge, const WindowWidgets& parts,
                              const PageNavigator& pages, const LabController& labs, QObject* parent)
     : QObject(parent),
       m_bridge(bridge),
-      m_parts(parts),
+      m_widgets(parts),
       m_menus(menus),
       m_layout(layout),
       m_pages(pages),
       m_labs(labs) {
-    connect(&pages, &PageNavigator::pageShown, this, &ActionEnabler::refreshNode);
-    connect(&pages, &PageNavigator::nodeSelected, this, &ActionEnabler::refreshNode);
-    connect(&bridge.nodes(), &NodeTableModel::countsChanged, this, &ActionEnabler::refreshNode);
-    connect(&bridge.lab(), &LabModel::selectionChanged, this, &ActionEnabler::refreshNode);
-    connect(&bridge.lab(), &LabModel::nodesChanged, this, &ActionEnabler::refreshLab);
-    connect(&bridge.lab(), &LabModel::frameChanged, this, &ActionEnabler::refreshLab);
+    connect(&pages, &PageNavigator::pageShown, this, &ActionEnabler::refreshNodeActions);
+    connect(&pages, &PageNavigator::nodeSelected, this, &ActionEnabler::refreshNodeActions);
+    connect(&bridge.nodes(), &NodeTableModel::countsChanged, this,
+            &ActionEnabler::refreshNodeActions);
+    connect(&bridge.lab(), &LabModel::selectionChanged, this, &ActionEnabler::refreshNodeActions);
+    connect(&bridge.lab(), &LabModel::nodesChanged, this, &ActionEnabler::refreshLabActions);
+    connect(&bridge.lab(), &LabModel::frameChanged, this, &ActionEnabler::refreshLabActions);
     connect(&bridge.memberViews(), &MemberViewsModel::pollingChanged, this,
             &ActionEnabler::refreshPollActions);
     connect(&bridge, &SessionBridge::started, this, &ActionEnabler::refreshPollActions);
@@ -40,29 +41,29 @@ ActionEnabler::ActionEnabler(SessionBridge& bridge, const WindowWidgets& parts,
 }
 
 void ActionEnabler::refresh() {
-    refreshSession();
-    refreshPages();
+    refreshSessionActions();
+    refreshPageActions();
     refreshAccessModes();
     refreshPollActions();
-    refreshNode();
-    refreshLab();
+    refreshNodeActions();
+    refreshLabActions();
 }
 
-void ActionEnabler::refreshSession() {
+void ActionEnabler::refreshSessionActions() {
     const SessionStatus& status = m_bridge.status();
     const bool running = m_bridge.isRunning();
     setDisabledReason(*m_menus.disconnect, running ? QString() : tr("Not connected"));
-    setDisabledReason(*m_menus.saveRun,
-                      m_layout.isSessionVisible() && running && status.lab() == LabKind::Simulation
-                          ? QString()
-                          : tr("Only a running simulated lab can be saved"));
+    setDisabledReason(*m_menus.saveRun, m_layout.isSessionVisible() && running &&
+                                                status.labKind() == LabKind::Simulation
+                                            ? QString()
+                                            : tr("Only a running simulated lab can be saved"));
     setDisabledReason(*m_menus.copyAddress,
-                      running && status.isMember() && status.lab() != LabKind::Simulation
+                      running && status.isMember() && status.labKind() != LabKind::Simulation
                           ? QString()
                           : tr("Available only while the local node is a cluster member"));
 }
 
-void ActionEnabler::refreshPages() {
+void ActionEnabler::refreshPageActions() {
     const bool open = m_layout.isSessionVisible();
     const QString closed =
         open ? QString() : tr("Connect to a cluster, or open a lab or the demo cluster");
@@ -72,19 +73,19 @@ void ActionEnabler::refreshPages() {
         setDisabledReason(*action, closed);
     }
     for (int page = 0; page < m_menus.views.size(); ++page) {
-        setDisabledReason(*m_menus.views[page], !open || m_parts.sideBar->isAvailable(page) ? closed
-                                                : page == SideBar::Lab
-                                                    ? tr("No lab is open")
-                                                    : tr("Not available in a lab"));
+        setDisabledReason(*m_menus.views[page],
+                          !open || m_widgets.sideBar->isAvailable(page) ? closed
+                          : page == SideBar::Lab                        ? tr("No lab is open")
+                                                 : tr("Not available in a lab"));
     }
-    setDisabledReason(*m_menus.exportCounters, open && m_bridge.status().lab() != LabKind::None
+    setDisabledReason(*m_menus.exportCounters, open && m_bridge.status().labKind() != LabKind::None
                                                    ? QString()
                                                    : tr("No lab is open"));
 }
 
 void ActionEnabler::refreshAccessModes() {
     const SessionStatus& status = m_bridge.status();
-    const bool real = m_bridge.isRunning() && status.lab() == LabKind::None && !status.demo();
+    const bool real = m_bridge.isRunning() && status.labKind() == LabKind::None && !status.isDemo();
     for (int level = 0; level < m_menus.accessModes.size(); ++level) {
         setDisabledReason(
             *m_menus.accessModes[level],
@@ -96,23 +97,24 @@ void ActionEnabler::refreshAccessModes() {
 
 void ActionEnabler::refreshPollActions() {
     const bool polling = m_bridge.memberViews().isPolling() && m_bridge.isRunning();
-    SessionPages& pages = *m_parts.pages;
-    pages.memberViews().setCanPoll(polling);
-    pages.findings().setCanPoll(polling);
-    pages.findings().setManualLookup(
+    SessionPages& pages = *m_widgets.pages;
+    pages.memberViews().setPollEnabled(polling);
+    pages.findings().setPollEnabled(polling);
+    pages.findings().setManualAddressLookup(
         m_bridge.isRunning() && m_bridge.status().connectionState().mode == AccessMode::ObserveTcp);
     pages.connectivity().setUnavailableReason(
         !polling ? tr("Connect to a cluster to measure connectivity between its nodes with "
                       "indirect probes.")
-        : m_bridge.status().tcpOnly() ? tr("Measuring connectivity requires UDP, but this cluster "
-                                           "uses only TCP (as Loki and Mimir do).")
-                                      : QString());
+        : m_bridge.status().isTcpOnly()
+            ? tr("Measuring connectivity requires UDP, but this cluster "
+                 "uses only TCP (as Loki and Mimir do).")
+            : QString());
 }
 
-void ActionEnabler::refreshNode() {
+void ActionEnabler::refreshNodeActions() {
     const NodeRecord* record =
         m_layout.isSessionVisible() ? m_bridge.nodes().record(m_pages.selectedNode()) : nullptr;
-    const bool simulated = m_bridge.status().lab() == LabKind::Simulation;
+    const bool simulated = m_bridge.status().labKind() == LabKind::Simulation;
     const QString noTargetReason = !m_bridge.isRunning() ? tr("Not connected")
                                    : record == nullptr   ? tr("Select a node first")
                                    : record->isLocal     ? tr("Not available for the local node")
@@ -122,12 +124,12 @@ void ActionEnabler::refreshNode() {
                                : noTargetReason;
     const QString noPing =
         simulated ? tr("Manual pings are not available in a simulated lab.") : QString();
-    m_parts.details->setUnavailableReasons(noPing,
-                                           m_bridge.isRunning() ? QString() : noTargetReason);
+    m_widgets.details->setUnavailableReasons(noPing,
+                                             m_bridge.isRunning() ? QString() : noTargetReason);
     setDisabledReason(*m_menus.ping, simulated ? noPing : locked);
     setDisabledReason(*m_menus.message, locked);
-    if (m_bridge.status().lab() != LabKind::None) {
-        refreshLabNode();
+    if (m_bridge.status().labKind() != LabKind::None) {
+        refreshLabNodeActions();
     } else {
         const QString disabledReason =
             record == nullptr || !noTargetReason.isEmpty() ? noTargetReason
@@ -136,9 +138,10 @@ void ActionEnabler::refreshNode() {
         const bool isRunning = record != nullptr && disabledReason.isEmpty() && record->running;
         refreshKillAndRestart(disabledReason, isRunning, !isRunning);
     }
-    const QString noRows = !m_layout.isSessionVisible()        ? tr("Not connected")
-                           : m_parts.pages->table() == nullptr ? tr("This page has no table")
-                                                               : QString();
+    const QString noRows = !m_layout.isSessionVisible() ? tr("Not connected")
+                           : m_widgets.pages->currentTablePage() == nullptr
+                               ? tr("This page has no table")
+                               : QString();
     for (QAction* action : {m_menus.copyRows, m_menus.copyJson, m_menus.exportRows}) {
         setDisabledReason(*action, noRows);
     }
@@ -155,7 +158,7 @@ void ActionEnabler::refreshKillAndRestart(const QString& disabledReason, bool is
 }
 
 /// A lab node can be killed only while it is running, and restarted only while it is down.
-void ActionEnabler::refreshLabNode() {
+void ActionEnabler::refreshLabNodeActions() {
     const LabModel& lab = m_bridge.lab();
     const sim::LabNode* node = lab.node(lab.findHost(m_pages.selectedNode()));
     const bool known = node != nullptr && !node->external;
@@ -169,15 +172,15 @@ void ActionEnabler::refreshLabNode() {
                           known && !down && node->truth != sim::HostStatus::NotStarted, down);
 }
 
-void ActionEnabler::refreshLab() {
+void ActionEnabler::refreshLabActions() {
     const sim::LabFrame& frame = m_bridge.lab().frame();
     setDisabledReason(*m_menus.undo, frame.canUndo ? QString() : tr("No lab action to undo"));
     setDisabledReason(*m_menus.redo, frame.canRedo ? QString() : tr("No lab action to redo"));
     const bool lesson =
         m_layout.isSessionVisible() && !frame.nodes.empty() && !m_labs.request().script.isEmpty();
     setDisabledReason(*m_menus.copyLesson, lesson ? QString() : tr("No lesson is open"));
-    if (m_bridge.status().lab() != LabKind::None) {
-        refreshLabNode();
+    if (m_bridge.status().labKind() != LabKind::None) {
+        refreshLabNodeActions();
     }
 }
 

@@ -25,19 +25,19 @@ public:
     void refresh();
 
 private:
-    void refreshSession();
-    void refreshPages();
+    void refreshSessionActions();
+    void refreshPageActions();
     void refreshAccessModes();
     /// Updates the actions that poll or measure the cluster.
     void refreshPollActions();
-    void refreshNode();
-    void refreshLabNode();
+    void refreshNodeActions();
+    void refreshLabNodeActions();
     /// Updates the Kill and Restart actions. A non-empty `disabledReason` disables both.
     void refreshKillAndRestart(const QString& disabledReason, bool isRunning, bool isDown);
-    void refreshLab();
+    void refreshLabActions();
 
     SessionBridge& m_bridge;
-    const WindowWidgets& m_parts;
+    const WindowWidgets& m_widgets;
     const WindowMenus& m_menus;
     const WindowLayout& m_layout;
     const PageNavigator& m_pages;

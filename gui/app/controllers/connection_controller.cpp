@@ -27,7 +27,7 @@ ConnectionController::ConnectionController(SessionBridge& bridge, ProfileStore& 
             [this](const diagnosis::EndpointDiagnoses& findings) {
                 Q_EMIT diagnosingChanged(false);
                 const diagnosis::EndpointDiagnosis& worst = diagnosis::worstDiagnosis(findings);
-                if (m_bridge.isRunning() && !worst.healthy()) {
+                if (m_bridge.isRunning() && !worst.isHealthy()) {
                     m_bridge.status().setFailure(worst);
                 } else if (m_bridge.isRunning()) {
                     m_bridge.status().clearFailures();
@@ -68,7 +68,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     return {};
 }
 
-void ConnectionController::startSaved(const QString& id, const QVector<QByteArray>& keys) {
+void ConnectionController::startSavedProfile(const QString& id, const QVector<QByteArray>& keys) {
     const ClusterProfile* found = m_store.find(id);
     if (!found) {
         return;
@@ -108,9 +108,9 @@ void ConnectionController::startOrOpenDialog(const ClusterProfile& cluster) {
     }
 }
 
-void ConnectionController::startRecent(const RecentCluster& recent) {
+void ConnectionController::startRecentCluster(const RecentCluster& recent) {
     if (!recent.profile.isEmpty()) {
-        return startSaved(recent.profile);
+        return startSavedProfile(recent.profile);
     }
     ClusterProfile cluster;
     cluster.settings = recent.settings;
@@ -151,7 +151,7 @@ void ConnectionController::openDialog(ClusterProfile cluster, const QString& fai
         ConnectionDialog dialog(m_store, m_keyStore, &m_window);
         connectDialog(dialog);
         dialog.editProfile(cluster);
-        dialog.setFailure(problem);
+        dialog.showConnectionError(problem);
         if (dialog.exec() != QDialog::Accepted) {
             return;
         }
@@ -166,7 +166,7 @@ void ConnectionController::openDialog(ClusterProfile cluster, const QString& fai
             confirmed = confirmConnectWithoutKey(ConfirmationContext(cluster), &m_window);
             cluster.settings.encrypted = !confirmed;
         }
-        if (confirmed && actsAsServer(cluster.settings)) {
+        if (confirmed && hasUnconfirmedServerRole(cluster.settings)) {
             confirmed =
                 confirmServerRole(cluster.settings.tags.value(QStringLiteral("role")), &m_window);
             cluster.settings.allowServerTags = confirmed;
@@ -186,7 +186,7 @@ void ConnectionController::connectDialog(ConnectionDialog& dialog) {
     });
     connect(&dialog, &ConnectionDialog::testCancelled, &m_testDoctor, &ConnectionDoctor::cancel);
     connect(&m_testDoctor, &ConnectionDoctor::progress, &dialog, &ConnectionDialog::showProgress);
-    connect(&m_testDoctor, &ConnectionDoctor::finished, &dialog, &ConnectionDialog::showFindings);
+    connect(&m_testDoctor, &ConnectionDoctor::finished, &dialog, &ConnectionDialog::showDiagnoses);
 }
 
 void ConnectionController::retry() {
@@ -214,7 +214,7 @@ ConfirmationContext ConnectionController::confirmationContext() const {
     ConfirmationContext context(m_cluster, liveCount - (localNodeIsLive ? 1 : 0));
     const events::ConnectionState& state = m_bridge.status().connectionState();
     if (state.kind == events::ConnectionState::Kind::Refused) {
-        context.refusal = engineText(state.text);
+        context.refusal = translatePhrase(state.text);
     }
     return context;
 }
@@ -238,7 +238,7 @@ bool ConnectionController::confirmMeasurement() {
     const ConfirmationContext cluster = confirmationContext();
     // No confirmation is needed if no packets will be sent.
     if (!tcpOnlyMode || m_measurementConfirmed || cluster.livePeers < 2 ||
-        m_bridge.status().tcpOnly()) {
+        m_bridge.status().isTcpOnly()) {
         return true;
     }
     m_measurementConfirmed = gui::confirmMeasureConnectivity(cluster, &m_window);

@@ -38,8 +38,8 @@ public:
     QString start(const ClusterProfile& cluster);
     /// Starts a saved profile with `keys`, or with its stored keys if `keys` is empty. Joining
     /// requires confirmation. A failure opens the connection dialog.
-    void startSaved(const QString& id, const QVector<QByteArray>& keys = {});
-    void startRecent(const RecentCluster& recent);
+    void startSavedProfile(const QString& id, const QVector<QByteArray>& keys = {});
+    void startRecentCluster(const RecentCluster& recent);
     /// These functions run the connection dialog until it is canceled or a session starts. In
     /// order, they open the dialog with a new connection, the current connection, the saved
     /// profiles, and the given profile.

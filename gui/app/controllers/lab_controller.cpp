@@ -78,23 +78,22 @@ void LabController::startWithNodes(int nodes) {
     startOrShowError(request);
 }
 
-void LabController::startLesson(int currentLessonIndex) {
+void LabController::startLesson(int lessonIndex) {
     const auto& lessons = m_lessons.lessons();
-    if (currentLessonIndex < 0 || static_cast<std::size_t>(currentLessonIndex) >= lessons.size()) {
+    if (lessonIndex < 0 || static_cast<std::size_t>(lessonIndex) >= lessons.size()) {
         return;
     }
     LabRequest request;
-    request.title =
-        LessonText::localize(lessons[static_cast<std::size_t>(currentLessonIndex)].title);
-    request.script = lessons[static_cast<std::size_t>(currentLessonIndex)].script;
+    request.title = LessonText::localize(lessons[static_cast<std::size_t>(lessonIndex)].title);
+    request.script = lessons[static_cast<std::size_t>(lessonIndex)].script;
     startOrShowError(request);
 }
 
 std::optional<std::size_t> LabController::currentLessonIndex() const {
     const auto& lessons = m_lessons.lessons();
     const auto current =
-        std::find_if(lessons.begin(), lessons.end(), [this](const Lesson& currentLessonIndex) {
-            return !m_request.script.isEmpty() && currentLessonIndex.script == m_request.script;
+        std::find_if(lessons.begin(), lessons.end(), [this](const Lesson& lessonIndex) {
+            return !m_request.script.isEmpty() && lessonIndex.script == m_request.script;
         });
     return current == lessons.end()
                ? std::nullopt
@@ -138,7 +137,7 @@ QString LabController::loadFile(const QString& path, LabRequest& request) {
     const auto contents =
         base::readTextFile(QFile::encodeName(path).toStdString(), session::kMaxScriptFile);
     if (!contents) {
-        return engineText(contents.error().phrase());
+        return translatePhrase(contents.error().phrase());
     }
     QByteArray text = QByteArray::fromStdString(*contents);
     request.title = QFileInfo(path).completeBaseName();
@@ -194,7 +193,7 @@ void LabController::writeSavedRun(const QByteArray& text) {
     }
 }
 
-void LabController::copyScript() {
+void LabController::saveScriptCopy() {
     m_lessons.createUserFolder();
     const QString name = title().isEmpty() ? tr("lesson") : title();
     const QString path = QFileDialog::getSaveFileName(

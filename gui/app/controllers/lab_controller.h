@@ -31,7 +31,7 @@ public:
     void startOrShowError(const LabRequest& request);
     void startWithNodes(int nodes);
     /// Starts the lesson with this index in the library.
-    void startLesson(int currentLessonIndex);
+    void startLesson(int lessonIndex);
     /// Returns the index of the lesson after the current one, or nullopt if there is none.
     std::optional<int> nextLesson() const;
     /// Opens the dialog for configuring a new lab.
@@ -45,7 +45,7 @@ public:
     /// Prompts for a file name and saves the run.
     void save();
     /// Saves the lab's script for editing. The file dialog starts in the user's lesson folder.
-    void copyScript();
+    void saveScriptCopy();
     /// Opens the user's lesson folder in the file manager.
     void openUserLessonsFolder();
     /// These functions prompt for a file name. exportView() saves an image of `view` and builds the

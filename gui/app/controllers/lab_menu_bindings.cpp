@@ -24,7 +24,7 @@ namespace swimscope::gui {
 LabMenuBindings::LabMenuBindings(LabModel& lab, LabController& labs, const LessonLibrary& lessons,
                                  const WindowWidgets& parts, const WindowMenus& menus,
                                  QMainWindow& window)
-    : QObject(&window), m_labs(labs), m_lessons(lessons), m_parts(parts), m_menus(menus) {
+    : QObject(&window), m_labs(labs), m_lessons(lessons), m_widgets(parts), m_menus(menus) {
     QMenuBar& bar = *window.menuBar();
     bar.insertMenu(menus.helpMenu()->menuAction(), new LabMenu(lab, &bar));
     connectWelcomeView();
@@ -34,9 +34,9 @@ LabMenuBindings::LabMenuBindings(LabModel& lab, LabController& labs, const Lesso
 }
 
 void LabMenuBindings::connectWelcomeView() {
-    const WelcomePage* welcome = m_parts.welcome;
+    const WelcomePage* welcome = m_widgets.welcome;
     connect(welcome, &WelcomePage::labRequested, &m_labs, &LabController::startWithNodes);
-    connect(welcome, &WelcomePage::openRunRequested, &m_labs, [this] { m_labs.open(); });
+    connect(welcome, &WelcomePage::openSavedRunRequested, &m_labs, [this] { m_labs.open(); });
     connect(welcome, &WelcomePage::newLabRequested, &m_labs, &LabController::openNewLabDialog);
     connect(welcome, &WelcomePage::lessonRequested, &m_labs, &LabController::startLesson);
     connect(&m_labs, &LabController::started, this, &LabMenuBindings::connectLessons,
@@ -44,7 +44,7 @@ void LabMenuBindings::connectWelcomeView() {
 }
 
 void LabMenuBindings::connectLessons() {
-    PredictionPanel& panel = m_parts.lab->lesson().prediction();
+    PredictionPanel& panel = m_widgets.lab->lesson().prediction();
     connect(&panel, &PredictionPanel::nextLessonRequested, &m_labs,
             [this] { m_labs.startLesson(m_labs.nextLesson().value_or(-1)); });
     const auto updateHasNext = [this, &panel] {
@@ -58,18 +58,20 @@ void LabMenuBindings::connectMenus(LabModel& lab) {
     connect(&lab, &LabModel::networkAccessRequested, &m_labs, &LabController::openNetworkLabDialog);
     connect(m_menus.openLab, &QAction::triggered, &m_labs, &LabController::openNewLabDialog);
     connect(m_menus.openRun, &QAction::triggered, &m_labs, [this] { m_labs.open(); });
-    connect(m_menus.copyLesson, &QAction::triggered, &m_labs, &LabController::copyScript);
+    connect(m_menus.copyLesson, &QAction::triggered, &m_labs, &LabController::saveScriptCopy);
     connect(m_menus.userLessons, &QAction::triggered, &m_labs,
             &LabController::openUserLessonsFolder);
     connect(m_menus.saveRun, &QAction::triggered, &m_labs, &LabController::save);
     connect(m_menus.exportCounters, &QAction::triggered, &m_labs, &LabController::exportCounters);
     connect(m_menus.exportImage, &QAction::triggered, &m_labs, [this] {
-        QWidget* page = m_parts.pages->current();
-        QWidget& view = page == m_parts.lab ? m_parts.lab->currentView() : *page;
-        m_labs.exportView(view, {m_parts.cluster->text(), view.accessibleName()});
+        QWidget* page = m_widgets.pages->currentPage();
+        QWidget& view = page == m_widgets.lab ? m_widgets.lab->currentView() : *page;
+        m_labs.exportView(view, {m_widgets.cluster->text(), view.accessibleName()});
     });
-    connect(m_menus.undo, &QAction::triggered, &lab, [&lab] { lab.request(sim::UndoAction{}); });
-    connect(m_menus.redo, &QAction::triggered, &lab, [&lab] { lab.request(sim::RedoAction{}); });
+    connect(m_menus.undo, &QAction::triggered, &lab,
+            [&lab] { lab.requestCommand(sim::UndoAction{}); });
+    connect(m_menus.redo, &QAction::triggered, &lab,
+            [&lab] { lab.requestCommand(sim::RedoAction{}); });
 }
 
 void LabMenuBindings::rebuildLessonActions() {
@@ -91,7 +93,7 @@ void LabMenuBindings::rebuildLessonActions() {
     m_lessonActions << new QAction(this);
     m_lessonActions.last()->setSeparator(true);
     m_menus.lessons->insertActions(m_menus.copyLesson, m_lessonActions);
-    m_parts.welcome->setLessons(titles);
+    m_widgets.welcome->setLessons(titles);
 }
 
 }  // namespace swimscope::gui

@@ -31,7 +31,7 @@ private:
 
     LabController& m_labs;
     const LessonLibrary& m_lessons;
-    const WindowWidgets& m_parts;
+    const WindowWidgets& m_widgets;
     const WindowMenus& m_menus;
     /// The lesson menu entries and the separator below them.
     QList<QAction*> m_lessonActions;

@@ -28,27 +28,27 @@ namespace swimscope::gui {
 
 PageNavigator::PageNavigator(SessionBridge& bridge, const WindowWidgets& parts,
                              const WindowMenus& menus, WindowLayout& layout, QObject* parent)
-    : QObject(parent), m_bridge(bridge), m_parts(parts), m_layout(layout) {
+    : QObject(parent), m_bridge(bridge), m_widgets(parts), m_layout(layout) {
     connectMenus(menus);
     connectPages();
     connectSession();
 }
 
 void PageNavigator::connectMenus(const WindowMenus& menus) {
-    connect(m_parts.sideBar, &SideBar::viewSelected, this, &PageNavigator::showPage);
+    connect(m_widgets.sideBar, &SideBar::viewSelected, this, &PageNavigator::showPage);
     for (int page = 0; page < menus.views.size(); ++page) {
         connect(menus.views[page], &QAction::triggered, this, [this, page] { showPage(page); });
     }
     connect(menus.find, &QAction::triggered, this, &PageNavigator::focusFilter);
     connect(menus.nextNode, &QAction::triggered, this, [this] { moveSelection(1); });
     connect(menus.previousNode, &QAction::triggered, this, [this] { moveSelection(-1); });
-    connect(menus.message, &QAction::triggered, this, [this] { composeMessageTo(m_node); });
+    connect(menus.message, &QAction::triggered, this, [this] { composeMessage(m_node); });
 }
 
 void PageNavigator::connectPages() {
-    SessionPages& pages = *m_parts.pages;
+    SessionPages& pages = *m_widgets.pages;
     connect(&pages.nodes().table(), &NodeTableView::nodeSelected, this, &PageNavigator::selectNode);
-    connect(&pages.events(), &EventsPage::nodeChosen, this, &PageNavigator::selectNode);
+    connect(&pages.events(), &EventsPage::nodeActivated, this, &PageNavigator::selectNode);
     connect(&pages.events(), &EventsPage::findingsRequested, this,
             [this] { showPage(SideBar::Findings); });
     connect(&pages.memberViews(), &MemberViewsPage::nodeRequested, this, &PageNavigator::showNode);
@@ -56,37 +56,37 @@ void PageNavigator::connectPages() {
     connect(&pages.rowMenu(), &RowMenu::nodeRequested, this, &PageNavigator::showNode);
     connect(&pages.rowMenu(), &RowMenu::memberViewsRequested, this,
             [this](const QString& name) { showReportedState(name, name); });
-    connect(&pages.rowMenu(), &RowMenu::messageRequested, this, &PageNavigator::composeMessageTo);
+    connect(&pages.rowMenu(), &RowMenu::messageRequested, this, &PageNavigator::composeMessage);
     connect(&pages.rowMenu(), &RowMenu::acknowledgeRequested, &m_bridge,
             &SessionBridge::acknowledge);
     connect(&pages.findings(), &FindingsPage::acknowledgeRequested, &m_bridge,
             &SessionBridge::acknowledge);
-    connect(m_parts.headline, &HeadlineBar::acknowledgeRequested, &m_bridge,
+    connect(m_widgets.headline, &HeadlineBar::acknowledgeRequested, &m_bridge,
             &SessionBridge::acknowledge);
-    connect(m_parts.details, &NodeDetailsView::messageRequested, this,
-            &PageNavigator::composeMessageTo);
-    connect(m_parts.details, &NodeDetailsView::memberViewRequested, this,
+    connect(m_widgets.details, &NodeDetailsView::messageRequested, this,
+            &PageNavigator::composeMessage);
+    connect(m_widgets.details, &NodeDetailsView::memberViewRequested, this,
             &PageNavigator::showReportedState);
-    connect(m_parts.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadline);
+    connect(m_widgets.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadlinePage);
     connect(&m_bridge, &SessionBridge::labStarting, this, &PageNavigator::connectLab,
             Qt::SingleShotConnection);
 }
 
 void PageNavigator::connectLab() {
-    m_parts.lab->setPresentationMode(m_layout.isProjectorMode());
-    connect(&m_parts.lab->lesson().cues(), &LessonCues::viewRequested, this,
+    m_widgets.lab->setPresentationMode(m_layout.isProjectorMode());
+    connect(&m_widgets.lab->lesson().cues(), &LessonCues::viewRequested, this,
             [this](sim::ShowViewCue::View view) {
                 showPage(view == sim::ShowViewCue::View::MemberViews ? SideBar::MemberViews
                                                                      : SideBar::Lab);
             });
-    connect(&m_parts.lab->lesson(), &LessonCard::captionChanged, &m_parts.pages->memberViews(),
+    connect(&m_widgets.lab->lesson(), &LessonCard::captionChanged, &m_widgets.pages->memberViews(),
             &MemberViewsPage::setCaption);
 }
 
 void PageNavigator::connectSession() {
     connect(&m_bridge, &SessionBridge::started, this, [this] {
         m_node.clear();
-        m_parts.sideBar->setLab(m_bridge.status().lab() != LabKind::None);
+        m_widgets.sideBar->setLabMode(m_bridge.status().labKind() != LabKind::None);
     });
     NodeTableModel& nodes = m_bridge.nodes();
     connect(&nodes, &NodeTableModel::countsChanged, this, [this, &nodes] {
@@ -95,91 +95,91 @@ void PageNavigator::connectSession() {
         }
     });
     connect(&m_bridge.messages(), &MessageLogModel::unreadChanged, this, [this] {
-        if (m_parts.pages->view() == SideBar::Messages && m_layout.isSessionVisible()) {
+        if (m_widgets.pages->currentIndex() == SideBar::Messages && m_layout.isSessionVisible()) {
             m_bridge.messages().markRead();
         }
-        m_parts.sideBar->setBadge(SideBar::Messages, m_bridge.messages().unreadCount());
+        m_widgets.sideBar->setBadge(SideBar::Messages, m_bridge.messages().unreadCount());
     });
     LabModel& lab = m_bridge.lab();
     connect(&lab, &LabModel::selectionChanged, this, [this, &lab] {
         // Clear the selection if an undo removed the selected node.
         const bool removed = lab.findHost(m_node) == sim::kNoHost;
-        if (const QString name = lab.nodeName(lab.current()); !name.isEmpty() || removed) {
+        if (const QString name = lab.nodeName(lab.currentHost()); !name.isEmpty() || removed) {
             selectNode(name);
         }
     });
 }
 
 void PageNavigator::showPage(int page) {
-    m_parts.pages->setView(page);
-    m_parts.sideBar->setView(page);
+    m_widgets.pages->setCurrentIndex(page);
+    m_widgets.sideBar->setView(page);
     m_layout.updateDocks();
-    m_parts.pages->focusView();
+    m_widgets.pages->focusCurrentPage();
     if (page == SideBar::Messages) {
         m_bridge.messages().markRead();
-        m_parts.sideBar->setBadge(SideBar::Messages, 0);
+        m_widgets.sideBar->setBadge(SideBar::Messages, 0);
     }
     Q_EMIT pageShown();
 }
 
 void PageNavigator::showLabView(int view) {
     showPage(SideBar::Lab);
-    m_parts.lab->setView(static_cast<LabPage::View>(view));
+    m_widgets.lab->setView(static_cast<LabPage::View>(view));
 }
 
 void PageNavigator::selectNode(const QString& name) {
     m_node = name;
     LabModel& lab = m_bridge.lab();
     if (const sim::HostId host = lab.findHost(name);
-        host != lab.current() && host != sim::kNoHost) {
+        host != lab.currentHost() && host != sim::kNoHost) {
         lab.select({host});
     }
-    m_parts.pages->nodes().table().selectNode(name);
-    m_parts.details->setNode(name);
-    m_parts.pages->summary().setNode(name);
+    m_widgets.pages->nodes().table().selectNode(name);
+    m_widgets.details->setNode(name);
+    m_widgets.pages->selectionSummary().setNode(name);
     Q_EMIT nodeSelected();
 }
 
 void PageNavigator::showNode(const QString& name) {
     showPage(SideBar::Nodes);
-    m_parts.pages->nodes().revealNode(name);
+    m_widgets.pages->nodes().revealNode(name);
     selectNode(name);
 }
 
-void PageNavigator::showReportedState(const QString& selectedNode, const QString& observer) {
+void PageNavigator::showReportedState(const QString& nodeName, const QString& observer) {
     showPage(SideBar::MemberViews);
-    m_parts.pages->memberViews().selectCell(selectedNode, observer);
+    m_widgets.pages->memberViews().selectCell(nodeName, observer);
 }
 
-void PageNavigator::composeMessageTo(const QString& selectedNode) {
+void PageNavigator::composeMessage(const QString& nodeName) {
     showPage(SideBar::Messages);
-    m_parts.pages->messages().composer().setTarget(selectedNode);
-    m_parts.pages->messages().composer().focusPayload();
+    m_widgets.pages->messages().composer().setTarget(nodeName);
+    m_widgets.pages->messages().composer().focusPayload();
 }
 
-void PageNavigator::showHeadline() {
-    using Place = diagnosis::Headline::Page;
+void PageNavigator::showHeadlinePage() {
+    using TargetPage = diagnosis::Headline::Page;
     const ClusterHeadline& headline = m_bridge.findings().headline();
     const QStringList nodes = headline.nodes();
     const QString first = nodes.value(0);
     switch (headline.targetPage()) {
-        case Place::MemberViews:
+        case TargetPage::MemberViews:
             showPage(SideBar::MemberViews);
             if (!first.isEmpty()) {
-                m_parts.pages->memberViews().selectNode(first);
+                m_widgets.pages->memberViews().selectNode(first);
             }
             return;
-        case Place::Connectivity:
+        case TargetPage::Connectivity:
             showPage(SideBar::Connectivity);
             if (nodes.size() > 1) {
-                m_parts.pages->connectivity().selectPair(first, nodes[1]);
+                m_widgets.pages->connectivity().selectPair(first, nodes[1]);
             }
             return;
-        case Place::Findings:
+        case TargetPage::Findings:
             showPage(SideBar::Findings);
-            m_parts.pages->findings().select(0);
+            m_widgets.pages->findings().select(0);
             return;
-        case Place::Nodes:
+        case TargetPage::Nodes:
             break;
     }
     showPage(SideBar::Nodes);
@@ -193,28 +193,28 @@ void PageNavigator::showFinding(const QString& key) {
     const QModelIndexList found = findings.match(findings.index(0, 0), FindingsModel::KeyRole, key,
                                                  /*hits=*/1, Qt::MatchExactly);
     if (found.isEmpty()) {
-        return showHeadline();
+        return showHeadlinePage();
     }
     showPage(SideBar::Findings);
-    m_parts.pages->findings().select(found.first().row());
+    m_widgets.pages->findings().select(found.first().row());
 }
 
 void PageNavigator::moveSelection(int rows) {
     const NodeTableModel& nodes = m_bridge.nodes();
-    const int row = nodes.rowOf(m_node) + rows;
+    const int row = nodes.findRow(m_node) + rows;
     if (row >= 0 && row < nodes.rowCount()) {
         selectNode(nodes.index(row, 0).data(NodeTableModel::NodeNameRole).toString());
     }
 }
 
 void PageNavigator::focusFilter() {
-    switch (m_parts.pages->view()) {
+    switch (m_widgets.pages->currentIndex()) {
         case SideBar::Events:
-            return m_parts.pages->events().focusFilter();
+            return m_widgets.pages->events().focusFilter();
         case SideBar::Messages:
-            return m_parts.pages->messages().focusFilter();
+            return m_widgets.pages->messages().focusFilter();
         default:
-            return m_parts.pages->nodes().focusFilter();
+            return m_widgets.pages->nodes().focusFilter();
     }
 }
 

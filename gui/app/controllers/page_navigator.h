@@ -29,10 +29,10 @@ public:
     /// Shows the node's row on the Nodes page, even if a filter hides it.
     void showNode(const QString& name);
     /// Shows the cell for `node` and `observer` on the Member views page.
-    void showReportedState(const QString& selectedNode, const QString& observer);
-    void composeMessageTo(const QString& selectedNode);
+    void showReportedState(const QString& nodeName, const QString& observer);
+    void composeMessage(const QString& nodeName);
     /// Opens the page that best explains the headline and selects the affected nodes.
-    void showHeadline();
+    void showHeadlinePage();
     /// Shows the finding with this findingKey(), or falls back to showHeadline() if it no longer
     /// exists.
     void showFinding(const QString& key);
@@ -50,7 +50,7 @@ private:
     void focusFilter();
 
     SessionBridge& m_bridge;
-    const WindowWidgets& m_parts;
+    const WindowWidgets& m_widgets;
     WindowLayout& m_layout;
     QString m_node;
 };

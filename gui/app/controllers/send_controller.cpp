@@ -50,9 +50,9 @@ apps::Application detectNodeApplication(const NodeRecord& record, bool serf) {
     if (record.demo || apps::isSwimscope(record.meta)) {
         role.product = "Swimscope";
     }
-    const bool inRing = record.memberStatus && !record.memberStatus->ring()->empty();
+    const bool inRing = record.memberStatus && !record.memberStatus->ringTags()->empty();
     const char* stateName = serf ? "serf" : inRing ? "dskit" : "";
-    return apps::detectApplication(TextFormat::rawName(record.name), role, stateName);
+    return apps::detectApplication(TextFormat::unescapeNodeName(record.name), role, stateName);
 }
 
 }  // namespace
@@ -61,12 +61,13 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
                                ConnectionController& connections, QWidget& window)
     : QObject(&window),
       m_bridge(bridge),
-      m_parts(parts),
+      m_widgets(parts),
       m_connections(connections),
       m_window(window) {
     const MessageComposer& composer = parts.pages->messages().composer();
     connect(&composer, &MessageComposer::sendRequested, this, &SendController::send);
-    connect(&composer, &MessageComposer::unlockRequested, this, &SendController::unlock);
+    connect(&composer, &MessageComposer::unlockRequested, this,
+            &SendController::promptToEnableSending);
     connect(parts.console, &ConsoleView::lineEntered, this, &SendController::submitLine);
     parts.console->setCompleter([&bridge](const QString& line) { return bridge.complete(line); });
     connect(parts.banner, &ConnectionBanner::sendingAllowedChanged, this,
@@ -77,7 +78,7 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
     // update the recipients again when it changes.
     connect(&bridge, &SessionBridge::updated, this, [this, last = std::pair(false, -1)]() mutable {
         const SessionStatus& status = m_bridge.status();
-        const std::pair now(status.rawLimit().broadcastIsUserEvent,
+        const std::pair now(status.rawPayloadLimits().broadcastIsUserEvent,
                             static_cast<int>(status.connectionState().kind));
         if (std::exchange(last, now) != now) {
             updateRecipients();
@@ -85,8 +86,8 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
     });
     connect(&bridge, &SessionBridge::started, this, [this] {
         // Sending is unlocked by default only for a lab or the demo.
-        m_parts.banner->setSendingAllowed(m_bridge.status().demo() ||
-                                          m_bridge.status().lab() != LabKind::None);
+        m_widgets.banner->setSendingAllowed(m_bridge.status().isDemo() ||
+                                            m_bridge.status().labKind() != LabKind::None);
     });
 }
 
@@ -94,23 +95,23 @@ void SendController::refresh() {
     const SessionStatus& status = m_bridge.status();
     const bool joined = status.phase() == SessionStatus::Phase::Joined;
     const QString noRecipients = noRecipientsReason();
-    if (status.isObserving() && m_parts.banner->isSendingAllowed()) {
+    if (status.isObserving() && m_widgets.banner->isSendingAllowed()) {
         // Lock sending, so that the user must allow it again after rejoining.
-        m_parts.banner->setSendingAllowed(false);
+        m_widgets.banner->setSendingAllowed(false);
     }
-    MessageComposer& composer = m_parts.pages->messages().composer();
-    composer.setPayloadLimits(status.rawLimit(), status.envelopeLimit());
-    composer.setAllowed(joined && noRecipients.isEmpty() && m_parts.banner->isSendingAllowed(),
-                        status.isObserving()
-                            ? tr("Observe mode is read-only. Join the cluster to send messages.")
-                        : !joined ? tr("Connect to a cluster to send messages.")
-                        : !noRecipients.isEmpty()
-                            ? noRecipients
-                            : tr("Sending is locked. Click “Allow sending” in the banner above."),
-                        needsJoinToSend()        ? tr("Join…")
-                        : !joined                ? tr("Connect…")
-                        : noRecipients.isEmpty() ? tr("Allow sending…")
-                                                 : QString());
+    MessageComposer& composer = m_widgets.pages->messages().composer();
+    composer.setPayloadLimits(status.rawPayloadLimits(), status.envelopePayloadLimits());
+    composer.setSendingAllowed(
+        joined && noRecipients.isEmpty() && m_widgets.banner->isSendingAllowed(),
+        status.isObserving() ? tr("Observe mode is read-only. Join the cluster to send messages.")
+        : !joined            ? tr("Connect to a cluster to send messages.")
+        : !noRecipients.isEmpty()
+            ? noRecipients
+            : tr("Sending is locked. Click “Allow sending” in the banner above."),
+        needsJoinToSend()        ? tr("Join…")
+        : !joined                ? tr("Connect…")
+        : noRecipients.isEmpty() ? tr("Allow sending…")
+                                 : QString());
 }
 
 /// Returns true if the session is in Observe mode or its join was refused.
@@ -125,12 +126,13 @@ bool SendController::needsJoinToSend() const {
 /// string.
 QString SendController::noRecipientsReason() const {
     const SessionStatus& status = m_bridge.status();
-    if (status.phase() != SessionStatus::Phase::Joined || status.lab() != LabKind::None) {
+    if (status.phase() != SessionStatus::Phase::Joined || status.labKind() != LabKind::None) {
         return {};
     }
     const events::ConnectionState& state = status.connectionState();
-    const QString notJoinedReason =
-        state.kind == events::ConnectionState::Kind::Joined ? QString() : engineText(state.text);
+    const QString notJoinedReason = state.kind == events::ConnectionState::Kind::Joined
+                                        ? QString()
+                                        : translatePhrase(state.text);
     return !notJoinedReason.isEmpty() || m_connections.confirmationContext().livePeers > 0
                ? notJoinedReason
                : tr("There are no other live nodes to send to.");
@@ -144,28 +146,28 @@ void SendController::updateRecipients() {
         const NodeRecord* record = m_bridge.nodes().record(name);
         return record == nullptr || record->state() == MemberState::Left || record->reapedAt;
     });
-    const bool serf = m_bridge.status().rawLimit().broadcastIsUserEvent;
+    const bool serf = m_bridge.status().rawPayloadLimits().broadcastIsUserEvent;
     MessageComposer::Applications applications;
     for (const QString& name : std::as_const(peers)) {
         applications.insert(name, detectNodeApplication(*m_bridge.nodes().record(name), serf));
     }
-    m_parts.pages->messages().composer().setNodes(peers, applications);
+    m_widgets.pages->messages().composer().setNodes(peers, applications);
     refresh();
 }
 
 void SendController::onSendingAllowedChanged(bool allowed) {
-    if (allowed && !m_bridge.status().demo() &&
+    if (allowed && !m_bridge.status().isDemo() &&
         !confirmAllowSending(m_connections.confirmationContext(), &m_window)) {
-        m_parts.banner->setSendingAllowed(false);
+        m_widgets.banner->setSendingAllowed(false);
     }
     refresh();
 }
 
-void SendController::unlock() {
+void SendController::promptToEnableSending() {
     if (needsJoinToSend()) {
         m_connections.setAccessMode(AccessMode::Join);
     } else if (m_bridge.status().phase() == SessionStatus::Phase::Joined) {
-        m_parts.banner->setSendingAllowed(true);
+        m_widgets.banner->setSendingAllowed(true);
     } else {
         m_connections.editCurrentConnection();
     }
@@ -173,11 +175,11 @@ void SendController::unlock() {
 
 bool SendController::confirmBroadcastIfNeeded() {
     const SessionStatus& status = m_bridge.status();
-    if (status.demo() || status.lab() != LabKind::None || !m_bridge.isRunning()) {
+    if (status.isDemo() || status.labKind() != LabKind::None || !m_bridge.isRunning()) {
         return true;
     }
     ConfirmationContext cluster = m_connections.confirmationContext();
-    cluster.serf = status.rawLimit().broadcastIsUserEvent;
+    cluster.serf = status.rawPayloadLimits().broadcastIsUserEvent;
     return confirmBroadcast(cluster, &m_window);
 }
 
@@ -209,7 +211,7 @@ void SendController::submitLine(const QString& line) {
     const Recipients recipients = classifyRecipients(command);
     const QString blockedReason =
         recipients == Recipients::None || !m_bridge.isRunning() ? QString()
-        : !m_parts.banner->isSendingAllowed()
+        : !m_widgets.banner->isSendingAllowed()
             ? tr("Sending is locked. Click “Allow sending” in the banner above.")
             : noRecipientsReason();
     if (!blockedReason.isEmpty()) {

@@ -31,7 +31,7 @@ private:
     void send(const OutgoingMessage& message);
     /// Starts whichever step is still required before the user can send: joining the cluster,
     /// allowing sending in the banner, or opening the connection dialog.
-    void unlock();
+    void promptToEnableSending();
     bool needsJoinToSend() const;
     QString noRecipientsReason() const;
     void onSendingAllowedChanged(bool allowed);
@@ -42,7 +42,7 @@ private:
     bool confirmBroadcastIfNeeded();
 
     SessionBridge& m_bridge;
-    const WindowWidgets& m_parts;
+    const WindowWidgets& m_widgets;
     ConnectionController& m_connections;
     QWidget& m_window;
 };

@@ -152,7 +152,7 @@ QVector<QByteArray> readKeys(const QCommandLineParser& parser, const Options& op
     }
     const auto keys = session::readKeySources(sources, environment);
     if (!keys) {
-        error = engineText(keys.error());
+        error = translatePhrase(keys.error());
         return {};
     }
     QVector<QByteArray> result;

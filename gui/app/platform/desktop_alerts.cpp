@@ -23,7 +23,7 @@ QString enabledSettingsKey() {
 }
 
 /// Percent-encodes the cluster name, because QSettings treats slashes as group separators.
-QString mutesSettingsKey(const QString& cluster) {
+QString mutedFindingsSettingsKey(const QString& cluster) {
     return QStringLiteral("alerts/muted-") + QString::fromLatin1(QUrl::toPercentEncoding(cluster));
 }
 
@@ -55,25 +55,26 @@ DesktopAlerts::DesktopAlerts(const FindingsModel& findings, const SessionStatus&
 
 /// Returns true for a lab or the demo, which never cause alerts.
 bool DesktopAlerts::isLabOrDemo() const {
-    return m_status.demo() || m_status.lab() != LabKind::None;
+    return m_status.isDemo() || m_status.labKind() != LabKind::None;
 }
 
 void DesktopAlerts::resetForSession() {
     m_policy.reset();
-    m_policy.setMuted({});
+    m_policy.setMutedKeys({});
     if (m_persistent && !isLabOrDemo()) {
-        const QStringList keys = QSettings().value(mutesSettingsKey(m_cluster())).toStringList();
-        m_policy.setMuted({keys.begin(), keys.end()});
+        const QStringList keys =
+            QSettings().value(mutedFindingsSettingsKey(m_cluster())).toStringList();
+        m_policy.setMutedKeys({keys.begin(), keys.end()});
     }
     isLabOrDemo() ? m_timer.stop() : m_timer.start();
     updateTray();
 }
 
-void DesktopAlerts::mute(const QString& findingKey, bool muted) {
+void DesktopAlerts::setMuted(const QString& findingKey, bool muted) {
     m_policy.mute(findingKey, muted);
     if (m_persistent) {
-        QSettings().setValue(mutesSettingsKey(m_cluster()),
-                             QStringList(m_policy.muted().begin(), m_policy.muted().end()));
+        QSettings().setValue(mutedFindingsSettingsKey(m_cluster()),
+                             QStringList(m_policy.mutedKeys().begin(), m_policy.mutedKeys().end()));
     }
 }
 

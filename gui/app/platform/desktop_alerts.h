@@ -32,7 +32,7 @@ public:
                   QWidget& window);
 
     bool isMuted(const QString& findingKey) const { return m_policy.isMuted(findingKey); }
-    void mute(const QString& findingKey, bool muted);
+    void setMuted(const QString& findingKey, bool muted);
     /// Resets the alert history and loads the muted findings for a new session.
     void resetForSession();
 

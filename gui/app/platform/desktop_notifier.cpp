@@ -9,17 +9,18 @@
 namespace swimscope::gui {
 namespace {
 
-const QString& service() {
+const QString& serviceName() {
     static const QString name = QStringLiteral("org.freedesktop.Notifications");
     return name;
 }
 
-QString path() {
+QString objectPath() {
     return QStringLiteral("/org/freedesktop/Notifications");
 }
 
 QDBusMessage makeMethodCall(const char* method) {
-    return QDBusMessage::createMethodCall(service(), path(), service(), QLatin1String(method));
+    return QDBusMessage::createMethodCall(serviceName(), objectPath(), serviceName(),
+                                          QLatin1String(method));
 }
 
 }  // namespace
@@ -27,10 +28,10 @@ QDBusMessage makeMethodCall(const char* method) {
 DesktopNotifier::DesktopNotifier(QObject* parent) : QObject(parent) {}
 
 void DesktopNotifier::subscribe() {
-    m_subscribed =
-        m_subscribed || QDBusConnection::sessionBus().connect(service(), path(), service(),
-                                                              QStringLiteral("ActionInvoked"), this,
-                                                              SLOT(onAction(quint32, QString)));
+    m_subscribed = m_subscribed ||
+                   QDBusConnection::sessionBus().connect(serviceName(), objectPath(), serviceName(),
+                                                         QStringLiteral("ActionInvoked"), this,
+                                                         SLOT(onAction(quint32, QString)));
 }
 
 void DesktopNotifier::show(const QString& title, const QString& body, bool critical) {

@@ -18,7 +18,8 @@ struct ClusterMenus {
     Q_DECLARE_TR_FUNCTIONS(ClusterMenus)
 };
 
-void addClusters(QMenu& menu, ConnectionController& flow, const QList<RecentCluster>& clusters) {
+void addClusters(QMenu& menu, ConnectionController& controller,
+                 const QList<RecentCluster>& clusters) {
     for (const RecentCluster& cluster : clusters) {
         const QString name = QString(cluster.name).replace(QLatin1Char('&'), QLatin1String("&&"));
         const QString title =
@@ -28,29 +29,29 @@ void addClusters(QMenu& menu, ConnectionController& flow, const QList<RecentClus
             menu.addAction(QIcon(clusterSwatch(clusterColor(cluster.color), kSwatchSize)),
                            title + QLatin1Char('\t') + accessModeLabel(cluster.settings.mode));
         action->setToolTip(cluster.settings.seeds.join(QStringLiteral(", ")));
-        QObject::connect(action, &QAction::triggered, &flow,
-                         [&flow, cluster] { flow.startRecent(cluster); });
+        QObject::connect(action, &QAction::triggered, &controller,
+                         [&controller, cluster] { controller.startRecentCluster(cluster); });
     }
 }
 
 }  // namespace
 
-void setupRecentMenu(QMenu& menu, ConnectionController& flow) {
-    QObject::connect(&menu, &QMenu::aboutToShow, &flow, [&menu, &flow] {
+void setupRecentMenu(QMenu& menu, ConnectionController& controller) {
+    QObject::connect(&menu, &QMenu::aboutToShow, &controller, [&menu, &controller] {
         menu.clear();
-        addClusters(menu, flow, flow.recents().list(kMaxMenuEntries));
+        addClusters(menu, controller, controller.recents().list(kMaxMenuEntries));
     });
 }
 
-void setupSavedMenu(QMenu& menu, ConnectionController& flow) {
-    QObject::connect(&menu, &QMenu::aboutToShow, &flow, [&menu, &flow] {
-        const QList<RecentCluster> saved = flow.recents().saved();
+void setupProfilesMenu(QMenu& menu, ConnectionController& controller) {
+    QObject::connect(&menu, &QMenu::aboutToShow, &controller, [&menu, &controller] {
+        const QList<RecentCluster> saved = controller.recents().savedClusters();
         menu.clear();
-        addClusters(menu, flow, saved.mid(0, kMaxMenuEntries));
+        addClusters(menu, controller, saved.mid(0, kMaxMenuEntries));
         menu.addSeparator();
-        menu.addAction(icon(QStringLiteral("plus")), ClusterMenus::tr("&New connection…"), &flow,
-                       [&flow] { flow.openDialog(); });
-        QAction* manage = menu.addAction(ClusterMenus::tr("&Manage profiles…"), &flow,
+        menu.addAction(icon(QStringLiteral("plus")), ClusterMenus::tr("&New connection…"),
+                       &controller, [&controller] { controller.openDialog(); });
+        QAction* manage = menu.addAction(ClusterMenus::tr("&Manage profiles…"), &controller,
                                          &ConnectionController::manageProfiles);
         setDisabledReason(*manage,
                           saved.isEmpty() ? ClusterMenus::tr("No saved profiles") : QString());

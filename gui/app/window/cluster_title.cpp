@@ -33,10 +33,10 @@ Badge makeFindingsBadge(const FindingsModel& findings) {
     const int warnings = findings.countBySeverity(diagnosis::Severity::Warning);
     const int infos = findings.countBySeverity(diagnosis::Severity::Info);
     if (critical + warnings > 0) {
-        return {critical + warnings, glyphOf(critical > 0 ? diagnosis::Severity::Critical
-                                                          : diagnosis::Severity::Warning)};
+        return {critical + warnings, severityGlyph(critical > 0 ? diagnosis::Severity::Critical
+                                                                : diagnosis::Severity::Warning)};
     }
-    return infos > 0 ? Badge{infos, glyphOf(diagnosis::Severity::Info)} : Badge{};
+    return infos > 0 ? Badge{infos, severityGlyph(diagnosis::Severity::Info)} : Badge{};
 }
 
 }  // namespace
@@ -46,7 +46,7 @@ ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts,
                            const LabController& labs, QWidget& window)
     : QObject(&window),
       m_bridge(bridge),
-      m_parts(parts),
+      m_widgets(parts),
       m_layout(layout),
       m_connections(connections),
       m_labs(labs),
@@ -59,11 +59,11 @@ ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts,
 }
 
 QString ClusterTitle::name() const {
-    if (m_bridge.status().lab() != LabKind::None) {
+    if (m_bridge.status().labKind() != LabKind::None) {
         const QString title = m_labs.title();
         return title.isEmpty() ? tr("Lab") : tr("Lab: %1").arg(title);
     }
-    return m_bridge.status().demo()                 ? tr("Demo")
+    return m_bridge.status().isDemo()               ? tr("Demo")
            : !m_connections.clusterName().isEmpty() ? m_connections.clusterName()
                                                     : tr("Cluster");
 }
@@ -73,9 +73,9 @@ void ClusterTitle::refresh() {
     refreshLabSummary();
     const SessionStatus& status = m_bridge.status();
     const ClusterProfile& cluster = m_connections.cluster();
-    const bool isLocalCluster = status.demo() || status.lab() != LabKind::None;
+    const bool isLocalCluster = status.isDemo() || status.labKind() != LabKind::None;
     const bool production = cluster.production && !isLocalCluster;
-    m_parts.banner->setCluster(isLocalCluster ? QString() : cluster.color, production);
+    m_widgets.banner->setClusterStyle(isLocalCluster ? QString() : cluster.color, production);
     const QString title = production ? tr("%1 (production)").arg(name()) : name();
     const QString brief = m_bridge.findings().headline().shortText();
     const QString fullTitle =
@@ -88,10 +88,10 @@ void ClusterTitle::refresh() {
 
 void ClusterTitle::refreshButton() {
     const SessionStatus& status = m_bridge.status();
-    const bool lab = status.lab() != LabKind::None;
+    const bool lab = status.labKind() != LabKind::None;
     const QColor color =
-        status.demo() || lab ? theme().s3 : clusterColor(m_connections.cluster().color);
-    QPushButton& button = *m_parts.cluster;
+        status.isDemo() || lab ? theme().s3 : clusterColor(m_connections.cluster().color);
+    QPushButton& button = *m_widgets.cluster;
     button.setText(name());
     button.setIcon(QIcon(clusterSwatch(color, kButtonSwatch)));
     button.setAccessibleName(tr("Cluster: %1").arg(name()));
@@ -104,17 +104,17 @@ void ClusterTitle::refreshButton() {
 void ClusterTitle::refreshLabSummary() {
     const sim::LabFrame& frame = m_bridge.lab().frame();
     if (frame.nodes.empty() || frame.script == nullptr) {
-        return m_parts.banner->setNote({});
+        return m_widgets.banner->setLabDescription({});
     }
     const QString nodes = tr("%n node(s)", nullptr, static_cast<int>(frame.nodes.size()));
-    m_parts.banner->setNote(
+    m_widgets.banner->setLabDescription(
         frame.live ? nodes : tr("%1, random seed %2").arg(nodes).arg(frame.script->cluster.seed));
 }
 
 void ClusterTitle::onStatusUpdated() {
     const FindingsModel& findings = m_bridge.findings();
     const Badge badge = makeFindingsBadge(findings);
-    m_parts.sideBar->setBadge(SideBar::Findings, badge.count, badge.mark);
+    m_widgets.sideBar->setBadge(SideBar::Findings, badge.count, badge.mark);
     const ClusterHeadline::Level level = findings.headline().level();
     if (std::exchange(m_level, level) != level) {
         m_window.setWindowIcon(badgedAppIcon(level));

@@ -34,7 +34,7 @@ private:
     void refreshLabSummary();
 
     SessionBridge& m_bridge;
-    const WindowWidgets& m_parts;
+    const WindowWidgets& m_widgets;
     const WindowLayout& m_layout;
     const ConnectionController& m_connections;
     const LabController& m_labs;

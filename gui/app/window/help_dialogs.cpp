@@ -81,9 +81,9 @@ void showShortcuts(const WindowMenus& menus, QWidget* parent) {
                   HelpDialogs::tr("Clear the filter, or return to the table if it is empty")});
     lines.append({QStringLiteral("Tab"), HelpDialogs::tr("Autocomplete a console command")});
     for (int row = 0; row < lines.size(); ++row) {
-        auto* key = makeLabel(&dialog, QStringLiteral("shortcutKey"), TypeRole::Mono);
+        auto* key = makeLabel(&dialog, QStringLiteral("shortcutKey"), FontRole::Mono);
         auto* description =
-            makeLabel(&dialog, QStringLiteral("shortcutCaption"), TypeRole::Body, "secondary");
+            makeLabel(&dialog, QStringLiteral("shortcutCaption"), FontRole::Body, "secondary");
         key->setText(lines[row].first);
         description->setText(lines[row].second);
         grid->addWidget(key, row, 0);
@@ -106,9 +106,9 @@ void showAbout(QWidget* parent) {
         initDialog(dialog, QStringLiteral("aboutDialog"), HelpDialogs::tr("About Swimscope"));
     auto* mark = makeLabel(&dialog, QStringLiteral("aboutMark"));
     mark->setPixmap(iconPixmap(QStringLiteral("swimscope"), theme().text, kLogoSize, 2.0));
-    auto* name = makeLabel(&dialog, QStringLiteral("aboutName"), TypeRole::Page);
+    auto* name = makeLabel(&dialog, QStringLiteral("aboutName"), FontRole::Page);
     name->setText(QStringLiteral("Swimscope %1").arg(QCoreApplication::applicationVersion()));
-    auto* text = makeLabel(&dialog, QStringLiteral("aboutText"), TypeRole::Body, "secondary");
+    auto* text = makeLabel(&dialog, QStringLiteral("aboutText"), FontRole::Body, "secondary");
     text->setWordWrap(true);
     text->setMinimumWidth(380);
     text->setText(

@@ -158,12 +158,12 @@ void HelpWindow::styleHeadings() {
         heading.setBlockFormat(format);
         heading.select(QTextCursor::BlockUnderCursor);
         QTextCharFormat type;
-        type.setFont(typeFont(level == 1 ? TypeRole::Page : TypeRole::Heading));
+        type.setFont(fontForRole(level == 1 ? FontRole::Page : FontRole::Heading));
         heading.setCharFormat(type);
         auto* item = new QListWidgetItem(block.text(), m_contents);
         item->setData(kBlockNumberRole, block.blockNumber());
         if (level == 1) {
-            item->setFont(typeFont(TypeRole::SmallStrong));
+            item->setFont(fontForRole(FontRole::SmallStrong));
         }
     }
 }

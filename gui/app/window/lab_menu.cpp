@@ -13,14 +13,14 @@ LabMenu::LabMenu(LabModel& model, QWidget* parent) : QMenu(parent), m_model(mode
     m_run = addLabAction("labMenuRun", &LabMenu::toggleRunning);
     addSeparator();
     m_event = addLabAction("labMenuStepEvent", &LabMenu::stepEvent);
-    m_period = addLabAction("labMenuStepPeriod", &LabMenu::stepPeriod);
-    m_tick = addLabAction("labMenuStepTick", &LabMenu::stepTick);
+    m_period = addLabAction("labMenuStepPeriod", &LabMenu::stepProbePeriod);
+    m_tick = addLabAction("labMenuStepTick", &LabMenu::stepGossipTick);
     m_back = addLabAction("labMenuBack", &LabMenu::stepBack);
     addSeparator();
     m_faults = addMenu(QString());
     m_faults->setObjectName(QStringLiteral("labMenuFaults"));
     m_faults->setIcon(gui::icon(QStringLiteral("cut-link")));
-    connect(m_faults, &QMenu::aboutToShow, this, &LabMenu::fillFaults);
+    connect(m_faults, &QMenu::aboutToShow, this, &LabMenu::populateFaultMenu);
     connect(this, &QMenu::aboutToShow, this, &LabMenu::refresh);
     const auto updateVisibility = [this] { menuAction()->setVisible(m_model.hasNodes()); };
     connect(&model, &LabModel::nodesChanged, this, updateVisibility);
@@ -53,7 +53,7 @@ void LabMenu::refresh() {
     m_run->setIcon(gui::icon(frame.running ? QStringLiteral("pause") : QStringLiteral("run")));
 }
 
-void LabMenu::fillFaults() {
+void LabMenu::populateFaultMenu() {
     fillFaultMenu(*m_faults, m_model);
 }
 
@@ -69,11 +69,11 @@ void LabMenu::stepEvent() {
     TimeRequests(m_model).stepForward(sim::StepPlayback::Unit::Event);
 }
 
-void LabMenu::stepPeriod() {
+void LabMenu::stepProbePeriod() {
     TimeRequests(m_model).stepForward(sim::StepPlayback::Unit::ProbePeriod);
 }
 
-void LabMenu::stepTick() {
+void LabMenu::stepGossipTick() {
     TimeRequests(m_model).stepForward(sim::StepPlayback::Unit::GossipTick);
 }
 

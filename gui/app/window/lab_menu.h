@@ -18,12 +18,12 @@ public:
 private:
     QAction* addLabAction(const char* name, void (LabMenu::*slot)());
     void refresh();
-    void fillFaults();
+    void populateFaultMenu();
     void toggleRunning();
     void stepBack();
     void stepEvent();
-    void stepPeriod();
-    void stepTick();
+    void stepProbePeriod();
+    void stepGossipTick();
     void retranslate();
 
     LabModel& m_model;

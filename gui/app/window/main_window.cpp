@@ -51,14 +51,14 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
       m_connections(bridge, profiles, keyStore, *this),
       m_lessons(persistence == Persistence::Disabled ? QString() : LessonLibrary::defaultFolder()),
       m_labs(bridge, m_lessons, *this),
-      m_parts(*this, bridge, m_menus, m_connections),
-      m_layout(m_parts, m_menus, *this),
-      m_pages(bridge, m_parts, m_menus, m_layout, this),
-      m_sending(bridge, m_parts, m_connections, *this),
-      m_title(bridge, m_parts, m_layout, m_connections, m_labs, *this),
-      m_labBindings(bridge.lab(), m_labs, m_lessons, m_parts, m_menus, *this),
-      m_actionEnabler(bridge, m_parts, m_menus, m_layout, m_pages, m_labs, this),
-      m_shutdown(bridge, *m_parts.status, *this),
+      m_widgets(*this, bridge, m_menus, m_connections),
+      m_layout(m_widgets, m_menus, *this),
+      m_navigator(bridge, m_widgets, m_menus, m_layout, this),
+      m_sending(bridge, m_widgets, m_connections, *this),
+      m_title(bridge, m_widgets, m_layout, m_connections, m_labs, *this),
+      m_labBindings(bridge.lab(), m_labs, m_lessons, m_widgets, m_menus, *this),
+      m_actionEnabler(bridge, m_widgets, m_menus, m_layout, m_navigator, m_labs, this),
+      m_shutdown(bridge, *m_widgets.status, *this),
       m_appearance(m_menus, translator, *this) {
     setObjectName(QStringLiteral("mainWindow"));
     setAccessibleName(QStringLiteral("Swimscope"));
@@ -72,7 +72,7 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
     connectAlerts(persistence == Persistence::Enabled);
     connectHelp();
     if (persistence == Persistence::Enabled) {
-        m_appearance.restore(m_layout, m_parts.pages->nodes(), bridge.console());
+        m_appearance.restore(m_layout, m_widgets.pages->nodes(), bridge.console());
         m_connections.restore();
     }
     onLanguageChange(*this, [this] { retranslate(); });
@@ -88,9 +88,9 @@ void MainWindow::connectSession() {
     connect(&m_layout, &WindowLayout::sessionVisibilityChanged, this, &MainWindow::refresh);
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &MainWindow::refresh);
     connect(&m_connections, &ConnectionController::started, this,
-            [this] { m_pages.showPage(SideBar::Nodes); });
-    connect(&m_labs, &LabController::started, this, [this] { m_pages.showPage(SideBar::Lab); });
-    connect(&m_pages, &PageNavigator::pageShown, this, &MainWindow::tick);
+            [this] { m_navigator.showPage(SideBar::Nodes); });
+    connect(&m_labs, &LabController::started, this, [this] { m_navigator.showPage(SideBar::Lab); });
+    connect(&m_navigator, &PageNavigator::pageShown, this, &MainWindow::tick);
     auto* ticker = new QTimer(this);
     connect(ticker, &QTimer::timeout, this, &MainWindow::tick);
     ticker->start(kTickMilliseconds);
@@ -98,25 +98,25 @@ void MainWindow::connectSession() {
 
 /// Connects the actions that start, switch, retry or end a session, or change its access mode.
 void MainWindow::connectSessionActions() {
-    const WelcomePage* welcome = m_parts.welcome;
+    const WelcomePage* welcome = m_widgets.welcome;
     connect(welcome, &WelcomePage::observeRequested, this, [this](const QString& seed) {
         ConnectionSettings settings;
         settings.mode = AccessMode::Observe;
         settings.seeds = QStringList{seed};
-        m_parts.welcome->setError(startSession(settings));
+        m_widgets.welcome->setError(startSession(settings));
     });
     connect(welcome, &WelcomePage::connectRequested, this, [this] { m_connections.openDialog(); });
-    connect(welcome, &WelcomePage::recentRequested, &m_connections,
-            &ConnectionController::startRecent);
+    connect(welcome, &WelcomePage::recentClusterRequested, &m_connections,
+            &ConnectionController::startRecentCluster);
     connect(welcome, &WelcomePage::demoRequested, this, &MainWindow::startDemo);
     connect(m_menus.openDemo, &QAction::triggered, this, [this] { startDemo(kDemoNodes); });
     connect(m_menus.connectTo, &QAction::triggered, this, [this] { m_connections.openDialog(); });
-    connect(m_parts.cluster, &QPushButton::clicked, &m_connections,
+    connect(m_widgets.cluster, &QPushButton::clicked, &m_connections,
             &ConnectionController::editCurrentConnection);
     setupRecentMenu(*m_menus.recent, m_connections);
     connect(&m_connections.recents(), &RecentClusters::changed, this,
             &MainWindow::updateRecentClusters);
-    const FailureBanner* failure = &m_parts.pages->failure();
+    const FailureBanner* failure = &m_widgets.pages->failureBanner();
     connect(failure, &FailureBanner::retryRequested, &m_connections, &ConnectionController::retry);
     connect(failure, &FailureBanner::diagnoseRequested, &m_connections,
             &ConnectionController::diagnose);
@@ -143,36 +143,36 @@ void MainWindow::connectNodeActions() {
     const auto kill = [this](const QString& name) {
         m_bridge.setDemoNodeRunning(name, /*running=*/false);
     };
-    const RowMenu* menu = &m_parts.pages->rowMenu();
+    const RowMenu* menu = &m_widgets.pages->rowMenu();
     connect(menu, &RowMenu::pingRequested, &m_bridge, &SessionBridge::ping);
     connect(menu, &RowMenu::killRequested, &m_bridge, kill);
     connect(menu, &RowMenu::restartRequested, &m_bridge, run);
-    connect(m_parts.details, &NodeDetailsView::pingRequested, &m_bridge, &SessionBridge::ping);
-    connect(m_parts.details, &NodeDetailsView::killRequested, &m_bridge, kill);
-    connect(m_parts.details, &NodeDetailsView::restartRequested, &m_bridge, run);
+    connect(m_widgets.details, &NodeDetailsView::pingRequested, &m_bridge, &SessionBridge::ping);
+    connect(m_widgets.details, &NodeDetailsView::killRequested, &m_bridge, kill);
+    connect(m_widgets.details, &NodeDetailsView::restartRequested, &m_bridge, run);
     connect(m_menus.ping, &QAction::triggered, this,
-            [this] { m_bridge.ping(m_pages.selectedNode()); });
+            [this] { m_bridge.ping(m_navigator.selectedNode()); });
     connect(m_menus.kill, &QAction::triggered, this,
-            [this, kill] { kill(m_pages.selectedNode()); });
+            [this, kill] { kill(m_navigator.selectedNode()); });
     connect(m_menus.restart, &QAction::triggered, this,
-            [this, run] { run(m_pages.selectedNode()); });
+            [this, run] { run(m_navigator.selectedNode()); });
     connect(menu, &RowMenu::fetchRequested, this, [this](const QString& name) {
         if (const NodeRecord* node = m_bridge.nodes().record(name)) {
             // The result is printed in the console.
             m_bridge.submitLine(QStringLiteral("fetch ") + node->address);
             m_layout.setConsoleVisible(true);
-            m_pages.showReportedState(name, name);
+            m_navigator.showReportedState(name, name);
         }
     });
 }
 
 /// Connects the actions that poll or measure the whole cluster.
 void MainWindow::connectClusterActions() {
-    SessionPages& pages = *m_parts.pages;
+    SessionPages& pages = *m_widgets.pages;
     connect(&pages.memberViews(), &MemberViewsPage::pollRequested, &m_bridge,
             &SessionBridge::pollNow);
     connect(&pages.findings(), &FindingsPage::pollRequested, &m_bridge, &SessionBridge::pollNow);
-    connect(&pages.findings(), &FindingsPage::lookupRequested, this,
+    connect(&pages.findings(), &FindingsPage::addressLookupRequested, this,
             [this] { m_bridge.submitLine(QStringLiteral("locate")); });
     const auto measure = [this] { m_sending.submitLine(QStringLiteral("connectivity")); };
     connect(&pages.connectivity(), &ConnectivityPage::measureRequested, this, measure);
@@ -181,14 +181,16 @@ void MainWindow::connectClusterActions() {
 
 void MainWindow::connectRowActions() {
     // These actions are disabled on pages without a table.
-    connect(m_menus.copyRows, &QAction::triggered, this,
-            [this] { RowMenu::copyRows(*m_parts.pages->table(), RowMenu::CopyFormat::Text); });
-    connect(m_menus.copyJson, &QAction::triggered, this,
-            [this] { RowMenu::copyRows(*m_parts.pages->table(), RowMenu::CopyFormat::Json); });
+    connect(m_menus.copyRows, &QAction::triggered, this, [this] {
+        RowMenu::copyRows(*m_widgets.pages->currentTablePage(), RowMenu::CopyFormat::Text);
+    });
+    connect(m_menus.copyJson, &QAction::triggered, this, [this] {
+        RowMenu::copyRows(*m_widgets.pages->currentTablePage(), RowMenu::CopyFormat::Json);
+    });
     connect(m_menus.exportRows, &QAction::triggered, this, [this] {
-        exportRows(m_parts.pages->table()->plainRows(TablePage::Rows::Visible), m_title.name(),
-                   *this,
-                   [this](const QString& done) { m_parts.status->showTemporaryMessage(done); });
+        exportRows(m_widgets.pages->currentTablePage()->exportRows(TablePage::RowScope::Visible),
+                   m_title.name(), *this,
+                   [this](const QString& done) { m_widgets.status->showTemporaryMessage(done); });
     });
     connect(m_menus.copyAddress, &QAction::triggered, this,
             [this] { QApplication::clipboard()->setText(m_bridge.status().address()); });
@@ -199,16 +201,16 @@ void MainWindow::connectAlerts(bool persistent) {
     auto* alerts = new DesktopAlerts(
         m_bridge.findings(), m_bridge.status(), *m_menus.alerts, [this] { return m_title.name(); },
         persistent, *this);
-    connect(alerts, &DesktopAlerts::windowRequested, &m_pages, &PageNavigator::showFinding);
+    connect(alerts, &DesktopAlerts::windowRequested, &m_navigator, &PageNavigator::showFinding);
     connect(&m_bridge, &SessionBridge::started, alerts, &DesktopAlerts::resetForSession);
-    FindingsPage& findings = m_parts.pages->findings();
+    FindingsPage& findings = m_widgets.pages->findings();
     findings.setMutePredicate([alerts](const QString& key) { return alerts->isMuted(key); });
-    connect(&findings, &FindingsPage::muteRequested, alerts, &DesktopAlerts::mute);
+    connect(&findings, &FindingsPage::muteRequested, alerts, &DesktopAlerts::setMuted);
 }
 
 void MainWindow::connectHelp() {
     const auto page = [this] {
-        return m_layout.isSessionVisible() ? m_parts.pages->view()
+        return m_layout.isSessionVisible() ? m_widgets.pages->currentIndex()
                                            : static_cast<int>(HelpWindow::StartPage);
     };
     connect(m_menus.help, &QAction::triggered, this,
@@ -234,13 +236,13 @@ QString MainWindow::startLab(const LabRequest& request) {
 }
 
 void MainWindow::startProfile(const QString& id, const QVector<QByteArray>& keys) {
-    m_connections.startSaved(id, keys);
+    m_connections.startSavedProfile(id, keys);
 }
 
 void MainWindow::startDemo(int nodes) {
     ConnectionSettings settings;
     settings.demoNodes = nodes;
-    m_parts.status->setProgress(startSession(settings));
+    m_widgets.status->setProgress(startSession(settings));
 }
 
 void MainWindow::openConnectionDialog(const ConnectionSettings& settings, const QString& failure) {
@@ -251,7 +253,7 @@ void MainWindow::openConnectionDialog(const ConnectionSettings& settings, const 
 
 void MainWindow::goToStartPage() {
     const bool joined = m_bridge.status().connectionState().mode == AccessMode::Join &&
-                        m_bridge.status().lab() == LabKind::None;
+                        m_bridge.status().labKind() == LabKind::None;
     if (m_bridge.isRunning()) {
         if (!confirmLeave(m_title.name(), joined, this)) {
             return;
@@ -263,10 +265,10 @@ void MainWindow::goToStartPage() {
 
 void MainWindow::updateRecentClusters() {
     const QList<RecentCluster> recent = m_connections.recents().list(kMaxRecent);
-    QList<RecentCluster> unused = m_connections.recents().saved();
+    QList<RecentCluster> unused = m_connections.recents().savedClusters();
     unused.removeIf([](const RecentCluster& cluster) { return cluster.lastUsedAt != 0; });
-    m_parts.welcome->setRecent((recent + unused).mid(0, kMaxRecent),
-                               QDateTime::currentMSecsSinceEpoch());
+    m_widgets.welcome->setRecentClusters((recent + unused).mid(0, kMaxRecent),
+                                         QDateTime::currentMSecsSinceEpoch());
     setDisabledReason(*m_menus.recent->menuAction(),
                       recent.isEmpty() ? tr("No recent connections") : QString());
 }
@@ -275,12 +277,12 @@ void MainWindow::tick() {
     const qint64 now = m_bridge.status().referenceTime();
     m_bridge.nodes().tick(now);
     const qint64 clock = m_bridge.nodes().referenceTime();
-    if (m_parts.detailsDock->isVisible()) {
-        m_parts.details->tick(clock);
+    if (m_widgets.detailsDock->isVisible()) {
+        m_widgets.details->tick(clock);
     }
-    SessionPages& pages = *m_parts.pages;
-    pages.summary().tick(clock);
-    m_parts.banner->tick();
+    SessionPages& pages = *m_widgets.pages;
+    pages.selectionSummary().tick(clock);
+    m_widgets.banner->tick();
     pages.memberViews().tick(now);
     pages.connectivity().tick(now);
     pages.findings().tick(now);
@@ -292,7 +294,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
         return;
     }
     if (m_persistence == Persistence::Enabled) {
-        m_appearance.save(m_layout, m_parts.pages->nodes(), m_bridge.console());
+        m_appearance.save(m_layout, m_widgets.pages->nodes(), m_bridge.console());
         m_connections.save();
     }
     QCoreApplication::quit();
@@ -315,7 +317,7 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
 
 /// Updates everything that depends on the session state.
 void MainWindow::refresh() {
-    m_parts.pages->nodes().table().setMode(m_bridge.status().connectionState().mode);
+    m_widgets.pages->nodes().table().setMode(m_bridge.status().connectionState().mode);
     m_title.refresh();
     m_sending.refresh();
     m_actionEnabler.refresh();
@@ -323,7 +325,7 @@ void MainWindow::refresh() {
 
 void MainWindow::retranslate() {
     m_menus.retranslate();
-    m_parts.retranslate();
+    m_widgets.retranslate();
     m_labBindings.rebuildLessonActions();
     updateRecentClusters();
     refresh();

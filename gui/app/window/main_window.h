@@ -40,10 +40,10 @@ public:
     /// opens the connection dialog.
     void startProfile(const QString& id, const QVector<QByteArray>& keys);
     void openConnectionDialog(const ConnectionSettings& settings, const QString& failure = {});
-    void showView(int view) { m_pages.showPage(view); }
+    void showView(int view) { m_navigator.showPage(view); }
     /// Switches to the Lab page and shows `view`, a LabPage::View value.
-    void showLabView(int view) { m_pages.showLabView(view); }
-    void selectNode(const QString& name) { m_pages.selectNode(name); }
+    void showLabView(int view) { m_navigator.showLabView(view); }
+    void selectNode(const QString& name) { m_navigator.selectNode(name); }
     void setProjectorMode(bool on) { m_layout.setProjectorMode(on); }
     void setConsoleVisible(bool visible) { m_layout.setConsoleVisible(visible); }
     /// Refreshes all time-dependent text.
@@ -76,9 +76,9 @@ private:
     ConnectionController m_connections;
     LessonLibrary m_lessons;
     LabController m_labs;
-    WindowWidgets m_parts;
+    WindowWidgets m_widgets;
     WindowLayout m_layout;
-    PageNavigator m_pages;
+    PageNavigator m_navigator;
     SendController m_sending;
     ClusterTitle m_title;
     LabMenuBindings m_labBindings;

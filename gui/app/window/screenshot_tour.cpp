@@ -61,7 +61,7 @@ QString formatThreeDecimals(std::optional<double> value) {
     return value ? QString::number(*value, 'f', 3) : TextFormat::placeholder();
 }
 
-QString membersText(const NodeTableModel& nodes) {
+QString formatMembers(const NodeTableModel& nodes) {
     QString text;
     for (const QString& name : nodes.nodeNames()) {
         const NodeRecord* record = nodes.record(name);
@@ -81,7 +81,7 @@ QString membersText(const NodeTableModel& nodes) {
     return text;
 }
 
-QString tailText(const QAbstractItemModel& model, int rows) {
+QString formatLastRows(const QAbstractItemModel& model, int rows) {
     QString text;
     for (int row = qMax(0, model.rowCount() - rows); row < model.rowCount(); ++row) {
         QStringList cells;
@@ -133,21 +133,21 @@ void ScreenshotTour::injectLabFaults() {
         return;
     }
     lab.select({nodes / 2});
-    sim::CompareWith comparison;
+    sim::StartComparison comparison;
     const OptionOverrides options = ComparisonFormatter::presets().front().options;
     for (auto it = options.cbegin(); it != options.cend(); ++it) {
         comparison.options[it.key().toStdString()] = it.value().toStdString();
     }
     if (!lab.frame().live) {
-        lab.request(std::move(comparison));
-        lab.request(sim::StartBroadcast{nodes / 4 + 1});
+        lab.requestCommand(std::move(comparison));
+        lab.requestCommand(sim::StartBroadcast{nodes / 4 + 1});
     }
     lab.requestFault(sim::Kill{nodes - 1});
     lab.requestFault(sim::Slow{nodes / 2, sim::Latency::constant(std::chrono::seconds(3))});
 }
 
 void ScreenshotTour::runScenario() {
-    if (m_bridge.status().lab() != LabKind::None) {
+    if (m_bridge.status().labKind() != LabKind::None) {
         return injectLabFaults();
     }
     QStringList peers;
@@ -221,13 +221,13 @@ void ScreenshotTour::captureTheme(const QString& theme) {
     QCursor::setPos(0, 0);
     m_window.activateWindow();
     processEventsFor();
-    if (m_bridge.status().lab() != LabKind::None) {
+    if (m_bridge.status().labKind() != LabKind::None) {
         captureLab(theme);
     }
     m_window.showView(SideBar::Nodes);
     capture(QStringLiteral("nodes-") + theme);
     const bool polling = m_bridge.memberViews().isPolling();
-    if (polling || m_bridge.status().lab() != LabKind::None) {
+    if (polling || m_bridge.status().labKind() != LabKind::None) {
         m_window.showView(SideBar::MemberViews);
         capture(QStringLiteral("member-views-") + theme);
     }
@@ -268,15 +268,15 @@ QString ScreenshotTour::summary(SessionBridge& bridge) {
                                status.nodeName() + QStringLiteral(" at ") + status.address());
     text += formatField(QStringLiteral("application"), status.app());
     text += formatField(QStringLiteral("encrypted"),
-                        status.encrypted() ? QStringLiteral("yes") : QStringLiteral("no"));
+                        status.isEncrypted() ? QStringLiteral("yes") : QStringLiteral("no"));
     text += formatField(QStringLiteral("health score"), QString::number(status.healthScore()));
     text +=
         formatField(status.isObserving() ? QStringLiteral("bytes/s") : QStringLiteral("packets/s"),
                     QStringLiteral("in %1, out %2")
                         .arg(status.trafficRate().in, 0, 'f', 1)
                         .arg(status.trafficRate().out, 0, 'f', 1));
-    text += formatField(QStringLiteral("dropped"), QString::number(status.dropped()));
-    text += formatField(QStringLiteral("rejected"), QString::number(status.rejected()));
+    text += formatField(QStringLiteral("dropped"), QString::number(status.droppedEventCount()));
+    text += formatField(QStringLiteral("rejected"), QString::number(status.rejectedPacketCount()));
     QStringList states;
     for (const MemberState state : kMemberStates) {
         states << QStringLiteral("%1 %2")
@@ -284,10 +284,10 @@ QString ScreenshotTour::summary(SessionBridge& bridge) {
                       .arg(QLatin1String(memberStateName(state)));
     }
     text += formatField(QStringLiteral("states"), states.join(QStringLiteral(", ")));
-    text += QStringLiteral("\nmembers\n") + membersText(nodes);
+    text += QStringLiteral("\nmembers\n") + formatMembers(nodes);
     text += QStringLiteral("\nevents (most recent, %1 total)\n").arg(bridge.events().totalCount()) +
-            tailText(bridge.events(), kEventLines);
-    text += QStringLiteral("\nmessages\n") + tailText(bridge.messages(), kEventLines);
+            formatLastRows(bridge.events(), kEventLines);
+    text += QStringLiteral("\nmessages\n") + formatLastRows(bridge.messages(), kEventLines);
     return text;
 }
 

@@ -31,7 +31,7 @@ constexpr int kProjectorZoom = 150;
 WindowLayout::WindowLayout(const WindowWidgets& parts, const WindowMenus& menus,
                            QMainWindow& window)
     : QObject(&window),
-      m_parts(parts),
+      m_widgets(parts),
       m_menus(menus),
       m_window(window),
       m_exitProjectorShortcut(new QShortcut(Qt::Key_Escape, &window)) {
@@ -54,25 +54,25 @@ void WindowLayout::connectMenus(const WindowMenus& menus) {
 }
 
 void WindowLayout::connectDocks() {
-    connect(m_parts.detailsDock, &QDockWidget::visibilityChanged, this, [this] {
-        m_menus.details->setChecked(m_parts.detailsDock->isVisible());
+    connect(m_widgets.detailsDock, &QDockWidget::visibilityChanged, this, [this] {
+        m_menus.details->setChecked(m_widgets.detailsDock->isVisible());
         updateSummary();
     });
-    connect(m_parts.consoleDock, &QDockWidget::visibilityChanged, this, [this] {
-        m_menus.console->setChecked(m_parts.consoleDock->isVisible());
-        m_parts.pages->setConsoleOpen(m_parts.consoleDock->isVisible());
+    connect(m_widgets.consoleDock, &QDockWidget::visibilityChanged, this, [this] {
+        m_menus.console->setChecked(m_widgets.consoleDock->isVisible());
+        m_widgets.pages->setConsoleOpen(m_widgets.consoleDock->isVisible());
     });
-    connect(m_parts.pages, &SessionPages::consoleRequested, this,
+    connect(m_widgets.pages, &SessionPages::consoleRequested, this,
             [this] { setConsoleVisible(true); });
-    connect(&m_parts.pages->summary(), &SelectionSummary::detailsRequested, this,
+    connect(&m_widgets.pages->selectionSummary(), &SelectionSummary::detailsRequested, this,
             [this] { setDetailsVisible(true); });
 }
 
 void WindowLayout::setSessionVisible(bool visible) {
     m_sessionVisible = visible;
-    m_parts.centralStack->setCurrentIndex(visible ? 1 : 0);
-    m_parts.bannerBar->setVisible(visible);
-    for (QWidget* bar : {m_parts.toolBar, m_parts.sideToolBar}) {
+    m_widgets.centralStack->setCurrentIndex(visible ? 1 : 0);
+    m_widgets.bannerBar->setVisible(visible);
+    for (QWidget* bar : {m_widgets.toolBar, m_widgets.sideToolBar}) {
         bar->setVisible(visible && !m_zoomBeforeProjector);
     }
     updateDocks();
@@ -80,12 +80,12 @@ void WindowLayout::setSessionVisible(bool visible) {
 }
 
 void WindowLayout::updateDocks() {
-    m_parts.detailsDock->setVisible(m_sessionVisible && shouldShowDetails());
+    m_widgets.detailsDock->setVisible(m_sessionVisible && shouldShowDetails());
     updateSummary();
 }
 
 bool WindowLayout::shouldShowDetails() const {
-    const int view = m_parts.pages->view();
+    const int view = m_widgets.pages->currentIndex();
     return m_detailsEnabled && !m_zoomBeforeProjector &&
            m_window.width() >= scaled(kCompactWidth) &&
            (view == SideBar::Nodes || view == SideBar::Events);
@@ -93,39 +93,39 @@ bool WindowLayout::shouldShowDetails() const {
 
 /// Shows the one-line summary of the selected node unless the page already shows that information.
 void WindowLayout::updateSummary() {
-    const int view = m_parts.pages->view();
-    m_parts.pages->summary().setDetailsOpen(
-        m_zoomBeforeProjector || m_parts.detailsDock->isVisible() || view == SideBar::Lab ||
+    const int view = m_widgets.pages->currentIndex();
+    m_widgets.pages->selectionSummary().setDetailsOpen(
+        m_zoomBeforeProjector || m_widgets.detailsDock->isVisible() || view == SideBar::Lab ||
         (view >= SideBar::MemberViews && view <= SideBar::Findings));
 }
 
 void WindowLayout::fitToWidth() {
     const bool compact = m_window.width() < scaled(kCompactWidth);
-    if (m_parts.sideBar->isCompact() == compact) {
+    if (m_widgets.sideBar->isCompact() == compact) {
         return;
     }
-    m_parts.sideBar->setCompact(compact);
-    m_parts.counts->setCompact(compact);
+    m_widgets.sideBar->setCompact(compact);
+    m_widgets.counts->setCompact(compact);
     updateDocks();
 }
 
 void WindowLayout::setConsoleVisible(bool visible) {
-    m_parts.consoleDock->setVisible(visible);
+    m_widgets.consoleDock->setVisible(visible);
     if (visible) {
-        m_parts.console->focusInput();
+        m_widgets.console->focusInput();
     }
 }
 
 void WindowLayout::setDetailsVisible(bool visible) {
     m_detailsEnabled = visible;
-    m_parts.detailsDock->setVisible(visible);
+    m_widgets.detailsDock->setVisible(visible);
 }
 
 void WindowLayout::reset() {
-    m_parts.detailsDock->setFloating(false);
-    m_parts.consoleDock->setFloating(false);
-    m_window.addDockWidget(Qt::RightDockWidgetArea, m_parts.detailsDock);
-    m_window.addDockWidget(Qt::BottomDockWidgetArea, m_parts.consoleDock);
+    m_widgets.detailsDock->setFloating(false);
+    m_widgets.consoleDock->setFloating(false);
+    m_window.addDockWidget(Qt::RightDockWidgetArea, m_widgets.detailsDock);
+    m_window.addDockWidget(Qt::BottomDockWidgetArea, m_widgets.consoleDock);
     setDetailsVisible(m_sessionVisible);
     setConsoleVisible(false);
 }
@@ -144,9 +144,9 @@ void WindowLayout::setProjectorMode(bool on) {
     ThemeNotifier::instance().setHighContrast(on);
     m_window.menuBar()->setVisible(!on);
     m_window.statusBar()->setVisible(!on);
-    m_parts.pages->setFooterHidden(on);
-    if (m_parts.lab != nullptr) {
-        m_parts.lab->setPresentationMode(on);
+    m_widgets.pages->setFooterHidden(on);
+    if (m_widgets.lab != nullptr) {
+        m_widgets.lab->setPresentationMode(on);
     }
     m_menus.projector->setChecked(on);
     m_exitProjectorShortcut->setEnabled(on);

@@ -52,7 +52,7 @@ private:
     bool shouldShowDetails() const;
     void updateSummary();
 
-    const WindowWidgets& m_parts;
+    const WindowWidgets& m_widgets;
     const WindowMenus& m_menus;
     QMainWindow& m_window;
     bool m_sessionVisible = false;

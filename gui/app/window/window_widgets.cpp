@@ -74,29 +74,29 @@ QDockWidget* makeDock(QMainWindow& window, Qt::DockWidgetArea area, const QStrin
 
 WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
                              ConnectionController& connections) {
-    makeToolRow(window, bridge, menus, connections);
+    makeMainToolBar(window, bridge, menus, connections);
     makeBars(window, bridge);
     makeCentralWidget(window, bridge);
     makeDocks(window, bridge);
     retranslate();
 }
 
-void WindowWidgets::makeToolRow(QMainWindow& window, SessionBridge& bridge,
-                                const WindowMenus& menus, ConnectionController& connections) {
+void WindowWidgets::makeMainToolBar(QMainWindow& window, SessionBridge& bridge,
+                                    const WindowMenus& menus, ConnectionController& connections) {
     toolBar = makeBar(window, Qt::TopToolBarArea, QStringLiteral("mainToolBar"));
     auto* row = new QFrame(toolBar);
     row->setObjectName(QStringLiteral("toolRow"));
     setScaledHeight(*row, kToolBarHeight);
     row->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     cluster = makeButton(row, QStringLiteral("clusterButton"));
-    cluster->setFont(typeFont(TypeRole::Heading));
+    cluster->setFont(fontForRole(FontRole::Heading));
     cluster->setIconSize({18, 10});
     counts = new StateCounts(bridge.nodes(), row);
     QToolButton* connectTo = makeToolButton(row, menus.connectTo, Qt::ToolButtonTextBesideIcon);
     auto* saved = new QMenu(connectTo);
     saved->setObjectName(QStringLiteral("savedMenu"));
     saved->setToolTipsVisible(true);
-    setupSavedMenu(*saved, connections);
+    setupProfilesMenu(*saved, connections);
     connectTo->setMenu(saved);
     connectTo->setPopupMode(QToolButton::MenuButtonPopup);
     auto* layout = new QHBoxLayout(row);
@@ -146,8 +146,8 @@ void WindowWidgets::makeCentralWidget(QMainWindow& window, SessionBridge& bridge
                           bridge.findings(), bridge.events(), bridge.messages(), bridge.status()},
                          centralStack);
     const auto makeLab = [this, &bridge] {
-        lab = new LabPage(bridge.lab(), &pages->views());
-        pages->addView(lab);
+        lab = new LabPage(bridge.lab(), &pages->pageStack());
+        pages->addPage(lab);
         setTabOrderFromLayout(*centralStack);
     };
     QObject::connect(&bridge, &SessionBridge::labStarting, pages, makeLab,

@@ -60,8 +60,8 @@ public:
     StatusLine* status;
 
 private:
-    void makeToolRow(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
-                     ConnectionController& connections);
+    void makeMainToolBar(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
+                         ConnectionController& connections);
     void makeBars(QMainWindow& window, SessionBridge& bridge);
     void makeCentralWidget(QMainWindow& window, SessionBridge& bridge);
     void makeDocks(QMainWindow& window, SessionBridge& bridge);

@@ -64,8 +64,8 @@ LessonCard::LessonCard(LabModel& model, QWidget* parent)
 
 QWidget* LessonCard::makeHeader() {
     auto* head = new QWidget(this);
-    m_step = makeLabel(head, QStringLiteral("lessonStep"), TypeRole::SmallStrong);
-    m_title = makeLabel(head, QStringLiteral("lessonTitle"), TypeRole::Small, "secondary");
+    m_step = makeLabel(head, QStringLiteral("lessonStep"), FontRole::SmallStrong);
+    m_title = makeLabel(head, QStringLiteral("lessonTitle"), FontRole::Small, "secondary");
     m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_progress = new LessonProgress(head);
     m_transcriptButton =
@@ -88,13 +88,13 @@ QWidget* LessonCard::makeHeader() {
 
 QWidget* LessonCard::makeCaptionArea() {
     auto* area = new QWidget(m_body);
-    m_caption = makeLabel(area, QStringLiteral("lessonCaption"), TypeRole::Body);
-    QFont large = typeFont(TypeRole::Title);
+    m_caption = makeLabel(area, QStringLiteral("lessonCaption"), FontRole::Body);
+    QFont large = fontForRole(FontRole::Title);
     large.setWeight(QFont::Normal);
     m_caption->setFont(large);
     m_caption->setWordWrap(true);
     m_caption->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_problems = makeLabel(area, QStringLiteral("lessonProblems"), TypeRole::Small, "error");
+    m_problems = makeLabel(area, QStringLiteral("lessonProblems"), FontRole::Small, "error");
     m_problems->setWordWrap(true);
     auto* column = new QVBoxLayout(area);
     column->setContentsMargins(0, 0, 0, 0);
@@ -211,7 +211,7 @@ void LessonCard::updateProblems() {
     QStringList problems;
     const auto& failures = m_model.frame().problems;
     for (std::size_t i = 0; i < std::min(failures.size(), kMaxProblems); ++i) {
-        problems << engineText(failures[i]);
+        problems << translatePhrase(failures[i]);
     }
     if (failures.size() > kMaxProblems) {
         problems << tr("and %n more", nullptr, static_cast<int>(failures.size() - kMaxProblems));

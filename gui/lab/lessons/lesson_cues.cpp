@@ -10,9 +10,9 @@ namespace swimscope::gui {
 
 namespace {
 
-bool startsGossip(sim::MarkKind kind) {
-    return kind != sim::MarkKind::Killed && kind != sim::MarkKind::Leaving &&
-           kind != sim::MarkKind::Message;
+bool startsGossip(sim::TimelineMarkKind kind) {
+    return kind != sim::TimelineMarkKind::Killed && kind != sim::TimelineMarkKind::Leaving &&
+           kind != sim::TimelineMarkKind::Message;
 }
 
 }  // namespace
@@ -83,21 +83,21 @@ void LessonCues::applyCue(const sim::Cue& cue) {
         m_model.select({focus->host});
         Q_EMIT nodeSelected();
     } else if (const auto* seen = std::get_if<sim::ViewpointCue>(&cue)) {
-        m_model.request(sim::SetViewpoint{seen->host});
+        m_model.requestCommand(sim::SetViewpoint{seen->host});
     } else if (const auto* view = std::get_if<sim::ShowViewCue>(&cue)) {
         Q_EMIT viewRequested(view->view);
     } else if (const auto* play = std::get_if<sim::SpeedCue>(&cue)) {
         playAt(play->speed);
-    } else if (const auto* mark = std::get_if<sim::HighlightInformedCue>(&cue)) {
+    } else if (const auto* mark = std::get_if<sim::HighlightCue>(&cue)) {
         highlightInformedNodes(mark->subject);
     } else {
-        m_model.request(sim::PausePlayback{});
+        m_model.requestCommand(sim::PausePlayback{});
     }
 }
 
 void LessonCues::seekTo(base::Instant at) {
     m_pendingSeek = SeekRange{m_model.frame().now, at};
-    m_model.request(sim::SeekTime{at});
+    m_model.requestCommand(sim::SeekTime{at});
 }
 
 bool LessonCues::hasReachedTarget() const {
@@ -124,7 +124,7 @@ void LessonCues::applyLatestCues() {
 void LessonCues::playAt(double speed) {
     if (m_model.frame().speed == m_speed && speed != m_speed) {
         m_speed = speed;
-        m_model.request(sim::SetSpeed{speed});
+        m_model.requestCommand(sim::SetSpeed{speed});
     }
 }
 
@@ -142,11 +142,13 @@ void LessonCues::highlightInformedNodes(sim::HostId subject) {
     if (m_marks == nullptr) {
         return;
     }
-    const auto last = std::find_if(m_marks->rbegin(), m_marks->rend(), [&](const sim::Mark& mark) {
-        return mark.host == subject && mark.at <= m_model.frame().now && startsGossip(mark.kind);
-    });
+    const auto last =
+        std::find_if(m_marks->rbegin(), m_marks->rend(), [&](const sim::TimelineMark& mark) {
+            return mark.host == subject && mark.at <= m_model.frame().now &&
+                   startsGossip(mark.kind);
+        });
     if (last != m_marks->rend()) {
-        m_model.request(sim::TrackDissemination{*last});
+        m_model.requestCommand(sim::TrackDissemination{*last});
     }
 }
 

@@ -43,7 +43,7 @@ private:
 
     LabModel& m_model;
     std::shared_ptr<const sim::Script> m_script;
-    std::shared_ptr<const std::vector<sim::Mark>> m_marks;
+    std::shared_ptr<const std::vector<sim::TimelineMark>> m_marks;
     std::vector<LessonStep> m_cues;
     base::Instant m_lastTime{base::Duration(-1)};
     /// Speed last set by the lesson. If the user has chosen a different speed, cues do not override

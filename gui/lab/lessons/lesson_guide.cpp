@@ -119,9 +119,9 @@ void LessonGuide::startPause(const Pause& pause) {
     m_stopped = false;
     // Above real-time speed, the run would overshoot before a pause request takes effect.
     if (m_model.frame().speed > 1 || m_model.frame().now - pause.at > kOvershoot) {
-        m_model.request(sim::SeekTime{pause.at, sim::kNoBranch});
+        m_model.requestCommand(sim::SeekTime{pause.at, sim::kNoBranch});
     } else {
-        m_model.request(sim::PausePlayback{});
+        m_model.requestCommand(sim::PausePlayback{});
     }
 }
 
@@ -208,7 +208,7 @@ void LessonGuide::setAnswer(int choice) {
 
 void LessonGuide::resume() {
     m_pauseReason = PauseReason::None;
-    m_model.request(sim::ResumePlayback{});
+    m_model.requestCommand(sim::ResumePlayback{});
     Q_EMIT changed();
 }
 

@@ -89,7 +89,7 @@ private:
     /// Captions and questions, sorted by time.
     std::vector<LessonStep> m_steps;
     /// Timeline marks from which the step times were computed.
-    std::shared_ptr<const std::vector<sim::Mark>> m_marks;
+    std::shared_ptr<const std::vector<sim::TimelineMark>> m_marks;
     /// The user's choices, keyed by the script line of the question.
     std::map<std::size_t, int> m_answers;
     base::Instant m_lastTime{base::Duration(-1)};

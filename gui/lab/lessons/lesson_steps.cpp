@@ -7,34 +7,36 @@ namespace swimscope::gui {
 namespace {
 
 /// Returns the kind of timeline mark recorded when a node is reported in `state`.
-sim::MarkKind markKindForState(swim::State state) {
+sim::TimelineMarkKind markKindForState(swim::State state) {
     switch (state) {
         case swim::State::Suspect:
-            return sim::MarkKind::Suspected;
+            return sim::TimelineMarkKind::Suspected;
         case swim::State::Dead:
-            return sim::MarkKind::Died;
+            return sim::TimelineMarkKind::Died;
         case swim::State::Left:
-            return sim::MarkKind::Left;
+            return sim::TimelineMarkKind::Left;
         case swim::State::Alive:
             break;
     }
-    return sim::MarkKind::Refuted;
+    return sim::TimelineMarkKind::Refuted;
 }
 
-base::Instant findTriggerTime(const sim::ScriptEntry& entry, const std::vector<sim::Mark>* marks) {
+base::Instant findTriggerTime(const sim::ScriptEntry& entry,
+                              const std::vector<sim::TimelineMark>* marks) {
     if (marks == nullptr) {
         return kNotTriggered;
     }
-    const auto found = std::find_if(marks->begin(), marks->end(), [&entry](const sim::Mark& mark) {
-        return mark.at >= entry.at && mark.host == entry.trigger->host &&
-               mark.kind == markKindForState(entry.trigger->state);
-    });
+    const auto found =
+        std::find_if(marks->begin(), marks->end(), [&entry](const sim::TimelineMark& mark) {
+            return mark.at >= entry.at && mark.host == entry.trigger->host &&
+                   mark.kind == markKindForState(entry.trigger->state);
+        });
     return found == marks->end() ? kNotTriggered : found->at;
 }
 
 }  // namespace
 
-void resolveStepTimes(std::vector<LessonStep>& steps, const std::vector<sim::Mark>* marks) {
+void resolveStepTimes(std::vector<LessonStep>& steps, const std::vector<sim::TimelineMark>* marks) {
     for (LessonStep& step : steps) {
         step.at = step.entry->trigger ? findTriggerTime(*step.entry, marks) : step.entry->at;
     }

@@ -15,6 +15,6 @@ struct LessonStep {
 inline constexpr base::Instant kNotTriggered = base::Instant::max();
 
 /// Computes each step's time from the run's timeline marks and sorts the steps by time.
-void resolveStepTimes(std::vector<LessonStep>& steps, const std::vector<sim::Mark>* marks);
+void resolveStepTimes(std::vector<LessonStep>& steps, const std::vector<sim::TimelineMark>* marks);
 
 }  // namespace swimscope::gui

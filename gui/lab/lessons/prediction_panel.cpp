@@ -27,14 +27,14 @@ constexpr int kResultIconSize = 14;
 
 PredictionPanel::PredictionPanel(LessonGuide& guide, QWidget* parent)
     : QWidget(parent), m_guide(guide) {
-    m_question = makeLabel(this, QStringLiteral("lessonQuestion"), TypeRole::Heading);
+    m_question = makeLabel(this, QStringLiteral("lessonQuestion"), FontRole::Heading);
     m_question->setWordWrap(true);
     m_group = new QButtonGroup(this);
     m_choiceColumn = new QVBoxLayout;
     m_choiceColumn->setSpacing(4);
-    m_resultLabel = makeLabel(this, QStringLiteral("lessonVerdict"), TypeRole::Small, "secondary");
+    m_resultLabel = makeLabel(this, QStringLiteral("lessonVerdict"), FontRole::Small, "secondary");
     m_resultLabel->setWordWrap(true);
-    m_explanationLabel = makeLabel(this, QStringLiteral("lessonBecause"), TypeRole::Body);
+    m_explanationLabel = makeLabel(this, QStringLiteral("lessonBecause"), FontRole::Body);
     m_explanationLabel->setWordWrap(true);
     m_resumeButton = makeButton(this, QStringLiteral("lessonPlayOn"), "primary");
     m_next = makeButton(this, QStringLiteral("lessonNext"), "primary");

@@ -49,30 +49,30 @@ LabMap::LabMap(LabModel& model, QWidget* parent)
     m_animationTimer.setTimerType(Qt::PreciseTimer);
     m_animationTimer.setInterval(kAnimationIntervalMs);
     connect(&m_animationTimer, &QTimer::timeout, this, &LabMap::onAnimationTick);
-    connect(&model, &LabModel::nodesChanged, this, &LabMap::onNodes);
+    connect(&model, &LabModel::nodesChanged, this, &LabMap::onNodesChanged);
     connect(&model, &LabModel::frameChanged, this, &LabMap::onFrame);
-    connect(&model, &LabModel::selectionChanged, this, &LabMap::onSelection);
+    connect(&model, &LabModel::selectionChanged, this, &LabMap::onSelectionChanged);
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &LabMap::invalidateCache);
-    connect(&Zoom::instance(), &Zoom::changed, this, &LabMap::onNodes);
+    connect(&Zoom::instance(), &Zoom::changed, this, &LabMap::onNodesChanged);
     connect(&MotionSettings::instance(), &MotionSettings::changed, this, [this] { onFrame(); });
     onLanguageChange(*this, [this] {
         setAccessibleName(tr("Lab map"));
-        announce(currentIndex());
+        announceNode(currentIndex());
         invalidateCache();
     });
-    onNodes();
+    onNodesChanged();
     onFrame();
-    onWidgetEvents(*this, {QEvent::FontChange}, [this] { onNodes(); });
+    onWidgetEvents(*this, {QEvent::FontChange}, [this] { onNodesChanged(); });
 }
 
 void LabMap::setShape(std::optional<MapShape> shape) {
     const int count = static_cast<int>(m_model.frame().nodes.size());
-    if (shape && !MapLayout::fits(*shape, count)) {
+    if (shape && !MapLayout::canFit(*shape, count)) {
         return;
     }
     m_requestedShape = shape;
     m_fitted = true;
-    arrange();
+    layOutNodes();
 }
 
 void LabMap::setShowActualState(bool enabled) {
@@ -88,8 +88,8 @@ void LabMap::setPartitioning(bool on) {
     }
 }
 
-void LabMap::setNote(const QString& note) {
-    m_note = note;
+void LabMap::setFooterText(const QString& note) {
+    m_footerText = note;
     update();
 }
 
@@ -107,7 +107,7 @@ void LabMap::pan(const QPointF& by) {
 
 void LabMap::ensureVisible(int node) {
     constexpr double kEdge = 30;
-    const QPointF at = m_scene.at(node);
+    const QPointF at = m_scene.position(node);
     const QPointF inside(std::clamp(at.x(), kEdge, std::max(kEdge, width() - kEdge)),
                          std::clamp(at.y(), kEdge, std::max(kEdge, height() - kEdge)));
     if (!m_fitted && inside != at) {
@@ -124,17 +124,17 @@ void LabMap::setHoveredNode(int node) {
 
 void LabMap::zoomToFit() {
     m_fitted = true;
-    arrange();
+    layOutNodes();
 }
 
-void LabMap::arrange() {
+void LabMap::layOutNodes() {
     const auto& nodes = m_model.frame().nodes;
     const auto count = static_cast<int>(nodes.size());
-    const bool fits = m_requestedShape && MapLayout::fits(*m_requestedShape, count);
+    const bool fits = m_requestedShape && MapLayout::canFit(*m_requestedShape, count);
     const MapShape shape = fits ? *m_requestedShape : MapLayout::defaultShape(count);
     std::vector<QString> names;
     double widest = scaled(static_cast<int>(kMinLabelWidth));
-    const QFontMetricsF metrics(typeFont(TypeRole::SmallStrong));
+    const QFontMetricsF metrics(fontForRole(FontRole::SmallStrong));
     const int measured = shape == MapShape::Ring ? std::min(count, kMeasuredNames) : 0;
     for (int i = 0; i < (shape == MapShape::Zones ? count : measured); ++i) {
         names.push_back(m_model.nodeName(nodes[static_cast<std::size_t>(i)].id));
@@ -164,12 +164,12 @@ void LabMap::arrange() {
     update();
 }
 
-void LabMap::onNodes() {
+void LabMap::onNodesChanged() {
     m_sprites.clear();
     m_scene.hovered = -1;
     m_flights.clear();
     m_ripples.clear();
-    arrange();
+    layOutNodes();
     if (QAccessible::isActive()) {
         QAccessibleEvent event(this, QAccessible::ObjectReorder);
         QAccessible::updateAccessibility(&event);
@@ -178,9 +178,9 @@ void LabMap::onNodes() {
 
 void LabMap::onFrame() {
     const sim::LabFrame& frame = m_model.frame();
-    m_scene.tally.update(frame, m_model.current());
-    m_flights.setPreferredHosts(m_model.current(), frame.viewpoint);
-    m_flights.update(frame, static_cast<double>(m_wallClock.elapsed()), reducedMotion());
+    m_scene.tally.update(frame, m_model.currentHost());
+    m_flights.setPreferredHosts(m_model.currentHost(), frame.viewpoint);
+    m_flights.update(frame, static_cast<double>(m_wallClock.elapsed()), isMotionReduced());
     if (frame.running && isVisible()) {
         startAnimation();
     }
@@ -204,10 +204,10 @@ void LabMap::onAnimationTick() {
     }
 }
 
-void LabMap::onSelection() {
-    m_scene.tally.update(m_model.frame(), m_model.current());
-    m_flights.setPreferredHosts(m_model.current(), m_model.frame().viewpoint);
-    announce(currentIndex());
+void LabMap::onSelectionChanged() {
+    m_scene.tally.update(m_model.frame(), m_model.currentHost());
+    m_flights.setPreferredHosts(m_model.currentHost(), m_model.frame().viewpoint);
+    announceNode(currentIndex());
     update();
 }
 
@@ -217,7 +217,7 @@ void LabMap::invalidateCache() {
     update();
 }
 
-void LabMap::announce(int node) {
+void LabMap::announceNode(int node) {
     setAccessibleDescription(node >= 0 ? nodeDescription(node) : MapText::summary(m_scene));
     if (node >= 0 && hasFocus() && QAccessible::isActive()) {
         QAccessibleEvent event(this, QAccessible::Focus);
@@ -230,7 +230,7 @@ void LabMap::paintEvent(QPaintEvent*) {
     m_paintedAt = m_wallClock.elapsed();
     QPainter painter(this);
     if (m_scene.count() == 0) {
-        paintEmpty(painter);
+        paintEmptyState(painter);
         return;
     }
     m_scene.size = size();
@@ -244,15 +244,15 @@ void LabMap::paintEvent(QPaintEvent*) {
     } else {
         painter.drawPixmap(QPoint(0, 0), m_nodes.pixmap());
     }
-    paintCuts(painter, m_scene);
+    paintCutLinks(painter, m_scene);
     paintRipples(painter);
     paintMessages(painter, m_scene, m_sprites, m_flights.visible());
     paintTimers(painter, m_scene, m_sprites);
-    paintInformedNodes(painter, m_scene);
+    paintGossipRecipients(painter, m_scene);
     paintKeyBadges(painter, m_scene);
     m_nodes.labels().paintDynamic(painter, m_scene);
     paintSelection(painter, m_scene, m_nodes.labels());
-    paintCorners(painter, m_scene, m_flights.omittedCount(), m_note);
+    paintCornerCaptions(painter, m_scene, m_flights.omittedCount(), m_footerText);
     m_pointer.paint(painter);
     if (hasFocus() && currentIndex() < 0) {
         painter.setRenderHint(QPainter::Antialiasing);
@@ -267,7 +267,7 @@ void LabMap::paintEvent(QPaintEvent*) {
 void LabMap::paintRipples(QPainter& painter) {
     const bool sameView =
         m_ripples.setViewpoint(m_scene.showActualState, m_model.frame().viewpoint);
-    if (reducedMotion() || !sameView) {
+    if (isMotionReduced() || !sameView) {
         m_ripples.clear();
         return;
     }
@@ -278,7 +278,7 @@ void LabMap::paintRipples(QPainter& painter) {
     }
 }
 
-void LabMap::paintEmpty(QPainter& painter) {
+void LabMap::paintEmptyState(QPainter& painter) {
     painter.fillRect(rect(), theme().surface);
     const auto& script = m_model.frame().script;
     const auto count = script == nullptr ? 0 : static_cast<qlonglong>(script->cluster.nodes);
@@ -286,14 +286,14 @@ void LabMap::paintEmpty(QPainter& painter) {
         count > 0 ? tr("Creating %1 nodes\u2026").arg(QLocale().toString(count)) : tr("No nodes");
     painter.drawPixmap(QPoint(16, 16),
                        iconPixmap(QStringLiteral("lab"), theme().text3, 20, devicePixelRatioF()));
-    painter.setFont(typeFont(TypeRole::Body));
+    painter.setFont(fontForRole(FontRole::Body));
     painter.setPen(theme().text2);
     painter.drawText(QRect(46, 16, width() - 60, 20), Qt::AlignLeft | Qt::AlignVCenter, text);
 }
 
 QRect LabMap::nodeRect(int node) const {
     const double radius = std::max(m_scene.radius(), 2.0);
-    const QPointF at = m_scene.at(node);
+    const QPointF at = m_scene.position(node);
     return QRectF(at - QPointF(radius, radius), QSizeF(2 * radius, 2 * radius)).toAlignedRect();
 }
 
@@ -307,7 +307,7 @@ int LabMap::nodeAt(const QPointF& pixel) const {
 }
 
 void LabMap::resizeEvent(QResizeEvent*) {
-    arrange();
+    layOutNodes();
 }
 
 void LabMap::showEvent(QShowEvent* event) {
@@ -317,7 +317,7 @@ void LabMap::showEvent(QShowEvent* event) {
 
 void LabMap::focusInEvent(QFocusEvent* event) {
     QWidget::focusInEvent(event);
-    announce(currentIndex());
+    announceNode(currentIndex());
     update();
 }
 

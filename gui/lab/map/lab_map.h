@@ -42,14 +42,14 @@ public:
     /// Sets the node under the mouse pointer, or -1 for none.
     void setHoveredNode(int node);
     /// Sets the note shown at the bottom of the map.
-    void setNote(const QString& note);
+    void setFooterText(const QString& note);
 
     const MapScene& scene() const { return m_scene; }
     const MapFlights& flights() const { return m_flights; }
     /// Returns a node's bounding rectangle in widget coordinates, for tests and screen readers.
     QRect nodeRect(int node) const;
     QString nodeDescription(int node) const;
-    int currentIndex() const { return m_scene.indexOf(m_model.current()); }
+    int currentIndex() const { return m_scene.indexOf(m_model.currentHost()); }
     /// Returns the index of the node at a widget position, or -1.
     int nodeAt(const QPointF& pixel) const;
     QSize sizeHint() const override { return {640, 460}; }
@@ -71,15 +71,15 @@ protected:
     void focusOutEvent(QFocusEvent* event) override;
 
 private:
-    void arrange();
+    void layOutNodes();
     void onFrame();
-    void onNodes();
-    void onSelection();
+    void onNodesChanged();
+    void onSelectionChanged();
     void startAnimation();
     void onAnimationTick();
     void paintRipples(QPainter& painter);
-    void paintEmpty(QPainter& painter);
-    void announce(int node);
+    void paintEmptyState(QPainter& painter);
+    void announceNode(int node);
     void invalidateCache();
 
     LabModel& m_model;
@@ -89,7 +89,7 @@ private:
     MapFlights m_flights;
     MapRipples m_ripples;
     std::optional<MapShape> m_requestedShape;
-    QString m_note;
+    QString m_footerText;
     QElapsedTimer m_wallClock;
     /// Drives animation between frames when frames arrive slowly.
     QTimer m_animationTimer;

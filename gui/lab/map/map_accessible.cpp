@@ -6,7 +6,7 @@
 namespace swimscope::gui {
 namespace {
 
-struct MapItems {
+struct AccessibleMapItems {
     using Widget = LabMap;
     using Key = int;
     static constexpr QAccessible::Role kRole = QAccessible::ListItem;
@@ -15,13 +15,13 @@ struct MapItems {
     static int current(const LabMap& map) { return map.currentIndex(); }
     static int at(const LabMap& map, const QPoint& pos) { return map.nodeAt(pos); }
 
-    static bool has(const LabMap& map, int node) { return node < count(map); }
+    static bool contains(const LabMap& map, int node) { return node < count(map); }
     static QString text(const LabMap& map, int node) { return map.nodeDescription(node); }
     static QRect rect(const LabMap& map, int node) {
         const QRect box = map.nodeRect(node);
         return {map.mapToGlobal(box.topLeft()), box.size()};
     }
-    static void mark(const LabMap& map, int node, QAccessible::State& state) {
+    static void fillState(const LabMap& map, int node, QAccessible::State& state) {
         const bool isCurrent = current(map) == node;
         state.multiSelectable = true;
         state.selected = map.scene().nodeStyle(node).selected || isCurrent;
@@ -33,7 +33,7 @@ struct MapItems {
 }  // namespace
 
 void installMapAccessible() {
-    installAccessible<LabMap, AccessibleList<MapItems>>();
+    installAccessible<LabMap, AccessibleList<AccessibleMapItems>>();
 }
 
 }  // namespace swimscope::gui

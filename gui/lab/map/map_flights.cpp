@@ -110,8 +110,10 @@ void MapFlights::addFlight(const sim::LabMessage& message, double wallMs, bool l
     const double natural = base::toMilliseconds(message.arrival - message.sent) / m_speed;
     Flight flight;
     flight.message = message;
-    flight.begin = wallMs;
-    flight.length = m_reducedMotion ? kStaticFlightMs : natural < kMinFlightMs ? kMinFlightMs : 0;
+    flight.startMs = wallMs;
+    flight.durationMs = m_reducedMotion          ? kStaticFlightMs
+                        : natural < kMinFlightMs ? kMinFlightMs
+                                                 : 0;
     flight.lost = lost;
     flight.stopsAt = lost ? kLostAt : 1;
     const std::size_t capacity = isPreferred(message) ? kMaxVisible : m_capacity;
@@ -141,25 +143,25 @@ void MapFlights::advanceTo(double wallMs) {
 }
 
 bool MapFlights::isFinished(const Flight& flight, double wallMs) const {
-    if (flight.length == 0) {
+    if (flight.durationMs == 0) {
         return m_now >= flight.message.arrival;
     }
     const double linger = flight.lost ? kLostLingerMs : 0;
-    return wallMs >= flight.begin + flight.length * flight.stopsAt + linger;
+    return wallMs >= flight.startMs + flight.durationMs * flight.stopsAt + linger;
 }
 
 VisibleFlight MapFlights::toVisibleFlight(const Flight& flight, double wallMs) const {
     VisibleFlight result{flight.message, flight.stopsAt, 0};
-    if (flight.length == 0) {
+    if (flight.durationMs == 0) {
         result.progress = flightProgress(flight.message, m_now);
         return result;
     }
-    const double elapsed = (wallMs - flight.begin) / flight.length;
+    const double elapsed = (wallMs - flight.startMs) / flight.durationMs;
     if (!m_reducedMotion) {
         result.progress = std::clamp(elapsed, 0.0, flight.stopsAt);
     }
     if (flight.lost && (m_reducedMotion || elapsed >= flight.stopsAt)) {
-        const double since = std::max(0.0, (elapsed - flight.stopsAt) * flight.length);
+        const double since = std::max(0.0, (elapsed - flight.stopsAt) * flight.durationMs);
         result.crossOpacity = std::clamp(1 - since / kLostLingerMs, 0.01, 1.0);
     }
     return result;

@@ -51,9 +51,9 @@ public:
 private:
     struct Flight {
         sim::LabMessage message;
-        double begin = 0;
+        double startMs = 0;
         /// Animation length in wall-clock milliseconds, or 0 if the position follows virtual time.
-        double length = 0;
+        double durationMs = 0;
         bool lost = false;
         double stopsAt = 1;
     };

@@ -99,7 +99,7 @@ bool MapKeys::handleShortcut(int key) {
             NodeFaults(m_model).heal();
             return true;
         case Qt::Key_X:
-            NodeFaults(m_model).cutFromViewpoint();
+            NodeFaults(m_model).cutLinksToViewpoint();
             return true;
         default:
             return false;

@@ -34,7 +34,7 @@ QString namePrefix(const QString& name) {
     return name.left(end);
 }
 
-std::vector<MapZone> groupByHundreds(const std::vector<QString>& names) {
+std::vector<MapZone> groupIntoFixedSizeZones(const std::vector<QString>& names) {
     std::vector<MapZone> zones;
     const int count = static_cast<int>(names.size());
     for (int first = 0; first < count; first += kDefaultZoneSize) {
@@ -90,7 +90,7 @@ MapShape MapLayout::defaultShape(int count) {
                                     : MapShape::Matrix;
 }
 
-bool MapLayout::fits(MapShape shape, int count) {
+bool MapLayout::canFit(MapShape shape, int count) {
     switch (shape) {
         case MapShape::Ring:
             return count <= kMaxRingNodes;
@@ -109,7 +109,7 @@ std::vector<MapZone> MapLayout::groupIntoZones(const std::vector<QString>& names
     }
     const auto stems = static_cast<std::size_t>(byStem.size());
     if (stems < 2 || stems > kMaxZones || stems * 3 > names.size()) {
-        return groupByHundreds(names);
+        return groupIntoFixedSizeZones(names);
     }
     std::vector<MapZone> zones;
     for (auto it = byStem.cbegin(); it != byStem.cend(); ++it) {
@@ -161,7 +161,7 @@ void MapLayout::arrangeRing(int count, const QSizeF& area, double labelWidth) {
     m_bounds = QRectF(m_center.x() - m_ringRadius - sideMargin,
                       m_center.y() - m_ringRadius - scaled(kRingMargin),
                       2 * (m_ringRadius + sideMargin), 2 * (m_ringRadius + scaled(kRingMargin)));
-    fillGrid();
+    buildSpatialIndex();
 }
 
 void MapLayout::arrangeZones(const std::vector<MapZone>& zones, const QSizeF& area,
@@ -198,7 +198,7 @@ void MapLayout::arrangeZones(const std::vector<MapZone>& zones, const QSizeF& ar
     }
     m_bounds = taken.adjusted(-kMargin, -kMargin, kMargin - m_pitch, kMargin - m_pitch / 2);
     m_center = m_bounds.center();
-    fillGrid();
+    buildSpatialIndex();
 }
 
 void MapLayout::arrangeMatrix(int count, const QSizeF& area) {
@@ -219,7 +219,7 @@ void MapLayout::arrangeMatrix(int count, const QSizeF& area) {
     m_bounds = QRectF(0, 0, columns * m_pitch, rows * m_pitch)
                    .adjusted(-kMargin, -kMargin, kMargin, kMargin);
     m_center = m_bounds.center();
-    fillGrid();
+    buildSpatialIndex();
 }
 
 }  // namespace swimscope::gui

@@ -32,7 +32,7 @@ public:
     /// Returns the best shape for `count` nodes.
     static MapShape defaultShape(int count);
     /// Returns true if `shape` can show `count` nodes distinguishably.
-    static bool fits(MapShape shape, int count);
+    static bool canFit(MapShape shape, int count);
     /// Groups nodes by the name prefix before the number ("web-07", "db-3"). If that gives no
     /// useful groups, uses blocks of 100.
     static std::vector<MapZone> groupIntoZones(const std::vector<QString>& names);
@@ -44,13 +44,13 @@ public:
     MapShape shape() const { return m_shape; }
     int count() const { return static_cast<int>(m_positions.size()); }
     bool empty() const { return m_positions.empty(); }
-    const QPointF& at(int node) const { return m_positions[static_cast<std::size_t>(node)]; }
+    const QPointF& position(int node) const { return m_positions[static_cast<std::size_t>(node)]; }
     /// Returns the radius of a node's symbol.
     double radius() const { return m_radius; }
     /// Returns the distance between adjacent nodes.
     double pitch() const { return m_pitch; }
     /// Returns the side length of the square reserved for each node in a grid layout.
-    double cell() const { return m_nodeCellSize; }
+    double cellSize() const { return m_nodeCellSize; }
     /// Returns the rectangle that contains all nodes and their labels.
     const QRectF& bounds() const { return m_bounds; }
     /// Returns the center of the ring.
@@ -59,7 +59,7 @@ public:
     /// A zone title and its position (left edge, baseline).
     struct Title {
         QString text;
-        QPointF at;
+        QPointF position;
     };
     const std::vector<Title>& titles() const { return m_titles; }
 
@@ -73,10 +73,10 @@ public:
 
 private:
     void clear(MapShape shape, std::size_t count);
-    void fillGrid();
+    void buildSpatialIndex();
     std::size_t cellIndex(const QPointF& pos) const;
     template <typename Visitor>
-    void forEachNear(const QRectF& box, const Visitor& visit) const;
+    void forEachNodeInArea(const QRectF& box, const Visitor& visit) const;
 
     MapShape m_shape = MapShape::Ring;
     std::vector<QPointF> m_positions;

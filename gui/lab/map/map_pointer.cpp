@@ -106,8 +106,8 @@ bool MapPointer::handleSpaceKey(bool isDown, bool isRepeat) {
     if (isDown) {
         m_spacePanned = false;
     } else if (m_spaceHeld && !m_spacePanned) {
-        m_model.request(m_model.frame().running ? sim::LabCommand(sim::PausePlayback{})
-                                                : sim::LabCommand(sim::ResumePlayback{}));
+        m_model.requestCommand(m_model.frame().running ? sim::LabCommand(sim::PausePlayback{})
+                                                       : sim::LabCommand(sim::ResumePlayback{}));
     }
     m_spaceHeld = isDown;
     return true;
@@ -135,13 +135,13 @@ void MapPointer::beginDrag(const QPointF& pixel, Qt::KeyboardModifiers modifiers
     if (node >= 0) {
         // Close the message details so that the side panel shows the node.
         if (m_model.frame().inspection != nullptr) {
-            m_model.request(sim::InspectPacket{0});
+            m_model.requestCommand(sim::InspectPacket{0});
         }
         selectNode(node, add);
         return;
     }
     if (const VisibleFlight* flight = flightAt(m_map.scene(), m_map.flights().visible(), pixel)) {
-        m_model.request(sim::InspectPacket{flight->message.serial});
+        m_model.requestCommand(sim::InspectPacket{flight->message.serial});
         Q_EMIT m_map.messageSelected(flight->message.serial);
         return;
     }
@@ -178,12 +178,12 @@ void MapPointer::endDrag(Qt::KeyboardModifiers modifiers) {
     const bool add = (modifiers & Qt::ControlModifier) != 0;
     switch (drag) {
         case Drag::Box:
-            selectInside(m_map.scene().layout.nodesInside(m_map.scene().view.toLayout(
-                             QRectF(m_pressPos, m_lastPos).normalized())),
-                         add);
+            selectNodes(m_map.scene().layout.nodesInside(m_map.scene().view.toLayout(
+                            QRectF(m_pressPos, m_lastPos).normalized())),
+                        add);
             break;
         case Drag::Lasso:
-            partitionInside();
+            partitionByLasso();
             break;
         case Drag::Ready:
             m_model.select({});
@@ -206,7 +206,7 @@ void MapPointer::selectNode(int node, bool add) {
     m_model.select(hosts);
 }
 
-void MapPointer::selectInside(const std::vector<int>& nodes, bool add) {
+void MapPointer::selectNodes(const std::vector<int>& nodes, bool add) {
     QList<sim::HostId> hosts = add ? m_model.selection() : QList<sim::HostId>{};
     for (const int node : nodes) {
         hosts.append(m_map.scene().hostAt(node));
@@ -222,7 +222,7 @@ std::vector<int> MapPointer::nodesInLasso() const {
     return m_map.scene().layout.nodesInside(inLayout);
 }
 
-void MapPointer::partitionInside() {
+void MapPointer::partitionByLasso() {
     const std::vector<int> nodes = nodesInLasso();
     m_lasso.clear();
     m_map.setPartitioning(false);
@@ -270,7 +270,7 @@ void MapPointer::showToolTip(const QPoint& pos, const QPoint& global) {
     if (serial != 0 && (inspection == nullptr || inspection->serial != serial)) {
         m_tipSerial = serial;
         m_tipAt = global;
-        m_model.request(sim::InspectPacket{serial});
+        m_model.requestCommand(sim::InspectPacket{serial});
     }
     QToolTip::showText(
         global, TextFormat::toolTip(MapText::describeMessage(m_map.scene(), flight->message)),
@@ -306,7 +306,8 @@ void MapPointer::openMessageMenu(std::uint64_t serial, const QPoint& global) {
         action->setToolTip(
             serial != 0 ? QString()
                         : tr("Not available for TCP segments, because TCP would retransmit them."));
-        connect(action, &QAction::triggered, this, [this, command] { m_model.request(command); });
+        connect(action, &QAction::triggered, this,
+                [this, command] { m_model.requestCommand(command); });
     };
     const auto delay = [&](std::chrono::milliseconds by) {
         return sim::ApplyAction{sim::DelayMessage{serial, by}};

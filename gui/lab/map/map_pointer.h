@@ -38,8 +38,8 @@ private:
     void endDrag(Qt::KeyboardModifiers modifiers);
     bool handleSpaceKey(bool isDown, bool isRepeat);
     void selectNode(int node, bool add);
-    void selectInside(const std::vector<int>& nodes, bool add);
-    void partitionInside();
+    void selectNodes(const std::vector<int>& nodes, bool add);
+    void partitionByLasso();
     std::vector<int> nodesInLasso() const;
     void updateHover(const QPointF& pixel);
     void showToolTip(const QPoint& pos, const QPoint& global);

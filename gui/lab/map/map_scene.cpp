@@ -56,19 +56,19 @@ NodeStyle::Mark markForActualState(sim::HostStatus actual, NodeStyle::Shape shap
 
 std::uint16_t NodeStyle::key() const {
     const unsigned bits = static_cast<unsigned>(shape) | static_cast<unsigned>(mark) << 3 |
-                          static_cast<unsigned>(pip) << 6 | (selected ? 1U << 8 : 0U) |
+                          static_cast<unsigned>(suspicionDot) << 6 | (selected ? 1U << 8 : 0U) |
                           (isExternal ? 1U << 9 : 0U);
     return static_cast<std::uint16_t>(bits);
 }
 
 void SuspicionTally::update(const sim::LabFrame& frame, sim::HostId subject) {
     if (frame.reportedStates == m_reportedStates && subject == m_subject &&
-        m_pips.size() == frame.nodes.size()) {
+        m_dots.size() == frame.nodes.size()) {
         return;
     }
     m_reportedStates = frame.reportedStates;
     m_subject = subject;
-    m_pips.assign(frame.nodes.size(), NodeStyle::Pip::None);
+    m_dots.assign(frame.nodes.size(), NodeStyle::SuspicionDot::None);
     m_suspectCount = 0;
     m_deadCount = 0;
     if (m_reportedStates == nullptr || subject == sim::kNoHost) {
@@ -76,12 +76,13 @@ void SuspicionTally::update(const sim::LabFrame& frame, sim::HostId subject) {
     }
     for (const sim::LabReportedState& report : *m_reportedStates) {
         const bool counts = report.subject == subject && report.observer != sim::kNoHost &&
-                            report.observer <= m_pips.size();
+                            report.observer <= m_dots.size();
         const bool suspect = report.state == swim::State::Suspect;
         if (!counts || (!suspect && report.state != swim::State::Dead)) {
             continue;
         }
-        m_pips[report.observer - 1] = suspect ? NodeStyle::Pip::Suspect : NodeStyle::Pip::Dead;
+        m_dots[report.observer - 1] =
+            suspect ? NodeStyle::SuspicionDot::Suspect : NodeStyle::SuspicionDot::Dead;
         ++(suspect ? m_suspectCount : m_deadCount);
     }
 }
@@ -115,7 +116,7 @@ NodeStyle MapScene::nodeStyle(int index) const {
     style.shape =
         showActualState ? shapeForActualState(labNode.truth) : model.displayState(labNode);
     style.mark = markForActualState(labNode.truth, style.shape);
-    style.pip = tally.pipAt(static_cast<std::size_t>(index));
+    style.suspicionDot = tally.dotAt(static_cast<std::size_t>(index));
     style.isExternal = labNode.external;
     style.actualState = labNode.truth;
     return style;

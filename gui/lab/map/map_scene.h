@@ -19,11 +19,11 @@ public:
     using Shape = MemberState;
     /// Overlay drawn inside the shape to show the node's actual fault.
     enum class Mark : std::uint8_t { None, Paused, CutOff, Slow, Gone };
-    enum class Pip : std::uint8_t { None, Suspect, Dead };
+    enum class SuspicionDot : std::uint8_t { None, Suspect, Dead };
 
     Shape shape = Shape::Unknown;
     Mark mark = Mark::None;
-    Pip pip = Pip::None;
+    SuspicionDot suspicionDot = SuspicionDot::None;
     bool selected = false;
     bool isExternal = false;
     /// Part of the style because the node's label shows the actual state even when no mark is
@@ -34,7 +34,9 @@ public:
     std::uint16_t key() const;
     /// Returns true for an alive, unmarked and unselected node, whose label is dropped first on a
     /// crowded map.
-    bool isUnremarkable() const { return shape == Shape::Alive && mark == Mark::None && !selected; }
+    bool hasLowLabelPriority() const {
+        return shape == Shape::Alive && mark == Mark::None && !selected;
+    }
 };
 
 /// Tracks which nodes report the selected node as suspect or dead.
@@ -42,8 +44,8 @@ class SuspicionTally {
 public:
     /// Recounts if the reported states or the subject have changed.
     void update(const sim::LabFrame& frame, sim::HostId subject);
-    NodeStyle::Pip pipAt(std::size_t node) const {
-        return node < m_pips.size() ? m_pips[node] : NodeStyle::Pip::None;
+    NodeStyle::SuspicionDot dotAt(std::size_t node) const {
+        return node < m_dots.size() ? m_dots[node] : NodeStyle::SuspicionDot::None;
     }
     int suspectCount() const { return m_suspectCount; }
     int deadCount() const { return m_deadCount; }
@@ -51,7 +53,7 @@ public:
 private:
     std::shared_ptr<const std::vector<sim::LabReportedState>> m_reportedStates;
     sim::HostId m_subject = sim::kNoHost;
-    std::vector<NodeStyle::Pip> m_pips;
+    std::vector<NodeStyle::SuspicionDot> m_dots;
     int m_suspectCount = 0;
     int m_deadCount = 0;
 };
@@ -77,13 +79,13 @@ struct MapScene {
     int count() const {
         return std::min(layout.count(), static_cast<int>(model.frame().nodes.size()));
     }
-    QPointF at(int node) const { return view.toView(layout.at(node)); }
+    QPointF position(int node) const { return view.toView(layout.position(node)); }
     /// Returns the on-screen radius of a node's symbol.
     double radius() const;
     /// Returns the on-screen distance between adjacent nodes.
     double pitch() const { return layout.pitch() * view.scale(); }
     /// Returns the on-screen size of a node's cell in a grid layout.
-    double cell() const { return layout.cell() * view.scale(); }
+    double cellSize() const { return layout.cellSize() * view.scale(); }
     /// Returns true if there is enough space to label every node.
     bool showsAllLabels() const;
     const sim::LabNode& node(int index) const {

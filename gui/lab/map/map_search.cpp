@@ -32,7 +32,7 @@ QPointF unitVector(MapLayout::Direction dir) {
 
 }  // namespace
 
-void MapLayout::fillGrid() {
+void MapLayout::buildSpatialIndex() {
     m_gridCellSize = std::max(m_pitch, 2.0);
     m_extent = QRectF();
     if (!m_positions.empty()) {
@@ -68,7 +68,7 @@ std::size_t MapLayout::cellIndex(const QPointF& pos) const {
 }
 
 template <typename Take>
-void MapLayout::forEachNear(const QRectF& box, const Take& visit) const {
+void MapLayout::forEachNodeInArea(const QRectF& box, const Take& visit) const {
     if (m_positions.empty()) {
         return;
     }
@@ -90,20 +90,21 @@ int MapLayout::nodeAt(const QPointF& pos, double slack) const {
     const double reach = m_radius + slack;
     int nearest = -1;
     double minimum = reach;
-    forEachNear(QRectF(pos - QPointF(reach, reach), QSizeF(2 * reach, 2 * reach)), [&](int node) {
-        const double distance = vectorLength(at(node) - pos);
-        if (distance <= minimum) {
-            minimum = distance;
-            nearest = node;
-        }
-    });
+    forEachNodeInArea(QRectF(pos - QPointF(reach, reach), QSizeF(2 * reach, 2 * reach)),
+                      [&](int node) {
+                          const double distance = vectorLength(position(node) - pos);
+                          if (distance <= minimum) {
+                              minimum = distance;
+                              nearest = node;
+                          }
+                      });
     return nearest;
 }
 
 std::vector<int> MapLayout::nodesInside(const QRectF& box) const {
     std::vector<int> found;
-    forEachNear(box, [&](int node) {
-        if (box.contains(at(node))) {
+    forEachNodeInArea(box, [&](int node) {
+        if (box.contains(position(node))) {
             found.push_back(node);
         }
     });
@@ -113,8 +114,8 @@ std::vector<int> MapLayout::nodesInside(const QRectF& box) const {
 
 std::vector<int> MapLayout::nodesInside(const QPolygonF& lasso) const {
     std::vector<int> found;
-    forEachNear(lasso.boundingRect(), [&](int node) {
-        if (lasso.containsPoint(at(node), Qt::OddEvenFill)) {
+    forEachNodeInArea(lasso.boundingRect(), [&](int node) {
+        if (lasso.containsPoint(position(node), Qt::OddEvenFill)) {
             found.push_back(node);
         }
     });
@@ -131,22 +132,23 @@ int MapLayout::neighbor(int node, Direction dir) const {
         return (node + (clockwise ? 1 : count() - 1)) % count();
     }
     const QPointF direction = unitVector(dir);
-    const QPointF from = at(node);
+    const QPointF from = position(node);
     int best = node;
     double minimum = std::numeric_limits<double>::max();
     // Pick the nearest node within 45 degrees of the direction. The search radius spans the gaps
     // between zones, which are a few cells wide.
     const double reach = 12 * m_pitch;
-    forEachNear(QRectF(from - QPointF(reach, reach), QSizeF(2 * reach, 2 * reach)), [&](int other) {
-        const QPointF step = at(other) - from;
-        const double ahead = QPointF::dotProduct(step, direction);
-        const double aside = vectorLength(step - direction * ahead);
-        if (other != node && ahead > 0.3 * m_pitch && aside <= ahead &&
-            ahead + 2 * aside < minimum) {
-            minimum = ahead + 2 * aside;
-            best = other;
-        }
-    });
+    forEachNodeInArea(QRectF(from - QPointF(reach, reach), QSizeF(2 * reach, 2 * reach)),
+                      [&](int other) {
+                          const QPointF step = position(other) - from;
+                          const double ahead = QPointF::dotProduct(step, direction);
+                          const double aside = vectorLength(step - direction * ahead);
+                          if (other != node && ahead > 0.3 * m_pitch && aside <= ahead &&
+                              ahead + 2 * aside < minimum) {
+                              minimum = ahead + 2 * aside;
+                              best = other;
+                          }
+                      });
     return best;
 }
 

@@ -18,14 +18,16 @@ namespace {
 constexpr int kMaxParts = 6;
 constexpr int kMaxFields = 5;
 
-std::optional<base::Instant> killedAt(const sim::LabFrame& frame, sim::HostId host) {
+std::optional<base::Instant> findKillTime(const sim::LabFrame& frame, sim::HostId host) {
     if (frame.marks == nullptr) {
         return std::nullopt;
     }
     const auto& marks = *frame.marks;
-    const auto found = std::find_if(marks.rbegin(), marks.rend(), [&](const sim::Mark& mark) {
-        return mark.host == host && mark.kind == sim::MarkKind::Killed && mark.at <= frame.now;
-    });
+    const auto found =
+        std::find_if(marks.rbegin(), marks.rend(), [&](const sim::TimelineMark& mark) {
+            return mark.host == host && mark.kind == sim::TimelineMarkKind::Killed &&
+                   mark.at <= frame.now;
+        });
     return found == marks.rend() ? std::nullopt : std::optional(found->at);
 }
 
@@ -36,7 +38,7 @@ bool isProcessAlive(const sim::LabNode& node) {
 
 }  // namespace
 
-QString MapText::actualState(sim::HostStatus state) {
+QString MapText::actualStateName(sim::HostStatus state) {
     switch (state) {
         case sim::HostStatus::NotStarted:
             return tr("not started");
@@ -56,18 +58,18 @@ QString MapText::actualState(sim::HostStatus state) {
     return tr("isolated");
 }
 
-QString MapText::seconds(base::Duration duration) {
+QString MapText::formatSeconds(base::Duration duration) {
     return tr("%1 s").arg(QLocale().toString(base::toSeconds(duration), 'f', 1));
 }
 
-QString MapText::countdown(const MapScene& scene, int index) {
+QString MapText::formatCountdown(const MapScene& scene, int index) {
     const sim::LabSuspicion* suspicion = visibleSuspicion(scene, index);
     return suspicion == nullptr
                ? QString()
-               : tr("dead in %1").arg(seconds(suspicion->deadline - scene.model.frame().now));
+               : tr("dead in %1").arg(formatSeconds(suspicion->deadline - scene.model.frame().now));
 }
 
-QString MapText::note(const MapScene& scene, int index) {
+QString MapText::nodeSubtitle(const MapScene& scene, int index) {
     const sim::LabNode& node = scene.node(index);
     QStringList parts;
     if (node.id == scene.model.frame().viewpoint) {
@@ -77,16 +79,16 @@ QString MapText::note(const MapScene& scene, int index) {
         parts << tr("external");
     }
     if (node.truth == sim::HostStatus::Killed) {
-        const auto at = killedAt(scene.model.frame(), node.id);
-        parts << (at ? tr("killed at %1").arg(seconds(at->time_since_epoch()))
-                     : actualState(node.truth));
+        const auto at = findKillTime(scene.model.frame(), node.id);
+        parts << (at ? tr("killed at %1").arg(formatSeconds(at->time_since_epoch()))
+                     : actualStateName(node.truth));
     } else if (node.truth != sim::HostStatus::Running) {
-        parts << actualState(node.truth);
+        parts << actualStateName(node.truth);
     }
-    return TextFormat::list(parts);
+    return TextFormat::joinList(parts);
 }
 
-QString MapText::keys(const sim::LabFrame& frame, const sim::LabNode& node) {
+QString MapText::describeKeyring(const sim::LabFrame& frame, const sim::LabNode& node) {
     if (node.keys.installed.empty() || !hasMultipleKeys(frame)) {
         return {};
     }
@@ -100,7 +102,7 @@ QString MapText::keys(const sim::LabFrame& frame, const sim::LabNode& node) {
     }
     const QString last = read.takeLast();
     return tr("primary key %1, keys %2 and %3 installed")
-        .arg(written, TextFormat::list(read), last);
+        .arg(written, TextFormat::joinList(read), last);
 }
 
 QString MapText::describeNode(const MapScene& scene, int index) {
@@ -108,22 +110,22 @@ QString MapText::describeNode(const MapScene& scene, int index) {
     QStringList parts{scene.model.nodeName(node.id)};
     parts << TextFormat::stateLabel(scene.model.displayState(node));
     if (node.truth != sim::HostStatus::Running) {
-        parts << tr("actual state: %1").arg(actualState(node.truth));
+        parts << tr("actual state: %1").arg(actualStateName(node.truth));
     }
     if (node.id == scene.model.frame().viewpoint) {
         parts << tr("viewpoint");
     }
-    if (const QString left = countdown(scene, index); !left.isEmpty()) {
+    if (const QString left = formatCountdown(scene, index); !left.isEmpty()) {
         parts << left;
     }
-    if (const QString keyText = keys(scene.model.frame(), node); !keyText.isEmpty()) {
+    if (const QString keyText = describeKeyring(scene.model.frame(), node); !keyText.isEmpty()) {
         parts << keyText;
     }
-    if (const QString links = FaultFormatter::activeFaultsFor(scene.model, node.id);
+    if (const QString links = FaultFormatter::formatNodeLinkFaults(scene.model, node.id);
         !links.isEmpty()) {
         parts << links;
     }
-    return TextFormat::list(parts);
+    return TextFormat::joinList(parts);
 }
 
 QString MapText::describeMessage(const MapScene& scene, const sim::LabMessage& message) {
@@ -131,9 +133,9 @@ QString MapText::describeMessage(const MapScene& scene, const sim::LabMessage& m
     QStringList lines;
     lines << tr("%1: %2 \u2192 %3, %4")
                  .arg(messageKindLabel(message.kind), model.nodeName(message.from),
-                      model.nodeName(message.to), TextFormat::size(message.size));
+                      model.nodeName(message.to), TextFormat::byteSize(message.size));
     lines << tr("Sent at %1, latency %2 ms")
-                 .arg(seconds(message.sent.time_since_epoch()),
+                 .arg(formatSeconds(message.sent.time_since_epoch()),
                       QLocale().toString(base::toMilliseconds(message.arrival - message.sent), 'f',
                                          1));
     const auto& inspection = model.frame().inspection;
@@ -145,20 +147,20 @@ QString MapText::describeMessage(const MapScene& scene, const sim::LabMessage& m
         QStringList fields;
         for (std::size_t f = 0; f < part.fields.size() && f < kMaxFields; ++f) {
             const auto& [name, value] = part.fields[f];
-            fields << engineText(name) + QLatin1Char(' ') + engineText(value);
+            fields << translatePhrase(name) + QLatin1Char(' ') + translatePhrase(value);
         }
         lines << QStringLiteral("\u2022 %1: %2")
-                     .arg(engineText(part.kind), fields.join(QStringLiteral(", ")));
+                     .arg(translatePhrase(part.kind), fields.join(QStringLiteral(", ")));
     }
     return lines.join(QLatin1Char('\n'));
 }
 
-QList<MapText::CountLine> MapText::countLines(const MapScene& scene) {
+QList<MapText::CounterCaption> MapText::counterCaptions(const MapScene& scene) {
     const sim::LabFrame& frame = scene.model.frame();
-    const sim::HostId subject = scene.model.current();
-    QList<CountLine> lines;
+    const sim::HostId subject = scene.model.currentHost();
+    QList<CounterCaption> lines;
     if (const sim::LabDissemination* gossip = scene.trackedGossip()) {
-        lines << CountLine{
+        lines << CounterCaption{
             tr("Update received by:"),
             tr("%1 of %2")
                 .arg(QLocale().toString(gossip->informed), QLocale().toString(gossip->members)),
@@ -174,7 +176,7 @@ QList<MapText::CountLine> MapText::countLines(const MapScene& scene) {
     const auto add = [&](const QString& parts, int count, swim::State state) {
         if (count > 0) {
             const QLocale locale;
-            lines << CountLine{
+            lines << CounterCaption{
                 parts,
                 tr("%1 of %2").arg(locale.toString(count), locale.toString(std::max(peers, count))),
                 state};
@@ -199,7 +201,7 @@ QString MapText::summary(const MapScene& scene) {
             .arg(counts[3])
             .arg(counts[4])
             .arg(counts[5]);
-    const QStringList links = FaultFormatter::activeFaults(scene.model);
+    const QStringList links = FaultFormatter::formatActiveFaults(scene.model);
     return (QStringList{nodes} + links).join(tr("; "));
 }
 

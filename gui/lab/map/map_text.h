@@ -13,18 +13,18 @@ class MapText {
 
 public:
     /// Returns the name of a node's actual state, for example "isolated".
-    static QString actualState(sim::HostStatus state);
+    static QString actualStateName(sim::HostStatus state);
     /// Formats a virtual-time duration, for example "6.4 s".
-    static QString seconds(base::Duration duration);
+    static QString formatSeconds(base::Duration duration);
     /// Returns the suspicion countdown ("dead in 30.7 s"), or an empty string if the node is not
     /// suspected.
-    static QString countdown(const MapScene& scene, int index);
+    static QString formatCountdown(const MapScene& scene, int index);
     /// Returns the note under a node's name, such as "killed at 6.4 s" or "viewpoint". Empty for a
     /// node that is running normally.
-    static QString note(const MapScene& scene, int index);
+    static QString nodeSubtitle(const MapScene& scene, int index);
     /// Describes a node's keyring ("primary key 2, keys 1 and 2 installed"). Empty if the cluster
     /// has only its initial key or the node is not running.
-    static QString keys(const sim::LabFrame& frame, const sim::LabNode& node);
+    static QString describeKeyring(const sim::LabFrame& frame, const sim::LabNode& node);
     /// Returns a one-line description of a node, for example "n-07, suspect, actual state:
     /// isolated, dead in 30.7 s".
     static QString describeNode(const MapScene& scene, int index);
@@ -32,13 +32,13 @@ public:
     static QString describeMessage(const MapScene& scene, const sim::LabMessage& message);
     /// A legend line with a label and an "N of M" count. N is the number of nodes that have learned
     /// of a suspicion, a death or the tracked gossip message.
-    struct CountLine {
+    struct CounterCaption {
         QString label;
         QString count;
         /// The state being counted, or empty if the line is about the tracked gossip.
         std::optional<swim::State> state;
     };
-    static QList<CountLine> countLines(const MapScene& scene);
+    static QList<CounterCaption> counterCaptions(const MapScene& scene);
     /// Returns a summary of the whole map for screen readers.
     static QString summary(const MapScene& scene);
 };

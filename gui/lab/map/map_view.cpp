@@ -35,7 +35,7 @@ MapView::MapView(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     column->addWidget(makeToolBar());
     column->addWidget(m_map, 1);
     makeZoomButtons();
-    connect(m_map, &LabMap::shapeChanged, this, &MapView::onShape);
+    connect(m_map, &LabMap::shapeChanged, this, &MapView::onShapeChanged);
     connect(m_map, &LabMap::partitioningChanged, m_partition, &QToolButton::setChecked);
     connect(m_map, &LabMap::messageSelected, this, &MapView::messageSelected);
     connect(m_map, &LabMap::detailsRequested, this, &MapView::detailsRequested);
@@ -46,7 +46,7 @@ QWidget* MapView::makeToolBar() {
     QFrame* bar = makePanel(this, QStringLiteral("mapBar"), "bar");
     m_bar = bar;
     setScaledHeight(*bar, kToolRow);
-    m_shapes = makeSegments(bar, QStringLiteral("mapShape"), kShapes);
+    m_shapes = makeSegmentButtons(bar, QStringLiteral("mapShape"), kShapes);
     m_actualStateBox = new QCheckBox(bar);
     m_actualStateBox->setObjectName(QStringLiteral("mapActualState"));
     m_partition = makeIconButton(bar, QStringLiteral("mapPartition"), QStringLiteral("partition"));
@@ -121,12 +121,12 @@ bool MapView::eventFilter(QObject* watched, QEvent* event) {
     return QWidget::eventFilter(watched, event);
 }
 
-void MapView::onShape() {
+void MapView::onShapeChanged() {
     const int count = static_cast<int>(m_model.frame().nodes.size());
     const QLocale locale;
     const std::array limits = {MapLayout::kMaxRingNodes, MapLayout::kMaxZoneNodes};
     for (int shape = 0; shape < kShapes; ++shape) {
-        const bool fits = MapLayout::fits(static_cast<MapShape>(shape), count);
+        const bool fits = MapLayout::canFit(static_cast<MapShape>(shape), count);
         m_shapes[shape]->setEnabled(fits);
         m_shapes[shape]->setToolTip(
             fits ? QString()
@@ -136,10 +136,10 @@ void MapView::onShape() {
         m_shapes[shape]->setAccessibleDescription(m_shapes[shape]->toolTip());
     }
     m_shapes[static_cast<int>(m_map->shape())]->setChecked(true);
-    m_map->setNote(count > MapLayout::kMaxZoneNodes
-                       ? tr("Labs with more than %1 nodes use the matrix layout.")
-                             .arg(locale.toString(MapLayout::kMaxZoneNodes))
-                       : QString());
+    m_map->setFooterText(count > MapLayout::kMaxZoneNodes
+                             ? tr("Labs with more than %1 nodes use the matrix layout.")
+                                   .arg(locale.toString(MapLayout::kMaxZoneNodes))
+                             : QString());
     m_zoom->setVisible(count > 0);
 }
 
@@ -164,7 +164,7 @@ void MapView::retranslate() {
     name(m_zoomOut, tr("Zoom out"));
     name(m_zoomIn, tr("Zoom in"));
     name(m_fit, tr("Zoom to fit"));
-    onShape();
+    onShapeChanged();
 }
 
 }  // namespace swimscope::gui

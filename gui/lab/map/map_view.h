@@ -39,7 +39,7 @@ private:
     void makeZoomButtons();
     void positionZoomButtons();
     void updateToolBarVisibility();
-    void onShape();
+    void onShapeChanged();
     void retranslate();
 
     LabModel& m_model;

@@ -47,11 +47,11 @@ void MessageLegend::updateAccessibleText() {
         labels << entryLabel(entry);
     }
     setAccessibleName(tr("Message legend"));
-    setAccessibleDescription(TextFormat::list(labels));
+    setAccessibleDescription(TextFormat::joinList(labels));
 }
 
 int MessageLegend::entryWidth(int entry, bool labels) const {
-    const QFontMetrics metrics(typeFont(TypeRole::Small));
+    const QFontMetrics metrics(fontForRole(FontRole::Small));
     return scaled(kGlyphWidth) +
            (labels ? metrics.horizontalAdvance(entryLabel(entry)) + kLegendGap : 0);
 }
@@ -96,7 +96,7 @@ bool MessageLegend::event(QEvent* event) {
 void MessageLegend::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     const bool labels = showsLabels();
-    painter.setFont(typeFont(TypeRole::Small));
+    painter.setFont(fontForRole(FontRole::Small));
     int left = 0;
     for (int entry = 0; entry < kEntryCount; ++entry) {
         paintMessage(painter, QPointF(left + scaled(kGlyphWidth) / 2.0, height() / 2.0),

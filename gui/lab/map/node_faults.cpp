@@ -20,7 +20,7 @@ void NodeFaults::applyProcessFault(ProcessFault::Kind kind) {
 }
 
 void NodeFaults::pauseOrResume() {
-    const sim::LabNode* current = m_model.node(m_model.current());
+    const sim::LabNode* current = m_model.node(m_model.currentHost());
     const bool resume = current != nullptr && current->truth == sim::HostStatus::Paused;
     applyProcessFault(resume ? ProcessFault::Resume : ProcessFault::Pause);
 }
@@ -29,7 +29,7 @@ void NodeFaults::heal() {
     m_model.requestFault(sim::Heal{});
 }
 
-void NodeFaults::cutFromViewpoint() {
+void NodeFaults::cutLinksToViewpoint() {
     const sim::HostId viewpoint = m_model.frame().viewpoint;
     bool cut = false;
     for (const sim::HostId host : m_model.selection()) {

@@ -23,7 +23,7 @@ public:
     void heal();
     /// Cuts the links between the viewpoint node and the selected nodes. Reports an error if there
     /// is no viewpoint or no other node is selected.
-    void cutFromViewpoint();
+    void cutLinksToViewpoint();
 
 private:
     void applyProcessFault(ProcessFault::Kind kind);

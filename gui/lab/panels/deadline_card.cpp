@@ -53,7 +53,7 @@ private:
 DeadlineCard::DeadlineCard(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("deadlineCard"));
     setProperty("panel", QStringLiteral("card"));
-    m_title = makeLabel(this, QStringLiteral("deadlineTitle"), TypeRole::Heading);
+    m_title = makeLabel(this, QStringLiteral("deadlineTitle"), FontRole::Heading);
     m_summary = makeLabel(this, QStringLiteral("deadlineMessage"));
     m_summary->setWordWrap(true);
     m_summary->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -75,9 +75,9 @@ DeadlineCard::DeadlineCard(QWidget* parent) : QFrame(parent) {
 void DeadlineCard::addRow() {
     const auto row = static_cast<int>(m_rows.size());
     Row added{
-        makeLabel(this, QStringLiteral("deadlineWho%1").arg(row), TypeRole::Small, "secondary"),
+        makeLabel(this, QStringLiteral("deadlineWho%1").arg(row), FontRole::Small, "secondary"),
         new DeadlineBar(this, row == 0),
-        makeLabel(this, QStringLiteral("deadlineLeft%1").arg(row), TypeRole::Small)};
+        makeLabel(this, QStringLiteral("deadlineLeft%1").arg(row), FontRole::Small)};
     auto* grid = static_cast<QGridLayout*>(layout());
     grid->addWidget(added.label, row + 2, 0);
     grid->addWidget(added.bar, row + 2, 1);
@@ -106,8 +106,9 @@ void DeadlineCard::refresh() {
         tr("The node will be declared dead in %1 unless it refutes the suspicion.")
             .arg(TimeText::formatDuration(std::max(base::Duration{}, suspicion.deadline - m_now))));
     setAccessibleName(m_title->text());
-    const std::uint32_t maximum = std::min(std::max(suspicion.expected, suspicion.confirmations),
-                                           suspicion.confirmations + kMaxBars - 1);
+    const std::uint32_t maximum =
+        std::min(std::max(suspicion.expectedConfirmations, suspicion.confirmations),
+                 suspicion.confirmations + kMaxBars - 1);
     const auto bars = static_cast<int>(maximum - suspicion.confirmations + 1);
     while (m_rows.size() < bars) {
         addRow();
@@ -121,7 +122,8 @@ void DeadlineCard::refresh() {
         const std::uint32_t confirmations =
             suspicion.confirmations + static_cast<std::uint32_t>(row);
         const base::Duration left =
-            std::max(base::Duration{}, sim::deadlineWith(suspicion, confirmations, m_now) - m_now);
+            std::max(base::Duration{},
+                     sim::computeSuspicionDeadline(suspicion, confirmations, m_now) - m_now);
         entry.label->setText(formatConfirmations(confirmations));
         entry.timeLeft->setText(TimeText::formatDuration(left));
         static_cast<DeadlineBar*>(entry.bar)->setFraction(

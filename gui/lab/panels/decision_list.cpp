@@ -26,7 +26,7 @@ namespace {
 
 constexpr int kDecisionHeaderHeight = 32;
 
-QLabel* makeWrappingLabel(QWidget* parent, const QString& name, TypeRole role) {
+QLabel* makeWrappingLabel(QWidget* parent, const QString& name, FontRole role) {
     QLabel* label = makeLabel(parent, name, role);
     label->setWordWrap(true);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -40,7 +40,7 @@ DecisionList::DecisionList(LabModel& model, QWidget* parent) : QWidget(parent), 
     setObjectName(QStringLiteral("decisionList"));
     auto* column = makeColumn(this);
     column->addWidget(makeHeader());
-    column->addWidget(makeStepList(), 1);
+    column->addWidget(makeDecisionRows(), 1);
     m_throttle = new RefreshThrottle(
         model, [this] { refresh(); }, this);
     onLanguageChange(*this, [this] { retranslate(); });
@@ -53,8 +53,8 @@ QWidget* DecisionList::makeHeader() {
     const auto draw = [mark] { mark->setPixmap(icon(QStringLiteral("findings")).pixmap(16, 16)); };
     draw();
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, mark, draw);
-    m_title = makeLabel(head, QStringLiteral("decisionTitle"), TypeRole::Heading);
-    m_timeLabel = makeLabel(head, QStringLiteral("decisionTime"), TypeRole::Small, "secondary");
+    m_title = makeLabel(head, QStringLiteral("decisionTitle"), FontRole::Heading);
+    m_timeLabel = makeLabel(head, QStringLiteral("decisionTime"), FontRole::Small, "secondary");
     m_copy = makeIconButton(head, QStringLiteral("decisionCopy"), QStringLiteral("copy"));
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(12, 0, 8, 0);
@@ -68,7 +68,7 @@ QWidget* DecisionList::makeHeader() {
     return head;
 }
 
-QWidget* DecisionList::makeStepList() {
+QWidget* DecisionList::makeDecisionRows() {
     QScrollArea* area = makeScrollArea(this, QStringLiteral("decisionScroll"));
     enableKeyboardScrolling(*area);
     area->setMinimumHeight(scaled(60));
@@ -77,7 +77,7 @@ QWidget* DecisionList::makeStepList() {
     auto* column = new QVBoxLayout(body);
     column->setContentsMargins(12, 12, 12, 12);
     column->setSpacing(8);
-    m_headline = makeWrappingLabel(body, QStringLiteral("decisionHeadline"), TypeRole::Title);
+    m_headline = makeWrappingLabel(body, QStringLiteral("decisionHeadline"), FontRole::Title);
     column->addWidget(m_headline);
     column->addSpacing(2);
     for (int row = 0; row < kRows; ++row) {
@@ -93,9 +93,9 @@ QWidget* DecisionList::makeStepList() {
 DecisionList::Row DecisionList::makeRow(int row) {
     auto* line = new QWidget(this);
     Row result{line,
-               makeLabel(line, QStringLiteral("decisionTime%1").arg(row), TypeRole::Small, "hint"),
+               makeLabel(line, QStringLiteral("decisionTime%1").arg(row), FontRole::Small, "hint"),
                new RuleGlyph(line),
-               makeWrappingLabel(line, QStringLiteral("decisionStep%1").arg(row), TypeRole::Body)};
+               makeWrappingLabel(line, QStringLiteral("decisionStep%1").arg(row), FontRole::Body)};
     result.time->setFixedWidth(std::max(
         scaled(66), result.time->fontMetrics().horizontalAdvance(QStringLiteral("0,000.000"))));
     auto* columns = new QHBoxLayout(line);
@@ -108,12 +108,12 @@ DecisionList::Row DecisionList::makeRow(int row) {
 }
 
 bool DecisionList::matchesSelection(const sim::LabDecision& step) const {
-    const sim::HostId current = m_model.current();
+    const sim::HostId current = m_model.currentHost();
     return current == sim::kNoHost || step.observer == current ||
            std::find(step.subjects.begin(), step.subjects.end(), current) != step.subjects.end();
 }
 
-std::vector<const sim::LabDecision*> DecisionList::recentSteps() const {
+std::vector<const sim::LabDecision*> DecisionList::recentDecisions() const {
     std::vector<const sim::LabDecision*> found;
     const auto& decisions = m_model.frame().decisions;
     if (decisions == nullptr) {
@@ -129,7 +129,7 @@ std::vector<const sim::LabDecision*> DecisionList::recentSteps() const {
 }
 
 QString DecisionList::placeholderText() const {
-    const QString current = m_model.nodeName(m_model.current());
+    const QString current = m_model.nodeName(m_model.currentHost());
     const QString viewpoint = m_model.nodeName(m_model.frame().viewpoint);
     if (!m_model.hasNodes()) {
         return {};
@@ -145,7 +145,7 @@ QString DecisionList::placeholderText() const {
 
 void DecisionList::showHeadline(const sim::LabDecision* newest) {
     const QString description =
-        newest == nullptr ? placeholderText() : engineText(newest->explanation.text);
+        newest == nullptr ? placeholderText() : translatePhrase(newest->explanation.text);
     m_headline->setText(description);
     m_timeLabel->setText(newest == nullptr ? QString()
                                            : tr("%1, %2").arg(TimeText::formatTime(newest->at),
@@ -155,7 +155,7 @@ void DecisionList::showHeadline(const sim::LabDecision* newest) {
 }
 
 void DecisionList::refresh() {
-    const auto found = recentSteps();
+    const auto found = recentDecisions();
     const sim::LabDecision* newest = found.empty() ? nullptr : found.front();
     showHeadline(newest);
     m_text = newest == nullptr
@@ -169,7 +169,7 @@ void DecisionList::refresh() {
             continue;
         }
         const sim::LabDecision& step = *found[at];
-        const QString description = engineText(step.explanation.text);
+        const QString description = translatePhrase(step.explanation.text);
         entry.time->setText(TimeText::formatTimeValue(step.at));
         entry.glyph->setRule(step.explanation.rule);
         if (entry.description->text() != description) {

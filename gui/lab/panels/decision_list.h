@@ -41,10 +41,10 @@ private:
     };
 
     QWidget* makeHeader();
-    QWidget* makeStepList();
+    QWidget* makeDecisionRows();
     Row makeRow(int row);
     /// Returns up to kRows + 1 matching decisions, newest first. The extra one is the headline.
-    std::vector<const sim::LabDecision*> recentSteps() const;
+    std::vector<const sim::LabDecision*> recentDecisions() const;
     bool matchesSelection(const sim::LabDecision& step) const;
     void refresh();
     void showHeadline(const sim::LabDecision* newest);

@@ -65,21 +65,21 @@ public:
     }
     QString operator()(const sim::Block& fault) const {
         if (fault.rejectLocally) {
-            return withLocation(fault.links, fault.enabled ? tr("outbound traffic blocked")
-                                                           : tr("outbound traffic allowed"));
+            return prefixWithLinkScope(fault.links, fault.enabled ? tr("outbound traffic blocked")
+                                                                  : tr("outbound traffic allowed"));
         }
         const bool datagrams = fault.transport == sim::Transport::Datagram;
-        return withLocation(fault.links, fault.enabled
-                                             ? (datagrams ? tr("UDP blocked") : tr("TCP blocked"))
-                                             : (datagrams ? tr("UDP allowed") : tr("TCP allowed")));
+        return prefixWithLinkScope(
+            fault.links, fault.enabled ? (datagrams ? tr("UDP blocked") : tr("TCP blocked"))
+                                       : (datagrams ? tr("UDP allowed") : tr("TCP allowed")));
     }
     QString operator()(const sim::Disable& fault) const {
-        switch (fault.part) {
-            case sim::Disable::Part::Streams:
+        switch (fault.subsystem) {
+            case sim::Disable::Subsystem::Tcp:
                 return tr("file descriptors exhausted on %1").arg(name(fault.host));
-            case sim::Disable::Part::Gossip:
+            case sim::Disable::Subsystem::Gossip:
                 return tr("gossip stalled on %1").arg(name(fault.host));
-            case sim::Disable::Part::None:
+            case sim::Disable::Subsystem::None:
                 break;
         }
         return tr("partial failure cleared on %1").arg(name(fault.host));
@@ -108,25 +108,25 @@ public:
     }
     QString operator()(const sim::Heal&) const { return tr("network and nodes healed"); }
     QString operator()(const sim::SetLoss& fault) const {
-        return withLocation(fault.links,
-                            fault.probability > 0
-                                ? tr("%1% packet loss").arg(formatPercent(fault.probability))
-                                : tr("no packet loss"));
+        return prefixWithLinkScope(fault.links,
+                                   fault.probability > 0
+                                       ? tr("%1% packet loss").arg(formatPercent(fault.probability))
+                                       : tr("no packet loss"));
     }
     QString operator()(const sim::SetLatency& fault) const {
-        return withLocation(fault.links, tr("latency changed"));
+        return prefixWithLinkScope(fault.links, tr("latency changed"));
     }
     QString operator()(const sim::SetDuplicate& fault) const {
-        return withLocation(fault.links,
-                            fault.probability > 0
-                                ? tr("%1% duplication").arg(formatPercent(fault.probability))
-                                : tr("no duplication"));
+        return prefixWithLinkScope(fault.links,
+                                   fault.probability > 0
+                                       ? tr("%1% duplication").arg(formatPercent(fault.probability))
+                                       : tr("no duplication"));
     }
     QString operator()(const sim::SetReorder& fault) const {
-        return withLocation(fault.links,
-                            fault.probability > 0
-                                ? tr("%1% reordering").arg(formatPercent(fault.probability))
-                                : tr("no reordering"));
+        return prefixWithLinkScope(fault.links,
+                                   fault.probability > 0
+                                       ? tr("%1% reordering").arg(formatPercent(fault.probability))
+                                       : tr("no reordering"));
     }
     QString operator()(const sim::AddHost& fault) const {
         const QString name = TextFormat::text(fault.name);
@@ -165,7 +165,7 @@ private:
         const QString name = m_model.nodeName(host);
         return name.isEmpty() ? tr("node %1").arg(host) : name;
     }
-    QString withLocation(const sim::LinkSelector& where, const QString& text) const {
+    QString prefixWithLinkScope(const sim::LinkSelector& where, const QString& text) const {
         if (where.from == sim::kNoHost) {
             return tr("all links: %1").arg(text);
         }
@@ -245,10 +245,10 @@ QString FaultFormatter::formatLinkChanges(const sim::Link& link, const sim::Link
         parts << (link.reorder > 0 ? tr("%1% reordering").arg(formatPercent(link.reorder))
                                    : tr("no reordering"));
     }
-    return TextFormat::list(parts);
+    return TextFormat::joinList(parts);
 }
 
-QStringList FaultFormatter::activeFaults(const LabModel& model) {
+QStringList FaultFormatter::formatActiveFaults(const LabModel& model) {
     const sim::LabLinks& links = *model.frame().links;
     QStringList lines;
     if (!links.groups.empty()) {
@@ -270,7 +270,7 @@ QStringList FaultFormatter::activeFaults(const LabModel& model) {
     return lines;
 }
 
-QString FaultFormatter::activeFaultsFor(const LabModel& model, sim::HostId host) {
+QString FaultFormatter::formatNodeLinkFaults(const LabModel& model, sim::HostId host) {
     const sim::LabLinks& links = *model.frame().links;
     QStringList cutPeers;
     QStringList parts;
@@ -290,7 +290,7 @@ QString FaultFormatter::activeFaultsFor(const LabModel& model, sim::HostId host)
         }
     }
     if (!cutPeers.isEmpty()) {
-        parts.prepend(tr("cut off from %1").arg(TextFormat::list(cutPeers)));
+        parts.prepend(tr("cut off from %1").arg(TextFormat::joinList(cutPeers)));
     }
     if (more > 0) {
         parts << tr("and %n more", nullptr, more);

@@ -26,9 +26,9 @@ public:
 
     /// Returns one line per cluster-wide fault: the partition, changed default link settings, and
     /// the numbers of cut and modified links.
-    static QStringList activeFaults(const LabModel& model);
+    static QStringList formatActiveFaults(const LabModel& model);
     /// Describes the faults on one node's links. Returns an empty string if there are none.
-    static QString activeFaultsFor(const LabModel& model, sim::HostId host);
+    static QString formatNodeLinkFaults(const LabModel& model, sim::HostId host);
 
 private:
     static QString formatLatency(const sim::Latency& latency);

@@ -33,13 +33,13 @@ void FaultMenu::populate() {
     m_menu.setToolTipsVisible(true);
     addTitle();
     addProcessFaults();
-    addSlowMenu();
+    addSlowdownMenu();
     addPartialFailureMenu();
     m_menu.addSeparator();
-    addCutMenu();
+    addCutLinkMenu();
     addRestoreMenu();
-    addPartition();
-    addJoin();
+    addPartitionAction();
+    addJoinAction();
     addLinkMenus();
     addFirewallMenu();
     m_menu.addSeparator();
@@ -48,7 +48,7 @@ void FaultMenu::populate() {
         ->setIcon(icon(QStringLiteral("plus")));
 }
 
-QMenu& FaultMenu::submenu(const char* name, const QString& text, const QString& iconName) {
+QMenu& FaultMenu::addSubmenu(const char* name, const QString& text, const QString& iconName) {
     QMenu& menu = *m_menu.addMenu(text);
     menu.setObjectName(QLatin1String(name));
     menu.setToolTipsVisible(true);
@@ -81,9 +81,9 @@ QAction* FaultMenu::addFaultAction(QMenu& menu, const QString& name, const QStri
     return action;
 }
 
-QAction* FaultMenu::addForEachNode(QMenu& menu, ProcessFault::Kind like, const QString& name,
-                                   const QString& text,
-                                   const std::function<Faults(sim::HostId)>& make) {
+QAction* FaultMenu::addPerNodeFaultAction(QMenu& menu, ProcessFault::Kind like, const QString& name,
+                                          const QString& text,
+                                          const std::function<Faults(sim::HostId)>& make) {
     Faults all;
     QString disabledReason = selectionError();
     for (const sim::HostId host : m_model.selection()) {
@@ -100,7 +100,7 @@ QAction* FaultMenu::addForEachNode(QMenu& menu, ProcessFault::Kind like, const Q
 
 QAction* FaultMenu::addProcessFault(QMenu& menu, ProcessFault::Kind kind, const QString& name,
                                     const QString& text, base::Duration by) {
-    return addForEachNode(menu, kind, name, text, [kind, by](sim::HostId host) -> Faults {
+    return addPerNodeFaultAction(menu, kind, name, text, [kind, by](sim::HostId host) -> Faults {
         return {ProcessFault::make(kind, host, by)};
     });
 }
@@ -108,7 +108,7 @@ QAction* FaultMenu::addProcessFault(QMenu& menu, ProcessFault::Kind kind, const 
 void FaultMenu::addTitle() {
     const auto count = static_cast<int>(m_model.selection().size());
     const QString title = count == 0   ? tr("No node selected")
-                          : count == 1 ? m_model.nodeName(m_model.current())
+                          : count == 1 ? m_model.nodeName(m_model.currentHost())
                                        : tr("%n node(s)", nullptr, count);
     QAction* action = m_menu.addAction(escapeMnemonics(title));
     action->setObjectName(QStringLiteral("faultTitle"));
@@ -140,8 +140,8 @@ void FaultMenu::addProcessFaults() {
     }
 }
 
-void FaultMenu::addSlowMenu() {
-    QMenu& menu = submenu("faultSlow", tr("Slow down"));
+void FaultMenu::addSlowdownMenu() {
+    QMenu& menu = addSubmenu("faultSlow", tr("Slow down"));
     const std::array steps{std::pair(500, tr("Delay by 500 ms")),
                            std::pair(1000, tr("Delay by 1 s")),
                            std::pair(3000, tr("Delay by 3 s"))};
@@ -156,17 +156,17 @@ void FaultMenu::addSlowMenu() {
 
 /// Adds faults that break part of a process while the rest keeps running.
 void FaultMenu::addPartialFailureMenu() {
-    using Part = sim::Disable::Part;
-    QMenu& menu = submenu("faultParts", tr("Partial failure"));
+    using Part = sim::Disable::Subsystem;
+    QMenu& menu = addSubmenu("faultParts", tr("Partial failure"));
     const auto offerEach = [&](const char* name, const QString& text,
                                const std::function<Faults(sim::HostId)>& make) {
-        addForEachNode(menu, ProcessFault::Pause, QLatin1String(name), text, make);
+        addPerNodeFaultAction(menu, ProcessFault::Pause, QLatin1String(name), text, make);
     };
     offerEach("faultStutter", tr("Stall repeatedly for 4 s"), [](sim::HostId host) -> Faults {
         return {sim::Stutter{host, std::chrono::seconds(4), milliseconds(200)}};
     });
     offerEach("faultTcp", tr("Exhaust file descriptors (no TCP)"), [](sim::HostId host) -> Faults {
-        return {sim::Disable{host, Part::Streams}};
+        return {sim::Disable{host, Part::Tcp}};
     });
     offerEach("faultGossip", tr("Block a callback (only TCP pings work)"),
               [](sim::HostId host) -> Faults {
@@ -178,7 +178,7 @@ void FaultMenu::addPartialFailureMenu() {
     });
 }
 
-void FaultMenu::addJoin() {
+void FaultMenu::addJoinAction() {
     const QList<sim::HostId>& selection = m_model.selection();
     const bool pair = selection.size() == 2;
     const QString disabledReason =
@@ -195,7 +195,7 @@ void FaultMenu::addJoin() {
 
 void FaultMenu::addFirewallMenu() {
     using sim::Transport;
-    QMenu& menu = submenu(
+    QMenu& menu = addSubmenu(
         "faultBlock", m_model.selection().isEmpty() ? tr("Firewall (all links)") : tr("Firewall"));
     const auto block = [this](Transport transport, bool on) {
         return makeLinkFaults([transport, on](sim::LinkSelector where) -> sim::Fault {
@@ -238,8 +238,8 @@ QString FaultMenu::viewpointError() const {
                : tr("Select a node other than the viewpoint.");
 }
 
-void FaultMenu::addCutMenu() {
-    QMenu& menu = submenu("faultCut", tr("Cut link"), QStringLiteral("cut-link"));
+void FaultMenu::addCutLinkMenu() {
+    QMenu& menu = addSubmenu("faultCut", tr("Cut link"), QStringLiteral("cut-link"));
     const auto cut = [](bool in, bool oneWay) {
         return [in, oneWay](sim::HostId viewpoint, sim::HostId host) -> sim::Fault {
             return in ? sim::Cut{viewpoint, host, oneWay} : sim::Cut{host, viewpoint, oneWay};
@@ -269,7 +269,7 @@ void FaultMenu::addCutMenu() {
 }
 
 void FaultMenu::addRestoreMenu() {
-    QMenu& menu = submenu("faultRestore", tr("Restore link"));
+    QMenu& menu = addSubmenu("faultRestore", tr("Restore link"));
     addFaultAction(menu, QStringLiteral("faultRestoreViewpoint"), tr("To and from the viewpoint"),
                    makeViewpointFaults([](sim::HostId viewpoint, sim::HostId host) -> sim::Fault {
                        return sim::RestoreLink{viewpoint, host};
@@ -286,7 +286,7 @@ void FaultMenu::addRestoreMenu() {
                    {sim::Partition{}}, {});
 }
 
-void FaultMenu::addPartition() {
+void FaultMenu::addPartitionAction() {
     const QList<sim::HostId>& selection = m_model.selection();
     const bool splits = !selection.isEmpty() &&
                         static_cast<std::size_t>(selection.size()) < m_model.frame().nodes.size();
@@ -300,7 +300,7 @@ void FaultMenu::addPartition() {
         ->setIcon(icon(QStringLiteral("partition")));
 }
 
-FaultMenu::Faults FaultMenu::makeLinkFaults(const MakeFault& make) const {
+FaultMenu::Faults FaultMenu::makeLinkFaults(const LinkFaultFactory& make) const {
     if (m_model.selection().isEmpty()) {
         return {make(sim::LinkSelector{})};
     }
@@ -318,7 +318,7 @@ std::optional<sim::Link> FaultMenu::currentLink() const {
     if (m_model.selection().size() > 1) {
         return std::nullopt;
     }
-    const sim::Link* hostLink = frame.links->findHostLink(m_model.current());
+    const sim::Link* hostLink = frame.links->findHostLink(m_model.currentHost());
     return hostLink != nullptr ? *hostLink : everywhere;
 }
 
@@ -343,13 +343,14 @@ void FaultMenu::addPercentActions(
 
 void FaultMenu::addLinkMenus() {
     const bool all = m_model.selection().isEmpty();
-    addPercentActions(submenu("faultLoss", all ? tr("Packet loss (all links)") : tr("Packet loss")),
-                      QStringLiteral("faultLoss"), {0, 5, 10, 20, 50}, &sim::Link::loss,
-                      [](sim::LinkSelector where, double fraction) -> sim::Fault {
-                          return sim::SetLoss{where, fraction};
-                      });
+    addPercentActions(
+        addSubmenu("faultLoss", all ? tr("Packet loss (all links)") : tr("Packet loss")),
+        QStringLiteral("faultLoss"), {0, 5, 10, 20, 50}, &sim::Link::loss,
+        [](sim::LinkSelector where, double fraction) -> sim::Fault {
+            return sim::SetLoss{where, fraction};
+        });
     const std::optional<sim::Link> link = currentLink();
-    QMenu& latency = submenu("faultLatency", all ? tr("Latency (all links)") : tr("Latency"));
+    QMenu& latency = addSubmenu("faultLatency", all ? tr("Latency (all links)") : tr("Latency"));
     for (const int delayMs : {0, 50, 200, 1000}) {
         const QString text = delayMs == 0 ? tr("None") : tr("%1 ms").arg(delayMs);
         const auto constant = sim::Latency::constant(milliseconds(delayMs));
@@ -362,13 +363,13 @@ void FaultMenu::addLinkMenus() {
         setChecked(*action, link && link->latency == constant);
     }
     addPercentActions(
-        submenu("faultDuplicate", all ? tr("Duplication (all links)") : tr("Duplication")),
+        addSubmenu("faultDuplicate", all ? tr("Duplication (all links)") : tr("Duplication")),
         QStringLiteral("faultDuplicate"), {0, 10, 50}, &sim::Link::duplicate,
         [](sim::LinkSelector where, double fraction) -> sim::Fault {
             return sim::SetDuplicate{where, fraction};
         });
     addPercentActions(
-        submenu("faultReorder", all ? tr("Reordering (all links)") : tr("Reordering")),
+        addSubmenu("faultReorder", all ? tr("Reordering (all links)") : tr("Reordering")),
         QStringLiteral("faultReorder"), {0, 10, 50}, &sim::Link::reorder,
         [](sim::LinkSelector where, double fraction) -> sim::Fault {
             return sim::SetReorder{where, fraction, milliseconds(20)};

@@ -32,31 +32,32 @@ public:
 
 private:
     using Faults = std::vector<sim::Fault>;
-    using MakeFault = std::function<sim::Fault(sim::LinkSelector)>;
+    using LinkFaultFactory = std::function<sim::Fault(sim::LinkSelector)>;
 
-    QMenu& submenu(const char* name, const QString& text, const QString& iconName = {});
+    QMenu& addSubmenu(const char* name, const QString& text, const QString& iconName = {});
     QAction* addFaultAction(QMenu& menu, const QString& name, const QString& text, Faults faults,
                             QString disabledReason);
     /// Adds a menu item that injects the faults that `make` returns for each selected node. Nodes
     /// to which the process fault `like` cannot be applied are skipped.
-    QAction* addForEachNode(QMenu& menu, ProcessFault::Kind like, const QString& name,
-                            const QString& text, const std::function<Faults(sim::HostId)>& make);
+    QAction* addPerNodeFaultAction(QMenu& menu, ProcessFault::Kind like, const QString& name,
+                                   const QString& text,
+                                   const std::function<Faults(sim::HostId)>& make);
     QAction* addProcessFault(QMenu& menu, ProcessFault::Kind kind, const QString& name,
                              const QString& text, base::Duration by = {});
     void addTitle();
     void addProcessFaults();
-    void addSlowMenu();
+    void addSlowdownMenu();
     void addPartialFailureMenu();
-    void addCutMenu();
+    void addCutLinkMenu();
     void addRestoreMenu();
-    void addPartition();
-    void addJoin();
+    void addPartitionAction();
+    void addJoinAction();
     void addFirewallMenu();
     void addLinkMenus();
     void addPercentActions(QMenu& menu, const QString& name, const QList<int>& percents,
                            double sim::Link::*field,
                            const std::function<sim::Fault(sim::LinkSelector, double)>& make);
-    Faults makeLinkFaults(const MakeFault& make) const;
+    Faults makeLinkFaults(const LinkFaultFactory& make) const;
     /// Returns the settings of the affected links, or nullopt if several nodes are selected.
     std::optional<sim::Link> currentLink() const;
     static void setChecked(QAction& action, bool on);

@@ -32,17 +32,17 @@ void setLabelText(QLabel& label, const QString& text) {
 InvitationWindow::InvitationWindow(LabModel& model, QWidget* parent)
     : QDialog(parent), m_model(model) {
     setObjectName(QStringLiteral("invitationWindow"));
-    m_heading = makeLabel(this, QStringLiteral("invitationCaption"), TypeRole::Title, "secondary");
-    m_address = makeLabel(this, QStringLiteral("invitationAddress"), TypeRole::Poster);
+    m_heading = makeLabel(this, QStringLiteral("invitationCaption"), FontRole::Title, "secondary");
+    m_address = makeLabel(this, QStringLiteral("invitationAddress"), FontRole::Poster);
     m_address->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_label = makeLabel(this, QStringLiteral("invitationLabel"), TypeRole::Page);
-    m_externalCount = makeLabel(this, QStringLiteral("invitationExternalNodes"), TypeRole::Page);
-    m_reachability = makeLabel(this, QStringLiteral("invitationReach"), TypeRole::Body);
-    m_accessNote = makeLabel(this, QStringLiteral("invitationNodes"), TypeRole::Body, "secondary");
+    m_label = makeLabel(this, QStringLiteral("invitationLabel"), FontRole::Page);
+    m_externalCount = makeLabel(this, QStringLiteral("invitationExternalNodes"), FontRole::Page);
+    m_reachability = makeLabel(this, QStringLiteral("invitationReach"), FontRole::Body);
+    m_accessNote = makeLabel(this, QStringLiteral("invitationNodes"), FontRole::Body, "secondary");
     m_openToNetwork = makeButton(this, QStringLiteral("invitationOpen"));
     m_programsNote =
-        makeLabel(this, QStringLiteral("invitationOffer"), TypeRole::Body, "secondary");
-    m_copied = makeLabel(this, QStringLiteral("invitationCopied"), TypeRole::Small, "secondary");
+        makeLabel(this, QStringLiteral("invitationOffer"), FontRole::Body, "secondary");
+    m_copied = makeLabel(this, QStringLiteral("invitationCopied"), FontRole::Small, "secondary");
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(24, 20, 24, 20);
     column->setSpacing(8);
@@ -93,7 +93,7 @@ void InvitationWindow::onFrame() {
         setStyleProperty(*m_reachability, "tone", isSeparated ? "error" : "secondary");
     }
     setLabelText(*m_reachability, frame.externalNodes != nullptr
-                                      ? engineText(frame.externalNodes->reachability)
+                                      ? translatePhrase(frame.externalNodes->reachability)
                                       : QString());
 }
 

@@ -47,8 +47,8 @@ MessagePanel::MessagePanel(LabModel& model, QWidget* parent) : QFrame(parent), m
     column->addWidget(makeButtons());
     connect(&model, &LabModel::frameChanged, this, &MessagePanel::onFrame);
     connect(&model, &LabModel::selectionChanged, this, [this] {
-        if (m_inspection != nullptr && m_model.current() != sim::kNoHost) {
-            m_model.request(sim::InspectPacket{0});
+        if (m_inspection != nullptr && m_model.currentHost() != sim::kNoHost) {
+            m_model.requestCommand(sim::InspectPacket{0});
         }
     });
     onLanguageChange(*this, [this] { retranslate(); });
@@ -57,27 +57,27 @@ MessagePanel::MessagePanel(LabModel& model, QWidget* parent) : QFrame(parent), m
 QWidget* MessagePanel::makeHeader() {
     QFrame* head = makePanel(this, QStringLiteral("messageHead"), "dockTitle");
     setScaledHeight(*head, kMessageHeaderHeight);
-    m_title = makeLabel(head, QStringLiteral("messageTitle"), TypeRole::Heading);
+    m_title = makeLabel(head, QStringLiteral("messageTitle"), FontRole::Heading);
     m_close = makeIconButton(head, QStringLiteral("messageClose"), QStringLiteral("close"));
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(12, 0, 8, 0);
     row->addWidget(m_title, 1);
     row->addWidget(m_close);
     connect(m_close, &QToolButton::clicked, this,
-            [this] { m_model.request(sim::InspectPacket{0}); });
+            [this] { m_model.requestCommand(sim::InspectPacket{0}); });
     return head;
 }
 
 QWidget* MessagePanel::makeContent() {
     auto* body = new QWidget(this);
-    m_route = makeLabel(body, QStringLiteral("messageRoute"), TypeRole::Heading);
-    m_status = makeLabel(body, QStringLiteral("messageFlight"), TypeRole::Small, "secondary");
+    m_route = makeLabel(body, QStringLiteral("messageRoute"), FontRole::Heading);
+    m_status = makeLabel(body, QStringLiteral("messageFlight"), FontRole::Small, "secondary");
     m_status->setWordWrap(true);
     QScrollArea* area = makeScrollArea(body, QStringLiteral("messageScroll"));
     enableKeyboardScrolling(*area);
     m_scroll = area;
     auto* background = makePanel(area, QStringLiteral("messageGround"), "surface");
-    m_content = makeLabel(background, QStringLiteral("messageContent"), TypeRole::Mono);
+    m_content = makeLabel(background, QStringLiteral("messageContent"), FontRole::Mono);
     m_content->setWordWrap(true);
     m_content->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_content->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -106,10 +106,11 @@ QWidget* MessagePanel::makeButtons() {
         row->addWidget(button, 1);
     }
     const auto delay = [this](milliseconds by) {
-        m_model.request(sim::ApplyAction{sim::DelayMessage{m_inspection->serial, by}});
+        m_model.requestCommand(sim::ApplyAction{sim::DelayMessage{m_inspection->serial, by}});
     };
-    connect(m_drop, &QPushButton::clicked, this,
-            [this] { m_model.request(sim::ApplyAction{sim::DropMessage{m_inspection->serial}}); });
+    connect(m_drop, &QPushButton::clicked, this, [this] {
+        m_model.requestCommand(sim::ApplyAction{sim::DropMessage{m_inspection->serial}});
+    });
     connect(m_delay, &QPushButton::clicked, this, [delay] { delay(milliseconds(100)); });
     connect(m_delayLong, &QPushButton::clicked, this, [delay] { delay(milliseconds(1000)); });
     return buttons;
@@ -143,9 +144,9 @@ void MessagePanel::showContent() {
 QString MessagePanel::contentText() const {
     QStringList lines;
     for (const sim::DecodedMessage& part : m_inspection->parts) {
-        lines << engineText(part.kind);
+        lines << translatePhrase(part.kind);
         for (const auto& [name, value] : part.fields) {
-            lines << QStringLiteral("  %1  %2").arg(engineText(name), engineText(value));
+            lines << QStringLiteral("  %1  %2").arg(translatePhrase(name), translatePhrase(value));
         }
     }
     return lines.join(QLatin1Char('\n'));
@@ -164,7 +165,7 @@ void MessagePanel::showDeliveryStatus() {
             tr("Sent at %1, arrives in %2 ms (%3)")
                 .arg(TimeText::formatTime(message->sent),
                      QLocale().toString(base::toMilliseconds(message->arrival - frame.now), 'f', 1),
-                     TextFormat::size(message->size)));
+                     TextFormat::byteSize(message->size)));
     }
     const QString live = tr("Individual messages can be dropped or delayed only in a simulation.");
     for (QPushButton* button : {m_drop, m_delay, m_delayLong}) {

@@ -26,7 +26,7 @@ namespace {
 
 constexpr int kNameGlyph = 16;
 
-const char* toneForState(MemberState state) {
+const char* severityForState(MemberState state) {
     switch (state) {
         case MemberState::Alive:
             return "ok";
@@ -56,12 +56,12 @@ NodePanel::NodePanel(LabModel& model, QWidget* parent) : QWidget(parent), m_mode
     m_menu->setObjectName(QStringLiteral("nodeFaultMenu"));
     m_decisions = new DecisionList(model, this);
     m_deadline = new DeadlineCard(this);
-    m_health = makeLabel(this, QStringLiteral("nodeHealth"), TypeRole::Small, "secondary");
+    m_health = makeLabel(this, QStringLiteral("nodeHealth"), FontRole::Small, "secondary");
     m_health->setWordWrap(true);
     auto* foot = new QVBoxLayout;
     foot->setContentsMargins(12, 8, 12, 12);
     foot->setSpacing(10);
-    m_links = makeLabel(this, QStringLiteral("nodeLinks"), TypeRole::Small, "error");
+    m_links = makeLabel(this, QStringLiteral("nodeLinks"), FontRole::Small, "error");
     m_links->setWordWrap(true);
     foot->addWidget(m_links);
     foot->addWidget(m_deadline);
@@ -78,11 +78,11 @@ NodePanel::NodePanel(LabModel& model, QWidget* parent) : QWidget(parent), m_mode
 QWidget* NodePanel::makeHeader() {
     auto* head = new QWidget(this);
     m_glyph = new GlyphLabel(Glyph::Unknown, scaled(kNameGlyph), head);
-    m_name = makeLabel(head, QStringLiteral("nodeName"), TypeRole::Title);
+    m_name = makeLabel(head, QStringLiteral("nodeName"), FontRole::Title);
     m_name->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_state = makeLabel(head, QStringLiteral("nodeState"));
     m_actualState =
-        makeLabel(head, QStringLiteral("nodeActualState"), TypeRole::Small, "secondary");
+        makeLabel(head, QStringLiteral("nodeActualState"), FontRole::Small, "secondary");
     auto* names = new QHBoxLayout;
     names->setSpacing(8);
     names->addWidget(m_glyph);
@@ -126,14 +126,14 @@ void NodePanel::openMenu(QWidget& below, const char* submenu) {
 }
 
 void NodePanel::refresh() {
-    const bool selected = m_model.current() != sim::kNoHost;
+    const bool selected = m_model.currentHost() != sim::kNoHost;
     const sim::LabFrame& frame = m_model.frame();
-    const sim::LabNode* node = m_model.node(selected ? m_model.current() : frame.viewpoint);
+    const sim::LabNode* node = m_model.node(selected ? m_model.currentHost() : frame.viewpoint);
     showName();
     showState(node);
     showButtons(selected ? node : nullptr);
     m_deadline->show(selected && node != nullptr ? node->suspicion : std::nullopt, frame.now);
-    showLinks(selected && node != nullptr ? node->id : sim::kNoHost);
+    showLinkFaults(selected && node != nullptr ? node->id : sim::kNoHost);
     showHealth(node);
 }
 
@@ -143,7 +143,7 @@ void NodePanel::showName() {
     if (count > 1) {
         m_name->setText(tr("%n node(s)", nullptr, count));
     } else if (count == 1) {
-        m_name->setText(m_model.nodeName(m_model.current()));
+        m_name->setText(m_model.nodeName(m_model.currentHost()));
     } else if (m_model.hasNodes()) {
         m_name->setText(viewpoint.isEmpty() ? tr("All nodes") : viewpoint);
     } else {
@@ -153,7 +153,7 @@ void NodePanel::showName() {
 
 void NodePanel::showState(const sim::LabNode* node) {
     const bool isSingle = node != nullptr && m_model.selection().size() <= 1;
-    const bool hasSelection = m_model.current() != sim::kNoHost;
+    const bool hasSelection = m_model.currentHost() != sim::kNoHost;
     m_glyph->setVisible(isSingle);
     m_state->setVisible(isSingle);
     m_actualState->setVisible(isSingle && node->truth != sim::HostStatus::Running);
@@ -161,22 +161,22 @@ void NodePanel::showState(const sim::LabNode* node) {
         return;
     }
     const MemberState state = m_model.displayState(*node);
-    m_glyph->setGlyph(glyphOf(state));
+    m_glyph->setGlyph(severityGlyph(state));
     if (!hasSelection) {
         m_state->setText(tr("viewpoint"));
         setStyleProperty(*m_state, "tone", QStringLiteral("secondary"));
     } else {
         m_state->setText(TextFormat::stateLabel(state));
-        setStyleProperty(*m_state, "tone", QLatin1String(toneForState(state)));
+        setStyleProperty(*m_state, "tone", QLatin1String(severityForState(state)));
     }
-    m_actualState->setText(tr("actual: %1").arg(MapText::actualState(node->truth)));
+    m_actualState->setText(tr("actual: %1").arg(MapText::actualStateName(node->truth)));
 }
 
 NodePanel::ButtonSpec NodePanel::makeFaultAction(int kind, const QString& text,
                                                  const QString& iconName) {
     const auto fault = static_cast<ProcessFault::Kind>(kind);
     const QString disabledReason =
-        ProcessFault::unavailableReason(fault, m_model, m_model.current());
+        ProcessFault::unavailableReason(fault, m_model, m_model.currentHost());
     if (!disabledReason.isEmpty()) {
         return {text, disabledReason, iconName, {}};
     }
@@ -239,10 +239,10 @@ void NodePanel::showButtons(const sim::LabNode* node) {
     m_cut->setVisible(!isDown(*node));
 }
 
-void NodePanel::showLinks(sim::HostId host) {
+void NodePanel::showLinkFaults(sim::HostId host) {
     const QString faults = host == sim::kNoHost
-                               ? FaultFormatter::activeFaults(m_model).join(QLatin1Char('\n'))
-                               : FaultFormatter::activeFaultsFor(m_model, host);
+                               ? FaultFormatter::formatActiveFaults(m_model).join(QLatin1Char('\n'))
+                               : FaultFormatter::formatNodeLinkFaults(m_model, host);
     m_links->setText(faults.isEmpty() ? QString() : tr("Links: %1").arg(faults));
     m_links->setVisible(!faults.isEmpty());
 }
@@ -266,7 +266,7 @@ void NodePanel::showHealth(const sim::LabNode* node) {
     if (!probed.isEmpty()) {
         text += tr(" Probe target: %1.").arg(probed);
     }
-    if (const QString keys = MapText::keys(m_model.frame(), *node); !keys.isEmpty()) {
+    if (const QString keys = MapText::describeKeyring(m_model.frame(), *node); !keys.isEmpty()) {
         text += QLatin1Char('\n') +
                 tr("Keyring: %1", "primary key 2, keys 1 and 2 installed").arg(keys);
     }

@@ -42,7 +42,7 @@ private:
     void showName();
     void showState(const sim::LabNode* node);
     void showButtons(const sim::LabNode* node);
-    void showLinks(sim::HostId host);
+    void showLinkFaults(sim::HostId host);
     void showHealth(const sim::LabNode* node);
     ButtonSpec primaryAction(const sim::LabNode& node);
     ButtonSpec secondaryAction(const sim::LabNode& node);

@@ -12,17 +12,17 @@ namespace {
 
 constexpr int kRuleSize = 14;
 
-void paintProbe(QPainter& painter, const QRectF& rect, sim::Rule rule) {
+void paintProbe(QPainter& painter, const QRectF& rect, sim::ProtocolRule rule) {
     const QPointF center = rect.center();
     const double radius = rect.width() * 0.34;
     painter.setPen(QPen(theme().s1, 1.7));
     painter.setBrush(Qt::NoBrush);
-    if (rule == sim::Rule::StreamProbe) {
+    if (rule == sim::ProtocolRule::TcpProbe) {
         painter.drawRect(QRectF(center - QPointF(radius, radius), QSizeF(2, 2) * radius));
         return;
     }
     painter.drawEllipse(center, radius, radius);
-    if (rule == sim::Rule::IndirectProbe) {
+    if (rule == sim::ProtocolRule::IndirectProbe) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(theme().s1);
         painter.drawEllipse(center, radius * 0.42, radius * 0.42);
@@ -39,24 +39,24 @@ void paintPushPull(QPainter& painter, const QRectF& rect) {
     painter.drawRect(QRectF(rect.center().x() + width * 0.5, top, width, height));
 }
 
-Glyph glyphForRule(sim::Rule rule) {
+Glyph glyphForRule(sim::ProtocolRule rule) {
     switch (rule) {
-        case sim::Rule::Join:
+        case sim::ProtocolRule::Join:
             return Glyph::Alive;
-        case sim::Rule::Suspicion:
-        case sim::Rule::Confirmation:
+        case sim::ProtocolRule::Suspicion:
+        case sim::ProtocolRule::Confirmation:
             return Glyph::Suspect;
-        case sim::Rule::Refutation:
+        case sim::ProtocolRule::Refutation:
             return Glyph::Ok;
-        case sim::Rule::Death:
+        case sim::ProtocolRule::Death:
             return Glyph::Dead;
-        case sim::Rule::Leave:
+        case sim::ProtocolRule::Leave:
             return Glyph::Left;
-        case sim::Rule::Conflict:
+        case sim::ProtocolRule::Conflict:
             return Glyph::Warning;
-        case sim::Rule::LocalHealth:
+        case sim::ProtocolRule::LocalHealth:
             return Glyph::Info;
-        case sim::Rule::Reap:
+        case sim::ProtocolRule::Reap:
             return Glyph::Unknown;
         default:
             return Glyph::Notice;
@@ -65,16 +65,16 @@ Glyph glyphForRule(sim::Rule rule) {
 
 }  // namespace
 
-void paintRule(QPainter& painter, const QRectF& rect, sim::Rule rule) {
+void paintRule(QPainter& painter, const QRectF& rect, sim::ProtocolRule rule) {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     switch (rule) {
-        case sim::Rule::Probe:
-        case sim::Rule::IndirectProbe:
-        case sim::Rule::StreamProbe:
+        case sim::ProtocolRule::Probe:
+        case sim::ProtocolRule::IndirectProbe:
+        case sim::ProtocolRule::TcpProbe:
             paintProbe(painter, rect, rule);
             break;
-        case sim::Rule::PushPull:
+        case sim::ProtocolRule::PushPull:
             paintPushPull(painter, rect);
             break;
         default:
@@ -91,7 +91,7 @@ QSize RuleGlyph::sizeHint() const {
     return {scaled(kRuleSize), scaled(kRuleSize)};
 }
 
-void RuleGlyph::setRule(sim::Rule rule) {
+void RuleGlyph::setRule(sim::ProtocolRule rule) {
     const QString name = ruleName(rule);
     if (rule != m_rule || toolTip() != name) {
         m_rule = rule;
@@ -101,35 +101,35 @@ void RuleGlyph::setRule(sim::Rule rule) {
     }
 }
 
-QString RuleGlyph::ruleName(sim::Rule rule) {
+QString RuleGlyph::ruleName(sim::ProtocolRule rule) {
     switch (rule) {
-        case sim::Rule::Join:
+        case sim::ProtocolRule::Join:
             return tr("Join");
-        case sim::Rule::Probe:
+        case sim::ProtocolRule::Probe:
             return tr("Probe");
-        case sim::Rule::IndirectProbe:
+        case sim::ProtocolRule::IndirectProbe:
             return tr("Indirect probe");
-        case sim::Rule::StreamProbe:
+        case sim::ProtocolRule::TcpProbe:
             return tr("TCP probe");
-        case sim::Rule::Suspicion:
+        case sim::ProtocolRule::Suspicion:
             return tr("Suspicion");
-        case sim::Rule::Confirmation:
+        case sim::ProtocolRule::Confirmation:
             return tr("Confirmation");
-        case sim::Rule::Refutation:
+        case sim::ProtocolRule::Refutation:
             return tr("Refutation");
-        case sim::Rule::Death:
+        case sim::ProtocolRule::Death:
             return tr("Declared dead");
-        case sim::Rule::Leave:
+        case sim::ProtocolRule::Leave:
             return tr("Leave");
-        case sim::Rule::Update:
+        case sim::ProtocolRule::Update:
             return tr("Update");
-        case sim::Rule::Conflict:
+        case sim::ProtocolRule::Conflict:
             return tr("Name conflict");
-        case sim::Rule::LocalHealth:
+        case sim::ProtocolRule::LocalHealth:
             return tr("Local health (Lifeguard)");
-        case sim::Rule::PushPull:
+        case sim::ProtocolRule::PushPull:
             return tr("Push/pull");
-        case sim::Rule::Reap:
+        case sim::ProtocolRule::Reap:
             break;
     }
     return tr("Reap");

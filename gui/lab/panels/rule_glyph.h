@@ -10,7 +10,7 @@ class QPainter;
 namespace swimscope::gui {
 
 /// Paints the icon of a protocol rule, based on the message or state that the rule concerns.
-void paintRule(QPainter& painter, const QRectF& rect, sim::Rule rule);
+void paintRule(QPainter& painter, const QRectF& rect, sim::ProtocolRule rule);
 
 /// Widget that shows a protocol rule's icon, with the rule's name as its tooltip.
 class RuleGlyph final : public QWidget {
@@ -18,17 +18,17 @@ class RuleGlyph final : public QWidget {
 
 public:
     explicit RuleGlyph(QWidget* parent = nullptr);
-    void setRule(sim::Rule rule);
-    sim::Rule rule() const { return m_rule; }
+    void setRule(sim::ProtocolRule rule);
+    sim::ProtocolRule rule() const { return m_rule; }
     QSize sizeHint() const override;
     /// Returns the translated name of a rule, for example "Indirect probe".
-    static QString ruleName(sim::Rule rule);
+    static QString ruleName(sim::ProtocolRule rule);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    sim::Rule m_rule = sim::Rule::Probe;
+    sim::ProtocolRule m_rule = sim::ProtocolRule::Probe;
 };
 
 }  // namespace swimscope::gui

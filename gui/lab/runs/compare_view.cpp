@@ -55,8 +55,8 @@ CompareView::CompareView(LabModel& model, QWidget* parent) : QWidget(parent), m_
 
 QWidget* CompareView::makeEmptyState() {
     QFrame* empty = makePanel(m_stack, QStringLiteral("compareEmpty"), "surface");
-    QLabel* title = makeLabel(empty, QStringLiteral("compareEmptyTitle"), TypeRole::Title);
-    m_emptyText = makeLabel(empty, QStringLiteral("compareEmptyText"), TypeRole::Body, "secondary");
+    QLabel* title = makeLabel(empty, QStringLiteral("compareEmptyTitle"), FontRole::Title);
+    m_emptyText = makeLabel(empty, QStringLiteral("compareEmptyText"), FontRole::Body, "secondary");
     for (QLabel* label : {title, m_emptyText}) {
         label->setWordWrap(true);
         label->setMaximumWidth(scaled(560));
@@ -80,11 +80,11 @@ QWidget* CompareView::makeContent() {
     m_scroll = makeScrollArea(m_stack, QStringLiteral("compareScroll"));
     enableKeyboardScrolling(*m_scroll);
     QFrame* content = makePanel(m_scroll, QStringLiteral("compareContent"), "surface");
-    m_headline = makeLabel(content, QStringLiteral("compareHeadline"), TypeRole::Title);
+    m_headline = makeLabel(content, QStringLiteral("compareHeadline"), FontRole::Title);
     m_differences =
-        makeLabel(content, QStringLiteral("compareSummary"), TypeRole::Small, "secondary");
-    m_caveat = makeLabel(content, QStringLiteral("compareCaveat"), TypeRole::Small, "warning");
-    m_killsTitle = makeLabel(content, QStringLiteral("compareKillsTitle"), TypeRole::Heading);
+        makeLabel(content, QStringLiteral("compareSummary"), FontRole::Small, "secondary");
+    m_caveat = makeLabel(content, QStringLiteral("compareCaveat"), FontRole::Small, "warning");
+    m_killsTitle = makeLabel(content, QStringLiteral("compareKillsTitle"), FontRole::Heading);
     m_kills = new DetectionTable(content);
     for (QLabel* label : {m_headline, m_differences, m_caveat}) {
         label->setWordWrap(true);
@@ -121,7 +121,7 @@ QWidget* CompareView::makeMetricsTable(QWidget* parent) {
             const bool number = column == 1 || column == 2;
             auto* label = makeLabel(
                 metrics, QStringLiteral("compareFigure%1-%2").arg(row).arg(column),
-                head ? TypeRole::SmallStrong : (number ? TypeRole::BodyStrong : TypeRole::Body),
+                head ? FontRole::SmallStrong : (number ? FontRole::BodyStrong : FontRole::Body),
                 head || !number ? "secondary" : nullptr);
             grid->addWidget(label, row, column, number ? Qt::AlignRight : Qt::AlignLeft);
             labels << label;
@@ -172,11 +172,11 @@ void CompareView::startExample() {
     constexpr int kStallSeconds = 6;
     constexpr std::size_t kMaxStalledNodes = 4;
     const OptionOverrides options = ComparisonFormatter::presets().front().options;
-    sim::CompareWith compare;
+    sim::StartComparison compare;
     for (auto it = options.begin(); it != options.end(); ++it) {
         compare.options[it.key().toStdString()] = it.value().toStdString();
     }
-    m_model.request(compare);
+    m_model.requestCommand(compare);
     const std::size_t nodes = m_model.frame().nodes.size();
     const std::size_t stalled = std::clamp<std::size_t>(nodes / 8, 1, kMaxStalledNodes);
     for (std::size_t i = 0; i < stalled && nodes > 1; ++i) {
@@ -186,7 +186,7 @@ void CompareView::startExample() {
         stutter.open = std::chrono::milliseconds(64);
         m_model.requestFault(stutter);
     }
-    m_model.request(sim::ResumePlayback{});
+    m_model.requestCommand(sim::ResumePlayback{});
 }
 
 void CompareView::onFrame() {
@@ -216,7 +216,7 @@ void CompareView::onFrame() {
 void CompareView::showComparison(const sim::LabComparison& comparison) {
     m_headline->setText(ComparisonFormatter::headline(comparison));
     m_differences->setText(ComparisonFormatter::formatDifferences(comparison));
-    const QString caveat = ComparisonFormatter::caveat(comparison);
+    const QString caveat = ComparisonFormatter::comparabilityWarning(comparison);
     m_caveat->setText(caveat);
     m_caveat->setVisible(!caveat.isEmpty());
     showMetrics(comparison);
@@ -224,7 +224,7 @@ void CompareView::showComparison(const sim::LabComparison& comparison) {
     const bool kills = !comparison.baseline.detections.empty();
     m_killsTitle->setVisible(kills);
     m_kills->setVisible(kills);
-    m_kills->showKills(m_model, comparison);
+    m_kills->showDetections(m_model, comparison);
 }
 
 void CompareView::showMetrics(const sim::LabComparison& comparison) {

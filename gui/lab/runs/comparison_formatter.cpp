@@ -16,20 +16,20 @@ namespace {
 using sim::ComparisonSide;
 using sim::CurvePoint;
 
-double secondsAt(base::Instant instant) {
+double instantToSeconds(base::Instant instant) {
     return base::toSeconds(instant.time_since_epoch());
 }
 
 /// Returns the points of a cumulative counter.
-std::vector<RunChart::Point> countPoints(const ComparisonSide& side,
-                                         std::uint64_t CurvePoint::*count) {
+std::vector<RunChart::Point> counterPoints(const ComparisonSide& side,
+                                           std::uint64_t CurvePoint::*count) {
     std::vector<RunChart::Point> points;
     for (const CurvePoint& point : *side.curve) {
         const auto value = static_cast<double>(point.*count);
-        points.push_back({secondsAt(point.at), value, value});
+        points.push_back({instantToSeconds(point.at), value, value});
     }
     const auto value = static_cast<double>(side.now.*count);
-    points.push_back({secondsAt(side.now.at), value, value});
+    points.push_back({instantToSeconds(side.now.at), value, value});
     return points;
 }
 
@@ -42,13 +42,15 @@ std::vector<RunChart::Point> ratePoints(const ComparisonSide& side,
     all.push_back(side.now);
     std::size_t from = 0;
     for (std::size_t i = 1; i < all.size(); ++i) {
-        while (from + 1 < i && secondsAt(all[i].at) - secondsAt(all[from + 1].at) >= kWindow) {
+        while (from + 1 < i &&
+               instantToSeconds(all[i].at) - instantToSeconds(all[from + 1].at) >= kWindow) {
             ++from;
         }
         const double nodeSeconds = all[i].nodeSeconds - all[from].nodeSeconds;
-        if (nodeSeconds > 0 && secondsAt(all[i].at) - secondsAt(all[from].at) >= kWindow / 2) {
+        if (nodeSeconds > 0 &&
+            instantToSeconds(all[i].at) - instantToSeconds(all[from].at) >= kWindow / 2) {
             const double rate = static_cast<double>(all[i].*count - all[from].*count) / nodeSeconds;
-            points.push_back({secondsAt(all[i].at), rate, rate});
+            points.push_back({instantToSeconds(all[i].at), rate, rate});
         }
     }
     return points;
@@ -57,9 +59,9 @@ std::vector<RunChart::Point> ratePoints(const ComparisonSide& side,
 std::vector<RunChart::Point> healthPoints(const ComparisonSide& side) {
     std::vector<RunChart::Point> points;
     for (const CurvePoint& point : *side.curve) {
-        points.push_back({secondsAt(point.at), point.healthLow, point.healthHigh});
+        points.push_back({instantToSeconds(point.at), point.healthLow, point.healthHigh});
     }
-    points.push_back({secondsAt(side.now.at), side.now.healthHigh, side.now.healthHigh});
+    points.push_back({instantToSeconds(side.now.at), side.now.healthHigh, side.now.healthHigh});
     return points;
 }
 
@@ -72,8 +74,8 @@ using DetectionTimeField = std::optional<base::Duration> sim::KillDetection::*;
 
 /// Returns the mean detection time in seconds of the killed nodes that have been detected so far.
 /// If `all` is true, only failures that every node has detected are included.
-std::optional<double> meanTime(const ComparisonSide& side, DetectionTimeField found,
-                               bool all = false) {
+std::optional<double> meanDetectionTime(const ComparisonSide& side, DetectionTimeField found,
+                                        bool all = false) {
     double sum = 0;
     int count = 0;
     for (const sim::KillDetection& item : side.detections) {
@@ -122,7 +124,7 @@ QString ComparisonFormatter::formatOverrides(const OptionOverrides& options) {
     for (auto it = options.begin(); it != options.end(); ++it) {
         parts << it.key() + QLatin1Char(' ') + it.value();
     }
-    return TextFormat::list(parts);
+    return TextFormat::joinList(parts);
 }
 
 OptionOverrides ComparisonFormatter::extractOverrides(const sim::LabComparison& comparison) {
@@ -193,7 +195,7 @@ QString ComparisonFormatter::formatDifferences(const sim::LabComparison& compari
                      .arg(QString::fromStdString(item.option), QString::fromStdString(item.variant),
                           QString::fromStdString(item.baseline));
     }
-    return TextFormat::list(parts);
+    return TextFormat::joinList(parts);
 }
 
 QString ComparisonFormatter::formatCount(std::uint64_t value) {
@@ -251,14 +253,14 @@ std::vector<ComparisonFormatter::MetricRow> ComparisonFormatter::metricRows(
         const double baselineValue = ratePerNodeSecond(baseline, member);
         const double variantValue = ratePerNodeSecond(variant, member);
         const auto text = [bytes](double value) {
-            return bytes ? TextFormat::size(std::llround(value)) : formatDecimal(value);
+            return bytes ? TextFormat::byteSize(std::llround(value)) : formatDecimal(value);
         };
         all.push_back({name, text(baselineValue), text(variantValue),
                        formatRateDifference(baselineValue, variantValue)});
     };
     const auto time = [&](const QString& name, DetectionTimeField found, bool requireAll) {
-        const auto baselineValue = meanTime(baseline, found, requireAll);
-        const auto variantValue = meanTime(variant, found, requireAll);
+        const auto baselineValue = meanDetectionTime(baseline, found, requireAll);
+        const auto variantValue = meanDetectionTime(variant, found, requireAll);
         const auto text = [](const std::optional<double>& seconds) {
             return seconds ? tr("%1 s").arg(formatDecimal(*seconds)) : TextFormat::placeholder();
         };
@@ -266,7 +268,7 @@ std::vector<ComparisonFormatter::MetricRow> ComparisonFormatter::metricRows(
                        formatTimeDifference(baselineValue, variantValue)});
     };
     counted(tr("False positives"), &CurvePoint::falseDeaths);
-    counted(tr("False positives (healthy nodes)"), &CurvePoint::falseDeathsOfHealthy);
+    counted(tr("False positives (healthy nodes)"), &CurvePoint::healthyNodeFalseDeaths);
     counted(tr("Suspicions"), &CurvePoint::suspicions);
     counted(tr("Refutations"), &CurvePoint::refutations);
     time(tr("Mean time to first suspicion"), &sim::KillDetection::suspected, false);
@@ -287,8 +289,9 @@ QString ComparisonFormatter::headline(const sim::LabComparison& comparison) {
                   static_cast<int>(baseline))
             .arg(formatCount(variant));
     }
-    const auto baselineValue = meanTime(comparison.baseline, &sim::KillDetection::firstDead);
-    const auto variantValue = meanTime(comparison.variant, &sim::KillDetection::firstDead);
+    const auto baselineValue =
+        meanDetectionTime(comparison.baseline, &sim::KillDetection::firstDead);
+    const auto variantValue = meanDetectionTime(comparison.variant, &sim::KillDetection::firstDead);
     if (baselineValue && variantValue && std::abs(*baselineValue - *variantValue) >= 0.05) {
         return tr("Killed nodes declared dead after %1 s vs. %2 s in the other run")
             .arg(formatDecimal(*baselineValue), formatDecimal(*variantValue));
@@ -301,7 +304,7 @@ QString ComparisonFormatter::headline(const sim::LabComparison& comparison) {
     return tr("No difference in failure detection so far");
 }
 
-QString ComparisonFormatter::caveat(const sim::LabComparison& comparison) {
+QString ComparisonFormatter::comparabilityWarning(const sim::LabComparison& comparison) {
     QStringList parts;
     constexpr double kMinReportedLag = 0.5;
     const double behind = base::toSeconds(comparison.lag);
@@ -313,7 +316,7 @@ QString ComparisonFormatter::caveat(const sim::LabComparison& comparison) {
                     nullptr, static_cast<int>(comparison.skippedPacketActions));
     }
     for (const base::Phrase& problem : comparison.problems) {
-        parts << tr("Cannot apply an action to the other run: %1.").arg(engineText(problem));
+        parts << tr("Cannot apply an action to the other run: %1.").arg(translatePhrase(problem));
     }
     return parts.join(QLatin1Char(' '));
 }
@@ -324,9 +327,9 @@ std::vector<ComparisonFormatter::ChartSpec> ComparisonFormatter::charts() {
                                           : QLocale().toString(value, 'g', 3);
     };
     const auto fine = [](double value) { return QLocale().toString(value, 'g', 3); };
-    const auto bytes = [](double value) { return TextFormat::size(std::llround(value)); };
+    const auto bytes = [](double value) { return TextFormat::byteSize(std::llround(value)); };
     const auto counts = [](std::uint64_t CurvePoint::*member) {
-        return [member](const ComparisonSide& side) { return countPoints(side, member); };
+        return [member](const ComparisonSide& side) { return counterPoints(side, member); };
     };
     const auto rates = [](std::uint64_t CurvePoint::*member) {
         return [member](const ComparisonSide& side) { return ratePoints(side, member); };

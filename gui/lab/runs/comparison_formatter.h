@@ -49,7 +49,7 @@ public:
     /// Returns a one-line summary, for example "12 false positives vs. 0 in the other run".
     static QString headline(const sim::LabComparison& comparison);
     /// Returns a warning if the runs are currently not fully comparable, or an empty string.
-    static QString caveat(const sim::LabComparison& comparison);
+    static QString comparabilityWarning(const sim::LabComparison& comparison);
 
     /// Title, value format and data source of one chart.
     struct ChartSpec {

@@ -37,8 +37,8 @@ QString formatTime(std::optional<base::Duration> time) {
     return time ? TimeText::formatPreciseDuration(*time) : TextFormat::placeholder();
 }
 
-const sim::KillDetection* findSameKill(const std::vector<sim::KillDetection>& all,
-                                       const sim::KillDetection& target) {
+const sim::KillDetection* findMatchingDetection(const std::vector<sim::KillDetection>& all,
+                                                const sim::KillDetection& target) {
     const auto found = std::find_if(all.begin(), all.end(), [&target](const auto& detection) {
         return detection.host == target.host && detection.killed == target.killed;
     });
@@ -73,7 +73,7 @@ DetectionTable::DetectionTable(QWidget* parent) : QTableWidget(0, kDetectionColu
     });
 }
 
-QString DetectionTable::formatKnownToAll(const sim::KillDetection& detection) const {
+QString DetectionTable::formatFullDetectionTime(const sim::KillDetection& detection) const {
     if (detection.restarted && detection.detectedBy < detection.peerCount) {
         return tr("never (restarted)");
     }
@@ -87,7 +87,7 @@ QString DetectionTable::formatPair(std::optional<base::Duration> baseline,
     return tr("%1 vs. %2").arg(formatTime(baseline), formatTime(variant));
 }
 
-void DetectionTable::showKills(const LabModel& model, const sim::LabComparison& comparison) {
+void DetectionTable::showDetections(const LabModel& model, const sim::LabComparison& comparison) {
     if (comparison.baseline.detections == m_baseline &&
         comparison.variant.detections == m_variant) {
         return;
@@ -98,7 +98,7 @@ void DetectionTable::showKills(const LabModel& model, const sim::LabComparison& 
     const sim::KillDetection empty;
     for (int row = 0; row < rowCount(); ++row) {
         const sim::KillDetection& baseline = m_baseline[static_cast<std::size_t>(row)];
-        const sim::KillDetection* other = findSameKill(m_variant, baseline);
+        const sim::KillDetection* other = findMatchingDetection(m_variant, baseline);
         const sim::KillDetection& variant = other ? *other : empty;
         const QStringList texts = {
             model.nodeName(baseline.host),
@@ -106,8 +106,8 @@ void DetectionTable::showKills(const LabModel& model, const sim::LabComparison& 
             formatPair(baseline.suspected, variant.suspected),
             formatPair(baseline.firstDead, variant.firstDead),
             tr("%1 vs. %2")
-                .arg(formatKnownToAll(baseline),
-                     other ? formatKnownToAll(variant) : TextFormat::placeholder()),
+                .arg(formatFullDetectionTime(baseline),
+                     other ? formatFullDetectionTime(variant) : TextFormat::placeholder()),
         };
         for (int column = 0; column < kDetectionColumns; ++column) {
             setItem(row, column, new QTableWidgetItem(texts[column]));

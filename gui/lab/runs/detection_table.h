@@ -16,13 +16,13 @@ class DetectionTable final : public QTableWidget {
 
 public:
     explicit DetectionTable(QWidget* parent = nullptr);
-    void showKills(const LabModel& model, const sim::LabComparison& comparison);
+    void showDetections(const LabModel& model, const sim::LabComparison& comparison);
 
 private:
     void retranslate();
     QString formatPair(std::optional<base::Duration> baseline,
                        std::optional<base::Duration> variant) const;
-    QString formatKnownToAll(const sim::KillDetection& detection) const;
+    QString formatFullDetectionTime(const sim::KillDetection& detection) const;
 
     std::vector<sim::KillDetection> m_baseline;
     std::vector<sim::KillDetection> m_variant;

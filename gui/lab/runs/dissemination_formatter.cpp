@@ -17,46 +17,46 @@ QString formatDelay(const std::optional<base::Duration>& after) {
 
 }  // namespace
 
-QString DisseminationFormatter::describeStart(const LabModel& model, const sim::Mark& mark,
-                                              const QString& payload) {
+QString DisseminationFormatter::describeUpdate(const LabModel& model, const sim::TimelineMark& mark,
+                                               const QString& payload) {
     const QString host = model.nodeName(mark.host);
     const QString observer = model.nodeName(mark.observer);
     switch (mark.kind) {
-        case sim::MarkKind::Started:
+        case sim::TimelineMarkKind::Started:
             return tr("%1 started").arg(host);
-        case sim::MarkKind::Suspected:
+        case sim::TimelineMarkKind::Suspected:
             return tr("%1 suspected %2").arg(observer, host);
-        case sim::MarkKind::Refuted:
+        case sim::TimelineMarkKind::Refuted:
             return tr("%1 refuted a suspicion").arg(host);
-        case sim::MarkKind::Died:
+        case sim::TimelineMarkKind::Died:
             return tr("%1 declared %2 dead").arg(observer, host);
-        case sim::MarkKind::Left:
+        case sim::TimelineMarkKind::Left:
             return tr("%1 left").arg(host);
-        case sim::MarkKind::OtherFault:
+        case sim::TimelineMarkKind::OtherFault:
             return payload.isEmpty() ? QString() : tr("Broadcast from %1: %2").arg(host, payload);
-        case sim::MarkKind::Killed:
-        case sim::MarkKind::Leaving:
-        case sim::MarkKind::Message:
+        case sim::TimelineMarkKind::Killed:
+        case sim::TimelineMarkKind::Leaving:
+        case sim::TimelineMarkKind::Message:
             break;
     }
     return {};
 }
 
-Glyph DisseminationFormatter::glyph(sim::MarkKind kind) {
+Glyph DisseminationFormatter::glyph(sim::TimelineMarkKind kind) {
     switch (kind) {
-        case sim::MarkKind::Suspected:
+        case sim::TimelineMarkKind::Suspected:
             return Glyph::Suspect;
-        case sim::MarkKind::Died:
-        case sim::MarkKind::Killed:
+        case sim::TimelineMarkKind::Died:
+        case sim::TimelineMarkKind::Killed:
             return Glyph::Dead;
-        case sim::MarkKind::Left:
-        case sim::MarkKind::Leaving:
+        case sim::TimelineMarkKind::Left:
+        case sim::TimelineMarkKind::Leaving:
             return Glyph::Left;
-        case sim::MarkKind::Started:
-        case sim::MarkKind::Refuted:
+        case sim::TimelineMarkKind::Started:
+        case sim::TimelineMarkKind::Refuted:
             return Glyph::Alive;
-        case sim::MarkKind::OtherFault:
-        case sim::MarkKind::Message:
+        case sim::TimelineMarkKind::OtherFault:
+        case sim::TimelineMarkKind::Message:
             break;
     }
     return Glyph::Info;
@@ -88,7 +88,7 @@ QString DisseminationFormatter::title(const LabModel& model,
     return {};
 }
 
-QString DisseminationFormatter::progress(const sim::LabDissemination& dissemination) {
+QString DisseminationFormatter::formatProgress(const sim::LabDissemination& dissemination) {
     if (dissemination.notFound) {
         return tr("This update does not occur on the current branch.");
     }
@@ -108,8 +108,8 @@ QString DisseminationFormatter::progress(const sim::LabDissemination& disseminat
                : informed;
 }
 
-QString DisseminationFormatter::formula(const sim::LabDissemination& dissemination) {
-    const sim::SpreadTheory& theory = dissemination.theory;
+QString DisseminationFormatter::formatFormula(const sim::LabDissemination& dissemination) {
+    const sim::DisseminationPrediction& theory = dissemination.prediction;
     const QString rate =
         theory.loss > 0
             ? tr("%1 (1 - %2)").arg(theory.fanOut).arg(QLocale().toString(theory.loss, 'g', 3))
@@ -131,7 +131,7 @@ QString DisseminationFormatter::formula(const sim::LabDissemination& disseminati
 
 QList<DisseminationFormatter::MetricRow> DisseminationFormatter::metricRows(
     const sim::LabDissemination& dissemination) {
-    const sim::SpreadTheory& theory = dissemination.theory;
+    const sim::DisseminationPrediction& theory = dissemination.prediction;
     const bool known = !theory.curve.empty();
     QList<MetricRow> all = {
         {tr("Time to reach 50% of nodes"), formatDelay(dissemination.timeToHalf),
@@ -165,7 +165,7 @@ std::vector<RunChart::Line> DisseminationFormatter::chartLines(
             measured.points.push_back({base::toSeconds(sample.elapsed), fraction, fraction});
         }
     }
-    end = std::max(0.5, 1.5 * base::toSeconds(dissemination.theory.timeTo99Percent));
+    end = std::max(0.5, 1.5 * base::toSeconds(dissemination.prediction.timeTo99Percent));
     if (!measured.points.empty()) {
         end = std::max(end, 1.15 * measured.points.back().seconds);
         const double until = base::toSeconds(dissemination.until - dissemination.startedAt);
@@ -173,7 +173,7 @@ std::vector<RunChart::Line> DisseminationFormatter::chartLines(
         measured.points.push_back({std::min(end, std::max(until, 0.0)), last, last});
     }
     RunChart::Line expected{tr("Predicted"), {}, false};
-    for (const auto& [seconds, fraction] : dissemination.theory.curve) {
+    for (const auto& [seconds, fraction] : dissemination.prediction.curve) {
         if (seconds <= end) {
             expected.points.push_back({seconds, 100 * fraction, 100 * fraction});
         }

@@ -21,18 +21,18 @@ public:
     /// Describes the gossip update that starts at the timeline mark `mark`. Returns an empty string
     /// if the mark does not start an update. `payload` is the content of a broadcast or metadata
     /// change.
-    static QString describeStart(const LabModel& model, const sim::Mark& mark,
-                                 const QString& payload);
-    static Glyph glyph(sim::MarkKind kind);
+    static QString describeUpdate(const LabModel& model, const sim::TimelineMark& mark,
+                                  const QString& payload);
+    static Glyph glyph(sim::TimelineMarkKind kind);
     static QString formatTime(base::Instant at);
 
     /// Returns the title of the tracked update.
     static QString title(const LabModel& model, const sim::LabDissemination& dissemination);
     /// Describes how many nodes have received the update.
-    static QString progress(const sim::LabDissemination& dissemination);
+    static QString formatProgress(const sim::LabDissemination& dissemination);
     /// Describes the theoretical curve, for example "1 / (1 + 49 e^(-3 t / 0.2 s))". Adds an
     /// explanation if the update was transmitted more often than the retransmit limit predicts.
-    static QString formula(const sim::LabDissemination& dissemination);
+    static QString formatFormula(const sim::LabDissemination& dissemination);
 
     struct MetricRow {
         QString name;

@@ -18,7 +18,7 @@ namespace {
 constexpr int kPreviewLength = 60;
 constexpr int kUpdateGlyph = 13;
 
-QPixmap updateGlyph(sim::MarkKind kind) {
+QPixmap makeGossipIcon(sim::TimelineMarkKind kind) {
     const qreal ratio = 2;
     QPixmap pixmap(QSize(scaled(kUpdateGlyph), scaled(kUpdateGlyph)) * ratio);
     pixmap.setDevicePixelRatio(ratio);
@@ -43,12 +43,12 @@ QVariant DisseminationListModel::data(const QModelIndex& index, int role) const 
     if (!index.isValid() || index.row() >= rowCount()) {
         return {};
     }
-    const sim::Mark& entry = mark(index.row());
+    const sim::TimelineMark& entry = mark(index.row());
     if (role == Qt::DisplayRole) {
         return DisseminationFormatter::formatTime(entry.at) + QStringLiteral("  ") +
-               DisseminationFormatter::describeStart(m_model, entry, payloadText(entry));
+               DisseminationFormatter::describeUpdate(m_model, entry, payloadText(entry));
     }
-    return role == Qt::DecorationRole ? QVariant(updateGlyph(entry.kind)) : QVariant();
+    return role == Qt::DecorationRole ? QVariant(makeGossipIcon(entry.kind)) : QVariant();
 }
 
 /// Collects previews of the broadcasts and metadata changes made by the script or the user.
@@ -81,25 +81,26 @@ void DisseminationListModel::addPayload(base::Instant at, const sim::Fault& faul
     }
 }
 
-QString DisseminationListModel::payloadText(const sim::Mark& mark) const {
+QString DisseminationListModel::payloadText(const sim::TimelineMark& mark) const {
     const auto found = m_payloads.find({mark.at, mark.host});
-    return mark.kind == sim::MarkKind::OtherFault && found != m_payloads.end() ? found->second
-                                                                               : QString();
+    return mark.kind == sim::TimelineMarkKind::OtherFault && found != m_payloads.end()
+               ? found->second
+               : QString();
 }
 
-bool DisseminationListModel::startsUpdate(const sim::Mark& mark) const {
+bool DisseminationListModel::isGossipOrigin(const sim::TimelineMark& mark) const {
     switch (mark.kind) {
-        case sim::MarkKind::Started:
-        case sim::MarkKind::Suspected:
-        case sim::MarkKind::Refuted:
-        case sim::MarkKind::Died:
-        case sim::MarkKind::Left:
+        case sim::TimelineMarkKind::Started:
+        case sim::TimelineMarkKind::Suspected:
+        case sim::TimelineMarkKind::Refuted:
+        case sim::TimelineMarkKind::Died:
+        case sim::TimelineMarkKind::Left:
             return true;
-        case sim::MarkKind::OtherFault:
+        case sim::TimelineMarkKind::OtherFault:
             return !payloadText(mark).isEmpty();
-        case sim::MarkKind::Killed:
-        case sim::MarkKind::Leaving:
-        case sim::MarkKind::Message:
+        case sim::TimelineMarkKind::Killed:
+        case sim::TimelineMarkKind::Leaving:
+        case sim::TimelineMarkKind::Message:
             break;
     }
     return false;
@@ -117,10 +118,10 @@ void DisseminationListModel::refresh() {
     if (actionsChanged) {
         collectPayloads();
     }
-    std::vector<sim::Mark> rows;
+    std::vector<sim::TimelineMark> rows;
     for (auto it = m_marks ? m_marks->rbegin() : decltype(m_marks->rbegin()){};
          m_marks && it != m_marks->rend() && rows.size() < kMaxRows; ++it) {
-        if (startsUpdate(*it)) {
+        if (isGossipOrigin(*it)) {
             rows.push_back(*it);
         }
     }
@@ -144,7 +145,7 @@ void DisseminationListModel::refresh() {
     }
 }
 
-int DisseminationListModel::rowOf(const sim::Mark& mark) const {
+int DisseminationListModel::findRow(const sim::TimelineMark& mark) const {
     const auto found = std::find(m_rows.begin(), m_rows.end(), mark);
     return found == m_rows.end() ? -1 : static_cast<int>(found - m_rows.begin());
 }
@@ -176,7 +177,7 @@ void DisseminationList::refresh() {
 
 void DisseminationList::selectTrackedUpdate() {
     const auto& dissemination = m_model.frame().dissemination;
-    const int row = dissemination ? m_updates->rowOf(dissemination->mark) : -1;
+    const int row = dissemination ? m_updates->findRow(dissemination->mark) : -1;
     if (row != currentIndex().row()) {
         setCurrentIndex(row < 0 ? QModelIndex() : m_updates->index(row));
     }
@@ -185,7 +186,7 @@ void DisseminationList::selectTrackedUpdate() {
 void DisseminationList::currentChanged(const QModelIndex& current, const QModelIndex& previous) {
     QListView::currentChanged(current, previous);
     if (!m_refreshing && current.isValid()) {
-        Q_EMIT markSelected(sim::Mark(m_updates->mark(current.row())));
+        Q_EMIT markSelected(sim::TimelineMark(m_updates->mark(current.row())));
     }
 }
 

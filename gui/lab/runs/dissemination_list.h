@@ -26,9 +26,9 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
 
     void refresh();
-    const sim::Mark& mark(int row) const { return m_rows[static_cast<std::size_t>(row)]; }
+    const sim::TimelineMark& mark(int row) const { return m_rows[static_cast<std::size_t>(row)]; }
     /// Returns the row of `mark`, or -1 if it is not listed.
-    int rowOf(const sim::Mark& mark) const;
+    int findRow(const sim::TimelineMark& mark) const;
     void retranslate();
 
 private:
@@ -36,12 +36,12 @@ private:
 
     void collectPayloads();
     void addPayload(base::Instant at, const sim::Fault& fault);
-    QString payloadText(const sim::Mark& mark) const;
-    bool startsUpdate(const sim::Mark& mark) const;
+    QString payloadText(const sim::TimelineMark& mark) const;
+    bool isGossipOrigin(const sim::TimelineMark& mark) const;
 
     LabModel& m_model;
-    std::vector<sim::Mark> m_rows;
-    std::shared_ptr<const std::vector<sim::Mark>> m_marks;
+    std::vector<sim::TimelineMark> m_rows;
+    std::shared_ptr<const std::vector<sim::TimelineMark>> m_marks;
     std::shared_ptr<const std::vector<sim::LabBranch>> m_branches;
     std::shared_ptr<const sim::Script> m_script;
     PayloadMap m_payloads;
@@ -57,7 +57,7 @@ public:
     void refresh();
 
 Q_SIGNALS:
-    void markSelected(const swimscope::sim::Mark& mark);
+    void markSelected(const swimscope::sim::TimelineMark& mark);
 
 protected:
     void currentChanged(const QModelIndex& current, const QModelIndex& previous) override;

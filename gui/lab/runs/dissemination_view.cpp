@@ -57,7 +57,7 @@ DisseminationView::DisseminationView(LabModel& model, QWidget* parent)
 QWidget* DisseminationView::makeToolBar() {
     QFrame* bar = makePanel(this, QStringLiteral("disseminationBar"), "bar");
     m_start = makeButton(bar, QStringLiteral("broadcastStart"), "primary");
-    m_note = makeLabel(bar, QStringLiteral("broadcastNote"), TypeRole::Small, "secondary");
+    m_note = makeLabel(bar, QStringLiteral("broadcastNote"), FontRole::Small, "secondary");
     m_note->setWordWrap(true);
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(12, 8, 12, 8);
@@ -71,7 +71,7 @@ QWidget* DisseminationView::makeToolBar() {
 QWidget* DisseminationView::makeUpdateList() {
     QFrame* chooser = makePanel(this, QStringLiteral("updateChooser"), "profiles");
     chooser->setFixedWidth(scaled(kChooserWidth));
-    m_listTitle = makeLabel(chooser, QStringLiteral("disseminationListTitle"), TypeRole::Heading);
+    m_listTitle = makeLabel(chooser, QStringLiteral("disseminationListTitle"), FontRole::Heading);
     m_listTitle->setIndent(12);
     m_listTitle->setMinimumHeight(scaled(30));
     m_list = new DisseminationList(m_model, chooser);
@@ -80,16 +80,17 @@ QWidget* DisseminationView::makeUpdateList() {
     column->setSpacing(0);
     column->addWidget(m_listTitle);
     column->addWidget(m_list, 1);
-    connect(m_list, &DisseminationList::markSelected, this,
-            [this](const sim::Mark& mark) { m_model.request(sim::TrackDissemination{mark}); });
+    connect(m_list, &DisseminationList::markSelected, this, [this](const sim::TimelineMark& mark) {
+        m_model.requestCommand(sim::TrackDissemination{mark});
+    });
     return chooser;
 }
 
 QWidget* DisseminationView::makeEmptyState() {
     QFrame* empty = makePanel(m_stack, QStringLiteral("disseminationEmpty"), "surface");
-    m_emptyTitle = makeLabel(empty, QStringLiteral("disseminationEmptyTitle"), TypeRole::Title);
+    m_emptyTitle = makeLabel(empty, QStringLiteral("disseminationEmptyTitle"), FontRole::Title);
     m_emptyText =
-        makeLabel(empty, QStringLiteral("disseminationEmptyText"), TypeRole::Body, "secondary");
+        makeLabel(empty, QStringLiteral("disseminationEmptyText"), FontRole::Body, "secondary");
     for (QLabel* label : {m_emptyTitle, m_emptyText}) {
         label->setWordWrap(true);
         label->setMaximumWidth(scaled(520));
@@ -106,10 +107,10 @@ QWidget* DisseminationView::makeEmptyState() {
 QWidget* DisseminationView::makeContent() {
     QScrollArea* scroll = makeScrollArea(m_stack, QStringLiteral("disseminationScroll"));
     QFrame* content = makePanel(scroll, QStringLiteral("disseminationContent"), "surface");
-    m_title = makeLabel(content, QStringLiteral("disseminationTitle"), TypeRole::Title);
+    m_title = makeLabel(content, QStringLiteral("disseminationTitle"), FontRole::Title);
     m_progress =
-        makeLabel(content, QStringLiteral("disseminationProgress"), TypeRole::Body, "secondary");
-    m_formula = makeLabel(content, QStringLiteral("disseminationFormula"), TypeRole::Small, "hint");
+        makeLabel(content, QStringLiteral("disseminationProgress"), FontRole::Body, "secondary");
+    m_formula = makeLabel(content, QStringLiteral("disseminationFormula"), FontRole::Small, "hint");
     for (QLabel* label : {m_title, m_progress, m_formula}) {
         label->setWordWrap(true);
     }
@@ -145,7 +146,7 @@ QWidget* DisseminationView::makeMetricsTable(QWidget* parent) {
             const bool strong = column == 1 && row > 0;
             auto* label = makeLabel(
                 metrics, QStringLiteral("disseminationFigure%1-%2").arg(row).arg(column),
-                row == 0 ? TypeRole::SmallStrong : (strong ? TypeRole::BodyStrong : TypeRole::Body),
+                row == 0 ? FontRole::SmallStrong : (strong ? FontRole::BodyStrong : FontRole::Body),
                 strong ? nullptr : "secondary");
             // When space is short, shrink the name column rather than the numbers.
             label->setMinimumWidth(column == 0 ? 1 : 0);
@@ -161,12 +162,12 @@ QWidget* DisseminationView::makeMetricsTable(QWidget* parent) {
 sim::HostId DisseminationView::broadcastOrigin() const {
     const sim::LabFrame& frame = m_model.frame();
     const sim::HostId chosen =
-        m_model.current() != sim::kNoHost ? m_model.current() : frame.viewpoint;
+        m_model.currentHost() != sim::kNoHost ? m_model.currentHost() : frame.viewpoint;
     return chosen != sim::kNoHost || frame.nodes.empty() ? chosen : frame.nodes.front().id;
 }
 
 void DisseminationView::startBroadcast() {
-    m_model.request(sim::StartBroadcast{broadcastOrigin()});
+    m_model.requestCommand(sim::StartBroadcast{broadcastOrigin()});
 }
 
 void DisseminationView::onFrame() {
@@ -210,10 +211,10 @@ void DisseminationView::updateBroadcastButton() {
 void DisseminationView::showDissemination(const sim::LabDissemination& dissemination) {
     const bool found = !dissemination.searchProgress && !dissemination.notFound;
     m_title->setText(found ? DisseminationFormatter::title(m_model, dissemination)
-                           : DisseminationFormatter::describeStart(m_model, dissemination.mark,
-                                                                   tr("user message")));
-    m_progress->setText(DisseminationFormatter::progress(dissemination));
-    m_formula->setText(found ? DisseminationFormatter::formula(dissemination) : QString());
+                           : DisseminationFormatter::describeUpdate(m_model, dissemination.mark,
+                                                                    tr("user message")));
+    m_progress->setText(DisseminationFormatter::formatProgress(dissemination));
+    m_formula->setText(found ? DisseminationFormatter::formatFormula(dissemination) : QString());
     double end = 1;
     auto lines = DisseminationFormatter::chartLines(dissemination, end);
     m_chart->setLines(std::move(lines), 0, end);

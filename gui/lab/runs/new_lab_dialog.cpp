@@ -29,7 +29,7 @@ constexpr int kMaxLabelLength = 85;
 using Options = QMap<QString, QString>;
 
 /// Returns the option overrides that disable the Lifeguard extensions.
-const Options& withoutLifeguard() {
+const Options& lifeguardDisabledOptions() {
     static const Options options{{QStringLiteral("awarenessMaxMultiplier"), QStringLiteral("1")},
                                  {QStringLiteral("suspicionMaxTimeoutMult"), QStringLiteral("1")},
                                  {QStringLiteral("buddySystem"), QStringLiteral("no")}};
@@ -56,7 +56,7 @@ QWidget* NewLabDialog::makeKindSelector() {
     auto* box = new QWidget(this);
     auto* row = new QHBoxLayout;
     row->setSpacing(0);
-    m_kinds = makeSegments(box, QStringLiteral("labKind"), 2);
+    m_kinds = makeSegmentButtons(box, QStringLiteral("labKind"), 2);
     m_kinds[0]->setText(tr("Simulation"));
     m_kinds[1]->setText(tr("Live (on this host)"));
     for (QToolButton* kind : std::as_const(m_kinds)) {
@@ -66,7 +66,7 @@ QWidget* NewLabDialog::makeKindSelector() {
         connect(kind, &QToolButton::clicked, this, &NewLabDialog::updateControls);
     }
     row->addStretch(1);
-    m_description = makeLabel(box, QStringLiteral("labKindText"), TypeRole::Small, "secondary");
+    m_description = makeLabel(box, QStringLiteral("labKindText"), FontRole::Small, "secondary");
     m_description->setWordWrap(true);
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(0, 0, 0, 0);
@@ -212,7 +212,7 @@ void NewLabDialog::setRequest(const LabRequest& request) {
     m_nodes->setValue(request.nodes > 0 ? request.nodes : 20);
     m_seed->setValue(static_cast<int>(std::clamp<quint64>(request.seed, 1, 999999999)));
     m_timing->setCurrentIndex(std::max(0, m_timing->findData(request.timing)));
-    m_variant->setCurrentIndex(request.options == withoutLifeguard() ? 1 : 0);
+    m_variant->setCurrentIndex(request.options == lifeguardDisabledOptions() ? 1 : 0);
     m_bind->setCurrentIndex(std::max(0, m_bind->findData(request.bind)));
     m_appProtocol->setCurrentIndex(std::max(0, m_appProtocol->findData(request.app)));
     m_label->setText(request.label);
@@ -229,7 +229,7 @@ LabRequest NewLabDialog::request() const {
     request.seed = static_cast<quint64>(m_seed->value());
     request.timing = m_timing->currentData().toString();
     if (m_variant->currentIndex() == 1) {
-        request.options = withoutLifeguard();
+        request.options = lifeguardDisabledOptions();
     }
     request.bind = m_bind->currentData().toString();
     request.app = m_appProtocol->currentData().toString();

@@ -51,8 +51,8 @@ QStringList optionNames(const sim::LabFrame& frame) {
 
 OptionPanel::OptionPanel(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("optionPanel"));
-    m_baselineLabel = makeLabel(this, QStringLiteral("compareBaseline"), TypeRole::BodyStrong);
-    m_variantLabel = makeLabel(this, QStringLiteral("compareVariant"), TypeRole::BodyStrong);
+    m_baselineLabel = makeLabel(this, QStringLiteral("compareBaseline"), FontRole::BodyStrong);
+    m_variantLabel = makeLabel(this, QStringLiteral("compareVariant"), FontRole::BodyStrong);
     m_presets = new QComboBox(this);
     m_presets->setObjectName(QStringLiteral("comparePreset"));
     m_variantLabel->setBuddy(m_presets);
@@ -64,7 +64,7 @@ OptionPanel::OptionPanel(LabModel& model, QWidget* parent) : QWidget(parent), m_
     m_options->setCompleter(m_completer);
     m_compare = makeButton(this, QStringLiteral("compareStart"), "primary");
     m_stop = makeButton(this, QStringLiteral("compareStop"), "flat");
-    m_errorLabel = makeLabel(this, QStringLiteral("compareError"), TypeRole::Small, "error");
+    m_errorLabel = makeLabel(this, QStringLiteral("compareError"), FontRole::Small, "error");
     m_errorLabel->setWordWrap(true);
     m_errorLabel->hide();
 
@@ -89,7 +89,8 @@ OptionPanel::OptionPanel(LabModel& model, QWidget* parent) : QWidget(parent), m_
     connect(m_options, &QLineEdit::textEdited, this, &OptionPanel::onTextEdited);
     connect(m_options, &QLineEdit::returnPressed, this, &OptionPanel::compareCustomOptions);
     connect(m_compare, &QPushButton::clicked, this, &OptionPanel::compareCustomOptions);
-    connect(m_stop, &QPushButton::clicked, this, [this] { m_model.request(sim::StopComparing{}); });
+    connect(m_stop, &QPushButton::clicked, this,
+            [this] { m_model.requestCommand(sim::StopComparison{}); });
     connect(&model, &LabModel::frameChanged, this, &OptionPanel::onFrame);
     onLanguageChange(*this, [this] { retranslate(); });
     showOptions({});
@@ -106,14 +107,14 @@ void OptionPanel::onPresetSelected(int row) {
     if (isCustom) {
         m_options->setFocus();
     } else if (row == 0) {
-        m_model.request(sim::StopComparing{});
+        m_model.requestCommand(sim::StopComparison{});
     } else {
-        sim::CompareWith compare;
+        sim::StartComparison compare;
         const OptionOverrides& options = presets[static_cast<std::size_t>(row - 1)].options;
         for (auto it = options.begin(); it != options.end(); ++it) {
             compare.options[it.key().toStdString()] = it.value().toStdString();
         }
-        m_model.request(compare);
+        m_model.requestCommand(compare);
     }
 }
 
@@ -136,11 +137,11 @@ void OptionPanel::compareCustomOptions() {
     if (!error.isEmpty()) {
         return;
     }
-    sim::CompareWith compare;
+    sim::StartComparison compare;
     for (auto it = options.begin(); it != options.end(); ++it) {
         compare.options[it.key().toStdString()] = it.value().toStdString();
     }
-    m_model.request(compare);
+    m_model.requestCommand(compare);
 }
 
 void OptionPanel::showError(const QString& error) {

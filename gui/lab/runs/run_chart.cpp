@@ -190,7 +190,7 @@ QString RunChart::accessibleValue() const {
     for (const Line& line : m_lines) {
         parts << tr("%1: %2", "name of a line and its value").arg(line.name, valueText(line));
     }
-    return TextFormat::list(parts);
+    return TextFormat::joinList(parts);
 }
 
 QRectF RunChart::plotRect() const {
@@ -234,7 +234,7 @@ bool RunChart::event(QEvent* event) {
 void RunChart::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     paintHeader(painter);
-    painter.setFont(typeFont(TypeRole::Tiny));
+    painter.setFont(fontForRole(FontRole::Tiny));
     paintAxes(painter);
     for (int i = static_cast<int>(m_lines.size()) - 1; i >= 0; --i) {
         paintLine(painter, i);
@@ -249,12 +249,12 @@ void RunChart::paintEvent(QPaintEvent*) {
 
 void RunChart::paintHeader(QPainter& painter) const {
     const int line = scaled(18);
-    painter.setFont(typeFont(TypeRole::SmallStrong));
+    painter.setFont(fontForRole(FontRole::SmallStrong));
     painter.setPen(theme().text);
     const QRectF title(scaled(4), scaled(2), width() - scaled(8), line);
     painter.drawText(title, Qt::AlignLeft | Qt::AlignVCenter,
                      elideText(m_title, painter.font(), static_cast<int>(title.width())));
-    painter.setFont(typeFont(TypeRole::Tiny));
+    painter.setFont(fontForRole(FontRole::Tiny));
     double left = scaled(4);
     const double fraction = (width() - scaled(8)) / std::max<double>(1, double(m_lines.size()));
     for (int i = 0; i < static_cast<int>(m_lines.size()); ++i) {

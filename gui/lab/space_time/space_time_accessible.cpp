@@ -6,20 +6,20 @@
 namespace swimscope::gui {
 namespace {
 
-struct LaneItems {
+struct AccessibleLaneItems {
     using Widget = SpaceTimeChart;
     using Key = int;
     static constexpr QAccessible::Role kRole = QAccessible::ListItem;
 
     static int count(const SpaceTimeChart& chart) {
-        return static_cast<int>(chart.digest().lanes.size());
+        return static_cast<int>(chart.traceLayout().lanes.size());
     }
     static int current(const SpaceTimeChart& chart) { return chart.currentLane(); }
     static int at(const SpaceTimeChart& chart, const QPoint& pos) {
         return chart.scale().laneAt(pos.y(), count(chart));
     }
 
-    static bool has(const SpaceTimeChart& chart, int lane) { return lane < count(chart); }
+    static bool contains(const SpaceTimeChart& chart, int lane) { return lane < count(chart); }
     static QString text(const SpaceTimeChart& chart, int lane) {
         return chart.laneDescription(lane);
     }
@@ -27,7 +27,7 @@ struct LaneItems {
         const QRect box = chart.laneRect(lane);
         return {chart.mapToGlobal(box.topLeft()), box.size()};
     }
-    static void mark(const SpaceTimeChart& chart, int lane, QAccessible::State& state) {
+    static void fillState(const SpaceTimeChart& chart, int lane, QAccessible::State& state) {
         state.selected = current(chart) == lane;
         state.focused = state.selected && chart.hasFocus();
         state.offscreen = !chart.rect().intersects(chart.laneRect(lane));
@@ -37,7 +37,7 @@ struct LaneItems {
 }  // namespace
 
 void installSpaceTimeAccessible() {
-    installAccessible<SpaceTimeChart, AccessibleList<LaneItems>>();
+    installAccessible<SpaceTimeChart, AccessibleList<AccessibleLaneItems>>();
 }
 
 }  // namespace swimscope::gui

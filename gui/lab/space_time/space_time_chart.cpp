@@ -61,27 +61,29 @@ SpaceTimeChart::SpaceTimeChart(LabModel& model, QWidget* parent)
 
 void SpaceTimeChart::setTrace(std::shared_ptr<const sim::MessageTrace> trace) {
     m_trace = std::move(trace);
-    rebuildDigest();
+    rebuildTraceLayout();
 }
 
-void SpaceTimeChart::setLanes(LaneFilter choice) {
-    m_lanes = choice;
-    rebuildDigest();
+void SpaceTimeChart::setLaneFilter(LaneFilter choice) {
+    m_laneFilter = choice;
+    rebuildTraceLayout();
 }
 
-void SpaceTimeChart::rebuildDigest() {
-    const sim::HostId host = m_lane >= 0 && m_lane < static_cast<int>(m_digest.lanes.size())
-                                 ? m_digest.lanes[static_cast<std::size_t>(m_lane)].host
+void SpaceTimeChart::rebuildTraceLayout() {
+    const sim::HostId host = m_lane >= 0 && m_lane < static_cast<int>(m_traceLayout.lanes.size())
+                                 ? m_traceLayout.lanes[static_cast<std::size_t>(m_lane)].host
                                  : sim::kNoHost;
-    m_digest = layoutTrace(*m_trace, m_lanes);
-    const auto found = std::find_if(m_digest.lanes.begin(), m_digest.lanes.end(),
+    m_traceLayout = layoutTrace(*m_trace, m_laneFilter);
+    const auto found = std::find_if(m_traceLayout.lanes.begin(), m_traceLayout.lanes.end(),
                                     [host](const TraceLane& lane) { return lane.host == host; });
-    m_lane = found == m_digest.lanes.end() ? -1 : static_cast<int>(found - m_digest.lanes.begin());
+    m_lane = found == m_traceLayout.lanes.end()
+                 ? -1
+                 : static_cast<int>(found - m_traceLayout.lanes.begin());
     m_arrow = -1;
     updateScrollBar();
     updateAccessibleText();
     invalidateCache();
-    Q_EMIT digestChanged();
+    Q_EMIT traceLayoutChanged();
 }
 
 void SpaceTimeChart::setStyleVisible(MessageStyle style, bool state) {
@@ -95,15 +97,15 @@ void SpaceTimeChart::setStyleVisible(MessageStyle style, bool state) {
 }
 
 void SpaceTimeChart::setWindow(base::Instant from, base::Duration width) {
-    m_from = std::max(base::Instant{}, from);
-    m_width = std::clamp(width, kMinWindow, kMaxWindow);
+    m_windowStart = std::max(base::Instant{}, from);
+    m_windowDuration = std::clamp(width, kMinWindow, kMaxWindow);
     invalidateCache();
 }
 
 double SpaceTimeChart::nameColumnWidth() const {
-    const QFontMetricsF metrics(typeFont(TypeRole::SmallStrong));
+    const QFontMetricsF metrics(fontForRole(FontRole::SmallStrong));
     double space = scaled(kMinNameColumnWidth);
-    for (const TraceLane& lane : m_digest.lanes) {
+    for (const TraceLane& lane : m_traceLayout.lanes) {
         space = std::max(space, metrics.horizontalAdvance(m_model.nodeName(lane.host)) + 26);
     }
     return std::min(space, double(scaled(kMaxNameColumnWidth)));
@@ -116,7 +118,7 @@ QRectF SpaceTimeChart::area() const {
 }
 
 double SpaceTimeChart::laneHeight() const {
-    const auto lanes = static_cast<int>(m_digest.lanes.size());
+    const auto lanes = static_cast<int>(m_traceLayout.lanes.size());
     const double space = area().height() - scaled(kFirstLane) - scaled(kBelowLanes);
     return std::clamp(space / std::max(1, lanes - 1), double(scaled(kMinLaneHeight)),
                       double(scaled(kMaxLaneHeight)));
@@ -124,8 +126,8 @@ double SpaceTimeChart::laneHeight() const {
 
 SpaceTimeScale SpaceTimeChart::scale() const {
     const QRectF box = area();
-    return {m_from,
-            m_width,
+    return {m_windowStart,
+            m_windowDuration,
             box.left(),
             box.right(),
             box.top() + scaled(kFirstLane) - verticalScrollBar()->value(),
@@ -133,8 +135,9 @@ SpaceTimeScale SpaceTimeChart::scale() const {
 }
 
 void SpaceTimeChart::updateScrollBar() {
-    const double contentHeight = scaled(kFirstLane) + scaled(kBelowLanes) +
-                                 laneHeight() * (static_cast<double>(m_digest.lanes.size()) - 1);
+    const double contentHeight =
+        scaled(kFirstLane) + scaled(kBelowLanes) +
+        laneHeight() * (static_cast<double>(m_traceLayout.lanes.size()) - 1);
     const double space = area().height();
     verticalScrollBar()->setRange(0,
                                   std::max(0, static_cast<int>(std::ceil(contentHeight - space))));
@@ -143,7 +146,7 @@ void SpaceTimeChart::updateScrollBar() {
 }
 
 SpaceTimeScene SpaceTimeChart::scene() const {
-    return {m_model, *m_trace, m_digest, scale(), m_hidden, m_lane, m_arrow, hasFocus()};
+    return {m_model, *m_trace, m_traceLayout, scale(), m_hidden, m_lane, m_arrow, hasFocus()};
 }
 
 void SpaceTimeChart::invalidateCache() {
@@ -170,7 +173,7 @@ void SpaceTimeChart::paintStatic(QPainter& painter) const {
     paint.paintLanes();
     painter.setClipRect(box.adjusted(-3, 0, 3, 0), Qt::IntersectClip);
     paint.paintArrows();
-    paint.paintNotes();
+    paint.paintAnnotations();
 }
 
 void SpaceTimeChart::paintEvent(QPaintEvent*) {
@@ -215,19 +218,21 @@ void SpaceTimeChart::resizeEvent(QResizeEvent*) {
 
 void SpaceTimeChart::requestWindow(base::Instant from, base::Duration width) {
     setWindow(from, width);
-    Q_EMIT windowRequested(m_from, m_width);
+    Q_EMIT windowRequested(m_windowStart, m_windowDuration);
 }
 
 void SpaceTimeChart::pan(double fraction) {
-    const base::Duration by = scaleDuration(m_width, fraction);
-    requestWindow(
-        by < base::Duration{} && m_from.time_since_epoch() < -by ? base::Instant{} : m_from + by,
-        m_width);
+    const base::Duration by = scaleDuration(m_windowDuration, fraction);
+    requestWindow(by < base::Duration{} && m_windowStart.time_since_epoch() < -by
+                      ? base::Instant{}
+                      : m_windowStart + by,
+                  m_windowDuration);
 }
 
 void SpaceTimeChart::zoomAround(double x, double factor) {
     const base::Instant fixed = scale().xToTime(x);
-    const base::Duration width = std::clamp(scaleDuration(m_width, factor), kMinWindow, kMaxWindow);
+    const base::Duration width =
+        std::clamp(scaleDuration(m_windowDuration, factor), kMinWindow, kMaxWindow);
     const double fraction = (x - area().left()) / std::max(area().width(), 1.0);
     const base::Duration before = scaleDuration(width, fraction);
     requestWindow(fixed.time_since_epoch() < before ? base::Instant{} : fixed - before, width);
@@ -238,8 +243,8 @@ int SpaceTimeChart::arrowAt(const QPointF& point) const {
     const SpaceTimeScene state = scene();
     int best = -1;
     double nearest = kArrowHitRadius;
-    for (std::size_t i = 0; i < m_digest.arrows.size(); ++i) {
-        const TraceArrow& arrow = m_digest.arrows[i];
+    for (std::size_t i = 0; i < m_traceLayout.arrows.size(); ++i) {
+        const TraceArrow& arrow = m_traceLayout.arrows[i];
         if (!state.isVisible(arrow)) {
             continue;
         }
@@ -273,7 +278,7 @@ void SpaceTimeChart::mousePressEvent(QMouseEvent* event) {
     }
     m_onAxis = event->position().y() < area().top();
     m_dragStart = event->position();
-    m_dragStartTime = m_from;
+    m_dragStartTime = m_windowStart;
 }
 
 void SpaceTimeChart::mouseMoveEvent(QMouseEvent* event) {
@@ -282,9 +287,9 @@ void SpaceTimeChart::mouseMoveEvent(QMouseEvent* event) {
     }
     const double fraction =
         (m_dragStart->x() - event->position().x()) / std::max(area().width(), 1.0);
-    const base::Duration by = scaleDuration(m_width, fraction);
+    const base::Duration by = scaleDuration(m_windowDuration, fraction);
     const base::Duration begin = m_dragStartTime.time_since_epoch() + by;
-    requestWindow(base::Instant{std::max(begin, base::Duration{})}, m_width);
+    requestWindow(base::Instant{std::max(begin, base::Duration{})}, m_windowDuration);
 }
 
 void SpaceTimeChart::mouseReleaseEvent(QMouseEvent* event) {
@@ -293,9 +298,9 @@ void SpaceTimeChart::mouseReleaseEvent(QMouseEvent* event) {
     m_dragStart.reset();
     m_onAxis = false;
     if (isClick && onAxis) {
-        m_model.request(sim::SeekTime{scale().xToTime(event->position().x())});
+        m_model.requestCommand(sim::SeekTime{scale().xToTime(event->position().x())});
     } else if (isClick) {
-        setCurrentLane(scale().laneAt(event->position().y(), int(m_digest.lanes.size())));
+        setCurrentLane(scale().laneAt(event->position().y(), int(m_traceLayout.lanes.size())));
     }
 }
 
@@ -310,7 +315,7 @@ void SpaceTimeChart::wheelEvent(QWheelEvent* event) {
 }
 
 void SpaceTimeChart::setCurrentLane(int lane) {
-    m_lane = lane >= 0 && lane < static_cast<int>(m_digest.lanes.size()) ? lane : -1;
+    m_lane = lane >= 0 && lane < static_cast<int>(m_traceLayout.lanes.size()) ? lane : -1;
     if (m_lane >= 0) {
         const QRectF box = area().adjusted(0, scaled(kMinLaneHeight), 0, -scaled(kMinLaneHeight));
         const double y = scale().laneToY(m_lane);
@@ -330,7 +335,7 @@ void SpaceTimeChart::keyPressEvent(QKeyEvent* event) {
 }
 
 bool SpaceTimeChart::handleKey(int key) {
-    const int last = static_cast<int>(m_digest.lanes.size()) - 1;
+    const int last = static_cast<int>(m_traceLayout.lanes.size()) - 1;
     switch (key) {
         case Qt::Key_Left:
             pan(-kChartKeyPan);
@@ -346,7 +351,7 @@ bool SpaceTimeChart::handleKey(int key) {
             zoomAround(area().center().x(), kChartKeyZoom);
             return true;
         case Qt::Key_Home:
-            Q_EMIT presentRequested();
+            Q_EMIT currentTimeRequested();
             return true;
         case Qt::Key_Up:
             setCurrentLane(std::max(0, m_lane - 1));
@@ -357,7 +362,7 @@ bool SpaceTimeChart::handleKey(int key) {
         case Qt::Key_Return:
         case Qt::Key_Enter:
             if (m_lane >= 0) {
-                m_model.select({m_digest.lanes[static_cast<std::size_t>(m_lane)].host});
+                m_model.select({m_traceLayout.lanes[static_cast<std::size_t>(m_lane)].host});
             }
             return true;
         default:
@@ -372,7 +377,7 @@ bool SpaceTimeChart::viewportEvent(QEvent* event) {
         if (arrow < 0 || help->pos().y() < area().top()) {
             QToolTip::hideText();
         } else {
-            const auto& at = m_digest.arrows[static_cast<std::size_t>(arrow)];
+            const auto& at = m_traceLayout.arrows[static_cast<std::size_t>(arrow)];
             QToolTip::showText(help->globalPos(),
                                TraceText::formatToolTip(m_model, m_trace->window.subject,
                                                         m_trace->messages[at.message]),
@@ -387,9 +392,10 @@ bool SpaceTimeChart::viewportEvent(QEvent* event) {
 }
 
 QString SpaceTimeChart::laneDescription(int lane) const {
-    return lane < 0 || lane >= static_cast<int>(m_digest.lanes.size())
+    return lane < 0 || lane >= static_cast<int>(m_traceLayout.lanes.size())
                ? QString()
-               : TraceText::formatLane(m_model, m_digest.lanes[static_cast<std::size_t>(lane)]);
+               : TraceText::formatLane(m_model,
+                                       m_traceLayout.lanes[static_cast<std::size_t>(lane)]);
 }
 
 QRect SpaceTimeChart::laneRect(int lane) const {
@@ -401,8 +407,9 @@ QRect SpaceTimeChart::laneRect(int lane) const {
 
 void SpaceTimeChart::updateAccessibleText() {
     setAccessibleName(tr("Space-time diagram"));
-    const QString summary =
-        m_digest.lanes.empty() ? QString() : TraceText::formatSummary(m_model, *m_trace, m_digest);
+    const QString summary = m_traceLayout.lanes.empty()
+                                ? QString()
+                                : TraceText::formatSummary(m_model, *m_trace, m_traceLayout);
     setAccessibleDescription(m_lane < 0 ? summary : laneDescription(m_lane));
 }
 

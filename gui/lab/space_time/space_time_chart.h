@@ -26,14 +26,14 @@ public:
 
     void setTrace(std::shared_ptr<const sim::MessageTrace> trace);
     const sim::MessageTrace& trace() const { return *m_trace; }
-    const TraceLayout& digest() const { return m_digest; }
-    void setLanes(LaneFilter choice);
-    LaneFilter lanes() const { return m_lanes; }
+    const TraceLayout& traceLayout() const { return m_traceLayout; }
+    void setLaneFilter(LaneFilter choice);
+    LaneFilter laneFilter() const { return m_laneFilter; }
     void setStyleVisible(MessageStyle style, bool state);
     bool isStyleVisible(MessageStyle style) const { return !m_hidden.contains(style); }
     void setWindow(base::Instant from, base::Duration width);
-    base::Instant from() const { return m_from; }
-    base::Duration width() const { return m_width; }
+    base::Instant windowStart() const { return m_windowStart; }
+    base::Duration windowDuration() const { return m_windowDuration; }
 
     SpaceTimeScale scale() const;
     int currentLane() const { return m_lane; }
@@ -51,8 +51,8 @@ Q_SIGNALS:
     /// Emitted when the user pans or zooms to another time window.
     void windowRequested(swimscope::base::Instant from, swimscope::base::Duration width);
     /// Emitted when the user asks to return to the run's current time.
-    void presentRequested();
-    void digestChanged();
+    void currentTimeRequested();
+    void traceLayoutChanged();
 
 protected:
     bool viewportEvent(QEvent* event) override;
@@ -77,7 +77,7 @@ private:
     QRectF area() const;
     double nameColumnWidth() const;
     double laneHeight() const;
-    void rebuildDigest();
+    void rebuildTraceLayout();
     void updateScrollBar();
     void pan(double fraction);
     void zoomAround(double x, double factor);
@@ -88,11 +88,11 @@ private:
 
     LabModel& m_model;
     std::shared_ptr<const sim::MessageTrace> m_trace;
-    TraceLayout m_digest;
-    LaneFilter m_lanes = LaneFilter::Participants;
+    TraceLayout m_traceLayout;
+    LaneFilter m_laneFilter = LaneFilter::Participants;
     std::set<MessageStyle> m_hidden;
-    base::Instant m_from{};
-    base::Duration m_width = std::chrono::seconds(3);
+    base::Instant m_windowStart{};
+    base::Duration m_windowDuration = std::chrono::seconds(3);
     QPixmap m_cache;
     int m_lane = -1;
     int m_arrow = -1;

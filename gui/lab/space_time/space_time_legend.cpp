@@ -102,7 +102,7 @@ void SpaceTimeLegend::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const QStringList all = rowLabels();
-    const QFont font = typeFont(TypeRole::Small);
+    const QFont font = fontForRole(FontRole::Small);
     for (int row = 0; row < all.size(); ++row) {
         const double top = double(height()) / kLegendRows * row;
         const double middle = top + double(height()) / kLegendRows / 2;
@@ -118,7 +118,7 @@ void SpaceTimeLegend::paintEvent(QPaintEvent*) {
 
 void SpaceTimeLegend::updateAccessibleText() {
     setAccessibleName(tr("Legend"));
-    setAccessibleDescription(TextFormat::list(rowLabels()));
+    setAccessibleDescription(TextFormat::joinList(rowLabels()));
 }
 
 }  // namespace swimscope::gui

@@ -31,7 +31,7 @@ struct SpaceTimeText {
 };
 
 /// Returns true if the node is not running or is cut off from the network.
-bool isAbsent(sim::HostStatus actual) {
+bool isDownOrIsolated(sim::HostStatus actual) {
     switch (actual) {
         case sim::HostStatus::NotStarted:
         case sim::HostStatus::Killed:
@@ -63,7 +63,7 @@ void paintArrowhead(QPainter& painter, const QPointF& start, const QPointF& end,
     painter.drawPolygon(QPolygonF{end, corner(0.36), corner(-0.36)});
 }
 
-QColor noteColor(const TraceAnnotation& note) {
+QColor annotationColor(const TraceAnnotation& note) {
     switch (note.kind) {
         case TraceAnnotation::Kind::Suspects:
             return theme().suspT;
@@ -81,7 +81,7 @@ QColor noteColor(const TraceAnnotation& note) {
     return theme().text2;
 }
 
-std::optional<Glyph> noteGlyph(const TraceAnnotation& note) {
+std::optional<Glyph> annotationGlyph(const TraceAnnotation& note) {
     switch (note.kind) {
         case TraceAnnotation::Kind::Suspects:
             return Glyph::Suspect;
@@ -161,7 +161,7 @@ void paintStateSegment(QPainter& painter, double x1, double x2, double y,
 void SpaceTimePainter::paintAxis(double top) {
     const SpaceTimeScale& scale = m_scene.scale;
     const int digits = std::max(1, scale.decimalPlaces(kMinTickSpacing));
-    m_painter.setFont(typeFont(TypeRole::Small));
+    m_painter.setFont(fontForRole(FontRole::Small));
     for (const base::Instant tick : scale.ticks(kMinTickSpacing)) {
         const double x = scale.timeToX(tick);
         m_painter.setPen(QPen(theme().grid, 1));
@@ -174,7 +174,7 @@ void SpaceTimePainter::paintAxis(double top) {
 }
 
 void SpaceTimePainter::paintProbeBand() {
-    const auto& probe = m_scene.digest.probe;
+    const auto& probe = m_scene.traceLayout.probe;
     if (!probe) {
         return;
     }
@@ -187,7 +187,7 @@ void SpaceTimePainter::paintProbeBand() {
     const QString caption = SpaceTimeText::tr("Probe by %1 (%2)")
                                 .arg(m_scene.model.nodeName(probe->prober),
                                      TimeText::formatDuration(probe->to - probe->from));
-    m_painter.setFont(typeFont(TypeRole::Tiny));
+    m_painter.setFont(fontForRole(FontRole::Tiny));
     if (QFontMetricsF(m_painter.font()).horizontalAdvance(caption) < right - left) {
         m_painter.setPen(theme().text2);
         m_painter.drawText(QRectF(left, m_area.bottom() - scaled(18), right - left, scaled(16)),
@@ -196,7 +196,7 @@ void SpaceTimePainter::paintProbeBand() {
 }
 
 void SpaceTimePainter::paintLanes() {
-    for (int i = 0; i < static_cast<int>(m_scene.digest.lanes.size()); ++i) {
+    for (int i = 0; i < static_cast<int>(m_scene.traceLayout.lanes.size()); ++i) {
         const double y = m_scene.scale.laneToY(i);
         if (y > m_area.top() - 20 && y < m_area.bottom() + 20) {
             paintLane(i);
@@ -205,7 +205,7 @@ void SpaceTimePainter::paintLanes() {
 }
 
 void SpaceTimePainter::paintLane(int index) {
-    const TraceLane& lane = m_scene.digest.lanes[static_cast<std::size_t>(index)];
+    const TraceLane& lane = m_scene.traceLayout.lanes[static_cast<std::size_t>(index)];
     const SpaceTimeScale& scale = m_scene.scale;
     const double y = scale.laneToY(index);
     if (index == m_scene.currentLane) {
@@ -227,7 +227,7 @@ void SpaceTimePainter::paintLane(int index) {
             if (x2 > x1 && x2 >= m_area.left() && x1 <= m_area.right()) {
                 paintStateSegment(m_painter, std::max(x1, m_area.left()),
                                   std::min(x2, m_area.right()), y, reported.state,
-                                  isAbsent(actual.actualState));
+                                  isDownOrIsolated(actual.actualState));
             }
         }
     }
@@ -236,10 +236,11 @@ void SpaceTimePainter::paintLane(int index) {
 }
 
 void SpaceTimePainter::paintLaneName(int index) {
-    const sim::HostId host = m_scene.digest.lanes[static_cast<std::size_t>(index)].host;
-    const bool emphasized = index == m_scene.digest.subjectLane ||
-                            (m_scene.digest.probe && m_scene.digest.probe->prober == host);
-    const QFont font = typeFont(emphasized ? TypeRole::SmallStrong : TypeRole::Small);
+    const sim::HostId host = m_scene.traceLayout.lanes[static_cast<std::size_t>(index)].host;
+    const bool emphasized =
+        index == m_scene.traceLayout.subjectLane ||
+        (m_scene.traceLayout.probe && m_scene.traceLayout.probe->prober == host);
+    const QFont font = fontForRole(emphasized ? FontRole::SmallStrong : FontRole::Small);
     m_painter.setFont(font);
     m_painter.setPen(theme().text);
     const double width = m_area.left() - 20;
@@ -249,7 +250,7 @@ void SpaceTimePainter::paintLaneName(int index) {
 }
 
 void SpaceTimePainter::paintArrows() {
-    const auto& arrows = m_scene.digest.arrows;
+    const auto& arrows = m_scene.traceLayout.arrows;
     for (const TraceArrow& arrow : arrows) {
         if (!m_scene.isVisible(arrow)) {
             continue;
@@ -267,7 +268,7 @@ void SpaceTimePainter::paintArrows() {
 }
 
 void SpaceTimePainter::paintCurrentArrow() {
-    const auto& arrows = m_scene.digest.arrows;
+    const auto& arrows = m_scene.traceLayout.arrows;
     if (m_scene.currentArrow >= 0 && m_scene.currentArrow < static_cast<int>(arrows.size())) {
         const TraceArrow& arrow = arrows[static_cast<std::size_t>(m_scene.currentArrow)];
         const sim::TraceMessage& message = m_scene.trace.messages[arrow.message];
@@ -279,7 +280,7 @@ void SpaceTimePainter::paintCurrentArrow() {
     }
 }
 
-bool SpaceTimePainter::tryReserve(const QRectF& box) {
+bool SpaceTimePainter::tryReserveLabelRect(const QRectF& box) {
     const bool taken = std::any_of(m_occupied.begin(), m_occupied.end(),
                                    [&box](const QRectF& other) { return other.intersects(box); });
     if (!taken && m_area.adjusted(0, -40, 0, 0).contains(box)) {
@@ -291,26 +292,26 @@ bool SpaceTimePainter::tryReserve(const QRectF& box) {
 
 /// Paints the text annotations. State changes are painted before lost probes, so that they take
 /// priority when space is short.
-void SpaceTimePainter::paintNotes() {
+void SpaceTimePainter::paintAnnotations() {
     int count = 0;
     for (const bool lost : {false, true}) {
-        for (const TraceAnnotation& item : m_scene.digest.annotations) {
+        for (const TraceAnnotation& item : m_scene.traceLayout.annotations) {
             if ((item.kind == TraceAnnotation::Kind::LostProbe) == lost && ++count <= kMaxNotes) {
-                paintNote(item);
+                paintAnnotation(item);
             }
         }
     }
 }
 
-void SpaceTimePainter::paintNote(const TraceAnnotation& note) {
-    if (note.lane < 0 || note.at > m_scene.scale.to()) {
+void SpaceTimePainter::paintAnnotation(const TraceAnnotation& note) {
+    if (note.lane < 0 || note.at > m_scene.scale.endTime()) {
         return;
     }
     const bool boxed = note.kind == TraceAnnotation::Kind::LostProbe;
     const bool actual = note.kind == TraceAnnotation::Kind::ActualState;
-    const QString text = TraceText::formatNote(m_scene.model, m_scene.trace, note);
-    const QFont font = typeFont(boxed || actual ? TypeRole::Tiny : TypeRole::SmallStrong);
-    const auto glyph = noteGlyph(note);
+    const QString text = TraceText::formatAnnotation(m_scene.model, m_scene.trace, note);
+    const QFont font = fontForRole(boxed || actual ? FontRole::Tiny : FontRole::SmallStrong);
+    const auto glyph = annotationGlyph(note);
     const double lead = glyph ? scaled(kGlyphSize) + 4 : 0;
     const double width = QFontMetricsF(font).horizontalAdvance(text) + lead + (boxed ? 12 : 4);
     const double height = scaled(boxed ? 18 : 16);
@@ -321,7 +322,7 @@ void SpaceTimePainter::paintNote(const TraceAnnotation& note) {
     }
     const double below = actual ? y + 5 : boxed ? y + 12 : y - 6 - height;
     const QRectF box(x + (boxed ? 12 : 0), below, width, height);
-    if (x < m_area.left() || !tryReserve(box)) {
+    if (x < m_area.left() || !tryReserveLabelRect(box)) {
         return;
     }
     if (glyph) {
@@ -331,7 +332,7 @@ void SpaceTimePainter::paintNote(const TraceAnnotation& note) {
                    *glyph);
     }
     m_painter.setFont(font);
-    paintLabel(box.adjusted(lead, 0, 0, 0), text, noteColor(note), boxed);
+    paintLabel(box.adjusted(lead, 0, 0, 0), text, annotationColor(note), boxed);
 }
 
 void SpaceTimePainter::paintLabel(const QRectF& box, const QString& text, const QColor& color,
@@ -353,13 +354,14 @@ void SpaceTimePainter::paintPlayhead(double top, base::Instant now) {
     }
     m_painter.setPen(QPen(theme().accent, 2));
     m_painter.drawLine(QPointF(x, top + scaled(kAxisText)), QPointF(x, m_area.bottom()));
-    const QFont font = typeFont(TypeRole::SmallStrong);
+    const QFont font = fontForRole(FontRole::SmallStrong);
     const QString caption = TimeText::formatTimeValue(now);
     const double width = QFontMetricsF(font).horizontalAdvance(caption) + 18;
     const QRectF pill(std::clamp(x - width / 2, m_area.left() - width / 2, m_area.right() - width),
                       top + 1, width, scaled(kAxisText) - 2);
     // Erase tick labels that the playhead label would partly cover.
-    const double half = QFontMetricsF(typeFont(TypeRole::Small)).horizontalAdvance(caption) / 2 + 8;
+    const double half =
+        QFontMetricsF(fontForRole(FontRole::Small)).horizontalAdvance(caption) / 2 + 8;
     for (const base::Instant tick : m_scene.scale.ticks(kMinTickSpacing)) {
         const double at = m_scene.scale.timeToX(tick);
         const QRectF text(at - half, pill.top(), 2 * half, pill.height());

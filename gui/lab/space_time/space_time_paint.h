@@ -18,7 +18,7 @@ class LabModel;
 struct SpaceTimeScene {
     const LabModel& model;
     const sim::MessageTrace& trace;
-    const TraceLayout& digest;
+    const TraceLayout& traceLayout;
     SpaceTimeScale scale;
     /// Message styles that the user has filtered out.
     const std::set<MessageStyle>& hidden;
@@ -56,15 +56,15 @@ public:
     void paintArrows();
     /// Paints the highlighted arrow on top of the others.
     void paintCurrentArrow();
-    void paintNotes();
+    void paintAnnotations();
     void paintPlayhead(double top, base::Instant now);
 
 private:
     void paintLane(int index);
     void paintLaneName(int index);
-    void paintNote(const TraceAnnotation& note);
+    void paintAnnotation(const TraceAnnotation& note);
     void paintLabel(const QRectF& box, const QString& text, const QColor& color, bool boxed);
-    bool tryReserve(const QRectF& box);
+    bool tryReserveLabelRect(const QRectF& box);
 
     QPainter& m_painter;
     const SpaceTimeScene& m_scene;

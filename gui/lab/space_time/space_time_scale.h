@@ -24,7 +24,7 @@ struct SpaceTimeScale {
     double laneToY(int lane) const { return top + lane * laneHeight; }
     /// Returns the lane at `y`, or -1 if there is none. `lanes` is the number of lanes.
     int laneAt(double y, int lanes) const;
-    base::Instant to() const { return from + width; }
+    base::Instant endTime() const { return from + width; }
     /// Returns round tick times within the window, at least `minSpacing` pixels apart.
     std::vector<base::Instant> ticks(double minSpacing) const;
     /// Returns the number of decimal places needed to distinguish adjacent ticks.

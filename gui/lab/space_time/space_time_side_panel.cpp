@@ -33,22 +33,22 @@ SpaceTimeSidePanel::SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, Q
     QScrollArea* scroll = makeScrollArea(this, QStringLiteral("spaceTimeScroll"));
     QFrame* panel = makePanel(scroll, QStringLiteral("spaceTimePanel"), "chrome");
     scroll->setWidget(panel);
-    m_summary = makeLabel(panel, QStringLiteral("spaceTimeSummary"), TypeRole::BodyStrong);
+    m_summary = makeLabel(panel, QStringLiteral("spaceTimeSummary"), FontRole::BodyStrong);
     m_summary->setWordWrap(true);
     m_lastSuspicionButton = makeButton(panel, QStringLiteral("spaceTimeToSuspicion"));
     m_list = new QListWidget(panel);
     m_list->setObjectName(QStringLiteral("spaceTimeSteps"));
     m_list->setFrameShape(QFrame::NoFrame);
-    m_list->setFont(typeFont(TypeRole::Small));
+    m_list->setFont(fontForRole(FontRole::Small));
     m_list->setMinimumHeight(scaled(kStepsHeight));
     m_list->setUniformItemSizes(true);
     // Elide in the middle, because the end of a row shows whether the message was lost.
     m_list->setTextElideMode(Qt::ElideMiddle);
-    m_chartTitle = makeLabel(panel, QStringLiteral("spaceTimeSpreads"), TypeRole::BodyStrong);
-    m_count = makeLabel(panel, QStringLiteral("spaceTimeCount"), TypeRole::Small, "secondary");
+    m_chartTitle = makeLabel(panel, QStringLiteral("spaceTimeSpreads"), FontRole::BodyStrong);
+    m_count = makeLabel(panel, QStringLiteral("spaceTimeCount"), FontRole::Small, "secondary");
     m_count->setWordWrap(true);
     m_suspicionChart = new SuspicionChart(panel);
-    m_legendTitle = makeLabel(panel, QStringLiteral("spaceTimeKeyTitle"), TypeRole::BodyStrong);
+    m_legendTitle = makeLabel(panel, QStringLiteral("spaceTimeKeyTitle"), FontRole::BodyStrong);
     m_legend = new SpaceTimeLegend(panel);
     auto* column = new QVBoxLayout(panel);
     column->setContentsMargins(12, 10, 12, 10);
@@ -69,16 +69,17 @@ SpaceTimeSidePanel::SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, Q
     connect(m_lastSuspicionButton, &QPushButton::clicked, this,
             &SpaceTimeSidePanel::lastSuspicionRequested);
     connect(m_list, &QListWidget::currentRowChanged, this, [this](int row) {
-        m_chart.setCurrentArrow(row < 0 ? -1 : m_steps[static_cast<std::size_t>(row)].arrow);
+        m_chart.setCurrentArrow(row < 0 ? -1 : m_eventRows[static_cast<std::size_t>(row)].arrow);
     });
     connect(m_list, &QListWidget::itemActivated, this, [this](QListWidgetItem* item) {
-        m_model.request(sim::SeekTime{m_steps[static_cast<std::size_t>(m_list->row(item))].at});
+        m_model.requestCommand(
+            sim::SeekTime{m_eventRows[static_cast<std::size_t>(m_list->row(item))].at});
     });
     retranslate();
     onWidgetEvents(*this, {QEvent::LanguageChange}, [this] {
         retranslate();
-        m_steps.clear();
-        onDigest();
+        m_eventRows.clear();
+        onTraceLayoutChanged();
     });
 }
 
@@ -89,77 +90,78 @@ std::optional<base::Instant> SpaceTimeSidePanel::lastSuspicionTime() const {
     }
     const sim::HostId subject = m_chart.trace().window.subject;
     const auto suspicion =
-        std::find_if(marks->rbegin(), marks->rend(), [subject](const sim::Mark& mark) {
-            return mark.kind == sim::MarkKind::Suspected && mark.host == subject;
+        std::find_if(marks->rbegin(), marks->rend(), [subject](const sim::TimelineMark& mark) {
+            return mark.kind == sim::TimelineMarkKind::Suspected && mark.host == subject;
         });
     return suspicion == marks->rend() ? std::nullopt : std::optional(suspicion->at);
 }
 
-std::vector<SpaceTimeSidePanel::Step> SpaceTimeSidePanel::collectSteps() const {
+std::vector<SpaceTimeSidePanel::EventRow> SpaceTimeSidePanel::collectEventRows() const {
     const sim::MessageTrace& trace = m_chart.trace();
-    const TraceLayout& digest = m_chart.digest();
-    std::vector<Step> result;
-    for (const TraceAnnotation& note : digest.annotations) {
+    const TraceLayout& traceLayout = m_chart.traceLayout();
+    std::vector<EventRow> result;
+    for (const TraceAnnotation& note : traceLayout.annotations) {
         // Skip annotations of a node's actual (simulated) state if that state was already in effect
         // when the time window began.
         const bool before =
             note.kind == TraceAnnotation::Kind::ActualState && note.at <= trace.window.from;
         if (note.kind != TraceAnnotation::Kind::LostProbe && !before) {
-            const sim::HostId host = digest.lanes[static_cast<std::size_t>(note.lane)].host;
+            const sim::HostId host = traceLayout.lanes[static_cast<std::size_t>(note.lane)].host;
             result.push_back(
                 {note.at,
                  QStringLiteral("%1 %2").arg(m_model.nodeName(host),
-                                             TraceText::formatNote(m_model, trace, note)),
+                                             TraceText::formatAnnotation(m_model, trace, note)),
                  -1});
         }
     }
-    for (std::size_t i = 0; i < digest.arrows.size(); ++i) {
-        const TraceArrow& arrow = digest.arrows[i];
+    for (std::size_t i = 0; i < traceLayout.arrows.size(); ++i) {
+        const TraceArrow& arrow = traceLayout.arrows[i];
         if (arrow.role != ArrowRole::Unrelated && arrow.sent >= trace.window.from) {
             result.push_back({arrow.sent,
-                              TraceText::formatStep(m_model, trace.messages[arrow.message]),
+                              TraceText::formatMessageRow(m_model, trace.messages[arrow.message]),
                               static_cast<int>(i)});
         }
     }
     std::stable_sort(result.begin(), result.end(),
-                     [](const Step& a, const Step& b) { return a.at < b.at; });
+                     [](const EventRow& a, const EventRow& b) { return a.at < b.at; });
     result.resize(std::min(result.size(), std::size_t{kMaxSteps}));
     return result;
 }
 
-void SpaceTimeSidePanel::updateStepList() {
-    std::vector<Step> now = collectSteps();
-    const auto same = [](const Step& a, const Step& b) {
+void SpaceTimeSidePanel::updateEventList() {
+    std::vector<EventRow> now = collectEventRows();
+    const auto same = [](const EventRow& a, const EventRow& b) {
         return a.at == b.at && a.text == b.text && a.arrow == b.arrow;
     };
-    if (std::equal(now.begin(), now.end(), m_steps.begin(), m_steps.end(), same)) {
+    if (std::equal(now.begin(), now.end(), m_eventRows.begin(), m_eventRows.end(), same)) {
         return;
     }
-    m_steps = std::move(now);
+    m_eventRows = std::move(now);
     m_list->clear();
-    for (const Step& step : m_steps) {
+    for (const EventRow& step : m_eventRows) {
         m_list->addItem(
             QStringLiteral("%1   %2").arg(TimeText::formatTimeValue(step.at), step.text));
     }
 }
 
-void SpaceTimeSidePanel::onDigest() {
+void SpaceTimeSidePanel::onTraceLayoutChanged() {
     const sim::MessageTrace& trace = m_chart.trace();
     const QString subject = m_model.nodeName(trace.window.subject);
-    m_summary->setText(TraceText::formatSummary(m_model, trace, m_chart.digest()));
+    m_summary->setText(TraceText::formatSummary(m_model, trace, m_chart.traceLayout()));
     m_count->setText(tr("Nodes that report %1 as suspect (solid) or dead (dashed)").arg(subject));
-    m_suspicionChart->setCounts(m_chart.digest().suspicionCounts, trace.window.from,
+    m_suspicionChart->setCounts(m_chart.traceLayout().suspicionCounts, trace.window.from,
                                 trace.window.to, trace.until);
     m_legend->setSubject(subject);
-    updateStepList();
+    updateEventList();
     onFrame();
 }
 
 void SpaceTimeSidePanel::onFrame() {
     m_suspicionChart->setNow(m_model.frame().now);
     const auto suspicion = lastSuspicionTime();
-    m_lastSuspicionButton->setVisible(suspicion && (*suspicion < m_chart.from() ||
-                                                    *suspicion > m_chart.from() + m_chart.width()));
+    m_lastSuspicionButton->setVisible(
+        suspicion && (*suspicion < m_chart.windowStart() ||
+                      *suspicion > m_chart.windowStart() + m_chart.windowDuration()));
 }
 
 void SpaceTimeSidePanel::retranslate() {

@@ -28,7 +28,7 @@ public:
 
     SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, QWidget* parent = nullptr);
     /// Updates the panel after the diagram's TraceLayout has changed.
-    void onDigest();
+    void onTraceLayoutChanged();
     void onFrame();
     /// Returns when the subject node was last suspected in the simulated part of the run, or
     /// nullopt.
@@ -40,14 +40,14 @@ Q_SIGNALS:
 
 private:
     /// One row of the event list.
-    struct Step {
+    struct EventRow {
         base::Instant at{};
         QString text;
         /// Index into TraceLayout::arrows, or -1 if the row is a state change.
         int arrow = -1;
     };
-    std::vector<Step> collectSteps() const;
-    void updateStepList();
+    std::vector<EventRow> collectEventRows() const;
+    void updateEventList();
     void retranslate();
 
     LabModel& m_model;
@@ -60,7 +60,7 @@ private:
     SuspicionChart* m_suspicionChart;
     QLabel* m_legendTitle;
     SpaceTimeLegend* m_legend;
-    std::vector<Step> m_steps;
+    std::vector<EventRow> m_eventRows;
 };
 
 }  // namespace swimscope::gui

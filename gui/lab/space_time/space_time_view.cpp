@@ -45,7 +45,7 @@ SpaceTimeView::SpaceTimeView(LabModel& model, QWidget* parent) : QWidget(parent)
     setObjectName(QStringLiteral("spaceTimeView"));
     m_chart = new SpaceTimeChart(model, this);
     m_side = new SpaceTimeSidePanel(model, *m_chart, this);
-    m_status = makeLabel(this, QStringLiteral("spaceTimeStatus"), TypeRole::Tiny, "secondary");
+    m_status = makeLabel(this, QStringLiteral("spaceTimeStatus"), FontRole::Tiny, "secondary");
     m_status->setContentsMargins(12, 2, 12, 4);
     auto* content = new QWidget(this);
     auto* left = new QVBoxLayout;
@@ -65,10 +65,11 @@ SpaceTimeView::SpaceTimeView(LabModel& model, QWidget* parent) : QWidget(parent)
     connect(&m_requestTimer, &QTimer::timeout, this, &SpaceTimeView::requestTrace);
     connect(&model, &LabModel::frameChanged, this, &SpaceTimeView::onFrame);
     connect(&model, &LabModel::nodesChanged, this, &SpaceTimeView::populateSubjects);
-    connect(&model, &LabModel::selectionChanged, this, &SpaceTimeView::onSelection);
-    connect(m_chart, &SpaceTimeChart::windowRequested, this, &SpaceTimeView::onWindow);
-    connect(m_chart, &SpaceTimeChart::presentRequested, this, &SpaceTimeView::goToPresent);
-    connect(m_chart, &SpaceTimeChart::digestChanged, this, &SpaceTimeView::onDigest);
+    connect(&model, &LabModel::selectionChanged, this, &SpaceTimeView::onSelectionChanged);
+    connect(m_chart, &SpaceTimeChart::windowRequested, this, &SpaceTimeView::onWindowRequested);
+    connect(m_chart, &SpaceTimeChart::currentTimeRequested, this, &SpaceTimeView::goToCurrentTime);
+    connect(m_chart, &SpaceTimeChart::traceLayoutChanged, this,
+            &SpaceTimeView::onTraceLayoutChanged);
     connect(m_side, &SpaceTimeSidePanel::lastSuspicionRequested, this,
             &SpaceTimeView::goToLastSuspicion);
     onLanguageChange(*this, [this] { retranslate(); });
@@ -78,7 +79,7 @@ SpaceTimeView::SpaceTimeView(LabModel& model, QWidget* parent) : QWidget(parent)
 QWidget* SpaceTimeView::makeToolBar() {
     QFrame* bar = makePanel(this, QStringLiteral("spaceTimeBar"), "bar");
     setScaledHeight(*bar, kSpaceTimeBar);
-    m_subjectLabel = makeLabel(bar, QStringLiteral("spaceTimeAbout"), TypeRole::Body, "secondary");
+    m_subjectLabel = makeLabel(bar, QStringLiteral("spaceTimeAbout"), FontRole::Body, "secondary");
     m_subjects = makeNodeComboBox(bar, QStringLiteral("spaceTimeSubject"));
     m_subjectLabel->setBuddy(m_subjects);
     m_lanes = new QComboBox(bar);
@@ -107,9 +108,9 @@ QWidget* SpaceTimeView::makeToolBar() {
     row->addStretch(1);
     connect(m_subjects, &QComboBox::activated, this, &SpaceTimeView::chooseSubject);
     connect(m_windows, &QComboBox::activated, this, &SpaceTimeView::chooseWindow);
-    connect(m_present, &QToolButton::clicked, this, &SpaceTimeView::goToPresent);
+    connect(m_present, &QToolButton::clicked, this, &SpaceTimeView::goToCurrentTime);
     connect(m_lanes, &QComboBox::activated, m_chart,
-            [this](int choice) { m_chart->setLanes(static_cast<LaneFilter>(choice)); });
+            [this](int choice) { m_chart->setLaneFilter(static_cast<LaneFilter>(choice)); });
     return bar;
 }
 
@@ -118,7 +119,8 @@ QWidget* SpaceTimeView::makeEmptyState() {
                                           QStringLiteral("spaceTimeRun"), QStringLiteral("run"));
     m_empty = empty.message;
     m_run = empty.button;
-    connect(m_run, &QPushButton::clicked, this, [this] { m_model.request(sim::ResumePlayback{}); });
+    connect(m_run, &QPushButton::clicked, this,
+            [this] { m_model.requestCommand(sim::ResumePlayback{}); });
     return empty.page;
 }
 
@@ -131,20 +133,21 @@ void SpaceTimeView::populateSubjects() {
     if (m_subject > m_model.frame().nodes.size()) {
         m_subject = sim::kNoHost;
     }
-    onSelection();
+    onSelectionChanged();
     onFrame();
 }
 
 /// Makes the selected node the subject of the diagram. If no node is selected and there is no
 /// subject yet, uses the most recently suspected node.
-void SpaceTimeView::onSelection() {
-    sim::HostId target = m_model.current();
+void SpaceTimeView::onSelectionChanged() {
+    sim::HostId target = m_model.currentHost();
     if (target == sim::kNoHost && m_subject == sim::kNoHost && m_model.hasNodes()) {
         target = 1;
         if (const auto& marks = m_model.frame().marks) {
-            const auto suspicion = std::find_if(
-                marks->rbegin(), marks->rend(),
-                [](const sim::Mark& mark) { return mark.kind == sim::MarkKind::Suspected; });
+            const auto suspicion =
+                std::find_if(marks->rbegin(), marks->rend(), [](const sim::TimelineMark& mark) {
+                    return mark.kind == sim::TimelineMarkKind::Suspected;
+                });
             target = suspicion == marks->rend() ? target : suspicion->host;
         }
     }
@@ -171,40 +174,40 @@ void SpaceTimeView::chooseWindow(int row) {
 base::Instant SpaceTimeView::windowStart() const {
     const base::Instant now = m_model.frame().now;
     const base::Duration past = scaleDuration(m_width, kPastFraction);
-    if (!m_following) {
+    if (!m_followingPlayhead) {
         return m_from;
     }
     return now.time_since_epoch() < past ? base::Instant{} : now - past;
 }
 
-void SpaceTimeView::onWindow(base::Instant from, base::Duration width) {
-    m_following = false;
+void SpaceTimeView::onWindowRequested(base::Instant from, base::Duration width) {
+    m_followingPlayhead = false;
     m_from = from;
     m_width = width;
     scheduleTraceRequest();
 }
 
-void SpaceTimeView::goToPresent() {
-    m_following = true;
+void SpaceTimeView::goToCurrentTime() {
+    m_followingPlayhead = true;
     m_chart->setWindow(windowStart(), m_width);
     scheduleTraceRequest();
 }
 
 void SpaceTimeView::goToLastSuspicion() {
     if (const auto suspicion = m_side->lastSuspicionTime()) {
-        onWindow(suspicion->time_since_epoch() < m_width / 2 ? base::Instant{}
-                                                             : *suspicion - m_width / 2,
-                 m_width);
+        onWindowRequested(suspicion->time_since_epoch() < m_width / 2 ? base::Instant{}
+                                                                      : *suspicion - m_width / 2,
+                          m_width);
         m_chart->setWindow(m_from, m_width);
     }
 }
 
-bool SpaceTimeView::isOutdated() const {
+bool SpaceTimeView::isTraceOutdated() const {
     const sim::LabFrame& frame = m_model.frame();
     const base::Duration elapsed =
         frame.now > m_requestedAt ? frame.now - m_requestedAt : m_requestedAt - frame.now;
     return frame.branch != m_requestedBranch ||
-           (m_following && elapsed > m_width * kRefreshThreshold);
+           (m_followingPlayhead && elapsed > m_width * kRefreshThreshold);
 }
 
 void SpaceTimeView::scheduleTraceRequest() {
@@ -229,7 +232,7 @@ void SpaceTimeView::requestTrace() {
     m_sinceRequest.restart();
     m_requestedAt = frame.now;
     m_requestedBranch = frame.branch;
-    m_model.request(sim::StartTrace{windowStart(), windowStart() + m_width, m_subject});
+    m_model.requestCommand(sim::StartTrace{windowStart(), windowStart() + m_width, m_subject});
 }
 
 void SpaceTimeView::onFrame() {
@@ -243,14 +246,14 @@ void SpaceTimeView::onFrame() {
         applyTrace(m_lastTrace);
     }
     m_side->onFrame();
-    if (isOutdated()) {
+    if (isTraceOutdated()) {
         scheduleTraceRequest();
     }
 }
 
 void SpaceTimeView::applyTrace(const std::shared_ptr<const sim::MessageTrace>& trace) {
     if (trace->window.subject == m_subject && !trace->progress) {
-        if (m_following) {
+        if (m_followingPlayhead) {
             m_chart->setWindow(trace->window.from, trace->window.to - trace->window.from);
         }
         m_chart->setTrace(trace);
@@ -259,8 +262,8 @@ void SpaceTimeView::applyTrace(const std::shared_ptr<const sim::MessageTrace>& t
     showStatus();
 }
 
-void SpaceTimeView::onDigest() {
-    m_side->onDigest();
+void SpaceTimeView::onTraceLayoutChanged() {
+    m_side->onTraceLayoutChanged();
     retranslateLanes();
     showStatus();
 }
@@ -290,13 +293,13 @@ void SpaceTimeView::showStatus() {
         parts << tr("%n more omitted (trace limit)", nullptr,
                     static_cast<int>(content.omittedMessages));
     }
-    if (const std::size_t omitted = m_chart->digest().omittedArrows; omitted > 0) {
+    if (const std::size_t omitted = m_chart->traceLayout().omittedArrows; omitted > 0) {
         parts << tr("%n hidden for readability", nullptr, static_cast<int>(omitted));
     }
     m_status->setText(parts.join(QStringLiteral("  ·  ")));
-    m_present->setEnabled(!m_following);
-    m_present->setToolTip(m_following ? tr("Already following the current time")
-                                      : tr("Go to current time (Home)"));
+    m_present->setEnabled(!m_followingPlayhead);
+    m_present->setToolTip(m_followingPlayhead ? tr("Already following the current time")
+                                              : tr("Go to current time (Home)"));
     const double seconds = base::toSeconds(m_width);
     const auto usual = std::find(kWindowSeconds.begin(), kWindowSeconds.end(), seconds);
     m_windows->setPlaceholderText(tr("%1 s").arg(QLocale().toString(seconds, 'g', 3)));
@@ -307,7 +310,7 @@ void SpaceTimeView::showStatus() {
 void SpaceTimeView::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     m_chart->setWindow(windowStart(), m_width);
-    onSelection();
+    onSelectionChanged();
     onFrame();
     scheduleTraceRequest();
 }
@@ -317,20 +320,20 @@ void SpaceTimeView::hideEvent(QHideEvent* event) {
     m_requestTimer.stop();
     m_lastTrace = nullptr;
     if (m_model.hasNodes() && !m_model.frame().live) {
-        m_model.request(sim::StopTrace{});
+        m_model.requestCommand(sim::StopTrace{});
     }
 }
 
 void SpaceTimeView::retranslateLanes() {
-    const TraceLayout& digest = m_chart->digest();
+    const TraceLayout& traceLayout = m_chart->traceLayout();
     const QLocale locale;
-    const bool all = m_chart->lanes() == LaneFilter::All;
-    const auto laneCount = static_cast<int>(digest.lanes.size());
+    const bool all = m_chart->laneFilter() == LaneFilter::All;
+    const auto laneCount = static_cast<int>(traceLayout.lanes.size());
     m_lanes->setItemText(
-        0,
-        all ? tr("Involved nodes")
-            : tr("%1 of %2 nodes").arg(locale.toString(laneCount), locale.toString(digest.hosts)));
-    m_lanes->setItemText(1, tr("All %1 nodes").arg(locale.toString(digest.hosts)));
+        0, all ? tr("Involved nodes")
+               : tr("%1 of %2 nodes")
+                     .arg(locale.toString(laneCount), locale.toString(traceLayout.hosts)));
+    m_lanes->setItemText(1, tr("All %1 nodes").arg(locale.toString(traceLayout.hosts)));
 }
 
 void SpaceTimeView::retranslate() {

@@ -30,7 +30,7 @@ public:
     SpaceTimeChart& chart() { return *m_chart; }
     sim::HostId subject() const { return m_subject; }
     /// Returns true if the time window follows the run's current time.
-    bool isFollowing() const { return m_following; }
+    bool isFollowingPlayhead() const { return m_followingPlayhead; }
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -43,15 +43,15 @@ private:
     void chooseSubject(int row);
     void chooseWindow(int row);
     void onFrame();
-    void onSelection();
-    void onWindow(base::Instant from, base::Duration width);
-    void onDigest();
-    void goToPresent();
+    void onSelectionChanged();
+    void onWindowRequested(base::Instant from, base::Duration width);
+    void onTraceLayoutChanged();
+    void goToCurrentTime();
     void goToLastSuspicion();
     /// Requests a trace for the current settings, at most twice per second.
     void scheduleTraceRequest();
     void requestTrace();
-    bool isOutdated() const;
+    bool isTraceOutdated() const;
     base::Instant windowStart() const;
     void applyTrace(const std::shared_ptr<const sim::MessageTrace>& trace);
     void updateEmptyState();
@@ -75,7 +75,7 @@ private:
     sim::HostId m_subject = sim::kNoHost;
     base::Instant m_from{};
     base::Duration m_width = std::chrono::seconds(3);
-    bool m_following = true;
+    bool m_followingPlayhead = true;
     std::shared_ptr<const sim::MessageTrace> m_lastTrace;
     /// Virtual time of the run at the last trace request.
     base::Instant m_requestedAt{};

@@ -74,7 +74,7 @@ double SuspicionChart::timeToX(base::Instant at) const {
 
 void SuspicionChart::paintGrid(QPainter& painter, int top) const {
     const QRectF box = plotRect();
-    painter.setFont(typeFont(TypeRole::Tiny));
+    painter.setFont(fontForRole(FontRole::Tiny));
     for (const int part : {0, 1, 2}) {
         const double y = box.bottom() - box.height() * part / 2;
         painter.setPen(QPen(theme().grid, 1));

@@ -23,8 +23,8 @@ QString traceMessageName(const sim::TraceMessage& message) {
 
 }  // namespace
 
-QString TraceText::formatNote(const LabModel& model, const sim::MessageTrace& trace,
-                              const TraceAnnotation& note) {
+QString TraceText::formatAnnotation(const LabModel& model, const sim::MessageTrace& trace,
+                                    const TraceAnnotation& note) {
     const QString subject = model.nodeName(trace.window.subject);
     switch (note.kind) {
         case TraceAnnotation::Kind::LostProbe:
@@ -40,10 +40,10 @@ QString TraceText::formatNote(const LabModel& model, const sim::MessageTrace& tr
         case TraceAnnotation::Kind::ActualState:
             break;
     }
-    return MapText::actualState(note.actualState);
+    return MapText::actualStateName(note.actualState);
 }
 
-QString TraceText::formatStep(const LabModel& model, const sim::TraceMessage& message) {
+QString TraceText::formatMessageRow(const LabModel& model, const sim::TraceMessage& message) {
     const QString route = QStringLiteral("%1 \u2192 %2")
                               .arg(model.nodeName(message.from), model.nodeName(message.to));
     return message.lost ? tr("%1, %2 (lost)").arg(route, traceMessageName(message))
@@ -61,7 +61,7 @@ QString TraceText::formatPayload(const LabModel& model, sim::HostId subject,
 
 QString TraceText::formatToolTip(const LabModel& model, sim::HostId subject,
                                  const sim::TraceMessage& message) {
-    QStringList lines{formatStep(model, message)};
+    QStringList lines{formatMessageRow(model, message)};
     if (const QString payload = formatPayload(model, subject, message); !payload.isEmpty()) {
         lines << tr("Update: %1").arg(payload);
     }
@@ -74,7 +74,7 @@ QString TraceText::formatToolTip(const LabModel& model, sim::HostId subject,
                           QLocale().toString(base::toMilliseconds(*message.arrival - message.sent),
                                              'f', 1));
     }
-    lines << TextFormat::size(message.size);
+    lines << TextFormat::byteSize(message.size);
     return lines.join(QLatin1Char('\n'));
 }
 
@@ -94,37 +94,37 @@ QString TraceText::formatLane(const LabModel& model, const TraceLane& lane) {
     for (const ActualStateSpan& span : lane.actualStates) {
         if (span.actualState != sim::HostStatus::Running && parts.size() < 2 * int(kMaxSpans)) {
             parts << tr("actually %1 from %2")
-                         .arg(MapText::actualState(span.actualState),
+                         .arg(MapText::actualStateName(span.actualState),
                               TimeText::formatTime(span.from));
         }
     }
-    return tr("%1: %2").arg(model.nodeName(lane.host), TextFormat::list(parts));
+    return tr("%1: %2").arg(model.nodeName(lane.host), TextFormat::joinList(parts));
 }
 
 QString TraceText::formatSummary(const LabModel& model, const sim::MessageTrace& trace,
-                                 const TraceLayout& digest) {
+                                 const TraceLayout& traceLayout) {
     const QString subject = model.nodeName(trace.window.subject);
     const auto maximum =
-        std::max_element(digest.suspicionCounts.begin(), digest.suspicionCounts.end(),
+        std::max_element(traceLayout.suspicionCounts.begin(), traceLayout.suspicionCounts.end(),
                          [](const SuspicionCount& a, const SuspicionCount& b) {
                              return a.suspect + a.dead < b.suspect + b.dead;
                          });
     const int suspecters =
-        maximum == digest.suspicionCounts.end() ? 0 : maximum->suspect + maximum->dead;
-    const auto has = [&digest](TraceAnnotation::Kind kind) {
-        return std::find_if(digest.annotations.begin(), digest.annotations.end(),
+        maximum == traceLayout.suspicionCounts.end() ? 0 : maximum->suspect + maximum->dead;
+    const auto has = [&traceLayout](TraceAnnotation::Kind kind) {
+        return std::find_if(traceLayout.annotations.begin(), traceLayout.annotations.end(),
                             [kind](const TraceAnnotation& note) { return note.kind == kind; });
     };
     if (const auto refuted = has(TraceAnnotation::Kind::Refutes);
-        refuted != digest.annotations.end()) {
+        refuted != traceLayout.annotations.end()) {
         return tr("%1 was suspected and refuted the suspicion with incarnation %2.")
             .arg(subject)
             .arg(refuted->number);
     }
-    if (digest.probe) {
+    if (traceLayout.probe) {
         return tr("%1 probed %2 and received no ack on any path within %3.")
-            .arg(model.nodeName(digest.probe->prober), subject,
-                 TimeText::formatDuration(digest.probe->to - digest.probe->from));
+            .arg(model.nodeName(traceLayout.probe->prober), subject,
+                 TimeText::formatDuration(traceLayout.probe->to - traceLayout.probe->from));
     }
     if (suspecters > 0 && maximum->suspect == 0) {
         return tr("%n node(s) report %1 as dead in this time range.", nullptr, suspecters)

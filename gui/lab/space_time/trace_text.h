@@ -15,10 +15,10 @@ class TraceText {
 
 public:
     /// Formats a note, such as "ping 88 (lost)", "suspects n-07" or "refutes (incarnation 2)".
-    static QString formatNote(const LabModel& model, const sim::MessageTrace& trace,
-                              const TraceAnnotation& note);
+    static QString formatAnnotation(const LabModel& model, const sim::MessageTrace& trace,
+                                    const TraceAnnotation& note);
     /// Formats a message for the event list, for example "n-12 → n-07, ping 88 (lost)".
-    static QString formatStep(const LabModel& model, const sim::TraceMessage& message);
+    static QString formatMessageRow(const LabModel& model, const sim::TraceMessage& message);
     /// Describes the state that a message reports for `subject`. Returns an empty string if it
     /// reports none.
     static QString formatPayload(const LabModel& model, sim::HostId subject,
@@ -30,7 +30,7 @@ public:
     static QString formatLane(const LabModel& model, const TraceLane& lane);
     /// Summarizes the time window in one sentence.
     static QString formatSummary(const LabModel& model, const sim::MessageTrace& trace,
-                                 const TraceLayout& digest);
+                                 const TraceLayout& traceLayout);
 };
 
 }  // namespace swimscope::gui

@@ -62,15 +62,15 @@ BranchList::BranchList(LabModel& model, QWidget* parent)
     m_tree->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_tree->setIndentation(scaled(14));
     m_tree->setAllColumnsShowFocus(true);
-    m_hint = makeLabel(this, QStringLiteral("branchHint"), TypeRole::Small, "secondary");
+    m_hint = makeLabel(this, QStringLiteral("branchHint"), FontRole::Small, "secondary");
     m_hint->setContentsMargins(8, 4, 8, 0);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(6, 6, 6, 8);
     column->setSpacing(2);
     column->addWidget(m_tree);
     column->addWidget(m_hint);
-    connect(m_tree, &QTreeWidget::itemClicked, this, &BranchList::switchTo);
-    connect(m_tree, &QTreeWidget::itemActivated, this, &BranchList::switchTo);
+    connect(m_tree, &QTreeWidget::itemClicked, this, &BranchList::switchToBranch);
+    connect(m_tree, &QTreeWidget::itemActivated, this, &BranchList::switchToBranch);
     connect(m_tree, &QTreeWidget::itemChanged, this, &BranchList::rename);
     connect(&model, &LabModel::frameChanged, this, &BranchList::onFrame);
     onLanguageChange(*this, [this] { retranslate(); });
@@ -183,17 +183,17 @@ void BranchList::rebuild() {
     m_tree->expandAll();
 }
 
-void BranchList::switchTo(QTreeWidgetItem* item) {
+void BranchList::switchToBranch(QTreeWidgetItem* item) {
     const sim::BranchId branch = item->data(Name, kBranchRole).toUInt();
     if (branch != m_model.frame().branch) {
-        m_model.request(sim::SwitchBranch{branch});
+        m_model.requestCommand(sim::SwitchBranch{branch});
     }
 }
 
 void BranchList::rename(QTreeWidgetItem* item, int column) {
     const QString name = item->text(Name).trimmed();
     if (column == Name && !name.isEmpty()) {
-        m_model.request(
+        m_model.requestCommand(
             sim::RenameBranch{item->data(Name, kBranchRole).toUInt(), name.toStdString()});
     }
 }

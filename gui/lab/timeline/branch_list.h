@@ -33,7 +33,7 @@ private:
     QString displayName(const sim::LabBranch& branch);
     QTreeWidgetItem* addItem(const sim::LabBranch& branch);
     QTreeWidgetItem* findItem(sim::BranchId branch) const;
-    void switchTo(QTreeWidgetItem* item);
+    void switchToBranch(QTreeWidgetItem* item);
     void rename(QTreeWidgetItem* item, int column);
     void retranslate();
 

@@ -84,7 +84,7 @@ void TimeBar::makeClock() {
     m_clock = new QStackedWidget(this);
     m_clock->setObjectName(QStringLiteral("labClock"));
     m_clock->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
-    m_time = makeLabel(m_clock, QStringLiteral("labTime"), TypeRole::Title);
+    m_time = makeLabel(m_clock, QStringLiteral("labTime"), FontRole::Title);
     auto* seeking = new QWidget(m_clock);
     m_progress = new QProgressBar(seeking);
     m_progress->setObjectName(QStringLiteral("labSeekProgress"));
@@ -104,21 +104,23 @@ void TimeBar::makeClock() {
     m_progressDelay->setSingleShot(true);
     m_progressDelay->setInterval(kProgressDelayMs);
     connect(m_progressDelay, &QTimer::timeout, this, [this] { m_clock->setCurrentIndex(1); });
-    connect(m_cancel, &QToolButton::clicked, this, [this] { m_model.request(sim::CancelSeek{}); });
+    connect(m_cancel, &QToolButton::clicked, this,
+            [this] { m_model.requestCommand(sim::CancelSeek{}); });
 }
 
 void TimeBar::makeSpeedControls() {
-    m_speedLabel = makeLabel(this, QStringLiteral("labSpeedCaption"), TypeRole::Body, "secondary");
+    m_speedLabel = makeLabel(this, QStringLiteral("labSpeedCaption"), FontRole::Body, "secondary");
     m_speed = new QComboBox(this);
     m_speed->setObjectName(QStringLiteral("labSpeed"));
     m_speedLabel->setBuddy(m_speed);
     for (const double factor : kSpeeds) {
         m_speed->addItem(QString(), factor);
     }
-    m_actualSpeed = makeLabel(this, QStringLiteral("labReached"), TypeRole::Small, "warning");
+    m_actualSpeed = makeLabel(this, QStringLiteral("labReached"), FontRole::Small, "warning");
     m_actualSpeed->hide();
-    connect(m_speed, &QComboBox::activated, this,
-            [this](int row) { m_model.request(sim::SetSpeed{m_speed->itemData(row).toDouble()}); });
+    connect(m_speed, &QComboBox::activated, this, [this](int row) {
+        m_model.requestCommand(sim::SetSpeed{m_speed->itemData(row).toDouble()});
+    });
 }
 
 void TimeBar::makeBranchControls() {
@@ -126,8 +128,10 @@ void TimeBar::makeBranchControls() {
     m_redo = makeIconButton(this, QStringLiteral("labRedo"), QStringLiteral("redo"));
     m_branches = makeButton(this, QStringLiteral("labBranches"), "flat", QStringLiteral("branch"));
     m_list = new BranchList(m_model, this);
-    connect(m_undo, &QToolButton::clicked, this, [this] { m_model.request(sim::UndoAction{}); });
-    connect(m_redo, &QToolButton::clicked, this, [this] { m_model.request(sim::RedoAction{}); });
+    connect(m_undo, &QToolButton::clicked, this,
+            [this] { m_model.requestCommand(sim::UndoAction{}); });
+    connect(m_redo, &QToolButton::clicked, this,
+            [this] { m_model.requestCommand(sim::RedoAction{}); });
     connect(m_branches, &QPushButton::clicked, this, [this] { m_list->popUp(*m_branches); });
 }
 
@@ -163,7 +167,7 @@ void TimeBar::bindKeys(QWidget& page) {
 
 void TimeBar::onFrame() {
     showTime();
-    showSeeking();
+    showSeekProgress();
     showSpeed();
     showBranches();
     updateEnabledState();
@@ -179,7 +183,7 @@ void TimeBar::showTime() {
     }
 }
 
-void TimeBar::showSeeking() {
+void TimeBar::showSeekProgress() {
     const auto& seeking = m_model.frame().seekProgress;
     if (!seeking) {
         m_progressDelay->stop();

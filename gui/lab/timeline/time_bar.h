@@ -40,7 +40,7 @@ private:
     void bindKeys(QWidget& page);
     void onFrame();
     void showTime();
-    void showSeeking();
+    void showSeekProgress();
     void showSpeed();
     void showBranches();
     void updateEnabledState();

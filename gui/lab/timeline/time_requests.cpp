@@ -11,15 +11,15 @@ void TimeRequests::toggleRunning() {
         return;
     }
     if (m_model.frame().running) {
-        m_model.request(sim::PausePlayback{});
+        m_model.requestCommand(sim::PausePlayback{});
     } else {
-        m_model.request(sim::ResumePlayback{});
+        m_model.requestCommand(sim::ResumePlayback{});
     }
 }
 
 void TimeRequests::stepForward(Unit unit) {
     if (!m_model.frame().live) {
-        m_model.request(sim::StepPlayback{unit, 1});
+        m_model.requestCommand(sim::StepPlayback{unit, 1});
     }
 }
 
@@ -28,7 +28,7 @@ void TimeRequests::stepBack(Unit unit) {
     if (unit != Unit::Event) {
         seek(frame.now - unitDuration(unit));
     } else if (!frame.live && frame.steps > 0) {
-        m_model.request(sim::SeekSteps{frame.steps - 1});
+        m_model.requestCommand(sim::SeekSteps{frame.steps - 1});
     }
 }
 
@@ -42,7 +42,7 @@ void TimeRequests::seekToEnd() {
 
 void TimeRequests::seek(base::Instant to) {
     if (!m_model.frame().live) {
-        m_model.request(sim::SeekTime{std::max(to, base::Instant{}), sim::kNoBranch});
+        m_model.requestCommand(sim::SeekTime{std::max(to, base::Instant{}), sim::kNoBranch});
     }
 }
 

@@ -10,32 +10,32 @@ namespace {
 
 /// Returns the display priority of a mark kind. When marks are grouped, the one with the highest
 /// priority is shown.
-int markPriority(sim::MarkKind kind) {
+int markPriority(sim::TimelineMarkKind kind) {
     switch (kind) {
-        case sim::MarkKind::Started:
+        case sim::TimelineMarkKind::Started:
             return 0;
-        case sim::MarkKind::Message:
+        case sim::TimelineMarkKind::Message:
             return 1;
-        case sim::MarkKind::OtherFault:
+        case sim::TimelineMarkKind::OtherFault:
             return 2;
-        case sim::MarkKind::Left:
+        case sim::TimelineMarkKind::Left:
             return 3;
-        case sim::MarkKind::Leaving:
+        case sim::TimelineMarkKind::Leaving:
             return 4;
-        case sim::MarkKind::Refuted:
+        case sim::TimelineMarkKind::Refuted:
             return 5;
-        case sim::MarkKind::Suspected:
+        case sim::TimelineMarkKind::Suspected:
             return 6;
-        case sim::MarkKind::Killed:
+        case sim::TimelineMarkKind::Killed:
             return 7;
-        case sim::MarkKind::Died:
+        case sim::TimelineMarkKind::Died:
             return 8;
     }
     return 0;
 }
 
 /// Returns the smallest value of 1, 2 or 5 times a power of ten that is at least `seconds`.
-double roundStep(double seconds) {
+double roundUpTickInterval(double seconds) {
     double power = 0.001;
     for (;; power *= 10) {
         for (const double factor : {1.0, 2.0, 5.0}) {
@@ -63,7 +63,7 @@ base::Instant TimeScale::xToTime(double x) const {
 }
 
 std::vector<base::Instant> TimeScale::ticks(double minSpacing) const {
-    const double step = roundStep(base::toSeconds(m_span) * minSpacing / m_width);
+    const double step = roundUpTickInterval(base::toSeconds(m_span) * minSpacing / m_width);
     std::vector<base::Instant> found;
     for (double at = 0; at <= base::toSeconds(m_span) * 1.000001; at += step) {
         found.emplace_back(std::chrono::milliseconds(std::llround(at * 1000)));
@@ -86,8 +86,8 @@ base::Duration TimeScale::computeSpan(base::Duration planned, base::Instant know
     }
 }
 
-std::vector<MarkCluster> clusterMarks(const std::vector<sim::Mark>& marks, const TimeScale& scale,
-                                      double minSpacing) {
+std::vector<MarkCluster> clusterMarks(const std::vector<sim::TimelineMark>& marks,
+                                      const TimeScale& scale, double minSpacing) {
     std::vector<MarkCluster> clusters;
     for (std::size_t i = 0; i < marks.size(); ++i) {
         const double x = scale.timeToX(marks[i].at);

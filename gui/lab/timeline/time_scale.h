@@ -39,14 +39,14 @@ private:
 struct MarkCluster {
     double x = 0;
     /// The highest-priority mark, which represents the group.
-    sim::Mark mark;
+    sim::TimelineMark mark;
     /// Range of the group within the time-sorted list of marks.
     std::size_t first = 0;
     std::size_t count = 0;
 };
 
 /// Groups marks that are less than `minSpacing` pixels apart. `marks` must be sorted by time.
-std::vector<MarkCluster> clusterMarks(const std::vector<sim::Mark>& marks, const TimeScale& scale,
-                                      double minSpacing);
+std::vector<MarkCluster> clusterMarks(const std::vector<sim::TimelineMark>& marks,
+                                      const TimeScale& scale, double minSpacing);
 
 }  // namespace swimscope::gui

@@ -36,23 +36,23 @@ constexpr double kTickSpacing = 64;
 constexpr double kHandleRadius = 6.5;
 constexpr std::size_t kMaxToolTipMarks = 6;
 
-void paintMarkKind(QPainter& painter, const QRectF& rect, sim::MarkKind kind) {
+void paintMarkKind(QPainter& painter, const QRectF& rect, sim::TimelineMarkKind kind) {
     switch (kind) {
-        case sim::MarkKind::Started:
+        case sim::TimelineMarkKind::Started:
             return paintGlyph(painter, rect, Glyph::Alive);
-        case sim::MarkKind::Refuted:
+        case sim::TimelineMarkKind::Refuted:
             return paintGlyph(painter, rect, Glyph::Ok);
-        case sim::MarkKind::Suspected:
+        case sim::TimelineMarkKind::Suspected:
             return paintGlyph(painter, rect, Glyph::Suspect);
-        case sim::MarkKind::Killed:
-        case sim::MarkKind::Died:
+        case sim::TimelineMarkKind::Killed:
+        case sim::TimelineMarkKind::Died:
             return paintGlyph(painter, rect, Glyph::Dead);
-        case sim::MarkKind::Leaving:
-        case sim::MarkKind::Left:
+        case sim::TimelineMarkKind::Leaving:
+        case sim::TimelineMarkKind::Left:
             return paintGlyph(painter, rect, Glyph::Left);
-        case sim::MarkKind::OtherFault:
+        case sim::TimelineMarkKind::OtherFault:
             return paintGlyph(painter, rect, Glyph::Warning);
-        case sim::MarkKind::Message:
+        case sim::TimelineMarkKind::Message:
             return paintGlyph(painter, rect, Glyph::Notice);
     }
 }
@@ -124,15 +124,15 @@ double TimeSlider::handleX() const {
 void TimeSlider::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setFont(typeFont(TypeRole::Tiny));
+    painter.setFont(fontForRole(FontRole::Tiny));
     paintTicks(painter);
-    paintRail(painter);
+    paintGroove(painter);
     paintMarks(painter);
     paintHandle(painter);
     paintPreview(painter);
 }
 
-void TimeSlider::paintRail(QPainter& painter) const {
+void TimeSlider::paintGroove(QPainter& painter) const {
     const double height = scaled(1) * kRailHeight;
     const double top = scaled(1) * kRailY - height / 2;
     const auto bar = [&](double from, double to, const QColor& color) {
@@ -233,7 +233,7 @@ QString TimeSlider::toolTipAt(double x) const {
     QStringList lines;
     const std::size_t listed = std::min(near->count, kMaxToolTipMarks);
     for (std::size_t i = near->first; i < near->first + listed; ++i) {
-        const sim::Mark& mark = (*m_marks)[i];
+        const sim::TimelineMark& mark = (*m_marks)[i];
         lines << tr("%1  %2").arg(TimeText::formatTime(mark.at),
                                   TimeText::formatMark(m_model, mark));
     }

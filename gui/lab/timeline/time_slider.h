@@ -46,7 +46,7 @@ private:
     void updateAccessibleText();
     QString toolTipAt(double x) const;
     double handleX() const;
-    void paintRail(QPainter& painter) const;
+    void paintGroove(QPainter& painter) const;
     void paintTicks(QPainter& painter) const;
     void paintMarks(QPainter& painter) const;
     void paintHandle(QPainter& painter) const;
@@ -56,7 +56,7 @@ private:
     TimeRequests m_requests;
     TimeRequests::Unit m_unit = TimeRequests::Unit::Event;
     TimeScale m_scale;
-    std::shared_ptr<const std::vector<sim::Mark>> m_marks;
+    std::shared_ptr<const std::vector<sim::TimelineMark>> m_marks;
     std::vector<MarkCluster> m_clusters;
     /// X coordinate of the mouse, or empty if it is not over the slider.
     std::optional<double> m_hoverX;

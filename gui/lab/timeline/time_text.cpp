@@ -27,31 +27,31 @@ QString TimeText::formatSpeed(double factor) {
     return tr("%1×").arg(QLocale().toString(factor, 'g', 3));
 }
 
-QString TimeText::formatMark(const LabModel& model, const sim::Mark& mark) {
+QString TimeText::formatMark(const LabModel& model, const sim::TimelineMark& mark) {
     const QString host = model.nodeName(mark.host);
     const QString observer = model.nodeName(mark.observer);
     switch (mark.kind) {
-        case sim::MarkKind::Started:
+        case sim::TimelineMarkKind::Started:
             return tr("%1 started").arg(host);
-        case sim::MarkKind::Killed:
+        case sim::TimelineMarkKind::Killed:
             return tr("%1 killed").arg(host);
-        case sim::MarkKind::Leaving:
+        case sim::TimelineMarkKind::Leaving:
             return tr("graceful leave of %1").arg(host);
-        case sim::MarkKind::OtherFault:
+        case sim::TimelineMarkKind::OtherFault:
             if (QString done = FaultFormatter::formatActionsAt(model, mark.at); !done.isEmpty()) {
                 return done;
             }
             return host.isEmpty() ? tr("network conditions changed")
                                   : tr("action applied to %1").arg(host);
-        case sim::MarkKind::Suspected:
+        case sim::TimelineMarkKind::Suspected:
             return tr("%1 first suspected by %2").arg(host, observer);
-        case sim::MarkKind::Refuted:
+        case sim::TimelineMarkKind::Refuted:
             return tr("suspicion of %1 first cleared by %2").arg(host, observer);
-        case sim::MarkKind::Died:
+        case sim::TimelineMarkKind::Died:
             return tr("%1 first declared dead by %2").arg(host, observer);
-        case sim::MarkKind::Left:
+        case sim::TimelineMarkKind::Left:
             return tr("%1 first marked as left by %2").arg(host, observer);
-        case sim::MarkKind::Message:
+        case sim::TimelineMarkKind::Message:
             break;
     }
     if (QString done = FaultFormatter::formatActionsAt(model, mark.at); !done.isEmpty()) {

@@ -26,7 +26,7 @@ public:
     /// Formats a playback speed, for example "0.5×".
     static QString formatSpeed(double factor);
     /// Describes a timeline mark, for example "n-07 first suspected by n-12".
-    static QString formatMark(const LabModel& model, const sim::Mark& mark);
+    static QString formatMark(const LabModel& model, const sim::TimelineMark& mark);
 };
 
 }  // namespace swimscope::gui

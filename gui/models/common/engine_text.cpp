@@ -24,7 +24,7 @@ QString translateTemplate(const base::Phrase& phrase) {
     return found == key ? QString::fromUtf8(phrase.englishTemplate()) : found;
 }
 
-bool isHan(QChar letter) {
+bool isChineseCharacter(QChar letter) {
     return letter.script() == QChar::Script_Han ||
            (letter >= QChar(0x3000) && letter <= QChar(0x303f));
 }
@@ -32,13 +32,13 @@ bool isHan(QChar letter) {
 /// Appends `piece`, dropping a space that would end up between two Chinese characters. Chinese uses
 /// spaces only next to Latin letters and digits, and a template cannot know which script an
 /// argument uses.
-void append(QString& text, const QString& piece) {
+void appendWithCjkSpacing(QString& text, const QString& piece) {
     if (!piece.isEmpty() && text.size() > 1 && text.back() == QLatin1Char(' ') &&
-        isHan(text.at(text.size() - 2)) && isHan(piece.front())) {
+        isChineseCharacter(text.at(text.size() - 2)) && isChineseCharacter(piece.front())) {
         text.chop(1);
     }
     if (piece.size() > 1 && !text.isEmpty() && piece.front() == QLatin1Char(' ') &&
-        isHan(text.back()) && isHan(piece.at(1))) {
+        isChineseCharacter(text.back()) && isChineseCharacter(piece.at(1))) {
         text += piece.mid(1);
         return;
     }
@@ -59,7 +59,7 @@ bool startsWithTemplateText(const base::Phrase& phrase) {
 
 }  // namespace
 
-QString engineText(const base::Phrase& phrase) {
+QString translatePhrase(const base::Phrase& phrase) {
     if (phrase.empty()) {
         return {};
     }
@@ -69,29 +69,29 @@ QString engineText(const base::Phrase& phrase) {
     qsizetype done = 0;
     for (qsizetype at = pattern.indexOf(QLatin1Char('{')); at >= 0 && at + 2 < pattern.size();
          at = pattern.indexOf(QLatin1Char('{'), done)) {
-        append(text, pattern.mid(done, at - done));
+        appendWithCjkSpacing(text, pattern.mid(done, at - done));
         const auto number = static_cast<std::size_t>(pattern.at(at + 1).digitValue());
         if (number < arguments.size()) {
             const base::Argument& argument = arguments[number];
-            append(text, argument.nested.empty() ? TextFormat::text(argument.text)
-                                                 : engineText(argument.nested));
+            appendWithCjkSpacing(text, argument.nested.empty() ? TextFormat::text(argument.text)
+                                                               : translatePhrase(argument.nested));
         }
         done = at + 3;
     }
-    append(text, pattern.mid(done));
+    appendWithCjkSpacing(text, pattern.mid(done));
     return text;
 }
 
-QStringList engineText(const std::vector<base::Phrase>& lines) {
+QStringList translatePhrase(const std::vector<base::Phrase>& lines) {
     QStringList texts;
     for (const base::Phrase& line : lines) {
-        texts << engineText(line);
+        texts << translatePhrase(line);
     }
     return texts;
 }
 
-QString capitalizedText(const base::Phrase& phrase) {
-    QString text = engineText(phrase);
+QString translateCapitalized(const base::Phrase& phrase) {
+    QString text = translatePhrase(phrase);
     if (!text.isEmpty() && startsWithTemplateText(phrase)) {
         text[0] = text[0].toUpper();
     }

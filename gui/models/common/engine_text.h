@@ -10,14 +10,14 @@ namespace swimscope::gui {
 
 /// Translates an engine phrase into the UI language. Models should store the phrase rather than the
 /// result, so that views can retranslate it after a language change.
-QString engineText(const base::Phrase& phrase);
-inline QString engineText(const base::LocalizedText& localized) {
-    return engineText(localized.phrase());
+QString translatePhrase(const base::Phrase& phrase);
+inline QString translatePhrase(const base::LocalizedText& localized) {
+    return translatePhrase(localized.phrase());
 }
-QStringList engineText(const std::vector<base::Phrase>& lines);
+QStringList translatePhrase(const std::vector<base::Phrase>& lines);
 /// Like engineText(), but capitalizes the first letter unless it belongs to a name. Engine phrases
 /// start in lowercase so that they can follow a colon.
-QString capitalizedText(const base::Phrase& phrase);
+QString translateCapitalized(const base::Phrase& phrase);
 /// Returns the English text regardless of the UI language, for the clipboard, JSON and files.
 QString englishText(const base::Phrase& phrase);
 QStringList englishText(const std::vector<base::Phrase>& lines);

@@ -18,14 +18,14 @@ constexpr qint64 kMinute = 60 * kSecond;
 constexpr qint64 kHour = 60 * kMinute;
 constexpr qint64 kDay = 24 * kHour;
 
-QString twoDigits(qint64 value) {
+QString formatTwoDigits(qint64 value) {
     return QStringLiteral("%1").arg(value, 2, 10, QLatin1Char('0'));
 }
 
 /// Smaller round-trip times are shown as "< 0.1 ms", because "0.0" would be misleading.
 constexpr double kMinDisplayedRttMs = 0.1;
 
-QString oneDecimal(double value) {
+QString formatOneDecimal(double value) {
     return QLocale().toString(value, 'f', 1);
 }
 
@@ -36,17 +36,17 @@ QString TextFormat::duration(qint64 milliseconds) {
     if (age < kMinute) {
         // Truncate, because rounding could yield "60.0 s".
         const qint64 tenths = age / 100;
-        return tr("%1 s").arg(oneDecimal(static_cast<double>(tenths) / 10));
+        return tr("%1 s").arg(formatOneDecimal(static_cast<double>(tenths) / 10));
     }
     if (age < kHour) {
-        return tr("%1 min %2 s").arg(age / kMinute).arg(twoDigits(age % kMinute / kSecond));
+        return tr("%1 min %2 s").arg(age / kMinute).arg(formatTwoDigits(age % kMinute / kSecond));
     }
     if (age < kDay) {
-        return tr("%1 h %2 min").arg(age / kHour).arg(twoDigits(age % kHour / kMinute));
+        return tr("%1 h %2 min").arg(age / kHour).arg(formatTwoDigits(age % kHour / kMinute));
     }
     return tr("%1 d %2:%3")
-        .arg(QLocale().toString(age / kDay), twoDigits(age % kDay / kHour),
-             twoDigits(age % kHour / kMinute));
+        .arg(QLocale().toString(age / kDay), formatTwoDigits(age % kDay / kHour),
+             formatTwoDigits(age % kHour / kMinute));
 }
 
 QString TextFormat::shortDuration(qint64 milliseconds) {
@@ -62,7 +62,7 @@ QString TextFormat::rtt(std::optional<double> milliseconds) {
     }
     const bool belowMinimum = *milliseconds < kMinDisplayedRttMs;
     return (belowMinimum ? tr("< %1 ms") : tr("%1 ms"))
-        .arg(oneDecimal(belowMinimum ? kMinDisplayedRttMs : *milliseconds));
+        .arg(formatOneDecimal(belowMinimum ? kMinDisplayedRttMs : *milliseconds));
 }
 
 QString TextFormat::percent(std::optional<double> percent) {
@@ -78,14 +78,14 @@ QString TextFormat::number(qint64 value) {
     return QLocale().toString(value);
 }
 
-QString TextFormat::size(qint64 bytes) {
+QString TextFormat::byteSize(qint64 bytes) {
     if (bytes < 1000) {
         return tr("%1 B").arg(number(bytes));
     }
     if (bytes < 1000 * 1000) {
-        return tr("%1 kB").arg(oneDecimal(static_cast<double>(bytes) / 1e3));
+        return tr("%1 kB").arg(formatOneDecimal(static_cast<double>(bytes) / 1e3));
     }
-    return tr("%1 MB").arg(oneDecimal(static_cast<double>(bytes) / 1e6));
+    return tr("%1 MB").arg(formatOneDecimal(static_cast<double>(bytes) / 1e6));
 }
 
 QString TextFormat::timeOfDay(qint64 millisecondsSinceEpoch, bool withMilliseconds) {
@@ -117,14 +117,14 @@ QString TextFormat::shortTime(qint64 millisecondsSinceEpoch) {
     return dayPrefix(millisecondsSinceEpoch) + time.toString(QStringLiteral("HH:mm"));
 }
 
-QString TextFormat::startTime(qint64 millisecondsSinceEpoch, bool isBound) {
+QString TextFormat::startTime(qint64 millisecondsSinceEpoch, bool isStartTimeEstimated) {
     const QString at = shortTime(millisecondsSinceEpoch);
-    return isBound ? tr("before %1", "a time of day").arg(at) : at;
+    return isStartTimeEstimated ? tr("before %1", "a time of day").arg(at) : at;
 }
 
-QString TextFormat::age(qint64 milliseconds, bool isBound) {
+QString TextFormat::age(qint64 milliseconds, bool isStartTimeEstimated) {
     const QString least = duration(std::max<qint64>(0, milliseconds));
-    return isBound ? tr("more than %1", "a duration").arg(least) : least;
+    return isStartTimeEstimated ? tr("more than %1", "a duration").arg(least) : least;
 }
 
 QString TextFormat::hex(base::BytesView bytes, int maxBytes) {
@@ -153,7 +153,7 @@ QString TextFormat::preview(base::BytesView bytes, int maxChars) {
     return line;
 }
 
-QString TextFormat::seconds(base::Instant instant) {
+QString TextFormat::simulatedTime(base::Instant instant) {
     return tr("%1 s", "a time in seconds")
         .arg(QLocale().toString(base::toSeconds(instant.time_since_epoch()), 'f', 3));
 }
@@ -186,7 +186,7 @@ QString TextFormat::nodeName(std::string_view raw) {
     return QString::fromStdString(base::printableName(escaped));
 }
 
-std::string TextFormat::rawName(const QString& visible) {
+std::string TextFormat::unescapeNodeName(const QString& visible) {
     const std::string text = visible.toStdString();
     std::string raw;
     for (std::size_t i = 0; i < text.size(); ++i) {
@@ -258,7 +258,7 @@ QString TextFormat::tags(const apps::Tags& tags) {
     return line;
 }
 
-QString TextFormat::list(const QStringList& items) {
+QString TextFormat::joinList(const QStringList& items) {
     return items.join(tr(", "));
 }
 

@@ -34,7 +34,7 @@ public:
     static QString percent(std::optional<double> percent);
     static QString number(qint64 value);
     /// Formats a byte count, as in "37 B", "1.4 kB" or "3.0 MB". 1 kB is 1000 bytes.
-    static QString size(qint64 bytes);
+    static QString byteSize(qint64 bytes);
     /// Formats local time as "14:06:41" or, with milliseconds, "14:06:41.250".
     static QString timeOfDay(qint64 millisecondsSinceEpoch, bool withMilliseconds = false);
     static QString dateAndTime(qint64 millisecondsSinceEpoch);
@@ -46,10 +46,10 @@ public:
 
     /// Returns shortTime(), or "before 03:12" if `isBound` is true because the actual start may be
     /// earlier.
-    static QString startTime(qint64 millisecondsSinceEpoch, bool isBound);
+    static QString startTime(qint64 millisecondsSinceEpoch, bool isStartTimeEstimated);
     /// Returns duration(), or "more than 3 min 08 s" if `isBound` is true because the actual start
     /// may be earlier.
-    static QString age(qint64 milliseconds, bool isBound);
+    static QString age(qint64 milliseconds, bool isStartTimeEstimated);
 
     /// Formats bytes as "01 02 2a", with an ellipsis after `maxBytes`.
     static QString hex(base::BytesView bytes, int maxBytes);
@@ -58,7 +58,7 @@ public:
     static QString preview(base::BytesView bytes, int maxChars);
 
     /// Formats a simulated time as seconds since the start, as in "12.345 s".
-    static QString seconds(base::Instant instant);
+    static QString simulatedTime(base::Instant instant);
     static QString metadata(base::BytesView meta, int maxChars);
 
     /// Converts untrusted text for display. Invalid UTF-8 and invisible characters are escaped, as
@@ -70,7 +70,7 @@ public:
     /// always yield distinct results. Unprintable bytes are escaped, as in "\xff".
     static QString nodeName(std::string_view raw);
     /// Reverses nodeName(). Unescaped characters are encoded as UTF-8.
-    static std::string rawName(const QString& visible);
+    static std::string unescapeNodeName(const QString& visible);
     /// Escapes untrusted text so that a tool tip never interprets it as HTML.
     static QString toolTip(const QString& text);
     /// Returns a tool tip with the line `first` above `tip`, which may be plain text or a result of
@@ -81,7 +81,7 @@ public:
     /// Formats tags as "role=db zone=a".
     static QString tags(const apps::Tags& tags);
     /// Joins items with the UI language's list separator, as in "n-0001, n-0002".
-    static QString list(const QStringList& items);
+    static QString joinList(const QStringList& items);
     /// Returns the dash that is shown for a missing value.
     static QString placeholder();
 };

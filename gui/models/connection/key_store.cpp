@@ -36,24 +36,25 @@ class Keyring final : public SecretService {
 public:
     void read(const QString& entry, Callback callback) override {
         auto* job = new QKeychain::ReadPasswordJob(kService);
-        run(job, entry, [job, callback = std::move(callback)](Status status) {
+        startJob(job, entry, [job, callback = std::move(callback)](Status status) {
             callback(status, status == Status::Ok ? job->binaryData() : QByteArray());
         });
     }
     void write(const QString& entry, const QByteArray& secret, Callback callback) override {
         auto* job = new QKeychain::WritePasswordJob(kService);
         job->setBinaryData(secret);
-        run(job, entry, [callback = std::move(callback)](Status status) { callback(status, {}); });
+        startJob(job, entry,
+                 [callback = std::move(callback)](Status status) { callback(status, {}); });
     }
     void remove(const QString& entry, Callback callback) override {
-        run(new QKeychain::DeletePasswordJob(kService), entry,
-            [callback = std::move(callback)](Status status) { callback(status, {}); });
+        startJob(new QKeychain::DeletePasswordJob(kService), entry,
+                 [callback = std::move(callback)](Status status) { callback(status, {}); });
     }
 
 private:
     const QString kService = QStringLiteral("swimscope");
 
-    void run(QKeychain::Job* job, const QString& entry, std::function<void(Status)> callback) {
+    void startJob(QKeychain::Job* job, const QString& entry, std::function<void(Status)> callback) {
         job->setInsecureFallback(false);
         job->setKey(entry);
         QObject::connect(job, &QKeychain::Job::finished, &m_context,
@@ -84,10 +85,10 @@ KeyStore::~KeyStore() {
     }
 }
 
-void KeyStore::keep(const QString& profile, const QVector<QByteArray>& keys) {
+void KeyStore::store(const QString& profile, const QVector<QByteArray>& keys) {
     m_keys[profile] = keys.mid(0, kMaxKeys);
     m_latestRequests[profile] = ++m_lastRequestId;
-    writeKeysFrom(profile, 0, m_lastRequestId);
+    writeRemainingKeys(profile, 0, m_lastRequestId);
 }
 
 void KeyStore::fetch(const QString& profile) {
@@ -96,11 +97,11 @@ void KeyStore::fetch(const QString& profile) {
         return;
     }
     m_latestRequests[profile] = ++m_lastRequestId;
-    readKeysFrom(profile, {}, m_lastRequestId);
+    readRemainingKeys(profile, {}, m_lastRequestId);
 }
 
 void KeyStore::remove(const QString& profile) {
-    keep(profile, {});
+    store(profile, {});
     m_keys.remove(profile);
 }
 
@@ -117,22 +118,22 @@ QString KeyStore::warning() const {
     return {};
 }
 
-void KeyStore::writeKeysFrom(const QString& profile, int index, quint64 requestId) {
+void KeyStore::writeRemainingKeys(const QString& profile, int index, quint64 requestId) {
     const QVector<QByteArray> keys = m_keys.value(profile);
     if (index >= keys.size()) {
-        removeKeysFrom(profile, index, requestId);
+        removeRemainingKeys(profile, index, requestId);
         return;
     }
     m_service->write(entryName(profile, index), keys.at(index),
                      [this, profile, index, requestId](Status status, const QByteArray&) {
                          updateStatus(status);
                          if (status == Status::Ok && m_latestRequests.value(profile) == requestId) {
-                             writeKeysFrom(profile, index + 1, requestId);
+                             writeRemainingKeys(profile, index + 1, requestId);
                          }
                      });
 }
 
-void KeyStore::removeKeysFrom(const QString& profile, int index, quint64 requestId) {
+void KeyStore::removeRemainingKeys(const QString& profile, int index, quint64 requestId) {
     if (index >= kMaxKeys) {
         return;
     }
@@ -147,13 +148,14 @@ void KeyStore::removeKeysFrom(const QString& profile, int index, quint64 request
                                                          Status removed, const QByteArray&) {
             updateStatus(removed);
             if (removed == Status::Ok && m_latestRequests.value(profile) == requestId) {
-                removeKeysFrom(profile, index + 1, requestId);
+                removeRemainingKeys(profile, index + 1, requestId);
             }
         });
     });
 }
 
-void KeyStore::readKeysFrom(const QString& profile, QVector<QByteArray> keys, quint64 requestId) {
+void KeyStore::readRemainingKeys(const QString& profile, QVector<QByteArray> keys,
+                                 quint64 requestId) {
     const QString entry = entryName(profile, static_cast<int>(keys.size()));
     m_service->read(entry,
                     [this, profile, keys, requestId](Status status, const QByteArray& key) mutable {
@@ -162,7 +164,7 @@ void KeyStore::readKeysFrom(const QString& profile, QVector<QByteArray> keys, qu
                         }
                         if (status == Status::Ok && keys.size() < kMaxKeys) {
                             keys << key;
-                            readKeysFrom(profile, keys, requestId);
+                            readRemainingKeys(profile, keys, requestId);
                             return;
                         }
                         if (status == Status::Ok || status == Status::NotFound) {

@@ -37,7 +37,7 @@ public:
     ~KeyStore() override;
 
     /// Stores raw keys, primary key first. An empty list deletes the profile's keys.
-    void keep(const QString& profile, const QVector<QByteArray>& keys);
+    void store(const QString& profile, const QVector<QByteArray>& keys);
     /// Loads a profile's keys and emits fetched(), synchronously if they are cached.
     void fetch(const QString& profile);
     void remove(const QString& profile);
@@ -51,9 +51,9 @@ Q_SIGNALS:
 private:
     using Status = SecretService::Status;
 
-    void writeKeysFrom(const QString& profile, int index, quint64 requestId);
-    void removeKeysFrom(const QString& profile, int index, quint64 requestId);
-    void readKeysFrom(const QString& profile, QVector<QByteArray> keys, quint64 requestId);
+    void writeRemainingKeys(const QString& profile, int index, quint64 requestId);
+    void removeRemainingKeys(const QString& profile, int index, quint64 requestId);
+    void readRemainingKeys(const QString& profile, QVector<QByteArray> keys, quint64 requestId);
     void updateStatus(Status status);
 
     std::unique_ptr<SecretService> m_service;

@@ -28,50 +28,50 @@ public:
     ProfileReader(QJsonObject object, QString& error)
         : m_object(std::move(object)), m_error(error) {}
 
-    QString text(const char* field) {
+    QString readString(const char* field) {
         const QJsonValue value = lookup(field);
-        return value.isUndefined() || expect(value.isString(), field) ? value.toString()
-                                                                      : QString();
+        return value.isUndefined() || checkField(value.isString(), field) ? value.toString()
+                                                                          : QString();
     }
-    bool flag(const char* field) {
+    bool readBool(const char* field) {
         const QJsonValue value = lookup(field);
-        return !value.isUndefined() && expect(value.isBool(), field) && value.toBool();
+        return !value.isUndefined() && checkField(value.isBool(), field) && value.toBool();
     }
-    QString oneOf(const char* field, const QStringList& choices) {
-        const QString choice = text(field);
+    QString readChoice(const char* field, const QStringList& choices) {
+        const QString choice = readString(field);
         if (choice.isEmpty()) {
             return choices.first();
         }
-        return expect(choices.contains(choice), field) ? choice : choices.first();
+        return checkField(choices.contains(choice), field) ? choice : choices.first();
     }
-    QStringList list(const char* field) {
+    QStringList readList(const char* field) {
         const QJsonValue value = lookup(field);
         QStringList texts;
-        if (value.isUndefined() || !expect(value.isArray(), field)) {
+        if (value.isUndefined() || !checkField(value.isArray(), field)) {
             return texts;
         }
         for (const QJsonValue item : value.toArray()) {
-            if (expect(item.isString(), field)) {
+            if (checkField(item.isString(), field)) {
                 texts << item.toString();
             }
         }
         return texts;
     }
-    QMap<QString, QString> map(const char* field) {
+    QMap<QString, QString> readMap(const char* field) {
         const QJsonValue value = lookup(field);
         QMap<QString, QString> texts;
-        if (value.isUndefined() || !expect(value.isObject(), field)) {
+        if (value.isUndefined() || !checkField(value.isObject(), field)) {
             return texts;
         }
         const QJsonObject object = value.toObject();
         for (auto item = object.begin(); item != object.end(); ++item) {
-            if (expect(item.value().isString(), field)) {
+            if (checkField(item.value().isString(), field)) {
                 texts.insert(item.key(), item.value().toString());
             }
         }
         return texts;
     }
-    bool expect(bool valid, const char* field) {
+    bool checkField(bool valid, const char* field) {
         if (!valid && m_error.isEmpty()) {
             m_error = ProfileStore::tr("invalid value for field “%1”").arg(QLatin1String(field));
         }
@@ -85,7 +85,7 @@ private:
     QString& m_error;
 };
 
-QString readAll(const QString& path, QByteArray& text) {
+QString readProfileFile(const QString& path, QByteArray& text) {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) {
         return file.errorString();
@@ -96,7 +96,7 @@ QString readAll(const QString& path, QByteArray& text) {
     return text.size() > kMaxFileBytes ? ProfileStore::tr("file is too large") : QString();
 }
 
-QString writeAll(const QString& path, const QByteArray& text) {
+QString writeProfileFile(const QString& path, const QByteArray& text) {
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly) || file.write(text) != text.size() || !file.commit()) {
         return ProfileStore::tr("Cannot write %1: %2").arg(path, file.errorString());
@@ -104,7 +104,7 @@ QString writeAll(const QString& path, const QByteArray& text) {
     return {};
 }
 
-bool sameName(const QString& a, const QString& b) {
+bool isSameName(const QString& a, const QString& b) {
     return a.compare(b, Qt::CaseInsensitive) == 0;
 }
 
@@ -168,28 +168,28 @@ ClusterProfile profileFromJson(const QByteArray& text, QString& error) {
     }
     ProfileReader read(document.object(), error);
     ClusterProfile profile;
-    profile.name = read.text("name").simplified().left(kMaxNameChars);
-    read.expect(!profile.name.isEmpty(), "name");
-    profile.color = read.text("color");
-    read.expect(profile.color.isEmpty() || QColor::isValidColorName(profile.color), "color");
-    profile.production = read.flag("production");
+    profile.name = read.readString("name").simplified().left(kMaxNameChars);
+    read.checkField(!profile.name.isEmpty(), "name");
+    profile.color = read.readString("color");
+    read.checkField(profile.color.isEmpty() || QColor::isValidColorName(profile.color), "color");
+    profile.production = read.readBool("production");
     ConnectionSettings& s = profile.settings;
     const QStringList modes{QStringLiteral("observe"), QStringLiteral("observe-tcp"),
                             QStringLiteral("join")};
-    s.mode = events::parseAccessMode(read.oneOf("mode", modes).toStdString())
+    s.mode = events::parseAccessMode(read.readChoice("mode", modes).toStdString())
                  .value_or(AccessMode::Observe);
-    s.seeds = read.list("seeds");
-    s.name = read.text("nodeName");
-    s.bind = read.text("bind");
-    s.advertise = read.text("advertise");
-    s.label = read.text("label");
-    s.encrypted = read.flag("encrypted");
-    s.timing = read.oneOf("timing",
-                          {QStringLiteral("lan"), QStringLiteral("wan"), QStringLiteral("local")});
-    s.app = read.oneOf("app", {QStringLiteral("auto"), QStringLiteral("plain"),
-                               QStringLiteral("serf"), QStringLiteral("alertmanager")});
-    s.tags = read.map("tags");
-    s.meta = read.text("metadata");
+    s.seeds = read.readList("seeds");
+    s.name = read.readString("nodeName");
+    s.bind = read.readString("bind");
+    s.advertise = read.readString("advertise");
+    s.label = read.readString("label");
+    s.encrypted = read.readBool("encrypted");
+    s.timing = read.readChoice(
+        "timing", {QStringLiteral("lan"), QStringLiteral("wan"), QStringLiteral("local")});
+    s.app = read.readChoice("app", {QStringLiteral("auto"), QStringLiteral("plain"),
+                                    QStringLiteral("serf"), QStringLiteral("alertmanager")});
+    s.tags = read.readMap("tags");
+    s.meta = read.readString("metadata");
     return profile;
 }
 
@@ -220,7 +220,7 @@ void ProfileStore::reload() {
         QDir(m_directory).entryInfoList({QStringLiteral("*.json")}, QDir::Files, QDir::Name);
     for (const QFileInfo& file : files.mid(0, kMaxProfiles)) {
         QByteArray text;
-        QString error = readAll(file.filePath(), text);
+        QString error = readProfileFile(file.filePath(), text);
         ClusterProfile profile = error.isEmpty() ? profileFromJson(text, error) : ClusterProfile{};
         if (!error.isEmpty()) {
             m_loadErrors << tr("Cannot load profile %1: %2. The file was not modified.")
@@ -243,7 +243,7 @@ QString ProfileStore::save(ClusterProfile& profile) {
         return tr("Enter a profile name");
     }
     for (const ClusterProfile& other : m_profiles) {
-        if (other.id != profile.id && sameName(other.name, profile.name)) {
+        if (other.id != profile.id && isSameName(other.name, profile.name)) {
             return tr("A profile named “%1” already exists").arg(other.name);
         }
     }
@@ -259,7 +259,7 @@ QString ProfileStore::save(ClusterProfile& profile) {
     }
     profile.settings.clearKeys();
     profile.settings.demoNodes = 0;
-    QString error = writeAll(profilePath(profile.id), profileToJson(profile));
+    QString error = writeProfileFile(profilePath(profile.id), profileToJson(profile));
     if (!error.isEmpty()) {
         if (isNew) {
             profile.id.clear();
@@ -308,7 +308,7 @@ QString ProfileStore::remove(const QString& id) {
 
 QString ProfileStore::importFile(const QString& path, QString& newId) {
     QByteArray text;
-    QString error = readAll(path, text);
+    QString error = readProfileFile(path, text);
     ClusterProfile profile = error.isEmpty() ? profileFromJson(text, error) : ClusterProfile{};
     if (!error.isEmpty()) {
         return tr("Cannot import %1: %2").arg(QFileInfo(path).fileName(), error);
@@ -321,7 +321,7 @@ QString ProfileStore::importFile(const QString& path, QString& newId) {
 
 QString ProfileStore::exportFile(const QString& id, const QString& path) const {
     const ClusterProfile* profile = find(id);
-    return profile ? writeAll(path, profileToJson(*profile)) : tr("Profile not found");
+    return profile ? writeProfileFile(path, profileToJson(*profile)) : tr("Profile not found");
 }
 
 QString ProfileStore::profilePath(const QString& id) const {
@@ -336,7 +336,7 @@ QString ProfileStore::makeUniqueName(const QString& request) const {
     const auto taken = [this](const QString& name) {
         return std::any_of(
             m_profiles.begin(), m_profiles.end(),
-            [&name](const ClusterProfile& profile) { return sameName(profile.name, name); });
+            [&name](const ClusterProfile& profile) { return isSameName(profile.name, name); });
     };
     QString name = request;
     for (int number = 2; taken(name); ++number) {

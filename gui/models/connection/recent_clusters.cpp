@@ -16,18 +16,18 @@ constexpr qint64 kAgoMinute = 60'000;
 constexpr qint64 kAgoHour = 60 * kAgoMinute;
 constexpr qint64 kAgoDay = 24 * kAgoHour;
 
-QString field(const char* name) {
+QString settingsKey(const char* name) {
     return QLatin1String(name);
 }
 
-void fillFrom(RecentCluster& recent, const ClusterProfile& profile) {
+void copyProfileFields(RecentCluster& recent, const ClusterProfile& profile) {
     recent.name = profile.name;
     recent.color = profile.color;
     recent.production = profile.production;
     recent.settings = profile.settings;
 }
 
-bool sameCluster(const RecentCluster& a, const RecentCluster& b) {
+bool isSameCluster(const RecentCluster& a, const RecentCluster& b) {
     return a.profile == b.profile && (!a.profile.isEmpty() || a.settings.seeds == b.settings.seeds);
 }
 
@@ -46,22 +46,22 @@ QList<RecentCluster> RecentClusters::list(int maxCount) const {
             if (!profile) {
                 continue;
             }
-            fillFrom(recent, *profile);
+            copyProfileFields(recent, *profile);
         }
         all << recent;
     }
     return all.mid(0, maxCount);
 }
 
-QList<RecentCluster> RecentClusters::saved() const {
+QList<RecentCluster> RecentClusters::savedClusters() const {
     QList<RecentCluster> all = list(kMaxRecent);
     all.removeIf([](const RecentCluster& recent) { return recent.profile.isEmpty(); });
     for (const ClusterProfile& profile : m_store.profiles()) {
         RecentCluster unused;
         unused.profile = profile.id;
-        fillFrom(unused, profile);
+        copyProfileFields(unused, profile);
         const bool used = std::any_of(all.begin(), all.end(), [&](const RecentCluster& other) {
-            return sameCluster(other, unused);
+            return isSameCluster(other, unused);
         });
         if (!used) {
             all << unused;
@@ -79,7 +79,7 @@ void RecentClusters::add(const QString& profile, const ConnectionSettings& setti
     recent.lastUsedAt = now;
     m_recent.erase(
         std::remove_if(m_recent.begin(), m_recent.end(),
-                       [&](const RecentCluster& other) { return sameCluster(other, recent); }),
+                       [&](const RecentCluster& other) { return isSameCluster(other, recent); }),
         m_recent.end());
     m_recent.prepend(recent);
     m_recent = m_recent.mid(0, kMaxRecent);
@@ -89,15 +89,15 @@ void RecentClusters::add(const QString& profile, const ConnectionSettings& setti
 void RecentClusters::restore() {
     m_recent.clear();
     QSettings settings;
-    const int count = settings.beginReadArray(field("recent"));
+    const int count = settings.beginReadArray(settingsKey("recent"));
     for (int i = 0; i < std::min<int>(count, kMaxRecent); ++i) {
         settings.setArrayIndex(i);
         RecentCluster recent;
-        recent.profile = settings.value(field("profile")).toString();
-        recent.lastUsedAt = settings.value(field("at")).toLongLong();
+        recent.profile = settings.value(settingsKey("profile")).toString();
+        recent.lastUsedAt = settings.value(settingsKey("at")).toLongLong();
         QString error;
         const ClusterProfile stored =
-            profileFromJson(settings.value(field("settings")).toByteArray(), error);
+            profileFromJson(settings.value(settingsKey("settings")).toByteArray(), error);
         recent.name = stored.name;
         recent.settings = stored.settings;
         if (error.isEmpty()) {
@@ -110,17 +110,17 @@ void RecentClusters::restore() {
 
 void RecentClusters::save() const {
     QSettings settings;
-    settings.remove(field("recent"));
-    settings.beginWriteArray(field("recent"), static_cast<int>(m_recent.size()));
+    settings.remove(settingsKey("recent"));
+    settings.beginWriteArray(settingsKey("recent"), static_cast<int>(m_recent.size()));
     for (int i = 0; i < m_recent.size(); ++i) {
         settings.setArrayIndex(i);
         const RecentCluster& recent = m_recent[i];
-        settings.setValue(field("profile"), recent.profile);
-        settings.setValue(field("at"), recent.lastUsedAt);
+        settings.setValue(settingsKey("profile"), recent.profile);
+        settings.setValue(settingsKey("at"), recent.lastUsedAt);
         ClusterProfile stored;
         stored.name = recent.name;
         stored.settings = recent.settings;
-        settings.setValue(field("settings"), profileToJson(stored));
+        settings.setValue(settingsKey("settings"), profileToJson(stored));
     }
     settings.endArray();
 }

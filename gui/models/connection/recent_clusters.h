@@ -33,7 +33,7 @@ public:
 
     QList<RecentCluster> list(int maxCount) const;
     /// Returns all saved profiles, with recently used ones first.
-    QList<RecentCluster> saved() const;
+    QList<RecentCluster> savedClusters() const;
     void add(const QString& profile, const ConnectionSettings& settings, qint64 now);
     /// Loads the list from QSettings, or saves it there. Keys are never included.
     void restore();

@@ -29,7 +29,7 @@ std::uint64_t pairKey(std::uint32_t from, std::uint32_t to) {
     return (std::uint64_t{from} << 32) | to;
 }
 
-double toMillisecondsOrMissing(const std::optional<base::Duration>& duration) {
+double toMillisecondsOrNegative(const std::optional<base::Duration>& duration) {
     return duration ? std::chrono::duration<double, std::milli>(*duration).count() : -1;
 }
 
@@ -39,7 +39,7 @@ bool isReachable(const LinkMeasurement& link) {
 
 /// Returns true if `forward` is much slower than `reverse`. Both the current and the previous
 /// forward measurement must be slow, because a single slow ping may be transient.
-bool isSlowerThan(const LinkMeasurement& forward, const LinkMeasurement& reverse) {
+bool isMuchSlower(const LinkMeasurement& forward, const LinkMeasurement& reverse) {
     const double minimum = std::min(forward.rttMs, forward.previousRttMs);
     return minimum >= 0 && reverse.rttMs >= 0 && minimum > reverse.rttMs * kAsymmetryFactor &&
            minimum - reverse.rttMs > kMinAsymmetryMs;
@@ -58,7 +58,7 @@ std::optional<LinkAnomaly::Kind> classifyAnomaly(const LinkMeasurement& forward,
                                                            : LinkAnomaly::Unreachable;
     }
     if (isReachable(forward) && reverse != nullptr && isReachable(*reverse) &&
-        isSlowerThan(forward, *reverse)) {
+        isMuchSlower(forward, *reverse)) {
         return LinkAnomaly::AsymmetricRtt;
     }
     return std::nullopt;
@@ -94,8 +94,8 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
                                        const poller::LinkProbed& probed) {
     LinkMeasurement link;
     link.verdict = probed.verdict;
-    link.rttMs = toMillisecondsOrMissing(probed.rtt);
-    link.probeTimeoutMs = toMillisecondsOrMissing(probed.probeTimeout);
+    link.rttMs = toMillisecondsOrNegative(probed.rtt);
+    link.probeTimeoutMs = toMillisecondsOrNegative(probed.probeTimeout);
     link.delivers = probed.oneWayDelivered;
     link.at =
         std::chrono::duration_cast<std::chrono::milliseconds>(report.wallTime.time_since_epoch())
@@ -115,8 +115,9 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
     link.previousRttMs = !inserted                         ? slot->second.rttMs
                          : before != m_previousLinks.end() ? before->second.rttMs
                                                            : -1;
-    m_unanswered += (link.verdict == Verdict::HelperUnresponsive ? 1 : 0) -
-                    (!inserted && slot->second.verdict == Verdict::HelperUnresponsive ? 1 : 0);
+    m_untestedPairCount +=
+        (link.verdict == Verdict::HelperUnresponsive ? 1 : 0) -
+        (!inserted && slot->second.verdict == Verdict::HelperUnresponsive ? 1 : 0);
     if (link.rttMs >= 0) {
         ++m_histogram[rttToBucket(link.rttMs)];
     }
@@ -155,7 +156,7 @@ bool ConnectivityModel::updateAvailability(const WallClock& clock,
     for (const diagnosis::MemberStatus& member : status.members) {
         const auto known = m_ids.find(std::string(member.name()));
         const bool isNew = member.joinedAt() && member.verdict() == diagnosis::Verdict::Alive &&
-                           !member.isSwimscope() &&
+                           !member.isSwimscopeNode() &&
                            (known == m_ids.end() || !m_members.contains(known->second));
         unmeasured += isNew ? 1 : 0;
         if (known == m_ids.end()) {
@@ -171,8 +172,8 @@ bool ConnectivityModel::updateAvailability(const WallClock& clock,
         }
         if (status.connectionLostSince) {
             nodeInfo.failuresValidFrom = std::numeric_limits<qint64>::max();
-        } else if (member.linksValidFrom()) {
-            nodeInfo.failuresValidFrom = clock.toWallTime(*member.linksValidFrom());
+        } else if (member.linkFailureCutoff()) {
+            nodeInfo.failuresValidFrom = clock.toWallTime(*member.linkFailureCutoff());
         }
         if (nodeInfo != Availability()) {
             availability.emplace(known->second, nodeInfo);
@@ -255,7 +256,7 @@ void ConnectivityModel::clearLinks() {
     m_links.clear();
     m_members.clear();
     m_order.clear();
-    m_unanswered = 0;
+    m_untestedPairCount = 0;
     m_anomalyByPair.clear();
     m_sortedAnomalies.clear();
     m_histogram.clear();
@@ -338,7 +339,7 @@ QString ConnectivityModel::name(int at) const {
 }
 
 int ConnectivityModel::indexOf(const QString& name) const {
-    const std::string raw = TextFormat::rawName(name);
+    const std::string raw = TextFormat::unescapeNodeName(name);
     const auto found = std::lower_bound(m_order.begin(), m_order.end(), raw,
                                         [this](auto id, const auto& n) { return m_names[id] < n; });
     return found != m_order.end() && m_names[*found] == raw
@@ -370,7 +371,7 @@ ExportTable ConnectivityModel::exportRows(const QList<int>& from) const {
         }
     }
     const auto time = [](double milliseconds) {
-        return milliseconds < 0 ? QVariant() : exportNumber(milliseconds);
+        return milliseconds < 0 ? QVariant() : makeNumberCell(milliseconds);
     };
     const std::vector<ExportField<Pair>> fields{
         {"from", [](const Pair& pair) { return pair.from; }},
@@ -386,7 +387,7 @@ ExportTable ConnectivityModel::exportRows(const QList<int>& from) const {
              return pair.link.delivers ? QVariant(*pair.link.delivers) : QVariant();
          }},
         {"probeTimeoutMs", [time](const Pair& pair) { return time(pair.link.probeTimeoutMs); }},
-        {"at", [](const Pair& pair) { return exportTime(pair.link.at); }},
+        {"at", [](const Pair& pair) { return makeTimeCell(pair.link.at); }},
     };
     return makeExportTable(QStringLiteral("connectivity"), fields, std::move(pairs));
 }

@@ -80,10 +80,12 @@ public:
     /// Returns up to kMaxAnomalies anomalies: one-way links, then unreachable pairs, then
     /// asymmetric round-trip times.
     const std::vector<LinkAnomaly>& anomalies() const { return m_anomalies; }
-    qint64 measuredPairs() const { return static_cast<qint64>(m_links.size()) - m_unanswered; }
+    qint64 measuredPairCount() const {
+        return static_cast<qint64>(m_links.size()) - m_untestedPairCount;
+    }
     /// Returns the number of pairs that could not be tested because the source node did not
     /// respond.
-    qint64 unansweredPairs() const { return m_unanswered; }
+    qint64 untestedPairCount() const { return m_untestedPairCount; }
     /// Returns the number of live nodes that joined after the session began and are not part of the
     /// measurement.
     int unmeasuredNodeCount() const { return m_unmeasuredNodes; }
@@ -117,7 +119,7 @@ private:
     std::vector<std::string> m_names;
     std::unordered_map<std::string, std::uint32_t> m_ids;
     std::unordered_map<std::uint64_t, LinkMeasurement> m_links;
-    qint64 m_unanswered = 0;
+    qint64 m_untestedPairCount = 0;
     /// Results of the previous measurement.
     std::unordered_map<std::uint64_t, LinkMeasurement> m_previousLinks;
     std::optional<swim::CommandId> m_commandId;

@@ -82,25 +82,25 @@ QVariantList headerCells(const ExportTable& table) {
 
 }  // namespace
 
-QVariant exportText(const QString& text) {
+QVariant makeTextCell(const QString& text) {
     return text.isEmpty() ? QVariant() : text;
 }
 
-QVariant exportTime(qint64 milliseconds) {
+QVariant makeTimeCell(qint64 milliseconds) {
     return milliseconds == 0 ? QVariant() : QDateTime::fromMSecsSinceEpoch(milliseconds).toUTC();
 }
 
-QVariant exportNumber(std::optional<double> value) {
+QVariant makeNumberCell(std::optional<double> value) {
     return value ? QVariant(static_cast<double>(qRound64(*value * 1000)) / 1000) : QVariant();
 }
 
-QVariant exportPrintable(base::BytesView bytes) {
+QVariant makePrintableCell(base::BytesView bytes) {
     return bytes.empty() || !base::isPrintableUtf8(bytes)
                ? QVariant()
                : TextFormat::text(std::string(base::asText(bytes)));
 }
 
-QVariant exportHex(base::BytesView bytes) {
+QVariant makeHexCell(base::BytesView bytes) {
     return base::isPrintableUtf8(bytes) ? QVariant()
                                         : QString::fromLatin1(toByteArray(bytes).toHex());
 }

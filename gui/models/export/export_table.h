@@ -68,15 +68,15 @@ ExportTable makeExportTable(const QString& name, std::vector<ExportField<Row>> f
 }
 
 /// Returns `text` as a cell, or an invalid cell if it is empty.
-QVariant exportText(const QString& text);
+QVariant makeTextCell(const QString& text);
 /// Converts milliseconds since the epoch to a UTC timestamp cell. 0 yields an invalid cell.
-QVariant exportTime(qint64 milliseconds);
+QVariant makeTimeCell(qint64 milliseconds);
 /// Returns `value` as a cell, rounded to three decimals.
-QVariant exportNumber(std::optional<double> value);
+QVariant makeNumberCell(std::optional<double> value);
 /// exportPrintable() returns the bytes as text, or an invalid cell if any byte is unprintable.
 /// exportHex() returns the bytes as hex digits, or an invalid cell if all bytes are printable.
-QVariant exportPrintable(base::BytesView bytes);
-QVariant exportHex(base::BytesView bytes);
+QVariant makePrintableCell(base::BytesView bytes);
+QVariant makeHexCell(base::BytesView bytes);
 
 /// Writes RFC 4180 CSV in UTF-8. Text that a spreadsheet would evaluate as a formula is prefixed
 /// with an apostrophe. Lists and maps are written as JSON.

@@ -11,12 +11,12 @@ namespace {
 
 /// The fields of a node that are cheap to copy, even for tens of thousands of nodes. Derived values
 /// are computed on the thread that writes the table.
-struct ExportNode {
+struct NodeExportRow {
     QString name;
     QString address;
     diagnosis::NodeVerdict verdict;
     qint64 since = 0;
-    bool sinceIsUpperBound = false;
+    bool isStartTimeEstimated = false;
     std::optional<diagnosis::MemberStatus> memberStatus;
     QStringList suspectedBy;
     std::optional<double> rtt;
@@ -30,14 +30,14 @@ struct ExportNode {
     apps::Tags tags = {};
 };
 
-using NodeField = ExportField<ExportNode>;
+using NodeField = ExportField<NodeExportRow>;
 
-ExportNode makeExportNode(const NodeRecord& node) {
+NodeExportRow makeNodeExportRow(const NodeRecord& node) {
     return {node.name,
             node.address,
             node.verdict,
             node.since,
-            node.sinceIsUpperBound,
+            node.isStartTimeEstimated,
             node.memberStatus,
             node.suspecterNames(),
             displayedRtt(node),
@@ -50,9 +50,9 @@ ExportNode makeExportNode(const NodeRecord& node) {
 }
 
 /// Creates a field for an observer count. The cell is empty if no observer has responded.
-NodeField countField(const char* name, std::uint32_t diagnosis::NodeEvaluation::*count) {
-    return {name, [count](const ExportNode& node) {
-                return node.memberStatus && node.memberStatus->voters() > 0
+NodeField makeCountField(const char* name, std::uint32_t diagnosis::NodeEvaluation::*count) {
+    return {name, [count](const NodeExportRow& node) {
+                return node.memberStatus && node.memberStatus->observerCount() > 0
                            ? QVariant((*node.memberStatus->evaluation()).*count)
                            : QVariant();
             }};
@@ -60,15 +60,15 @@ NodeField countField(const char* name, std::uint32_t diagnosis::NodeEvaluation::
 
 /// Creates a field for a value that appears in the product's own member listing, such as `consul
 /// members`.
-NodeField roleField(const char* name, std::string apps::MemberRole::*part) {
-    return {name, [part](const ExportNode& node) {
+NodeField makeRoleField(const char* name, std::string apps::MemberRole::*part) {
+    return {name, [part](const NodeExportRow& node) {
                 return node.memberStatus
-                           ? exportText(TextFormat::text((*node.memberStatus->role()).*part))
+                           ? makeTextCell(TextFormat::text((*node.memberStatus->role()).*part))
                            : QVariant();
             }};
 }
 
-QVariant exportTags(const apps::Tags& tags) {
+QVariant makeTagsCell(const apps::Tags& tags) {
     QVariantMap plain;
     for (const auto& [key, value] : tags) {
         plain.insert(TextFormat::text(key), TextFormat::text(value));
@@ -77,59 +77,60 @@ QVariant exportTags(const apps::Tags& tags) {
 }
 
 /// Returns the node's metadata unless it consists of tags.
-base::BytesView nonTagMetadata(const ExportNode& node) {
+base::BytesView nonTagMetadata(const NodeExportRow& node) {
     return node.tags.empty() ? apps::displayableMeta(node.meta) : base::BytesView();
 }
 
 std::vector<NodeField> nodeFields() {
     return {
-        {"node", [](const ExportNode& n) { return n.name; }},
-        {"address", [](const ExportNode& n) { return exportText(n.address); }},
-        {"verdict", [](const ExportNode& n) { return memberStateName(toMemberState(n.verdict)); }},
-        {"state", [](const ExportNode& n) { return verdictName(n.verdict.verdict); }},
-        {"indirect", [](const ExportNode& n) { return n.verdict.indirect; }},
-        {"since", [](const ExportNode& n) { return exportTime(n.since); }},
-        {"sinceBefore", [](const ExportNode& n) { return n.sinceIsUpperBound; }},
-        countField("agree", &diagnosis::NodeEvaluation::agreeing),
-        countField("observers", &diagnosis::NodeEvaluation::voters),
-        {"suspectedBy", [](const ExportNode& n) { return n.suspectedBy; }},
-        {"rttMs", [](const ExportNode& n) { return exportNumber(n.rtt); }},
-        {"lossPercent", [](const ExportNode& n) { return exportNumber(n.loss); }},
-        {"lastSeen", [](const ExportNode& n) { return exportTime(n.lastSeen.value_or(0)); }},
-        {"reapedAt", [](const ExportNode& n) { return exportTime(n.reapedAt.value_or(0)); }},
+        {"node", [](const NodeExportRow& n) { return n.name; }},
+        {"address", [](const NodeExportRow& n) { return makeTextCell(n.address); }},
+        {"verdict",
+         [](const NodeExportRow& n) { return memberStateName(toMemberState(n.verdict)); }},
+        {"state", [](const NodeExportRow& n) { return verdictName(n.verdict.verdict); }},
+        {"indirect", [](const NodeExportRow& n) { return n.verdict.indirect; }},
+        {"since", [](const NodeExportRow& n) { return makeTimeCell(n.since); }},
+        {"sinceBefore", [](const NodeExportRow& n) { return n.isStartTimeEstimated; }},
+        makeCountField("agree", &diagnosis::NodeEvaluation::agreeingObserverCount),
+        makeCountField("observers", &diagnosis::NodeEvaluation::observerCount),
+        {"suspectedBy", [](const NodeExportRow& n) { return n.suspectedBy; }},
+        {"rttMs", [](const NodeExportRow& n) { return makeNumberCell(n.rtt); }},
+        {"lossPercent", [](const NodeExportRow& n) { return makeNumberCell(n.loss); }},
+        {"lastSeen", [](const NodeExportRow& n) { return makeTimeCell(n.lastSeen.value_or(0)); }},
+        {"reapedAt", [](const NodeExportRow& n) { return makeTimeCell(n.reapedAt.value_or(0)); }},
         {"flaps",
-         [](const ExportNode& n) {
-             return n.memberStatus ? QVariant(n.memberStatus->flaps()) : QVariant();
+         [](const NodeExportRow& n) {
+             return n.memberStatus ? QVariant(n.memberStatus->flapCount()) : QVariant();
          }},
-        {"incarnation", [](const ExportNode& n) { return n.incarnation; }},
-        {"status", [](const ExportNode& n) { return exportText(n.status); }},
-        roleField("product", &apps::MemberRole::product),
-        roleField("role", &apps::MemberRole::role),
-        roleField("version", &apps::MemberRole::version),
-        roleField("datacenter", &apps::MemberRole::datacenter),
-        roleField("segment", &apps::MemberRole::segment),
-        {"tags", [](const ExportNode& n) { return exportTags(n.tags); }},
+        {"incarnation", [](const NodeExportRow& n) { return n.incarnation; }},
+        {"status", [](const NodeExportRow& n) { return makeTextCell(n.status); }},
+        makeRoleField("product", &apps::MemberRole::product),
+        makeRoleField("role", &apps::MemberRole::role),
+        makeRoleField("version", &apps::MemberRole::version),
+        makeRoleField("datacenter", &apps::MemberRole::datacenter),
+        makeRoleField("segment", &apps::MemberRole::segment),
+        {"tags", [](const NodeExportRow& n) { return makeTagsCell(n.tags); }},
         {"ring",
-         [](const ExportNode& n) {
-             return n.memberStatus ? exportTags(n.memberStatus->ring()) : QVariant();
+         [](const NodeExportRow& n) {
+             return n.memberStatus ? makeTagsCell(n.memberStatus->ringTags()) : QVariant();
          }},
-        {"meta", [](const ExportNode& n) { return exportPrintable(nonTagMetadata(n)); }},
-        {"metaHex", [](const ExportNode& n) { return exportHex(nonTagMetadata(n)); }},
+        {"meta", [](const NodeExportRow& n) { return makePrintableCell(nonTagMetadata(n)); }},
+        {"metaHex", [](const NodeExportRow& n) { return makeHexCell(nonTagMetadata(n)); }},
     };
 }
 
 }  // namespace
 
 ExportTable exportNodes(const NodeTableModel& model, const QList<int>& rows) {
-    auto nodes = std::make_shared<std::vector<ExportNode>>();
+    auto nodes = std::make_shared<std::vector<NodeExportRow>>();
     nodes->reserve(static_cast<std::size_t>(rows.size()));
     for (const int row : rows) {
         const QVariant record = model.index(row, 0).data(NodeTableModel::RecordRole);
-        nodes->push_back(makeExportNode(*static_cast<const NodeRecord*>(record.value<void*>())));
+        nodes->push_back(makeNodeExportRow(*static_cast<const NodeRecord*>(record.value<void*>())));
     }
     return makeExportTable(QStringLiteral("nodes"), nodeFields(), rows.size(),
                            [nodes](qsizetype at) {
-                               ExportNode node = (*nodes)[static_cast<std::size_t>(at)];
+                               NodeExportRow node = (*nodes)[static_cast<std::size_t>(at)];
                                node.tags = apps::readTags(node.meta);
                                return node;
                            });

@@ -26,7 +26,7 @@ class FilterTokenizer {
 public:
     explicit FilterTokenizer(const QString& text) : m_text(text) {}
 
-    FilterTokens run() {
+    FilterTokens tokenize() {
         while (m_error.isEmpty() && skipWhitespace()) {
             readToken();
         }
@@ -133,7 +133,7 @@ private:
 }  // namespace
 
 FilterTokens tokenizeFilter(const QString& text) {
-    return FilterTokenizer(text).run();
+    return FilterTokenizer(text).tokenize();
 }
 
 QString makeFilterTerm(const QString& field, const QString& comparison, const QString& value) {

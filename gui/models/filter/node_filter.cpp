@@ -88,8 +88,9 @@ std::optional<double> timeSinceLastSeen(const NodeRecord& record, qint64 now) {
     return record.lastSeen ? std::optional<double>(now - *record.lastSeen) : std::nullopt;
 }
 
-std::optional<double> flaps(const NodeRecord& record, qint64) {
-    return record.memberStatus ? std::optional<double>(record.memberStatus->flaps()) : std::nullopt;
+std::optional<double> readFlapCount(const NodeRecord& record, qint64) {
+    return record.memberStatus ? std::optional<double>(record.memberStatus->flapCount())
+                               : std::nullopt;
 }
 
 const std::array<NumberField, 6>& numberFields() {
@@ -101,7 +102,7 @@ const std::array<NumberField, 6>& numberFields() {
         {"agree", [](const NodeRecord& r, qint64) { return r.agreementPercent(); }, '<',
          "agree<100"},
         {"lastseen", &timeSinceLastSeen, '>', "lastseen>10s"},
-        {"flaps", &flaps, '>', "flaps>2"},
+        {"flaps", &readFlapCount, '>', "flaps>2"},
     }};
     return fields;
 }
@@ -130,7 +131,7 @@ public:
         return all;
     }
     const QString& error() const { return m_error; }
-    bool incomplete() const { return m_incomplete; }
+    bool isIncomplete() const { return m_incomplete; }
     bool isTimeDependent() const { return m_timeDependent; }
 
 private:
@@ -168,7 +169,7 @@ private:
         }
         if (m_pos >= m_tokens.size() || nextIs(FilterToken::Kind::Or) ||
             nextIs(FilterToken::Kind::Close)) {
-            return failIncomplete(
+            return failExpectingMoreInput(
                 FilterText::tr("Expected a condition before or after the operator"));
         }
         const FilterToken token = m_tokens[m_pos++];
@@ -180,7 +181,7 @@ private:
         if (token.kind == FilterToken::Kind::Open) {
             Predicate inner = parseOr(depth + 1);
             if (m_error.isEmpty() && !nextIs(FilterToken::Kind::Close)) {
-                return failIncomplete(FilterText::tr("Missing closing parenthesis"));
+                return failExpectingMoreInput(FilterText::tr("Missing closing parenthesis"));
             }
             ++m_pos;
             return inner;
@@ -242,7 +243,7 @@ private:
         const bool isPrefix = std::any_of(states.begin(), states.end(), [&](const QString& state) {
             return state.startsWith(token.value, Qt::CaseInsensitive);
         });
-        return isPrefix ? failIncomplete(message) : fail(message);
+        return isPrefix ? failExpectingMoreInput(message) : fail(message);
     }
 
     Predicate parseTag(const FilterToken& token) {
@@ -266,7 +267,7 @@ private:
                     ? FilterText::tr("Invalid value for “%1”: expected a duration (example: %2)")
                     : FilterText::tr("Invalid value for “%1”: expected a number (example: %2)");
             const QString error = message.arg(token.field, QLatin1String(field.example));
-            return isIncompleteValue(token) ? failIncomplete(error) : fail(error);
+            return isIncompleteValue(token) ? failExpectingMoreInput(error) : fail(error);
         }
         return requireValid(token, makeNumberTerm(token.comparison, *value, field.read));
     }
@@ -322,7 +323,7 @@ private:
 
     /// Records an error, and marks the filter as incomplete if the error is at the end of the
     /// input.
-    Predicate failIncomplete(const QString& error) {
+    Predicate failExpectingMoreInput(const QString& error) {
         m_incomplete = m_incomplete || (m_error.isEmpty() && m_pos >= m_tokens.size());
         return fail(error);
     }
@@ -344,7 +345,7 @@ private:
 
 /// Returns the tokenizer error, or lists the valid states if the text ends with "state:" or
 /// "state=".
-QString errorOrHint(const FilterTokens& tokenized, const QString& text) {
+QString formatTokenizerError(const FilterTokens& tokenized, const QString& text) {
     const QString normalized = text.trimmed().toLower();
     const bool expectsState = normalized.endsWith(QLatin1String("state:")) ||
                               normalized.endsWith(QLatin1String("state="));
@@ -359,14 +360,14 @@ QString errorOrHint(const FilterTokens& tokenized, const QString& text) {
 NodeFilter::Parsed NodeFilter::parse(const QString& text) {
     FilterTokens tokenized = tokenizeFilter(text);
     if (!tokenized.error.isEmpty() || tokenized.tokens.empty()) {
-        return {NodeFilter(), errorOrHint(tokenized, text), tokenized.incomplete};
+        return {NodeFilter(), formatTokenizerError(tokenized, text), tokenized.incomplete};
     }
     Parser parser(std::move(tokenized.tokens));
     NodeFilter filter;
     filter.m_predicate = parser.run();
     filter.m_timeDependent = parser.isTimeDependent();
     if (!parser.error().isEmpty()) {
-        return {NodeFilter(), parser.error(), parser.incomplete()};
+        return {NodeFilter(), parser.error(), parser.isIncomplete()};
     }
     return {std::move(filter), {}, false};
 }
@@ -404,7 +405,7 @@ QStringList NodeFilter::fields() {
     return names;
 }
 
-QString nodeFilterTerm(const NodeRecord& record, int column, qint64 now) {
+QString makeCellFilterTerm(const NodeRecord& record, int column, qint64 now) {
     const NodeColumn::Text filter = nodeColumn(column).filter;
     const QString term = filter != nullptr ? filter(record, now) : QString();
     return !term.isEmpty() && NodeFilter::parse(term).filter.matches(record, now) ? term

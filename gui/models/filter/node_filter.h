@@ -60,6 +60,6 @@ struct NodeFilter::Parsed {
 /// Returns a filter term that matches nodes with a value like the one in this table cell. For a
 /// measurement, the term matches nodes with the same or a worse value. Returns an empty string if
 /// no such term exists.
-QString nodeFilterTerm(const NodeRecord& record, int column, qint64 now);
+QString makeCellFilterTerm(const NodeRecord& record, int column, qint64 now);
 
 }  // namespace swimscope::gui

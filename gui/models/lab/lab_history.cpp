@@ -13,7 +13,7 @@ constexpr base::Duration kMinInterval = std::chrono::milliseconds(500);
 /// displayed).
 constexpr std::size_t kUnknown = 4;
 
-QByteArray number(std::uint64_t value) {
+QByteArray formatNumber(std::uint64_t value) {
     return QByteArray::number(qulonglong(value));
 }
 
@@ -36,7 +36,7 @@ void LabHistory::recordSample() {
         m_interval = kMinInterval;
         return;
     }
-    dropUndoneRows();
+    dropRewoundRows();
     if (!m_rows.empty() && frame.now - m_rows.back().at < m_interval) {
         return;
     }
@@ -58,7 +58,7 @@ void LabHistory::recordSample() {
     }
 }
 
-void LabHistory::dropUndoneRows() {
+void LabHistory::dropRewoundRows() {
     const sim::LabFrame& frame = m_model.frame();
     // For each ancestor branch, the time up to which it shares its history with the current branch.
     std::map<sim::BranchId, base::Instant> limits;
@@ -104,19 +104,20 @@ QByteArray LabHistory::toCsv() const {
     text += '\n';
     for (const Row& row : m_rows) {
         text += QByteArray::number(base::toSeconds(row.at.time_since_epoch()), 'f', 6);
-        text += ',' + number(row.branch) + ',' +
+        text += ',' + formatNumber(row.branch) + ',' +
                 (row.viewpoint == sim::kNoHost ? QByteArrayLiteral("all")
                                                : m_model.nodeName(row.viewpoint).toUtf8());
         for (const std::uint32_t count : row.states) {
-            text += ',' + number(count);
+            text += ',' + formatNumber(count);
         }
         for (const std::uint64_t value :
              {row.falseDeaths, row.suspicions, row.refutations, row.traffic.datagrams,
               row.traffic.datagramBytes, row.traffic.streamMessages, row.traffic.streamBytes}) {
-            text += ',' + number(value);
+            text += ',' + formatNumber(value);
         }
         for (std::size_t kind = 0; kind < sim::kMessageKinds; ++kind) {
-            text += ',' + number(row.counts.sent[kind]) + ',' + number(row.counts.lost[kind]);
+            text += ',' + formatNumber(row.counts.sent[kind]) + ',' +
+                    formatNumber(row.counts.lost[kind]);
         }
         text += '\n';
     }

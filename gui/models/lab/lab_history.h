@@ -30,7 +30,7 @@ private:
         sim::BranchId branch = sim::kNoBranch;
         sim::HostId viewpoint = sim::kNoHost;
         std::array<std::uint32_t, 5> states{};
-        sim::KindCounts counts;
+        sim::MessageKindCounts counts;
         sim::Traffic traffic;
         std::uint64_t falseDeaths = 0;
         std::uint64_t suspicions = 0;
@@ -39,7 +39,7 @@ private:
 
     void recordSample();
     /// Removes rows that are not in the past of the current branch.
-    void dropUndoneRows();
+    void dropRewoundRows();
     void downsample();
 
     LabModel& m_model;

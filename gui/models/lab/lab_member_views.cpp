@@ -48,14 +48,14 @@ poller::ReportedState toReportedState(swim::State state) {
 
 /// Returns when the observer's view was read. Lab nodes are read in every frame, but external nodes
 /// are polled periodically.
-base::Instant answeredAt(const sim::LabFrame& frame, HostId observer) {
+base::Instant responseTime(const sim::LabFrame& frame, HostId observer) {
     const bool polled =
         frame.externalNodes != nullptr && frame.externalNodes->lastPolled.contains(observer);
     return polled ? frame.externalNodes->lastPolled.at(observer) : frame.now;
 }
 
 /// Returns false for a node that has not started, or that has left and been reaped everywhere.
-bool isObserved(const sim::LabNode& node) {
+bool shouldShowNode(const sim::LabNode& node) {
     const bool listed = node.stateCounts[static_cast<std::size_t>(swim::State::Left)] > 0;
     return node.truth != HostStatus::NotStarted &&
            (node.verdict.verdict != diagnosis::Verdict::Left || listed);
@@ -63,8 +63,8 @@ bool isObserved(const sim::LabNode& node) {
 
 /// Counts the observers that agree with the verdict. An observer that has reaped the node counts as
 /// reporting it dead or left.
-void countVotes(const diagnosis::ViewMatrix& matrix, std::size_t row,
-                diagnosis::NodeEvaluation& member) {
+void countAgreeingObservers(const diagnosis::ViewMatrix& matrix, std::size_t row,
+                            diagnosis::NodeEvaluation& member) {
     for (std::size_t observer = 0; observer < matrix.observers().size(); ++observer) {
         const poller::ViewRow* entry = matrix.row(row, observer);
         const bool alive = entry != nullptr && entry->state == poller::ReportedState::Alive;
@@ -72,14 +72,14 @@ void countVotes(const diagnosis::ViewMatrix& matrix, std::size_t row,
         const bool agrees = member.verdict() == diagnosis::Verdict::Alive     ? alive
                             : member.verdict() == diagnosis::Verdict::Suspect ? suspect
                                                                               : !alive && !suspect;
-        member.agreeing += agrees ? 1 : 0;
+        member.agreeingObserverCount += agrees ? 1 : 0;
         const bool suspects =
             suspect || (entry != nullptr && entry->state == poller::ReportedState::Dead);
         if (suspects && member.suspectedBy.size() < kMaxSuspecters) {
             member.suspectedBy.push_back(matrix.observers()[observer]);
         }
     }
-    member.voters = static_cast<std::uint32_t>(matrix.observers().size());
+    member.observerCount = static_cast<std::uint32_t>(matrix.observers().size());
 }
 
 }  // namespace
@@ -118,7 +118,7 @@ LabMemberViews::Selection LabMemberViews::selectNodes(const sim::LabFrame& frame
         if (isObserver(frame, node)) {
             (all || dissents[node.id] ? selection.observers : agreeing).push_back(node.id);
         }
-        if (isObserved(node) && (all || disputed[node.id])) {
+        if (shouldShowNode(node) && (all || disputed[node.id])) {
             selection.observed.push_back(node.id);
         }
     }
@@ -162,7 +162,7 @@ void LabMemberViews::updateViews(const sim::LabFrame& frame, const Selection& se
     // Member lists must be sorted by name.
     std::vector<std::pair<wire::IdentityRef, HostId>> records;
     for (const HostId host : selection.observed) {
-        records.emplace_back(identityFor(host), host);
+        records.emplace_back(hostIdentity(host), host);
     }
     std::sort(records.begin(), records.end(),
               [](const auto& a, const auto& b) { return a.first->name() < b.first->name(); });
@@ -177,8 +177,8 @@ void LabMemberViews::updateViews(const sim::LabFrame& frame, const Selection& se
             reported[entry->subject] = entry->state;
         }
         auto view = std::make_shared<poller::MemberView>();
-        view->observer = identityFor(observer)->name();
-        view->requestedAt = answeredAt(frame, observer);
+        view->observer = hostIdentity(observer)->name();
+        view->requestedAt = responseTime(frame, observer);
         view->receivedAt = view->requestedAt;
         for (const auto& [record, host] : records) {
             if (reported[host]) {
@@ -202,14 +202,14 @@ diagnosis::ClusterStatusRef LabMemberViews::buildStatus(const sim::LabFrame& fra
     }
     for (const HostId host : selection.observed) {
         const sim::LabNode& node = frame.nodes[sim::indexOf(host)];
-        const auto row = m_matrix.findMember(identityFor(host)->name());
+        const auto row = m_matrix.findMember(hostIdentity(host)->name());
         if (row) {
             diagnosis::NodeEvaluation member;
-            member.hasRecord = true;
+            member.wasEverListed = true;
             member.incarnation = node.incarnation;
             member.nodeVerdict = node.verdict;
-            countVotes(m_matrix, *row, member);
-            status->members.edit(*row) = {identityFor(host), std::move(member)};
+            countAgreeingObservers(m_matrix, *row, member);
+            status->members.edit(*row) = {hostIdentity(host), std::move(member)};
         }
     }
     const diagnosis::ReachabilityTracker none;

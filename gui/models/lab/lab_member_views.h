@@ -39,7 +39,7 @@ private:
     /// Caches one identity per host. The objects are reused until a node is added or changes, so
     /// that member lists compare quickly.
     void updateIdentities(const sim::LabFrame& frame);
-    const wire::IdentityRef& identityFor(sim::HostId host) const {
+    const wire::IdentityRef& hostIdentity(sim::HostId host) const {
         return m_records[sim::indexOf(host)];
     }
 

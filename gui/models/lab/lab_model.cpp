@@ -90,7 +90,7 @@ int LabModel::externalNodeCount() const {
         }));
 }
 
-sim::HostId LabModel::current() const {
+sim::HostId LabModel::currentHost() const {
     return m_selection.isEmpty() ? sim::kNoHost : m_selection.last();
 }
 

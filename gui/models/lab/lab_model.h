@@ -51,17 +51,19 @@ public:
     /// Returns the selected hosts in selection order, without duplicates.
     const QList<sim::HostId>& selection() const { return m_selection; }
     /// Returns the most recently selected host, whose details are shown, or kNoHost.
-    sim::HostId current() const;
+    sim::HostId currentHost() const;
     void select(const QList<sim::HostId>& hosts);
 
     /// Emits requested() to pass a view's command to the lab session. Does nothing after the lab
     /// has ended.
-    void request(const sim::LabCommand& command) {
+    void requestCommand(const sim::LabCommand& command) {
         if (!m_ended) {
-            Q_EMIT requested(command);
+            Q_EMIT commandRequested(command);
         }
     }
-    void requestFault(const sim::Fault& fault) { request(sim::ApplyAction{sim::LabAction(fault)}); }
+    void requestFault(const sim::Fault& fault) {
+        requestCommand(sim::ApplyAction{sim::LabAction(fault)});
+    }
     /// Requests that the lab listen on a network interface, so that other hosts can join.
     void requestNetworkAccess() { Q_EMIT networkAccessRequested(); }
     /// Reports that a request could not be carried out.
@@ -73,7 +75,7 @@ Q_SIGNALS:
     /// Emitted before frameChanged() when nodes were added, removed or renamed.
     void nodesChanged();
     void selectionChanged();
-    void requested(const swimscope::sim::LabCommand& command);
+    void commandRequested(const swimscope::sim::LabCommand& command);
     void requestFailed(const QString& message);
     void networkAccessRequested();
 

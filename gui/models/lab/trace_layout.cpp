@@ -27,8 +27,8 @@ bool isProbeMessage(sim::MessageKind kind) {
 /// A host's involvement in the trace, used to select and order the lanes.
 struct HostActivity {
     bool participates = false;
-    bool probes = false;
-    bool helps = false;
+    bool isProber = false;
+    bool isProbeHelper = false;
     std::optional<base::Instant> firstSuspicionAt;
     std::optional<base::Instant> firstMessageAt;
 };
@@ -38,7 +38,7 @@ public:
     TraceLayoutBuilder(const sim::MessageTrace& trace, LaneFilter filter)
         : m_trace(trace), m_filter(filter) {}
 
-    TraceLayout run() {
+    TraceLayout build() {
         scanStates();
         scanMessages();
         chooseLanes();
@@ -46,13 +46,13 @@ public:
         buildArrows();
         buildAnnotations();
         countSuspicions();
-        findProbe();
+        findFailedProbe();
         return std::move(m_layout);
     }
 
 private:
     sim::HostId subject() const { return m_trace.window.subject; }
-    base::Instant begin() const { return m_trace.window.from; }
+    base::Instant startTime() const { return m_trace.window.from; }
 
     void scanStates() {
         std::map<sim::HostId, std::optional<swim::State>> before;
@@ -99,13 +99,13 @@ private:
         std::nth_element(m_delays.begin(),
                          m_delays.begin() + static_cast<std::ptrdiff_t>(m_delays.size() / 2),
                          m_delays.end());
-        m_medianDelay =
-            m_delays.empty() ? (m_trace.window.to - begin()) / 100 : m_delays[m_delays.size() / 2];
+        m_medianDelay = m_delays.empty() ? (m_trace.window.to - startTime()) / 100
+                                         : m_delays[m_delays.size() / 2];
     }
 
     /// Returns the sort key of a lane. The order is the first suspecter, its indirect probe
     /// helpers, the subject, and then the other nodes by their first suspicion or message.
-    auto rank(sim::HostId host) const {
+    auto laneSortKey(sim::HostId host) const {
         const HostActivity& activity = m_activity.at(host);
         const auto helpers = m_helpers.find(m_firstSuspecter);
         const bool helps = helpers != m_helpers.end() && helpers->second.contains(host);
@@ -130,7 +130,7 @@ private:
             }
         }
         std::sort(hosts.begin(), hosts.end(),
-                  [this](sim::HostId a, sim::HostId b) { return rank(a) < rank(b); });
+                  [this](sim::HostId a, sim::HostId b) { return laneSortKey(a) < laneSortKey(b); });
         for (const sim::HostId host : hosts) {
             m_laneByHost[host] = static_cast<int>(m_layout.lanes.size());
             m_layout.lanes.push_back({host, {}, {}});
@@ -275,7 +275,7 @@ private:
                     annotate(TraceAnnotation::Kind::Refutes, lane, report.at, report.incarnation);
                 }
                 ownIncarnation = report.state ? std::optional(report.incarnation) : ownIncarnation;
-            } else if (isNotAlive(report.state) && report.at > begin() &&
+            } else if (isNotAlive(report.state) && report.at > startTime() &&
                        annotated.insert(*report.state).second) {
                 annotate(*report.state == swim::State::Suspect ? TraceAnnotation::Kind::Suspects
                          : *report.state == swim::State::Dead  ? TraceAnnotation::Kind::Dies
@@ -305,7 +305,7 @@ private:
 
     void countSuspicions() {
         std::map<sim::HostId, std::optional<swim::State>> lastStates;
-        SuspicionCount count{begin(), 0, 0};
+        SuspicionCount count{startTime(), 0, 0};
         const auto add = [&count](std::optional<swim::State> state, int by) {
             count.suspect += state == swim::State::Suspect ? by : 0;
             count.dead += state == swim::State::Dead ? by : 0;
@@ -329,16 +329,16 @@ private:
     }
 
     /// Finds the last ping from the first suspecter to the subject before the suspicion began.
-    void findProbe() {
+    void findFailedProbe() {
         const auto activity = m_activity.find(m_firstSuspecter);
-        if (activity == m_activity.end() || *activity->second.firstSuspicionAt <= begin()) {
+        if (activity == m_activity.end() || *activity->second.firstSuspicionAt <= startTime()) {
             return;
         }
         const base::Instant firstSuspicionAt = *activity->second.firstSuspicionAt;
         for (const sim::TraceMessage& message : m_trace.messages) {
             if (message.kind == sim::MessageKind::Ping && message.from == m_firstSuspecter &&
                 message.to == subject() && message.sent < firstSuspicionAt) {
-                m_layout.probe = ProbeBand{m_firstSuspecter, message.sent, firstSuspicionAt};
+                m_layout.probe = FailedProbeSpan{m_firstSuspecter, message.sent, firstSuspicionAt};
             }
         }
     }
@@ -357,7 +357,7 @@ private:
 }  // namespace
 
 TraceLayout layoutTrace(const sim::MessageTrace& trace, LaneFilter filter) {
-    return TraceLayoutBuilder(trace, filter).run();
+    return TraceLayoutBuilder(trace, filter).build();
 }
 
 }  // namespace swimscope::gui

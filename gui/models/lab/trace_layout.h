@@ -76,7 +76,7 @@ struct SuspicionCount {
 };
 
 /// The period from an unanswered ping to the resulting suspicion.
-struct ProbeBand {
+struct FailedProbeSpan {
     sim::HostId prober = sim::kNoHost;
     base::Instant from{};
     base::Instant to{};
@@ -96,7 +96,7 @@ struct TraceLayout {
     std::size_t omittedArrows = 0;
     std::vector<TraceAnnotation> annotations;
     std::vector<SuspicionCount> suspicionCounts;
-    std::optional<ProbeBand> probe;
+    std::optional<FailedProbeSpan> probe;
     /// True if no node or message reports the subject as suspect, dead or left in this time window.
     bool quiet = true;
 };

@@ -102,7 +102,7 @@ EventLine makeChangeLine(const events::EventRecord& report, const diagnosis::Cha
     line.instant = change.at;
     line.kind = ChangeText::kindLabel(change.kind);
     line.node = affectedNodes(change).join(QStringLiteral(", "));
-    line.detail = capitalizedText(change.text);
+    line.detail = translateCapitalized(change.text);
     line.source = ChangeText::tr("diagnosis", "event source: derived from all member views");
     line.severity = toLogSeverity(change.severity);
     line.state = resultingState(change.kind);

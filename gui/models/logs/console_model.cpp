@@ -14,7 +14,7 @@ namespace {
 /// Maximum number of input lines in the command history, which persists across runs.
 constexpr qsizetype kMaxHistory = 500;
 
-bool isKey(const QString& word) {
+bool isPossibleEncryptionKey(const QString& word) {
     return static_cast<bool>(base::parseKeys(word.toStdString()));
 }
 
@@ -83,7 +83,7 @@ bool ConsoleModel::containsSecret(const QString& line) {
         return false;
     }
     return tokens.first().startsWith(QLatin1String("key"), Qt::CaseInsensitive) ||
-           std::any_of(tokens.begin(), tokens.end(), isKey);
+           std::any_of(tokens.begin(), tokens.end(), isPossibleEncryptionKey);
 }
 
 void ConsoleModel::clear() {

@@ -44,12 +44,12 @@ std::vector<ExportField<EventLine>> eventFields(bool simulated) {
     return {
         {"at",
          [simulated](const EventLine& line) {
-             return simulated ? exportNumber(base::toSeconds(line.instant.time_since_epoch()))
-                              : exportTime(line.at);
+             return simulated ? makeNumberCell(base::toSeconds(line.instant.time_since_epoch()))
+                              : makeTimeCell(line.at);
          }},
         {"severity", [](const EventLine& line) { return severityName(line.severity); }},
         {"kind", [](const EventLine& line) { return line.kind; }},
-        {"node", [](const EventLine& line) { return exportText(line.node); }},
+        {"node", [](const EventLine& line) { return makeTextCell(line.node); }},
         {"state",
          [](const EventLine& line) {
              return line.state ? QVariant(swim::stateName(*line.state)) : QVariant();
@@ -60,7 +60,7 @@ std::vector<ExportField<EventLine>> eventFields(bool simulated) {
          [](const EventLine& line) {
              return line.repeatCount > 1 ? QVariant(line.repeatCount) : QVariant();
          }},
-        {"lastAt", [](const EventLine& line) { return exportTime(line.lastAt); }},
+        {"lastAt", [](const EventLine& line) { return makeTimeCell(line.lastAt); }},
     };
 }
 
@@ -97,7 +97,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
         case NodeNameRole:
             return line.node;
         case MembersRole:
-            return line.members();
+            return line.nodeNames();
         case TimeRole:
             return line.at;
         case StateRole:
@@ -114,7 +114,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
         case FilterRole:
             // Exclude the repeat count from the filter text.
             return index.column() == Detail ? line.detail
-                   : index.column() == Node ? line.members().value(0)
+                   : index.column() == Node ? line.nodeNames().value(0)
                                             : index.data();
         case Qt::DisplayRole:
             break;
@@ -157,13 +157,13 @@ QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int
 
 /// Formats the line's time. A simulation uses simulated seconds, like the lab views.
 QString EventLogModel::formatTime(const EventLine& line) const {
-    return m_simulated ? TextFormat::seconds(line.instant)
+    return m_simulated ? TextFormat::simulatedTime(line.instant)
                        : TextFormat::dayPrefix(line.at) +
                              TextFormat::timeOfDay(line.at, /*withMilliseconds=*/true);
 }
 
-void EventLogModel::setObserverNames(ObserverNames names) {
-    m_observerNames = std::move(names);
+void EventLogModel::setObserverNameResolver(ObserverNameResolver names) {
+    m_observerNameResolver = std::move(names);
 }
 
 void EventLogModel::handleViewpointChange(const events::ViewpointChanged& change,
@@ -177,9 +177,9 @@ void EventLogModel::handleViewpointChange(const events::ViewpointChanged& change
 }
 
 QString EventLogModel::reporterName(const events::EventRecord& report) const {
-    return report.observer == 0 ? m_localName
-           : m_observerNames    ? m_observerNames(report.observer)
-                                : QString();
+    return report.observer == 0     ? m_localName
+           : m_observerNameResolver ? m_observerNameResolver(report.observer)
+                                    : QString();
 }
 
 void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
@@ -200,7 +200,7 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
         }
         auto line = makeEventLine(report, reporterName(report), report.observer != 0);
         if (!line || isDuplicate(report, *line) ||
-            (line->isMergeable && mergeRepeated(*line, lines))) {
+            (line->isMergeable && mergeRepeatedLine(*line, lines))) {
             continue;
         }
         (line->instant < report.instant ? late : lines).push_back(std::move(*line));
@@ -231,7 +231,7 @@ bool EventLogModel::isDuplicate(const events::EventRecord& report, const EventLi
     return logged != m_localStateTimes.end() && isWithinDuplicateWindow(logged->second, report);
 }
 
-bool EventLogModel::mergeRepeated(EventLine& line, std::vector<EventLine>& batch) {
+bool EventLogModel::mergeRepeatedLine(EventLine& line, std::vector<EventLine>& batch) {
     std::erase_if(m_repeatGroups,
                   [&](const auto& entry) { return line.at - entry.second.since > kMergeWindowMs; });
     auto found = m_repeatGroups.find({line.source, line.detail});
@@ -260,7 +260,7 @@ bool EventLogModel::mergeRepeated(EventLine& line, std::vector<EventLine>& batch
 }
 
 void EventLogModel::emitLineChanged(std::uint64_t number) {
-    const int row = m_log->rowOf(number);
+    const int row = m_log->findRow(number);
     if (row >= 0) {
         Q_EMIT dataChanged(index(row, Detail), index(row, Detail));
     }
@@ -319,8 +319,8 @@ bool EventLogModel::hasDroppedLines() const {
     return m_log->hasDroppedLines();
 }
 
-int EventLogModel::rowOf(quint64 number) const {
-    return m_log->rowOf(number);
+int EventLogModel::findRow(quint64 number) const {
+    return m_log->findRow(number);
 }
 
 ExportTable EventLogModel::exportRows(const QList<int>& rows) const {

@@ -13,7 +13,7 @@
 namespace swimscope::gui {
 
 struct EventLine;
-using ObserverNames = std::function<QString(events::ObserverId)>;
+using ObserverNameResolver = std::function<QString(events::ObserverId)>;
 template <typename Line>
 class FilteredLog;
 
@@ -54,7 +54,7 @@ public:
 
     /// Sets the function that maps an observer ID to its name, for labs in which all nodes report
     /// events.
-    void setObserverNames(ObserverNames names);
+    void setObserverNameResolver(ObserverNameResolver names);
     void apply(const std::vector<events::EventRecord>& reports);
     void clear();
     /// Shows only rows that contain `text` in any column, ignoring case. An empty string shows all
@@ -68,7 +68,7 @@ public:
     bool hasDroppedLines() const;
     /// Returns the row of the line with the given NumberRole value, which never changes, or -1 if
     /// the line is not visible.
-    int rowOf(quint64 number) const;
+    int findRow(quint64 number) const;
     ExportTable exportRows(const QList<int>& rows) const;
 
 private:
@@ -88,7 +88,7 @@ private:
     QString formatTime(const EventLine& line) const;
     /// Tries to merge `line` into an earlier line, either in the log or in `batch`. Returns true on
     /// success. Otherwise the caller must append `line` to `batch`.
-    bool mergeRepeated(EventLine& line, std::vector<EventLine>& batch);
+    bool mergeRepeatedLine(EventLine& line, std::vector<EventLine>& batch);
     void emitLineChanged(std::uint64_t number);
     void handleViewpointChange(const events::ViewpointChanged& change,
                                std::vector<EventLine>& batch);
@@ -105,7 +105,7 @@ private:
     /// epoch.
     std::map<std::pair<QString, swim::State>, qint64> m_localStateTimes;
     QString m_localName;
-    ObserverNames m_observerNames;
+    ObserverNameResolver m_observerNameResolver;
     /// True in a lab, where each line names the node that reported it.
     bool m_inLab = false;
     bool m_simulated = false;

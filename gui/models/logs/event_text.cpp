@@ -76,15 +76,15 @@ public:
         m_line.showReporter = showReporter;
     }
 
-    static QString formatRepeated(const EventLine& setLine) {
+    static QString formatRepeatedDetail(const EventLine& line) {
         return tr("%1 (%2 times, last at %3)")
-            .arg(setLine.detail, TextFormat::number(setLine.repeatCount),
-                 TextFormat::timeOfDay(setLine.lastAt));
+            .arg(line.detail, TextFormat::number(line.repeatCount),
+                 TextFormat::timeOfDay(line.lastAt));
     }
-    static void setOverflowText(EventLine& setLine) {
-        setLine.kind = tr("rejected");
-        setLine.source = tr("multiple addresses");
-        setLine.detail = tr("Additional traffic rejected (too many distinct errors to list)");
+    static void setOverflowText(EventLine& line) {
+        line.kind = tr("rejected");
+        line.source = tr("multiple addresses");
+        line.detail = tr("Additional traffic rejected (too many distinct errors to list)");
     }
 
     std::optional<EventLine> build() {
@@ -122,7 +122,7 @@ private:
         }
         m_line.isMergeable = true;
         return setLine(tr("poll failed"), displayName(event.name), Log::Warning,
-                       text(event.address), engineText(event.reason));
+                       text(event.address), translatePhrase(event.reason));
     }
     bool handle(const poller::GossipReceived& event) {
         if (!event.isFirst) {
@@ -163,16 +163,17 @@ private:
                      TextFormat::number(event.member.incarnation)));
     }
     bool handle(const swim::Suspected& event) {
-        return setMemberLine(event.member, tr("suspect"), Log::Warning, gossipSource(event.from),
-                             tr("Suspected by %1; will be declared dead in %2 unless refuted")
-                                 .arg(displayName(event.from), formatTimeUntil(event.deadline)));
+        return setMemberLine(
+            event.member, tr("suspect"), Log::Warning, gossipSource(event.from),
+            tr("Suspected by %1; will be declared dead in %2 unless refuted")
+                .arg(displayName(event.from), formatTimeRemaining(event.deadline)));
     }
     bool handle(const swim::SuspicionConfirmed& event) {
         return setMemberLine(
             event.member, tr("confirm"), Log::Notice, gossipSource(event.from),
             tr("Suspicion confirmed by %1 (confirmation %2); times out in %3")
                 .arg(displayName(event.from), TextFormat::number(event.confirmations),
-                     formatTimeUntil(event.deadline)));
+                     formatTimeRemaining(event.deadline)));
     }
     bool handle(const swim::Refuted& event) {
         return setMemberLine(event.member, tr("refute"), Log::Notice, localSource(),
@@ -276,24 +277,24 @@ private:
     bool handle(const swim::Rejected& event) {
         m_line.isMergeable = true;
         return setLine(tr("rejected"), {}, Log::Warning, text(event.from),
-                       engineText(event.reason));
+                       translatePhrase(event.reason));
     }
     bool handle(const swim::CommandResult& event) {
         return event.final && !event.ok &&
                setLine(tr("command"), {}, Log::Warning, tr("user"),
-                       engineText(event.text.phrase()));
+                       translatePhrase(event.text.phrase()));
     }
 
     bool handle(const apps::AppMessage& event) {
         const QString sender = event.sender.empty() ? text(event.from) : displayName(event.sender);
         const QString kindText = event.kind.empty() ? tr("message") : text(event.kind);
         m_line.isMergeable = event.bytes.empty() && event.omitted == 0;
-        return setLine(
-            tr("message"), displayName(event.sender), Log::Info, sender,
-            tr("%1, %2: %3")
-                .arg(kindText,
-                     TextFormat::size(std::ssize(event.bytes) + static_cast<qint64>(event.omitted)),
-                     TextFormat::preview(event.bytes, kEventPreviewChars)));
+        return setLine(tr("message"), displayName(event.sender), Log::Info, sender,
+                       tr("%1, %2: %3")
+                           .arg(kindText,
+                                TextFormat::byteSize(std::ssize(event.bytes) +
+                                                     static_cast<qint64>(event.omitted)),
+                                TextFormat::preview(event.bytes, kEventPreviewChars)));
     }
     bool handle(const apps::UserEvent& event) {
         const QString content = tr("%1: %2").arg(
@@ -318,7 +319,7 @@ private:
     }
     bool handle(const events::SessionNotice& event) {
         return setLine(tr("notice"), {}, toLogSeverity(event.severity), tr("session"),
-                       engineText(event.text.phrase()));
+                       translatePhrase(event.text.phrase()));
     }
     bool handle(const events::MemberListing& event) {
         return event.lost && setLine(tr("resync"), {}, Log::Warning, tr("session"),
@@ -331,8 +332,8 @@ private:
             return false;
         }
         const diagnosis::EndpointDiagnosis& finding = *event.finding;
-        return setLine(tr("diagnosis"), {}, finding.healthy() ? Log::Info : Log::Error,
-                       text(finding.address), engineText(finding.text));
+        return setLine(tr("diagnosis"), {}, finding.isHealthy() ? Log::Info : Log::Error,
+                       text(finding.address), translatePhrase(finding.text));
     }
     bool handle(const events::ViewpointChanged& event) {
         if (event.reason == events::ViewpointChanged::Reason::Jump) {
@@ -354,7 +355,7 @@ private:
     bool handle(const events::SessionEnded& event) {
         return setLine(
             tr("session"), {}, Log::Info, tr("session"),
-            event.reason.empty() ? tr("Session ended") : engineText(event.reason.phrase()));
+            event.reason.empty() ? tr("Session ended") : translatePhrase(event.reason.phrase()));
     }
 
     static Log::Severity toLogSeverity(events::SessionNotice::Severity severity) {
@@ -390,7 +391,7 @@ private:
     }
     QString localSource() const { return tr("local node"); }
     /// Formats the time from the current event until `deadline`.
-    QString formatTimeUntil(base::Instant deadline) const {
+    QString formatTimeRemaining(base::Instant deadline) const {
         const auto wait =
             std::chrono::duration_cast<std::chrono::milliseconds>(deadline - m_record.instant);
         return TextFormat::duration(wait.count());
@@ -416,8 +417,8 @@ EventLogModel::Group classifyEvent(const events::SessionEvent& event) {
     return EventLogModel::All;
 }
 
-std::optional<EventLine> describe(const events::EventRecord& report, const QString& reporter,
-                                  bool showReporter) {
+std::optional<EventLine> describeEvent(const events::EventRecord& report, const QString& reporter,
+                                       bool showReporter) {
     if (const auto* change = std::get_if<diagnosis::Change>(&report.event)) {
         return makeChangeLine(report, *change);
     }
@@ -436,7 +437,7 @@ std::size_t EventLine::memoryUsage() const {
     return sizeof(EventLine) + static_cast<std::size_t>(chars) * sizeof(QChar) + report;
 }
 
-QStringList EventLine::members() const {
+QStringList EventLine::nodeNames() const {
     const auto* change = record ? std::get_if<diagnosis::Change>(&record->event) : nullptr;
     return change != nullptr ? affectedNodes(*change)
            : node.isEmpty()  ? QStringList()
@@ -447,14 +448,14 @@ QString EventLine::detailWithCount() const {
     if (repeatCount < 2) {
         return detail;
     }
-    return EventLineBuilder::formatRepeated(*this);
+    return EventLineBuilder::formatRepeatedDetail(*this);
 }
 
 void EventLine::retranslate() {
     if (!record) {
         return convertToOverflowLine();
     }
-    if (const auto rebuilt = describe(*record, reporter, showReporter)) {
+    if (const auto rebuilt = describeEvent(*record, reporter, showReporter)) {
         kind = rebuilt->kind;
         node = rebuilt->node;
         detail = rebuilt->detail;
@@ -469,7 +470,7 @@ void EventLine::convertToOverflowLine() {
 
 std::optional<EventLine> makeEventLine(const events::EventRecord& report, const QString& reporter,
                                        bool showReporter) {
-    auto line = describe(report, reporter, showReporter);
+    auto line = describeEvent(report, reporter, showReporter);
     if (line) {
         line->record = makeTrimmedCopy(report);
     }

@@ -39,7 +39,7 @@ struct EventLine {
     /// Returns the approximate size of the line in memory, in bytes.
     std::size_t memoryUsage() const;
     /// Returns the names in `node` as a list.
-    QStringList members() const;
+    QStringList nodeNames() const;
     /// Returns the detail text, followed by the repeat count if the event was repeated.
     QString detailWithCount() const;
     /// Rebuilds the text fields in the current UI language.

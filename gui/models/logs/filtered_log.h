@@ -63,7 +63,7 @@ public:
         }
     }
     /// Returns the row of a line, or -1 if it is filtered out or was dropped.
-    int rowOf(std::uint64_t number) const {
+    int findRow(std::uint64_t number) const {
         if (!m_filter) {
             const std::size_t index = lowerBound(number);
             return hasNumberAt(index, number) ? static_cast<int>(index) : -1;
@@ -80,7 +80,7 @@ public:
         trimOversizedBatch(lines);
         const std::uint64_t first = m_nextNumber;
         m_nextNumber = nextNumber(lines.size());
-        insertAt(m_lines.size(), first, kStep, lines.begin(), lines.end());
+        insertNumbered(m_lines.size(), first, kStep, lines.begin(), lines.end());
     }
 
     /// Inserts a sorted batch of lines that arrived late. Starting at the end of the log, each new
@@ -100,7 +100,7 @@ public:
             while (begin != lines.begin() && !belongsEarlier(*std::prev(begin))) {
                 --begin;
             }
-            insertBetween(index, begin, end);
+            insertIntoGap(index, begin, end);
             end = begin;
         }
     }
@@ -178,7 +178,7 @@ private:
     }
 
     /// Inserts lines at `index`, or at the next position that has enough unused line numbers.
-    void insertBetween(std::size_t index, LineIterator begin, LineIterator end) {
+    void insertIntoGap(std::size_t index, LineIterator begin, LineIterator end) {
         const auto parts = static_cast<std::uint64_t>(end - begin) + 1;
         for (; index < m_lines.size(); ++index) {
             const std::uint64_t after = m_lines[index].number;
@@ -186,16 +186,16 @@ private:
                 index > 0 ? m_lines[index - 1].number : after - std::min(after, kStep);
             if (const std::uint64_t step = std::min(kLateStep, (after - before) / parts);
                 step > 0) {
-                return insertAt(index, before + step, step, begin, end);
+                return insertNumbered(index, before + step, step, begin, end);
             }
         }
         const std::uint64_t first = m_nextNumber;
         m_nextNumber = nextNumber(static_cast<std::size_t>(end - begin));
-        insertAt(index, first, kStep, begin, end);
+        insertNumbered(index, first, kStep, begin, end);
     }
 
-    void insertAt(std::size_t index, std::uint64_t first, std::uint64_t step, LineIterator begin,
-                  LineIterator end) {
+    void insertNumbered(std::size_t index, std::uint64_t first, std::uint64_t step,
+                        LineIterator begin, LineIterator end) {
         std::vector<Entry> incoming;
         std::vector<std::uint64_t> visible;
         for (auto line = begin; line != end; ++line, first += step) {

@@ -145,8 +145,8 @@ void MessageLogModel::addOutgoing(swim::CommandId id, Message message) {
     m_log.append(std::move(batch));
 }
 
-void MessageLogModel::setObserverNames(ObserverNames names) {
-    m_observerNames = std::move(names);
+void MessageLogModel::setObserverNameResolver(ObserverNameResolver names) {
+    m_observerNameResolver = std::move(names);
 }
 
 void MessageLogModel::handleViewpointChange(const events::ViewpointChanged& change) {
@@ -178,8 +178,9 @@ std::optional<MessageLogModel::Message> MessageLogModel::toMessage(
     row.at = wallTime(report);
     row.instant = report.instant;
     row.result = TextFormat::placeholder();
-    row.receiver =
-        report.observer != 0 && m_observerNames ? m_observerNames(report.observer) : QString();
+    row.receiver = report.observer != 0 && m_observerNameResolver
+                       ? m_observerNameResolver(report.observer)
+                       : QString();
     if (const auto* message = std::get_if<apps::AppMessage>(event)) {
         if (message->bytes.empty() && message->omitted == 0 && !message->hasEnvelope) {
             // Empty messages have nothing to display. The event log counts them instead.
@@ -238,7 +239,7 @@ void MessageLogModel::apply(const std::vector<events::EventRecord>& reports) {
     Q_EMIT unreadChanged();
 }
 
-void MessageLogModel::abandonPending() {
+void MessageLogModel::markPendingAsUnknown() {
     const auto pending = std::exchange(m_pending, {});
     for (const std::uint64_t number : pending) {
         if (Message* message = m_log.find(number)) {
@@ -273,8 +274,8 @@ void MessageLogModel::setFilter(const QString& text) {
     endResetModel();
 }
 
-int MessageLogModel::rowOf(quint64 number) const {
-    return m_log.rowOf(number);
+int MessageLogModel::findRow(quint64 number) const {
+    return m_log.findRow(number);
 }
 
 std::vector<ExportField<MessageLogModel::Message>> MessageLogModel::exportFields(bool simulated) {
@@ -294,22 +295,22 @@ std::vector<ExportField<MessageLogModel::Message>> MessageLogModel::exportFields
     return {
         {"at",
          [simulated](const Message& m) {
-             return simulated ? exportNumber(base::toSeconds(m.instant.time_since_epoch()))
-                              : exportTime(m.at);
+             return simulated ? makeNumberCell(base::toSeconds(m.instant.time_since_epoch()))
+                              : makeTimeCell(m.at);
          }},
         {"direction", [](const Message& m) { return m.outgoing ? "out" : "in"; }},
-        {"from", [](const Message& m) { return m.outgoing ? QVariant() : exportText(m.peer); }},
-        {"to", [](const Message& m) { return exportText(m.outgoing ? m.peer : m.receiver); }},
+        {"from", [](const Message& m) { return m.outgoing ? QVariant() : makeTextCell(m.peer); }},
+        {"to", [](const Message& m) { return makeTextCell(m.outgoing ? m.peer : m.receiver); }},
         {"via", [deliveryName](const Message& m) { return deliveryName(m.delivery); }},
-        {"kind", [](const Message& m) { return exportText(m.title); }},
+        {"kind", [](const Message& m) { return makeTextCell(m.title); }},
         {"bytes", [](const Message& m) { return m.size; }},
         {"result",
          [](const Message& m) {
-             return m.resultPhrase.empty() ? exportText(m.result)
-                                           : exportText(englishText(m.resultPhrase));
+             return m.resultPhrase.empty() ? makeTextCell(m.result)
+                                           : makeTextCell(englishText(m.resultPhrase));
          }},
-        {"text", [](const Message& m) { return exportPrintable(toBytesView(m.payload)); }},
-        {"hex", [](const Message& m) { return exportHex(toBytesView(m.payload)); }},
+        {"text", [](const Message& m) { return makePrintableCell(toBytesView(m.payload)); }},
+        {"hex", [](const Message& m) { return makeHexCell(toBytesView(m.payload)); }},
         {"omitted",
          [](const Message& m) {
              const qsizetype omitted = m.size - m.payload.size();
@@ -342,7 +343,7 @@ void MessageLogModel::markRead() {
 QString MessageLogModel::displayText(const Message& message, int column) const {
     switch (column) {
         case Time:
-            return m_simulated ? TextFormat::seconds(message.instant)
+            return m_simulated ? TextFormat::simulatedTime(message.instant)
                                : TextFormat::timeOfDay(message.at);
         case Direction:
             return message.outgoing ? tr("out") : tr("in");
@@ -353,7 +354,8 @@ QString MessageLogModel::displayText(const Message& message, int column) const {
         case Bytes:
             return TextFormat::number(message.size);
         case Result:
-            return message.resultPhrase.empty() ? message.result : engineText(message.resultPhrase);
+            return message.resultPhrase.empty() ? message.result
+                                                : translatePhrase(message.resultPhrase);
         case Preview: {
             const QString text = TextFormat::preview(toBytesView(message.payload), kPreviewChars);
             return message.title.isEmpty() ? text : tr("%1: %2").arg(message.title, text);
@@ -411,7 +413,7 @@ void MessageLogModel::handleResult(const swim::CommandResult& result) {
 }
 
 void MessageLogModel::emitRowChanged(std::uint64_t number) {
-    const int row = m_log.rowOf(number);
+    const int row = m_log.findRow(number);
     if (row >= 0) {
         Q_EMIT dataChanged(index(row, 0), index(row, ColumnCount - 1));
     }

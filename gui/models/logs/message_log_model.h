@@ -13,7 +13,7 @@
 
 namespace swimscope::gui {
 
-using ObserverNames = std::function<QString(events::ObserverId)>;
+using ObserverNameResolver = std::function<QString(events::ObserverId)>;
 
 /// Table of sent and received messages, oldest first. The result column of a sent message shows
 /// only what is actually known, such as whether it was written, queued or not sent.
@@ -56,10 +56,10 @@ public:
     void addSentEvent(swim::CommandId id, const QString& name, const QByteArray& payload);
     /// Sets the function that maps an observer ID to its name, for labs in which all nodes report
     /// events.
-    void setObserverNames(ObserverNames names);
+    void setObserverNameResolver(ObserverNameResolver names);
     void apply(const std::vector<events::EventRecord>& reports);
     /// Marks the result of all pending messages as unknown. Call when the session ends.
-    void abandonPending();
+    void markPendingAsUnknown();
     void clear();
     void setFilter(const QString& text);
     /// Returns true if old messages, sent or received, were dropped to stay within the size limits.
@@ -68,7 +68,7 @@ public:
     void markRead();
     /// Returns the row of the message with the given NumberRole value, which never changes, or -1
     /// if the message is not visible.
-    int rowOf(quint64 number) const;
+    int findRow(quint64 number) const;
     ExportTable exportRows(const QList<int>& rows) const;
 
 Q_SIGNALS:
@@ -118,7 +118,7 @@ private:
     QHash<swim::CommandId, std::uint64_t> m_pending;
     QString m_filter;
     int m_unread = 0;
-    ObserverNames m_observerNames;
+    ObserverNameResolver m_observerNameResolver;
     /// True in a lab, where sent messages are stamped with the lab time of the latest event.
     bool m_inLab = false;
     bool m_simulated = false;

@@ -31,42 +31,45 @@ bool hasSameViews(const sim::LabFrame& a, const sim::LabFrame& b) {
 }
 
 /// One cell of the matrix, prepared for export.
-struct ExportCell {
+struct MemberViewExportRow {
     const diagnosis::MemberStatus& member;
     const poller::MemberView& view;
     const std::string& observer;
     diagnosis::ViewCell cell;
 };
 
-std::vector<ExportField<ExportCell>> cellExportFields(const WallClock& clock) {
+std::vector<ExportField<MemberViewExportRow>> cellExportFields(const WallClock& clock) {
     /// Wraps a getter for a field that exists only if the observer lists the node.
     const auto listed = [](auto read) {
-        return [read](const ExportCell& b) {
+        return [read](const MemberViewExportRow& b) {
             return b.cell.listed ? QVariant(read(b.cell)) : QVariant();
         };
     };
     using diagnosis::ViewCell;
     return {
-        {"node", [](const ExportCell& b) { return TextFormat::nodeName(b.member.name()); }},
+        {"node",
+         [](const MemberViewExportRow& b) { return TextFormat::nodeName(b.member.name()); }},
         {"verdict",
-         [](const ExportCell& b) {
+         [](const MemberViewExportRow& b) {
              return memberStateName(toMemberState(b.member.nodeVerdict()));
          }},
-        {"agree", [](const ExportCell& b) { return b.member.agreeing(); }},
-        {"observers", [](const ExportCell& b) { return b.member.voters(); }},
-        {"observer", [](const ExportCell& b) { return TextFormat::nodeName(b.observer); }},
-        {"listed", [](const ExportCell& b) { return b.cell.listed; }},
+        {"agree", [](const MemberViewExportRow& b) { return b.member.agreeingObserverCount(); }},
+        {"observers", [](const MemberViewExportRow& b) { return b.member.observerCount(); }},
+        {"observer", [](const MemberViewExportRow& b) { return TextFormat::nodeName(b.observer); }},
+        {"listed", [](const MemberViewExportRow& b) { return b.cell.listed; }},
         {"state", listed([](const ViewCell& o) { return poller::reportedStateName(o.state); })},
         {"incarnation", listed([](const ViewCell& o) { return o.incarnation; })},
         {"since",
-         listed([clock](const ViewCell& o) { return exportTime(clock.toWallTime(o.since)); })},
-        {"sinceBefore", listed([](const ViewCell& o) { return o.sinceIsUpperBound; })},
+         listed([clock](const ViewCell& o) { return makeTimeCell(clock.toWallTime(o.since)); })},
+        {"sinceBefore", listed([](const ViewCell& o) { return o.isStartTimeEstimated; })},
         {"metaDiffers", listed([](const ViewCell& o) { return o.hasMinorityMeta; })},
         {"at",
-         [clock](const ExportCell& b) { return exportTime(clock.toWallTime(b.view.receivedAt)); }},
+         [clock](const MemberViewExportRow& b) {
+             return makeTimeCell(clock.toWallTime(b.view.receivedAt));
+         }},
         {"partial",
-         [](const ExportCell& b) {
-             return b.view.partial ? exportText(englishText(b.view.reason.phrase())) : QVariant();
+         [](const MemberViewExportRow& b) {
+             return b.view.partial ? makeTextCell(englishText(b.view.reason.phrase())) : QVariant();
          }},
     };
 }
@@ -114,7 +117,7 @@ void MemberViewsModel::apply(const std::vector<events::EventRecord>& reports) {
     }
 }
 
-void MemberViewsModel::applyLab(const std::shared_ptr<const sim::LabFrame>& frame) {
+void MemberViewsModel::applyLabFrame(const std::shared_ptr<const sim::LabFrame>& frame) {
     if (frame->nodes.empty() ||
         (m_lastLabFrame != nullptr && hasSameViews(*frame, *m_lastLabFrame))) {
         return;
@@ -164,11 +167,11 @@ void MemberViewsModel::refresh() {
         return;
     }
     m_building = true;
-    struct Work {
+    struct BuildJob {
         PendingBuild next;
         SnapshotPtr snapshot;
     };
-    auto work = std::make_shared<Work>();
+    auto work = std::make_shared<BuildJob>();
     work->next = std::exchange(m_pending, {});
     m_runTask(
         [work] {
@@ -208,7 +211,7 @@ void MemberViewsModel::setDisagreementsOnly(bool only) {
 
 int MemberViewsModel::rowCount() const {
     // Disputed rows come first, so the filter only has to reduce the row count.
-    return m_disagreementsOnly ? m_snapshot->disagreeingRows
+    return m_disagreementsOnly ? m_snapshot->disputedRowCount
                                : static_cast<int>(m_snapshot->rows.size());
 }
 
@@ -220,19 +223,19 @@ QString MemberViewsModel::columnName(int column) const {
     return TextFormat::nodeName(matrix().observers()[observerAt(column)]);
 }
 
-int MemberViewsModel::rowOf(const QString& name) const {
-    const auto found = matrix().findMember(TextFormat::rawName(name));
+int MemberViewsModel::findRow(const QString& name) const {
+    const auto found = matrix().findMember(TextFormat::unescapeNodeName(name));
     const auto last = m_snapshot->rows.begin() + rowCount();
     const auto at = found ? std::find(m_snapshot->rows.begin(), last, *found) : last;
     return at == last ? -1 : static_cast<int>(at - m_snapshot->rows.begin());
 }
 
 bool MemberViewsModel::containsNode(const QString& name) const {
-    return matrix().findMember(TextFormat::rawName(name)).has_value();
+    return matrix().findMember(TextFormat::unescapeNodeName(name)).has_value();
 }
 
-int MemberViewsModel::columnOf(const QString& name) const {
-    const auto found = matrix().findObserver(TextFormat::rawName(name));
+int MemberViewsModel::findColumn(const QString& name) const {
+    const auto found = matrix().findObserver(TextFormat::unescapeNodeName(name));
     const auto& columns = m_snapshot->columns;
     const auto at = found ? std::find(columns.begin(), columns.end(), *found) : columns.end();
     return at == columns.end() ? -1 : static_cast<int>(at - columns.begin());
@@ -247,16 +250,16 @@ const poller::ViewRow* MemberViewsModel::entry(int row, int column) const {
 }
 
 bool MemberViewsModel::isSelf(int row, int column) const {
-    return m_snapshot->columnRows[static_cast<std::size_t>(column)] == nodeAt(row);
+    return m_snapshot->observerNodeIndices[static_cast<std::size_t>(column)] == nodeAt(row);
 }
 
 bool MemberViewsModel::hasChanged(int row, int column) const {
-    return matrix().changed(nodeAt(row), observerAt(column));
+    return matrix().hasEntryChanged(nodeAt(row), observerAt(column));
 }
 
-QString MemberViewsModel::partialReason(int column) const {
+QString MemberViewsModel::partialResponseReason(int column) const {
     const poller::MemberView& view = *matrix().view(observerAt(column));
-    return view.partial ? engineText(view.reason) : QString();
+    return view.partial ? translatePhrase(view.reason) : QString();
 }
 
 qint64 MemberViewsModel::toWallTime(base::Instant instant) const {
@@ -269,12 +272,12 @@ qint64 MemberViewsModel::referenceTime(qint64 wall) const {
     }
     qint64 latest = 0;
     for (int column = 0; column < columnCount(); ++column) {
-        latest = std::max(latest, answeredAt(column));
+        latest = std::max(latest, responseTime(column));
     }
     return latest;
 }
 
-qint64 MemberViewsModel::answeredAt(int column) const {
+qint64 MemberViewsModel::responseTime(int column) const {
     return toWallTime(matrix().view(observerAt(column))->receivedAt);
 }
 
@@ -287,14 +290,14 @@ ViewCellDetails MemberViewsModel::cellDetails(int row, int column) const {
     details.cell = cell(row, column);
     details.isSelf = isSelf(row, column);
     details.since = toWallTime(details.cell.since);
-    details.answeredAt = answeredAt(column);
+    details.responseTime = responseTime(column);
     if (const auto selfIndex = matrix().findObserver(raw)) {
         details.selfReported = matrix().cell(observed, *selfIndex);
     }
     const diagnosis::MemberStatus& status = member(row);
-    details.partialReason = partialReason(column);
-    details.agreeing = static_cast<int>(status.agreeing());
-    details.observers = static_cast<int>(status.voters());
+    details.partialResponseReason = partialResponseReason(column);
+    details.agreeing = static_cast<int>(status.agreeingObserverCount());
+    details.observers = static_cast<int>(status.observerCount());
     details.verdict = status.nodeVerdict();
     for (const std::string& suspecter : status.suspectedBy()) {
         details.suspectedBy << TextFormat::nodeName(suspecter);
@@ -326,8 +329,8 @@ void MemberViewsModel::findFirstReport(std::size_t member, ViewCellDetails& deta
         const poller::ViewRow* row = matrix().row(member, observer);
         const bool isDown = row != nullptr && (row->state == poller::ReportedState::Suspect ||
                                                row->state == poller::ReportedState::Dead);
-        if (isDown && matrix().changed(member, observer)) {
-            consider(matrix().observers()[observer], matrix().since(member, observer),
+        if (isDown && matrix().hasEntryChanged(member, observer)) {
+            consider(matrix().observers()[observer], matrix().reportedSince(member, observer),
                      /*viaGossip=*/false);
         }
     }
@@ -339,8 +342,8 @@ ExportTable MemberViewsModel::exportRows(const QList<int>& rows) const {
         const std::size_t member = snapshot->rows[static_cast<std::size_t>(rows[at / observers])];
         const std::size_t observer = snapshot->columns[static_cast<std::size_t>(at % observers)];
         const diagnosis::ViewMatrix& matrix = snapshot->status->matrix;
-        return ExportCell{snapshot->status->members[member], *matrix.view(observer),
-                          matrix.observers()[observer], matrix.cell(member, observer)};
+        return MemberViewExportRow{snapshot->status->members[member], *matrix.view(observer),
+                                   matrix.observers()[observer], matrix.cell(member, observer)};
     };
     return makeExportTable(QStringLiteral("member-views"), cellExportFields(m_snapshot->clock),
                            rows.size() * observers, cellAt);

@@ -27,7 +27,7 @@ struct ViewCellDetails {
     diagnosis::ViewCell cell;
     bool isSelf = false;
     qint64 since = 0;
-    qint64 answeredAt = 0;
+    qint64 responseTime = 0;
     /// The node's entry in its own member list, if the node was polled.
     std::optional<diagnosis::ViewCell> selfReported;
     /// Number of responding observers that agree with the verdict, and the total number of
@@ -41,7 +41,7 @@ struct ViewCellDetails {
     bool firstReportViaGossip = false;
     QStringList suspectedBy;
     /// Reason why the observer's response is incomplete. Empty if it is complete.
-    QString partialReason;
+    QString partialResponseReason;
 };
 
 /// Model of the member view matrix. Each row is a node. Disputed nodes come first and are ordered
@@ -61,7 +61,7 @@ public:
     void setTaskExecutor(TaskExecutor executor) { m_runTask = std::move(executor); }
     void apply(const std::vector<events::EventRecord>& reports);
     /// Updates the model from a lab frame. A frame with unchanged member views is ignored.
-    void applyLab(const std::shared_ptr<const sim::LabFrame>& frame);
+    void applyLabFrame(const std::shared_ptr<const sim::LabFrame>& frame);
     /// Returns true if the data comes from a lab.
     bool isFromLab() const { return m_snapshot->nodes > 0; }
     /// Returns true if the lab has so many nodes that only the disputed ones are shown.
@@ -77,10 +77,10 @@ public:
     int columnCount() const { return static_cast<int>(m_snapshot->columns.size()); }
     QString rowName(int row) const;
     QString columnName(int column) const;
-    int rowOf(const QString& name) const;
+    int findRow(const QString& name) const;
     /// Returns true if any member list contains the node, even if the filter hides its row.
     bool containsNode(const QString& name) const;
-    int columnOf(const QString& name) const;
+    int findColumn(const QString& name) const;
     diagnosis::ViewCell cell(int row, int column) const;
     /// Returns the observer's entry, or null if it does not list the node. Cheaper than cell().
     const poller::ViewRow* entry(int row, int column) const;
@@ -88,7 +88,7 @@ public:
     /// Returns true if the entry differs from the observer's previous member list.
     bool hasChanged(int row, int column) const;
     /// Returns the reason why the observer's response is incomplete, or an empty string.
-    QString partialReason(int column) const;
+    QString partialResponseReason(int column) const;
     bool isPartial(int column) const { return matrix().view(observerAt(column))->partial; }
     /// Returns true if the column's observer has stopped responding, so its view no longer counts.
     bool isStale(int column) const { return !matrix().isResponding(observerAt(column)); }
@@ -97,7 +97,7 @@ public:
         return m_snapshot->status->members[nodeAt(row)];
     }
     /// Returns the time of the observer's last response, in milliseconds since the epoch.
-    qint64 answeredAt(int column) const;
+    qint64 responseTime(int column) const;
     /// Returns the time from which ages are measured, which is normally `wall`. In a lab, all
     /// member views are current, so the time of the latest view is returned instead.
     qint64 referenceTime(qint64 wall) const;
@@ -105,9 +105,9 @@ public:
     /// Returns the partition groups: two or more, or none if the cluster is not partitioned.
     const std::vector<PartitionBlock>& groups() const { return m_snapshot->groups; }
     /// Returns the number of leading rows on which observers disagree.
-    int disagreeingRows() const { return m_snapshot->disagreeingRows; }
+    int disputedRowCount() const { return m_snapshot->disputedRowCount; }
     /// Returns the number of cells that differ from the majority state.
-    qint64 disagreeingCells() const { return m_snapshot->disagreeingCells; }
+    qint64 disagreeingCellCount() const { return m_snapshot->disagreeingCellCount; }
     /// Returns the observer response counts, as used in the cluster headline.
     diagnosis::ResponseCount responseCounts() const {
         return diagnosis::countResponses(*m_snapshot->status);

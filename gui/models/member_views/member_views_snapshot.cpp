@@ -47,9 +47,9 @@ std::vector<DisputedNode> findDisputedNodes(MemberViewsSnapshot& snapshot) {
         const auto majority = std::max_element(counts.begin(), counts.end());
         const std::uint32_t minority =
             std::accumulate(counts.begin(), counts.end(), std::uint32_t{0}) - *majority;
-        if (minority > 0 || matrix.metadataDiffers(member)) {
+        if (minority > 0 || matrix.hasMetadataConflict(member)) {
             disputed.push_back({member, static_cast<Liveness>(majority - counts.begin())});
-            snapshot.disagreeingCells += minority;
+            snapshot.disagreeingCellCount += minority;
         }
     }
     return disputed;
@@ -98,7 +98,7 @@ void arrangeColumns(MemberViewsSnapshot& snapshot, const std::vector<DisputedNod
     std::stable_sort(snapshot.columns.begin(), snapshot.columns.end(),
                      [&sortKey](std::size_t a, std::size_t b) { return sortKey(a) < sortKey(b); });
     for (const std::size_t column : snapshot.columns) {
-        snapshot.columnRows.push_back(matrix.findMember(matrix.observers()[column]));
+        snapshot.observerNodeIndices.push_back(matrix.findMember(matrix.observers()[column]));
     }
 }
 
@@ -116,7 +116,7 @@ void arrangeRows(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>&
             snapshot.rows.push_back(member);
         }
     };
-    for (const std::optional<std::size_t>& row : snapshot.columnRows) {
+    for (const std::optional<std::size_t>& row : snapshot.observerNodeIndices) {
         if (row) {
             appendRow(*row);
         }
@@ -124,7 +124,7 @@ void arrangeRows(MemberViewsSnapshot& snapshot, const std::vector<DisputedNode>&
     for (const DisputedNode& node : disputed) {
         appendRow(node.member);
     }
-    snapshot.disagreeingRows = static_cast<int>(snapshot.rows.size());
+    snapshot.disputedRowCount = static_cast<int>(snapshot.rows.size());
     for (std::size_t member = 0; member < differs.size(); ++member) {
         if (!differs[member]) {
             snapshot.rows.push_back(member);
@@ -145,11 +145,11 @@ void computePartitionBlocks(MemberViewsSnapshot& snapshot,
         PartitionBlock& group = snapshot.groups[number];
         group.firstColumn = group.columns == 0 ? static_cast<int>(i) : group.firstColumn;
         ++group.columns;
-        if (snapshot.columnRows[i]) {
-            rowGroups[*snapshot.columnRows[i]] = number;
+        if (snapshot.observerNodeIndices[i]) {
+            rowGroups[*snapshot.observerNodeIndices[i]] = number;
         }
     }
-    for (int at = 0; at < snapshot.disagreeingRows; ++at) {
+    for (int at = 0; at < snapshot.disputedRowCount; ++at) {
         const std::size_t number = rowGroups[snapshot.rows[static_cast<std::size_t>(at)]];
         if (number < snapshot.groups.size()) {
             PartitionBlock& group = snapshot.groups[number];

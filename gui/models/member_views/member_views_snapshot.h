@@ -31,13 +31,13 @@ struct MemberViewsSnapshot {
     /// has as a node. The rows of one partition group are adjacent, and so are its columns.
     std::vector<std::size_t> rows;
     std::vector<std::size_t> columns;
-    std::vector<std::optional<std::size_t>> columnRows;
+    std::vector<std::optional<std::size_t>> observerNodeIndices;
     /// Partition groups: two or more, or empty if the cluster is not partitioned.
     std::vector<PartitionBlock> groups;
     /// Number of leading rows on which observers disagree.
-    int disagreeingRows = 0;
+    int disputedRowCount = 0;
     /// Number of cells that differ from the majority state.
-    std::int64_t disagreeingCells = 0;
+    std::int64_t disagreeingCellCount = 0;
     /// Lab only: the total number of nodes, and whether there are too many to show them all.
     std::size_t nodes = 0;
     bool isTruncated = false;

@@ -48,14 +48,14 @@ QString lossText(const Node& node, qint64) {
     return loss ? TextFormat::percent(*loss) : TextFormat::placeholder();
 }
 
-QString agreeText(const Node& node, qint64) {
+QString agreementText(const Node& node, qint64) {
     return node.observerCount() > 0 ? NodeColumns::tr("%1/%2", "agreeing nodes / responding nodes")
                                           .arg(TextFormat::number(node.agreeingCount()),
                                                TextFormat::number(node.observerCount()))
                                     : TextFormat::placeholder();
 }
 
-QString agreeToolTip(const Node& node, qint64) {
+QString agreementToolTip(const Node& node, qint64) {
     if (node.observerCount() == 0) {
         return NodeColumns::tr("No responding node reports a state for this node");
     }
@@ -91,19 +91,19 @@ QString lastSeenToolTip(const Node& node, qint64) {
 /// Formats the time that the node has spent in its state. If the state may have begun earlier, the
 /// text starts with ">", which fits the narrow column. The tool tip explains the sign.
 QString ageText(const Node& node, qint64 now) {
-    return (node.sinceIsUpperBound ? QStringLiteral("> ") : QString()) +
+    return (node.isStartTimeEstimated ? QStringLiteral("> ") : QString()) +
            TextFormat::duration(std::max<qint64>(0, now - node.since));
 }
 
 QString ageToolTip(const Node& node, qint64) {
-    return (node.sinceIsUpperBound
+    return (node.isStartTimeEstimated
                 ? NodeColumns::tr("Already in this state when first observed (%1)")
                 : NodeColumns::tr("Since %1"))
         .arg(TextFormat::dateAndTime(node.since));
 }
 
 int flapCount(const Node& node) {
-    return node.memberStatus ? static_cast<int>(node.memberStatus->flaps()) : 0;
+    return node.memberStatus ? static_cast<int>(node.memberStatus->flapCount()) : 0;
 }
 
 /// Returns a field as the product's own member listing would show it, or an empty string if the
@@ -129,7 +129,7 @@ QString makeAtLeastTerm(const char* field, std::optional<double> value) {
 /// Builds the filter term for a role column, such as Type or Datacenter. These values are derived
 /// from tags and may be missing, so the term searches the tags.
 template <std::string apps::MemberRole::*Part>
-QString roleFilter(const Node& node, qint64 now) {
+QString makeRoleFilterTerm(const Node& node, qint64 now) {
     return makeFilterTerm(QStringLiteral("tags"), QStringLiteral("~"), roleText<Part>(node, now));
 }
 
@@ -162,24 +162,24 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .headerToolTip = [] { return NodeColumns::tr("Server or client, based on the node's tags"); },
      .width = 56,
      .text = &roleText<&apps::MemberRole::role>,
-     .filter = &roleFilter<&apps::MemberRole::role>},
+     .filter = &makeRoleFilterTerm<&apps::MemberRole::role>},
     {.column = Model::Build,
      .title = [] { return NodeColumns::tr("Build"); },
      .headerToolTip = [] { return NodeColumns::tr("Product version"); },
      .width = 62,
      .text = &roleText<&apps::MemberRole::version>,
-     .filter = &roleFilter<&apps::MemberRole::version>},
+     .filter = &makeRoleFilterTerm<&apps::MemberRole::version>},
     {.column = Model::Datacenter,
      .title = [] { return NodeColumns::tr("DC", "short for datacenter"); },
      .headerToolTip = [] { return NodeColumns::tr("Datacenter"); },
      .width = 62,
      .text = &roleText<&apps::MemberRole::datacenter>,
-     .filter = &roleFilter<&apps::MemberRole::datacenter>},
+     .filter = &makeRoleFilterTerm<&apps::MemberRole::datacenter>},
     {.column = Model::Segment,
      .title = [] { return NodeColumns::tr("Segment"); },
      .width = 80,
      .text = &roleText<&apps::MemberRole::segment>,
-     .filter = &roleFilter<&apps::MemberRole::segment>},
+     .filter = &makeRoleFilterTerm<&apps::MemberRole::segment>},
     {.column = Model::Rtt,
      .title = [] { return NodeColumns::tr("RTT"); },
      .headerToolTip = [] { return NodeColumns::tr("Round-trip time of pings from this host"); },
@@ -211,9 +211,9 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .width = 88,
      .isNumber = true,
      .changeFlag = NodeStore::Agreement,
-     .text = &agreeText,
-     .toolTip = &agreeToolTip,
-     .accessibleText = &agreeToolTip,
+     .text = &agreementText,
+     .toolTip = &agreementToolTip,
+     .accessibleText = &agreementToolTip,
      .sortKey = [](const Node& node) { return node.agreementPercent().value_or(kMissing); },
      .filter =
          [](const Node& node, qint64) {

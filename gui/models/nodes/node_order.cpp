@@ -9,14 +9,14 @@ namespace swimscope::gui {
 namespace {
 
 /// Precomputed sort key of a row. It is kept small because sorting moves it often.
-struct Key {
+struct NodeSortKey {
     double number = 0;
     /// Position of the node's name in natural order.
     int rank = 0;
     int index = 0;
 };
 
-qsizetype countDigitsAt(QStringView text, qsizetype from) {
+qsizetype digitRunLength(QStringView text, qsizetype from) {
     qsizetype end = from;
     while (end < text.size() && text[end].isDigit()) {
         ++end;
@@ -40,8 +40,8 @@ int compareNatural(QStringView a, QStringView b) {
     qsizetype i = 0;
     qsizetype j = 0;
     while (i < a.size() && j < b.size()) {
-        const qsizetype digitsA = countDigitsAt(a, i);
-        const qsizetype digitsB = countDigitsAt(b, j);
+        const qsizetype digitsA = digitRunLength(a, i);
+        const qsizetype digitsB = digitRunLength(b, j);
         int order = 0;
         if (digitsA > 0 && digitsB > 0) {
             order = compareDigits(a.mid(i, digitsA), b.mid(j, digitsB));
@@ -86,7 +86,7 @@ std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int
     const bool byName = column == NodeTableModel::Name;
     const bool byText = !byName && spec.sortKey == nullptr;
     const std::vector<int>& ranks = store.nameRanks();
-    std::vector<Key> keys;
+    std::vector<NodeSortKey> keys;
     std::vector<QString> texts(byText ? static_cast<std::size_t>(store.size()) : 0);
     keys.reserve(indexes.size());
     for (const int index : indexes) {
@@ -98,7 +98,7 @@ std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int
             texts[static_cast<std::size_t>(index)] = spec.text(record, /*now=*/0);
         }
     }
-    std::sort(keys.begin(), keys.end(), [&](const Key& a, const Key& b) {
+    std::sort(keys.begin(), keys.end(), [&](const NodeSortKey& a, const NodeSortKey& b) {
         if (a.number != b.number) {
             return descending ? a.number > b.number : a.number < b.number;
         }
@@ -112,7 +112,7 @@ std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int
         return a.rank < b.rank;
     });
     std::transform(keys.begin(), keys.end(), indexes.begin(),
-                   [](const Key& key) { return key.index; });
+                   [](const NodeSortKey& key) { return key.index; });
     return indexes;
 }
 

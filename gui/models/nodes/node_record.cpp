@@ -9,7 +9,7 @@ namespace swimscope::gui {
 namespace {
 
 /// Returns the given quantile (0-1) of the sorted values, using the nearest-rank method.
-double nearestRank(const std::vector<double>& sorted, double quantile) {
+double nearestRankQuantile(const std::vector<double>& sorted, double quantile) {
     const auto rank =
         static_cast<std::size_t>(std::ceil(quantile * static_cast<double>(sorted.size())));
     return sorted[std::clamp<std::size_t>(rank, 1, sorted.size()) - 1];
@@ -33,8 +33,8 @@ RttSummary NodeRecord::rttSummary() const {
     }
     std::sort(answered.begin(), answered.end());
     summary.min = answered.front();
-    summary.median = nearestRank(answered, 0.5);
-    summary.p99 = nearestRank(answered, 0.99);
+    summary.median = nearestRankQuantile(answered, 0.5);
+    summary.p99 = nearestRankQuantile(answered, 0.99);
     return summary;
 }
 
@@ -57,7 +57,8 @@ std::optional<double> NodeRecord::currentRtt() const {
 
 std::optional<double> NodeRecord::lossPercent() const {
     if (memberStatus) {
-        return memberStatus->loss() ? std::optional(100 * *memberStatus->loss()) : std::nullopt;
+        return memberStatus->lossRate() ? std::optional(100 * *memberStatus->lossRate())
+                                        : std::nullopt;
     }
     if (rtt.empty()) {
         return std::nullopt;
@@ -117,7 +118,7 @@ void NodeRecord::addSample(RttSample sample) {
     rtt.push_back(sample);
 }
 
-void NodeRecord::rewindTo(qint64 at) {
+void NodeRecord::rewindHistory(qint64 at) {
     std::erase_if(rtt, [at](const RttSample& sample) { return sample.at >= at; });
     std::erase_if(history, [at](const StateSpan& span) { return span.at >= at; });
     if (!history.empty()) {
@@ -141,7 +142,7 @@ void NodeRecord::clearViewpointData() {
     suspicionDeadline.reset();
 }
 
-void NodeRecord::addSpan(StateSpan span) {
+void NodeRecord::addStateSpan(StateSpan span) {
     if (history.size() >= kMaxStateSpans) {
         history.erase(history.begin());
     }

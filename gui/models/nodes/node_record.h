@@ -72,7 +72,7 @@ struct NodeRecord {
     /// Start of the current state, in milliseconds since the epoch. It is only an upper bound if
     /// the node was already in this state when first seen.
     qint64 since = 0;
-    bool sinceIsUpperBound = false;
+    bool isStartTimeEstimated = false;
     qint64 firstSeen = 0;
     base::Bytes meta;
     /// Tags parsed from `meta`, plus hash ring membership for products such as Loki.
@@ -96,7 +96,7 @@ struct NodeRecord {
     bool isPolled = false;
     /// Time since which no member list contains the node, in milliseconds since the epoch.
     std::optional<qint64> reapedAt;
-    bool reapedAtIsUpperBound = false;
+    bool isReapTimeEstimated = false;
     /// True if the node is no longer known. Its row is removed when the model applies the change.
     bool pendingRemoval = false;
     /// At most kMaxRttSamples, oldest first.
@@ -113,12 +113,12 @@ struct NodeRecord {
     /// observerCount() returns the number of all responding observers. Both return 0 if there are
     /// no observers, or if the local node has just left and no poll has confirmed the leave yet.
     int agreeingCount() const {
-        return hasCurrentVerdict() ? static_cast<int>(memberStatus->agreeing()) : 0;
+        return hasCurrentVerdict() ? static_cast<int>(memberStatus->agreeingObserverCount()) : 0;
     }
     int observerCount() const {
-        return hasCurrentVerdict() ? static_cast<int>(memberStatus->voters()) : 0;
+        return hasCurrentVerdict() ? static_cast<int>(memberStatus->observerCount()) : 0;
     }
-    bool isAcknowledged() const { return memberStatus && memberStatus->acknowledged(); }
+    bool isAcknowledged() const { return memberStatus && memberStatus->isAcknowledged(); }
     /// Returns true if some observers disagree with the verdict.
     bool hasDisagreement() const { return agreeingCount() < observerCount(); }
     /// Returns the percentage of observers (0-100) that report the displayed state, or nullopt if
@@ -127,7 +127,7 @@ struct NodeRecord {
     QStringList suspecterNames() const;
     /// Returns true if only the application's member listing names the node, and no memberlist
     /// entry exists for it.
-    bool isListedOnlyByApp() const { return memberStatus && !memberStatus->hasRecord(); }
+    bool isListedOnlyByApp() const { return memberStatus && !memberStatus->wasEverListed(); }
     /// Returns true if `memberStatus` describes the displayed state. It lags behind just after the
     /// local node has left.
     bool hasCurrentVerdict() const {
@@ -148,9 +148,9 @@ struct NodeRecord {
     void addSuspecter(Suspecter suspecter);
     void clearSuspecters();
     void addSample(RttSample sample);
-    void addSpan(StateSpan span);
+    void addStateSpan(StateSpan span);
     /// Discards everything recorded at or after `at` (milliseconds since the epoch).
-    void rewindTo(qint64 at);
+    void rewindHistory(qint64 at);
     /// Clears the data that is specific to the previous viewpoint.
     void clearViewpointData();
 };

@@ -87,14 +87,14 @@ const std::vector<int>& NodeStore::nameRanks() const {
     return m_nameRanks;
 }
 
-std::vector<bool> NodeStore::pendingRemovals() const {
+std::vector<bool> NodeStore::pendingRemovalMask() const {
     std::vector<bool> marked(m_records.size());
     std::transform(m_records.begin(), m_records.end(), marked.begin(),
                    [](const NodeRecord& record) { return record.pendingRemoval; });
     return marked;
 }
 
-std::vector<bool> NodeStore::oldestReaped(int count) const {
+std::vector<bool> NodeStore::oldestReapedMask(int count) const {
     std::vector<int> reaped;
     for (int i = 0; i < size(); ++i) {
         if (at(i).reapedAt) {
@@ -171,7 +171,7 @@ void NodeStore::handle(const events::EventRecord&, const events::ConnectionState
         NodeRecord& record = m_records[static_cast<std::size_t>(index)];
         if (record.isLocal != isLocalNode(record)) {
             record.isLocal = !record.isLocal;
-            touch(index);
+            markTouched(index);
         }
     }
 }
@@ -180,7 +180,7 @@ void NodeStore::handle(const events::EventRecord&, const events::ConnectionState
 /// node's name usually describes another node that already uses that name.
 bool NodeStore::isLocalNode(const NodeRecord& record) const {
     return isLocalName(record.name) &&
-           !(m_isRefused && record.memberStatus && !record.memberStatus->isSwimscope());
+           !(m_isRefused && record.memberStatus && !record.memberStatus->isSwimscopeNode());
 }
 
 qint64 NodeStore::toWallTime(base::Instant instant) const {
@@ -196,9 +196,9 @@ void NodeStore::handle(const events::EventRecord& report, const events::Viewpoin
         if (event.reason == events::ViewpointChanged::Reason::OtherView) {
             record.clearViewpointData();
         } else if (event.undoneFrom != base::Instant::max()) {
-            record.rewindTo(toWallTime(event.undoneFrom));
+            record.rewindHistory(toWallTime(event.undoneFrom));
         }
-        touch(find(record.name));
+        markTouched(find(record.name));
     }
     m_changes.rttsChanged = true;
     m_changes.statesChanged = true;
@@ -229,7 +229,7 @@ void NodeStore::handle(const events::EventRecord& report, const events::MemberLi
         } else if (!record.reapedAt) {
             record.reapedAt = wallTime(report);
             m_changes.statesChanged = true;
-            touch(i);
+            markTouched(i);
         }
     }
 }
@@ -336,7 +336,7 @@ NodeRecord& NodeStore::findOrCreate(std::string_view wireName,
         record.firstSeen = at;
         record.since = at;
         record.verdict = verdict;
-        record.addSpan({at, verdict, 0});
+        record.addStateSpan({at, verdict, 0});
         m_records.push_back(std::move(record));
         m_touchedFlags.push_back(false);
         m_index.insert(name, index);
@@ -344,7 +344,7 @@ NodeRecord& NodeStore::findOrCreate(std::string_view wireName,
     }
     NodeRecord& record = m_records[static_cast<std::size_t>(index)];
     record.pendingRemoval = false;
-    touch(index);
+    markTouched(index);
     return record;
 }
 
@@ -353,7 +353,7 @@ NodeRecord* NodeStore::findForUpdate(std::string_view name) {
     if (index < 0) {
         return nullptr;
     }
-    touch(index);
+    markTouched(index);
     return &m_records[static_cast<std::size_t>(index)];
 }
 
@@ -397,15 +397,15 @@ void NodeStore::copyMemberFields(NodeRecord& record, const swim::Member& member)
 void NodeStore::updateTags(NodeRecord& record) {
     record.tags = apps::readTags(record.meta);
     if (record.memberStatus) {
-        record.tags.insert(record.memberStatus->ring()->begin(),
-                           record.memberStatus->ring()->end());
+        record.tags.insert(record.memberStatus->ringTags()->begin(),
+                           record.memberStatus->ringTags()->end());
     }
 }
 
 void NodeStore::setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict, qint64 at) {
     const MemberState state = toMemberState(verdict);
     if (record.history.empty() || record.history.back().state() != state) {
-        record.addSpan({at, verdict, record.incarnation});
+        record.addStateSpan({at, verdict, record.incarnation});
         record.since = at;
         m_changes.statesChanged = true;
     }
@@ -517,16 +517,16 @@ void NodeStore::applyStatus(NodeRecord& record, const diagnosis::MemberStatus& s
     record.serfStatus = TextFormat::text(std::string(status.serfStatus()));
     const bool same = before && before->identity() == status.identity() &&
                       before->incarnation() == status.incarnation();
-    if (status.hasRecord() && !same) {
+    if (status.wasEverListed() && !same) {
         copyMemberFields(record, diagnosis::toMember({status.identity(), status.incarnation(),
                                                       poller::ReportedState::Unknown},
                                                      poller::ReportedState::Unknown));
-    } else if (!status.hasRecord()) {
+    } else if (!status.wasEverListed()) {
         record.address =
             status.address().ip.empty() ? QString() : TextFormat::text(status.address().toString());
         record.incarnation = status.incarnation();
     }
-    if (!(status.ring() == (before ? before->ring() : base::Shared<apps::Tags>()))) {
+    if (!(status.ringTags() == (before ? before->ringTags() : base::Shared<apps::Tags>()))) {
         updateTags(record);
         if (before) {
             markChanged(record, Metadata);
@@ -536,26 +536,27 @@ void NodeStore::applyStatus(NodeRecord& record, const diagnosis::MemberStatus& s
         m_changes.statesChanged || record.reapedAt.has_value() != status.reapedSince().has_value();
     record.reapedAt =
         status.reapedSince() ? std::optional(toWallTime(*status.reapedSince())) : std::nullopt;
-    record.reapedAtIsUpperBound = status.reapedSinceIsUpperBound();
+    record.isReapTimeEstimated = status.isReapTimeEstimated();
     if (status.lastResponse()) {
         const qint64 at = toWallTime(*status.lastResponse());
         record.lastSeen = std::max(record.lastSeen.value_or(at), at);
     }
     // Highlight only if the number of dissenting observers changes.
-    if (before && before->voters() - before->agreeing() != status.voters() - status.agreeing()) {
+    if (before && before->observerCount() - before->agreeingObserverCount() !=
+                      status.observerCount() - status.agreeingObserverCount()) {
         markChanged(record, Agreement);
     }
     setVerdict(record, status.nodeVerdict(), toWallTime(status.since()));
     record.since = toWallTime(status.since());
-    record.sinceIsUpperBound = status.sinceIsUpperBound();
+    record.isStartTimeEstimated = status.isStartTimeEstimated();
     updateSuspecters(record);
 }
 
 void NodeStore::markForRemoval(int index) {
     if (index >= 0) {
         m_records[static_cast<std::size_t>(index)].pendingRemoval = true;
-        m_changes.pendingRemovals = true;
-        touch(index);
+        m_changes.pendingRemovalMask = true;
+        markTouched(index);
     }
 }
 
@@ -630,7 +631,7 @@ void NodeStore::markChanged(const NodeRecord& record, Field field) {
     m_changes.changedFields[static_cast<int>(&record - m_records.data())] |= field;
 }
 
-void NodeStore::touch(int index) {
+void NodeStore::markTouched(int index) {
     if (!m_touchedFlags[static_cast<std::size_t>(index)]) {
         m_touchedFlags[static_cast<std::size_t>(index)] = true;
         m_changes.touched.push_back(index);

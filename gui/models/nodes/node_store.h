@@ -42,7 +42,7 @@ public:
         bool statesChanged = false;
         bool rttsChanged = false;
         /// Some records are marked for removal.
-        bool pendingRemovals = false;
+        bool pendingRemovalMask = false;
         /// The connection was lost or restored, which affects every row.
         bool connectionChanged = false;
         /// Changed Field bits of existing records, by record index.
@@ -82,9 +82,9 @@ public:
     bool hasClusterStatus() const { return m_status != nullptr; }
 
     /// Returns a mask of the records that are marked for removal.
-    std::vector<bool> pendingRemovals() const;
+    std::vector<bool> pendingRemovalMask() const;
     /// Returns a mask of the `count` records that were reaped first.
-    std::vector<bool> oldestReaped(int count) const;
+    std::vector<bool> oldestReapedMask(int count) const;
     /// Removes the marked records. Returns the new index for each old index, or -1 for a removed
     /// record.
     std::vector<int> remove(const std::vector<bool>& marked);
@@ -140,7 +140,7 @@ private:
     void addSuspecter(NodeRecord& record, const std::string& from, bool dead);
     void applySuspicion(const events::EventRecord& report, const swim::Member& member,
                         const std::string& from, base::Instant deadline);
-    void touch(int index);
+    void markTouched(int index);
     void markChanged(const NodeRecord& record, Field field);
 
     std::vector<NodeRecord> m_records;

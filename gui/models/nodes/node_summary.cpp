@@ -24,7 +24,7 @@ constexpr qsizetype kVocabularyValues = 200;
 
 }  // namespace
 
-FilterVocabulary collectVocabulary(const NodeStore& store) {
+FilterVocabulary collectFilterVocabulary(const NodeStore& store) {
     FilterVocabulary vocabulary;
     QMap<QString, QSet<QString>> tags;
     for (int i = 0; i < store.size() && i < kVocabularyNodes; ++i) {
@@ -49,7 +49,7 @@ FilterVocabulary collectVocabulary(const NodeStore& store) {
     return vocabulary;
 }
 
-QString fieldHint(const NodeStore& store, const QString& text, const NodeFilter& filter) {
+QString fieldCompletionHint(const NodeStore& store, const QString& text, const NodeFilter& filter) {
     const FilterCompletion fields = completeFilter(text, {});
     if (fields.candidates.isEmpty() || store.size() == 0) {
         return {};

@@ -47,7 +47,7 @@ void NodeTableModel::sort(int column, Qt::SortOrder order) {
     m_sortColumn = column >= 0 && column < ColumnCount ? column : StateColumn;
     m_sortOrder = column >= 0 ? order : Qt::AscendingOrder;
     m_orderStale = false;
-    setRows(sorted(m_order));
+    setRows(sortRecords(m_order));
 }
 
 void NodeTableModel::apply(const std::vector<events::EventRecord>& reports) {
@@ -55,7 +55,7 @@ void NodeTableModel::apply(const std::vector<events::EventRecord>& reports) {
         m_store.apply(report);
     }
     m_now = m_labTime ? referenceTime() : std::max(m_now, m_store.now());
-    flush();
+    applyStoreChanges();
 }
 
 void NodeTableModel::clear() {
@@ -68,7 +68,7 @@ void NodeTableModel::clear() {
     m_fading.clear();
     endResetModel();
     m_scale = 1;
-    recount();
+    updateCounts();
     Q_EMIT countsChanged();
 }
 
@@ -78,13 +78,13 @@ QString NodeTableModel::setFilter(const QString& text) {
     if (!parsed.error.isEmpty()) {
         return parsed.error;
     }
-    if (QString hint = fieldHint(m_store, text, parsed.filter); !hint.isEmpty()) {
+    if (QString hint = fieldCompletionHint(m_store, text, parsed.filter); !hint.isEmpty()) {
         m_filterIncomplete = true;
         return hint;
     }
     m_filter = std::move(parsed.filter);
     m_filterText = text;
-    setRows(sorted(matchingRecords()));
+    setRows(sortRecords(matchingRecords()));
     Q_EMIT countsChanged();
     return {};
 }
@@ -93,8 +93,8 @@ QString NodeTableModel::filterText() const {
     return m_filterText;
 }
 
-FilterVocabulary NodeTableModel::vocabulary() const {
-    return collectVocabulary(m_store);
+FilterVocabulary NodeTableModel::filterVocabulary() const {
+    return collectFilterVocabulary(m_store);
 }
 
 void NodeTableModel::fadeHighlights() {
@@ -124,7 +124,7 @@ void NodeTableModel::setLabTime(base::Instant instant) {
     m_labTime = m_store.toWallTime(instant);
 }
 
-QString NodeTableModel::stoppedViewpoint() const {
+QString NodeTableModel::stoppedViewpointName() const {
     return m_labTime && totalCount() == 0 ? m_store.localName() : QString();
 }
 
@@ -139,11 +139,11 @@ void NodeTableModel::tick(qint64 now) {
     }
     if (m_orderStale && !m_frozen) {
         m_orderStale = false;
-        setRows(sorted(m_order));
+        setRows(sortRecords(m_order));
     }
     if (m_filter.isTimeDependent()) {
         // A filter on the last-seen time can start or stop matching as time passes.
-        setRows(m_frozen ? visibleRecords(allRecords()) : sorted(matchingRecords()));
+        setRows(m_frozen ? visibleRecords(allRecords()) : sortRecords(matchingRecords()));
     }
     if (!m_order.empty()) {
         // Repaint only the two time columns, which are adjacent.
@@ -157,11 +157,11 @@ void NodeTableModel::setOrderFrozen(bool frozen) {
     m_frozen = frozen;
     if (!frozen && m_orderStale) {
         m_orderStale = false;
-        setRows(sorted(m_order));
+        setRows(sortRecords(m_order));
     }
 }
 
-void NodeTableModel::remove(const std::vector<bool>& marked) {
+void NodeTableModel::removeRecords(const std::vector<bool>& marked) {
     std::vector<int> target = m_order;
     std::erase_if(target, [&](int i) { return marked[static_cast<std::size_t>(i)]; });
     setRows(std::move(target));
@@ -172,7 +172,7 @@ void NodeTableModel::remove(const std::vector<bool>& marked) {
         record = moved[static_cast<std::size_t>(record)];
     }
     rebuildRowIndex();
-    recount();
+    updateCounts();
     Q_EMIT countsChanged();
 }
 
@@ -189,7 +189,7 @@ const NodeRecord* NodeTableModel::record(const QString& name) const {
     return found < 0 ? nullptr : &m_store.at(found);
 }
 
-int NodeTableModel::rowOf(const QString& name) const {
+int NodeTableModel::findRow(const QString& name) const {
     const int found = m_store.find(name);
     return found < 0 ? -1 : m_rows[static_cast<std::size_t>(found)];
 }
@@ -212,7 +212,7 @@ double NodeTableModel::sparklineScale() const {
     return m_scale;
 }
 
-void NodeTableModel::flush() {
+void NodeTableModel::applyStoreChanges() {
     const NodeStore::Changes changes = m_store.takeChanges();
     if (changes.touched.empty() && !changes.connectionChanged) {
         return;
@@ -220,10 +220,10 @@ void NodeTableModel::flush() {
     m_rows.resize(static_cast<std::size_t>(m_store.size()), -1);
     m_orderStale = true;
     m_scaleStale = m_scaleStale || changes.rttsChanged;
-    if (changes.statesChanged || visibilityChanged(changes.touched)) {
+    if (changes.statesChanged || hasVisibilityChanged(changes.touched)) {
         std::vector<int> target = visibleRecords(changes.touched);
         if (!m_frozen) {
-            target = sorted(std::move(target));
+            target = sortRecords(std::move(target));
             m_orderStale = false;
         }
         setRows(std::move(target));
@@ -238,24 +238,24 @@ void NodeTableModel::flush() {
     for (const int record : changes.touched) {
         names.append(m_store.at(record).name);
     }
-    if (changes.pendingRemovals) {
-        remove(m_store.pendingRemovals());
+    if (changes.pendingRemovalMask) {
+        removeRecords(m_store.pendingRemovalMask());
     } else if (changes.statesChanged || changes.connectionChanged) {
-        recount();
+        updateCounts();
         Q_EMIT countsChanged();
     }
     // External nodes in a lab can introduce any number of node names, so limit the number of reaped
     // records. Removing a quarter of them at once avoids a full table scan for each newly reaped
     // node.
     if (m_counts.reaped > kMaxReaped && !m_store.hasClusterStatus()) {
-        remove(m_store.oldestReaped(m_counts.reaped - kMaxReaped * 3 / 4));
+        removeRecords(m_store.oldestReapedMask(m_counts.reaped - kMaxReaped * 3 / 4));
     }
     for (const QString& name : names) {
         Q_EMIT nodeChanged(name);
     }
 }
 
-bool NodeTableModel::visibilityChanged(const std::vector<int>& touched) const {
+bool NodeTableModel::hasVisibilityChanged(const std::vector<int>& touched) const {
     return std::any_of(touched.begin(), touched.end(), [&](int i) {
         return matchesFilter(i) != (m_rows[static_cast<std::size_t>(i)] >= 0);
     });
@@ -288,11 +288,11 @@ bool NodeTableModel::matchesFilter(int record) const {
     return m_filter.matches(m_store.at(record), m_now);
 }
 
-std::vector<int> NodeTableModel::sorted(std::vector<int> indexes) const {
+std::vector<int> NodeTableModel::sortRecords(std::vector<int> indexes) const {
     return sortNodes(m_store, std::move(indexes), m_sortColumn, m_sortOrder);
 }
 
-void NodeTableModel::recount() {
+void NodeTableModel::updateCounts() {
     m_counts = {};
     for (int i = 0; i < m_store.size(); ++i) {
         const NodeRecord& record = m_store.at(i);

@@ -77,7 +77,7 @@ public:
     /// Returns true if the last expression was rejected only because it is unfinished.
     bool isFilterIncomplete() const { return m_filterIncomplete; }
     /// Returns a bounded sample of node names, tags and tag values for filter completion.
-    FilterVocabulary vocabulary() const;
+    FilterVocabulary filterVocabulary() const;
 
     /// Re-sorts the rows and refreshes the time columns. Called from the window's coarse timer with
     /// the current time in milliseconds since the epoch.
@@ -89,7 +89,7 @@ public:
     qint64 referenceTime() const;
     /// Returns the name of the lab viewpoint if its member list is empty because the node is not
     /// running. Otherwise returns an empty string.
-    QString stoppedViewpoint() const;
+    QString stoppedViewpointName() const;
     /// Advances the fading of highlighted cells. Call at a fixed interval while hasHighlights() is
     /// true.
     void fadeHighlights();
@@ -110,7 +110,7 @@ public:
     /// totalCount().
     int countByState(MemberState state) const;
     const NodeRecord* record(const QString& name) const;
-    int rowOf(const QString& name) const;
+    int findRow(const QString& name) const;
     /// Returns the state that each polled observer reports for the node, with dissenting observers
     /// first. Linear in the number of observers.
     std::vector<ReportedStateRow> reportedStates(const QString& name) const;
@@ -128,27 +128,27 @@ Q_SIGNALS:
 private:
     using ChangedCells = QHash<int, unsigned>;
 
-    void flush();
+    void applyStoreChanges();
     void addHighlights(const ChangedCells& values);
     void emitHighlightsChanged(const ChangedCells& cells);
     /// Returns the records to display without re-sorting. Visible records that still match the
     /// filter keep their order. Records in `touched` that have started to match are appended.
     std::vector<int> visibleRecords(const std::vector<int>& touched) const;
-    bool visibilityChanged(const std::vector<int>& touched) const;
+    bool hasVisibilityChanged(const std::vector<int>& touched) const;
     std::vector<int> allRecords() const;
     std::vector<int> matchingRecords() const;
     bool matchesFilter(int record) const;
-    std::vector<int> sorted(std::vector<int> indexes) const;
+    std::vector<int> sortRecords(std::vector<int> indexes) const;
     /// Changes the rows to `target` with at most one removal, one insertion and two layout changes.
     /// This preserves selections, and the number of signals does not depend on the row count.
     void setRows(std::vector<int> target);
-    void removeUnlisted(const std::vector<int>& target);
-    void appendMissing(const std::vector<int>& target);
-    void relayout(std::vector<int> order);
+    void removeObsoleteRows(const std::vector<int>& target);
+    void appendMissingRows(const std::vector<int>& target);
+    void reorderRows(std::vector<int> order);
     void rebuildRowIndex();
     void emitRowsChanged(const std::vector<int>& touched);
-    void recount();
-    void remove(const std::vector<bool>& marked);
+    void updateCounts();
+    void removeRecords(const std::vector<bool>& marked);
 
     NodeStore m_store;
     NodeFilter m_filter;

@@ -8,14 +8,14 @@
 namespace swimscope::gui {
 
 void NodeTableModel::setRows(std::vector<int> target) {
-    removeUnlisted(target);
-    appendMissing(target);
+    removeObsoleteRows(target);
+    appendMissingRows(target);
     if (m_order != target) {
-        relayout(std::move(target));
+        reorderRows(std::move(target));
     }
 }
 
-void NodeTableModel::removeUnlisted(const std::vector<int>& target) {
+void NodeTableModel::removeObsoleteRows(const std::vector<int>& target) {
     std::vector<bool> keep(m_rows.size(), false);
     for (const int record : target) {
         keep[static_cast<std::size_t>(record)] = true;
@@ -29,7 +29,7 @@ void NodeTableModel::removeUnlisted(const std::vector<int>& target) {
     }
     const auto keptCount = static_cast<std::size_t>(middle - order.begin());
     if (order != m_order) {
-        relayout(std::move(order));
+        reorderRows(std::move(order));
     }
     beginRemoveRows({}, static_cast<int>(keptCount), rowCount() - 1);
     m_order.resize(keptCount);
@@ -37,7 +37,7 @@ void NodeTableModel::removeUnlisted(const std::vector<int>& target) {
     endRemoveRows();
 }
 
-void NodeTableModel::appendMissing(const std::vector<int>& target) {
+void NodeTableModel::appendMissingRows(const std::vector<int>& target) {
     std::vector<int> missing;
     std::copy_if(target.begin(), target.end(), std::back_inserter(missing),
                  [&](int record) { return m_rows[static_cast<std::size_t>(record)] < 0; });
@@ -50,7 +50,7 @@ void NodeTableModel::appendMissing(const std::vector<int>& target) {
     endInsertRows();
 }
 
-void NodeTableModel::relayout(std::vector<int> order) {
+void NodeTableModel::reorderRows(std::vector<int> order) {
     Q_EMIT layoutAboutToBeChanged({}, VerticalSortHint);
     const QModelIndexList before = persistentIndexList();
     std::vector<int> records;

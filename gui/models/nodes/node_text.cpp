@@ -82,7 +82,7 @@ std::optional<double> displayedLoss(const NodeRecord& record) {
 QString accessibleSummary(const NodeRecord& record, qint64 now) {
     QString text = NodeRow::tr("%1, %2 for %3")
                        .arg(record.name, stateText(record),
-                            TextFormat::age(timeInState(record, now), record.sinceIsUpperBound));
+                            TextFormat::age(timeInState(record, now), record.isStartTimeEstimated));
     if (record.isLocal) {
         text += NodeRow::tr(", local node");
     }
@@ -100,7 +100,7 @@ QString accessibleSummary(const NodeRecord& record, qint64 now) {
     if (record.reapedAt) {
         text += record.memberStatus
                     ? NodeRow::tr(", reaped from all member lists (%1)")
-                          .arg(TextFormat::startTime(*record.reapedAt, record.reapedAtIsUpperBound))
+                          .arg(TextFormat::startTime(*record.reapedAt, record.isReapTimeEstimated))
                     : NodeRow::tr(", reaped by the local node");
     }
     if (record.isAcknowledged()) {

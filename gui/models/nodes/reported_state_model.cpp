@@ -71,8 +71,8 @@ std::vector<ReportedStateRow> collectReportedStates(
         entry.incarnation = cell.incarnation;
         entry.metadataDiffers = cell.hasMinorityMeta;
         entry.since = toWallTime(cell.since);
-        entry.sinceIsUpperBound = cell.sinceIsUpperBound;
-        entry.answeredAt = toWallTime(matrix.view(observer)->receivedAt);
+        entry.isStartTimeEstimated = cell.isStartTimeEstimated;
+        entry.responseTime = toWallTime(matrix.view(observer)->receivedAt);
         entry.suspicionSource = findSuspicionSource(entry, record);
         groups[makeStateKey(entry)] += entry.isResponding ? 1 : 0;
         newest = std::max(newest, entry.incarnation);
@@ -84,11 +84,11 @@ std::vector<ReportedStateRow> collectReportedStates(
     const StateKey majority = findMajority(groups);
     for (ReportedStateRow& entry : entries) {
         const bool agrees = makeStateKey(entry) == majority || (!entry.listed && isDown(majority));
-        entry.dissents = entry.isResponding && !agrees;
+        entry.differsFromMajority = entry.isResponding && !agrees;
         entry.hasOldIncarnation = entry.listed && entry.incarnation < newest;
     }
     const auto sortKey = [&groups](const ReportedStateRow& entry) {
-        const int group = entry.dissents ? groups.at(makeStateKey(entry))
+        const int group = entry.differsFromMajority ? groups.at(makeStateKey(entry))
                           : entry.metadataDiffers || entry.hasOldIncarnation
                               ? std::numeric_limits<int>::max() - 1
                               : std::numeric_limits<int>::max();
@@ -122,9 +122,10 @@ void ReportedStateModel::setEntries(std::vector<ReportedStateRow> entries, qint6
     }
 }
 
-int ReportedStateModel::dissenterCount() const {
-    return static_cast<int>(std::count_if(m_entries.begin(), m_entries.end(),
-                                          [](const ReportedStateRow& w) { return w.dissents; }));
+int ReportedStateModel::disagreeingCount() const {
+    return static_cast<int>(
+        std::count_if(m_entries.begin(), m_entries.end(),
+                      [](const ReportedStateRow& w) { return w.differsFromMajority; }));
 }
 
 namespace {
@@ -168,7 +169,7 @@ QString ReportedStateModel::accessibleText(const ReportedStateRow& entry) const 
     QString text = entry.listed
                        ? tr("%1: %2 for %3")
                              .arg(entry.observer, reportedStateText(entry),
-                                  TextFormat::age(m_now - entry.since, entry.sinceIsUpperBound))
+                                  TextFormat::age(m_now - entry.since, entry.isStartTimeEstimated))
                        : tr("%1: %2").arg(entry.observer, reportedStateText(entry));
     if (const QString remark = remarkText(entry); !remark.isEmpty()) {
         text += tr(", %1").arg(remark);
@@ -192,7 +193,7 @@ QVariant ReportedStateModel::data(const QModelIndex& index, int role) const {
         case AgeRole:
             // The time at which an observer stopped listing the node is unknown.
             return entry.listed
-                       ? (entry.sinceIsUpperBound ? QStringLiteral("> ") : QString()) +
+                       ? (entry.isStartTimeEstimated ? QStringLiteral("> ") : QString()) +
                              TextFormat::shortDuration(std::max<qint64>(0, m_now - entry.since))
                        : QString();
         case EntryRole:
@@ -203,7 +204,7 @@ QVariant ReportedStateModel::data(const QModelIndex& index, int role) const {
             return TextFormat::toolTip(
                 accessibleText(entry) + QLatin1Char('\n') +
                 tr("Member list polled %1 ago")
-                    .arg(TextFormat::duration(std::max<qint64>(0, m_now - entry.answeredAt))));
+                    .arg(TextFormat::duration(std::max<qint64>(0, m_now - entry.responseTime))));
         default:
             return {};
     }

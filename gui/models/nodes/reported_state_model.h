@@ -21,12 +21,12 @@ struct ReportedStateRow {
     std::uint32_t incarnation = 0;
     bool metadataDiffers = false;
     /// True if the state differs from the majority.
-    bool dissents = false;
+    bool differsFromMajority = false;
     /// True if another observer reports a higher incarnation.
     bool hasOldIncarnation = false;
     qint64 since = 0;
-    bool sinceIsUpperBound = false;
-    qint64 answeredAt = 0;
+    bool isStartTimeEstimated = false;
+    qint64 responseTime = 0;
     /// Source of the suspicion, if the observer reports the node as suspect or dead.
     std::optional<Suspecter::Source> suspicionSource;
 
@@ -62,7 +62,7 @@ public:
 
     /// Replaces the rows. The model is reset only if the row count changes.
     void setEntries(std::vector<ReportedStateRow> entries, qint64 now);
-    int dissenterCount() const;
+    int disagreeingCount() const;
 
 private:
     QString accessibleText(const ReportedStateRow& entry) const;

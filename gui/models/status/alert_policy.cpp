@@ -16,7 +16,7 @@ constexpr std::size_t kSuspectRatioDivisor = 10;
 constexpr std::size_t kMinSuspects = 3;
 
 /// Returns true for any critical finding, and for warnings about nodes that are down or isolated.
-bool isAlertWorthy(const diagnosis::Finding& finding) {
+bool shouldAlert(const diagnosis::Finding& finding) {
     switch (finding.cause) {
         case CauseCode::Dead:
         case CauseCode::Partition:
@@ -37,18 +37,18 @@ std::vector<AlertPolicy::Condition> AlertPolicy::collectConditions(
     // While the connection is lost, the node states are stale, so only the loss itself is reported.
     if (status.connectionLostSince) {
         return {{QStringLiteral("connection-lost"), Severity::Critical,
-                 capitalizedText(status.headline.text), status.connectionLostSince}};
+                 translateCapitalized(status.headline.text), status.connectionLostSince}};
     }
     std::vector<Condition> conditions;
     for (const diagnosis::Finding& finding : status.findings) {
-        if (isAlertWorthy(finding) && !status.isAcknowledged(finding)) {
+        if (shouldAlert(finding) && !status.isAcknowledged(finding)) {
             conditions.push_back({findingKey(finding), finding.severity,
-                                  capitalizedText(finding.text), finding.since});
+                                  translateCapitalized(finding.text), finding.since});
         }
     }
     const std::size_t suspects = status.counts.suspect;
     if (conditions.empty() && suspects >= kMinSuspects &&
-        suspects * kSuspectRatioDivisor >= status.counts.all()) {
+        suspects * kSuspectRatioDivisor >= status.counts.total()) {
         conditions.push_back(
             {QStringLiteral("suspects"),
              Severity::Warning,
@@ -58,7 +58,8 @@ std::vector<AlertPolicy::Condition> AlertPolicy::collectConditions(
     return conditions;
 }
 
-void AlertPolicy::track(const std::vector<Condition>& conditions, qint64 now, bool windowActive) {
+void AlertPolicy::updateOccurrences(const std::vector<Condition>& conditions, qint64 now,
+                                    bool windowActive) {
     for (const Condition& condition : conditions) {
         const Occurrence fresh{condition.since, now, now, /*told=*/false};
         Occurrence& occurrence = m_occurrences.try_emplace(condition.key, fresh).first->second;
@@ -78,7 +79,7 @@ std::optional<Alert> AlertPolicy::evaluate(const diagnosis::ClusterStatus& statu
     std::vector<Condition> conditions = collectConditions(status);
     std::erase_if(conditions,
                   [this](const Condition& condition) { return isMuted(condition.key); });
-    track(conditions, now, windowActive);
+    updateOccurrences(conditions, now, windowActive);
     if (status.connectionLostSince) {
         // Do not expire conditions while the connection is lost, because they may still be active.
         for (auto& [key, occurrence] : m_occurrences) {
@@ -118,9 +119,9 @@ void AlertPolicy::reset() {
 
 void AlertPolicy::mute(const QString& key, bool muted) {
     if (muted) {
-        m_muted.insert(key);
+        m_mutedKeys.insert(key);
     } else {
-        m_muted.remove(key);
+        m_mutedKeys.remove(key);
     }
 }
 

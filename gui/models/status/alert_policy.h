@@ -47,9 +47,9 @@ public:
 
     /// Mutes or unmutes the condition with the given findingKey(). Muting does not expire.
     void mute(const QString& key, bool muted);
-    bool isMuted(const QString& key) const { return m_muted.contains(key); }
-    const QSet<QString>& muted() const { return m_muted; }
-    void setMuted(const QSet<QString>& keys) { m_muted = keys; }
+    bool isMuted(const QString& key) const { return m_mutedKeys.contains(key); }
+    const QSet<QString>& mutedKeys() const { return m_mutedKeys; }
+    void setMutedKeys(const QSet<QString>& keys) { m_mutedKeys = keys; }
 
 private:
     struct Condition {
@@ -67,10 +67,10 @@ private:
     };
 
     static std::vector<Condition> collectConditions(const diagnosis::ClusterStatus& status);
-    void track(const std::vector<Condition>& conditions, qint64 now, bool windowActive);
+    void updateOccurrences(const std::vector<Condition>& conditions, qint64 now, bool windowActive);
 
     std::map<QString, Occurrence> m_occurrences;
-    QSet<QString> m_muted;
+    QSet<QString> m_mutedKeys;
     std::optional<qint64> m_lastAlert;
 };
 

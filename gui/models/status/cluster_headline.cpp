@@ -12,7 +12,7 @@ DeadNodes findDeadNodes(const std::vector<std::string>& nodes,
         const diagnosis::MemberStatus* member = status.find(node);
         if (member != nullptr && member->verdict() == diagnosis::Verdict::Dead) {
             dead.acknowledged =
-                member->acknowledged() && (dead.acknowledged || dead.names.isEmpty());
+                member->isAcknowledged() && (dead.acknowledged || dead.names.isEmpty());
             dead.names << TextFormat::nodeName(node);
         }
     }
@@ -54,7 +54,7 @@ QString ClusterHeadline::levelLabel() const {
 }
 
 QString ClusterHeadline::text() const {
-    return isKnown() ? capitalizedText(headline().text) : QString();
+    return isKnown() ? translateCapitalized(headline().text) : QString();
 }
 
 QString ClusterHeadline::timeText() const {
@@ -71,7 +71,7 @@ QString ClusterHeadline::timeText() const {
     return headline().since && !headline().healthy
                ? tr("since %1")
                      .arg(TextFormat::startTime(m_clock.toWallTime(*headline().since),
-                                                headline().sinceIsUpperBound))
+                                                headline().isStartTimeEstimated))
                : QString();
 }
 

@@ -83,24 +83,24 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
         case Qt::DisplayRole:
             return index.column() == Severity ? severityLabel(finding.severity)
                    : index.column() == Text
-                       ? capitalizedText(finding.text)
+                       ? translateCapitalized(finding.text)
                        : TextFormat::startTime(m_clock.toWallTime(finding.since),
-                                               finding.sinceIsUpperBound);
+                                               finding.isStartTimeEstimated);
         case Qt::AccessibleTextRole:
             return (finding.until ? tr("%1 (resolved): %2") : tr("%1: %2", "severity, finding"))
-                .arg(severityLabel(finding.severity), capitalizedText(finding.text));
+                .arg(severityLabel(finding.severity), translateCapitalized(finding.text));
         case SeverityRole:
             return static_cast<int>(finding.severity);
         case SinceRole:
             return m_clock.toWallTime(finding.since);
-        case SinceIsUpperBoundRole:
-            return finding.sinceIsUpperBound;
+        case StartTimeEstimatedRole:
+            return finding.isStartTimeEstimated;
         case UntilRole:
             return finding.until ? m_clock.toWallTime(*finding.until) : qint64(0);
         case EvidenceRole:
-            return engineText(finding.evidence);
+            return translatePhrase(finding.evidence);
         case AdviceRole:
-            return engineText(finding.advice);
+            return translatePhrase(finding.advice);
         case NodesRole:
             return displayNames(finding.nodes);
         case AddressUnknownRole:
@@ -108,7 +108,7 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
                                                  [this](const std::string& node) {
                                                      const auto* member = m_status->find(node);
                                                      return member != nullptr &&
-                                                            member->isAddressLost();
+                                                            member->isDeadWithoutAddress();
                                                  });
         case DeadNodesRole:
             return QVariant::fromValue(finding.until ? DeadNodes()
@@ -192,7 +192,7 @@ QString FindingsModel::keyAt(int row) const {
                       : key;
 }
 
-int FindingsModel::rowOf(const QString& key) const {
+int FindingsModel::findRow(const QString& key) const {
     for (int row = 0; row < rowCount(); ++row) {
         if (keyAt(row) == key) {
             return row;
@@ -206,7 +206,7 @@ QString FindingsModel::toPlainText(int row) const {
     QString text =
         QStringLiteral("[%1] %2\nsince %3%4\n")
             .arg(QLatin1String(diagnosis::severityName(item.severity)), englishText(item.text),
-                 item.sinceIsUpperBound ? QStringLiteral("before ") : QString(),
+                 item.isStartTimeEstimated ? QStringLiteral("before ") : QString(),
                  isoTime(m_clock.toWallTime(item.since)));
     if (item.until) {
         text += QStringLiteral("until %1\n").arg(isoTime(m_clock.toWallTime(*item.until)));
@@ -220,7 +220,7 @@ QString FindingsModel::toPlainText(int row) const {
 ExportTable FindingsModel::exportRows(const QList<int>& rows) const {
     using diagnosis::Finding;
     const auto at = [clock = m_clock](base::Instant instant) {
-        return exportTime(clock.toWallTime(instant));
+        return makeTimeCell(clock.toWallTime(instant));
     };
     std::vector<Finding> findings;
     for (const int row : rows) {
@@ -229,13 +229,13 @@ ExportTable FindingsModel::exportRows(const QList<int>& rows) const {
     const std::vector<ExportField<Finding>> fields{
         {"cause", [](const Finding& f) { return causeName(f.cause); }},
         {"severity", [](const Finding& f) { return severityName(f.severity); }},
-        {"subject", [](const Finding& f) { return exportText(TextFormat::nodeName(f.subject)); }},
+        {"subject", [](const Finding& f) { return makeTextCell(TextFormat::nodeName(f.subject)); }},
         {"text", [](const Finding& f) { return englishText(f.text); }},
         {"evidence", [](const Finding& f) { return englishText(f.evidence); }},
         {"advice", [](const Finding& f) { return englishText(f.advice); }},
         {"nodes", [](const Finding& f) { return displayNames(f.nodes); }},
         {"since", [at](const Finding& f) { return at(f.since); }},
-        {"sinceBefore", [](const Finding& f) { return f.sinceIsUpperBound; }},
+        {"sinceBefore", [](const Finding& f) { return f.isStartTimeEstimated; }},
         {"until", [at](const Finding& f) { return f.until ? at(*f.until) : QVariant(); }},
     };
     return makeExportTable(QStringLiteral("findings"), fields, std::move(findings));

@@ -21,7 +21,7 @@ public:
     enum Role {
         SeverityRole = Qt::UserRole + 1,
         SinceRole,
-        SinceIsUpperBoundRole,
+        StartTimeEstimatedRole,
         UntilRole,
         EvidenceRole,
         AdviceRole,
@@ -58,7 +58,7 @@ public:
     /// if `row` is out of range.
     QString keyAt(int row) const;
     /// Returns the row with the given key, or -1 if there is none.
-    int rowOf(const QString& key) const;
+    int findRow(const QString& key) const;
     /// Marks the session as ended, so the headline is shown as historical.
     void markEnded();
     /// Returns the time of the latest status update in milliseconds since the epoch, or 0 before

@@ -32,7 +32,7 @@ bool SessionStatus::isMember() const {
     using Kind = events::ConnectionState::Kind;
     const Kind kind = m_connectionState.kind;
     return m_phase == Phase::Joined &&
-           (m_lab != LabKind::None || kind == Kind::Joined || kind == Kind::Alone);
+           (m_labKind != LabKind::None || kind == Kind::Joined || kind == Kind::Alone);
 }
 
 QString SessionStatus::nodeName() const {
@@ -51,11 +51,11 @@ QString SessionStatus::label() const {
     return m_label;
 }
 
-bool SessionStatus::encrypted() const {
+bool SessionStatus::isEncrypted() const {
     return m_encrypted;
 }
 
-bool SessionStatus::demo() const {
+bool SessionStatus::isDemo() const {
     return m_demo;
 }
 
@@ -63,19 +63,19 @@ std::uint32_t SessionStatus::healthScore() const {
     return m_health;
 }
 
-std::uint64_t SessionStatus::dropped() const {
-    return m_dropped;
+std::uint64_t SessionStatus::droppedEventCount() const {
+    return m_droppedEventCount;
 }
 
-std::uint64_t SessionStatus::rejected() const {
-    return m_rejected;
+std::uint64_t SessionStatus::rejectedPacketCount() const {
+    return m_rejectedPacketCount;
 }
 
 QString SessionStatus::notice() const {
-    return m_notice.text ? m_notice.text() : engineText(m_notice.persistent);
+    return m_notice.text ? m_notice.text() : translatePhrase(m_notice.persistent);
 }
 
-bool SessionStatus::noticeIsError() const {
+bool SessionStatus::isErrorNotice() const {
     return m_notice.isError;
 }
 
@@ -96,14 +96,14 @@ void SessionStatus::clearFailures() {
 }
 
 void SessionStatus::setStarting(const QString& name, bool demo, AccessMode mode, LabKind lab) {
-    m_lab = lab;
+    m_labKind = lab;
     m_notice.persistent = {};
     m_connectionState = {};
     m_connectionState.mode = mode;
     if (!isObserving() && lab == LabKind::None) {
         m_connectionState.kind = events::ConnectionState::Kind::Connecting;
     }
-    m_connectionStateSince = 0;
+    m_connectionStateStartTime = 0;
     m_connectionLostSince = 0;
     m_responseTimes.clear();
     m_endedAt.reset();
@@ -117,8 +117,8 @@ void SessionStatus::setStarting(const QString& name, bool demo, AccessMode mode,
     m_demo = demo;
     m_health = 0;
     m_traffic.clear();
-    m_dropped = 0;
-    m_rejected = 0;
+    m_droppedEventCount = 0;
+    m_rejectedPacketCount = 0;
     m_failures.clear();
     setNotice();
     Q_EMIT changed();
@@ -183,7 +183,7 @@ bool SessionStatus::handle(const events::EventRecord& report,
                            const events::ConnectionState& event) {
     const auto age =
         std::chrono::duration_cast<std::chrono::milliseconds>(report.instant - event.since);
-    m_connectionStateSince = wallTime(report) - age.count();
+    m_connectionStateStartTime = wallTime(report) - age.count();
     const bool downgraded = !isObserving() && event.mode != AccessMode::Join;
     if (isObserving() && event.mode == AccessMode::Join) {
         m_traffic.clear();
@@ -213,7 +213,7 @@ bool SessionStatus::handle(const events::EventRecord&, const events::SessionNoti
             setNotice();
         }
     } else {
-        setNotice([text = event.text] { return engineText(text); },
+        setNotice([text = event.text] { return translatePhrase(text); },
                   event.severity == events::SessionNotice::Severity::Error);
     }
     return true;
@@ -229,10 +229,10 @@ bool SessionStatus::handle(const events::EventRecord&, const events::ViewpointCh
 
 bool SessionStatus::handle(const events::EventRecord& report, const events::NodeMetrics& event) {
     addTrafficSample({report.instant, event.counters->packetsIn, event.counters->packetsOut});
-    m_dropped = event.dropped;
+    m_droppedEventCount = event.dropped;
     m_encrypted = event.encrypted;
     m_payloadLimits = event.payloadLimits;
-    m_rejected = event.counters->rejected;
+    m_rejectedPacketCount = event.counters->rejected;
     m_health = event.counters->health;
     return true;
 }
@@ -246,7 +246,7 @@ bool SessionStatus::handle(const events::EventRecord&, const events::SessionEnde
     m_phase = Phase::Ended;
     m_endedAt = QDateTime::currentMSecsSinceEpoch();
     m_traffic.clear();
-    setNotice([reason = event.reason] { return engineText(reason); }, /*isError=*/false);
+    setNotice([reason = event.reason] { return translatePhrase(reason); }, /*isError=*/false);
     return true;
 }
 
@@ -314,7 +314,7 @@ bool SessionStatus::handle(const events::EventRecord& report, const events::Stat
 }
 
 bool SessionStatus::handle(const events::EventRecord&, const events::EndpointDiagnosed& event) {
-    if (event.finding->healthy() || event.autoFixed) {
+    if (event.finding->isHealthy() || event.autoFixed) {
         return false;
     }
     m_failures[event.finding->address] = *event.finding;
@@ -337,7 +337,7 @@ bool SessionStatus::handle(const events::EventRecord& report, const events::Poll
     if (!isObserving()) {
         return false;
     }
-    m_rejected = event.rejected;
+    m_rejectedPacketCount = event.rejected;
     addTrafficSample({report.instant, event.bytesReceived, event.bytesSent});
     return true;
 }

@@ -40,7 +40,7 @@ public:
     const events::ConnectionState& connectionState() const { return m_connectionState; }
     /// Returns when the current connection state began, in milliseconds since the epoch, or 0
     /// before the first state.
-    qint64 connectionStateSince() const { return m_connectionStateSince; }
+    qint64 connectionStateStartTime() const { return m_connectionStateStartTime; }
     /// Returns the time since which no node has responded, in milliseconds since the epoch, or 0
     /// while connected.
     qint64 connectionLostSince() const { return m_connectionLostSince; }
@@ -53,12 +53,12 @@ public:
     QString address() const;
     QString app() const;
     QString label() const;
-    bool encrypted() const;
+    bool isEncrypted() const;
     /// Returns true if the cluster uses only TCP, as Loki does, so UDP measurements are
     /// unavailable.
-    bool tcpOnly() const { return m_tcpOnly; }
-    bool demo() const;
-    LabKind lab() const { return m_lab; }
+    bool isTcpOnly() const { return m_tcpOnly; }
+    bool isDemo() const;
+    LabKind labKind() const { return m_labKind; }
     std::uint32_t healthScore() const;
     struct TrafficRate {
         double in = 0;
@@ -68,16 +68,16 @@ public:
     /// second in Observe mode.
     TrafficRate trafficRate() const;
     /// Returns the number of events dropped before they reached the GUI.
-    std::uint64_t dropped() const;
-    std::uint64_t rejected() const;
+    std::uint64_t droppedEventCount() const;
+    std::uint64_t rejectedPacketCount() const;
     /// Payload limits for an outgoing message, without and with the Swimscope envelope.
-    MessageSizeLimits rawLimit() const { return toMessageSizeLimits(m_payloadLimits.raw); }
-    MessageSizeLimits envelopeLimit() const {
+    MessageSizeLimits rawPayloadLimits() const { return toMessageSizeLimits(m_payloadLimits.raw); }
+    MessageSizeLimits envelopePayloadLimits() const {
         return toMessageSizeLimits(m_payloadLimits.envelope);
     }
     /// Returns the latest warning or error about the session, or an empty string.
     QString notice() const;
-    bool noticeIsError() const;
+    bool isErrorNotice() const;
 
     /// Returns the diagnosis of a seed that cannot be reached, or null if there is none.
     const diagnosis::EndpointDiagnosis* failure() const;
@@ -137,7 +137,7 @@ private:
     Phase m_phase = Phase::Offline;
     /// Defaults to Join mode, which also applies to a lab.
     events::ConnectionState m_connectionState{AccessMode::Join, {}, {}, 0, 0, 0, {}};
-    qint64 m_connectionStateSince = 0;
+    qint64 m_connectionStateStartTime = 0;
     qint64 m_connectionLostSince = 0;
     /// Time of the latest response, by observer name, or by address while the name is unknown.
     std::map<std::string, qint64> m_responseTimes;
@@ -148,12 +148,12 @@ private:
     bool m_encrypted = false;
     bool m_tcpOnly = false;
     bool m_demo = false;
-    LabKind m_lab = LabKind::None;
+    LabKind m_labKind = LabKind::None;
     std::optional<qint64> m_endedAt;
     std::uint32_t m_health = 0;
     std::deque<TrafficSample> m_traffic;
-    std::uint64_t m_dropped = 0;
-    std::uint64_t m_rejected = 0;
+    std::uint64_t m_droppedEventCount = 0;
+    std::uint64_t m_rejectedPacketCount = 0;
     events::PayloadLimitsByKind m_payloadLimits;
     /// Keyed by address. A host name that cannot be resolved has an empty address.
     std::map<base::Endpoint, diagnosis::EndpointDiagnosis> m_failures;

@@ -20,18 +20,19 @@ ConnectionCheck::ConnectionCheck(const ConnectionForm& form, QWidget* parent)
     : QObject(parent), m_form(form) {
     m_panel = new DiagnosisPanel(parent);
     m_fixButton = makeButton(m_panel, QStringLiteral("fixButton"));
-    m_stop = makeButton(m_panel, QStringLiteral("stopTestButton"));
-    m_panel->actions().addWidget(m_fixButton);
-    m_panel->actions().addWidget(m_stop);
+    m_stopButton = makeButton(m_panel, QStringLiteral("stopTestButton"));
+    m_panel->buttonLayout().addWidget(m_fixButton);
+    m_panel->buttonLayout().addWidget(m_stopButton);
     m_panel->hide();
-    m_start = makeButton(parent, QStringLiteral("testButton"), nullptr, QStringLiteral("diagnose"));
-    m_note = makeLabel(parent, QStringLiteral("testNote"), TypeRole::Small, "secondary");
-    m_note->setWordWrap(true);
-    connect(m_start, &QPushButton::clicked, this, [this] {
+    m_testButton =
+        makeButton(parent, QStringLiteral("testButton"), nullptr, QStringLiteral("diagnose"));
+    m_statusLabel = makeLabel(parent, QStringLiteral("testNote"), FontRole::Small, "secondary");
+    m_statusLabel->setWordWrap(true);
+    connect(m_testButton, &QPushButton::clicked, this, [this] {
         m_running = true;
-        Q_EMIT requested();
+        Q_EMIT testRequested();
     });
-    connect(m_stop, &QPushButton::clicked, this, &ConnectionCheck::reset);
+    connect(m_stopButton, &QPushButton::clicked, this, &ConnectionCheck::reset);
     connect(m_fixButton, &QPushButton::clicked, this, [this] {
         QLineEdit& field = fieldToFix();
         field.setFocus();
@@ -46,17 +47,17 @@ void ConnectionCheck::showProgress(int done, int total) {
                               ? tr("Testing connection…")
                               : tr("Testing connection (%1 of %2 seeds)…").arg(done).arg(total));
     m_fixButton->hide();
-    m_stop->show();
-    m_note->clear();
+    m_stopButton->show();
+    m_statusLabel->clear();
     m_panel->show();
     // Disabling the focused test button would move the focus to the button that closes the dialog.
-    if (m_start->window()->focusWidget() == m_start) {
-        m_stop->setFocus();
+    if (m_testButton->window()->focusWidget() == m_testButton) {
+        m_stopButton->setFocus();
     }
     updateButton();
 }
 
-void ConnectionCheck::showFindings(const diagnosis::EndpointDiagnoses& findings) {
+void ConnectionCheck::showDiagnoses(const diagnosis::EndpointDiagnoses& findings) {
     endProgress();
     if (findings.empty()) {
         return;
@@ -67,8 +68,8 @@ void ConnectionCheck::showFindings(const diagnosis::EndpointDiagnoses& findings)
     // below the result.
     diagnosis::EndpointDiagnoses good;
     std::copy_if(findings.begin(), findings.end(), std::back_inserter(good),
-                 [](const auto& finding) { return finding.healthy(); });
-    m_panel->showFinding(good.empty() ? worst : diagnosis::worstDiagnosis(good));
+                 [](const auto& finding) { return finding.isHealthy(); });
+    m_panel->showDiagnosis(good.empty() ? worst : diagnosis::worstDiagnosis(good));
     const auto answering = std::count_if(findings.begin(), findings.end(),
                                          [](const auto& finding) { return finding.responds; });
     QStringList notes;
@@ -76,15 +77,15 @@ void ConnectionCheck::showFindings(const diagnosis::EndpointDiagnoses& findings)
         notes += tr("%1 of %2 seeds responded").arg(answering).arg(findings.size());
     }
     for (const diagnosis::EndpointDiagnosis& finding : findings) {
-        if (!good.empty() && !finding.healthy()) {
-            notes += engineText(finding.text);
+        if (!good.empty() && !finding.isHealthy()) {
+            notes += translatePhrase(finding.text);
         }
     }
-    m_note->setText(notes.join(QLatin1Char('\n')));
+    m_statusLabel->setText(notes.join(QLatin1Char('\n')));
     const QLineEdit& field = fieldToFix();
-    const bool keys = &field == &m_form.edit(ConnectionForm::Field::Keys);
+    const bool keys = &field == &m_form.lineEdit(ConnectionForm::Field::Keys);
     m_fixButton->setText(keys ? tr("Edit keys")
-                         : &field == &m_form.edit(ConnectionForm::Field::Label)
+                         : &field == &m_form.lineEdit(ConnectionForm::Field::Label)
                              ? tr("Edit label")
                              : tr("Edit address"));
     m_fixButton->setAccessibleName(m_fixButton->text());
@@ -104,19 +105,19 @@ void ConnectionCheck::showError(const QString& message) {
 void ConnectionCheck::endProgress() {
     m_running = false;
     updateButton();
-    if (m_stop->window()->focusWidget() == m_stop) {
-        m_start->setFocus();
+    if (m_stopButton->window()->focusWidget() == m_stopButton) {
+        m_testButton->setFocus();
     }
-    m_stop->hide();
+    m_stopButton->hide();
 }
 
 void ConnectionCheck::reset() {
     const bool wasRunning = m_running;
     endProgress();
     m_panel->hide();
-    m_note->clear();
+    m_statusLabel->clear();
     if (wasRunning) {
-        Q_EMIT cancelled();
+        Q_EMIT testCancelled();
     }
 }
 
@@ -127,13 +128,13 @@ void ConnectionCheck::updateButton() {
                                                                : QString();
     // The note shows why the test button is disabled. Update it if there is a reason now, or if it
     // still shows an earlier reason.
-    const bool updateNote = !reason.isEmpty() || m_note->text() == m_start->toolTip();
-    m_start->setEnabled(reason.isEmpty());
-    m_start->setToolTip(reason.isEmpty() ? tr("Test each seed without joining the cluster")
-                                         : reason);
-    m_start->setAccessibleDescription(m_start->toolTip());
+    const bool updateNote = !reason.isEmpty() || m_statusLabel->text() == m_testButton->toolTip();
+    m_testButton->setEnabled(reason.isEmpty());
+    m_testButton->setToolTip(reason.isEmpty() ? tr("Test each seed without joining the cluster")
+                                              : reason);
+    m_testButton->setAccessibleDescription(m_testButton->toolTip());
     if (!m_running && updateNote) {
-        m_note->setText(reason);
+        m_statusLabel->setText(reason);
     }
 }
 
@@ -142,18 +143,18 @@ QLineEdit& ConnectionCheck::fieldToFix() const {
     for (const CauseCode keys : {CauseCode::NoKey, CauseCode::WrongKey, CauseCode::KeyOrder,
                                  CauseCode::NotEncrypted, CauseCode::PartlyEncrypted}) {
         if (m_cause == keys) {
-            return m_form.edit(ConnectionForm::Field::Keys);
+            return m_form.lineEdit(ConnectionForm::Field::Keys);
         }
     }
-    return m_form.edit(m_cause == CauseCode::Label ? ConnectionForm::Field::Label
-                                                   : ConnectionForm::Field::Seeds);
+    return m_form.lineEdit(m_cause == CauseCode::Label ? ConnectionForm::Field::Label
+                                                       : ConnectionForm::Field::Seeds);
 }
 
 void ConnectionCheck::retranslate() {
-    m_start->setText(tr("Test connection"));
-    m_start->setAccessibleName(m_start->text());
-    m_stop->setText(tr("Cancel"));
-    m_stop->setAccessibleName(tr("Cancel test"));
+    m_testButton->setText(tr("Test connection"));
+    m_testButton->setAccessibleName(m_testButton->text());
+    m_stopButton->setText(tr("Cancel"));
+    m_stopButton->setAccessibleName(tr("Cancel test"));
 }
 
 }  // namespace swimscope::gui

@@ -23,11 +23,11 @@ public:
     /// Reads the settings from `form`, which must live as long as `parent`.
     ConnectionCheck(const ConnectionForm& form, QWidget* parent);
     DiagnosisPanel& panel() { return *m_panel; }
-    QPushButton& button() { return *m_start; }
-    QLabel& note() { return *m_note; }
+    QPushButton& testButton() { return *m_testButton; }
+    QLabel& statusLabel() { return *m_statusLabel; }
 
     void showProgress(int done, int total);
-    void showFindings(const diagnosis::EndpointDiagnoses& findings);
+    void showDiagnoses(const diagnosis::EndpointDiagnoses& findings);
     void showError(const QString& message);
     /// Cancels a running test and clears the result. Called when the result no longer matches the
     /// form.
@@ -37,8 +37,8 @@ public:
     void retranslate();
 
 Q_SIGNALS:
-    void requested();
-    void cancelled();
+    void testRequested();
+    void testCancelled();
     /// Emitted when `widget` should be scrolled into view.
     void scrollRequested(QWidget* widget);
 
@@ -49,9 +49,9 @@ private:
     const ConnectionForm& m_form;
     DiagnosisPanel* m_panel;
     QPushButton* m_fixButton;
-    QPushButton* m_stop;
-    QPushButton* m_start;
-    QLabel* m_note;
+    QPushButton* m_stopButton;
+    QPushButton* m_testButton;
+    QLabel* m_statusLabel;
     std::optional<diagnosis::CauseCode> m_cause;
     bool m_running = false;
 };

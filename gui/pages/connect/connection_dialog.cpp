@@ -26,8 +26,8 @@ constexpr QSize kInitialSize(920, 660);
 
 }  // namespace
 
-ConnectionDialog::ConnectionDialog(ProfileStore& store, KeyStore& vault, QWidget* parent)
-    : QDialog(parent), m_store(store), m_vault(vault) {
+ConnectionDialog::ConnectionDialog(ProfileStore& store, KeyStore& keyStore, QWidget* parent)
+    : QDialog(parent), m_store(store), m_keyStore(keyStore) {
     setObjectName(QStringLiteral("connectionDialog"));
     m_profiles = new ProfileList(store, this);
     QWidget* sheet = makeFormPanel();
@@ -42,7 +42,7 @@ ConnectionDialog::ConnectionDialog(ProfileStore& store, KeyStore& vault, QWidget
     connectSignals();
     retranslate();
     editProfile(makeDefaultProfile());
-    m_form->edit(ConnectionForm::Field::Seeds).setFocus();
+    m_form->lineEdit(ConnectionForm::Field::Seeds).setFocus();
     m_scroll->setMinimumWidth(sheet->minimumSizeHint().width() + kScrollBarWidth);
     resize(kInitialSize.boundedTo(screen()->availableGeometry().size() * 9 / 10));
     onWidgetEvents(*this, {QEvent::LanguageChange}, [this] {
@@ -53,7 +53,7 @@ ConnectionDialog::ConnectionDialog(ProfileStore& store, KeyStore& vault, QWidget
 
 QWidget* ConnectionDialog::makeFormPanel() {
     QFrame* sheet = makePanel(this, QStringLiteral("connectionSheet"), "surface");
-    m_form = new ConnectionForm(m_vault, sheet);
+    m_form = new ConnectionForm(m_keyStore, sheet);
     m_check = new ConnectionCheck(*m_form, sheet);
     auto* inside = new QVBoxLayout(sheet);
     inside->setContentsMargins(20, 16, 20, 16);
@@ -66,7 +66,7 @@ QWidget* ConnectionDialog::makeFormPanel() {
 
 QWidget* ConnectionDialog::makeFooter() {
     QFrame* footer = makePanel(this, QStringLiteral("connectionFooter"), "chrome");
-    m_failure = makeLabel(footer, QStringLiteral("connectionFailure"), TypeRole::Body, "error");
+    m_failure = makeLabel(footer, QStringLiteral("connectionFailure"), FontRole::Body, "error");
     m_failure->setWordWrap(true);
     m_failure->hide();
     m_cancel = makeButton(footer, QStringLiteral("cancelButton"));
@@ -75,8 +75,8 @@ QWidget* ConnectionDialog::makeFooter() {
     m_connect->setDefault(true);
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
-    row->addWidget(&m_check->button());
-    row->addWidget(&m_check->note(), 1);
+    row->addWidget(&m_check->testButton());
+    row->addWidget(&m_check->statusLabel(), 1);
     row->addWidget(m_cancel);
     row->addWidget(m_save);
     row->addWidget(m_connect);
@@ -97,11 +97,11 @@ void ConnectionDialog::connectSignals() {
     connect(m_profiles, &ProfileList::deleteRequested, this, &ConnectionDialog::deleteProfile);
     connect(m_profiles, &ProfileList::importRequested, this, &ConnectionDialog::importProfile);
     connect(m_profiles, &ProfileList::exportRequested, this, &ConnectionDialog::exportProfile);
-    connect(&m_vault, &KeyStore::fetched, this, &ConnectionDialog::onKeysLoaded);
+    connect(&m_keyStore, &KeyStore::fetched, this, &ConnectionDialog::onKeysLoaded);
     connect(m_form, &ConnectionForm::settingsEdited, this, &ConnectionDialog::onSettingsEdited);
-    connect(m_form, &ConnectionForm::identityEdited, this, &ConnectionDialog::validate);
-    connect(m_check, &ConnectionCheck::requested, this, &ConnectionDialog::testRequested);
-    connect(m_check, &ConnectionCheck::cancelled, this, &ConnectionDialog::testCancelled);
+    connect(m_form, &ConnectionForm::profileInfoEdited, this, &ConnectionDialog::validate);
+    connect(m_check, &ConnectionCheck::testRequested, this, &ConnectionDialog::testRequested);
+    connect(m_check, &ConnectionCheck::testCancelled, this, &ConnectionDialog::testCancelled);
     connect(m_check, &ConnectionCheck::scrollRequested, this,
             [this](QWidget* widget) { m_scroll->ensureWidgetVisible(widget); });
 }
@@ -109,7 +109,7 @@ void ConnectionDialog::connectSignals() {
 void ConnectionDialog::editProfile(const ClusterProfile& profile) {
     m_baseline = profile;
     m_check->reset();
-    m_form->fill(profile);
+    m_form->loadProfile(profile);
     if (const ClusterProfile* saved = m_store.find(profile.id)) {
         // Use the stored profile as the baseline. Any changes that the caller made to `profile`
         // then count as unsaved edits and can be saved.
@@ -124,10 +124,10 @@ void ConnectionDialog::editProfile(const ClusterProfile& profile) {
     m_failure->hide();
     validate();
     if (!isVisible() && profile.settings.isMissingKeys()) {
-        m_form->edit(ConnectionForm::Field::Keys).setFocus();
+        m_form->lineEdit(ConnectionForm::Field::Keys).setFocus();
     }
     if (!m_baseline.id.isEmpty() && profile.settings.keys.isEmpty()) {
-        m_vault.fetch(m_baseline.id);
+        m_keyStore.fetch(m_baseline.id);
     }
 }
 
@@ -145,7 +145,7 @@ QString ConnectionDialog::validationError() const {
     return m_form->validationError();
 }
 
-void ConnectionDialog::setFailure(const QString& message) {
+void ConnectionDialog::showConnectionError(const QString& message) {
     m_failure->setText(message);
     m_failure->setAccessibleName(message);
     m_failure->setVisible(!message.isEmpty());
@@ -155,8 +155,8 @@ void ConnectionDialog::showProgress(int done, int total) {
     m_check->showProgress(done, total);
 }
 
-void ConnectionDialog::showFindings(const diagnosis::EndpointDiagnoses& findings) {
-    m_check->showFindings(findings);
+void ConnectionDialog::showDiagnoses(const diagnosis::EndpointDiagnoses& findings) {
+    m_check->showDiagnoses(findings);
 }
 
 void ConnectionDialog::showTestError(const QString& message) {
@@ -199,7 +199,7 @@ void ConnectionDialog::onKeysLoaded(const QString& id, const QVector<QByteArray>
         return;
     }
     m_baseline.settings.keys = keys;
-    m_form->fillKeys(keys);
+    m_form->setKeys(keys);
     validate();
 }
 
@@ -213,12 +213,12 @@ void ConnectionDialog::save() {
     }
     const QString error = m_store.save(saved);
     if (!error.isEmpty()) {
-        return setFailure(error);
+        return showConnectionError(error);
     }
     // Store keys only if they were edited or are new. A locked keyring leaves the field empty,
     // which must not erase the stored keys.
     if (m_form->areKeysEdited() || (isNew && !keys.isEmpty())) {
-        m_vault.keep(saved.id, keys);
+        m_keyStore.store(saved.id, keys);
     }
     m_drafts.remove(saved.id);
     m_baseline = saved;
@@ -232,7 +232,7 @@ void ConnectionDialog::copyProfile() {
     QString copied;
     const QString error = m_store.copy(m_baseline.id, copied);
     if (!error.isEmpty()) {
-        return setFailure(error);
+        return showConnectionError(error);
     }
     selectProfile(copied);
 }
@@ -254,9 +254,9 @@ void ConnectionDialog::deleteProfile() {
     }
     const QString error = m_store.remove(id);
     if (!error.isEmpty()) {
-        return setFailure(error);
+        return showConnectionError(error);
     }
-    m_vault.remove(id);
+    m_keyStore.remove(id);
     m_drafts.remove(id);
     editProfile(makeDefaultProfile());
 }
@@ -270,7 +270,7 @@ void ConnectionDialog::importProfile() {
     QString imported;
     const QString error = m_store.importFile(path, imported);
     if (!error.isEmpty()) {
-        return setFailure(error);
+        return showConnectionError(error);
     }
     selectProfile(imported);
 }
@@ -288,7 +288,7 @@ void ConnectionDialog::exportProfile() {
     }
     const QString error = m_store.exportFile(m_baseline.id, path);
     if (!error.isEmpty()) {
-        setFailure(error);
+        showConnectionError(error);
     }
 }
 

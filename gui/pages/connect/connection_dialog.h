@@ -24,7 +24,7 @@ class ConnectionDialog final : public QDialog {
     Q_OBJECT
 
 public:
-    ConnectionDialog(ProfileStore& store, KeyStore& vault, QWidget* parent = nullptr);
+    ConnectionDialog(ProfileStore& store, KeyStore& keyStore, QWidget* parent = nullptr);
     /// Loads a profile into the form. A profile without an ID is unsaved. If a saved profile
     /// carries no keys, they are fetched from the KeyStore.
     void editProfile(const ClusterProfile& profile);
@@ -34,11 +34,11 @@ public:
     /// Returns the first validation error, or an empty string if the settings are valid.
     QString validationError() const;
     /// Shows a connection error above the buttons until the next edit.
-    void setFailure(const QString& message);
+    void showConnectionError(const QString& message);
 
     /// Shows the progress of the test started by testRequested().
     void showProgress(int done, int total);
-    void showFindings(const diagnosis::EndpointDiagnoses& findings);
+    void showDiagnoses(const diagnosis::EndpointDiagnoses& findings);
     void showTestError(const QString& message);
 
 Q_SIGNALS:
@@ -67,7 +67,7 @@ private:
     void retranslate();
 
     ProfileStore& m_store;
-    KeyStore& m_vault;
+    KeyStore& m_keyStore;
     struct Draft {
         ClusterProfile profile;
         bool keysEdited = false;

@@ -38,7 +38,7 @@ ParseResult<QStringList> parseSeeds(const QString& text) {
         const auto seed = base::parseSeed(token, kPlaceholderPort);
         if (!seed && result.error.isEmpty()) {
             result.error = QStringLiteral("%1: %2").arg(QString::fromStdString(token),
-                                                        engineText(seed.error()));
+                                                        translatePhrase(seed.error()));
         }
         result.value << QString::fromStdString(token);
     }
@@ -49,7 +49,7 @@ QString validateBind(const QString& text) {
     const std::string typed = text.toStdString();
     for (const std::string& token : base::splitAddresses({&typed, 1})) {
         if (const auto address = base::parseIpPort(token, {}); !address) {
-            return engineText(address.error());
+            return translatePhrase(address.error());
         }
     }
     return {};
@@ -66,7 +66,7 @@ ParseResult<QVector<QByteArray>> parseKeys(const QString& text) {
     }
     const auto keys = base::parseKeys(text.toStdString());
     if (!keys) {
-        return {{}, engineText(keys.error())};
+        return {{}, translatePhrase(keys.error())};
     }
     ParseResult<QVector<QByteArray>> result;
     for (const base::Bytes& key : *keys) {

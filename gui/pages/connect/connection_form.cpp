@@ -28,7 +28,7 @@ constexpr int kLineHeight = 28;
 
 using Field = ConnectionForm::Field;
 
-QLineEdit* makeEdit(QWidget* parent, const QString& objectName) {
+QLineEdit* makeLineEdit(QWidget* parent, const QString& objectName) {
     auto* edit = new QLineEdit(parent);
     edit->setObjectName(objectName);
     edit->setMinimumWidth(kFieldWidth);
@@ -54,14 +54,15 @@ QString describeKeys(const QString& typed, const QVector<QByteArray>& keys) {
     return count < 2 ? remark : ConnectionForm::tr("%1 (the first is the primary key)").arg(remark);
 }
 
-bool needsAdvanced(const ConnectionSettings& settings) {
+bool hasAdvancedSettings(const ConnectionSettings& settings) {
     return settings.timing != QLatin1String("lan") || !settings.bind.isEmpty() ||
            !settings.advertise.isEmpty() || !settings.tags.isEmpty() || !settings.meta.isEmpty();
 }
 
 }  // namespace
 
-ConnectionForm::ConnectionForm(KeyStore& vault, QWidget* parent) : QWidget(parent), m_vault(vault) {
+ConnectionForm::ConnectionForm(KeyStore& keyStore, QWidget* parent)
+    : QWidget(parent), m_keyStore(keyStore) {
     setObjectName(QStringLiteral("connectionForm"));
     m_form = new QFormLayout(this);
     m_form->setContentsMargins(0, 0, 0, 0);
@@ -69,56 +70,59 @@ ConnectionForm::ConnectionForm(KeyStore& vault, QWidget* parent) : QWidget(paren
     m_form->setVerticalSpacing(8);
     m_form->setLabelAlignment(Qt::AlignLeft | Qt::AlignTop);
     m_form->setFieldGrowthPolicy(QFormLayout::ExpandingFieldsGrow);
-    addIdentity();
+    addProfileInfoFields();
     addModeSelector();
     addField(Field::Seeds, QStringLiteral("seeds"));
     m_app = addChoice(QStringLiteral("app"), {});
     addField(Field::Name, QStringLiteral("name"));
     addField(Field::Label, QStringLiteral("label"));
     addField(Field::Keys, QStringLiteral("keys"));
-    addKeysTools();
-    addAdvanced();
-    connect(m_timing.box, &QComboBox::currentIndexChanged, this, &ConnectionForm::changed);
+    addKeyControls();
+    addAdvancedSection();
+    connect(m_timing.box, &QComboBox::currentIndexChanged, this, &ConnectionForm::onFieldChanged);
     connect(m_app.box, &QComboBox::currentIndexChanged, this, [this] {
         m_requestedApp = m_app.box->currentData().toString();
-        changed();
+        onFieldChanged();
     });
-    connect(&vault, &KeyStore::warningChanged, this, &ConnectionForm::validate);
+    connect(&keyStore, &KeyStore::warningChanged, this, &ConnectionForm::validate);
     onLanguageChange(*this, [this] { retranslate(); });
 }
 
-void ConnectionForm::addIdentity() {
-    m_identity.label = makeLabel(this, QStringLiteral("titleLabel"), TypeRole::Body, "secondary");
-    setScaledHeight(*m_identity.label, kLineHeight);
-    m_identity.name = makeEdit(this, QStringLiteral("titleEdit"));
-    m_identity.label->setBuddy(m_identity.name);
-    m_identity.color = new QComboBox(this);
-    m_identity.color->setObjectName(QStringLiteral("colorChoice"));
+void ConnectionForm::addProfileInfoFields() {
+    m_profileInfo.label =
+        makeLabel(this, QStringLiteral("titleLabel"), FontRole::Body, "secondary");
+    setScaledHeight(*m_profileInfo.label, kLineHeight);
+    m_profileInfo.name = makeLineEdit(this, QStringLiteral("titleEdit"));
+    m_profileInfo.label->setBuddy(m_profileInfo.name);
+    m_profileInfo.color = new QComboBox(this);
+    m_profileInfo.color->setObjectName(QStringLiteral("colorChoice"));
     for (const QString& color : clusterColors()) {
-        m_identity.color->addItem(QIcon(clusterSwatch(clusterColor(color), 14)), QString(), color);
+        m_profileInfo.color->addItem(QIcon(clusterSwatch(clusterColor(color), 14)), QString(),
+                                     color);
     }
-    m_identity.color->setFixedWidth(64);
-    setScaledHeight(*m_identity.color, kLineHeight);
-    m_identity.production = new QCheckBox(this);
-    m_identity.production->setObjectName(QStringLiteral("productionBox"));
+    m_profileInfo.color->setFixedWidth(64);
+    setScaledHeight(*m_profileInfo.color, kLineHeight);
+    m_profileInfo.production = new QCheckBox(this);
+    m_profileInfo.production->setObjectName(QStringLiteral("productionBox"));
     auto* line = new QHBoxLayout;
     line->setSpacing(12);
-    line->addWidget(m_identity.name, 1);
-    line->addWidget(m_identity.color);
-    line->addWidget(m_identity.production);
-    m_form->addRow(m_identity.label, line);
-    connect(m_identity.name, &QLineEdit::textChanged, this, &ConnectionForm::identityEdited);
-    connect(m_identity.color, &QComboBox::currentIndexChanged, this,
-            &ConnectionForm::identityEdited);
-    connect(m_identity.production, &QCheckBox::toggled, this, &ConnectionForm::identityEdited);
+    line->addWidget(m_profileInfo.name, 1);
+    line->addWidget(m_profileInfo.color);
+    line->addWidget(m_profileInfo.production);
+    m_form->addRow(m_profileInfo.label, line);
+    connect(m_profileInfo.name, &QLineEdit::textChanged, this, &ConnectionForm::profileInfoEdited);
+    connect(m_profileInfo.color, &QComboBox::currentIndexChanged, this,
+            &ConnectionForm::profileInfoEdited);
+    connect(m_profileInfo.production, &QCheckBox::toggled, this,
+            &ConnectionForm::profileInfoEdited);
 }
 
 void ConnectionForm::addModeSelector() {
-    m_modeLabel = makeLabel(this, QStringLiteral("modeLabel"), TypeRole::Body, "secondary");
+    m_modeLabel = makeLabel(this, QStringLiteral("modeLabel"), FontRole::Body, "secondary");
     setScaledHeight(*m_modeLabel, kLineHeight);
     m_modeSelector = new ModeSelector(this);
     m_form->addRow(m_modeLabel, m_modeSelector);
-    connect(m_modeSelector, &ModeSelector::modeChanged, this, &ConnectionForm::changed);
+    connect(m_modeSelector, &ModeSelector::modeChanged, this, &ConnectionForm::onFieldChanged);
 }
 
 void ConnectionForm::addField(Field which, const QString& objectName) {
@@ -128,27 +132,27 @@ void ConnectionForm::addField(Field which, const QString& objectName) {
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(2);
     Row& field = m_fields[static_cast<std::size_t>(which)];
-    field = {makeLabel(this, objectName + QStringLiteral("Label"), TypeRole::Body, "secondary"),
-             makeEdit(box, objectName + QStringLiteral("Edit")),
-             makeLabel(box, objectName + QStringLiteral("Hint"), TypeRole::Small, "hint")};
+    field = {makeLabel(this, objectName + QStringLiteral("Label"), FontRole::Body, "secondary"),
+             makeLineEdit(box, objectName + QStringLiteral("Edit")),
+             makeLabel(box, objectName + QStringLiteral("Hint"), FontRole::Small, "hint")};
     field.hint->setWordWrap(true);
     // These fields show hints for valid input too. Reserve the space so that the fields below do
     // not move when a hint appears.
     QSizePolicy policy = field.hint->sizePolicy();
     policy.setRetainSizeWhenHidden(which == Field::Seeds || which == Field::Keys);
     field.hint->setSizePolicy(policy);
-    field.label->setBuddy(field.edit);
+    field.label->setBuddy(field.lineEdit);
     setScaledHeight(*field.label, kLineHeight);
-    column->addWidget(field.edit);
+    column->addWidget(field.lineEdit);
     column->addWidget(field.hint);
     m_form->addRow(field.label, box);
-    connect(field.edit, &QLineEdit::textChanged, this, &ConnectionForm::changed);
+    connect(field.lineEdit, &QLineEdit::textChanged, this, &ConnectionForm::onFieldChanged);
 }
 
 ConnectionForm::Choice ConnectionForm::addChoice(const QString& objectName,
                                                  const QStringList& values) {
     QLabel* label =
-        makeLabel(this, objectName + QStringLiteral("Label"), TypeRole::Body, "secondary");
+        makeLabel(this, objectName + QStringLiteral("Label"), FontRole::Body, "secondary");
     auto* choice = new QComboBox(this);
     choice->setObjectName(objectName + QStringLiteral("Choice"));
     for (const QString& value : values) {
@@ -162,8 +166,8 @@ ConnectionForm::Choice ConnectionForm::addChoice(const QString& objectName,
     return {label, choice};
 }
 
-void ConnectionForm::addKeysTools() {
-    QLineEdit& keys = edit(Field::Keys);
+void ConnectionForm::addKeyControls() {
+    QLineEdit& keys = lineEdit(Field::Keys);
     keys.setEchoMode(QLineEdit::Password);
     keys.setInputMethodHints(Qt::ImhSensitiveData | Qt::ImhNoPredictiveText);
     auto* show = makeIconButton(this, QStringLiteral("showKeysButton"), QStringLiteral("observe"));
@@ -177,7 +181,7 @@ void ConnectionForm::addKeysTools() {
     line->addWidget(&keys, 1);
     line->addWidget(show);
     column->insertLayout(0, line);
-    m_keyringWarning = makeLabel(box, QStringLiteral("keyringNotice"), TypeRole::Small, "hint");
+    m_keyringWarning = makeLabel(box, QStringLiteral("keyringNotice"), FontRole::Small, "hint");
     m_keyringWarning->setWordWrap(true);
     column->addWidget(m_keyringWarning);
     connect(&keys, &QLineEdit::textEdited, this, [this] {
@@ -194,7 +198,7 @@ void ConnectionForm::addKeysTools() {
     });
 }
 
-void ConnectionForm::addAdvanced() {
+void ConnectionForm::addAdvancedSection() {
     m_advanced = makeButton(this, QStringLiteral("advancedButton"), "link");
     m_form->addRow(nullptr, m_advanced);
     m_timing = addChoice(QStringLiteral("timing"),
@@ -211,44 +215,44 @@ void ConnectionForm::setAdvancedVisible(bool visible) {
     m_advancedVisible = visible;
     m_form->setRowVisible(m_timing.box, visible);
     for (const Field field : {Field::Bind, Field::Advertise, Field::Tags, Field::Metadata}) {
-        m_form->setRowVisible(edit(field).parentWidget(), visible);
+        m_form->setRowVisible(lineEdit(field).parentWidget(), visible);
     }
     m_advanced->setText(visible ? tr("Hide advanced settings") : tr("Show advanced settings"));
     m_advanced->setAccessibleName(m_advanced->text());
 }
 
-void ConnectionForm::changed() {
+void ConnectionForm::onFieldChanged() {
     if (!m_filling) {
         Q_EMIT settingsEdited();
     }
 }
 
-void ConnectionForm::fill(const ClusterProfile& profile) {
+void ConnectionForm::loadProfile(const ClusterProfile& profile) {
     const ConnectionSettings& settings = profile.settings;
     m_filling = true;
-    m_identity.name->setText(profile.name);
-    fillColor(profile.color);
-    m_identity.production->setChecked(profile.production);
+    m_profileInfo.name->setText(profile.name);
+    selectColor(profile.color);
+    m_profileInfo.production->setChecked(profile.production);
     m_modeSelector->setMode(settings.mode);
-    edit(Field::Seeds).setText(settings.seeds.join(QStringLiteral(", ")));
-    edit(Field::Name).setText(settings.name);
-    edit(Field::Label).setText(settings.label);
-    edit(Field::Bind).setText(settings.bind);
-    edit(Field::Advertise).setText(settings.advertise);
-    edit(Field::Tags).setText(formatTags(settings.tags));
-    edit(Field::Metadata).setText(settings.meta);
+    lineEdit(Field::Seeds).setText(settings.seeds.join(QStringLiteral(", ")));
+    lineEdit(Field::Name).setText(settings.name);
+    lineEdit(Field::Label).setText(settings.label);
+    lineEdit(Field::Bind).setText(settings.bind);
+    lineEdit(Field::Advertise).setText(settings.advertise);
+    lineEdit(Field::Tags).setText(formatTags(settings.tags));
+    lineEdit(Field::Metadata).setText(settings.meta);
     m_requestedApp = settings.app;
     fillAppChoices();
     m_timing.box->setCurrentIndex(qMax(0, m_timing.box->findData(settings.timing)));
-    fillKeys(settings.keys);
+    setKeys(settings.keys);
     m_keys = {/*edited=*/false, settings.encrypted};
     m_filling = false;
-    setAdvancedVisible(needsAdvanced(settings));
+    setAdvancedVisible(hasAdvancedSettings(settings));
 }
 
 /// Selects `color`, adding it to the list if the profile file uses a custom color.
-void ConnectionForm::fillColor(const QString& color) {
-    QComboBox& colors = *m_identity.color;
+void ConnectionForm::selectColor(const QString& color) {
+    QComboBox& colors = *m_profileInfo.color;
     int index = color.isEmpty() ? 0 : colors.findData(color);
     if (index < 0) {
         colors.addItem(QIcon(clusterSwatch(clusterColor(color), 14)), QString(), color);
@@ -257,28 +261,28 @@ void ConnectionForm::fillColor(const QString& color) {
     colors.setCurrentIndex(index);
 }
 
-void ConnectionForm::fillKeys(const QVector<QByteArray>& keys) {
+void ConnectionForm::setKeys(const QVector<QByteArray>& keys) {
     QStringList texts;
     for (const QByteArray& key : keys) {
         texts << QString::fromLatin1(key.toBase64());
     }
-    const QSignalBlocker blocker(edit(Field::Keys));
-    edit(Field::Keys).setText(texts.join(QLatin1Char(' ')));
+    const QSignalBlocker blocker(lineEdit(Field::Keys));
+    lineEdit(Field::Keys).setText(texts.join(QLatin1Char(' ')));
 }
 
 void ConnectionForm::onSaved(const QString& name) {
-    m_identity.name->setText(name);
+    m_profileInfo.name->setText(name);
     m_keys.edited = false;
 }
 
 ClusterProfile ConnectionForm::profile() const {
     ClusterProfile profile;
-    profile.name = m_identity.name->text().simplified();
+    profile.name = m_profileInfo.name->text().simplified();
     // The first color is the default, which is not written to the profile file.
-    profile.color = m_identity.color->currentIndex() <= 0
+    profile.color = m_profileInfo.color->currentIndex() <= 0
                         ? QString()
-                        : m_identity.color->currentData().toString();
-    profile.production = m_identity.production->isChecked();
+                        : m_profileInfo.color->currentData().toString();
+    profile.production = m_profileInfo.production->isChecked();
     profile.settings = settings();
     return profile;
 }
@@ -286,27 +290,27 @@ ClusterProfile ConnectionForm::profile() const {
 ConnectionSettings ConnectionForm::settings() const {
     ConnectionSettings settings;
     settings.mode = m_modeSelector->mode();
-    settings.seeds = parseSeeds(edit(Field::Seeds).text()).value;
-    settings.name = edit(Field::Name).text().trimmed();
-    settings.bind = edit(Field::Bind).text().trimmed();
-    settings.advertise = edit(Field::Advertise).text().trimmed();
-    settings.label = edit(Field::Label).text();
-    settings.keys = parseKeys(edit(Field::Keys).text()).value;
+    settings.seeds = parseSeeds(lineEdit(Field::Seeds).text()).value;
+    settings.name = lineEdit(Field::Name).text().trimmed();
+    settings.bind = lineEdit(Field::Bind).text().trimmed();
+    settings.advertise = lineEdit(Field::Advertise).text().trimmed();
+    settings.label = lineEdit(Field::Label).text();
+    settings.keys = parseKeys(lineEdit(Field::Keys).text()).value;
     settings.encrypted = m_keys.required || !settings.keys.isEmpty();
     settings.timing = m_timing.box->currentData().toString();
     settings.app = m_app.box->currentData().toString();
-    settings.tags = parseTags(edit(Field::Tags).text()).value;
-    settings.meta = edit(Field::Metadata).text();
+    settings.tags = parseTags(lineEdit(Field::Tags).text()).value;
+    settings.meta = lineEdit(Field::Metadata).text();
     return settings;
 }
 
 bool ConnectionForm::setFieldStatus(Field which, const QString& error, const QString& hint) {
     const Row& field = m_fields[static_cast<std::size_t>(which)];
-    setStyleProperty(*field.edit, "validity", QLatin1String(error.isEmpty() ? "" : "wrong"));
+    setStyleProperty(*field.lineEdit, "validity", QLatin1String(error.isEmpty() ? "" : "wrong"));
     setStyleProperty(*field.hint, "tone", QLatin1String(error.isEmpty() ? "hint" : "error"));
     field.hint->setText(error.isEmpty() ? hint : error);
     field.hint->setVisible(!field.hint->text().isEmpty());
-    field.edit->setAccessibleDescription(field.hint->text());
+    field.lineEdit->setAccessibleDescription(field.hint->text());
     if (!error.isEmpty() && m_validationError.isEmpty()) {
         m_validationError = error;
     }
@@ -318,7 +322,7 @@ void ConnectionForm::validate() {
         return;
     }
     m_validationError.clear();
-    const auto seeds = parseSeeds(edit(Field::Seeds).text());
+    const auto seeds = parseSeeds(lineEdit(Field::Seeds).text());
     const bool joins = m_modeSelector->mode() == AccessMode::Join;
     const QString empty = !seeds.value.isEmpty() ? QString()
                           : joins
@@ -329,9 +333,9 @@ void ConnectionForm::validate() {
     if (setFieldStatus(Field::Seeds, seeds.error, empty) && !joins) {
         m_validationError = empty;
     }
-    setFieldStatus(Field::Name, validateName(edit(Field::Name).text()));
-    setFieldStatus(Field::Label, validateLabel(edit(Field::Label).text()));
-    const QString typed = edit(Field::Keys).text();
+    setFieldStatus(Field::Name, validateName(lineEdit(Field::Name).text()));
+    setFieldStatus(Field::Label, validateLabel(lineEdit(Field::Label).text()));
+    const QString typed = lineEdit(Field::Keys).text();
     const auto keys = parseKeys(typed);
     const bool lost = m_keys.required && typed.isEmpty();
     setFieldStatus(Field::Keys, keys.error,
@@ -343,20 +347,22 @@ void ConnectionForm::validate() {
     if (lost) {
         setStyleProperty(*m_fields[static_cast<std::size_t>(Field::Keys)].hint, "tone", "error");
     }
-    edit(Field::Keys).setPlaceholderText(lost ? tr("Required") : tr("None"));
-    m_keyringWarning->setText(m_vault.warning());
-    m_keyringWarning->setVisible(!keys.value.isEmpty() && !m_vault.warning().isEmpty());
-    bool advanced = setFieldStatus(Field::Bind, validateBind(edit(Field::Bind).text()));
-    advanced = setFieldStatus(Field::Advertise, validateAdvertise(edit(Field::Advertise).text())) &&
-               advanced;
-    const QString addedTag = joins && edit(Field::Metadata).text().isEmpty()
+    lineEdit(Field::Keys).setPlaceholderText(lost ? tr("Required") : tr("None"));
+    m_keyringWarning->setText(m_keyStore.warning());
+    m_keyringWarning->setVisible(!keys.value.isEmpty() && !m_keyStore.warning().isEmpty());
+    bool advanced = setFieldStatus(Field::Bind, validateBind(lineEdit(Field::Bind).text()));
+    advanced =
+        setFieldStatus(Field::Advertise, validateAdvertise(lineEdit(Field::Advertise).text())) &&
+        advanced;
+    const QString addedTag = joins && lineEdit(Field::Metadata).text().isEmpty()
                                  ? tr("The tag swimscope=%1 is added automatically.")
                                        .arg(QCoreApplication::applicationVersion())
                                  : QString();
-    advanced = setFieldStatus(Field::Tags, parseTags(edit(Field::Tags).text()).error, addedTag) &&
-               advanced;
     advanced =
-        setFieldStatus(Field::Metadata, validateMeta(edit(Field::Metadata).text())) && advanced;
+        setFieldStatus(Field::Tags, parseTags(lineEdit(Field::Tags).text()).error, addedTag) &&
+        advanced;
+    advanced =
+        setFieldStatus(Field::Metadata, validateMeta(lineEdit(Field::Metadata).text())) && advanced;
     if (!advanced && !m_advancedVisible) {
         setAdvancedVisible(true);
     }
@@ -367,7 +373,7 @@ void ConnectionForm::updateModeFields() {
     const bool joins = m_modeSelector->mode() == AccessMode::Join;
     const QString reason = joins ? QString() : tr("Available only in Join mode");
     for (const Field field : {Field::Name, Field::Tags, Field::Metadata}) {
-        QLineEdit& line = edit(field);
+        QLineEdit& line = lineEdit(field);
         line.setEnabled(joins);
         line.setToolTip(reason);
         if (!joins) {
@@ -400,8 +406,8 @@ void ConnectionForm::retranslate() {
     const auto setTexts = [this](Field which, const QString& label, const QString& placeholder) {
         const Row& field = m_fields[static_cast<std::size_t>(which)];
         field.label->setText(label);
-        field.edit->setAccessibleName(label);
-        field.edit->setPlaceholderText(placeholder);
+        field.lineEdit->setAccessibleName(label);
+        field.lineEdit->setPlaceholderText(placeholder);
     };
     setTexts(Field::Seeds, tr("Seeds"), tr("host:port (comma-separated)"));
     setTexts(Field::Name, tr("Node name"),
@@ -421,25 +427,25 @@ void ConnectionForm::retranslate() {
     m_app.box->setAccessibleName(m_app.label->text());
     m_timing.box->setAccessibleName(m_timing.label->text());
     setAdvancedVisible(m_advancedVisible);
-    retranslateIdentity();
+    retranslateProfileInfo();
     validate();
 }
 
-void ConnectionForm::retranslateIdentity() {
-    m_identity.label->setText(tr("Name"));
-    m_identity.name->setAccessibleName(tr("Profile name"));
-    m_identity.name->setPlaceholderText(tr("Profile name (optional)"));
-    m_identity.color->setAccessibleName(tr("Profile color"));
-    m_identity.color->setToolTip(m_identity.color->accessibleName());
+void ConnectionForm::retranslateProfileInfo() {
+    m_profileInfo.label->setText(tr("Name"));
+    m_profileInfo.name->setAccessibleName(tr("Profile name"));
+    m_profileInfo.name->setPlaceholderText(tr("Profile name (optional)"));
+    m_profileInfo.color->setAccessibleName(tr("Profile color"));
+    m_profileInfo.color->setToolTip(m_profileInfo.color->accessibleName());
     const QStringList names{tr("Amber"), tr("Green"),  tr("Blue"),
                             tr("Teal"),  tr("Violet"), tr("Crimson")};
     for (int i = 0; i < names.size(); ++i) {
-        m_identity.color->setItemData(i, names[i], Qt::AccessibleTextRole);
-        m_identity.color->setItemData(i, names[i], Qt::ToolTipRole);
+        m_profileInfo.color->setItemData(i, names[i], Qt::AccessibleTextRole);
+        m_profileInfo.color->setItemData(i, names[i], Qt::ToolTipRole);
     }
-    m_identity.production->setText(tr("Production"));
-    m_identity.production->setAccessibleName(m_identity.production->text());
-    m_identity.production->setToolTip(
+    m_profileInfo.production->setText(tr("Production"));
+    m_profileInfo.production->setAccessibleName(m_profileInfo.production->text());
+    m_profileInfo.production->setToolTip(
         tr("Require additional confirmation before sending to this cluster"));
 }
 

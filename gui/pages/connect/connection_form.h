@@ -25,10 +25,10 @@ class ConnectionForm final : public QWidget {
 public:
     enum class Field { Seeds, Name, Label, Keys, Bind, Advertise, Tags, Metadata };
 
-    explicit ConnectionForm(KeyStore& vault, QWidget* parent = nullptr);
+    explicit ConnectionForm(KeyStore& keyStore, QWidget* parent = nullptr);
     /// Fills the fields from `profile`. The profile's ID is ignored.
-    void fill(const ClusterProfile& profile);
-    void fillKeys(const QVector<QByteArray>& keys);
+    void loadProfile(const ClusterProfile& profile);
+    void setKeys(const QVector<QByteArray>& keys);
     /// Updates the form after the profile has been saved under `name`.
     void onSaved(const QString& name);
     /// Returns the profile as currently entered, including keys but without an ID.
@@ -39,49 +39,51 @@ public:
     /// Returns whether the user has edited the keys since the form was filled.
     bool areKeysEdited() const { return m_keys.edited; }
     void setKeysEdited(bool edited) { m_keys.edited = edited; }
-    QLineEdit& edit(Field field) const { return *m_fields[static_cast<std::size_t>(field)].edit; }
+    QLineEdit& lineEdit(Field field) const {
+        return *m_fields[static_cast<std::size_t>(field)].lineEdit;
+    }
     void validate();
 
 Q_SIGNALS:
     /// Emitted when a setting that affects the connection changes.
     void settingsEdited();
     /// Emitted when the profile's name, color or production flag changes.
-    void identityEdited();
+    void profileInfoEdited();
 
 private:
     struct Row {
         QLabel* label = nullptr;
-        QLineEdit* edit = nullptr;
+        QLineEdit* lineEdit = nullptr;
         QLabel* hint = nullptr;
     };
     struct Choice {
         QLabel* label = nullptr;
         QComboBox* box = nullptr;
     };
-    struct Identity {
+    struct ProfileInfoFields {
         QLabel* label = nullptr;
         QLineEdit* name = nullptr;
         QComboBox* color = nullptr;
         QCheckBox* production = nullptr;
     };
 
-    void addIdentity();
+    void addProfileInfoFields();
     void addModeSelector();
     void addField(Field field, const QString& objectName);
     Choice addChoice(const QString& objectName, const QStringList& values);
-    void addKeysTools();
-    void addAdvanced();
-    void changed();
+    void addKeyControls();
+    void addAdvancedSection();
+    void onFieldChanged();
     bool setFieldStatus(Field field, const QString& error, const QString& hint = {});
     /// Disables the fields that apply only to Join mode when another mode is selected.
     void updateModeFields();
-    void fillColor(const QString& color);
+    void selectColor(const QString& color);
     void fillAppChoices();
     void setAdvancedVisible(bool visible);
     void retranslate();
-    void retranslateIdentity();
+    void retranslateProfileInfo();
 
-    KeyStore& m_vault;
+    KeyStore& m_keyStore;
     struct Keys {
         bool edited = false;
         /// The profile had keys and the user has not removed them.
@@ -92,7 +94,7 @@ private:
     QString m_validationError;
 
     QFormLayout* m_form;
-    Identity m_identity;
+    ProfileInfoFields m_profileInfo;
     QLabel* m_modeLabel;
     ModeSelector* m_modeSelector;
     std::array<Row, 8> m_fields;

@@ -49,10 +49,10 @@ ModeSelector::Card ModeSelector::makeCard(const char* name, const char* iconName
     QFrame* frame = makePanel(this, QStringLiteral("modeCard") + suffix, "choice");
     auto* button = new QRadioButton(frame);
     button->setObjectName(QStringLiteral("mode") + suffix);
-    button->setFont(typeFont(TypeRole::Heading));
+    button->setFont(fontForRole(FontRole::Heading));
     button->setIcon(icon(QLatin1String(iconName)));
     QLabel* text =
-        makeLabel(frame, QStringLiteral("modeText") + suffix, TypeRole::Small, "secondary");
+        makeLabel(frame, QStringLiteral("modeText") + suffix, FontRole::Small, "secondary");
     text->setWordWrap(true);
     auto* column = new QVBoxLayout(frame);
     column->setContentsMargins(12, 10, 12, 10);

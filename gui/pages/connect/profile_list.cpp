@@ -20,7 +20,7 @@ constexpr int kProfilesWidth = 208;
 constexpr int kSwatchSize = 10;
 
 /// Creates the item widget for a profile. A widget is needed to right-align the production badge.
-QWidget* makeProfileRow(QWidget* parent, const ClusterProfile& profile, const QString& mark) {
+QWidget* makeProfileRow(QWidget* parent, const ClusterProfile& profile, const QString& badgeText) {
     auto* row = new QWidget(parent);
     row->setObjectName(QStringLiteral("profileRow"));
     row->setAttribute(Qt::WA_TransparentForMouseEvents);
@@ -38,9 +38,9 @@ QWidget* makeProfileRow(QWidget* parent, const ClusterProfile& profile, const QS
     line->addWidget(name, 1);
     if (profile.production) {
         QLabel* badge =
-            makeLabel(row, QStringLiteral("profileBadge"), TypeRole::Tiny, "production");
-        badge->setText(mark);
-        badge->setAccessibleName(mark);
+            makeLabel(row, QStringLiteral("profileBadge"), FontRole::Tiny, "production");
+        badge->setText(badgeText);
+        badge->setAccessibleName(badgeText);
         line->addWidget(badge);
     }
     return row;
@@ -53,26 +53,27 @@ ProfileList::ProfileList(const ProfileStore& store, QWidget* parent)
     setObjectName(QStringLiteral("profileSide"));
     setProperty("panel", QStringLiteral("profiles"));
     setFixedWidth(kProfilesWidth);
-    m_title = makeLabel(this, QStringLiteral("profilesTitle"), TypeRole::Small, "secondary");
+    m_title = makeLabel(this, QStringLiteral("profilesTitle"), FontRole::Small, "secondary");
     m_list = new QListWidget(this);
     m_list->setObjectName(QStringLiteral("profileList"));
     m_list->setUniformItemSizes(true);
     m_list->setIconSize({12, 12});
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_title->setBuddy(m_list);
-    m_empty = makeLabel(this, QStringLiteral("profilesEmpty"), TypeRole::Small, "hint");
+    m_empty = makeLabel(this, QStringLiteral("profilesEmpty"), FontRole::Small, "hint");
     m_empty->setWordWrap(true);
-    m_problems = makeLabel(this, QStringLiteral("profileProblems"), TypeRole::Small, "warning");
-    m_problems->setWordWrap(true);
-    m_problems->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_loadErrorLabel =
+        makeLabel(this, QStringLiteral("profileProblems"), FontRole::Small, "warning");
+    m_loadErrorLabel->setWordWrap(true);
+    m_loadErrorLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(12, 14, 12, 12);
     column->setSpacing(8);
     column->addWidget(m_title);
     column->addWidget(m_list, 1);
     column->addWidget(m_empty);
-    column->addWidget(m_problems);
-    column->addWidget(makeTools());
+    column->addWidget(m_loadErrorLabel);
+    column->addWidget(makeButtonBar());
     connect(m_list, &QListWidget::currentItemChanged, this, [this](QListWidgetItem* item) {
         if (item && item->data(Qt::UserRole).toString() != m_selectedId) {
             m_selectedId = item->data(Qt::UserRole).toString();
@@ -84,7 +85,7 @@ ProfileList::ProfileList(const ProfileStore& store, QWidget* parent)
     onLanguageChange(*this, [this] { rebuild(); });
 }
 
-QWidget* ProfileList::makeTools() {
+QWidget* ProfileList::makeButtonBar() {
     auto* tools = new QWidget(this);
     tools->setObjectName(QStringLiteral("profileTools"));
     m_copy = makeIconButton(tools, QStringLiteral("copyProfile"), QStringLiteral("copy"));
@@ -155,9 +156,9 @@ void ProfileList::retranslate() {
     m_empty->setText(tr("No saved profiles. Click Save to create one."));
     m_empty->setVisible(m_store.profiles().isEmpty());
     const QStringList& problems = m_store.loadErrors();
-    m_problems->setVisible(!problems.isEmpty());
-    m_problems->setText(problems.value(0));
-    m_problems->setToolTip(problems.join(QLatin1Char('\n')));
+    m_loadErrorLabel->setVisible(!problems.isEmpty());
+    m_loadErrorLabel->setText(problems.value(0));
+    m_loadErrorLabel->setToolTip(problems.join(QLatin1Char('\n')));
     const bool any = !m_selectedId.isEmpty();
     const QString none = tr("Select a profile first");
     const auto setUpButton = [&](QWidget& button, const QString& label, bool needsProfile) {

@@ -31,7 +31,7 @@ Q_SIGNALS:
     void exportRequested();
 
 private:
-    QWidget* makeTools();
+    QWidget* makeButtonBar();
     void rebuild();
     void retranslate();
 
@@ -40,7 +40,7 @@ private:
     QLabel* m_title;
     QListWidget* m_list;
     QLabel* m_empty;
-    QLabel* m_problems;
+    QLabel* m_loadErrorLabel;
     QToolButton* m_copy;
     QToolButton* m_delete;
     QPushButton* m_import;

@@ -75,7 +75,7 @@ protected:
 };
 
 /// A label for secondary text that is drawn in full or not at all.
-class OptionalLabel final : public QLabel {
+class AutoHideLabel final : public QLabel {
 public:
     using QLabel::QLabel;
 
@@ -96,19 +96,19 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
     swatch->setAccessibleName(recent.name);
     auto* name = new ElidedNameLabel(row);
     name->setObjectName(QStringLiteral("recentName"));
-    name->setFont(typeFont(TypeRole::BodyStrong));
+    name->setFont(fontForRole(FontRole::BodyStrong));
     name->setTextFormat(Qt::PlainText);
     name->setText(recent.name);
-    auto* address = new OptionalLabel(row);
+    auto* address = new AutoHideLabel(row);
     address->setObjectName(QStringLiteral("recentAddress"));
-    address->setFont(typeFont(TypeRole::Small));
+    address->setFont(fontForRole(FontRole::Small));
     address->setTextFormat(Qt::PlainText);
     address->setProperty("tone", "secondary");
     const QString seed = recent.settings.seeds.value(0);
     address->setText(seed == recent.name ? QString() : seed);
     address->setAccessibleName(seed);
     address->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    QLabel* when = makeLabel(row, QStringLiteral("recentTime"), TypeRole::Small, "secondary");
+    QLabel* when = makeLabel(row, QStringLiteral("recentTime"), FontRole::Small, "secondary");
     when->setText(last);
     name->setAccessibleName(recent.name);
     when->setAccessibleName(last);
@@ -119,7 +119,7 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
     line->addWidget(name);
     line->addWidget(address, 1);
     if (recent.production) {
-        QLabel* badge = makeLabel(row, QStringLiteral("recentBadge"), TypeRole::Tiny, "production");
+        QLabel* badge = makeLabel(row, QStringLiteral("recentBadge"), FontRole::Tiny, "production");
         badge->setText(WelcomePage::tr("production"));
         badge->setAccessibleName(badge->text());
         line->addWidget(badge);
@@ -163,10 +163,10 @@ QWidget* WelcomePage::makeHeader() {
     header->setObjectName(QStringLiteral("welcomeHead"));
     QLabel* mark = makeLabel(header, QStringLiteral("welcomeMark"));
     mark->setPixmap(iconPixmap(QStringLiteral("swimscope"), theme().text, kWelcomeMarkSize, 2.0));
-    QLabel* name = makeLabel(header, QStringLiteral("welcomeName"), TypeRole::Page);
+    QLabel* name = makeLabel(header, QStringLiteral("welcomeName"), FontRole::Page);
     name->setText(QStringLiteral("Swimscope"));
     QLabel* slogan =
-        makeLabel(header, QStringLiteral("welcomeSlogan"), TypeRole::Body, "secondary");
+        makeLabel(header, QStringLiteral("welcomeSlogan"), FontRole::Body, "secondary");
     onLanguageChange(*header, [mark, slogan] {
         mark->setAccessibleName(tr("Swimscope logo"));
         slogan->setText(tr("Monitor and diagnose memberlist (SWIM) clusters"));
@@ -185,8 +185,8 @@ QWidget* WelcomePage::makeHeader() {
 
 QWidget* WelcomePage::makeObserveCard() {
     QFrame* card = makePanel(this, QStringLiteral("observeCard"), "card");
-    QLabel* title = makeLabel(card, QStringLiteral("observeTitle"), TypeRole::Title);
-    QLabel* text = makeLabel(card, QStringLiteral("observeText"), TypeRole::Body, "secondary");
+    QLabel* title = makeLabel(card, QStringLiteral("observeTitle"), FontRole::Title);
+    QLabel* text = makeLabel(card, QStringLiteral("observeText"), FontRole::Body, "secondary");
     text->setWordWrap(true);
     onLanguageChange(*card, [title, text] {
         title->setText(tr("Observe a cluster"));
@@ -197,10 +197,10 @@ QWidget* WelcomePage::makeObserveCard() {
     m_seed->setMinimumHeight(32);
     m_observeButton = makeButton(card, QStringLiteral("welcomeObserve"), "primary");
     m_observeButton->setMinimumHeight(32);
-    m_error = makeLabel(card, QStringLiteral("welcomeProblem"), TypeRole::Small, "error");
+    m_error = makeLabel(card, QStringLiteral("welcomeProblem"), FontRole::Small, "error");
     m_error->setWordWrap(true);
     m_error->hide();
-    m_recentTitle = makeLabel(card, QStringLiteral("recentTitle"), TypeRole::Small, "secondary");
+    m_recentTitle = makeLabel(card, QStringLiteral("recentTitle"), FontRole::Small, "secondary");
     m_recent = new QListWidget(card);
     m_recent->setObjectName(QStringLiteral("recentList"));
     m_recent->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -208,7 +208,7 @@ QWidget* WelcomePage::makeObserveCard() {
     // would keep their initial width.
     m_recent->setWordWrap(true);
     m_recentTitle->setBuddy(m_recent);
-    m_noRecent = makeLabel(card, QStringLiteral("noRecent"), TypeRole::Small, "hint");
+    m_noRecent = makeLabel(card, QStringLiteral("noRecent"), FontRole::Small, "hint");
     m_noRecent->setWordWrap(true);
     m_more = makeButton(card, QStringLiteral("welcomeMore"), "link");
     auto* line = new QHBoxLayout;
@@ -233,9 +233,9 @@ QWidget* WelcomePage::makeObserveCard() {
     connect(m_seed, &QLineEdit::textEdited, this, [this] { setError({}); });
     connect(m_more, &QPushButton::clicked, this, &WelcomePage::connectRequested);
     connect(m_recent, &QListWidget::itemClicked, this,
-            [this](QListWidgetItem* item) { openRecent(m_recent->row(item)); });
+            [this](QListWidgetItem* item) { openRecentCluster(m_recent->row(item)); });
     connect(m_recent, &QListWidget::itemActivated, this,
-            [this](QListWidgetItem* item) { openRecent(m_recent->row(item)); });
+            [this](QListWidgetItem* item) { openRecentCluster(m_recent->row(item)); });
     return card;
 }
 
@@ -253,13 +253,13 @@ void WelcomePage::setError(const QString& message) {
     m_error->setVisible(!message.isEmpty());
 }
 
-void WelcomePage::setRecent(const QList<RecentCluster>& recent, qint64 now) {
+void WelcomePage::setRecentClusters(const QList<RecentCluster>& recent, qint64 now) {
     m_recents = recent;
     m_now = now;
-    fillRecent();
+    populateRecentList();
 }
 
-void WelcomePage::fillRecent() {
+void WelcomePage::populateRecentList() {
     const bool allUsed =
         std::all_of(m_recents.begin(), m_recents.end(),
                     [](const RecentCluster& recent) { return recent.lastUsedAt != 0; });
@@ -286,18 +286,18 @@ void WelcomePage::fillRecent() {
     m_noRecent->setVisible(m_recents.isEmpty());
 }
 
-void WelcomePage::openRecent(int row) {
+void WelcomePage::openRecentCluster(int row) {
     if (row >= 0 && row < m_recents.size()) {
         // Emit a copy, because handling the request may rebuild the list.
         const RecentCluster selected = m_recents[row];
-        Q_EMIT recentRequested(selected);
+        Q_EMIT recentClusterRequested(selected);
     }
 }
 
 QWidget* WelcomePage::makeLabCard() {
     QFrame* card = makePanel(this, QStringLiteral("labCard"), "card");
-    QLabel* title = makeLabel(card, QStringLiteral("labTitle"), TypeRole::Title);
-    QLabel* text = makeLabel(card, QStringLiteral("labText"), TypeRole::Body, "secondary");
+    QLabel* title = makeLabel(card, QStringLiteral("labTitle"), FontRole::Title);
+    QLabel* text = makeLabel(card, QStringLiteral("labText"), FontRole::Body, "secondary");
     text->setWordWrap(true);
     auto* line = new QHBoxLayout;
     line->setSpacing(8);
@@ -311,7 +311,7 @@ QWidget* WelcomePage::makeLabCard() {
         });
         line->addWidget(button, 1);
     }
-    m_lessonsTitle = makeLabel(card, QStringLiteral("lessonsTitle"), TypeRole::Small, "secondary");
+    m_lessonsTitle = makeLabel(card, QStringLiteral("lessonsTitle"), FontRole::Small, "secondary");
     m_lessons = new QGridLayout;
     m_lessons->setHorizontalSpacing(12);
     m_lessons->setVerticalSpacing(2);
@@ -344,14 +344,14 @@ QWidget* WelcomePage::makeLabCard() {
         }
     });
     connect(newLab, &QPushButton::clicked, this, &WelcomePage::newLabRequested);
-    connect(openRun, &QPushButton::clicked, this, &WelcomePage::openRunRequested);
+    connect(openRun, &QPushButton::clicked, this, &WelcomePage::openSavedRunRequested);
     return card;
 }
 
 QWidget* WelcomePage::makeDemoRow() {
     QFrame* card = makePanel(this, QStringLiteral("demoCard"), "card");
-    QLabel* title = makeLabel(card, QStringLiteral("demoTitle"), TypeRole::Heading);
-    QLabel* text = makeLabel(card, QStringLiteral("demoText"), TypeRole::Small, "secondary");
+    QLabel* title = makeLabel(card, QStringLiteral("demoTitle"), FontRole::Heading);
+    QLabel* text = makeLabel(card, QStringLiteral("demoText"), FontRole::Small, "secondary");
     text->setWordWrap(true);
     onLanguageChange(*card, [title, text] {
         title->setText(tr("Start a demo cluster"));
@@ -405,7 +405,7 @@ void WelcomePage::retranslate() {
     m_noRecent->setText(tr("No recent clusters. Try the demo cluster, which runs on this host."));
     m_more->setText(tr("More connection options…"));
     m_more->setAccessibleName(tr("More connection options"));
-    fillRecent();
+    populateRecentList();
 }
 
 }  // namespace swimscope::gui

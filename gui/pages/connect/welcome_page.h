@@ -22,7 +22,7 @@ class WelcomePage final : public QWidget {
 public:
     explicit WelcomePage(QWidget* parent = nullptr);
     /// Sets the recently used and saved clusters. `now` is in milliseconds since the epoch.
-    void setRecent(const QList<RecentCluster>& recent, qint64 now);
+    void setRecentClusters(const QList<RecentCluster>& recent, qint64 now);
     /// Sets the lesson titles, in teaching order.
     void setLessons(const QStringList& titles);
     /// Shows why the entered address is invalid, until the user edits it.
@@ -33,13 +33,13 @@ Q_SIGNALS:
     void observeRequested(const QString& seed);
     /// Emitted to open the connection dialog, which offers all other options.
     void connectRequested();
-    void recentRequested(const RecentCluster& recent);
+    void recentClusterRequested(const RecentCluster& recent);
     void demoRequested(int nodes);
     /// Emitted to start a simulated cluster of `nodes` nodes.
     void labRequested(int nodes);
     /// `lesson` is a zero-based index into the titles passed to setLessons().
     void lessonRequested(int lesson);
-    void openRunRequested();
+    void openSavedRunRequested();
     void newLabRequested();
 
 private:
@@ -47,8 +47,8 @@ private:
     QWidget* makeObserveCard();
     QWidget* makeLabCard();
     QWidget* makeDemoRow();
-    void fillRecent();
-    void openRecent(int row);
+    void populateRecentList();
+    void openRecentCluster(int row);
     void requestObserve();
     void retranslate();
 

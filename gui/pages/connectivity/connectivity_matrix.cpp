@@ -37,7 +37,7 @@ QString ConnectivityMatrix::describeLink(int from, int to) const {
                : text;
 }
 
-void paintUnreachableMark(QPainter& painter, const QRectF& box) {
+void paintUnreachableIcon(QPainter& painter, const QRectF& box) {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setBrush(Qt::NoBrush);
@@ -103,13 +103,13 @@ void ConnectivityMatrix::paintLink(QPainter& painter, const QRect& box,
     const bool unresponsive = link.verdict == Verdict::HelperUnresponsive;
     painter.fillRect(box, unresponsive ? theme().unkB : theme().errorB);
     if (unresponsive) {
-        painter.setFont(typeFont(TypeRole::TinyStrong));
+        painter.setFont(fontForRole(FontRole::TinyStrong));
         painter.setPen(theme().text2);
         painter.drawText(box, Qt::AlignCenter, QStringLiteral("?"));
         return;
     }
     const double edge = box.height() - 6;
-    paintUnreachableMark(
+    paintUnreachableIcon(
         painter, QRectF(QRectF(box).center() - QPointF(edge, edge) / 2, QSizeF(edge, edge)));
 }
 

@@ -34,6 +34,6 @@ private:
 };
 
 /// Paints the slashed circle that marks an unreachable link.
-void paintUnreachableMark(QPainter& painter, const QRectF& box);
+void paintUnreachableIcon(QPainter& painter, const QRectF& box);
 
 }  // namespace swimscope::gui

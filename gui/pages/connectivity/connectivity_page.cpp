@@ -31,10 +31,10 @@ constexpr int kLegendHeight = 40;
 constexpr QSize kHeatSize(168, 26);
 
 /// Legend item that shows either the round-trip color scale or one of the other cell marks.
-class LinkLegendMark final : public QWidget {
+class LinkLegendIcon final : public QWidget {
 public:
     enum Kind { Heat, Unreachable, NotMeasured, Unresponsive };
-    LinkLegendMark(Kind kind, const ConnectivityModel& model, QWidget* parent)
+    LinkLegendIcon(Kind kind, const ConnectivityModel& model, QWidget* parent)
         : QWidget(parent), m_kind(kind), m_model(model) {
         setObjectName(QStringLiteral("linkKey"));
         setFixedSize(kind == Heat ? kHeatSize : QSize(16, 16));
@@ -44,13 +44,13 @@ protected:
     void paintEvent(QPaintEvent*) override {
         QPainter painter(this);
         if (m_kind == Heat) {
-            return paintHeat(painter);
+            return paintColorScale(painter);
         }
         const QRectF box(2, 2, 12, 12);
         if (m_kind == Unreachable) {
-            paintUnreachableMark(painter, box);
+            paintUnreachableIcon(painter, box);
         } else if (m_kind == Unresponsive) {
-            painter.setFont(typeFont(TypeRole::TinyStrong));
+            painter.setFont(fontForRole(FontRole::TinyStrong));
             painter.setPen(theme().text2);
             painter.drawText(rect(), Qt::AlignCenter, QStringLiteral("?"));
         } else {
@@ -60,14 +60,14 @@ protected:
     }
 
 private:
-    void paintHeat(QPainter& painter) const {
+    void paintColorScale(QPainter& painter) const {
         constexpr int steps = std::tuple_size_v<decltype(Theme::heat)>;
         for (int i = 0; i < steps; ++i) {
             const int left = width() * i / steps;
             painter.fillRect(QRect(left, 0, width() * (i + 1) / steps - left - 1, 10),
                              theme().heat[static_cast<std::size_t>(i)]);
         }
-        painter.setFont(typeFont(TypeRole::Tiny));
+        painter.setFont(fontForRole(FontRole::Tiny));
         painter.setPen(theme().text2);
         QString last;
         for (int i = 0; i < static_cast<int>(m_model.heatThresholds().size()); ++i) {
@@ -108,29 +108,29 @@ ConnectivityPage::ConnectivityPage(ConnectivityModel& model, QWidget* parent)
     m_matrix = new ConnectivityMatrix(model, left);
     m_stack = new QStackedWidget(left);
     m_stack->setObjectName(QStringLiteral("linksStack"));
-    m_stack->addWidget(makeEmpty());
+    m_stack->addWidget(makeEmptyView());
     m_stack->addWidget(m_matrix);
     auto* column = makeColumn(left);
-    column->addWidget(makeBar());
+    column->addWidget(makeToolBar());
     column->addWidget(m_stack, 1);
     column->addWidget(makeLegend());
     auto* row = makeRow(this);
     row->addWidget(left, 1);
-    row->addWidget(makePanel());
+    row->addWidget(makeSidePanel());
     connect(&model, &ConnectivityModel::changed, this, &ConnectivityPage::refresh);
-    connect(m_matrix, &MatrixView::cellSelected, this, &ConnectivityPage::showPair);
+    connect(m_matrix, &MatrixView::cellSelected, this, &ConnectivityPage::showLinkDetails);
     onLanguageChange(*this, [this] {
         retranslate();
         refresh();
     });
 }
 
-QWidget* ConnectivityPage::makeBar() {
+QWidget* ConnectivityPage::makeToolBar() {
     auto* bar = gui::makePanel(this, QStringLiteral("linksBar"), "bar");
     setScaledHeight(*bar, kConnectivityBarHeight);
-    m_note = makeLabel(bar, QStringLiteral("linksNote"), TypeRole::Small, "secondary");
+    m_note = makeLabel(bar, QStringLiteral("linksNote"), FontRole::Small, "secondary");
     m_note->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_progress = makeLabel(bar, QStringLiteral("linksProgress"), TypeRole::Small, "secondary");
+    m_progress = makeLabel(bar, QStringLiteral("linksProgress"), FontRole::Small, "secondary");
     m_measure =
         makeButton(bar, QStringLiteral("measureLinks"), nullptr, QStringLiteral("connectivity"));
     auto* row = new QHBoxLayout(bar);
@@ -143,7 +143,7 @@ QWidget* ConnectivityPage::makeBar() {
     return bar;
 }
 
-QWidget* ConnectivityPage::makeEmpty() {
+QWidget* ConnectivityPage::makeEmptyView() {
     const EmptyPage empty =
         makeEmptyPage(this, QStringLiteral("connectivity"), QStringLiteral("emptyMeasure"),
                       QStringLiteral("connectivity"));
@@ -153,12 +153,12 @@ QWidget* ConnectivityPage::makeEmpty() {
     return empty.page;
 }
 
-QWidget* ConnectivityPage::makePanel() {
+QWidget* ConnectivityPage::makeSidePanel() {
     auto* panel = gui::makePanel(this, QStringLiteral("linksPanel"), "side");
     panel->setFixedWidth(kSideWidth);
     auto* bar = gui::makePanel(panel, QStringLiteral("linksPanelBar"), "dockTitle");
     setScaledHeight(*bar, 32);
-    m_anomalyTitle = makeLabel(bar, QStringLiteral("linkProblemsTitle"), TypeRole::Heading);
+    m_anomalyTitle = makeLabel(bar, QStringLiteral("linkProblemsTitle"), FontRole::Heading);
     auto* barRow = new QHBoxLayout(bar);
     barRow->setContentsMargins(12, 0, 12, 0);
     barRow->addWidget(m_anomalyTitle);
@@ -175,7 +175,7 @@ QWidget* ConnectivityPage::makePanel() {
     });
     auto* body = new QWidget(panel);
     body->setObjectName(QStringLiteral("linkBody"));
-    m_pair = makeLabel(body, QStringLiteral("linkPair"), TypeRole::Title);
+    m_pair = makeLabel(body, QStringLiteral("linkPair"), FontRole::Title);
     m_summary = makeLabel(body, QStringLiteral("linkMessage"));
     for (QLabel* label : {m_pair, m_summary}) {
         label->setWordWrap(true);
@@ -206,17 +206,17 @@ QWidget* ConnectivityPage::makeLegend() {
     QFrame* legend = gui::makePanel(this, QStringLiteral("linksKey"), "foot");
     setScaledHeight(*legend, kLegendHeight);
     m_legendTitle =
-        makeLabel(legend, QStringLiteral("linksKeyTitle"), TypeRole::Small, "secondary");
+        makeLabel(legend, QStringLiteral("linksKeyTitle"), FontRole::Small, "secondary");
     auto* row = new QHBoxLayout(legend);
     row->setContentsMargins(12, 0, 12, 0);
     row->setSpacing(8);
     row->addWidget(m_legendTitle);
-    row->addWidget(new LinkLegendMark(LinkLegendMark::Heat, m_model, legend));
+    row->addWidget(new LinkLegendIcon(LinkLegendIcon::Heat, m_model, legend));
     for (const auto kind :
-         {LinkLegendMark::Unreachable, LinkLegendMark::Unresponsive, LinkLegendMark::NotMeasured}) {
-        m_legendLabels << makeLabel(legend, QStringLiteral("linkKeyCaption"), TypeRole::Small);
+         {LinkLegendIcon::Unreachable, LinkLegendIcon::Unresponsive, LinkLegendIcon::NotMeasured}) {
+        m_legendLabels << makeLabel(legend, QStringLiteral("linkKeyCaption"), FontRole::Small);
         row->addSpacing(8);
-        row->addWidget(new LinkLegendMark(kind, m_model, legend));
+        row->addWidget(new LinkLegendIcon(kind, m_model, legend));
         // Let long translations shrink instead of overlapping.
         m_legendLabels.last()->setMinimumWidth(1);
         row->addWidget(m_legendLabels.last());
@@ -234,7 +234,7 @@ void ConnectivityPage::selectPair(const QString& from, const QString& to) {
     }
 }
 
-ExportTable ConnectivityPage::plainRows(Rows which) const {
+ExportTable ConnectivityPage::exportRows(RowScope which) const {
     return m_model.exportRows(rowIndexes(*m_matrix, which));
 }
 
@@ -248,7 +248,7 @@ void ConnectivityPage::tick(qint64 now) {
         return;
     }
     m_now = now;
-    showPair();
+    showLinkDetails();
 }
 
 void ConnectivityPage::setUnavailableReason(const QString& reason) {
@@ -276,18 +276,18 @@ QString ConnectivityPage::emptyText() const {
                ? tr("Connectivity has not been measured yet. Swimscope uses indirect probes to "
                     "have each node ping every other node. Measuring does not change cluster "
                     "membership.")
-               : capitalizedText(m_model.failure());
+               : translateCapitalized(m_model.failure());
 }
 
 QString ConnectivityPage::progressText() const {
     const qint64 names = m_model.count();
     const QString pairs = tr("%1 of %2 pairs")
-                              .arg(TextFormat::number(m_model.measuredPairs()),
+                              .arg(TextFormat::number(m_model.measuredPairCount()),
                                    TextFormat::number(names * (names - 1)));
     if (m_model.isMeasuring()) {
         return tr("Measuring: %1").arg(pairs);
     }
-    const qint64 unanswered = m_model.unansweredPairs();
+    const qint64 unanswered = m_model.untestedPairCount();
     const int newcomers = m_model.unmeasuredNodeCount();
     const QString progress =
         unanswered == 0
@@ -316,7 +316,7 @@ void ConnectivityPage::refresh() {
     updateMeasureButtons();
     m_matrix->syncWithModel();
     updateAnomalyList();
-    showPair();
+    showLinkDetails();
 }
 
 void ConnectivityPage::updateAnomalyList() {
@@ -347,7 +347,7 @@ void ConnectivityPage::updateAnomalyList() {
     }
 }
 
-void ConnectivityPage::showPair() {
+void ConnectivityPage::showLinkDetails() {
     const int row = m_matrix->selectedRow();
     const int column = m_matrix->selectedColumn();
     m_grid->setVisible(row >= 0 && row != column);
@@ -392,7 +392,7 @@ void ConnectivityPage::retranslate() {
     for (int i = 0; i < m_legendLabels.size(); ++i) {
         m_legendLabels[i]->setText(labels[i]);
     }
-    showPair();
+    showLinkDetails();
 }
 
 }  // namespace swimscope::gui

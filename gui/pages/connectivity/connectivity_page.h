@@ -25,7 +25,7 @@ public:
     explicit ConnectivityPage(ConnectivityModel& model, QWidget* parent = nullptr);
     ConnectivityMatrix& matrix() { return *m_matrix; }
     void selectPair(const QString& from, const QString& to);
-    ExportTable plainRows(Rows which) const override;
+    ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
     void tick(qint64 now);
     /// Sets the reason why links cannot be measured now. An empty string enables measuring.
@@ -38,11 +38,11 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    enum Fact { Forward, Reverse, Measured, Timeout, Delivers };
+    enum DetailField { Forward, Reverse, Measured, Timeout, Delivers };
 
-    QWidget* makeBar();
-    QWidget* makeEmpty();
-    QWidget* makePanel();
+    QWidget* makeToolBar();
+    QWidget* makeEmptyView();
+    QWidget* makeSidePanel();
     QWidget* makeLegend();
     void refresh();
     /// Returns the text that explains why no matrix is shown.
@@ -51,7 +51,7 @@ private:
     QString progressText() const;
     void updateMeasureButtons();
     void updateAnomalyList();
-    void showPair();
+    void showLinkDetails();
     void retranslate();
 
     ConnectivityModel& m_model;

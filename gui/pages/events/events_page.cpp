@@ -27,7 +27,7 @@ constexpr int kEventGlyphSize = 14;
 Glyph rowGlyph(const QModelIndex& index) {
     const QVariant state = index.data(EventLogModel::StateRole);
     if (state.isValid()) {
-        return glyphOf(static_cast<swim::State>(state.toInt()));
+        return severityGlyph(static_cast<swim::State>(state.toInt()));
     }
     switch (index.data(EventLogModel::SeverityRole).toInt()) {
         case EventLogModel::Error:
@@ -55,7 +55,7 @@ protected:
                       const QModelIndex& index) const override {
         const QString text = index.data(Qt::DisplayRole).toString();
         QRect textRect = content;
-        TextRun run{text, theme().text2, typeFont(TypeRole::Body)};
+        TextRun run{text, theme().text2, fontForRole(FontRole::Body)};
         if (index.column() == EventLogModel::Kind) {
             paintGlyph(painter,
                        QRectF(content.left(), content.center().y() - kEventGlyphSize / 2.0 + 1,
@@ -65,7 +65,7 @@ protected:
             run.color = theme().text;
         } else if (index.column() == EventLogModel::Node) {
             run.color = theme().text;
-            run.font = typeFont(TypeRole::BodyStrong);
+            run.font = fontForRole(FontRole::BodyStrong);
         } else if (index.column() == EventLogModel::Detail) {
             run.color = theme().text;
         }
@@ -79,21 +79,21 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
     setObjectName(QStringLiteral("eventsView"));
     m_filter = new FilterBar(this);
     m_filter->setObjectName(QStringLiteral("eventFilterBar"));
-    addGroups();
+    addCategoryButtons();
     m_table = new QTableView(this);
     setUpTable(*m_table, QStringLiteral("eventTable"));
     m_table->setModel(&model);
     m_table->setItemDelegate(new EventDelegate(m_table));
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     new SelectionKeeper(*m_table, EventLogModel::NumberRole,
-                        [&model](quint64 number) { return model.rowOf(number); });
+                        [&model](quint64 number) { return model.findRow(number); });
     int column = 0;
     for (const int width : {184, 128, 118, 420, 140}) {
         m_table->setColumnWidth(column++, width);
     }
     m_table->horizontalHeader()->setStretchLastSection(false);
     m_table->horizontalHeader()->setSectionResizeMode(EventLogModel::Detail, QHeaderView::Stretch);
-    m_empty = makeEmptyNote(*m_table, QStringLiteral("eventsEmpty"));
+    m_empty = makePlaceholderLabel(*m_table, QStringLiteral("eventsEmpty"));
     m_newEventsButton = makeButton(this, QStringLiteral("newEventsButton"), nullptr,
                                    QStringLiteral("chevron-down"));
     m_newEventsButton->hide();
@@ -117,7 +117,7 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
         if (index.data(EventLogModel::GroupRole).toInt() == EventLogModel::Findings) {
             Q_EMIT findingsRequested();
         } else {
-            Q_EMIT nodeChosen(index.data(EventLogModel::NodeNameRole).toString());
+            Q_EMIT nodeActivated(index.data(EventLogModel::NodeNameRole).toString());
         }
     });
     onLanguageChange(*this, [this] {
@@ -132,11 +132,11 @@ EventsPage::~EventsPage() {
     delete m_table;
 }
 
-void EventsPage::addGroups() {
+void EventsPage::addCategoryButtons() {
     auto* groups = new QWidget(m_filter);
     groups->setObjectName(QStringLiteral("eventGroups"));
     auto* row = makeRow(groups);
-    m_groups = makeSegments(groups, QStringLiteral("eventGroup"), 4);
+    m_groups = makeSegmentButtons(groups, QStringLiteral("eventGroup"), 4);
     for (int group = 0; group < m_groups.size(); ++group) {
         row->addWidget(m_groups[group]);
         connect(m_groups[group], &QToolButton::toggled, this, [this, group](bool selected) {
@@ -153,7 +153,7 @@ void EventsPage::focusFilter() {
     m_filter->focusField();
 }
 
-ExportTable EventsPage::plainRows(Rows which) const {
+ExportTable EventsPage::exportRows(RowScope which) const {
     return m_model.exportRows(rowIndexes(*m_table, which));
 }
 
@@ -163,13 +163,13 @@ TablePage::RowContext EventsPage::rowContext() const {
             cell.data(EventLogModel::FilterRole).toString()};
 }
 
-void EventsPage::filterBy(const QString& term) {
+void EventsPage::addFilterTerm(const QString& term) {
     m_filter->setText(term);
 }
 
 void EventsPage::onRowsInserted(int count) {
     m_inserting = false;
-    if (m_following) {
+    if (m_followingTail) {
         m_table->scrollToBottom();
     } else {
         m_unseen = addSaturating(m_unseen, static_cast<std::size_t>(count));
@@ -182,15 +182,15 @@ void EventsPage::onScrolled() {
         return;
     }
     const QScrollBar* bar = m_table->verticalScrollBar();
-    m_following = bar->value() >= bar->maximum();
-    if (m_following) {
+    m_followingTail = bar->value() >= bar->maximum();
+    if (m_followingTail) {
         m_unseen = 0;
     }
     refresh();
 }
 
 void EventsPage::followTail() {
-    m_following = true;
+    m_followingTail = true;
     m_unseen = 0;
     m_table->scrollToBottom();
     refresh();

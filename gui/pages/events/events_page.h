@@ -24,20 +24,20 @@ public:
     ~EventsPage() override;
     void focusFilter();
     QTableView& table() { return *m_table; }
-    ExportTable plainRows(Rows which) const override;
+    ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
-    void filterBy(const QString& term) override;
-    bool isFollowing() const { return m_following; }
+    void addFilterTerm(const QString& term) override;
+    bool isFollowingTail() const { return m_followingTail; }
 
 Q_SIGNALS:
-    void nodeChosen(const QString& name);
+    void nodeActivated(const QString& name);
     void findingsRequested();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void addGroups();
+    void addCategoryButtons();
     void onRowsInserted(int count);
     void onScrolled();
     void followTail();
@@ -52,7 +52,7 @@ private:
     QLabel* m_empty;
     QPushButton* m_newEventsButton;
     int m_unseen = 0;
-    bool m_following = true;
+    bool m_followingTail = true;
     bool m_inserting = false;
 };
 

@@ -38,15 +38,15 @@ QWidget* FindingCard::makeBody() {
     auto* body = new QWidget;
     body->setObjectName(QStringLiteral("findingBody"));
     m_glyph = new GlyphLabel(Glyph::Info, 20, body);
-    m_title = makeLabel(body, QStringLiteral("findingTitle"), TypeRole::Page);
-    m_since = makeLabel(body, QStringLiteral("findingSince"), TypeRole::Small, "secondary");
-    m_evidenceTitle = makeLabel(body, QStringLiteral("evidenceTitle"), TypeRole::Heading);
+    m_title = makeLabel(body, QStringLiteral("findingTitle"), FontRole::Page);
+    m_since = makeLabel(body, QStringLiteral("findingSince"), FontRole::Small, "secondary");
+    m_evidenceTitle = makeLabel(body, QStringLiteral("evidenceTitle"), FontRole::Heading);
     m_evidence = makeLabel(body, QStringLiteral("findingEvidence"));
-    m_adviceTitle = makeLabel(body, QStringLiteral("adviceTitle"), TypeRole::Heading);
+    m_adviceTitle = makeLabel(body, QStringLiteral("adviceTitle"), FontRole::Heading);
     m_advice = makeLabel(body, QStringLiteral("findingAdvice"));
     m_lookupButton =
         makeButton(body, QStringLiteral("findingSearch"), nullptr, QStringLiteral("search"));
-    connect(m_lookupButton, &QPushButton::clicked, this, &FindingCard::lookupRequested);
+    connect(m_lookupButton, &QPushButton::clicked, this, &FindingCard::addressLookupRequested);
     m_acknowledge = makeButton(body, QStringLiteral("findingAcknowledge"));
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
         Q_EMIT acknowledgeRequested(QStringList(m_deadNodes.names), !m_deadNodes.acknowledged);
@@ -81,7 +81,7 @@ QWidget* FindingCard::makeBody() {
 QWidget* FindingCard::makeFooter() {
     auto* footer = makePanel(this, QStringLiteral("findingFooter"), "foot");
     m_show = makeButton(footer, QStringLiteral("findingShow"), "primary");
-    m_check =
+    m_recheckButton =
         makeButton(footer, QStringLiteral("findingCheck"), nullptr, QStringLiteral("observe"));
     m_copy = makeButton(footer, QStringLiteral("findingCopy"), nullptr, QStringLiteral("copy"));
     m_mute = makeButton(footer, QStringLiteral("findingMute"), "flat");
@@ -91,7 +91,7 @@ QWidget* FindingCard::makeFooter() {
     row->setContentsMargins(20, 10, 20, 10);
     row->setSpacing(8);
     row->addWidget(m_show);
-    row->addWidget(m_check);
+    row->addWidget(m_recheckButton);
     row->addWidget(m_copy);
     row->addStretch(1);
     row->addWidget(m_mute);
@@ -101,7 +101,7 @@ QWidget* FindingCard::makeFooter() {
             Q_EMIT nodeRequested(QString(m_nodes.first()));
         }
     });
-    connect(m_check, &QPushButton::clicked, this,
+    connect(m_recheckButton, &QPushButton::clicked, this,
             [this] { m_isLinkFinding ? Q_EMIT measureRequested() : Q_EMIT pollRequested(); });
     connect(m_copy, &QPushButton::clicked, this, &FindingCard::copyRequested);
     connect(m_mute, &QPushButton::clicked, this, &FindingCard::muteRequested);
@@ -111,11 +111,11 @@ QWidget* FindingCard::makeFooter() {
 void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
     const qint64 since = finding.data(FindingsModel::SinceRole).toLongLong();
     const qint64 until = finding.data(FindingsModel::UntilRole).toLongLong();
-    const bool before = finding.data(FindingsModel::SinceIsUpperBoundRole).toBool();
+    const bool before = finding.data(FindingsModel::StartTimeEstimatedRole).toBool();
     const QString start = TextFormat::startTime(since, before);
     const auto severity =
         static_cast<diagnosis::Severity>(finding.data(FindingsModel::SeverityRole).toInt());
-    m_glyph->setGlyph(glyphOf(severity));
+    m_glyph->setGlyph(severityGlyph(severity));
     m_title->setText(finding.data().toString());
     const QString severityText = FindingsModel::severityLabel(severity);
     m_since->setText(until == 0
@@ -137,26 +137,27 @@ void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
     m_deadNodes = finding.data(FindingsModel::DeadNodesRole).value<DeadNodes>();
     RowMenu::updateAcknowledgeButton(*m_acknowledge, m_deadNodes);
     m_isLinkFinding = finding.data(FindingsModel::IsConnectivityRole).toBool();
-    updateCheckButtonName();
-    m_lookupButton->setVisible(m_manualLookup &&
+    updateRecheckAccessibleName();
+    m_lookupButton->setVisible(m_manualAddressLookup &&
                                finding.data(FindingsModel::AddressUnknownRole).toBool());
 }
 
-void FindingCard::setCanPoll(bool can) {
-    m_check->setEnabled(can);
-    m_check->setToolTip(can ? QString() : tr("Polling is not active"));
+void FindingCard::setPollEnabled(bool enabled) {
+    m_recheckButton->setEnabled(enabled);
+    m_recheckButton->setToolTip(enabled ? QString() : tr("Polling is not active"));
 }
 
-void FindingCard::updateCheckButtonName() {
-    m_check->setAccessibleName(m_isLinkFinding ? tr("Measure connectivity between all nodes again")
-                                               : tr("Poll all nodes again"));
+void FindingCard::updateRecheckAccessibleName() {
+    m_recheckButton->setAccessibleName(m_isLinkFinding
+                                           ? tr("Measure connectivity between all nodes again")
+                                           : tr("Poll all nodes again"));
 }
 
-void FindingCard::setManualLookup(bool manual) {
-    m_manualLookup = manual;
+void FindingCard::setManualAddressLookup(bool manual) {
+    m_manualAddressLookup = manual;
 }
 
-void FindingCard::setMute(bool available, bool muted) {
+void FindingCard::setMuteState(bool available, bool muted) {
     m_mute->setVisible(available);
     m_mute->setChecked(muted);
     m_mute->setText(muted ? tr("Muted") : tr("Mute"));
@@ -167,9 +168,9 @@ void FindingCard::retranslate() {
     m_adviceTitle->setText(tr("Recommended action"));
     m_show->setText(tr("Show node"));
     m_show->setAccessibleName(tr("Show the node on the Nodes page"));
-    m_check->setText(tr("Check again"));
-    updateCheckButtonName();
-    setCanPoll(m_check->isEnabledTo(this));
+    m_recheckButton->setText(tr("Check again"));
+    updateRecheckAccessibleName();
+    setPollEnabled(m_recheckButton->isEnabledTo(this));
     m_lookupButton->setText(tr("Look up last address"));
     m_lookupButton->setToolTip(
         tr("Query Serf agents for the last known address of these nodes. This sends one message "
@@ -178,7 +179,7 @@ void FindingCard::retranslate() {
     m_copy->setAccessibleName(tr("Copy the finding as text"));
     m_mute->setAccessibleName(tr("Mute desktop notifications for this finding"));
     m_mute->setToolTip(tr("Mute desktop notifications for this finding, even if it recurs"));
-    setMute(!m_mute->isHidden(), m_mute->isChecked());
+    setMuteState(!m_mute->isHidden(), m_mute->isChecked());
 }
 
 }  // namespace swimscope::gui

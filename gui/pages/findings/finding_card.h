@@ -22,12 +22,12 @@ public:
     /// Shows a row of FindingsModel. `now`, in milliseconds since the epoch, is used to compute the
     /// finding's age.
     void showFinding(const QModelIndex& finding, qint64 now);
-    void setCanPoll(bool can);
+    void setPollEnabled(bool enabled);
     /// Sets whether Serf agents are queried for node addresses only at the user's request.
-    void setManualLookup(bool manual);
+    void setManualAddressLookup(bool manual);
     /// Updates the Mute button. It is hidden unless `available` is true, because there is nothing
     /// to mute without desktop alerts.
-    void setMute(bool available, bool muted);
+    void setMuteState(bool available, bool muted);
 
 Q_SIGNALS:
     void nodeRequested(const QString& name);
@@ -36,7 +36,7 @@ Q_SIGNALS:
     /// confirm.
     void measureRequested();
     /// Emitted when the user asks to query Serf agents for the addresses of the finding's nodes.
-    void lookupRequested();
+    void addressLookupRequested();
     void copyRequested();
     void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
     void muteRequested(bool mute);
@@ -45,7 +45,7 @@ private:
     QWidget* makeBody();
     QWidget* makeFooter();
     void retranslate();
-    void updateCheckButtonName();
+    void updateRecheckAccessibleName();
 
     GlyphLabel* m_glyph;
     QLabel* m_title;
@@ -55,14 +55,14 @@ private:
     QLabel* m_adviceTitle;
     QLabel* m_advice;
     QPushButton* m_show;
-    QPushButton* m_check;
+    QPushButton* m_recheckButton;
     QPushButton* m_lookupButton;
     QPushButton* m_acknowledge;
     QPushButton* m_copy;
     QPushButton* m_mute;
     QStringList m_nodes;
     DeadNodes m_deadNodes;
-    bool m_manualLookup = false;
+    bool m_manualAddressLookup = false;
     bool m_isLinkFinding = false;
 };
 

@@ -55,13 +55,13 @@ public:
             static_cast<diagnosis::Severity>(index.data(FindingsModel::SeverityRole).toInt());
         paintGlyph(*painter,
                    QRectF(row.left() + 14, row.top() + 11, kFindingGlyphSize, kFindingGlyphSize),
-                   resolved ? Glyph::Ok : glyphOf(severity));
+                   resolved ? Glyph::Ok : severityGlyph(severity));
         const QRect text = row.adjusted(kTextLeft, 10, -14, -10);
-        painter->setFont(typeFont(selected ? TypeRole::BodyStrong : TypeRole::Body));
+        painter->setFont(fontForRole(selected ? FontRole::BodyStrong : FontRole::Body));
         painter->setPen(resolved ? theme().text2 : theme().text);
         painter->drawText(text, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap,
                           index.data().toString());
-        painter->setFont(typeFont(TypeRole::Small));
+        painter->setFont(fontForRole(FontRole::Small));
         painter->setPen(resolved ? theme().text3 : theme().text2);
         painter->drawText(text, Qt::AlignLeft | Qt::AlignBottom, formatSubtitle(index));
     }
@@ -70,12 +70,12 @@ public:
         const auto* list = qobject_cast<const QListView*>(option.widget);
         const int width = list != nullptr ? list->viewport()->width() : kListWidth;
         const QRect bounds(0, 0, width - kTextLeft - 14, 1000);
-        const QFontMetrics strong(typeFont(TypeRole::BodyStrong));
+        const QFontMetrics strong(fontForRole(FontRole::BodyStrong));
         const int text =
             strong.boundingRect(bounds, Qt::AlignLeft | Qt::TextWordWrap, index.data().toString())
                 .height();
         return {width, dividerHeight(index) + text +
-                           QFontMetrics(typeFont(TypeRole::Small)).height() + 24};
+                           QFontMetrics(fontForRole(FontRole::Small)).height() + 24};
     }
 
 private:
@@ -90,7 +90,7 @@ private:
         const qint64 until = index.data(FindingsModel::UntilRole).toLongLong();
         const QString since =
             TextFormat::startTime(index.data(FindingsModel::SinceRole).toLongLong(),
-                                  index.data(FindingsModel::SinceIsUpperBoundRole).toBool());
+                                  index.data(FindingsModel::StartTimeEstimatedRole).toBool());
         const QString severityText =
             index.siblingAtColumn(FindingsModel::Severity).data().toString();
         if (index.data(FindingsModel::AcknowledgedRole).toBool()) {
@@ -106,7 +106,7 @@ private:
         painter.setPen(theme().border);
         painter.drawLine(title.bottomLeft(), title.bottomRight());
         painter.setPen(theme().text2);
-        painter.setFont(typeFont(TypeRole::SmallStrong));
+        painter.setFont(fontForRole(FontRole::SmallStrong));
         painter.drawText(title.adjusted(14, 0, -14, 0), Qt::AlignLeft | Qt::AlignVCenter,
                          FindingsPage::tr("Resolved"));
     }
@@ -130,7 +130,7 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_list->setResizeMode(QListView::Adjust);
-    m_empty = makeLabel(this, QStringLiteral("findingsEmpty"), TypeRole::Body, "secondary");
+    m_empty = makeLabel(this, QStringLiteral("findingsEmpty"), FontRole::Body, "secondary");
     m_empty->setContentsMargins(20, 20, 20, 20);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setWordWrap(true);
@@ -141,38 +141,39 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     row->addWidget(m_card, 1);
     row->addWidget(m_empty, 1);
     auto* column = makeColumn(this);
-    column->addWidget(makeBar());
+    column->addWidget(makeToolBar());
     column->addLayout(row, 1);
     connect(&model, &FindingsModel::statusUpdated, this, &FindingsPage::refresh);
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
             [this](const QModelIndex& current) {
                 if (current.isValid()) {
                     m_key = m_model.keyAt(current.row());
-                    showSelected();
+                    showSelectedFinding();
                 }
             });
     connect(m_card, &FindingCard::nodeRequested, this, &FindingsPage::nodeRequested);
     connect(m_card, &FindingCard::pollRequested, this, &FindingsPage::pollRequested);
     connect(m_card, &FindingCard::measureRequested, this, &FindingsPage::measureRequested);
-    connect(m_card, &FindingCard::lookupRequested, this, &FindingsPage::lookupRequested);
+    connect(m_card, &FindingCard::addressLookupRequested, this,
+            &FindingsPage::addressLookupRequested);
     connect(m_card, &FindingCard::acknowledgeRequested, this, &FindingsPage::acknowledgeRequested);
     connect(m_card, &FindingCard::copyRequested, this,
             [this] { QApplication::clipboard()->setText(selectedText()); });
     connect(m_card, &FindingCard::muteRequested, this, [this](bool mute) {
         Q_EMIT muteRequested(
             m_model.index(selectedRow(), 0).data(FindingsModel::KeyRole).toString(), mute);
-        showSelected();
+        showSelectedFinding();
     });
     onLanguageChange(*this, [this] { retranslate(); });
 }
 
-QWidget* FindingsPage::makeBar() {
+QWidget* FindingsPage::makeToolBar() {
     auto* bar = makePanel(this, QStringLiteral("findingsBar"), "bar");
     setScaledHeight(*bar, kFindingBarHeight);
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(12, 0, 12, 0);
     row->setSpacing(0);
-    m_filterButtons = makeSegments(bar, QStringLiteral("findingsShown"), 3);
+    m_filterButtons = makeSegmentButtons(bar, QStringLiteral("findingsShown"), 3);
     for (QToolButton* segment : std::as_const(m_filterButtons)) {
         row->addWidget(segment);
         connect(segment, &QToolButton::toggled, this, &FindingsPage::applyFilter);
@@ -180,20 +181,20 @@ QWidget* FindingsPage::makeBar() {
     row->addSpacing(16);
     for (const auto severity :
          {diagnosis::Severity::Critical, diagnosis::Severity::Warning, diagnosis::Severity::Info}) {
-        row->addWidget(new GlyphLabel(glyphOf(severity), 14, bar));
+        row->addWidget(new GlyphLabel(severityGlyph(severity), 14, bar));
         row->addSpacing(6);
         m_counts << makeLabel(bar, QStringLiteral("findingCount%1").arg(m_counts.size()));
         row->addWidget(m_counts.last());
         row->addSpacing(14);
     }
-    m_checked = makeLabel(bar, QStringLiteral("findingsChecked"), TypeRole::Small, "secondary");
+    m_checked = makeLabel(bar, QStringLiteral("findingsChecked"), FontRole::Small, "secondary");
     row->addStretch(1);
     row->addWidget(m_checked);
     return bar;
 }
 
 int FindingsPage::selectedRow() const {
-    return m_model.rowOf(m_key);
+    return m_model.findRow(m_key);
 }
 
 void FindingsPage::select(int row) {
@@ -203,10 +204,10 @@ void FindingsPage::select(int row) {
     m_list->setCurrentIndex(m_model.index(row, FindingsModel::Text));
 }
 
-ExportTable FindingsPage::plainRows(Rows which) const {
+ExportTable FindingsPage::exportRows(RowScope which) const {
     QList<int> rows = allRows(m_model.rowCount());
     rows.removeIf([this, which](int row) {
-        return which == Rows::Selected ? row != selectedRow() : m_list->isRowHidden(row);
+        return which == RowScope::Selected ? row != selectedRow() : m_list->isRowHidden(row);
     });
     return m_model.exportRows(rows);
 }
@@ -225,21 +226,21 @@ void FindingsPage::tick(qint64 now) {
         m_model.updatedAt() == 0
             ? QString()
             : tr("Updated %1 ago").arg(TextFormat::duration(m_now - m_model.updatedAt())));
-    showSelected();
+    showSelectedFinding();
 }
 
-void FindingsPage::setCanPoll(bool can) {
-    m_card->setCanPoll(can);
+void FindingsPage::setPollEnabled(bool enabled) {
+    m_card->setPollEnabled(enabled);
 }
 
-void FindingsPage::setManualLookup(bool manual) {
-    m_card->setManualLookup(manual);
-    showSelected();
+void FindingsPage::setManualAddressLookup(bool manual) {
+    m_card->setManualAddressLookup(manual);
+    showSelectedFinding();
 }
 
 void FindingsPage::setMutePredicate(std::function<bool(const QString& key)> isMuted) {
     m_isMuted = std::move(isMuted);
-    showSelected();
+    showSelectedFinding();
 }
 
 void FindingsPage::refresh() {
@@ -287,15 +288,15 @@ void FindingsPage::applyFilter() {
     }
 }
 
-void FindingsPage::showSelected() {
+void FindingsPage::showSelectedFinding() {
     const int row = selectedRow();
     if (row < 0) {
         return;
     }
     const QModelIndex index = m_model.index(row, FindingsModel::Text);
     m_card->showFinding(index, m_now);
-    m_card->setMute(m_isMuted != nullptr,
-                    m_isMuted && m_isMuted(index.data(FindingsModel::KeyRole).toString()));
+    m_card->setMuteState(m_isMuted != nullptr,
+                         m_isMuted && m_isMuted(index.data(FindingsModel::KeyRole).toString()));
 }
 
 /// Selects the first active finding if a resolved one was selected, because a returning user most

@@ -25,14 +25,14 @@ public:
     explicit FindingsPage(FindingsModel& model, QWidget* parent = nullptr);
     void select(int row);
     QListView& list() { return *m_list; }
-    ExportTable plainRows(Rows which) const override;
+    ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
     /// Returns the selected finding as plain text, suitable for a ticket.
     QString selectedText() const override;
     void tick(qint64 now);
-    void setCanPoll(bool can);
+    void setPollEnabled(bool enabled);
     /// See FindingCard::setManualLookup().
-    void setManualLookup(bool manual);
+    void setManualAddressLookup(bool manual);
     /// Sets the function that returns whether a finding's alerts are muted. Null means that alerts
     /// are disabled.
     void setMutePredicate(std::function<bool(const QString& key)> isMuted);
@@ -41,7 +41,7 @@ Q_SIGNALS:
     void nodeRequested(const QString& name);
     void pollRequested();
     void measureRequested();
-    void lookupRequested();
+    void addressLookupRequested();
     void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
     /// `key` is the finding's findingKey().
     void muteRequested(const QString& key, bool mute);
@@ -50,10 +50,10 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    QWidget* makeBar();
+    QWidget* makeToolBar();
     void refresh();
     void applyFilter();
-    void showSelected();
+    void showSelectedFinding();
     int selectedRow() const;
     void retranslate();
 

@@ -58,11 +58,11 @@ ConnectionBanner::ConnectionBanner(const SessionStatus& status, QWidget* parent)
     m_icon = makeLabel(this, QStringLiteral("stripIcon"));
     m_icon->setAccessibleName(tr("Mode"));
     m_modeLabel = makeLabel(this, QStringLiteral("stripMode"));
-    QFont labelFont = typeFont(TypeRole::SmallStrong);
+    QFont labelFont = fontForRole(FontRole::SmallStrong);
     labelFont.setWeight(QFont::Bold);
     labelFont.setLetterSpacing(QFont::PercentageSpacing, kTrackingPercent);
     m_modeLabel->setFont(labelFont);
-    m_production = makeLabel(this, QStringLiteral("stripProduction"), TypeRole::TinyStrong);
+    m_production = makeLabel(this, QStringLiteral("stripProduction"), FontRole::TinyStrong);
     m_description = makeLabel(this, QStringLiteral("stripDescription"));
     m_description->setTextFormat(Qt::RichText);
     m_description->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
@@ -72,7 +72,7 @@ ConnectionBanner::ConnectionBanner(const SessionStatus& status, QWidget* parent)
     m_sendToggle->setObjectName(QStringLiteral("sendingPill"));
     m_sendToggle->setProperty("kind", QStringLiteral("pill"));
     m_sendToggle->setCheckable(true);
-    m_sendToggle->setFont(typeFont(TypeRole::SmallStrong));
+    m_sendToggle->setFont(fontForRole(FontRole::SmallStrong));
     m_sendToggle->setFocusPolicy(Qt::TabFocus);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(kEdgeWidth + 14, 0, 12, 0);
@@ -106,14 +106,14 @@ QSize ConnectionBanner::sizeHint() const {
     return {600, kStripHeight};
 }
 
-void ConnectionBanner::setCluster(const QString& color, bool production) {
+void ConnectionBanner::setClusterStyle(const QString& color, bool production) {
     m_color = color;
     m_isProduction = production;
     refresh();
 }
 
-void ConnectionBanner::setNote(const QString& note) {
-    m_note = note.toHtmlEscaped();
+void ConnectionBanner::setLabDescription(const QString& note) {
+    m_labDescription = note.toHtmlEscaped();
     refresh();
 }
 
@@ -212,7 +212,7 @@ QString ConnectionBanner::description(const QString& localName) const {
         case Phase::Joined:
             if (!isJoined()) {
                 return tr("Local node %1: %2")
-                    .arg(name, engineText(m_status.connectionState().text).toHtmlEscaped());
+                    .arg(name, translatePhrase(m_status.connectionState().text).toHtmlEscaped());
             }
             return membershipText(name);
         case Phase::Starting:
@@ -231,7 +231,7 @@ QString ConnectionBanner::description(const QString& localName) const {
 /// Describes the local node's membership, including how many peers list the local node.
 QString ConnectionBanner::membershipText(const QString& name) const {
     const events::ConnectionState& state = m_status.connectionState();
-    const QString since = TextFormat::shortTime(m_status.connectionStateSince());
+    const QString since = TextFormat::shortTime(m_status.connectionStateStartTime());
     if (state.observerCount == 0) {
         return tr("Cluster member %1 since %2").arg(name, since);
     }
@@ -249,8 +249,8 @@ ConnectionBanner::Mode ConnectionBanner::mode() const {
     if (!open) {
         return Mode::Inactive;
     }
-    if (m_status.lab() != LabKind::None) {
-        return m_status.lab() == LabKind::Live ? Mode::LiveLab : Mode::Simulation;
+    if (m_status.labKind() != LabKind::None) {
+        return m_status.labKind() == LabKind::Live ? Mode::LiveLab : Mode::Simulation;
     }
     if (m_status.isObserving()) {
         return m_status.connectionState().mode == AccessMode::Observe ? Mode::Observe
@@ -284,7 +284,7 @@ QString ConnectionBanner::metricsText() const {
             return responseSummary();
         case Mode::Simulation:
         case Mode::LiveLab:
-            return m_note;
+            return m_labDescription;
         case Mode::Member:
         case Mode::Inactive:
             break;
@@ -354,14 +354,14 @@ void ConnectionBanner::refresh() {
                      onStrong ? QStringLiteral("productionStrip") : QStringLiteral("production"));
     setStyleProperty(*m_sendToggle, "tone", QLatin1String(current.tone));
     fitDescription();
-    const qint64 since = m_status.connectionStateSince();
+    const qint64 since = m_status.connectionStateStartTime();
     const QString sinceText = since > 0 && now != Mode::Inactive
                                   ? tr("Since %1").arg(TextFormat::shortTime(since))
                                   : QString();
     m_modeLabel->setToolTip(sinceText);
     const QString full = description(m_status.nodeName());
     const QString more = now == Mode::Member && isJoined()
-                             ? engineText(m_status.connectionState().text).toHtmlEscaped()
+                             ? translatePhrase(m_status.connectionState().text).toHtmlEscaped()
                              : sinceText;
     m_description->setToolTip(QStringLiteral("<p>%1</p><p>%2</p>").arg(full, more));
     m_health->setText(metricsText());
@@ -387,12 +387,12 @@ void ConnectionBanner::paintEvent(QPaintEvent*) {
     }
     painter.fillRect(QRect(0, 0, width(), 1), current.edge);
     painter.fillRect(QRect(0, height() - 1, width(), 1), current.edge);
-    painter.fillRect(QRect(0, 0, kEdgeWidth, height()), clusterMarkColor(current));
+    painter.fillRect(QRect(0, 0, kEdgeWidth, height()), clusterStripeColor(current));
 }
 
 /// Returns the color of the banner's left edge, which identifies the cluster.
-QColor ConnectionBanner::clusterMarkColor(const BannerStyle& current) const {
-    if (m_status.demo() || m_status.lab() != LabKind::None) {
+QColor ConnectionBanner::clusterStripeColor(const BannerStyle& current) const {
+    if (m_status.isDemo() || m_status.labKind() != LabKind::None) {
         return theme().s3;
     }
     const Mode now = mode();

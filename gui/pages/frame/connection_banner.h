@@ -22,9 +22,9 @@ public:
     bool isSendingAllowed() const;
     void setSendingAllowed(bool allowed);
     /// Sets the profile's color, in its stored form, and its production flag.
-    void setCluster(const QString& color, bool production);
+    void setClusterStyle(const QString& color, bool production);
     /// Sets a short description of the running lab.
-    void setNote(const QString& note);
+    void setLabDescription(const QString& note);
     /// Refreshes the ages shown in the banner.
     void tick();
     QSize sizeHint() const override;
@@ -62,7 +62,7 @@ private:
     QString metricsTooltip() const;
     Mode mode() const;
     BannerStyle bannerStyle() const;
-    QColor clusterMarkColor(const BannerStyle& current) const;
+    QColor clusterStripeColor(const BannerStyle& current) const;
     void paintHatch(QPainter& painter, QColor stripe) const;
 
     const SessionStatus& m_status;
@@ -74,7 +74,7 @@ private:
     QToolButton* m_sendToggle;
     QString m_color;
     bool m_isProduction = false;
-    QString m_note;
+    QString m_labDescription;
 };
 
 }  // namespace swimscope::gui

@@ -31,7 +31,7 @@ public:
         if (option.state.testFlag(QStyle::State_Selected)) {
             painter->fillRect(option.rect, theme().sel);
         }
-        painter->setFont(typeFont(TypeRole::Mono));
+        painter->setFont(fontForRole(FontRole::Mono));
         const bool failed = kind == ConsoleModel::Failure;
         const bool typed = kind == ConsoleModel::Input;
         painter->setPen(failed ? theme().error : theme().text3);
@@ -46,7 +46,7 @@ public:
     }
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
-        const QFontMetrics metrics(typeFont(TypeRole::Mono));
+        const QFontMetrics metrics(fontForRole(FontRole::Mono));
         return {metrics.horizontalAdvance(index.data(Qt::DisplayRole).toString()) + 40,
                 std::max(kConsoleLineHeight, metrics.height() + 2)};
     }
@@ -75,13 +75,13 @@ ConsoleView::ConsoleView(ConsoleModel& model, QWidget* parent) : QFrame(parent),
     m_log->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_log->setUniformItemSizes(false);
     m_log->installEventFilter(this);
-    m_prompt = makeLabel(this, QStringLiteral("consolePrompt"), TypeRole::Mono, "hint");
+    m_prompt = makeLabel(this, QStringLiteral("consolePrompt"), FontRole::Mono, "hint");
     m_prompt->setText(QStringLiteral("›"));
     m_input = new QLineEdit(this);
     m_input->setObjectName(QStringLiteral("consoleInput"));
-    m_input->setFont(typeFont(TypeRole::Mono));
+    m_input->setFont(fontForRole(FontRole::Mono));
     m_input->installEventFilter(this);
-    m_candidates = makeLabel(this, QStringLiteral("consoleCandidates"), TypeRole::Small, "hint");
+    m_candidates = makeLabel(this, QStringLiteral("consoleCandidates"), FontRole::Small, "hint");
     m_candidates->hide();
     auto* line = new QHBoxLayout;
     line->setContentsMargins(12, 4, 12, 8);

@@ -19,7 +19,7 @@ constexpr int kEvidenceMinWindowHeight = 700;
 constexpr int kMinBannerHeight = 60;
 
 /// Scroll area that takes the height of its widget and scrolls only if the window is too small.
-class FittingScrollArea final : public QScrollArea {
+class AutoSizeScrollArea final : public QScrollArea {
 public:
     using QScrollArea::QScrollArea;
     bool hasHeightForWidth() const override { return true; }
@@ -50,11 +50,11 @@ FailureBanner::FailureBanner(const SessionStatus& status, QWidget* parent)
     m_connect = makeButton(m_panel, QStringLiteral("failureConnectButton"));
     m_dismiss = makeIconButton(m_panel, QStringLiteral("failureDismiss"), QStringLiteral("close"));
     for (QWidget* action : QList<QWidget*>{m_retry, m_diagnose, m_connect, m_dismiss}) {
-        m_panel->actions().addWidget(action);
+        m_panel->buttonLayout().addWidget(action);
     }
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(12, 8, 12, 8);
-    m_scroll = new FittingScrollArea(this);
+    m_scroll = new AutoSizeScrollArea(this);
     m_scroll->setObjectName(QStringLiteral("failureScroll"));
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setFocusPolicy(Qt::NoFocus);
@@ -88,7 +88,7 @@ void FailureBanner::refresh() {
         if (isHidden()) {
             m_panel->setEvidenceVisible(window()->height() >= scaled(kEvidenceMinWindowHeight));
         }
-        m_panel->showFinding(*failure);
+        m_panel->showDiagnosis(*failure);
     }
     m_retry->setText(tr("Retry"));
     m_retry->setToolTip(tr("Retry the connection now"));

@@ -53,7 +53,7 @@ HeadlineColors headlineColors(Level level) {
 }
 
 QFont headlineFont(Level level) {
-    return typeFont(level == Level::Healthy ? TypeRole::Body : TypeRole::BodyStrong);
+    return fontForRole(level == Level::Healthy ? FontRole::Body : FontRole::BodyStrong);
 }
 
 QString targetIconName(Target target) {
@@ -137,12 +137,12 @@ void HeadlineBar::placeAcknowledgeButton() {
 
 int HeadlineBar::targetLinkWidth() const {
     return kHeadlineRight +
-           QFontMetrics(typeFont(TypeRole::Body)).horizontalAdvance(targetPageName()) + 6 +
+           QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(targetPageName()) + 6 +
            kHeadlineMark + kHeadlineGap;
 }
 
 QRect HeadlineBar::textRect() const {
-    const QFontMetrics body(typeFont(TypeRole::Body));
+    const QFontMetrics body(fontForRole(FontRole::Body));
     const QString when = m_model.headline().timeText();
     const int right = targetLinkWidth() +
                       (m_acknowledge->isHidden() ? 0 : m_acknowledge->width() + kHeadlineGap) +
@@ -169,7 +169,7 @@ QStringList HeadlineBar::lines() const {
 }
 
 void HeadlineBar::fitHeight() {
-    const int more = lines().size() > 1 ? QFontMetrics(typeFont(TypeRole::Body)).height() : 0;
+    const int more = lines().size() > 1 ? QFontMetrics(fontForRole(FontRole::Body)).height() : 0;
     const int height = scaled(kHeadlineHeight) + more;
     if (height != minimumHeight() || height != maximumHeight()) {
         setFixedHeight(height);
@@ -186,7 +186,7 @@ void HeadlineBar::paintEvent(QPaintEvent*) {
     paintGlyph(painter,
                QRectF(kHeadlineMarkLeft, (scaled(kHeadlineHeight) - kHeadlineMark) / 2.0,
                       kHeadlineMark, kHeadlineMark),
-               glyphOf(headline.level()));
+               severityGlyph(headline.level()));
 
     const QStringList textLines = lines();
     const QFontMetrics metrics(headlineFont(headline.level()));
@@ -201,7 +201,7 @@ void HeadlineBar::paintEvent(QPaintEvent*) {
         painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, textLines[i]);
         widest = qMax(widest, metrics.horizontalAdvance(textLines[i]));
     }
-    const QFont body = typeFont(TypeRole::Body);
+    const QFont body = fontForRole(FontRole::Body);
     painter.setFont(body);
     painter.setPen(theme().text2);
     painter.drawText(QRect(available.left() + widest + 8, top, width(), metrics.height()),

@@ -34,7 +34,7 @@ NoticeBanner::NoticeBanner(const SessionStatus& status, QWidget* parent)
 
 void NoticeBanner::refresh() {
     const QString text = m_status.notice();
-    const bool isError = m_status.noticeIsError();
+    const bool isError = m_status.isErrorNotice();
     m_text->setText(text);
     m_glyph->setGlyph(isError ? Glyph::Error : Glyph::Warning);
     setStyleProperty(*this, "banner",

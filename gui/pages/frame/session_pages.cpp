@@ -67,8 +67,8 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_rowMenu->attach(m_findings->list(), *m_findings, SideBar::Findings);
     m_rowMenu->attach(m_events->table(), *m_events, SideBar::Events);
     m_rowMenu->attach(m_messages->table(), *m_messages, SideBar::Messages);
-    m_failure = new FailureBanner(models.status, this);
-    m_summary = new SelectionSummary(models.nodes, this);
+    m_failureBanner = new FailureBanner(models.status, this);
+    m_selectionSummary = new SelectionSummary(models.nodes, this);
     m_stack->addWidget(m_nodes);
     m_stack->addWidget(m_memberViews);
     m_stack->addWidget(m_connectivity);
@@ -76,10 +76,10 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_stack->addWidget(m_events);
     m_stack->addWidget(m_messages);
     auto* column = makeColumn(this);
-    column->addWidget(m_failure);
+    column->addWidget(m_failureBanner);
     column->addWidget(new NoticeBanner(models.status, this));
     column->addWidget(m_stack, 1);
-    column->addWidget(m_summary);
+    column->addWidget(m_selectionSummary);
     column->addWidget(makeConsoleBar());
     onLanguageChange(*this, [this] { retranslate(); });
 }
@@ -88,34 +88,34 @@ QWidget* SessionPages::makeConsoleBar() {
     m_consoleBar = makePanel(this, QStringLiteral("consoleBar"), "chrome");
     setScaledHeight(*m_consoleBar, kConsoleBarHeight);
     m_consoleButton = makeButton(m_consoleBar, QStringLiteral("openConsole"), "flat");
-    m_consoleButton->setFont(typeFont(TypeRole::Small));
-    m_consoleOpen = makeButton(m_consoleBar, QStringLiteral("openConsoleChevron"), "flat",
-                               QStringLiteral("chevron-up"));
-    m_consoleOpen->setIconSize({16, 16});
-    m_consoleOpen->setFocusPolicy(Qt::NoFocus);
+    m_consoleButton->setFont(fontForRole(FontRole::Small));
+    m_consoleChevron = makeButton(m_consoleBar, QStringLiteral("openConsoleChevron"), "flat",
+                                  QStringLiteral("chevron-up"));
+    m_consoleChevron->setIconSize({16, 16});
+    m_consoleChevron->setFocusPolicy(Qt::NoFocus);
     auto* row = new QHBoxLayout(m_consoleBar);
     row->setContentsMargins(4, 1, 4, 1);
     row->addWidget(m_consoleButton);
     row->addStretch(1);
-    row->addWidget(m_consoleOpen);
+    row->addWidget(m_consoleChevron);
     connect(m_consoleButton, &QPushButton::clicked, this, &SessionPages::consoleRequested);
-    connect(m_consoleOpen, &QPushButton::clicked, this, &SessionPages::consoleRequested);
+    connect(m_consoleChevron, &QPushButton::clicked, this, &SessionPages::consoleRequested);
     return m_consoleBar;
 }
 
-void SessionPages::addView(QWidget* view) {
+void SessionPages::addPage(QWidget* view) {
     m_stack->addWidget(view);
 }
 
-void SessionPages::setView(int view) {
+void SessionPages::setCurrentIndex(int view) {
     m_stack->setCurrentIndex(view);
 }
 
-int SessionPages::view() const {
+int SessionPages::currentIndex() const {
     return m_stack->currentIndex();
 }
 
-void SessionPages::focusView() {
+void SessionPages::focusCurrentPage() {
     const QWidget& page = *m_stack->currentWidget();
     if (&page == m_messages) {
         m_messages->composer().focusPayload();
@@ -124,11 +124,11 @@ void SessionPages::focusView() {
     }
 }
 
-QWidget* SessionPages::current() const {
+QWidget* SessionPages::currentPage() const {
     return m_stack->currentWidget();
 }
 
-TablePage* SessionPages::table() const {
+TablePage* SessionPages::currentTablePage() const {
     return dynamic_cast<TablePage*>(m_stack->currentWidget());
 }
 
@@ -147,8 +147,8 @@ void SessionPages::retranslate() {
     m_consoleButton->setText(tr("Console"));
     m_consoleButton->setToolTip(tr("Open the console (Ctrl+`)"));
     m_consoleButton->setAccessibleName(tr("Open the console"));
-    m_consoleOpen->setToolTip(m_consoleButton->toolTip());
-    m_consoleOpen->setAccessibleName(tr("Open the console"));
+    m_consoleChevron->setToolTip(m_consoleButton->toolTip());
+    m_consoleChevron->setAccessibleName(tr("Open the console"));
 }
 
 }  // namespace swimscope::gui

@@ -50,24 +50,24 @@ public:
     FindingsPage& findings() { return *m_findings; }
     EventsPage& events() { return *m_events; }
     MessagesPage& messages() { return *m_messages; }
-    SelectionSummary& summary() { return *m_summary; }
-    FailureBanner& failure() { return *m_failure; }
+    SelectionSummary& selectionSummary() { return *m_selectionSummary; }
+    FailureBanner& failureBanner() { return *m_failureBanner; }
     RowMenu& rowMenu() { return *m_rowMenu; }
     /// Returns the parent for additional pages. Create pages directly under it, because reparenting
     /// restyles the whole widget tree and slows down startup.
-    QStackedWidget& views() { return *m_stack; }
+    QStackedWidget& pageStack() { return *m_stack; }
     /// Appends a page. Its index must be the next value of SideBar::View.
-    void addView(QWidget* view);
+    void addPage(QWidget* view);
     /// Shows a page. `view` is a value of SideBar::View.
-    void setView(int view);
-    int view() const;
-    QWidget* current() const;
+    void setCurrentIndex(int view);
+    int currentIndex() const;
+    QWidget* currentPage() const;
     /// Returns the current page, or null if it is not a TablePage.
-    TablePage* table() const;
+    TablePage* currentTablePage() const;
     /// Hides or shows the console bar below the page.
     void setFooterHidden(bool hidden);
     /// Gives keyboard focus to the main widget of the current page.
-    void focusView();
+    void focusCurrentPage();
     void setConsoleOpen(bool open);
 
 Q_SIGNALS:
@@ -84,14 +84,14 @@ private:
     EventsPage* m_events;
     MessagesPage* m_messages;
     RowMenu* m_rowMenu;
-    FailureBanner* m_failure;
+    FailureBanner* m_failureBanner;
     QStackedWidget* m_stack;
-    SelectionSummary* m_summary;
+    SelectionSummary* m_selectionSummary;
     bool m_footerHidden = false;
     bool m_consoleIsOpen = false;
     QWidget* m_consoleBar;
     QPushButton* m_consoleButton;
-    QPushButton* m_consoleOpen;
+    QPushButton* m_consoleChevron;
 };
 
 }  // namespace swimscope::gui

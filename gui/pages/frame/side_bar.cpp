@@ -71,7 +71,7 @@ void SideBarItem::paintEvent(QPaintEvent*) {
                        iconPixmap(m_iconName, foreground, kIconSize, devicePixelRatioF()));
     if (!m_compact) {
         painter.setPen(foreground);
-        painter.setFont(typeFont(isChecked() ? TypeRole::Heading : TypeRole::Body));
+        painter.setFont(fontForRole(isChecked() ? FontRole::Heading : FontRole::Body));
         painter.drawText(box.adjusted(35, 0, -8, 0), Qt::AlignVCenter | Qt::AlignLeft, text());
     }
     if (m_badge > 0) {
@@ -90,7 +90,7 @@ void SideBarItem::paintBadge(QPainter& painter, const QRect& box) const {
         painter.drawEllipse(QPointF(box.right() - 5, box.top() + 7), 3.5, 3.5);
         return;
     }
-    const QFont font = typeFont(TypeRole::TinyStrong);
+    const QFont font = fontForRole(FontRole::TinyStrong);
     const QString number = m_badge > 999 ? QStringLiteral("999+") : QString::number(m_badge);
     const int mark = m_mark ? kMarkSize + 2 : 0;
     const int width = qMax(18, QFontMetrics(font).horizontalAdvance(number) + 10) + mark;
@@ -109,11 +109,11 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("sideBar"));
     setProperty("panel", QStringLiteral("sideBar"));
     m_clusterTitle =
-        makeLabel(this, QStringLiteral("sideBarCluster"), TypeRole::TinyStrong, "secondary");
+        makeLabel(this, QStringLiteral("sideBarCluster"), FontRole::TinyStrong, "secondary");
     m_activityTitle =
-        makeLabel(this, QStringLiteral("sideBarActivity"), TypeRole::TinyStrong, "secondary");
+        makeLabel(this, QStringLiteral("sideBarActivity"), FontRole::TinyStrong, "secondary");
     m_learnTitle =
-        makeLabel(this, QStringLiteral("sideBarLearn"), TypeRole::TinyStrong, "secondary");
+        makeLabel(this, QStringLiteral("sideBarLearn"), FontRole::TinyStrong, "secondary");
     // Use an indent, because a hidden label loses its margins when the style sheet changes.
     for (QLabel* title : {m_clusterTitle, m_activityTitle, m_learnTitle}) {
         title->setIndent(16);
@@ -150,12 +150,12 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
     }
     setView(Nodes);
     setCompact(false);
-    setLab(false);
+    setLabMode(false);
     onLanguageChange(*this, [this] { retranslate(); });
 }
 
-void SideBar::setLab(bool lab) {
-    m_lab = lab;
+void SideBar::setLabMode(bool lab) {
+    m_labMode = lab;
     for (int view = 0; view < ViewCount; ++view) {
         m_items[view]->setVisible(isAvailable(view));
     }
@@ -163,7 +163,7 @@ void SideBar::setLab(bool lab) {
 }
 
 bool SideBar::isAvailable(int view) const {
-    return view == Lab ? m_lab : !m_lab || (view != Connectivity && view != Findings);
+    return view == Lab ? m_labMode : !m_labMode || (view != Connectivity && view != Findings);
 }
 
 void SideBar::setView(int view) {
@@ -188,7 +188,7 @@ void SideBar::setCompact(bool compact) {
     setFixedWidth(compact ? kCompactWidth : scaled(kWideWidth));
     m_clusterTitle->setVisible(!compact);
     m_activityTitle->setVisible(!compact);
-    m_learnTitle->setVisible(!compact && m_lab);
+    m_learnTitle->setVisible(!compact && m_labMode);
     for (SideBarItem* item : std::as_const(m_items)) {
         item->setCompact(compact);
     }

@@ -50,7 +50,7 @@ public:
     void setBadge(int view, int count, std::optional<Glyph> mark = {});
     /// In a lab, shows the Lab page and hides the Connectivity and Findings pages, which apply only
     /// to real clusters.
-    void setLab(bool lab);
+    void setLabMode(bool lab);
     bool isAvailable(int view) const;
     void setCompact(bool compact);
     bool isCompact() const { return m_compact; }
@@ -66,7 +66,7 @@ private:
     QLabel* m_activityTitle;
     QLabel* m_learnTitle;
     bool m_compact = false;
-    bool m_lab = false;
+    bool m_labMode = false;
 };
 
 }  // namespace swimscope::gui

@@ -56,12 +56,12 @@ QString StateCounts::summaryText() const {
     if (const QString when = staleSinceText(); !when.isEmpty()) {
         parts << when;
     }
-    return TextFormat::list(parts);
+    return TextFormat::joinList(parts);
 }
 
 QSize StateCounts::sizeHint() const {
-    const QFontMetrics strong(typeFont(TypeRole::Heading));
-    const QFontMetrics body(typeFont(TypeRole::Body));
+    const QFontMetrics strong(fontForRole(FontRole::Heading));
+    const QFontMetrics body(fontForRole(FontRole::Body));
     int width = kGap;
     for (const MemberState state : visibleStates()) {
         width += kCountGlyphSize + kGap +
@@ -74,8 +74,8 @@ QSize StateCounts::sizeHint() const {
 
 void StateCounts::paintEvent(QPaintEvent*) {
     QPainter painter(this);
-    const QFont strong = typeFont(TypeRole::Heading);
-    const QFont body = typeFont(TypeRole::Body);
+    const QFont strong = fontForRole(FontRole::Heading);
+    const QFont body = fontForRole(FontRole::Body);
     const QString when = staleSinceText();
     const bool stale = !when.isEmpty();
     int left = 0;
@@ -91,7 +91,7 @@ void StateCounts::paintEvent(QPaintEvent*) {
         paintGlyph(
             painter,
             QRectF(left, (height() - kCountGlyphSize) / 2.0, kCountGlyphSize, kCountGlyphSize),
-            glyphOf(state), stale);
+            severityGlyph(state), stale);
         left += kCountGlyphSize + kGap;
         draw(QString::number(count), strong, count > 0 && !stale ? theme().text : theme().text3);
         if (!m_compact) {

@@ -32,18 +32,18 @@ StatusLine::StatusLine(const SessionStatus& status, const NodeTableModel& nodes,
     setObjectName(QStringLiteral("statusLine"));
     setScaledHeight(*this, kStatusHeight);
     const auto label = [this](const char* name) {
-        return makeLabel(this, QLatin1String(name), TypeRole::Small, "secondary");
+        return makeLabel(this, QLatin1String(name), FontRole::Small, "secondary");
     };
     m_connection = label("statusLocalNode");
     m_count = label("statusCount");
     m_traffic = label("statusFlow");
-    m_lost = label("statusLost");
+    m_dropCountLabel = label("statusLost");
     m_cluster = label("statusCluster");
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(12, 0, 12, 0);
     row->setSpacing(12);
     row->addWidget(m_connection);
-    for (QLabel* item : {m_count, m_traffic, m_lost}) {
+    for (QLabel* item : {m_count, m_traffic, m_dropCountLabel}) {
         row->addWidget(makeDivider(this));
         row->addWidget(item);
     }
@@ -72,7 +72,7 @@ QString StatusLine::connectionText() const {
     if (!m_progress.isEmpty()) {
         return m_progress;
     }
-    if (m_status.lab() == LabKind::Simulation && m_status.phase() == Phase::Joined) {
+    if (m_status.labKind() == LabKind::Simulation && m_status.phase() == Phase::Joined) {
         return m_status.nodeName().isEmpty()
                    ? tr("Simulation, combined view")
                    : tr("Simulation, view from %1").arg(m_status.nodeName());
@@ -121,7 +121,7 @@ QString StatusLine::nonMemberText() const {
 }
 
 QString StatusLine::clusterText() const {
-    if (m_status.lab() == LabKind::Simulation) {
+    if (m_status.labKind() == LabKind::Simulation) {
         return tr("Reproducible with the same random seed");
     }
     if (m_status.phase() == SessionStatus::Phase::Joined &&
@@ -139,7 +139,7 @@ QString StatusLine::clusterText() const {
         parts << tr("Plain memberlist");
     }
     parts << (m_status.label().isEmpty() ? tr("no label") : tr("label “%1”").arg(m_status.label()));
-    parts << (m_status.encrypted() ? tr("encrypted") : tr("not encrypted"));
+    parts << (m_status.isEncrypted() ? tr("encrypted") : tr("not encrypted"));
     return parts.join(tr(", "));
 }
 
@@ -147,7 +147,7 @@ QString StatusLine::trafficText() const {
     const SessionStatus::TrafficRate flow = m_status.trafficRate();
     if (m_status.isObserving()) {
         return tr("In %1/s, out %2/s")
-            .arg(TextFormat::size(qRound64(flow.in)), TextFormat::size(qRound64(flow.out)));
+            .arg(TextFormat::byteSize(qRound64(flow.in)), TextFormat::byteSize(qRound64(flow.out)));
     }
     const QLocale locale;
     return tr("In %1, out %2 packets/s")
@@ -160,13 +160,14 @@ void StatusLine::refresh() {
     m_connection->setText(connectionText());
     m_count->setText(tr("%n node(s)", nullptr, m_nodes.totalCount()));
     m_traffic->setText(trafficText());
-    m_lost->setText(tr("Dropped %1, rejected %2")
-                        .arg(locale.toString(qulonglong(m_status.dropped())),
-                             locale.toString(qulonglong(m_status.rejected()))));
-    m_lost->setToolTip(tr(
+    m_dropCountLabel->setText(
+        tr("Dropped %1, rejected %2")
+            .arg(locale.toString(qulonglong(m_status.droppedEventCount())),
+                 locale.toString(qulonglong(m_status.rejectedPacketCount()))));
+    m_dropCountLabel->setToolTip(tr(
         "Events dropped before they could be displayed, and incoming packets that were rejected"));
     m_cluster->setText(clusterText());
-    for (QLabel* label : {m_count, m_traffic, m_lost, m_cluster}) {
+    for (QLabel* label : {m_count, m_traffic, m_dropCountLabel, m_cluster}) {
         label->setVisible(known);
         label->setAccessibleName(label->text());
     }

@@ -32,7 +32,7 @@ private:
     QLabel* m_connection;
     QLabel* m_count;
     QLabel* m_traffic;
-    QLabel* m_lost;
+    QLabel* m_dropCountLabel;
     QLabel* m_cluster;
     QString m_progress;
 };

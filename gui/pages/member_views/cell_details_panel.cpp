@@ -23,10 +23,10 @@ constexpr int kDetailsPanelWidth = 292;
 constexpr int kPanelTitleHeight = 32;
 
 /// Legend icon for a matrix mark that is not a state glyph.
-class LegendMark final : public QWidget {
+class MatrixLegendIcon final : public QWidget {
 public:
     enum Kind { Dot, Self, Box, Absent, Missing, Changed };
-    LegendMark(Kind kind, QWidget* parent) : QWidget(parent), m_kind(kind) {
+    MatrixLegendIcon(Kind kind, QWidget* parent) : QWidget(parent), m_kind(kind) {
         setObjectName(QStringLiteral("keyMark"));
         setFixedSize(14, 14);
     }
@@ -40,7 +40,7 @@ protected:
             painter.setPen(QPen(theme().text, 2));
             painter.drawRoundedRect(QRectF(1, 1, 12, 12), 3, 3);
         } else if (m_kind == Missing) {
-            painter.setFont(typeFont(TypeRole::Tiny));
+            painter.setFont(fontForRole(FontRole::Tiny));
             painter.setPen(theme().text2);
             painter.drawText(rect(), Qt::AlignCenter, QStringLiteral("?"));
         } else if (m_kind == Changed) {
@@ -71,19 +71,19 @@ CellDetailsPanel::CellDetailsPanel(QWidget* parent) : QFrame(parent) {
     setFixedWidth(kDetailsPanelWidth);
     auto* bar = makePanel(this, QStringLiteral("viewPanelBar"), "dockTitle");
     setScaledHeight(*bar, kPanelTitleHeight);
-    m_title = makeLabel(bar, QStringLiteral("viewPanelTitle"), TypeRole::Heading);
+    m_title = makeLabel(bar, QStringLiteral("viewPanelTitle"), FontRole::Heading);
     auto* barRow = new QHBoxLayout(bar);
     barRow->setContentsMargins(12, 0, 12, 0);
     barRow->addWidget(m_title);
     auto* body = new QWidget;
     body->setObjectName(QStringLiteral("viewPanelBody"));
-    m_hint = makeLabel(body, QStringLiteral("viewHint"), TypeRole::Body, "secondary");
+    m_hint = makeLabel(body, QStringLiteral("viewHint"), FontRole::Body, "secondary");
     m_hint->setWordWrap(true);
     auto* column = new QVBoxLayout(body);
     column->setContentsMargins(12, 14, 12, 12);
     column->setSpacing(14);
     column->addWidget(m_hint);
-    m_cell = makeCell();
+    m_cell = makeCellSection();
     column->addWidget(m_cell);
     column->addWidget(makeHairline(body));
     column->addWidget(makeLegend());
@@ -97,10 +97,10 @@ CellDetailsPanel::CellDetailsPanel(QWidget* parent) : QFrame(parent) {
     onLanguageChange(*this, [this] { retranslate(); });
 }
 
-QWidget* CellDetailsPanel::makeCell() {
+QWidget* CellDetailsPanel::makeCellSection() {
     auto* cell = new QWidget(this);
     cell->setObjectName(QStringLiteral("viewCell"));
-    m_pair = makeLabel(cell, QStringLiteral("viewPair"), TypeRole::Title);
+    m_pair = makeLabel(cell, QStringLiteral("viewPair"), FontRole::Title);
     m_pair->setWordWrap(true);
     m_pair->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_glyph = new GlyphLabel(Glyph::Unknown, 14, cell);
@@ -120,9 +120,9 @@ QWidget* CellDetailsPanel::makeCell() {
     inside->addWidget(m_explanation);
     m_showNode = makeButton(cell, QStringLiteral("viewShowNode"), nullptr, QStringLiteral("nodes"));
     connect(m_showNode, &QPushButton::clicked, this, [this] {
-        if (m_facts) {
+        if (m_details) {
             // Emit a copy, because showing the node may replace m_facts.
-            Q_EMIT nodeRequested(QString(m_facts->node));
+            Q_EMIT nodeRequested(QString(m_details->node));
         }
     });
     auto* line = new QHBoxLayout;
@@ -143,17 +143,20 @@ QWidget* CellDetailsPanel::makeCell() {
 QWidget* CellDetailsPanel::makeLegend() {
     auto* legend = new QWidget(this);
     legend->setObjectName(QStringLiteral("viewKey"));
-    m_legendTitle = makeLabel(legend, QStringLiteral("viewKeyTitle"), TypeRole::Heading);
+    m_legendTitle = makeLabel(legend, QStringLiteral("viewKeyTitle"), FontRole::Heading);
     auto* column = new QVBoxLayout(legend);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(6);
     column->addWidget(m_legendTitle);
-    const QList<QWidget*> marks{
-        new LegendMark(LegendMark::Dot, legend),     new GlyphLabel(Glyph::Suspect, 14, legend),
-        new GlyphLabel(Glyph::Dead, 14, legend),     new GlyphLabel(Glyph::Left, 14, legend),
-        new LegendMark(LegendMark::Self, legend),    new LegendMark(LegendMark::Absent, legend),
-        new LegendMark(LegendMark::Missing, legend), new LegendMark(LegendMark::Changed, legend),
-        new LegendMark(LegendMark::Box, legend)};
+    const QList<QWidget*> marks{new MatrixLegendIcon(MatrixLegendIcon::Dot, legend),
+                                new GlyphLabel(Glyph::Suspect, 14, legend),
+                                new GlyphLabel(Glyph::Dead, 14, legend),
+                                new GlyphLabel(Glyph::Left, 14, legend),
+                                new MatrixLegendIcon(MatrixLegendIcon::Self, legend),
+                                new MatrixLegendIcon(MatrixLegendIcon::Absent, legend),
+                                new MatrixLegendIcon(MatrixLegendIcon::Missing, legend),
+                                new MatrixLegendIcon(MatrixLegendIcon::Changed, legend),
+                                new MatrixLegendIcon(MatrixLegendIcon::Box, legend)};
     for (QWidget* mark : marks) {
         m_legendLabels << makeLabel(legend, QStringLiteral("viewKeyCaption"));
         m_legendLabels.last()->setWordWrap(true);
@@ -166,42 +169,45 @@ QWidget* CellDetailsPanel::makeLegend() {
     return legend;
 }
 
-void CellDetailsPanel::setFacts(const std::optional<ViewCellDetails>& facts, qint64 now) {
-    m_facts = facts;
+void CellDetailsPanel::setDetails(const std::optional<ViewCellDetails>& details, qint64 now) {
+    m_details = details;
     m_now = now;
-    showFacts();
+    showDetails();
 }
 
-void CellDetailsPanel::showFacts() {
-    m_hint->setVisible(!m_facts);
-    m_cell->setVisible(m_facts.has_value());
-    if (!m_facts) {
+void CellDetailsPanel::showDetails() {
+    m_hint->setVisible(!m_details);
+    m_cell->setVisible(m_details.has_value());
+    if (!m_details) {
         return;
     }
-    const ViewCellDetails& facts = *m_facts;
+    const ViewCellDetails& details = *m_details;
     const auto ago = [this](qint64 at) {
         return tr("%1, %2 ago").arg(TextFormat::timeOfDay(at), TextFormat::duration(m_now - at));
     };
-    m_pair->setText(facts.isSelf ? tr("%1 (self-reported)").arg(facts.observer)
-                                 : tr("%2 as reported by %1").arg(facts.observer, facts.node));
-    m_glyph->setGlyph(facts.cell.listed ? glyphOf(toMemberState(facts.cell.state))
-                                        : Glyph::Unknown);
-    m_state->setText(MemberViewsText::describeCell(facts.cell));
+    m_pair->setText(details.isSelf
+                        ? tr("%1 (self-reported)").arg(details.observer)
+                        : tr("%2 as reported by %1").arg(details.observer, details.node));
+    m_glyph->setGlyph(details.cell.listed ? severityGlyph(toMemberState(details.cell.state))
+                                          : Glyph::Unknown);
+    m_state->setText(MemberViewsText::describeCell(details.cell));
     m_grid->setRow(Since, tr("Since"),
-                   !facts.cell.listed ? QString()
-                   : facts.cell.sinceIsUpperBound
-                       ? TextFormat::startTime(facts.since, /*isBound=*/true)
-                       : ago(facts.since));
-    m_grid->setRow(LastResponse, tr("Last response"), ago(facts.answeredAt));
+                   !details.cell.listed ? QString()
+                   : details.cell.isStartTimeEstimated
+                       ? TextFormat::startTime(details.since, /*isStartTimeEstimated=*/true)
+                       : ago(details.since));
+    m_grid->setRow(LastResponse, tr("Last response"), ago(details.responseTime));
     m_grid->setRow(SelfReported, tr("Self-reported"),
-                   facts.selfReported && !facts.isSelf
-                       ? MemberViewsText::describeCell(*facts.selfReported)
+                   details.selfReported && !details.isSelf
+                       ? MemberViewsText::describeCell(*details.selfReported)
                        : QString());
-    m_grid->setRow(FirstReported, tr("First report"), MemberViewsText::describeFirstReport(facts));
-    m_grid->setRow(SuspectedBy, tr("Suspected by"), TextFormat::list(facts.suspectedBy));
-    m_grid->setRow(Agree, tr("Agreement"), tr("%1 of %2").arg(facts.agreeing).arg(facts.observers));
-    m_grid->setRow(Partial, tr("Partial"), facts.partialReason);
-    m_explanation->setText(MemberViewsText::explainCell(facts));
+    m_grid->setRow(FirstReported, tr("First report"),
+                   MemberViewsText::describeFirstReport(details));
+    m_grid->setRow(SuspectedBy, tr("Suspected by"), TextFormat::joinList(details.suspectedBy));
+    m_grid->setRow(Agree, tr("Agreement"),
+                   tr("%1 of %2").arg(details.agreeing).arg(details.observers));
+    m_grid->setRow(Partial, tr("Partial"), details.partialResponseReason);
+    m_explanation->setText(MemberViewsText::explainCell(details));
     m_banner->setVisible(!m_explanation->text().isEmpty());
 }
 
@@ -224,7 +230,7 @@ void CellDetailsPanel::retranslate() {
     for (int i = 0; i < m_legendLabels.size(); ++i) {
         m_legendLabels[i]->setText(labels[i]);
     }
-    showFacts();
+    showDetails();
 }
 
 }  // namespace swimscope::gui

@@ -19,20 +19,28 @@ class CellDetailsPanel final : public QFrame {
 
 public:
     explicit CellDetailsPanel(QWidget* parent = nullptr);
-    void setFacts(const std::optional<ViewCellDetails>& facts, qint64 now);
+    void setDetails(const std::optional<ViewCellDetails>& details, qint64 now);
 
 Q_SIGNALS:
     void nodeRequested(const QString& name);
 
 private:
-    enum Fact { Since, LastResponse, SelfReported, FirstReported, SuspectedBy, Agree, Partial };
+    enum DetailField {
+        Since,
+        LastResponse,
+        SelfReported,
+        FirstReported,
+        SuspectedBy,
+        Agree,
+        Partial
+    };
 
-    QWidget* makeCell();
+    QWidget* makeCellSection();
     QWidget* makeLegend();
-    void showFacts();
+    void showDetails();
     void retranslate();
 
-    std::optional<ViewCellDetails> m_facts;
+    std::optional<ViewCellDetails> m_details;
     qint64 m_now = 0;
     QLabel* m_title;
     QLabel* m_hint;

@@ -42,7 +42,7 @@ MemberViewsMatrix::MemberViewsMatrix(const MemberViewsModel& model, QWidget* par
     : MatrixView(parent), m_model(model) {
     setObjectName(QStringLiteral("memberViewsMatrix"));
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
-            [this] { m_markCache.clear(); });
+            [this] { m_stateIconCache.clear(); });
     connect(this, &MatrixView::cellSelected, this, [this](int row, int column) {
         m_row = m_model.rowName(row);
         m_column = m_model.columnName(column);
@@ -73,7 +73,7 @@ void MemberViewsMatrix::syncWithModel() {
             columnBreaks.push_back(group.firstColumn + group.columns);
         }
     }
-    rowBreaks.push_back(m_model.disagreeingRows());
+    rowBreaks.push_back(m_model.disputedRowCount());
     const bool titled = !m_model.groups().empty();
     const auto normalize = [](std::vector<int>& breaks, int minimum, int count) {
         std::sort(breaks.begin(), breaks.end());
@@ -86,7 +86,7 @@ void MemberViewsMatrix::syncWithModel() {
               titled ? scaled(kGroupTitleHeight) : 0);
     rebuild();
     if (!m_row.isEmpty()) {
-        setSelected(m_model.rowOf(m_row), m_model.columnOf(m_column));
+        setSelected(m_model.findRow(m_row), m_model.findColumn(m_column));
     }
 }
 
@@ -97,14 +97,14 @@ QString MemberViewsMatrix::cellText(int row, int column) const {
     if (m_model.hasChanged(row, column)) {
         text += QLatin1Char('\n') + tr("Changed since the previous response");
     }
-    if (const QString reason = m_model.partialReason(column); !reason.isEmpty()) {
+    if (const QString reason = m_model.partialResponseReason(column); !reason.isEmpty()) {
         text += QLatin1Char('\n') + tr("Partial response: %1").arg(reason);
     }
     return text;
 }
 
-const QPixmap& MemberViewsMatrix::cachedMark(poller::ReportedState reported, bool self) {
-    QPixmap& pixmap = m_markCache[{static_cast<int>(reported), self}];
+const QPixmap& MemberViewsMatrix::cachedStateIcon(poller::ReportedState reported, bool self) {
+    QPixmap& pixmap = m_stateIconCache[{static_cast<int>(reported), self}];
     const QSize size = cellSize();
     if (pixmap.deviceIndependentSize().toSize() == size) {
         return pixmap;
@@ -122,7 +122,7 @@ const QPixmap& MemberViewsMatrix::cachedMark(poller::ReportedState reported, boo
     } else {
         const double edge = kCellGlyphSize * size.height() / 19;
         paintGlyph(painter, QRectF(center.x() - edge / 2, center.y() - edge / 2, edge, edge),
-                   glyphOf(toMemberState(reported)));
+                   severityGlyph(toMemberState(reported)));
     }
     if (self) {
         painter.setPen(
@@ -137,11 +137,12 @@ void MemberViewsMatrix::paintState(QPainter& painter, const QRect& cell,
                                    const poller::ViewRow& reported, bool self, bool changed) {
     fillTint(painter, cell, stateTint(reported.state));
     if (cell.width() < scaled(kWideCellWidth)) {
-        painter.drawPixmap(cell.topLeft(), cachedMark(reported.state, self));
+        painter.drawPixmap(cell.topLeft(), cachedStateIcon(reported.state, self));
     } else {
         const int shift = scaled(kMarkShift);
-        painter.drawPixmap(cell.topLeft() - QPoint(shift, 0), cachedMark(reported.state, self));
-        painter.setFont(typeFont(TypeRole::Small));
+        painter.drawPixmap(cell.topLeft() - QPoint(shift, 0),
+                           cachedStateIcon(reported.state, self));
+        painter.setFont(fontForRole(FontRole::Small));
         painter.setPen(stateColors(toMemberState(reported.state)).text);
         painter.drawText(cell.adjusted(cell.width() / 2 + scaled(4), 0, 0, 0),
                          Qt::AlignLeft | Qt::AlignVCenter, incarnationText(reported.incarnation));
@@ -183,7 +184,7 @@ void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row
         if (m_model.isPartial(column)) {
             // A node that is absent from a partial response may still be in the observer's member
             // list.
-            painter.setFont(typeFont(TypeRole::Tiny));
+            painter.setFont(fontForRole(FontRole::Tiny));
             return painter.drawText(cell, Qt::AlignCenter, QStringLiteral("?"));
         }
         painter.drawLine(cell.center() - QPoint(3, 0), cell.center() + QPoint(3, 0));
@@ -194,7 +195,7 @@ void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row
     }
     if (m_mode == Incarnation) {
         fillTint(painter, cell, stateTint(reported->state));
-        painter.setFont(typeFont(TypeRole::Tiny));
+        painter.setFont(fontForRole(FontRole::Tiny));
         painter.setPen(reported->state == poller::ReportedState::Alive ? theme().text2
                                                                        : theme().text);
         painter.drawText(cell, Qt::AlignCenter, incarnationText(reported->incarnation));
@@ -208,8 +209,8 @@ QString MemberViewsMatrix::rowNote(int row) const {
     const diagnosis::MemberStatus& member = m_model.member(row);
     return tr("%1 %2/%3", "verdict, agreeing observers, total observers")
         .arg(TextFormat::stateLabel(toMemberState(member.nodeVerdict())))
-        .arg(member.agreeing())
-        .arg(member.voters());
+        .arg(member.agreeingObserverCount())
+        .arg(member.observerCount());
 }
 
 QColor MemberViewsMatrix::rowNoteColor(int row) const {
@@ -217,7 +218,7 @@ QColor MemberViewsMatrix::rowNoteColor(int row) const {
 }
 
 QString MemberViewsMatrix::columnNote(int column) const {
-    const QString age = MemberViewsText::formatShortAge(m_now - m_model.answeredAt(column));
+    const QString age = MemberViewsText::formatShortAge(m_now - m_model.responseTime(column));
     return m_model.isPartial(column) ? age + QLatin1Char('*') : age;
 }
 
@@ -225,7 +226,7 @@ void MemberViewsMatrix::paintOverlay(QPainter& painter) {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setBrush(Qt::NoBrush);
-    painter.setFont(typeFont(TypeRole::SmallStrong));
+    painter.setFont(fontForRole(FontRole::SmallStrong));
     int number = 0;
     for (const PartitionBlock& group : m_model.groups()) {
         ++number;

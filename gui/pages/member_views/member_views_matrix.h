@@ -47,14 +47,14 @@ private:
                     bool self, bool changed);
     void paintMetadata(QPainter& painter, const QRect& cell, bool differs);
     /// Returns the pixmap of a state mark, which is rendered once and then cached.
-    const QPixmap& cachedMark(poller::ReportedState reported, bool self);
+    const QPixmap& cachedStateIcon(poller::ReportedState reported, bool self);
 
     const MemberViewsModel& m_model;
     Mode m_mode = State;
     qint64 m_now = 0;
     QString m_row;
     QString m_column;
-    std::map<std::pair<int, bool>, QPixmap> m_markCache;
+    std::map<std::pair<int, bool>, QPixmap> m_stateIconCache;
 };
 
 }  // namespace swimscope::gui

@@ -31,18 +31,18 @@ MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
     m_matrix = new MemberViewsMatrix(model, left);
     m_stack = new QStackedWidget(left);
     m_stack->setObjectName(QStringLiteral("memberViewsStack"));
-    m_stack->addWidget(makeEmpty());
+    m_stack->addWidget(makeEmptyView());
     m_stack->addWidget(m_matrix);
     auto* column = makeColumn(left);
-    column->addWidget(makeBar());
+    column->addWidget(makeToolBar());
     column->addWidget(m_stack, 1);
-    m_caption = makeLabel(left, QStringLiteral("memberViewsCaption"), TypeRole::Title);
+    m_caption = makeLabel(left, QStringLiteral("memberViewsCaption"), FontRole::Title);
     m_caption->setWordWrap(true);
     m_caption->setContentsMargins(12, 8, 12, 8);
     m_caption->hide();
     column->addWidget(m_caption);
     QFrame* footer = makePanel(left, QStringLiteral("memberViewsFooter"), "foot");
-    m_progress = makeLabel(footer, QStringLiteral("pollProgress"), TypeRole::Small, "secondary");
+    m_progress = makeLabel(footer, QStringLiteral("pollProgress"), FontRole::Small, "secondary");
     auto* line = new QHBoxLayout(footer);
     line->setContentsMargins(12, 5, 12, 5);
     line->addWidget(m_progress);
@@ -53,7 +53,7 @@ MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
     row->addWidget(m_panel);
     connect(&model, &MemberViewsModel::changed, this, &MemberViewsPage::refresh);
     connect(&model, &MemberViewsModel::pollProgressChanged, this, &MemberViewsPage::refresh);
-    connect(m_matrix, &MatrixView::cellSelected, this, &MemberViewsPage::showFacts);
+    connect(m_matrix, &MatrixView::cellSelected, this, &MemberViewsPage::showCellDetails);
     connect(m_panel, &CellDetailsPanel::nodeRequested, this, &MemberViewsPage::nodeRequested);
     onLanguageChange(*this, [this] {
         retranslate();
@@ -61,10 +61,10 @@ MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
     });
 }
 
-QWidget* MemberViewsPage::makeBar() {
+QWidget* MemberViewsPage::makeToolBar() {
     auto* bar = makePanel(this, QStringLiteral("memberViewsBar"), "bar");
     setScaledHeight(*bar, kToolBarHeight);
-    m_modes = makeSegments(bar, QStringLiteral("viewMode"), 3);
+    m_modes = makeSegmentButtons(bar, QStringLiteral("viewMode"), 3);
     m_disagreementsOnly = new QCheckBox(bar);
     m_disagreementsOnly->setObjectName(QStringLiteral("disagreementsOnly"));
     m_pollButton = makeButton(bar, QStringLiteral("pollAgain"), nullptr, QStringLiteral("observe"));
@@ -86,7 +86,7 @@ QWidget* MemberViewsPage::makeBar() {
     return bar;
 }
 
-QWidget* MemberViewsPage::makeEmpty() {
+QWidget* MemberViewsPage::makeEmptyView() {
     const EmptyPage empty = makeEmptyPage(this, QStringLiteral("memberViews"),
                                           QStringLiteral("emptyPoll"), QStringLiteral("observe"));
     m_empty = empty.message;
@@ -104,7 +104,7 @@ void MemberViewsPage::setCaption(const QString& caption) {
 }
 
 void MemberViewsPage::selectNode(const QString& name) {
-    const int row = m_model.rowOf(name);
+    const int row = m_model.findRow(name);
     if (row < 0 || m_model.columnCount() == 0) {
         return;
     }
@@ -122,11 +122,11 @@ void MemberViewsPage::selectNode(const QString& name) {
 
 void MemberViewsPage::selectCell(const QString& node, const QString& observer) {
     m_model.refresh();
-    if (m_model.rowOf(node) < 0) {
+    if (m_model.findRow(node) < 0) {
         m_disagreementsOnly->setChecked(false);
     }
-    const int row = m_model.rowOf(node);
-    const int column = m_model.columnOf(observer);
+    const int row = m_model.findRow(node);
+    const int column = m_model.findColumn(observer);
     if (row < 0 || column < 0) {
         selectNode(node);
         return;
@@ -135,7 +135,7 @@ void MemberViewsPage::selectCell(const QString& node, const QString& observer) {
     Q_EMIT m_matrix->cellSelected(row, column);
 }
 
-ExportTable MemberViewsPage::plainRows(Rows which) const {
+ExportTable MemberViewsPage::exportRows(RowScope which) const {
     return m_model.exportRows(rowIndexes(*m_matrix, which));
 }
 
@@ -150,12 +150,12 @@ void MemberViewsPage::tick(qint64 now) {
     }
     m_now = m_model.referenceTime(now);
     m_matrix->tick(m_now);
-    showFacts();
+    showCellDetails();
 }
 
-void MemberViewsPage::setCanPoll(bool can) {
-    m_canPoll = can;
-    m_pollButton->setEnabled(can);
+void MemberViewsPage::setPollEnabled(bool enabled) {
+    m_pollEnabled = enabled;
+    m_pollButton->setEnabled(enabled);
     retranslate();
 }
 
@@ -180,15 +180,15 @@ void MemberViewsPage::refresh() {
     m_pollButton->setVisible(!m_model.isFromLab());
     m_matrix->syncWithModel();
     m_matrix->tick(m_now);
-    showFacts();
+    showCellDetails();
 }
 
-void MemberViewsPage::showFacts() {
+void MemberViewsPage::showCellDetails() {
     const int row = m_matrix->selectedRow();
-    m_panel->setFacts(row < 0 ? std::nullopt
-                              : std::optional<ViewCellDetails>(
-                                    m_model.cellDetails(row, m_matrix->selectedColumn())),
-                      m_now);
+    m_panel->setDetails(row < 0 ? std::nullopt
+                                : std::optional<ViewCellDetails>(
+                                      m_model.cellDetails(row, m_matrix->selectedColumn())),
+                        m_now);
 }
 
 void MemberViewsPage::retranslate() {
@@ -203,13 +203,13 @@ void MemberViewsPage::retranslate() {
     m_disagreementsOnly->setAccessibleName(m_disagreementsOnly->text());
     m_pollButton->setText(tr("Refresh"));
     m_pollButton->setAccessibleName(tr("Poll all nodes again"));
-    m_pollButton->setToolTip(m_canPoll ? m_pollButton->accessibleName()
-                                       : tr("Polling is not available in this session."));
+    m_pollButton->setToolTip(m_pollEnabled ? m_pollButton->accessibleName()
+                                           : tr("Polling is not available in this session."));
     m_emptyPollButton->setText(tr("Poll all nodes"));
     m_emptyPollButton->setAccessibleName(m_pollButton->accessibleName());
-    m_emptyPollButton->setVisible(m_canPoll);
+    m_emptyPollButton->setVisible(m_pollEnabled);
     m_empty->setText(
-        m_canPoll
+        m_pollEnabled
             ? tr("No nodes have responded yet. This page compares the member lists of all nodes.")
             : tr("This page compares the member lists of all nodes. Connect in Observe mode to "
                  "fetch them. In Join mode, only the local node's member list is available."));

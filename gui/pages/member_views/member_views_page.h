@@ -30,12 +30,12 @@ public:
     /// Selects a cell, turning the filter off if it hides the node. Falls back to selectNode() if
     /// the observer is unknown.
     void selectCell(const QString& node, const QString& observer);
-    ExportTable plainRows(Rows which) const override;
+    ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
     /// Sets the current time used to display ages, in milliseconds since the epoch.
     void tick(qint64 now);
     /// Enables the buttons that request a new poll. Only a polling session supports this.
-    void setCanPoll(bool can);
+    void setPollEnabled(bool enabled);
     /// Sets a lesson's caption for this page. An empty string hides the caption.
     void setCaption(const QString& caption);
 
@@ -47,10 +47,10 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    QWidget* makeBar();
-    QWidget* makeEmpty();
+    QWidget* makeToolBar();
+    QWidget* makeEmptyView();
     void refresh();
-    void showFacts();
+    void showCellDetails();
     void retranslate();
 
     MemberViewsModel& m_model;
@@ -65,7 +65,7 @@ private:
     QPushButton* m_emptyPollButton;
     CellDetailsPanel* m_panel;
     qint64 m_now = 0;
-    bool m_canPoll = false;
+    bool m_pollEnabled = false;
 };
 
 }  // namespace swimscope::gui

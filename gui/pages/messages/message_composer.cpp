@@ -66,9 +66,9 @@ std::optional<QByteArray> parseHex(const QString& text) {
 MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("messageComposer"));
     setProperty("panel", QStringLiteral("bar"));
-    QLabel* to = makeLabel(this, QStringLiteral("toLabel"), TypeRole::Body, "secondary");
-    m_deliveryLabel = makeLabel(this, QStringLiteral("deliveryLabel"), TypeRole::Body, "secondary");
-    QLabel* payload = makeLabel(this, QStringLiteral("payloadLabel"), TypeRole::Body, "secondary");
+    QLabel* to = makeLabel(this, QStringLiteral("toLabel"), FontRole::Body, "secondary");
+    m_deliveryLabel = makeLabel(this, QStringLiteral("deliveryLabel"), FontRole::Body, "secondary");
+    QLabel* payload = makeLabel(this, QStringLiteral("payloadLabel"), FontRole::Body, "secondary");
     to->setMinimumWidth(kLabelWidth);
     onLanguageChange(*this, [to, payload] {
         to->setText(tr("To"));
@@ -86,17 +86,17 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     connect(m_event, &UserEventFields::changed, this, &MessageComposer::refresh);
     grid->addWidget(payload, 2, 0, Qt::AlignTop);
     grid->addWidget(makePayloadBox(), 2, 1, 1, 2);
-    m_format = makeSegments(this, QStringLiteral("format"), 2);
+    m_format = makeSegmentButtons(this, QStringLiteral("format"), 2);
     m_envelope = new QCheckBox(this);
     m_envelope->setObjectName(QStringLiteral("envelope"));
     connect(m_envelope, &QCheckBox::toggled, this, &MessageComposer::refresh);
-    QLabel* shortcut = makeLabel(this, QStringLiteral("sendShortcut"), TypeRole::Small, "hint");
+    QLabel* shortcut = makeLabel(this, QStringLiteral("sendShortcut"), FontRole::Small, "hint");
     onLanguageChange(*shortcut, [shortcut] { shortcut->setText(tr("Ctrl+Enter")); });
     m_send = makeButton(this, QStringLiteral("sendButton"), "primary", QStringLiteral("send"));
     m_unlock = makeButton(this, QStringLiteral("unlockButton"));
     m_unlock->hide();
     connect(m_unlock, &QPushButton::clicked, this, [this] {
-        if (m_lock) {
+        if (m_sendLock) {
             return Q_EMIT unlockRequested();
         }
         m_toAll->setChecked(true);
@@ -142,8 +142,8 @@ QWidget* MessageComposer::makeTargetRow() {
 }
 
 QWidget* MessageComposer::makeDeliveryRow() {
-    m_deliveryButtons = makeSegments(this, QStringLiteral("how"), 2);
-    m_deliveryHint = makeLabel(this, QStringLiteral("deliveryHint"), TypeRole::Small, "secondary");
+    m_deliveryButtons = makeSegmentButtons(this, QStringLiteral("how"), 2);
+    m_deliveryHint = makeLabel(this, QStringLiteral("deliveryHint"), FontRole::Small, "secondary");
     m_deliveryHint->setContentsMargins(12, 0, 0, 0);
     return makeRowWidget(this, QStringLiteral("deliveryRow"),
                          {m_deliveryButtons[0], m_deliveryButtons[1], m_deliveryHint}, 0);
@@ -154,16 +154,16 @@ QWidget* MessageComposer::makePayloadBox() {
     m_text = new QPlainTextEdit(editor);
     m_text->setObjectName(QStringLiteral("payloadText"));
     m_text->setFrameShape(QFrame::NoFrame);
-    m_text->setFont(typeFont(TypeRole::Mono));
+    m_text->setFont(fontForRole(FontRole::Mono));
     m_text->setTabChangesFocus(true);
     m_text->setMinimumHeight(kMinEditorHeight);
     m_text->setMaximumHeight(kEditorHeight);
     m_text->installEventFilter(this);
     m_text->viewport()->setAutoFillBackground(false);
     QFrame* footer = makePanel(editor, QStringLiteral("payloadFooter"), "editorFooter");
-    m_errorLabel = makeLabel(footer, QStringLiteral("payloadVerdict"), TypeRole::Small, "hint");
+    m_errorLabel = makeLabel(footer, QStringLiteral("payloadVerdict"), FontRole::Small, "hint");
     m_errorLabel->setWordWrap(true);
-    m_size = makeLabel(footer, QStringLiteral("sizeMeter"), TypeRole::Small, "secondary");
+    m_size = makeLabel(footer, QStringLiteral("sizeMeter"), FontRole::Small, "secondary");
     auto* line = new QHBoxLayout(footer);
     line->setContentsMargins(10, 5, 10, 5);
     line->addWidget(m_errorLabel, 1);
@@ -218,8 +218,9 @@ void MessageComposer::setContent(const QByteArray& bytes) {
     }
 }
 
-void MessageComposer::setAllowed(bool allowed, const QString& reason, const QString& unlockLabel) {
-    m_lock = allowed ? std::nullopt : std::optional(Lock{reason, unlockLabel});
+void MessageComposer::setSendingAllowed(bool allowed, const QString& reason,
+                                        const QString& unlockLabel) {
+    m_sendLock = allowed ? std::nullopt : std::optional(SendLock{reason, unlockLabel});
     refresh();
 }
 
@@ -288,7 +289,7 @@ QString MessageComposer::recipientError() const {
                 ? apps::checkUserEvent(application)
                 : apps::checkMessage(application, toBytesView(bytes), m_envelope->isChecked());
         if (!status) {
-            return engineText(status.error().phrase());
+            return translatePhrase(status.error().phrase());
         }
     }
     return {};
@@ -324,7 +325,7 @@ int MessageComposer::encodedSize(const QByteArray& payload) const {
     return static_cast<int>(apps::userEventSize(event.name, event.payload.size()));
 }
 
-int MessageComposer::limit() const {
+int MessageComposer::sizeLimit() const {
     switch (deliveryMode()) {
         case DeliveryMode::Gossip:
             return limits().broadcast;
@@ -339,8 +340,8 @@ int MessageComposer::limit() const {
 }
 
 QString MessageComposer::validationError() const {
-    if (m_lock) {
-        return m_lock->reason;
+    if (m_sendLock) {
+        return m_sendLock->reason;
     }
     const DeliveryMode delivery = deliveryMode();
     if (!m_toAll->isChecked() && m_nodes->currentText().isEmpty()) {
@@ -359,7 +360,7 @@ QString MessageComposer::validationError() const {
     if (bytes->isEmpty() && delivery != DeliveryMode::Event) {
         return tr("The message is empty.");
     }
-    return encodedSize(*bytes) > limit() ? tooLongError() : QString();
+    return encodedSize(*bytes) > sizeLimit() ? tooLongError() : QString();
 }
 
 QString MessageComposer::tooLongError() const {
@@ -383,13 +384,14 @@ QString MessageComposer::formatSize(int bytes) const {
     const QString size = QLocale().toString(bytes);
     const DeliveryMode delivery = deliveryMode();
     if (delivery == DeliveryMode::Event) {
-        return tr("%1 of %2 B (including name and header)").arg(size, QLocale().toString(limit()));
+        return tr("%1 of %2 B (including name and header)")
+            .arg(size, QLocale().toString(sizeLimit()));
     }
     if (limits().bestEffort == 0) {
         return tr("%1 B").arg(size);
     }
     if (delivery == DeliveryMode::Packet || delivery == DeliveryMode::Gossip) {
-        return tr("%1 of %2 B (one packet)").arg(size, QLocale().toString(limit()));
+        return tr("%1 of %2 B (one packet)").arg(size, QLocale().toString(sizeLimit()));
     }
     const QString maximum = QLocale().toString(limits().bestEffort);
     return bytes <= limits().bestEffort
@@ -404,10 +406,10 @@ void MessageComposer::send() {
     }
     const DeliveryMode delivery = deliveryMode();
     const bool event = delivery == DeliveryMode::Event;
-    Q_EMIT sendRequested({m_toAll->isChecked() ? QString() : m_nodes->currentText(), *bytes,
-                          delivery == DeliveryMode::Stream, !isHex(),
-                          event ? m_event->name() : QString(), event && m_event->coalesces(),
-                          !event && m_envelope->isChecked()});
+    Q_EMIT sendRequested(
+        {m_toAll->isChecked() ? QString() : m_nodes->currentText(), *bytes,
+         delivery == DeliveryMode::Stream, !isHex(), event ? m_event->name() : QString(),
+         event && m_event->isCoalesceEnabled(), !event && m_envelope->isChecked()});
 }
 
 void MessageComposer::refresh() {
@@ -422,7 +424,7 @@ void MessageComposer::refresh() {
     m_deliveryHint->parentWidget()->setVisible(delivery != DeliveryMode::Event);
     m_deliveryLabel->setText(delivery == DeliveryMode::Event ? tr("Event") : tr("Delivery"));
     const bool refused = !recipientError().isEmpty();
-    m_event->setConsul(isConsulEvent());
+    m_event->setConsulMode(isConsulEvent());
     m_envelope->setVisible(delivery != DeliveryMode::Event);
     m_deliveryHint->setText(
         refused                            ? tr("Not accepted by the recipient")
@@ -431,19 +433,19 @@ void MessageComposer::refresh() {
         : m_envelope->isChecked() ? tr("Relayed only by Swimscope nodes. May not reach all nodes.")
                                   : tr("Sent by gossip. Other nodes do not relay it."));
     m_deliveryHint->parentWidget()->setToolTip(m_deliveryHint->text());
-    m_unlock->setText(m_lock ? m_lock->unlockLabel : tr("Send user event…"));
+    m_unlock->setText(m_sendLock ? m_sendLock->unlockLabel : tr("Send user event…"));
     m_unlock->setAccessibleName(m_unlock->text());
     m_unlock->setAccessibleDescription(error);
-    m_unlock->setVisible(m_lock ? !m_lock->unlockLabel.isEmpty()
-                                : refused && !everyone && limits().broadcastIsUserEvent);
+    m_unlock->setVisible(m_sendLock ? !m_sendLock->unlockLabel.isEmpty()
+                                    : refused && !everyone && limits().broadcastIsUserEvent);
     m_size->setText(formatSize(size));
     // Do not style the text as an error if the user has not typed anything yet or sending is
     // locked.
     const bool isInputError =
-        !m_lock && !error.isEmpty() && (refused || !m_text->document()->isEmpty());
+        !m_sendLock && !error.isEmpty() && (refused || !m_text->document()->isEmpty());
     setStyleProperty(
         *m_size, "tone",
-        isInputError && size > limit() ? QStringLiteral("error") : QStringLiteral("secondary"));
+        isInputError && size > sizeLimit() ? QStringLiteral("error") : QStringLiteral("secondary"));
     setStyleProperty(*m_errorLabel, "tone",
                      isInputError ? QStringLiteral("error") : QStringLiteral("secondary"));
     m_errorLabel->setText(error);

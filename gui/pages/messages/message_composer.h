@@ -47,7 +47,7 @@ public:
     /// Enables or disables sending. `reason` explains why sending is disabled: either it is locked
     /// in the connection banner, or there is no session. `unlockLabel` is the text of the button
     /// that enables sending. An empty label hides the button.
-    void setAllowed(bool allowed, const QString& reason, const QString& unlockLabel = {});
+    void setSendingAllowed(bool allowed, const QString& reason, const QString& unlockLabel = {});
     /// Sets the size limits without and with the Swimscope envelope.
     void setPayloadLimits(const MessageSizeLimits& raw, const MessageSizeLimits& envelope);
     void focusPayload();
@@ -67,7 +67,7 @@ protected:
 private:
     enum class DeliveryMode { Stream, Packet, Gossip, Event };
     /// The reason why sending is disabled, and the label of the button that enables it.
-    struct Lock {
+    struct SendLock {
         QString reason;
         QString unlockLabel;
     };
@@ -85,7 +85,7 @@ private:
     /// Returns the number of bytes that count against limit().
     int encodedSize(const QByteArray& payload) const;
     /// Returns the size limit of the selected delivery mode, in bytes.
-    int limit() const;
+    int sizeLimit() const;
     QString formatSize(int bytes) const;
     QString tooLongError() const;
     void send();
@@ -111,7 +111,7 @@ private:
     MessageSizeLimits m_envelopeLimits;
     Applications m_applications;
     bool m_wasReliable = true;
-    std::optional<Lock> m_lock = Lock();
+    std::optional<SendLock> m_sendLock = SendLock();
 };
 
 }  // namespace swimscope::gui

@@ -37,7 +37,7 @@ protected:
                       const QModelIndex& index) const override {
         const QString text = index.data(Qt::DisplayRole).toString();
         const bool out = index.data(MessageLogModel::OutgoingRole).toBool();
-        const QFont body = typeFont(TypeRole::Body);
+        const QFont body = fontForRole(FontRole::Body);
         switch (index.column()) {
             case MessageLogModel::Direction:
                 return paintRuns(painter, content,
@@ -45,12 +45,12 @@ protected:
                                    out ? theme().s2 : theme().s3, body},
                                   {text, theme().text2, body}});
             case MessageLogModel::Bytes:
-                return paintRunsRight(painter, content, {{text, theme().text, body}});
+                return paintRunsRightAligned(painter, content, {{text, theme().text, body}});
             case MessageLogModel::Result:
                 return paintResult(painter, content, index, text);
             case MessageLogModel::Preview:
                 return paintRuns(painter, content,
-                                 {{text, theme().text2, typeFont(TypeRole::Mono)}});
+                                 {{text, theme().text2, fontForRole(FontRole::Mono)}});
             case MessageLogModel::Peer:
                 return paintRuns(painter, content, {{text, theme().text, body}});
             default:
@@ -62,14 +62,15 @@ private:
     static void paintResult(QPainter& painter, const QRect& content, const QModelIndex& index,
                             const QString& text) {
         if (!index.data(MessageLogModel::FailedRole).toBool()) {
-            return paintRuns(painter, content, {{text, theme().text2, typeFont(TypeRole::Body)}});
+            return paintRuns(painter, content,
+                             {{text, theme().text2, fontForRole(FontRole::Body)}});
         }
         paintGlyph(painter,
                    QRectF(content.left(), content.center().y() - kMessageGlyphSize / 2.0 + 1,
                           kMessageGlyphSize, kMessageGlyphSize),
                    Glyph::Error);
         paintRuns(painter, content.adjusted(kMessageGlyphSize + 6, 0, 0, 0),
-                  {{text, theme().text, typeFont(TypeRole::Body)}});
+                  {{text, theme().text, fontForRole(FontRole::Body)}});
     }
 };
 
@@ -85,14 +86,14 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     m_table->setItemDelegate(new MessageDelegate(m_table));
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     new SelectionKeeper(*m_table, MessageLogModel::NumberRole,
-                        [&model](quint64 number) { return model.rowOf(number); });
+                        [&model](quint64 number) { return model.findRow(number); });
     int column = 0;
     for (const int width : {86, 62, 118, 96, 62, 400}) {
         m_table->setColumnWidth(column++, width);
     }
     // The history shrinks first when space is short.
     m_table->setMinimumHeight(1);
-    m_empty = makeEmptyNote(*m_table, QStringLiteral("messagesEmpty"));
+    m_empty = makePlaceholderLabel(*m_table, QStringLiteral("messagesEmpty"));
     auto* layout = makeColumn(this);
     layout->addWidget(m_composer);
     layout->addWidget(makeHistoryBar());
@@ -104,7 +105,7 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     connect(&model, &QAbstractItemModel::modelReset, this, &MessagesPage::refresh);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &MessagesPage::refresh);
-    connect(m_table, &QTableView::doubleClicked, this, &MessagesPage::editAsNew);
+    connect(m_table, &QTableView::doubleClicked, this, &MessagesPage::editAsNewMessage);
     onLanguageChange(*this, [this] {
         retranslate();
         m_table->horizontalHeader()->viewport()->update();
@@ -114,14 +115,14 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
 QWidget* MessagesPage::makeHistoryBar() {
     QFrame* bar = makePanel(this, QStringLiteral("historyBar"), "surface");
     setScaledHeight(*bar, kMessagesBarHeight);
-    m_title = makeLabel(bar, QStringLiteral("historyTitle"), TypeRole::Heading);
+    m_title = makeLabel(bar, QStringLiteral("historyTitle"), FontRole::Heading);
     m_filter = new QLineEdit(bar);
     m_filter->setObjectName(QStringLiteral("historyFilter"));
     m_filter->setFixedWidth(260);
     addClearButton(*m_filter);
     m_filter->addAction(icon(QStringLiteral("filter"), IconTone::Secondary),
                         QLineEdit::LeadingPosition);
-    m_truncatedNote = makeLabel(bar, QStringLiteral("historyOlder"), TypeRole::Small, "secondary");
+    m_truncatedNote = makeLabel(bar, QStringLiteral("historyOlder"), FontRole::Small, "secondary");
     m_edit = makeButton(bar, QStringLiteral("editAsNewButton"), "flat", QStringLiteral("copy"));
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(12, 0, 12, 0);
@@ -135,7 +136,7 @@ QWidget* MessagesPage::makeHistoryBar() {
         m_model.setFilter(text);
         refresh();
     });
-    connect(m_edit, &QPushButton::clicked, this, &MessagesPage::editAsNew);
+    connect(m_edit, &QPushButton::clicked, this, &MessagesPage::editAsNewMessage);
     return bar;
 }
 
@@ -144,7 +145,7 @@ void MessagesPage::focusFilter() {
     m_filter->selectAll();
 }
 
-ExportTable MessagesPage::plainRows(Rows which) const {
+ExportTable MessagesPage::exportRows(RowScope which) const {
     return m_model.exportRows(rowIndexes(*m_table, which));
 }
 
@@ -157,11 +158,11 @@ TablePage::RowContext MessagesPage::rowContext() const {
     return {members, text == TextFormat::placeholder() ? QString() : text};
 }
 
-void MessagesPage::filterBy(const QString& term) {
+void MessagesPage::addFilterTerm(const QString& term) {
     m_filter->setText(term);
 }
 
-void MessagesPage::editAsNew() {
+void MessagesPage::editAsNewMessage() {
     const QModelIndex index = m_table->currentIndex();
     if (!index.isValid() || index.data(MessageLogModel::TruncatedRole).toBool()) {
         return;

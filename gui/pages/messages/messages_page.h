@@ -24,16 +24,16 @@ public:
     MessageComposer& composer() { return *m_composer; }
     void focusFilter();
     QTableView& table() { return *m_table; }
-    ExportTable plainRows(Rows which) const override;
+    ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
-    void filterBy(const QString& term) override;
+    void addFilterTerm(const QString& term) override;
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     QWidget* makeHistoryBar();
-    void editAsNew();
+    void editAsNewMessage();
     void refresh();
     void retranslate();
 

@@ -18,7 +18,7 @@ UserEventFields::UserEventFields(QWidget* parent) : QWidget(parent) {
     setFocusProxy(m_name);
     m_coalesce = new QCheckBox(this);
     m_coalesce->setObjectName(QStringLiteral("coalesce"));
-    m_hint = makeLabel(this, QStringLiteral("eventHint"), TypeRole::Small, "secondary");
+    m_hint = makeLabel(this, QStringLiteral("eventHint"), FontRole::Small, "secondary");
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(12);
@@ -39,13 +39,13 @@ void UserEventFields::setName(const QString& name) {
     m_name->setText(name);
 }
 
-bool UserEventFields::coalesces() const {
+bool UserEventFields::isCoalesceEnabled() const {
     return m_coalesce->isChecked();
 }
 
-void UserEventFields::setConsul(bool consul) {
-    if (consul != m_consul) {
-        m_consul = consul;
+void UserEventFields::setConsulMode(bool consul) {
+    if (consul != m_consulMode) {
+        m_consulMode = consul;
         retranslate();
     }
 }
@@ -64,8 +64,8 @@ void UserEventFields::retranslate() {
         tr("If several events with this name arrive in quick succession, handlers receive only the "
            "last one"));
     m_coalesce->setAccessibleDescription(m_coalesce->toolTip());
-    m_hint->setText(m_consul ? tr("Sent in Consul's event format")
-                             : tr("Agents run matching handlers and relay the event"));
+    m_hint->setText(m_consulMode ? tr("Sent in Consul's event format")
+                                 : tr("Agents run matching handlers and relay the event"));
 }
 
 }  // namespace swimscope::gui

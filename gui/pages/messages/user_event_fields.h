@@ -17,9 +17,9 @@ public:
     explicit UserEventFields(QWidget* parent = nullptr);
     QString name() const;
     void setName(const QString& name);
-    bool coalesces() const;
+    bool isCoalesceEnabled() const;
     /// Selects the hint for a Consul cluster, where events are sent in Consul's envelope.
-    void setConsul(bool consul);
+    void setConsulMode(bool consul);
     void setHintVisible(bool visible);
 
 Q_SIGNALS:
@@ -31,7 +31,7 @@ private:
     QLineEdit* m_name;
     QCheckBox* m_coalesce;
     QLabel* m_hint;
-    bool m_consul = false;
+    bool m_consulMode = false;
 };
 
 }  // namespace swimscope::gui

@@ -44,13 +44,14 @@ void paintState(QPainter& painter, const QRect& content, Record record, const QS
                 bool stale) {
     const QRect glyph(content.left(), content.center().y() - kGlyphSize / 2 + 1, kGlyphSize,
                       kGlyphSize);
-    paintGlyph(painter, QRectF(glyph), glyphOf(record.state()), stale || record.reapedAt);
+    paintGlyph(painter, QRectF(glyph), severityGlyph(record.state()), stale || record.reapedAt);
     const QRect rest = content.adjusted(kGlyphSize + kGlyphGap, 0, 0, 0);
-    paintRuns(painter, rest, {{text, stateColors(record.state()).text, typeFont(TypeRole::Body)}});
+    paintRuns(painter, rest,
+              {{text, stateColors(record.state()).text, fontForRole(FontRole::Body)}});
 }
 
 void paintName(QPainter& painter, const QRect& content, Record record) {
-    const QFont font = typeFont(TypeRole::BodyStrong);
+    const QFont font = fontForRole(FontRole::BodyStrong);
     const int starWidth = record.isLocal ? kGlyphSize + kGlyphGap : 0;
     const QString text = elideMiddle(record.name, font, content.width() - starWidth);
     paintRuns(painter, content, {{text, bodyColor(record), font}});
@@ -64,7 +65,7 @@ void paintName(QPainter& painter, const QRect& content, Record record) {
 
 void paintAddress(QPainter& painter, const QRect& content, Record record) {
     const auto colon = record.address.lastIndexOf(QLatin1Char(':'));
-    const QFont font = typeFont(TypeRole::Body);
+    const QFont font = fontForRole(FontRole::Body);
     const QColor host = isFaded(record) ? theme().text3 : theme().text;
     if (colon < 0) {
         paintRuns(painter, content, {{record.address, host, font}});
@@ -90,7 +91,8 @@ void paintRtt(QPainter& painter, const QRect& content, Record record, const QStr
               double scale) {
     const auto blank = text.lastIndexOf(QLatin1Char(' '));
     if (!displayedRtt(record) || blank < 0) {
-        paintRunsRight(painter, content, {{text, theme().text2, typeFont(TypeRole::Body)}});
+        paintRunsRightAligned(painter, content,
+                              {{text, theme().text2, fontForRole(FontRole::Body)}});
         return;
     }
     const QColor line = record.state() == MemberState::Suspect ? theme().suspO : theme().s6;
@@ -100,15 +102,16 @@ void paintRtt(QPainter& painter, const QRect& content, Record record, const QStr
     if (spark.left() >= content.left()) {
         paintSparkline(painter, spark, record.rtt, scale, line);
     }
-    paintRunsRight(painter, content,
-                   {{text.left(blank), theme().text, typeFont(TypeRole::Body)},
-                    {text.mid(blank), theme().text3, typeFont(TypeRole::Tiny)}});
+    paintRunsRightAligned(painter, content,
+                          {{text.left(blank), theme().text, fontForRole(FontRole::Body)},
+                           {text.mid(blank), theme().text3, fontForRole(FontRole::Tiny)}});
 }
 
 void paintNumber(QPainter& painter, const QRect& content, const QModelIndex& index,
                  const QColor& color) {
-    paintRunsRight(painter, content,
-                   {{index.data(Qt::DisplayRole).toString(), color, typeFont(TypeRole::Body)}});
+    paintRunsRightAligned(
+        painter, content,
+        {{index.data(Qt::DisplayRole).toString(), color, fontForRole(FontRole::Body)}});
 }
 
 QColor lossColor(Record record) {
@@ -121,10 +124,12 @@ QColor lossColor(Record record) {
 /// Paints the number of agreeing observers, plus a bar if some disagree.
 void paintAgreement(QPainter& painter, const QRect& content, Record record, const QString& text) {
     const bool differs = record.hasDisagreement();
-    paintRunsRight(painter, content,
-                   {{text, differs ? theme().suspT : theme().text2, typeFont(TypeRole::Body)}});
-    const int available =
-        content.width() - QFontMetrics(typeFont(TypeRole::Body)).horizontalAdvance(text) - kChipGap;
+    paintRunsRightAligned(
+        painter, content,
+        {{text, differs ? theme().suspT : theme().text2, fontForRole(FontRole::Body)}});
+    const int available = content.width() -
+                          QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(text) -
+                          kChipGap;
     const int width = std::min(kNodeBarWidth, available);
     if (!differs || width < kMinBarWidth) {
         return;
@@ -148,7 +153,7 @@ void paintSuspectedBy(QPainter& painter, const QRect& content, Record record) {
     int paintedCount = 0;
     for (const Suspecter& suspecter : record.suspectedBy) {
         const bool firstHand = suspecter.source == Suspecter::Source::Direct;
-        const QFont font = typeFont(firstHand ? TypeRole::BodyStrong : TypeRole::Body);
+        const QFont font = fontForRole(firstHand ? FontRole::BodyStrong : FontRole::Body);
         const QString text = (paintedCount > 0 ? QStringLiteral(", ") : QString()) + suspecter.name;
         const QFontMetrics metrics(font);
         const int more = paintedCount + 1 < record.suspecterCount
@@ -165,13 +170,13 @@ void paintSuspectedBy(QPainter& painter, const QRect& content, Record record) {
     }
     if (paintedCount < record.suspecterCount) {
         runs.append({QStringLiteral(" +%1").arg(record.suspecterCount - paintedCount),
-                     theme().text2, typeFont(TypeRole::Tiny)});
+                     theme().text2, fontForRole(FontRole::Tiny)});
     }
     paintRuns(painter, content, runs);
 }
 
 int chipWidth(const QString& key, const QString& value) {
-    const QFontMetrics metrics(typeFont(TypeRole::Tiny));
+    const QFontMetrics metrics(fontForRole(FontRole::Tiny));
     return metrics.horizontalAdvance(key + value) + 2 * kChipPadding;
 }
 
@@ -182,14 +187,14 @@ void paintChip(QPainter& painter, const QRect& chip, const QString& key, const Q
     painter.drawRoundedRect(QRectF(chip).adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
     painter.setRenderHint(QPainter::Antialiasing, false);
     paintRuns(painter, chip.adjusted(kChipPadding, 0, -kChipPadding + 2, 0),
-              {{key, theme().text2, typeFont(TypeRole::Tiny)},
-               {value, theme().text, typeFont(TypeRole::Tiny)}});
+              {{key, theme().text2, fontForRole(FontRole::Tiny)},
+               {value, theme().text, fontForRole(FontRole::Tiny)}});
 }
 
 /// Paints as many tag chips as fit, followed by the count of the rest. If the first chip does not
 /// fit, only its value is shown.
 void paintTags(QPainter& painter, const QRect& content, Record record) {
-    const QFontMetrics metrics(typeFont(TypeRole::Tiny));
+    const QFontMetrics metrics(fontForRole(FontRole::Tiny));
     int left = content.left();
     std::size_t paintedCount = 0;
     for (const auto& [key, value] : record.tags) {
@@ -215,7 +220,7 @@ void paintTags(QPainter& painter, const QRect& content, Record record) {
     if (paintedCount < record.tags.size()) {
         paintRuns(painter, content.adjusted(left - content.left(), 0, 0, 0),
                   {{QStringLiteral("+%1").arg(record.tags.size() - paintedCount), theme().text2,
-                    typeFont(TypeRole::Tiny)}});
+                    fontForRole(FontRole::Tiny)}});
     }
 }
 
@@ -224,7 +229,7 @@ void paintMeta(QPainter& painter, const QRect& content, Record record) {
         paintTags(painter, content, record);
         return;
     }
-    paintRuns(painter, content, {{tagsText(record), theme().text2, typeFont(TypeRole::Small)}});
+    paintRuns(painter, content, {{tagsText(record), theme().text2, fontForRole(FontRole::Small)}});
 }
 
 }  // namespace
@@ -263,7 +268,7 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
             return paintSuspectedBy(painter, content, *record);
         case NodeTableModel::Flaps:
             return paintNumber(painter, content, index,
-                               record->memberStatus && record->memberStatus->flaps() > 0
+                               record->memberStatus && record->memberStatus->flapCount() > 0
                                    ? theme().suspT
                                    : theme().text3);
         case NodeTableModel::Tags:

@@ -57,7 +57,7 @@ NodeDetailsView::NodeDetailsView(const NodeTableModel& model, QWidget* parent)
     sections->addWidget(m_properties);
     sections->addStretch(1);
     QScrollArea* scroll = makeScrollArea(this, QStringLiteral("nodeDetailsScroll"), m_body);
-    m_empty = makeLabel(this, QStringLiteral("nodeDetailsEmpty"), TypeRole::Body, "secondary");
+    m_empty = makeLabel(this, QStringLiteral("nodeDetailsEmpty"), FontRole::Body, "secondary");
     m_empty->setWordWrap(true);
     m_empty->setContentsMargins(12, 12, 12, 12);
     auto* column = makeColumn(this);
@@ -76,9 +76,9 @@ QWidget* NodeDetailsView::makeHeader() {
     auto* header = new QWidget(this);
     header->setObjectName(QStringLiteral("nodeHead"));
     m_glyph = new GlyphLabel(Glyph::Unknown, kNameGlyph, header);
-    m_name = makeLabel(header, QStringLiteral("nodeName"), TypeRole::Page);
+    m_name = makeLabel(header, QStringLiteral("nodeName"), FontRole::Page);
     m_name->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_summary = makeLabel(header, QStringLiteral("nodeSummary"), TypeRole::Small, "secondary");
+    m_summary = makeLabel(header, QStringLiteral("nodeSummary"), FontRole::Small, "secondary");
     m_summary->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_summary->setWordWrap(true);
     auto* banner = new QFrame(header);
@@ -106,16 +106,16 @@ QWidget* NodeDetailsView::makeHeader() {
 QWidget* NodeDetailsView::makeHistorySection() {
     auto* section = new QWidget(this);
     section->setObjectName(QStringLiteral("historySection"));
-    QLabel* title = makeLabel(section, QStringLiteral("historyTitle"), TypeRole::Heading);
+    QLabel* title = makeLabel(section, QStringLiteral("historyTitle"), FontRole::Heading);
     onLanguageChange(*title, [title] { title->setText(tr("State")); });
     m_historyNumbers =
-        makeLabel(section, QStringLiteral("historyNumbers"), TypeRole::Small, "secondary");
-    m_strip = new StateHistoryBar(section);
+        makeLabel(section, QStringLiteral("historyNumbers"), FontRole::Small, "secondary");
+    m_historyBar = new StateHistoryBar(section);
     auto* column = new QVBoxLayout(section);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(6);
     column->addLayout(makeHeadingRow(title, m_historyNumbers));
-    column->addWidget(m_strip);
+    column->addWidget(m_historyBar);
     return section;
 }
 
@@ -125,7 +125,7 @@ QWidget* NodeDetailsView::makeFooter() {
     m_message = makeButton(footer, QStringLiteral("messageButton"));
     m_kill = makeButton(footer, QStringLiteral("killButton"), nullptr, QStringLiteral("kill"));
     m_disabledReason =
-        makeLabel(footer, QStringLiteral("nodeFooterHint"), TypeRole::Small, "secondary");
+        makeLabel(footer, QStringLiteral("nodeFooterHint"), FontRole::Small, "secondary");
     m_disabledReason->setWordWrap(true);
     auto* column = new QVBoxLayout(footer);
     column->setContentsMargins(12, 10, 12, 10);
@@ -166,7 +166,7 @@ void NodeDetailsView::tick(qint64 now) {
 }
 
 void NodeDetailsView::showRecord(const NodeRecord& record) {
-    m_glyph->setGlyph(glyphOf(record.state()));
+    m_glyph->setGlyph(severityGlyph(record.state()));
     m_glyph->setAccessibleName(TextFormat::stateLabel(record.state()));
     m_name->setText(record.name);
     m_name->setToolTip(TextFormat::toolTip(record.name));
@@ -196,13 +196,13 @@ void NodeDetailsView::showRecord(const NodeRecord& record) {
     m_summary->setText(summary.join(QStringLiteral("  ·  ")));
     showBanner(record);
     m_roundTrip->showNode(record, m_now);
-    m_strip->setHistory(record.history, m_now);
+    m_historyBar->setHistory(record.history, m_now);
     // Count only the suspicions in the state history. The history does not include a suspicion that
     // only one of many observers reported.
-    const int suspicions = m_strip->suspicionCount();
+    const int suspicions = m_historyBar->suspicionCount();
     m_historyNumbers->setText(suspicions > 0 ? tr("%n suspicion(s)", nullptr, suspicions)
                                              : QString());
-    m_properties->show(record);
+    m_properties->showRecord(record);
     m_reportedStates->setReports(reports, m_now);
     // Screen readers read a label's accessible name instead of its text, so set the name to the
     // text.

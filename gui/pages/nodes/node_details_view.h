@@ -64,7 +64,7 @@ private:
     QLabel* m_statusText;
     RoundTripSection* m_roundTrip;
     QLabel* m_historyNumbers;
-    StateHistoryBar* m_strip;
+    StateHistoryBar* m_historyBar;
     ReportedStatesView* m_reportedStates;
     NodeProperties* m_properties;
     /// Explains why a footer button is disabled.

@@ -25,7 +25,7 @@ QString undecodedStateText(const NodeRecord& record) {
     QStringList lines;
     if (record.memberStatus) {
         for (const apps::UndecodedPart& part : record.memberStatus->undecodedParts()) {
-            const QString size = TextFormat::size(static_cast<qint64>(part.size));
+            const QString size = TextFormat::byteSize(static_cast<qint64>(part.size));
             lines << (part.name.empty() ? size
                                         : NodeProperties::tr("%1, %2", "part name, size")
                                               .arg(TextFormat::text(part.name), size));
@@ -65,8 +65,8 @@ NodeProperties::NodeProperties(QWidget* parent) : QWidget(parent) {
 
 NodeProperties::Section NodeProperties::makeSection(const QString& name) {
     const Section section{
-        makeLabel(this, name + QStringLiteral("Title"), TypeRole::Heading),
-        makeLabel(this, name + QStringLiteral("Value"), TypeRole::Body, "secondary")};
+        makeLabel(this, name + QStringLiteral("Title"), FontRole::Heading),
+        makeLabel(this, name + QStringLiteral("Value"), FontRole::Body, "secondary")};
     section.value->setTextInteractionFlags(Qt::TextSelectableByMouse);
     section.value->setWordWrap(true);
     auto& column = static_cast<QVBoxLayout&>(*layout());
@@ -76,7 +76,7 @@ NodeProperties::Section NodeProperties::makeSection(const QString& name) {
     return section;
 }
 
-void NodeProperties::show(const NodeRecord& record) {
+void NodeProperties::showRecord(const NodeRecord& record) {
     QStringList suspecters;
     for (const Suspecter& suspecter : record.suspectedBy) {
         suspecters << describeSuspecter(suspecter);
@@ -111,11 +111,11 @@ void NodeProperties::showMetadata(const NodeRecord& record) {
         lines << metadataText(record).toHtmlEscaped();
     }
     m_meta.value->setText(lines.join(QStringLiteral("<br>")));
-    const bool inRings = record.memberStatus && !record.memberStatus->ring()->empty();
+    const bool inRings = record.memberStatus && !record.memberStatus->ringTags()->empty();
     m_meta.title->setText(
         record.isListedOnlyByApp() ? tr("Metadata")
         : inRings                  ? tr("Tags")
-                  : tr("Metadata (%1)").arg(TextFormat::size(qint64(record.meta.size()))));
+                  : tr("Metadata (%1)").arg(TextFormat::byteSize(qint64(record.meta.size()))));
     m_meta.value->setAccessibleName(metadataText(record));
 }
 

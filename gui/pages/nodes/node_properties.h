@@ -15,7 +15,7 @@ class NodeProperties final : public QWidget {
 
 public:
     explicit NodeProperties(QWidget* parent = nullptr);
-    void show(const NodeRecord& record);
+    void showRecord(const NodeRecord& record);
 
 private:
     struct Section {

@@ -21,13 +21,13 @@ QString bold(const QString& text) {
 QString formatSuspecters(const NodeRecord& record) {
     const QStringList names = record.suspecterNames().mid(0, kMaxSuspectersNamed);
     const auto more = record.suspecterCount - static_cast<int>(names.size());
-    const QString all = TextFormat::list(names);
+    const QString all = TextFormat::joinList(names);
     return more > 0 ? NodeStatusText::tr("%1 and %n more", nullptr, more).arg(all) : all;
 }
 
 QString describeSuspect(const NodeRecord& record, qint64 now) {
     QString text = bold(NodeStatusText::tr("Suspect for %1.")
-                            .arg(TextFormat::age(now - record.since, record.sinceIsUpperBound)));
+                            .arg(TextFormat::age(now - record.since, record.isStartTimeEstimated)));
     if (record.suspicionDeadline && *record.suspicionDeadline > now) {
         text += NodeStatusText::tr("Will be declared dead in %1 unless it refutes the suspicion.")
                     .arg(TextFormat::duration(*record.suspicionDeadline - now)) +
@@ -41,7 +41,7 @@ QString describeSuspect(const NodeRecord& record, qint64 now) {
 }
 
 QString describeDisputed(const NodeRecord& record, qint64 now) {
-    const QString age = TextFormat::age(now - record.since, record.sinceIsUpperBound);
+    const QString age = TextFormat::age(now - record.since, record.isStartTimeEstimated);
     const bool answers =
         record.verdict.verdict == diagnosis::Verdict::Alive && !record.verdict.indirect;
     return bold(NodeStatusText::tr("Disputed for %1.").arg(age)) +
@@ -60,9 +60,9 @@ QString describeDead(const NodeRecord& record, qint64 now) {
     const QString since =
         bold(record.memberStatus
                  ? NodeStatusText::tr("Dead since %1.")
-                       .arg(TextFormat::startTime(record.since, record.sinceIsUpperBound))
+                       .arg(TextFormat::startTime(record.since, record.isStartTimeEstimated))
                  : NodeStatusText::tr("Dead for %1.")
-                       .arg(TextFormat::age(now - record.since, record.sinceIsUpperBound)));
+                       .arg(TextFormat::age(now - record.since, record.isStartTimeEstimated)));
     if (record.demo && !record.running) {
         return since +
                NodeStatusText::tr("This demo node was killed. Click Restart to start it again.");
@@ -84,8 +84,9 @@ QString describeState(const NodeRecord& record, qint64 now) {
         case MemberState::Dead:
             return describeDead(record, now);
         case MemberState::Left:
-            return bold(NodeStatusText::tr("Left %1 ago.")
-                            .arg(TextFormat::age(now - record.since, record.sinceIsUpperBound))) +
+            return bold(
+                       NodeStatusText::tr("Left %1 ago.")
+                           .arg(TextFormat::age(now - record.since, record.isStartTimeEstimated))) +
                    NodeStatusText::tr("The node left gracefully and is no longer probed.");
         case MemberState::Disputed:
             return describeDisputed(record, now);
@@ -113,7 +114,7 @@ QString nodeStatusText(const NodeRecord& record, qint64 now) {
         return text;
     }
     const auto since = [&record] {
-        return TextFormat::startTime(*record.reapedAt, record.reapedAtIsUpperBound);
+        return TextFormat::startTime(*record.reapedAt, record.isReapTimeEstimated);
     };
     const QString reaped =
         !record.memberStatus ? NodeStatusText::tr("Reaped by the local node.")

@@ -49,7 +49,7 @@ NodeTableView::NodeTableView(QWidget* parent) : QTableView(parent) {
     setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_unfreezeTimer.setSingleShot(true);
     m_unfreezeTimer.setInterval(kUnfreezeDelayMs);
-    connect(&m_unfreezeTimer, &QTimer::timeout, this, [this] { freezeOrder(false); });
+    connect(&m_unfreezeTimer, &QTimer::timeout, this, [this] { setOrderFrozen(false); });
     m_highlightTimer.setInterval(kHighlightIntervalMs);
     connect(&m_highlightTimer, &QTimer::timeout, this, [this] {
         m_model->fadeHighlights();
@@ -67,7 +67,7 @@ NodeTableView::NodeTableView(QWidget* parent) : QTableView(parent) {
     connect(horizontalHeader(), &QHeaderView::sectionResized, this, [this](int column) {
         const bool dragged = QGuiApplication::mouseButtons() != Qt::NoButton && !m_fitting;
         if (dragged && column == NodeTableModel::SuspectedBy) {
-            m_columnStates[m_columnSet.userResizedKey()] = true;
+            m_columnStates[m_columnLayoutId.userResizedKey()] = true;
         }
     });
     onLanguageChange(*this, [this] {
@@ -112,7 +112,8 @@ void NodeTableView::fitColumns() {
     }
     const int last = header.logicalIndex(index);
     m_fitting = true;
-    if (!isColumnHidden(kSuspectedBy) && !m_columnStates.contains(m_columnSet.userResizedKey())) {
+    if (!isColumnHidden(kSuspectedBy) &&
+        !m_columnStates.contains(m_columnLayoutId.userResizedKey())) {
         int spare = viewport()->width();
         for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
             const bool fixed = column != kSuspectedBy && column != last;
@@ -138,14 +139,14 @@ void NodeTableView::resetColumns() {
     for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
         setColumnWidth(column, defaultWidth(column));
     }
-    const QList<int> hidden = defaultHiddenColumns(m_columnSet.mode, *m_model);
+    const QList<int> hidden = defaultHiddenColumns(m_columnLayoutId.mode, *m_model);
     for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
         setColumnHidden(column, hidden.contains(column));
     }
     fitColumns();
 }
 
-QString NodeTableView::ColumnSet::key() const {
+QString NodeTableView::ColumnLayoutId::key() const {
     // The key includes the column count, so that a state saved for different columns is ignored.
     return QStringLiteral("%1-%2%3")
         .arg(QLatin1String(events::accessModeName(mode)))
@@ -153,30 +154,30 @@ QString NodeTableView::ColumnSet::key() const {
         .arg(product ? QStringLiteral("-product") : QString());
 }
 
-QString NodeTableView::ColumnSet::userResizedKey() const {
+QString NodeTableView::ColumnLayoutId::userResizedKey() const {
     return key() + QStringLiteral("-accusers");
 }
 
 void NodeTableView::updateProductColumns() {
     const bool product = m_model->hasColumnData(NodeTableModel::Type);
-    if (product != m_columnSet.product) {
-        m_columnStates[m_columnSet.key()] = horizontalHeader()->saveState();
-        m_columnSet.product = product;
+    if (product != m_columnLayoutId.product) {
+        m_columnStates[m_columnLayoutId.key()] = horizontalHeader()->saveState();
+        m_columnLayoutId.product = product;
         restoreColumns();
     }
 }
 
 void NodeTableView::setMode(AccessMode mode) {
-    if (mode == m_columnSet.mode) {
+    if (mode == m_columnLayoutId.mode) {
         return;
     }
-    m_columnStates[m_columnSet.key()] = horizontalHeader()->saveState();
-    m_columnSet.mode = mode;
+    m_columnStates[m_columnLayoutId.key()] = horizontalHeader()->saveState();
+    m_columnLayoutId.mode = mode;
     restoreColumns();
 }
 
 void NodeTableView::restoreColumns() {
-    const QByteArray state = m_columnStates.value(m_columnSet.key()).toByteArray();
+    const QByteArray state = m_columnStates.value(m_columnLayoutId.key()).toByteArray();
     const int sorted = horizontalHeader()->sortIndicatorSection();
     const Qt::SortOrder order = horizontalHeader()->sortIndicatorOrder();
     if (state.isEmpty() || !horizontalHeader()->restoreState(state)) {
@@ -190,7 +191,7 @@ void NodeTableView::restoreColumns() {
 
 QVariantMap NodeTableView::columnStates() const {
     QVariantMap states = m_columnStates;
-    states[m_columnSet.key()] = horizontalHeader()->saveState();
+    states[m_columnLayoutId.key()] = horizontalHeader()->saveState();
     return states;
 }
 
@@ -205,7 +206,7 @@ void NodeTableView::selectNode(const QString& name) {
 }
 
 void NodeTableView::restoreSelection() {
-    const int row = m_model == nullptr || m_selected.isEmpty() ? -1 : m_model->rowOf(m_selected);
+    const int row = m_model == nullptr || m_selected.isEmpty() ? -1 : m_model->findRow(m_selected);
     if (row < 0) {
         return;
     }
@@ -265,7 +266,7 @@ void NodeTableView::showColumnMenu(const QPoint& globalPos) {
     menu.exec(globalPos);
 }
 
-void NodeTableView::freezeOrder(bool frozen) {
+void NodeTableView::setOrderFrozen(bool frozen) {
     frozen ? m_unfreezeTimer.start() : m_unfreezeTimer.stop();
     if (m_model != nullptr) {
         m_model->setOrderFrozen(frozen);
@@ -274,12 +275,12 @@ void NodeTableView::freezeOrder(bool frozen) {
 
 void NodeTableView::mouseMoveEvent(QMouseEvent* event) {
     QTableView::mouseMoveEvent(event);
-    freezeOrder(true);
+    setOrderFrozen(true);
 }
 
 void NodeTableView::leaveEvent(QEvent* event) {
     QTableView::leaveEvent(event);
-    freezeOrder(false);
+    setOrderFrozen(false);
 }
 
 void NodeTableView::retranslate() {

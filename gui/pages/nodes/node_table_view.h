@@ -48,7 +48,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void freezeOrder(bool frozen);
+    void setOrderFrozen(bool frozen);
     void resetColumns();
     int defaultWidth(int column) const;
     /// Distributes the spare width. The column of suspecters holds several long names, so it gets
@@ -64,7 +64,7 @@ private:
 
     NodeTableModel* m_model = nullptr;
     /// Identifies a stored column layout.
-    struct ColumnSet {
+    struct ColumnLayoutId {
         AccessMode mode = AccessMode::Join;
         /// True for a Consul or Nomad cluster.
         bool product = false;
@@ -73,7 +73,7 @@ private:
         /// Returns the settings key that records that the user resized the column of suspecters.
         QString userResizedKey() const;
     };
-    ColumnSet m_columnSet;
+    ColumnLayoutId m_columnLayoutId;
     QVariantMap m_columnStates;
     QString m_selected;
     QTimer m_unfreezeTimer;

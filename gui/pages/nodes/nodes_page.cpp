@@ -27,7 +27,7 @@ NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : QWidget(parent), 
 
     m_empty = new QWidget(m_table->viewport());
     m_empty->setObjectName(QStringLiteral("nodesEmpty"));
-    m_emptyText = makeLabel(m_empty, QStringLiteral("nodesEmptyText"), TypeRole::Body, "secondary");
+    m_emptyText = makeLabel(m_empty, QStringLiteral("nodesEmptyText"), FontRole::Body, "secondary");
     m_clearFilter = makeButton(m_empty, QStringLiteral("clearFilterButton"));
     auto* line = new QHBoxLayout(m_empty);
     line->setContentsMargins(8, 12, 8, 12);
@@ -41,7 +41,7 @@ NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : QWidget(parent), 
     column->addWidget(m_table, 1);
 
     m_filter->setCompleter([this](const QString& upToCursor) {
-        return completeFilter(upToCursor, m_model.vocabulary());
+        return completeFilter(upToCursor, m_model.filterVocabulary());
     });
     connect(m_filter, &FilterBar::filterChanged, this, &NodesPage::applyFilter);
     connect(m_filter, &FilterBar::exitRequested, m_table, qOverload<>(&QWidget::setFocus));
@@ -66,32 +66,33 @@ void NodesPage::setFilter(const QString& text) {
 }
 
 void NodesPage::revealNode(const QString& name) {
-    if (m_model.rowOf(name) < 0 && m_model.record(name) != nullptr) {
+    if (m_model.findRow(name) < 0 && m_model.record(name) != nullptr) {
         setFilter({});
     }
 }
 
-ExportTable NodesPage::plainRows(Rows which) const {
+ExportTable NodesPage::exportRows(RowScope which) const {
     return exportNodes(m_model, rowIndexes(*m_table, which));
 }
 
 TablePage::RowContext NodesPage::rowContext() const {
     const QString name = m_table->selectedNode();
     const NodeRecord* node = m_model.record(name);
-    return {{name},
-            node ? nodeFilterTerm(*node, m_table->currentIndex().column(), m_model.referenceTime())
-                 : QString()};
+    return {
+        {name},
+        node ? makeCellFilterTerm(*node, m_table->currentIndex().column(), m_model.referenceTime())
+             : QString()};
 }
 
-QStringList NodesPage::selectedMembers() const {
+QStringList NodesPage::selectedNodes() const {
     QStringList names;
-    for (const int row : rowIndexes(*m_table, Rows::Selected)) {
+    for (const int row : rowIndexes(*m_table, RowScope::Selected)) {
         names << m_model.index(row, 0).data(NodeTableModel::NodeNameRole).toString();
     }
     return names;
 }
 
-void NodesPage::filterBy(const QString& term) {
+void NodesPage::addFilterTerm(const QString& term) {
     setFilter(appendFilterTerm(m_filter->text(), term));
 }
 
@@ -125,7 +126,7 @@ void NodesPage::refresh() {
     const int notAlive = total - m_model.countByState(MemberState::Alive);
     m_notAlive->setText(tr("Not alive (%1)").arg(notAlive));
     m_suspects->setText(tr("Suspect (%1)").arg(suspects));
-    const QString stoppedViewpoint = m_model.stoppedViewpoint();
+    const QString stoppedViewpoint = m_model.stoppedViewpointName();
     m_emptyText->setText(
         !stoppedViewpoint.isEmpty()
             ? tr("%1 is not running, so it has no member list.").arg(stoppedViewpoint)

@@ -26,10 +26,10 @@ public:
     void setFilter(const QString& text);
     /// Clears the filter if it hides the named node.
     void revealNode(const QString& name);
-    ExportTable plainRows(Rows which) const override;
+    ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
-    QStringList selectedMembers() const override;
-    void filterBy(const QString& term) override;
+    QStringList selectedNodes() const override;
+    void addFilterTerm(const QString& term) override;
     /// Returns the recently used filters, newest first.
     QStringList filterHistory() const;
     void setFilterHistory(const QStringList& filters);

@@ -49,9 +49,9 @@ public:
         paintGlyph(*painter,
                    QRectF(row.left(), row.center().y() - kReportGlyphSize / 2.0, kReportGlyphSize,
                           kReportGlyphSize),
-                   glyphOf(state), /*stale=*/!report->isResponding);
-        const QFont body = typeFont(TypeRole::Body);
-        const QFont small = typeFont(TypeRole::Small);
+                   severityGlyph(state), /*stale=*/!report->isResponding);
+        const QFont body = fontForRole(FontRole::Body);
+        const QFont small = fontForRole(FontRole::Small);
         const QRect texts = row.adjusted(kReportIndent, 0, 0, 0);
         const int name = texts.width() * 36 / 100;
         const QString age = index.data(ReportedStateModel::AgeRole).toString();
@@ -73,7 +73,7 @@ public:
             {{stateLabel, report->isResponding ? stateColors(state).text : theme().text3, body},
              {fits ? remark : QString(), report->metadataDiffers ? theme().confT : theme().text2,
               small}});
-        paintRunsRight(*painter, texts, {{age, theme().text3, small}});
+        paintRunsRightAligned(*painter, texts, {{age, theme().text3, small}});
         painter->restore();
     }
 
@@ -98,8 +98,8 @@ private:
 
 ReportedStatesView::ReportedStatesView(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("reportedBy"));
-    m_title = makeLabel(this, QStringLiteral("reportedByTitle"), TypeRole::Heading);
-    m_count = makeLabel(this, QStringLiteral("reportedByCount"), TypeRole::Small, "secondary");
+    m_title = makeLabel(this, QStringLiteral("reportedByTitle"), FontRole::Heading);
+    m_count = makeLabel(this, QStringLiteral("reportedByCount"), FontRole::Small, "secondary");
     m_count->setWordWrap(true);
     m_all = makeButton(this, QStringLiteral("reportedByAll"), "link");
     // Let these widgets shrink, because the list does not scroll horizontally.
@@ -136,11 +136,11 @@ void ReportedStatesView::setReports(std::vector<ReportedStateRow> reports, qint6
     const int rows = m_model.rowCount();
     setVisible(rows > 0);
     m_list->setFixedHeight(qMin(rows, kMaxVisibleRows) * scaled(kReportRowHeight));
-    showCount();
+    updateCountLabel();
 }
 
-void ReportedStatesView::showCount() {
-    const int dissenters = m_model.dissenterCount();
+void ReportedStatesView::updateCountLabel() {
+    const int dissenters = m_model.disagreeingCount();
     m_count->setText(dissenters > 0 ? tr("%1 of %n node(s) disagree with the majority", nullptr,
                                          m_model.rowCount())
                                           .arg(dissenters)
@@ -173,7 +173,7 @@ void ReportedStatesView::retranslate() {
     m_list->setAccessibleName(tr("State reported by each node"));
     m_list->setToolTip(tr("Click a row to show it on the Member views page"));
     m_list->viewport()->update();
-    showCount();
+    updateCountLabel();
 }
 
 }  // namespace swimscope::gui

@@ -29,7 +29,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void showCount();
+    void updateCountLabel();
     void activateRow(const QModelIndex& index);
     void retranslate();
 

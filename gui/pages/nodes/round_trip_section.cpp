@@ -20,8 +20,8 @@ QString formatTwoDecimals(std::optional<double> value) {
 
 RoundTripSection::RoundTripSection(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("rttSection"));
-    QLabel* title = makeLabel(this, QStringLiteral("rttTitle"), TypeRole::Heading);
-    m_statistics = makeLabel(this, QStringLiteral("rttNumbers"), TypeRole::Small, "secondary");
+    QLabel* title = makeLabel(this, QStringLiteral("rttTitle"), FontRole::Heading);
+    m_statistics = makeLabel(this, QStringLiteral("rttNumbers"), FontRole::Small, "secondary");
     m_statistics->setWordWrap(true);
     m_chart = new RttChart(this);
     auto* column = new QVBoxLayout(this);

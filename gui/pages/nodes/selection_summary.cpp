@@ -25,7 +25,7 @@ QString summaryText(const NodeRecord& record, qint64 now) {
         return text;
     }
     return QStringLiteral("%1 %2  ·  %3")
-        .arg(stateText(record), TextFormat::age(now - record.since, record.sinceIsUpperBound),
+        .arg(stateText(record), TextFormat::age(now - record.since, record.isStartTimeEstimated),
              record.address)
         .toHtmlEscaped();
 }
@@ -37,7 +37,7 @@ SelectionSummary::SelectionSummary(const NodeTableModel& model, QWidget* parent)
     setObjectName(QStringLiteral("selectionSummary"));
     setScaledHeight(*this, kSummaryHeight);
     m_glyph = new GlyphLabel(Glyph::Unknown, 14, this);
-    m_name = makeLabel(this, QStringLiteral("summaryName"), TypeRole::Heading);
+    m_name = makeLabel(this, QStringLiteral("summaryName"), FontRole::Heading);
     m_summary = makeLabel(this, QStringLiteral("summaryMessage"));
     m_summary->setTextFormat(Qt::RichText);
     m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
@@ -73,7 +73,7 @@ void SelectionSummary::tick(qint64 now) {
     setStyleProperty(*this, "panel", alive ? QStringLiteral("foot") : QString());
     setStyleProperty(*this, "banner",
                      alive ? QString() : QString::fromLatin1(memberStateName(record->state())));
-    m_glyph->setGlyph(glyphOf(record->state()));
+    m_glyph->setGlyph(severityGlyph(record->state()));
     m_name->setText(record->name);
     m_name->setAccessibleName(record->name);
     m_summary->setText(summaryText(*record, now));

@@ -73,7 +73,7 @@ void RttChart::setSamples(const std::vector<RttSample>& samples, qint64 now) {
     });
     m_samples.assign(first, samples.end());
     m_axisMax = roundUpAxisMax(maxRtt(m_samples));
-    const QFontMetrics metrics(typeFont(TypeRole::Tiny));
+    const QFontMetrics metrics(fontForRole(FontRole::Tiny));
     m_axisWidth = std::max({scaled(kLeftMargin) - kAxisGap,
                             1 + metrics.horizontalAdvance(axisText(m_axisMax)),
                             1 + metrics.horizontalAdvance(axisText(m_axisMax / kGridLines))});
@@ -118,7 +118,7 @@ double RttChart::rttToY(double milliseconds) const {
 
 void RttChart::paintEvent(QPaintEvent*) {
     QPainter painter(this);
-    painter.setFont(typeFont(TypeRole::Tiny));
+    painter.setFont(fontForRole(FontRole::Tiny));
     if (m_samples.empty()) {
         painter.setPen(theme().text3);
         painter.drawText(rect(), Qt::AlignLeft | Qt::AlignBottom,

@@ -106,7 +106,7 @@ void StateHistoryBar::paintEvent(QPaintEvent*) {
             paintSpan(painter, m_history[i], end);
         }
     }
-    painter.setFont(typeFont(TypeRole::Tiny));
+    painter.setFont(fontForRole(FontRole::Tiny));
     painter.setPen(theme().axis);
     const QRect footer(0, height() - scaled(15), width(), scaled(15));
     painter.drawText(footer, Qt::AlignLeft | Qt::AlignBottom,

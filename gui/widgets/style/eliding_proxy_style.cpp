@@ -29,13 +29,13 @@ constexpr int kFieldPadding = 64;
 /// Total padding around a column title, including the sort indicator.
 constexpr int kHeaderPadding = 32;
 
-bool isNarrow(const QWidget& widget) {
+bool isTooNarrow(const QWidget& widget) {
     return widget.sizeHint().width() > widget.width();
 }
 
 QString truncatedText(const QLabel& label) {
-    const bool fits =
-        label.wordWrap() ? label.heightForWidth(label.width()) <= label.height() : !isNarrow(label);
+    const bool fits = label.wordWrap() ? label.heightForWidth(label.width()) <= label.height()
+                                       : !isTooNarrow(label);
     if (fits) {
         return {};
     }
@@ -71,10 +71,10 @@ QString truncatedTextAt(const QWidget& widget, const QPoint& at) {
         return truncatedText(*label);
     }
     if (const auto* button = qobject_cast<const QAbstractButton*>(&widget)) {
-        return isNarrow(*button) ? button->text().remove(QLatin1Char('&')) : QString();
+        return isTooNarrow(*button) ? button->text().remove(QLatin1Char('&')) : QString();
     }
     if (const auto* choice = qobject_cast<const QComboBox*>(&widget)) {
-        return isNarrow(*choice) ? choice->currentText() : QString();
+        return isTooNarrow(*choice) ? choice->currentText() : QString();
     }
     if (const auto* field = qobject_cast<const QLineEdit*>(&widget)) {
         return truncatedText(*field);

@@ -53,14 +53,14 @@ bool MotionSettings::isReduced() const {
 }
 
 void MotionSettings::setPreference(Preference preference) {
-    set(preference, m_systemReduced);
+    updateSettings(preference, m_systemReduced);
 }
 
 void MotionSettings::setSystemReduced(bool isReduced) {
-    set(m_preference, isReduced);
+    updateSettings(m_preference, isReduced);
 }
 
-void MotionSettings::set(Preference preference, bool desktop) {
+void MotionSettings::updateSettings(Preference preference, bool desktop) {
     const bool before = isReduced();
     m_preference = preference;
     m_systemReduced = desktop;

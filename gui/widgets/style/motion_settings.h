@@ -28,14 +28,14 @@ Q_SIGNALS:
 private:
     MotionSettings();
 
-    void set(Preference preference, bool desktop);
+    void updateSettings(Preference preference, bool desktop);
 
     Preference m_preference = Preference::System;
     bool m_systemReduced = false;
 };
 
 /// Shorthand for MotionSettings::instance().isReduced().
-inline bool reducedMotion() {
+inline bool isMotionReduced() {
     return MotionSettings::instance().isReduced();
 }
 

@@ -7,7 +7,7 @@
 
 namespace swimscope::gui {
 
-Glyph glyphOf(ClusterHeadline::Level level) {
+Glyph severityGlyph(ClusterHeadline::Level level) {
     switch (level) {
         case ClusterHeadline::Level::Critical:
             return Glyph::Error;
@@ -23,7 +23,7 @@ Glyph glyphOf(ClusterHeadline::Level level) {
     return Glyph::Notice;
 }
 
-Glyph glyphOf(diagnosis::Severity severity) {
+Glyph severityGlyph(diagnosis::Severity severity) {
     switch (severity) {
         case diagnosis::Severity::Critical:
             return Glyph::Error;
@@ -47,7 +47,7 @@ QIcon badgedAppIcon(ClusterHeadline::Level level) {
         // The badge must be large enough to be recognized in a taskbar.
         const double side = size.width() * 0.62;
         paintGlyph(painter, QRectF(size.width() - side, size.height() - side, side, side),
-                   glyphOf(level));
+                   severityGlyph(level));
         painter.end();
         marked.addPixmap(pixmap);
     }

@@ -8,8 +8,8 @@
 namespace swimscope::gui {
 
 /// Returns the glyph for a headline level.
-Glyph glyphOf(ClusterHeadline::Level level);
-Glyph glyphOf(diagnosis::Severity severity);
+Glyph severityGlyph(ClusterHeadline::Level level);
+Glyph severityGlyph(diagnosis::Severity severity);
 /// Returns the application icon for the window and the tray. For the warning and critical levels,
 /// it has a severity badge in its corner.
 QIcon badgedAppIcon(ClusterHeadline::Level level);

@@ -66,8 +66,8 @@ void paintCheckMark(QPainter& painter, const QPointF& c, double r) {
 }
 
 /// Paints the "i" or "!" inside a severity glyph.
-void paintStroke(QPainter& painter, const QPointF& c, double r, const QColor& foreground,
-                 bool dotOnTop) {
+void paintExclamationMark(QPainter& painter, const QPointF& c, double r, const QColor& foreground,
+                          bool dotOnTop) {
     const double sign = dotOnTop ? -1 : 1;
     painter.setPen(QPen(foreground, qMax(1.2, r * 0.26), Qt::SolidLine, Qt::RoundCap));
     painter.drawLine(c + QPointF(0, sign * -0.48 * r), c + QPointF(0, sign * 0.08 * r));
@@ -129,17 +129,17 @@ void paintSeverity(QPainter& painter, const QPointF& c, double r, Glyph glyph) {
         case Glyph::Warning:
             setPaint(painter, {t.warnB, t.warn}, 1.2);
             painter.drawPolygon(placeShape(diamondShape(), c, r));
-            paintStroke(painter, c, r, t.warn, /*dotOnTop=*/false);
+            paintExclamationMark(painter, c, r, t.warn, /*dotOnTop=*/false);
             return;
         case Glyph::Error:
             setPaint(painter, {t.danger, t.danger}, 1.0);
             painter.drawPolygon(placeShape(octagonShape(), c, r));
-            paintStroke(painter, c, r, t.onAccent, /*dotOnTop=*/false);
+            paintExclamationMark(painter, c, r, t.onAccent, /*dotOnTop=*/false);
             return;
         default:
             setPaint(painter, {QColor(), t.info}, 1.2);
             painter.drawEllipse(c, r * 0.92, r * 0.92);
-            paintStroke(painter, c, r, t.info, /*dotOnTop=*/true);
+            paintExclamationMark(painter, c, r, t.info, /*dotOnTop=*/true);
     }
 }
 
@@ -155,7 +155,7 @@ QPolygonF starShape(double outer, double inner) {
     return star;
 }
 
-Glyph glyphOf(MemberState state) {
+Glyph severityGlyph(MemberState state) {
     switch (state) {
         case MemberState::Alive:
             return Glyph::Alive;

@@ -29,9 +29,9 @@ enum class Glyph {
     Ok,
 };
 
-Glyph glyphOf(MemberState state);
-inline Glyph glyphOf(swim::State state) {
-    return glyphOf(toMemberState(state));
+Glyph severityGlyph(MemberState state);
+inline Glyph severityGlyph(swim::State state) {
+    return severityGlyph(toMemberState(state));
 }
 
 /// The colors of a state: its label, the fill and outline of its glyph, and the background tint for

@@ -109,7 +109,7 @@ const std::array<const char*, 6> kHeatLight = {"#EDF2FC", "#C6D6F5", "#93B0EA",
 const std::array<const char*, 6> kHeatDark = {"#1F2838", "#273C66", "#2F5396",
                                               "#4470C4", "#7098E6", "#A9C4F8"};
 
-Theme build(bool isDark) {
+Theme buildTheme(bool isDark) {
     Theme theme;
     theme.isDark = isDark;
     for (const Entry& entry : kEntries) {
@@ -125,7 +125,7 @@ const Theme* g_current = nullptr;
 
 /// Returns whether the desktop's palette is dark. The application's palette is reset briefly to
 /// reveal it.
-bool desktopIsDark() {
+bool isDesktopDark() {
     QApplication::setPalette(QPalette());
     const bool dark = QApplication::palette().color(QPalette::Window).lightness() < 128;
     QApplication::setPalette(theme().palette());
@@ -135,12 +135,12 @@ bool desktopIsDark() {
 }  // namespace
 
 const Theme& Theme::light() {
-    static const Theme instance = build(/*isDark=*/false);
+    static const Theme instance = buildTheme(/*isDark=*/false);
     return instance;
 }
 
 const Theme& Theme::dark() {
-    static const Theme instance = build(/*isDark=*/true);
+    static const Theme instance = buildTheme(/*isDark=*/true);
     return instance;
 }
 
@@ -230,7 +230,7 @@ ThemeNotifier& ThemeNotifier::instance() {
     return notifier;
 }
 
-ThemeNotifier::ThemeNotifier() : m_probe(&desktopIsDark) {
+ThemeNotifier::ThemeNotifier() : m_probe(&isDesktopDark) {
     m_desktopIsDark = QApplication::palette().color(QPalette::Window).lightness() < 128;
     connect(&Zoom::instance(), &Zoom::changed, this, [this] {
         // The style sheet contains sizes that depend on the zoom.
@@ -241,7 +241,7 @@ ThemeNotifier::ThemeNotifier() : m_probe(&desktopIsDark) {
 }
 
 void ThemeNotifier::setDesktopProbe(std::function<bool()> probe) {
-    m_probe = probe ? std::move(probe) : std::function<bool()>(&desktopIsDark);
+    m_probe = probe ? std::move(probe) : std::function<bool()>(&isDesktopDark);
 }
 
 void ThemeNotifier::refreshDesktopTheme() {

@@ -22,7 +22,7 @@ constexpr char16_t kFirstIdeograph = 0x2E80;
 
 /// Returns whether a token is probably a name, address or key. Such a token is long and contains a
 /// non-letter. The first and last characters are ignored because they may be punctuation.
-bool isName(QStringView token) {
+bool isLikelyName(QStringView token) {
     return token.size() > kNameLetters &&
            std::any_of(token.begin() + 1, token.end() - 1, [](QChar c) { return !c.isLetter(); });
 }
@@ -57,29 +57,29 @@ QFont monoFont() {
 
 }  // namespace
 
-QFont typeFont(TypeRole role) {
+QFont fontForRole(FontRole role) {
     switch (role) {
-        case TypeRole::Body:
+        case FontRole::Body:
             return fontOfSize(13, QFont::Normal);
-        case TypeRole::BodyStrong:
+        case FontRole::BodyStrong:
             return fontOfSize(13, QFont::Medium);
-        case TypeRole::Small:
+        case FontRole::Small:
             return fontOfSize(12, QFont::Normal);
-        case TypeRole::SmallStrong:
+        case FontRole::SmallStrong:
             return fontOfSize(12, QFont::DemiBold);
-        case TypeRole::Tiny:
+        case FontRole::Tiny:
             return fontOfSize(11, QFont::Normal);
-        case TypeRole::TinyStrong:
+        case FontRole::TinyStrong:
             return fontOfSize(11, QFont::DemiBold);
-        case TypeRole::Heading:
+        case FontRole::Heading:
             return fontOfSize(13, QFont::DemiBold);
-        case TypeRole::Title:
+        case FontRole::Title:
             return fontOfSize(15, QFont::DemiBold);
-        case TypeRole::Page:
+        case FontRole::Page:
             return fontOfSize(20, QFont::DemiBold);
-        case TypeRole::Poster:
+        case FontRole::Poster:
             return fontOfSize(44, QFont::DemiBold);
-        case TypeRole::Mono:
+        case FontRole::Mono:
             return monoFont();
     }
     return QApplication::font();
@@ -122,18 +122,18 @@ QString elideText(const QString& text, const QFont& font, int width) {
     if (tokens.size() < 2) {
         return elideMiddle(text, font, width);
     }
-    auto names = std::count_if(tokens.begin(), tokens.end(), &isName);
+    auto names = std::count_if(tokens.begin(), tokens.end(), &isLikelyName);
     if (names == 0) {
         return metrics.elidedText(text, Qt::ElideRight, width);
     }
     int left = width;
     for (const QString& token : std::as_const(tokens)) {
-        left -= isName(token) ? 0 : metrics.horizontalAdvance(token);
+        left -= isLikelyName(token) ? 0 : metrics.horizontalAdvance(token);
     }
     // The first names in a sentence identify its subject. Keep at least kNameLetters characters of
     // them, even if the end of the sentence must then be cut off.
     for (QString& token : tokens) {
-        if (isName(token)) {
+        if (isLikelyName(token)) {
             const int minimum =
                 (names > 1 ? kNameLetters : kMinNameLetters) * metrics.averageCharWidth();
             // NOLINTNEXTLINE(clang-analyzer-core.DivideZero): names includes this word.

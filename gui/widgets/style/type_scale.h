@@ -6,7 +6,7 @@
 namespace swimscope::gui {
 
 /// Font roles of the design. They scale with the application font, which is the Body font.
-enum class TypeRole {
+enum class FontRole {
     Body,
     BodyStrong,
     Small,
@@ -21,7 +21,7 @@ enum class TypeRole {
     Mono
 };
 
-QFont typeFont(TypeRole role);
+QFont fontForRole(FontRole role);
 /// Raises the application font to at least 10 pt. Bare X servers default to less than the layout
 /// needs.
 void applyBodyFont();

@@ -69,7 +69,7 @@ protected:
         const QString text = model()->headerData(section, orientation()).toString();
         const int align =
             model()->headerData(section, orientation(), Qt::TextAlignmentRole).toInt();
-        const int width = QFontMetrics(typeFont(TypeRole::Small)).horizontalAdvance(text);
+        const int width = QFontMetrics(fontForRole(FontRole::Small)).horizontalAdvance(text);
         const bool right = align & Qt::AlignRight;
         const double x = right ? rect.right() - kCellPadding - width - kMarkGap - kMarkSize
                                : rect.left() + kCellPadding + width + kMarkGap;
@@ -149,13 +149,13 @@ void paintRuns(QPainter& painter, const QRect& rect, const QVector<TextRun>& run
     }
 }
 
-void paintRunsRight(QPainter& painter, const QRect& rect, const QVector<TextRun>& runs) {
+void paintRunsRightAligned(QPainter& painter, const QRect& rect, const QVector<TextRun>& runs) {
     // Add a little slack: text advances are rounded, and a number must never be elided.
     const int width = qMin(totalWidth(runs) + kSlack, rect.width());
     paintRuns(painter, QRect(rect.right() + 1 - width, rect.top(), width, rect.height()), runs);
 }
 
-QRect cellContent(const QRect& cell) {
+QRect cellContentRect(const QRect& cell) {
     return cell.adjusted(kCellPadding, 0, -kCellPadding, -1);
 }
 
@@ -182,7 +182,7 @@ void setUpTable(QTableView& table, const QString& objectName) {
     header->setHighlightSections(false);
     header->setStretchLastSection(true);
     setScaledHeight(*header, kHeaderHeight);
-    header->setFont(typeFont(TypeRole::Small));
+    header->setFont(fontForRole(FontRole::Small));
     header->setMinimumSectionSize(40);
     QObject::connect(&Zoom::instance(), &Zoom::changed, &table, [&table](double ratio) {
         table.verticalHeader()->setDefaultSectionSize(scaled(kRowHeight));
@@ -205,7 +205,7 @@ void RowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     if (isRecentlyChanged(index) && !option.state.testFlag(QStyle::State_Selected)) {
         painter->fillRect(option.rect.adjusted(0, 0, 0, -1), theme().hover);
     }
-    paintContent(*painter, cellContent(option.rect), index);
+    paintContent(*painter, cellContentRect(option.rect), index);
     painter->restore();
 }
 
@@ -217,9 +217,9 @@ QSize RowDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelInde
 void RowDelegate::paintContent(QPainter& painter, const QRect& content,
                                const QModelIndex& index) const {
     const QVector<TextRun> run{
-        {index.data(Qt::DisplayRole).toString(), theme().text, typeFont(TypeRole::Body)}};
+        {index.data(Qt::DisplayRole).toString(), theme().text, fontForRole(FontRole::Body)}};
     const bool right = index.data(Qt::TextAlignmentRole).toInt() & Qt::AlignRight;
-    right ? paintRunsRight(painter, content, run) : paintRuns(painter, content, run);
+    right ? paintRunsRightAligned(painter, content, run) : paintRuns(painter, content, run);
 }
 
 }  // namespace swimscope::gui

@@ -30,9 +30,9 @@ void paintRowBackground(QPainter& painter, const QStyleOptionViewItem& option, b
 /// elideText().
 void paintRuns(QPainter& painter, const QRect& rect, const QVector<TextRun>& runs);
 /// Like paintRuns(), but right-aligned.
-void paintRunsRight(QPainter& painter, const QRect& rect, const QVector<TextRun>& runs);
+void paintRunsRightAligned(QPainter& painter, const QRect& rect, const QVector<TextRun>& runs);
 /// Returns the cell's rectangle without its padding.
-QRect cellContent(const QRect& cell);
+QRect cellContentRect(const QRect& cell);
 /// Applies the common table setup: no grid, no alternating row colors, fixed row height, whole-row
 /// selection and a subdued header.
 void setUpTable(QTableView& table, const QString& objectName);

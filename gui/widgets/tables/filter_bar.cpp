@@ -38,9 +38,9 @@ FilterBar::FilterBar(QWidget* parent) : QFrame(parent) {
     m_popup->setWidget(m_field);
     m_popup->popup()->setObjectName(QStringLiteral("filterCompletions"));
     m_field->installEventFilter(this);
-    m_error = makeLabel(this, QStringLiteral("filterError"), TypeRole::Small, "error");
+    m_error = makeLabel(this, QStringLiteral("filterError"), FontRole::Small, "error");
     m_error->hide();
-    m_count = makeLabel(this, QStringLiteral("filterCount"), TypeRole::Small, "secondary");
+    m_count = makeLabel(this, QStringLiteral("filterCount"), FontRole::Small, "secondary");
 
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(12, 0, 12, 0);
@@ -110,7 +110,7 @@ QToolButton* FilterBar::addChip(const QString& objectName, const QString& filter
     chip->setObjectName(objectName);
     chip->setProperty("kind", QStringLiteral("chip"));
     chip->setProperty("filter", filter);
-    chip->setFont(typeFont(TypeRole::Small));
+    chip->setFont(fontForRole(FontRole::Small));
     chip->setCheckable(true);
     chip->setFocusPolicy(Qt::TabFocus);
     m_chips->addWidget(chip);

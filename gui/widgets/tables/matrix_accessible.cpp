@@ -15,7 +15,7 @@ struct CellItems {
     using Key = std::pair<int, int>;
     static constexpr QAccessible::Role kRole = QAccessible::Cell;
 
-    static bool has(const MatrixView& view, const Key& at) {
+    static bool contains(const MatrixView& view, const Key& at) {
         return at.first < view.rowCount() && at.second < view.columnCount();
     }
     static QString text(const MatrixView& view, const Key& at) {
@@ -25,7 +25,7 @@ struct CellItems {
         const QRect cell = view.cellRect(at.first, at.second);
         return {view.viewport()->mapToGlobal(cell.topLeft()), cell.size()};
     }
-    static void mark(const MatrixView& view, const Key& at, QAccessible::State& state) {
+    static void fillState(const MatrixView& view, const Key& at, QAccessible::State& state) {
         state.selected = at == Key(view.selectedRow(), view.selectedColumn());
         state.focused = state.selected && view.hasFocus();
         state.offscreen = !view.isCellVisible(at.first, at.second);

@@ -69,8 +69,8 @@ void MatrixView::rebuild() {
 }
 
 void MatrixView::updateMetrics() {
-    const QFontMetrics body(typeFont(TypeRole::BodyStrong));
-    const QFontMetrics small(typeFont(TypeRole::Small));
+    const QFontMetrics body(fontForRole(FontRole::BodyStrong));
+    const QFontMetrics small(fontForRole(FontRole::Small));
     int name = small.horizontalAdvance(columnNoteTitle());
     int note = 0;
     for (int row = 0; row < std::min(rows(), kMeasuredNames); ++row) {
@@ -258,21 +258,21 @@ void MatrixView::paintRowNames(QPainter& painter, int first, int last) const {
     for (int row = first; row <= last; ++row) {
         const QRect cell = cellRect(row, 0);
         const bool strong = row == m_selected.y() || row == m_hovered.y();
-        const QFont font = typeFont(strong ? TypeRole::BodyStrong : TypeRole::Body);
+        const QFont font = fontForRole(strong ? FontRole::BodyStrong : FontRole::Body);
         painter.setFont(font);
         painter.setPen(theme().text);
         painter.drawText(QRect(kMargin, cell.top(), m_margins.names - 8, cell.height()),
                          Qt::AlignRight | Qt::AlignVCenter | Qt::TextSingleLine,
                          elideMiddle(rowName(row), font, m_margins.names - 8));
         if (m_margins.notes > 0) {
-            painter.setFont(typeFont(TypeRole::Small));
+            painter.setFont(fontForRole(FontRole::Small));
             painter.setPen(rowNoteColor(row));
             painter.drawText(QRect(noteLeft, cell.top(), m_margins.notes - 8, cell.height()),
                              Qt::AlignRight | Qt::AlignVCenter, rowNote(row));
         }
     }
     painter.restore();
-    painter.setFont(typeFont(TypeRole::Small));
+    painter.setFont(fontForRole(FontRole::Small));
     painter.setPen(theme().text2);
     const int line = origin().y() - scaled(kNoteHeight) - 2;
     painter.drawText(QRect(kMargin, line, m_margins.names - 8, scaled(kNoteHeight)),
@@ -290,12 +290,12 @@ void MatrixView::paintColumnHeaders(QPainter& painter, int first, int last) cons
     for (int column = first; column <= last; ++column) {
         const QRect cell = cellRect(0, column);
         const bool strong = column == m_selected.x() || column == m_hovered.x();
-        const QFont font = typeFont(strong ? TypeRole::BodyStrong : TypeRole::Body);
+        const QFont font = fontForRole(strong ? FontRole::BodyStrong : FontRole::Body);
         if (cell.center().x() > area.right()) {
             break;
         }
         if (note > 0) {
-            painter.setFont(typeFont(TypeRole::Tiny));
+            painter.setFont(fontForRole(FontRole::Tiny));
             painter.setPen(theme().text2);
             painter.drawText(
                 QRect(cell.left() - 4, origin().y() - note - 2, cell.width() + 8, note),

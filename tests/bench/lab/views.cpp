@@ -15,7 +15,7 @@ constexpr double kViewStall = 50;
 constexpr int kViewTimeoutMs = 120'000;
 
 void startWorkload(gui::LabModel& model) {
-    sim::CompareWith comparison;
+    sim::StartComparison comparison;
     const gui::OptionOverrides options = gui::ComparisonFormatter::presets().front().options;
     for (auto it = options.cbegin(); it != options.cend(); ++it) {
         comparison.options[it.key().toStdString()] = it.value().toStdString();

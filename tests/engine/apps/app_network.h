@@ -75,7 +75,7 @@ public:
     }
 
     swim::CommandId submit(TestAppNode& testNode, swim::Command command) {
-        testNode.appNode->command(m_now, ++m_lastId, std::move(command));
+        testNode.appNode->submitCommand(m_now, ++m_lastId, std::move(command));
         drain(testNode);
         return m_lastId;
     }

@@ -31,7 +31,7 @@ TEST(AppNode, DeliversDecodedMessageOnce) {
     TestAppNode& a = network.add("a", "plain");
     TestAppNode& b = network.add("b", "plain");
     network.join(b, a);
-    const auto bytes = b.appNode->protocol().wrap(text("hi"), "text/plain", {});
+    const auto bytes = b.appNode->protocol().wrapMessage(text("hi"), "text/plain", {});
     network.submit(b, swim::SendReliable{"a", *bytes});
     network.submit(b, swim::SendBestEffort{"a", *bytes});
     ASSERT_TRUE(network.runUntil([&] { return !a.eventsOfType<AppMessage>().empty(); }));

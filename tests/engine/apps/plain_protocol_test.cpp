@@ -30,7 +30,7 @@ base::Bytes plainBytes(std::string_view text) {
 TEST(PlainProtocol, MessageIncludesSender) {
     PlainProtocol a(plainOptions("a", 1));
     PlainProtocol b(plainOptions("b", 2));
-    const auto bytes = a.wrap(plainBytes("hi"), "text/plain", kWall);
+    const auto bytes = a.wrapMessage(plainBytes("hi"), "text/plain", kWall);
     ASSERT_TRUE(bytes);
     const AppOutput out = deliverToPlain(b, *bytes);
     const auto& message = std::get<AppMessage>(out.events.at(0));
@@ -44,8 +44,10 @@ TEST(PlainProtocol, MessageIncludesSender) {
 TEST(PlainProtocol, MessageIdsAreUnique) {
     PlainProtocol a(plainOptions("a"));
     PlainProtocol b(plainOptions("b"));
-    EXPECT_EQ(deliverToPlain(b, *a.wrap(plainBytes("hi"), "text/plain", kWall)).events.size(), 1u);
-    EXPECT_EQ(deliverToPlain(b, *a.wrap(plainBytes("hi"), "text/plain", kWall)).events.size(), 1u);
+    EXPECT_EQ(
+        deliverToPlain(b, *a.wrapMessage(plainBytes("hi"), "text/plain", kWall)).events.size(), 1u);
+    EXPECT_EQ(
+        deliverToPlain(b, *a.wrapMessage(plainBytes("hi"), "text/plain", kWall)).events.size(), 1u);
 }
 
 TEST(PlainProtocol, BroadcastIsRelayedAndIgnoredBySender) {
@@ -104,7 +106,7 @@ TEST(PlainProtocol, UsesNoOptionalDelegateFeatures) {
 TEST(PlainProtocol, TagsDoNotOverwriteRawMetadata) {
     AppOptions options;
     options.meta = base::toBytes("free text");
-    const auto plain = makePlain(options);
+    const auto plain = makePlainProtocol(options);
     EXPECT_FALSE(plain->setTags({{"a", "1"}}));
     EXPECT_EQ(base::asText(plain->nodeMeta(512)), "free text");
     ASSERT_TRUE(plain->setMeta({}));
@@ -115,16 +117,18 @@ TEST(PlainProtocol, TagsDoNotOverwriteRawMetadata) {
 TEST(PlainProtocol, PayloadLimitsAccountForEnvelope) {
     AppOptions options;
     options.nodeName = "n1";
-    const auto plain = makePlain(options);
+    const auto plain = makePlainProtocol(options);
     const auto now = std::chrono::system_clock::time_point(std::chrono::hours(24 * 20600));
     const swim::PayloadLimits messages{1394, 65'500, 1395, 20u << 20};
     const swim::PayloadLimits capacity = plain->payloadLimit(messages, "text/plain");
-    EXPECT_EQ(plain->wrap(base::Bytes(capacity.bestEffort, 'x'), "text/plain", now)->size(), 1394u);
-    EXPECT_EQ(plain->wrap(base::Bytes(capacity.datagram, 'x'), "text/plain", now)->size(), 65'500u);
+    EXPECT_EQ(plain->wrapMessage(base::Bytes(capacity.bestEffort, 'x'), "text/plain", now)->size(),
+              1394u);
+    EXPECT_EQ(plain->wrapMessage(base::Bytes(capacity.datagram, 'x'), "text/plain", now)->size(),
+              65'500u);
     EXPECT_EQ(
         plain->wrapBroadcast(base::Bytes(capacity.broadcast, 'x'), "text/plain", now)->bytes.size(),
         1395u);
-    EXPECT_EQ(plain->wrap(base::Bytes(capacity.reliable, 'x'), "text/plain", now)->size(),
+    EXPECT_EQ(plain->wrapMessage(base::Bytes(capacity.reliable, 'x'), "text/plain", now)->size(),
               20u << 20);
 }
 

@@ -68,7 +68,7 @@ TEST(PlainAnnouncement, LeavesRawMetadataUnchanged) {
     AppOptions options;
     options.meta = base::toBytes("role=web");
     options.swimscopeVersion = "0.1.0";
-    const auto plain = makePlain(options);
+    const auto plain = makePlainProtocol(options);
     EXPECT_EQ(base::asText(plain->nodeMeta(kMaxMetaBytes)), "role=web");
     ASSERT_TRUE(plain->setMeta({}));
     EXPECT_EQ(base::asText(plain->nodeMeta(kMaxMetaBytes)), "swimscope=0.1.0");

@@ -38,11 +38,11 @@ TEST(IpAddress, KeepsWireBytesVerbatim) {
 TEST(IpAddress, ComparesWithRawBytes) {
     for (const char* text : {"10.0.0.1", "10.0.0.2", "::1", "::ffff:10.0.0.1"}) {
         for (const char* other : {"10.0.0.1", "10.0.0.2", "::1", "::ffff:10.0.0.1"}) {
-            EXPECT_EQ(ip(text).hasBytes(ip(other).bytes()), ip(text) == ip(other)) << text;
+            EXPECT_EQ(ip(text).equalsBytes(ip(other).bytes()), ip(text) == ip(other)) << text;
         }
-        EXPECT_FALSE(ip(text).hasBytes({}));
+        EXPECT_FALSE(ip(text).equalsBytes({}));
     }
-    EXPECT_TRUE(IpAddress().hasBytes({}));
+    EXPECT_TRUE(IpAddress().equalsBytes({}));
 }
 
 TEST(IpAddress, FormatsMappedAddressAsIpv4) {

@@ -23,7 +23,7 @@ TEST(Random, SequenceMatchesPinnedValues) {
     Random random(1);
     EXPECT_EQ(random.next(), 0xb3f2af6d0fc710c5u);
     EXPECT_EQ(random.next(), 0x853b559647364ceau);
-    EXPECT_EQ(random.below(1000), 276u);
+    EXPECT_EQ(random.nextBelow(1000), 276u);
 }
 
 TEST(Random, BelowCoversExactRange) {
@@ -31,22 +31,22 @@ TEST(Random, BelowCoversExactRange) {
     for (const std::uint64_t bound : {2u, 3u, 5u, 8u, 100u}) {
         std::vector<int> seen(bound);
         for (std::uint64_t i = 0; i < bound * 100; ++i) {
-            const std::uint64_t drawn = random.below(bound);
+            const std::uint64_t drawn = random.nextBelow(bound);
             ASSERT_LT(drawn, bound);
             ++seen[drawn];
         }
         EXPECT_EQ(std::count(seen.begin(), seen.end(), 0), 0) << bound;
     }
-    EXPECT_EQ(random.below(0), 0u);
-    EXPECT_EQ(random.below(1), 0u);
-    EXPECT_LT(random.below(~std::uint64_t{0}), ~std::uint64_t{0});
+    EXPECT_EQ(random.nextBelow(0), 0u);
+    EXPECT_EQ(random.nextBelow(1), 0u);
+    EXPECT_LT(random.nextBelow(~std::uint64_t{0}), ~std::uint64_t{0});
 }
 
 TEST(Random, UnitIsInHalfOpenInterval) {
     Random random(3);
     double sum = 0;
     for (int i = 0; i < 10000; ++i) {
-        const double drawn = random.unit();
+        const double drawn = random.nextDouble();
         ASSERT_GE(drawn, 0.0);
         ASSERT_LT(drawn, 1.0);
         sum += drawn;

@@ -104,8 +104,8 @@ TEST(AnalyzerScale, FindsAllFaultsAmongThousandMembers) {
 TEST(AnalyzerScale, HealthyClusterWithKeyAndLabelHasNoFindings) {
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
         auto options = test::convergedCluster(12, seed);
-        options.secrets.keys = {base::Bytes(32, static_cast<std::uint8_t>(seed))};
-        options.secrets.label = "lab";
+        options.security.keys = {base::Bytes(32, static_cast<std::uint8_t>(seed))};
+        options.security.label = "lab";
         test::AnalyzedCluster analysis(options);
         EXPECT_TRUE(analysis.run(30s, [&] { return !analysis.history.empty(); }))
             << "seed " << seed << "\n"

@@ -39,10 +39,10 @@ std::vector<std::uint64_t> seeds(std::uint64_t count) {
 void scheduleLoad(sim::Cluster& cluster, std::uint64_t seed, base::Duration duration) {
     base::Random random(seed);
     for (base::Duration at = 1s; at < duration; at += 500ms) {
-        const auto host = static_cast<sim::HostId>(1 + random.below(cluster.size()));
-        const std::string text = "work " + std::to_string(random.below(1000000));
-        const bool meta = random.below(4) == 0;
-        cluster.at(cluster.now() + at, [&cluster, host, text, meta] {
+        const auto host = static_cast<sim::HostId>(1 + random.nextBelow(cluster.size()));
+        const std::string text = "work " + std::to_string(random.nextBelow(1000000));
+        const bool meta = random.nextBelow(4) == 0;
+        cluster.scheduleAt(cluster.now() + at, [&cluster, host, text, meta] {
             if (meta) {
                 EXPECT_TRUE(cluster.apply(
                     sim::SetMeta{host, base::toBytes(std::string_view("v=" + text))}));

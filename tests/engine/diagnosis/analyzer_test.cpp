@@ -127,7 +127,7 @@ TEST(Analyzer, RespondingNodeIsNeverDead) {
     for (const auto& stage : stages) {
         partition(scenario.wait(5s), stage);
         EXPECT_EQ(scenario.status().counts.dead, 0u);
-        EXPECT_EQ(scenario.status().counts.all(), 7u);
+        EXPECT_EQ(scenario.status().counts.total(), 7u);
         ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
         EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Partition);
         EXPECT_EQ(scenario.status().partitions.size(), 2u);
@@ -215,7 +215,7 @@ TEST(Analyzer, ReportsConflictWithLocalName) {
         scenario.text(CauseCode::DuplicateName),
         "Duplicate node name: twin is already used by " + test::addressForName("twin").toString());
     scenario.analyzer().handle(scenario.now(), swim::Event(swim::NameTaken{}));
-    EXPECT_EQ(scenario.status().counts.all(), 2u);
+    EXPECT_EQ(scenario.status().counts.total(), 2u);
 }
 
 TEST(Analyzer, ListsUndecodedApplicationState) {
@@ -461,7 +461,7 @@ TEST(Analyzer, FlappingLocalNetworkBlamesNoNode) {
     }
     for (const std::string& name : all) {
         EXPECT_TRUE(scenario.status().find(name)->history()->absences.empty()) << name;
-        EXPECT_EQ(scenario.status().find(name)->loss(), 0) << name;
+        EXPECT_EQ(scenario.status().find(name)->lossRate(), 0) << name;
     }
 }
 
@@ -564,7 +564,7 @@ public:
     static swim::Event makeAck(const std::string& node, swim::ProbeKind kind) {
         return swim::ProbeAnswered{node, kind, std::nullopt, {}};
     }
-    std::optional<double> loss() { return status().find("c")->loss(); }
+    std::optional<double> loss() { return status().find("c")->lossRate(); }
 };
 
 TEST(Analyzer, LocalProbesDetectBlockedUdp) {
@@ -726,9 +726,9 @@ TEST(Analyzer, PacketLossExpiresWithoutPings) {
         }
     };
     pings(1ms);
-    EXPECT_EQ(scenario.status().find("c")->loss(), 0.0);
+    EXPECT_EQ(scenario.status().find("c")->lossRate(), 0.0);
     pollWithoutPings();
-    EXPECT_FALSE(scenario.status().find("c")->loss());
+    EXPECT_FALSE(scenario.status().find("c")->lossRate());
     pings(std::nullopt);
     EXPECT_EQ(scenario.count(CauseCode::UdpBlocked), 1u) << scenario.dump();
     pollWithoutPings();
@@ -746,7 +746,7 @@ TEST(Analyzer, LostPingsAreNotDowntime) {
         scenario.pollRound({"a", "b", "c"});
     }
     EXPECT_EQ(scenario.count(CauseCode::UdpBlocked), 1u) << scenario.dump();
-    EXPECT_FALSE(scenario.status().find("c")->linksValidFrom());
+    EXPECT_FALSE(scenario.status().find("c")->linkFailureCutoff());
 }
 
 /// A joining node briefly has no peers in its member list.
@@ -922,7 +922,7 @@ TEST(Analyzer, RestoresMembersFromEarlierRun) {
     AnalyzerFixture scenario;
     const auto now = std::chrono::system_clock::time_point(1000h);
     scenario.analyzer().syncWallClock(scenario.now(), now);
-    scenario.analyzer().restore(
+    scenario.analyzer().restoreMembers(
         scenario.now(),
         {{"a-02", test::addressForName("a-02"), Verdict::Alive, now - 2h, now - 1h},
          {"a-03", test::addressForName("a-03"), Verdict::Alive, now - 2h, now - 1h}});
@@ -930,7 +930,7 @@ TEST(Analyzer, RestoresMembersFromEarlierRun) {
     scenario.pollRound(memberNames("a", 2));
     EXPECT_GE(scenario.status().find("a-02")->since(), begun)
         << "the node was not observed earlier";
-    EXPECT_TRUE(scenario.status().find("a-02")->sinceIsUpperBound());
+    EXPECT_TRUE(scenario.status().find("a-02")->isStartTimeEstimated());
     ASSERT_NE(scenario.status().find("a-03"), nullptr);
     EXPECT_EQ(scenario.status().find("a-03")->verdict(), Verdict::Dead);
     EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
@@ -940,7 +940,7 @@ TEST(Analyzer, LocalNodeWithoutPeersMarksNoNodeDead) {
     AnalyzerFixture scenario;
     const auto now = std::chrono::system_clock::time_point(1000h);
     scenario.analyzer().syncWallClock(scenario.now(), now);
-    scenario.analyzer().restore(
+    scenario.analyzer().restoreMembers(
         scenario.now(),
         {{"a-01", test::addressForName("a-01"), Verdict::Alive, now - 2h, now - 1h},
          {"a-02", test::addressForName("a-02"), Verdict::Alive, now - 2h, now - 1h}});
@@ -969,12 +969,12 @@ TEST(Analyzer, InitialStateHasUnknownOnset) {
         scenario.wait(5s).feedNoResponse("a-04", poller::FetchError::Refused).pollRound(rest, gone);
         const MemberStatus& found = *scenario.status().find("a-04");
         ASSERT_EQ(found.verdict(), Verdict::Dead) << i;
-        EXPECT_TRUE(found.sinceIsUpperBound()) << i;
+        EXPECT_TRUE(found.isStartTimeEstimated()) << i;
         EXPECT_EQ(found.since(), scenario.status().find("a-01")->since()) << i;
-        EXPECT_TRUE(scenario.status().find("a-01")->sinceIsUpperBound()) << i;
+        EXPECT_TRUE(scenario.status().find("a-01")->isStartTimeEstimated()) << i;
         ASSERT_FALSE(scenario.findings().empty()) << i;
-        EXPECT_TRUE(scenario.findings()[0].sinceIsUpperBound) << i;
-        EXPECT_TRUE(scenario.status().headline.sinceIsUpperBound) << i;
+        EXPECT_TRUE(scenario.findings()[0].isStartTimeEstimated) << i;
+        EXPECT_TRUE(scenario.status().headline.isStartTimeEstimated) << i;
     }
 }
 
@@ -988,14 +988,15 @@ TEST(Analyzer, ObservedChangeHasExactOnset) {
         scenario.feedNoResponse("a-04", poller::FetchError::Refused)
             .pollRound(rest, [](ViewBuilder& view) { view.dead("a-04"); });
         const MemberStatus& dead = *scenario.status().find("a-04");
-        EXPECT_FALSE(dead.sinceIsUpperBound()) << i;
+        EXPECT_FALSE(dead.isStartTimeEstimated()) << i;
         EXPECT_LT(dead.since(), died + 1s) << i;
-        EXPECT_FALSE(scenario.status().headline.sinceIsUpperBound) << i;
+        EXPECT_FALSE(scenario.status().headline.isStartTimeEstimated) << i;
         scenario.wait(5s);
     }
     scenario.pollRound(memberNames("a", 5));
-    EXPECT_FALSE(scenario.status().find("a-05")->sinceIsUpperBound()) << "the node has just joined";
-    EXPECT_FALSE(scenario.status().find("a-04")->sinceIsUpperBound())
+    EXPECT_FALSE(scenario.status().find("a-05")->isStartTimeEstimated())
+        << "the node has just joined";
+    EXPECT_FALSE(scenario.status().find("a-04")->isStartTimeEstimated())
         << "the node has just recovered";
 }
 
@@ -1014,9 +1015,9 @@ TEST(Analyzer, ChangeDuringConnectionLossHasUnknownOnset) {
     scenario.feedNoResponse("a-04", poller::FetchError::Refused)
         .pollRound(memberNames("a", 3), [](ViewBuilder& v) { v.dead("a-04"); });
     ASSERT_EQ(scenario.status().find("a-04")->verdict(), Verdict::Dead);
-    EXPECT_TRUE(scenario.status().find("a-04")->sinceIsUpperBound());
+    EXPECT_TRUE(scenario.status().find("a-04")->isStartTimeEstimated());
     EXPECT_FALSE(scenario.findings().empty());
-    EXPECT_TRUE(scenario.status().headline.sinceIsUpperBound);
+    EXPECT_TRUE(scenario.status().headline.isStartTimeEstimated);
 }
 
 TEST(Analyzer, RestoresOnsetFromEarlierRun) {
@@ -1024,15 +1025,16 @@ TEST(Analyzer, RestoresOnsetFromEarlierRun) {
         AnalyzerFixture scenario;
         const std::chrono::system_clock::time_point now(1'700'000'000s);
         scenario.analyzer().syncWallClock(scenario.now(), now);
-        scenario.analyzer().restore(scenario.now(), {{"a-03", test::addressForName("a-03"),
-                                                      Verdict::Dead, now - 2h, now - 1h, before}});
+        scenario.analyzer().restoreMembers(
+            scenario.now(),
+            {{"a-03", test::addressForName("a-03"), Verdict::Dead, now - 2h, now - 1h, before}});
         const base::Instant died = scenario.now() - 2h;
         scenario.pollRound(memberNames("a", 2), [](ViewBuilder& view) { view.dead("a-03"); });
         EXPECT_EQ(scenario.status().find("a-03")->since(), died);
-        EXPECT_EQ(scenario.status().find("a-03")->sinceIsUpperBound(), before);
+        EXPECT_EQ(scenario.status().find("a-03")->isStartTimeEstimated(), before);
         EXPECT_EQ(scenario.status().headline.since, died);
-        EXPECT_EQ(scenario.status().headline.sinceIsUpperBound, before);
-        EXPECT_EQ(scenario.analyzer().save().back().sinceIsUpperBound, before);
+        EXPECT_EQ(scenario.status().headline.isStartTimeEstimated, before);
+        EXPECT_EQ(scenario.analyzer().saveMembers().back().isStartTimeEstimated, before);
     }
 }
 
@@ -1252,7 +1254,7 @@ TEST(Analyzer, RefusesToAcknowledgeALiveNode) {
     EXPECT_FALSE(scenario.analyzer().acknowledge("x", true));
     EXPECT_FALSE(scenario.analyzer().acknowledge("unknown", true));
     rounds(poller::ReportedState::Dead);
-    EXPECT_FALSE(scenario.status().find("x")->acknowledged());
+    EXPECT_FALSE(scenario.status().find("x")->isAcknowledged());
     EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
 }
 
@@ -1662,7 +1664,7 @@ TEST(Analyzer, MassJoinIsOneChangeAndSharesEqualEvaluations) {
         EXPECT_EQ(member.address().port, i);
         EXPECT_EQ(member.incarnation(), i == 200 ? 7u : 1u) << i;
         EXPECT_EQ(member.verdict(), i == 300 ? Verdict::Suspect : Verdict::Alive) << i;
-        EXPECT_EQ(member.isSwimscope(), i == 400) << i;
+        EXPECT_EQ(member.isSwimscopeNode(), i == 400) << i;
     }
     const std::vector<Change> changes = scenario.analyzer().takeChanges();
     ASSERT_FALSE(changes.empty());

@@ -87,13 +87,13 @@ TEST(EndpointDiagnosis, ChecksInboundReachabilityBeforeJoin) {
     FakeMember member;
     EndpointDiagnosis finding = diagnoseForJoin(member, localAddress);
     EXPECT_EQ(finding.inbound, InboundStatus::Open) << joinLines(finding.evidence);
-    EXPECT_TRUE(finding.healthy());
+    EXPECT_TRUE(finding.isHealthy());
     EXPECT_EQ(diagnoseForJoin(member, std::nullopt).inbound, InboundStatus::NotMeasured);
 
     member.canReachPoller = false;
     finding = diagnoseForJoin(member, localAddress);
     EXPECT_EQ(finding.inbound, InboundStatus::Closed);
-    EXPECT_TRUE(finding.healthy()) << "the node can still be observed";
+    EXPECT_TRUE(finding.isHealthy()) << "the node can still be observed";
     EXPECT_TRUE(mentions(finding.joinAdvice.english(), "suspect it. Use Observe mode instead"));
 
     member.udp = false;
@@ -102,7 +102,7 @@ TEST(EndpointDiagnosis, ChecksInboundReachabilityBeforeJoin) {
     expectComplete(finding, CauseCode::UdpBlocked);
 
     // If the member list cannot be fetched, inbound reachability is unknown too.
-    member.security = test::securityWith({test::testKey('k')});
+    member.security = test::makeSecurity({test::testKey('k')});
     EXPECT_EQ(diagnoseForJoin(member, localAddress).inbound, InboundStatus::NotMeasured);
 }
 
@@ -246,7 +246,7 @@ TEST(EndpointDiagnosis, ReportsMissingKeyWithEncryptionVersion) {
     for (const std::uint8_t protocol : {std::uint8_t{1}, std::uint8_t{2}}) {
         ScriptedPeer peer;
         FakeMember member;
-        member.security = test::securityWith({test::testKey('k')}, "", protocol);
+        member.security = test::makeSecurity({test::testKey('k')}, "", protocol);
         member.attachTo(peer);
         const auto finding = diagnoseAt(peer);
         expectComplete(finding, CauseCode::NoKey);
@@ -267,9 +267,9 @@ TEST(EndpointDiagnosis, ReportsMissingKeyFromPlaintextError) {
 }
 
 TEST(EndpointDiagnosis, ReportsWrongKey) {
-    ScriptedPeer peer({}, test::securityWith({test::testKey('x')}));
+    ScriptedPeer peer({}, test::makeSecurity({test::testKey('x')}));
     FakeMember member;
-    member.security = test::securityWith({test::testKey('k')});
+    member.security = test::makeSecurity({test::testKey('k')});
     member.attachTo(peer);
     const auto finding = diagnoseAt(peer);
     expectComplete(finding, CauseCode::WrongKey);
@@ -277,7 +277,7 @@ TEST(EndpointDiagnosis, ReportsWrongKey) {
 }
 
 TEST(EndpointDiagnosis, ReportsUnencryptedCluster) {
-    ScriptedPeer peer({}, test::securityWith({test::testKey('x')}));
+    ScriptedPeer peer({}, test::makeSecurity({test::testKey('x')}));
     FakeMember member;
     member.attachTo(peer);
     const auto finding = diagnoseAt(peer);
@@ -286,9 +286,9 @@ TEST(EndpointDiagnosis, ReportsUnencryptedCluster) {
 }
 
 TEST(EndpointDiagnosis, DetectsEncryptionRollout) {
-    ScriptedPeer peer({}, test::securityWith({test::testKey('x')}));
+    ScriptedPeer peer({}, test::makeSecurity({test::testKey('x')}));
     FakeMember member;
-    member.security = test::securityWith({test::testKey('x')});
+    member.security = test::makeSecurity({test::testKey('x')});
     member.security.verifyOutgoing = false;
     member.attachTo(peer);
     const auto finding = diagnoseAt(peer);
@@ -522,9 +522,9 @@ TEST(EndpointDiagnosis, MemberOnRpcPortIsHealthy) {
 
 TEST(EndpointDiagnosis, FindsAcceptedSecondaryKey) {
     ScriptedPeer peer(
-        {}, test::securityWith({test::testKey('x'), test::testKey('y'), test::testKey('k')}));
+        {}, test::makeSecurity({test::testKey('x'), test::testKey('y'), test::testKey('k')}));
     FakeMember member;
-    member.security = test::securityWith({test::testKey('k')});
+    member.security = test::makeSecurity({test::testKey('k')});
     member.attachTo(peer);
     const auto finding = diagnoseAt(peer);
     expectComplete(finding, CauseCode::KeyOrder);
@@ -655,16 +655,16 @@ TEST(EndpointDiagnosis, DiagnosesRealNodes) {
     test::HostConfig labeled;
     labeled.label = "eu";
     EXPECT_EQ(diagnoseRealNode(plain, {}), kHealthy);
-    EXPECT_EQ(diagnoseRealNode(encrypted, test::securityWith({test::testKey('k')})), kHealthy);
+    EXPECT_EQ(diagnoseRealNode(encrypted, test::makeSecurity({test::testKey('k')})), kHealthy);
     EXPECT_EQ(diagnoseRealNode(encrypted, {}), CauseCode::NoKey);
-    EXPECT_EQ(diagnoseRealNode(encrypted, test::securityWith({test::testKey('x')})),
+    EXPECT_EQ(diagnoseRealNode(encrypted, test::makeSecurity({test::testKey('x')})),
               CauseCode::WrongKey);
-    EXPECT_EQ(diagnoseRealNode(plain, test::securityWith({test::testKey('x')})),
+    EXPECT_EQ(diagnoseRealNode(plain, test::makeSecurity({test::testKey('x')})),
               CauseCode::NotEncrypted);
     EXPECT_EQ(diagnoseRealNode(labeled, {}), CauseCode::Label);
-    EXPECT_EQ(diagnoseRealNode(labeled, test::securityWith({}, "us")), CauseCode::Label);
-    EXPECT_EQ(diagnoseRealNode(plain, test::securityWith({}, "us")), CauseCode::Label);
-    EXPECT_EQ(diagnoseRealNode(labeled, test::securityWith({}, "eu")), kHealthy);
+    EXPECT_EQ(diagnoseRealNode(labeled, test::makeSecurity({}, "us")), CauseCode::Label);
+    EXPECT_EQ(diagnoseRealNode(plain, test::makeSecurity({}, "us")), CauseCode::Label);
+    EXPECT_EQ(diagnoseRealNode(labeled, test::makeSecurity({}, "eu")), kHealthy);
 }
 
 /// Diagnoses a simulated host after applying `injectFault`.

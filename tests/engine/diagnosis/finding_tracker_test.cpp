@@ -26,10 +26,10 @@ TEST(FindingTracker, KeepsStartTimeWhileActive) {
     EXPECT_EQ(tracker.findings()[0].since, kStart);
     EXPECT_EQ(tracker.findings()[0].text.english(), "two");
     tracker.update(kStart + 6s, {});
-    EXPECT_EQ(tracker.resolved().size(), 1u);
+    EXPECT_EQ(tracker.resolvedFindings().size(), 1u);
     tracker.update(kStart + 7s, {makeFinding(CauseCode::Dead, Severity::Warning, "a")});
     EXPECT_EQ(tracker.findings()[0].since, kStart) << "the finding is still active";
-    EXPECT_TRUE(tracker.resolved().empty());
+    EXPECT_TRUE(tracker.resolvedFindings().empty());
     tracker.update(kStart + 8s, {});
     tracker.update(kStart + 60s, {makeFinding(CauseCode::Dead, Severity::Warning, "a")});
     EXPECT_EQ(tracker.findings()[0].since, kStart + 60s);
@@ -42,7 +42,7 @@ TEST(FindingTracker, DoesNotReopenConnectionLoss) {
     tracker.update(kStart + 10s, {makeFinding(CauseCode::ConnectionLost, Severity::Critical, "")});
     ASSERT_EQ(tracker.findings().size(), 1u);
     EXPECT_EQ(tracker.findings()[0].since, kStart + 10s);
-    EXPECT_EQ(tracker.resolved().size(), 1u);
+    EXPECT_EQ(tracker.resolvedFindings().size(), 1u);
 }
 
 TEST(FindingTracker, BeginAndEndChangesListCulprits) {
@@ -77,7 +77,7 @@ TEST(FindingTracker, IntermittentFindingLingers) {
     EXPECT_EQ(tracker.findings()[0].since, kStart);
     tracker.update(kStart + 30s, {});
     EXPECT_TRUE(tracker.findings().empty());
-    ASSERT_EQ(tracker.resolved().size(), 1u);
+    ASSERT_EQ(tracker.resolvedFindings().size(), 1u);
 }
 
 TEST(FindingTracker, LastSuspicionRemainsAsInfo) {
@@ -102,9 +102,10 @@ TEST(FindingTracker, LastSuspicionRemainsAsInfo) {
     tracker.update(kStart + 21s, {});
     tracker.update(kStart + 50s, {});
     EXPECT_TRUE(tracker.findings().empty());
-    ASSERT_EQ(tracker.resolved().size(), 2u);
-    EXPECT_EQ(tracker.resolved()[0].text.english(), "suspected");
-    EXPECT_EQ(*tracker.resolved()[0].until, kStart + 20s) << "expected the time it was last active";
+    ASSERT_EQ(tracker.resolvedFindings().size(), 2u);
+    EXPECT_EQ(tracker.resolvedFindings()[0].text.english(), "suspected");
+    EXPECT_EQ(*tracker.resolvedFindings()[0].until, kStart + 20s)
+        << "expected the time it was last active";
 }
 
 TEST(FindingTracker, NewCauseSupersedesIntermittentFinding) {

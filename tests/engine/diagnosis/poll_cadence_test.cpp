@@ -16,11 +16,11 @@ TEST(PollCadence, SlowRoundExtendsStaleTimeout) {
     progress.elapsed = 100ms;
     progress.done = true;
     cadence.handleProgress(progress);
-    EXPECT_LT(*cadence.staleAfter(), 60s);
+    EXPECT_LT(*cadence.staleTimeout(), 60s);
     progress.done = false;
     progress.elapsed = 60s;
     cadence.handleProgress(progress);
-    EXPECT_GT(*cadence.staleAfter(), 60s);
+    EXPECT_GT(*cadence.staleTimeout(), 60s);
 }
 
 TEST(PollCadence, KeepsIdleTimeoutUntilNextRoundCompletes) {
@@ -32,10 +32,10 @@ TEST(PollCadence, KeepsIdleTimeoutUntilNextRoundCompletes) {
     progress.interval = 5s;
     progress.done = false;
     cadence.handleProgress(progress);
-    EXPECT_GT(*cadence.staleAfter(), 36s);
+    EXPECT_GT(*cadence.staleTimeout(), 36s);
     progress.done = true;
     cadence.handleProgress(progress);
-    EXPECT_LT(*cadence.staleAfter(), 30s);
+    EXPECT_LT(*cadence.staleTimeout(), 30s);
 }
 
 }  // namespace

@@ -26,11 +26,12 @@ TEST(RingMembership, MatchesInstanceByNameThenAddress) {
                                                               .instance("other", there, 3, "b")
                                                               .instance("gone", "10.9.9.9:1", 4, "")
                                                               .build()));
-    EXPECT_EQ(membership.tagsFor("ingester-0"),
+    EXPECT_EQ(membership.memberTags("ingester-0"),
               (Tags{{"collectors/ring", "ACTIVE"}, {"zone", "a"}}));
-    EXPECT_EQ(membership.tagsFor("ingester-1-0a1b2c3d"), (Tags{{"collectors/ring", "LEAVING"}}));
-    EXPECT_EQ(membership.tagsFor("querier"), (Tags{{"collectors/ring", "JOINING"}, {"zone", "b"}}));
-    EXPECT_TRUE(membership.tagsFor("gone").empty());
+    EXPECT_EQ(membership.memberTags("ingester-1-0a1b2c3d"), (Tags{{"collectors/ring", "LEAVING"}}));
+    EXPECT_EQ(membership.memberTags("querier"),
+              (Tags{{"collectors/ring", "JOINING"}, {"zone", "b"}}));
+    EXPECT_TRUE(membership.memberTags("gone").empty());
 }
 
 }  // namespace

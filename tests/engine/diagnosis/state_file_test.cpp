@@ -19,7 +19,7 @@ TEST(StateFile, RoundTrips) {
     six.address = *base::Endpoint::parse("[fd00::6]:8301");
     SavedMember nowhere = makeSavedMember("only named");
     nowhere.address = {};
-    nowhere.sinceIsUpperBound = true;
+    nowhere.isStartTimeEstimated = true;
     const std::vector<SavedMember> members{makeSavedMember("db 1"), six, nowhere,
                                            makeSavedMember("a\nb\\x41\x01ü")};
     const auto read = parseStateFile(serializeStateFile(members));

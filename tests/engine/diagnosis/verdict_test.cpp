@@ -5,14 +5,14 @@
 namespace swimscope::diagnosis {
 namespace {
 
-StateVotes makeVotes(std::uint32_t alive, std::uint32_t suspect, std::uint32_t dead,
-                     std::uint32_t left, std::uint32_t absent = 0) {
-    StateVotes votes;
+VerdictInputs makeVotes(std::uint32_t alive, std::uint32_t suspect, std::uint32_t dead,
+                        std::uint32_t left, std::uint32_t absent = 0) {
+    VerdictInputs votes;
     votes.tally = {alive, suspect, dead, left, absent};
     return votes;
 }
 
-StateVotes responding(StateVotes votes) {
+VerdictInputs responding(VerdictInputs votes) {
     votes.responds = true;
     return votes;
 }
@@ -28,9 +28,9 @@ TEST(Verdict, RespondingMemberIsAlive) {
 }
 
 TEST(Verdict, PersistentConflictIsDisputed) {
-    StateVotes votes = responding(makeVotes(3, 0, 3, 0));
+    VerdictInputs votes = responding(makeVotes(3, 0, 3, 0));
     EXPECT_FALSE(computeVerdict(votes).disputed);
-    votes.contradicted = true;
+    votes.hasPersistentConflict = true;
     EXPECT_TRUE(computeVerdict(votes).disputed);
 }
 
@@ -41,7 +41,7 @@ TEST(Verdict, IgnoresSingleOutlier) {
 }
 
 TEST(Verdict, IgnoresAbsenceOfNewMember) {
-    StateVotes votes = makeVotes(1, 0, 0, 0, 7);
+    VerdictInputs votes = makeVotes(1, 0, 0, 0, 7);
     EXPECT_EQ(computeVerdict(votes).verdict, Verdict::Dead);
     votes.isRecentJoin = true;
     EXPECT_EQ(computeVerdict(votes), (NodeVerdict{Verdict::Alive, false, /*unread=*/true}));
@@ -60,7 +60,7 @@ TEST(Verdict, FollowsObserverConsensus) {
 }
 
 TEST(Verdict, UsesSerfStatusForLeftAndFailed) {
-    StateVotes votes = makeVotes(0, 0, 3, 0);
+    VerdictInputs votes = makeVotes(0, 0, 3, 0);
     votes.serfLeft = 3;
     EXPECT_EQ(computeVerdict(votes).verdict, Verdict::Left);
     votes = makeVotes(0, 0, 0, 0, 3);
@@ -69,7 +69,7 @@ TEST(Verdict, UsesSerfStatusForLeftAndFailed) {
 }
 
 TEST(Verdict, KeepsPreviousVerdictOnConflict) {
-    StateVotes votes = makeVotes(2, 0, 2, 0);
+    VerdictInputs votes = makeVotes(2, 0, 2, 0);
     votes.previous = Verdict::Dead;
     EXPECT_EQ(computeVerdict(votes).verdict, Verdict::Dead);
     votes.previous = Verdict::Alive;

@@ -17,14 +17,15 @@ void expectValidSummaries(const ViewMatrix& matrix) {
             EXPECT_EQ(matrix.row(member, column), row);
             highest = std::max(highest, row ? row->incarnation : 0);
         }
-        EXPECT_EQ(matrix.newest(member) ? matrix.newest(member)->incarnation : 0, highest);
+        EXPECT_EQ(matrix.newestEntry(member) ? matrix.newestEntry(member)->incarnation : 0,
+                  highest);
         EXPECT_EQ(matrix.selfColumn(member), matrix.findObserver(matrix.members()[member]));
     }
 }
 
 TEST(ViewMatrix, MatrixAndCopiesStayConsistentUnderChurn) {
     base::Random random(/*seed=*/1);
-    const auto randomName = [&random] { return "m-" + std::to_string(random.below(12)); };
+    const auto randomName = [&random] { return "m-" + std::to_string(random.nextBelow(12)); };
     ViewMatrix matrix;
     for (int step = 0; step < 2000 && !HasFailure(); ++step) {
         SCOPED_TRACE(step);
@@ -33,18 +34,18 @@ TEST(ViewMatrix, MatrixAndCopiesStayConsistentUnderChurn) {
         test::ViewBuilder view(randomName());
         for (int i = 0; i < 3; ++i) {
             view.row(randomName(), poller::ReportedState::Alive,
-                     1 + static_cast<std::uint32_t>(random.below(4)));
-            if (random.below(4) == 0) {
+                     1 + static_cast<std::uint32_t>(random.nextBelow(4)));
+            if (random.nextBelow(4) == 0) {
                 view.address("10.9.9.9:7946");
             }
         }
         matrix.updateView(view.build());
         matrix.removeObserver(randomName());
         matrix.removeMembers({randomName(), randomName()});
-        const std::vector<std::size_t> listed = matrix.differingMembers();
+        const std::vector<std::size_t> listed = matrix.conflictingMembers();
         std::vector<std::size_t> differing;
         for (std::size_t member = 0; member < matrix.members().size(); ++member) {
-            if (matrix.addressDiffers(member) || matrix.metadataDiffers(member)) {
+            if (matrix.hasAddressConflict(member) || matrix.hasMetadataConflict(member)) {
                 differing.push_back(member);
             }
         }
@@ -60,9 +61,9 @@ TEST(ViewMatrix, KeepsMillisecondStampsOnDay400) {
     matrix.updateView(test::ViewBuilder("a").at({}).alive("a").alive("b").alive("c"));
     const poller::MemberViewRef later = test::ViewBuilder("a").at(uptime).alive("a").suspect("b");
     matrix.updateView(later);
-    EXPECT_TRUE(matrix.cell(*matrix.findMember("a"), 0).sinceIsUpperBound);
-    EXPECT_EQ(matrix.since(*matrix.findMember("b"), 0), later->receivedAt);
-    EXPECT_EQ(matrix.since(*matrix.findMember("c"), 0), later->receivedAt);
+    EXPECT_TRUE(matrix.cell(*matrix.findMember("a"), 0).isStartTimeEstimated);
+    EXPECT_EQ(matrix.reportedSince(*matrix.findMember("b"), 0), later->receivedAt);
+    EXPECT_EQ(matrix.reportedSince(*matrix.findMember("c"), 0), later->receivedAt);
 }
 
 }  // namespace

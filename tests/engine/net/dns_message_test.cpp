@@ -15,7 +15,7 @@ base::Bytes hex(const char* text) {
 
 /// A response with the question "a.b", a CNAME, an A record with a compressed name and an AAAA
 /// record.
-base::Bytes answer() {
+base::Bytes makeAddressResponse() {
     return hex(
         "0007 8180 0001 0003 0000 0000 0161 0162 00 00ff 0001"
         "c00c 0005 0001 0000003c 0002 c00e"
@@ -38,7 +38,7 @@ TEST(DnsMessage, RejectsInvalidNames) {
 }
 
 TEST(DnsMessage, DecodesOnlyAddressRecords) {
-    const auto found = decodeAnswer(answer(), 7);
+    const auto found = decodeAnswer(makeAddressResponse(), 7);
     ASSERT_TRUE(found);
     ASSERT_EQ(found->addresses.size(), 2u);
     EXPECT_EQ(found->addresses[0].toString(), "10.0.0.1");
@@ -47,7 +47,7 @@ TEST(DnsMessage, DecodesOnlyAddressRecords) {
 }
 
 /// A response with the question "_g.b" and an SRV record for port 7946 on the given host.
-base::Bytes service(const char* length, const char* host) {
+base::Bytes makeSrvResponse(const char* length, const char* host) {
     return hex((std::string("0007 8180 0001 0001 0000 0000 025f67 0162 00 0021 0001"
                             "c00c 0021 0001 0000003c ") +
                 length + "0000 0000 1f0a" + host)
@@ -57,7 +57,8 @@ base::Bytes service(const char* length, const char* host) {
 TEST(DnsMessage, HandlesSrvQueryAndResponse) {
     EXPECT_EQ(base::toHex(*encodeQuery(7, "_g.b")),
               base::toHex(hex("0007 0100 0001 0000 0000 0000 025f67 0162 00 0021 0001")));
-    for (const auto& message : {service("000b", "0161 0162 00"), service("000a", "0161 c00f")}) {
+    for (const auto& message :
+         {makeSrvResponse("000b", "0161 0162 00"), makeSrvResponse("000a", "0161 c00f")}) {
         const auto found = decodeAnswer(message, 7);
         ASSERT_TRUE(found);
         ASSERT_EQ(found->services.size(), 1u);
@@ -68,19 +69,19 @@ TEST(DnsMessage, HandlesSrvQueryAndResponse) {
 
 TEST(DnsMessage, TerminatesOnPointerLoop) {
     // The compression pointer refers to the label directly before it, which creates a loop.
-    const auto found = decodeAnswer(service("000a", "0161 c028"), 7);
+    const auto found = decodeAnswer(makeSrvResponse("000a", "0161 c028"), 7);
     ASSERT_TRUE(found);
     EXPECT_LE(found->services.at(0).host.size(), 300u);
 }
 
 TEST(DnsMessage, RejectsMismatchedOrFailedResponse) {
-    EXPECT_FALSE(decodeAnswer(answer(), 8));
+    EXPECT_FALSE(decodeAnswer(makeAddressResponse(), 8));
     EXPECT_FALSE(decodeAnswer(hex("0007 8183 0000 0000 0000 0000"), 7));
     EXPECT_FALSE(decodeAnswer(hex("0007 0100 0000 0000 0000 0000"), 7));
 }
 
 TEST(DnsMessage, RejectsTruncatedResponse) {
-    const base::Bytes whole = answer();
+    const base::Bytes whole = makeAddressResponse();
     for (std::size_t size = 0; size < whole.size(); ++size) {
         EXPECT_FALSE(decodeAnswer(base::BytesView(whole).first(size), 7)) << size;
     }

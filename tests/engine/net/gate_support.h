@@ -83,7 +83,7 @@ struct GateFixture {
     std::vector<std::string> sockets;
 
     void perform(io::Action action) {
-        machine.setNow(now);
+        machine.setCurrentTime(now);
         inner.actions.push_back(std::move(action));
         drain();
     }

@@ -7,10 +7,10 @@ namespace {
 
 TEST(LocalAddress, ReturnsSourceAddressOfRoute) {
     const base::IpAddress here = base::IpAddress::v4(127, 0, 0, 1);
-    EXPECT_EQ(sourceAddressFor(here), here);
-    EXPECT_EQ(sourceAddressFor(base::IpAddress::parse("::1").value()),
+    EXPECT_EQ(findSourceAddress(here), here);
+    EXPECT_EQ(findSourceAddress(base::IpAddress::parse("::1").value()),
               base::IpAddress::parse("::1").value());
-    EXPECT_FALSE(sourceAddressFor({}));
+    EXPECT_FALSE(findSourceAddress({}));
 }
 
 }  // namespace

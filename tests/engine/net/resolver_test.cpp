@@ -184,9 +184,9 @@ TEST_F(ResolverTest, NoCallbackAfterDestruction) {
 TEST(NameServer, ReadsGivenFile) {
     const std::string path = testing::TempDir() + "resolv.conf-" + std::to_string(getpid());
     std::ofstream(path) << "nameserver 10.0.0.7\n";
-    EXPECT_EQ(nameServerFrom(path)()->toString(), "10.0.0.7:53");
+    EXPECT_EQ(makeNameServerProvider(path)()->toString(), "10.0.0.7:53");
     std::remove(path.c_str());
-    EXPECT_FALSE(nameServerFrom(path)());
+    EXPECT_FALSE(makeNameServerProvider(path)());
 }
 
 /// Lookup function that blocks on the host "slow" until released, like an unresponsive DNS server.

@@ -16,7 +16,7 @@ struct SocketsTest : testing::Test {
 TEST_F(SocketsTest, BindsTcpAndUdpToSamePort) {
     const auto sockets = Sockets::bind(loop, kAnyLoopbackPort);
     ASSERT_TRUE(sockets);
-    const BoundSocket& bound = (*sockets)->bound().front();
+    const BoundSocket& bound = (*sockets)->boundSockets().front();
     EXPECT_NE((*sockets)->local().port, 0);
     EXPECT_EQ(bound.acceptor.local_endpoint().port(), bound.udp.local_endpoint().port());
 }
@@ -47,7 +47,7 @@ TEST_F(SocketsTest, FailsIfAnyAddressFails) {
 TEST_F(SocketsTest, RequestsLargeReceiveBuffer) {
     const auto sockets = Sockets::bind(loop, kAnyLoopbackPort);
     ASSERT_TRUE(sockets);
-    EXPECT_GE((*sockets)->receiveBuffer(), kUdpKernelBufferMin);
+    EXPECT_GE((*sockets)->receiveBufferSize(), kUdpKernelBufferMin);
 }
 
 }  // namespace

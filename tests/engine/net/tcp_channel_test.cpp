@@ -81,9 +81,10 @@ base::Bytes pattern(std::size_t size) {
 TEST_F(TcpChannelTest, RecognizesOwnOutboundAddress) {
     connect();
     ASSERT_TRUE(serverInbox.from.port != 0);
-    EXPECT_TRUE(client.hasOutboundFrom(serverInbox.from));
-    EXPECT_FALSE(server.hasOutboundFrom(serverInbox.from)) << "the server accepted this connection";
-    EXPECT_FALSE(client.hasOutboundFrom(at));
+    EXPECT_TRUE(client.hasOutboundStream(serverInbox.from));
+    EXPECT_FALSE(server.hasOutboundStream(serverInbox.from))
+        << "the server accepted this connection";
+    EXPECT_FALSE(client.hasOutboundStream(at));
 }
 
 TEST_F(TcpChannelTest, TransfersBothWaysWithEvenInboundIds) {
@@ -198,13 +199,13 @@ TEST_F(TcpChannelTest, EvictsIdleConnectionsAtLimit) {
     dial(1);
     peers[0].send(asio::buffer("x", 1));
     ASSERT_TRUE(runUntil(loop, [&] { return !atServer().bytes.empty(); }));
-    dial(kMaxAccepted - 1);
+    dial(kMaxInboundConnections - 1);
     EXPECT_FALSE(closed(1));
-    dial(kMaxAccepted - 1);
+    dial(kMaxInboundConnections - 1);
     EXPECT_FALSE(closed(0)) << "a connection that sent data is not idle";
     EXPECT_TRUE(closed(1));
-    EXPECT_TRUE(closed(kMaxAccepted - 1));
-    EXPECT_FALSE(closed(kMaxAccepted));
+    EXPECT_TRUE(closed(kMaxInboundConnections - 1));
+    EXPECT_FALSE(closed(kMaxInboundConnections));
     asio::error_code error;
     char byte = 0;
     peers[1].receive(asio::buffer(&byte, 1), 0, error);

@@ -22,7 +22,7 @@ struct DatagramInbox final : UdpChannel::Owner {
             destroyOnArrival->reset();
         }
     }
-    void onDatagramsDone() override { ++wakeUps; }
+    void onDatagramBatchEnd() override { ++wakeUps; }
 
     std::vector<base::Endpoint> sources;
     std::vector<base::Bytes> datagrams;

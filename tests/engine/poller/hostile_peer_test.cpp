@@ -28,8 +28,8 @@ class HostilePeer {
 public:
     explicit HostilePeer(std::vector<base::Bytes> keys = {},
                          PollerCommand command = FetchMembers{"10.0.0.66"})
-        : m_poller({}, test::securityWith(keys), /*seed=*/1) {
-        m_poller.command(m_now, 1, std::move(command));
+        : m_poller({}, test::makeSecurity(keys), /*seed=*/1) {
+        m_poller.submitCommand(m_now, 1, std::move(command));
         drain();
         test::g_heap.peak = test::g_heap.current;
         m_before = test::g_heap.current;
@@ -323,28 +323,28 @@ TEST(Hostile, RandomBytesNeverDoHarm) {
     }
     whole.insert(whole.end(), {1, 2, 3, 4, 5});
     const wire::Security plain;
-    const wire::Security key = test::securityWith({test::testKey('A')});
+    const wire::Security key = test::makeSecurity({test::testKey('A')});
     for (int run = 0; run < 1000; ++run) {
-        const bool keyed = random.below(2) == 0;
+        const bool keyed = random.nextBelow(2) == 0;
         base::Bytes bytes =
-            random.below(4) == 0
-                ? base::Bytes(random.below(300))
-                : wire::encodeStream(whole, *(keyed ? &key : &plain), random.below(2) == 0, {});
-        if (bytes.size() <= 300 && random.below(2) == 0) {
+            random.nextBelow(4) == 0
+                ? base::Bytes(random.nextBelow(300))
+                : wire::encodeStream(whole, *(keyed ? &key : &plain), random.nextBelow(2) == 0, {});
+        if (bytes.size() <= 300 && random.nextBelow(2) == 0) {
             random.fill(bytes);
         }
-        for (std::uint64_t i = random.below(6); i > 0 && !bytes.empty(); --i) {
-            bytes[random.below(bytes.size())] = static_cast<std::uint8_t>(random.next());
+        for (std::uint64_t i = random.nextBelow(6); i > 0 && !bytes.empty(); --i) {
+            bytes[random.nextBelow(bytes.size())] = static_cast<std::uint8_t>(random.next());
         }
-        bytes.resize(random.below(bytes.size() + 1));
+        bytes.resize(random.nextBelow(bytes.size() + 1));
         HostilePeer peer(keyed ? std::vector<base::Bytes>{test::testKey('A')}
                                : std::vector<base::Bytes>{});
         for (base::BytesView rest = bytes; !rest.empty();) {
-            const std::size_t piece = 1 + random.below(rest.size());
+            const std::size_t piece = 1 + random.nextBelow(rest.size());
             peer.feed(rest.first(piece));
             rest = rest.subspan(piece);
         }
-        random.below(2) == 0 ? peer.close() : peer.reset();
+        random.nextBelow(2) == 0 ? peer.close() : peer.reset();
         // The poller follows up with TCP pings for the listed names. Reply to them with the same
         // bytes.
         for (int i = 0; i < 100 && !peer.isDone(); ++i) {
@@ -363,10 +363,10 @@ TEST(Hostile, SurvivesRandomPackets) {
     Poller poller({}, {}, /*seed=*/1);
     std::vector<PollerEvent> events;
     for (int run = 0; run < 20000; ++run) {
-        base::Bytes bytes(random.below(64));
+        base::Bytes bytes(random.nextBelow(64));
         random.fill(bytes);
-        if (!bytes.empty() && random.below(2) == 0) {
-            bytes[0] = static_cast<std::uint8_t>(random.below(14));
+        if (!bytes.empty() && random.nextBelow(2) == 0) {
+            bytes[0] = static_cast<std::uint8_t>(random.nextBelow(14));
         }
         poller.datagram({}, kHostileAddress, bytes);
         poller.takeEvents(events);

@@ -10,10 +10,10 @@ TEST(PollerOptions, SelfAddressMatchesMemberIpFamily) {
     const base::Endpoint six{*base::IpAddress::parse("fd00::1"), 9000};
     PollerOptions options;
     options.self = four;
-    EXPECT_EQ(options.selfFor(six), four) << "falls back to the only address";
+    EXPECT_EQ(options.localAddressFor(six), four) << "falls back to the only address";
     options.otherSelf = six;
-    EXPECT_EQ(options.selfFor(six), six);
-    EXPECT_EQ(options.selfFor(four), four);
+    EXPECT_EQ(options.localAddressFor(six), six);
+    EXPECT_EQ(options.localAddressFor(four), four);
 }
 
 }  // namespace

@@ -24,7 +24,8 @@ using namespace std::chrono_literals;
 /// Decodes the poller's outgoing traffic as a member would and fails on unexpected messages.
 class TrafficValidator final : public wire::PacketSink {
 public:
-    explicit TrafficValidator(const sim::Secrets& secrets) : m_security(secrets.security()) {}
+    explicit TrafficValidator(const sim::SecurityConfig& secrets)
+        : m_security(secrets.toWireSecurity()) {}
 
     void inspect(const io::Action& action) {
         if (const auto* datagram = std::get_if<io::SendDatagram>(&action)) {
@@ -149,7 +150,7 @@ std::map<std::string, MemberListSnapshot> memberLists(const sim::Cluster& cluste
     std::map<std::string, MemberListSnapshot> all;
     for (sim::HostId id = 1; id <= cluster.size(); ++id) {
         const sim::Host& host = cluster.host(id);
-        if (!host.running()) {
+        if (!host.isRunning()) {
             continue;
         }
         MemberListSnapshot& table = all[host.name()];
@@ -167,15 +168,15 @@ std::map<std::string, MemberListSnapshot> memberLists(const sim::Cluster& cluste
 
 sim::ClusterOptions thirtyNodeCluster(std::vector<base::Bytes> keys = {}, std::string label = {}) {
     auto options = test::convergedCluster(30, /*seed=*/11);
-    options.secrets.keys = std::move(keys);
-    options.secrets.label = std::move(label);
+    options.security.keys = std::move(keys);
+    options.security.label = std::move(label);
     return options;
 }
 
 /// Schedules an hour of crashes, leaves, restarts, metadata updates, broadcasts and process hangs.
 void planFaults(sim::Cluster& cluster, bool hangs = true) {
     const auto at = [&cluster](base::Duration when, sim::Fault fault) {
-        cluster.at(base::Instant{} + when, [&cluster, fault] {
+        cluster.scheduleAt(base::Instant{} + when, [&cluster, fault] {
             EXPECT_TRUE(cluster.apply(fault)) << "cannot apply the fault";
         });
     };
@@ -225,7 +226,7 @@ TEST(OutgoingTraffic, PollingDoesNotAffectMemberEvents) {
         validator.finish();
         EXPECT_EQ(validator.pushPulls > 5000, polled);
         EXPECT_EQ(validator.datagrams, validator.pings);
-        EXPECT_GT(members.hash.events(), 1000u);
+        EXPECT_GT(members.hash.eventCount(), 1000u);
         return std::pair(members.hash.value(), memberLists(*cluster));
     };
     EXPECT_TRUE(run(false) == run(true));
@@ -240,7 +241,7 @@ void runAllActivities(const sim::ClusterOptions& clusterOptions, base::Duration 
 
     PollerOptions options;
     options.self = test::kPollerAddress;
-    TrafficValidator validator(clusterOptions.secrets);
+    TrafficValidator validator(clusterOptions.security);
     PolledCluster polled(clusterOptions, options);
     polled.recordsEvents = false;
     polled.spy.onAction = [&validator](const io::Action& action) { validator.inspect(action); };
@@ -250,7 +251,7 @@ void runAllActivities(const sim::ClusterOptions& clusterOptions, base::Duration 
     polled.command(MeasureConnectivity{60s});
     polled.command(RunReverseProbes{30s});
     for (int minute = 1; minute < 60; minute += 7) {
-        polled.cluster.at(base::Instant{} + minute * 1min, [&polled, minute] {
+        polled.cluster.scheduleAt(base::Instant{} + minute * 1min, [&polled, minute] {
             const auto host = static_cast<sim::HostId>(1 + minute % 30);
             polled.command(CheckEndpoint{polled.addressOf(host), minute % 2 == 0 ? "wrong" : ""});
             polled.command(FetchMembers{polled.addressOf(host)});

@@ -25,11 +25,11 @@ TEST(PendingAcks, EntryIsTakenOnceBySeqNoOrTimeout) {
 
 TEST(PendingAcks, EnforcesCapacity) {
     PendingAcks<int> pending;
-    for (std::uint32_t i = 1; i <= kMaxWaiting; ++i) {
+    for (std::uint32_t i = 1; i <= kMaxPendingAcks; ++i) {
         EXPECT_TRUE(pending.add(i, {}, 0));
     }
     EXPECT_FALSE(pending.add(0, {}, 0));
-    EXPECT_EQ(pending.size(), kMaxWaiting);
+    EXPECT_EQ(pending.size(), kMaxPendingAcks);
     pending.clear();
     EXPECT_TRUE(pending.empty());
 }

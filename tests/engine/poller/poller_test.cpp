@@ -26,7 +26,7 @@ TEST(Poller, RejectsMalformedPacket) {
 
 TEST(Poller, StopCompletesWhenIdle) {
     Poller poller({}, {}, /*seed=*/1);
-    poller.command({}, 7, StopPolling{});
+    poller.submitCommand({}, 7, StopPolling{});
     std::vector<PollerEvent> events;
     poller.takeEvents(events);
     ASSERT_EQ(events.size(), 1u);

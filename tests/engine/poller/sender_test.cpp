@@ -14,8 +14,8 @@ TEST(Sender, EncodesEmptyPushPull) {
     wire::Security plain;
     Sender sender(plain, /*compression=*/false, /*seed=*/1);
     const auto id = sender.open(kPeer, std::chrono::seconds(1));
-    sender.label(id);
-    sender.emptyPushPull(id);
+    sender.sendLabel(id);
+    sender.sendEmptyPushPull(id);
     std::vector<io::Action> actions;
     sender.takeActions(actions);
     ASSERT_EQ(actions.size(), 2u);
@@ -30,7 +30,7 @@ TEST(Sender, SendsLabelHeaderFirst) {
     labeled.label = "eu";
     Sender sender(labeled, /*compression=*/false, /*seed=*/1);
     const auto id = sender.open(kPeer, std::chrono::seconds(1));
-    sender.label(id);
+    sender.sendLabel(id);
     std::vector<io::Action> actions;
     sender.takeActions(actions);
     ASSERT_EQ(actions.size(), 2u);
@@ -43,22 +43,22 @@ TEST(Sender, IncrementsSeqNoAndCountsTraffic) {
     const std::uint32_t first = sender.nextSeqNo();
     EXPECT_NE(first, 0u);
     EXPECT_EQ(sender.nextSeqNo(), first + 1);
-    sender.ping(kPeer, first, "a");
-    sender.indirectPing(kPeer, first + 1, kPeer, "b");
-    EXPECT_EQ(sender.datagrams(), 2u);
+    sender.sendPing(kPeer, first, "a");
+    sender.sendIndirectPing(kPeer, first + 1, kPeer, "b");
+    EXPECT_EQ(sender.packetsSent(), 2u);
     std::vector<io::Action> actions;
     sender.takeActions(actions);
     ASSERT_EQ(actions.size(), 2u);
     EXPECT_EQ(std::get<io::SendDatagram>(actions[0]).bytes.size() +
                   std::get<io::SendDatagram>(actions[1]).bytes.size(),
-              sender.bytes());
+              sender.bytesSent());
 }
 
 TEST(Sender, PingCanSetReplyAddress) {
     wire::Security plain;
     Sender sender(plain, /*compression=*/false, /*seed=*/1);
     const base::Endpoint other{base::IpAddress::v4(10, 0, 0, 2), 7947};
-    sender.pingWithReplyTo(kPeer, 5, "b", other, "a");
+    sender.sendPingWithReplyAddress(kPeer, 5, "b", other, "a");
     std::vector<io::Action> actions;
     sender.takeActions(actions);
     ASSERT_EQ(actions.size(), 1u);
@@ -69,7 +69,7 @@ TEST(Sender, PingCanSetReplyAddress) {
     ASSERT_TRUE(ping);
     EXPECT_EQ(ping->seqNo, 5u);
     EXPECT_EQ(ping->node, "b");
-    EXPECT_TRUE(other.ip.hasBytes(ping->sourceAddr));
+    EXPECT_TRUE(other.ip.equalsBytes(ping->sourceAddr));
     EXPECT_EQ(ping->sourcePort, 7947);
     EXPECT_EQ(ping->sourceNode, "a");
 }
@@ -77,11 +77,11 @@ TEST(Sender, PingCanSetReplyAddress) {
 TEST(Sender, EncodesEndpointCheckBytes) {
     wire::Security plain;
     Sender sender(plain, /*compression=*/false, /*seed=*/1);
-    sender.dskitStream({1});
-    sender.lineTerminators({1});
-    sender.tlsHello({1});
-    sender.labelPrefix({1});
-    sender.labelSuffix({1});
+    sender.sendDskitStreamType({1});
+    sender.sendLineTerminators({1});
+    sender.sendTlsHello({1});
+    sender.sendLabelPrefix({1});
+    sender.sendLabelSuffix({1});
     std::vector<io::Action> actions;
     sender.takeActions(actions);
     ASSERT_EQ(actions.size(), 5u);

@@ -86,13 +86,13 @@ TEST(Console, SupportsQuotesAndEscapes) {
 }
 
 TEST(Console, ParsesVerifyCommands) {
-    const VerifyCommand both = parseAs<VerifyCommand>("verify both off");
+    const SetVerificationCommand both = parseAs<SetVerificationCommand>("verify both off");
     EXPECT_EQ(both.incoming, false);
     EXPECT_EQ(both.outgoing, false);
-    const VerifyCommand out = parseAs<VerifyCommand>("verify outgoing on");
+    const SetVerificationCommand out = parseAs<SetVerificationCommand>("verify outgoing on");
     EXPECT_FALSE(out.incoming);
     EXPECT_EQ(out.outgoing, true);
-    EXPECT_FALSE(parseAs<VerifyCommand>("verify").incoming);
+    EXPECT_FALSE(parseAs<SetVerificationCommand>("verify").incoming);
     for (const char* bad : {"verify on", "verify in on", "verify incoming", "verify both on off"}) {
         EXPECT_FALSE(parseConsoleLine(bad)) << bad;
     }

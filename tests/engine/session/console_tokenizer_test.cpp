@@ -46,8 +46,8 @@ TEST(ConsoleTokenizer, ArgumentsAreConsumedInOrder) {
     EXPECT_EQ(arguments.remaining(), 4u);
     EXPECT_FALSE(arguments.takeIf("x"));
     EXPECT_TRUE(arguments.takeIf("--flag"));
-    EXPECT_EQ(arguments.take(), "x");
-    EXPECT_EQ(arguments.takeText(), "y  z");
+    EXPECT_EQ(arguments.takeNext(), "x");
+    EXPECT_EQ(arguments.takeRestOfLine(), "y  z");
     EXPECT_TRUE(arguments.empty());
     EXPECT_FALSE(arguments.takeIf("x"));
     EXPECT_EQ(makeArguments("cmd a b").takeAll(), (std::vector<std::string>{"a", "b"}));

@@ -34,13 +34,13 @@ TEST(BroadcastBucket, TakesLongestFittingThenNewest) {
     bucket.add(20, {4, 24});
     bucket.add(20, {3, 23});
     EXPECT_EQ(slotsOf(bucket), (std::vector<std::uint32_t>{24, 23, 22, 11}));
-    EXPECT_EQ(bucket.longest(), 24u);
-    EXPECT_EQ(bucket.last(), 11u);
+    EXPECT_EQ(bucket.longestEntrySlot(), 24u);
+    EXPECT_EQ(bucket.lastSlot(), 11u);
     EXPECT_EQ(take(bucket, 9), std::nullopt);
     EXPECT_EQ(take(bucket, 19), 11u);
     EXPECT_EQ(take(bucket, 100), 24u);
     EXPECT_EQ(take(bucket, 20), 23u);
-    EXPECT_EQ(bucket.last(), 22u);
+    EXPECT_EQ(bucket.lastSlot(), 22u);
     EXPECT_EQ(take(bucket, 20), 22u);
     EXPECT_EQ(take(bucket, 20), std::nullopt);
     EXPECT_TRUE(bucket.empty());
@@ -55,7 +55,7 @@ TEST(BroadcastBucket, SkipsRemovedEntries) {
     EXPECT_EQ(slotsOf(bucket), (std::vector<std::uint32_t>{5, 4, 2, 1}));
     bucket.remove(10, {5, 5});
     bucket.remove(10, {1, 1});
-    EXPECT_EQ(bucket.last(), 2u);
+    EXPECT_EQ(bucket.lastSlot(), 2u);
     EXPECT_EQ(take(bucket, 10), 4u);
     EXPECT_EQ(take(bucket, 10), 2u);
     EXPECT_TRUE(bucket.empty());
@@ -103,10 +103,10 @@ TEST(BroadcastBucket, AddRunEqualsRepeatedAdd) {
         std::uint32_t slot = 0;
         for (int round = 0; round < 10; ++round) {
             std::vector<BroadcastBucket::Item> run;
-            std::uint64_t id = 40 + random.below(40);
-            for (std::uint64_t left = random.below(8); left > 0 && id > 10; --left) {
+            std::uint64_t id = 40 + random.nextBelow(40);
+            for (std::uint64_t left = random.nextBelow(8); left > 0 && id > 10; --left) {
                 run.push_back({id, ++slot});
-                id -= random.below(6);
+                id -= random.nextBelow(6);
             }
             together.addRun(10, run);
             for (const auto& item : run) {
@@ -128,17 +128,18 @@ TEST(BroadcastBucket, MatchesSortedListModel) {
     std::vector<Row> rows;
     BroadcastBucket bucket;
     for (std::uint32_t step = 0; step < 20'000; ++step) {
-        const std::uint64_t choice = random.below(5);
+        const std::uint64_t choice = random.nextBelow(5);
         if (choice < 2 || rows.empty()) {
-            const Row row{20 + random.below(4), {random.below(1000) * 100'000 + step, step}};
+            const Row row{20 + random.nextBelow(4),
+                          {random.nextBelow(1000) * 100'000 + step, step}};
             rows.push_back(row);
             bucket.add(row.length, row.item);
         } else if (choice == 2) {
-            const std::size_t which = random.below(rows.size());
+            const std::size_t which = random.nextBelow(rows.size());
             bucket.remove(rows[which].length, rows[which].item);
             rows.erase(rows.begin() + static_cast<std::ptrdiff_t>(which));
         } else {
-            const std::size_t space = 19 + random.below(6);
+            const std::size_t space = 19 + random.nextBelow(6);
             const auto better = [space](const Row& a, const Row& b) {
                 const bool fitsA = a.length <= space;
                 const bool fitsB = b.length <= space;

@@ -16,7 +16,7 @@ SharedBytes filled(char fill, std::size_t length) {
 }
 
 /// Assigns a subject ID to each name. The empty name maps to kNoSubject.
-BroadcastQueue::Subject subjectFor(const std::string& name) {
+BroadcastQueue::Subject subjectForName(const std::string& name) {
     static std::map<std::string, BroadcastQueue::Subject> numbers;
     if (name.empty()) {
         return BroadcastQueue::kNoSubject;
@@ -38,7 +38,7 @@ std::vector<std::string> transmit(BroadcastQueue& queue, std::size_t overhead, s
 }
 
 /// Converts a JSON list. Go encodes an empty list as null.
-std::vector<std::string> texts(const nlohmann::json& list) {
+std::vector<std::string> toStringList(const nlohmann::json& list) {
     return list.is_null() ? std::vector<std::string>{} : list.get<std::vector<std::string>>();
 }
 
@@ -55,10 +55,10 @@ TEST_P(GoldenQueue, MatchesMemberlistVectors) {
             const std::string fill = step["fill"];
             const BroadcastQueue::Ticket ticket = tickets.size() + 1;
             tickets[ticket] = step["name"].get<std::string>() + ":" + fill;
-            queue.queue(subjectFor(step["name"]), filled(fill[0], step["len"]), ticket);
+            queue.queue(subjectForName(step["name"]), filled(fill[0], step["len"]), ticket);
         } else if (op == "get") {
             EXPECT_EQ(transmit(queue, step["overhead"], step["limit"], retransmitLimit(1, 10)),
-                      texts(step["out"]))
+                      toStringList(step["out"]))
                 << step;
         } else if (op == "prune") {
             queue.prune(step.contains("max") ? step["max"] : step["retain"]);
@@ -66,14 +66,14 @@ TEST_P(GoldenQueue, MatchesMemberlistVectors) {
             FAIL() << "unknown step " << step;
         }
         std::vector<BroadcastQueue::TicketUpdate> updates;
-        queue.takeUpdates(updates);
+        queue.takeTicketUpdates(updates);
         std::vector<std::string> finished;
         for (const auto& update : updates) {
             if (update.finished) {
                 finished.push_back(tickets[update.ticket]);
             }
         }
-        EXPECT_EQ(finished, texts(step["finished"])) << step;
+        EXPECT_EQ(finished, toStringList(step["finished"])) << step;
         EXPECT_EQ(queue.size(), step["queued"].get<std::size_t>()) << step;
     }
 }
@@ -89,11 +89,11 @@ TEST(BroadcastQueue, UniqueBroadcastsAreNeverReplaced) {
 
 TEST(BroadcastQueue, NewBroadcastReplacesSameSubject) {
     BroadcastQueue queue;
-    queue.queue(subjectFor("x"), filled('A', 5), 1);
-    queue.queue(subjectFor("x"), filled('B', 5), 2);
+    queue.queue(subjectForName("x"), filled('A', 5), 1);
+    queue.queue(subjectForName("x"), filled('B', 5), 2);
     EXPECT_EQ(transmit(queue, 2, 100, 4), std::vector<std::string>{"Bx5"});
     std::vector<BroadcastQueue::TicketUpdate> updates;
-    queue.takeUpdates(updates);
+    queue.takeTicketUpdates(updates);
     ASSERT_EQ(updates.size(), 2u);
     EXPECT_TRUE(updates[0].finished && updates[0].replaced && updates[0].ticket == 1);
     EXPECT_FALSE(updates[1].finished);
@@ -111,7 +111,7 @@ TEST(BroadcastQueue, EncodesLazyEntriesOnTransmit) {
     EXPECT_EQ(queue.bytes(), 18u);
     EXPECT_EQ(transmit(queue, 0, 100, 4), (std::vector<std::string>{"Cx7", "Bx6", "Ax5"}));
     queue.queue(1, filled('N', 3));
-    queue.release(2);
+    queue.releaseSubject(2);
     fills = "???";
     // B was replaced by the newer broadcast, and C was encoded when its subject was released.
     EXPECT_EQ(transmit(queue, 0, 10, 4), (std::vector<std::string>{"Nx3", "Cx7"}));
@@ -121,12 +121,12 @@ TEST(BroadcastQueue, EncodesLazyEntriesOnTransmit) {
 
 TEST(BroadcastQueue, ReleasedSubjectStaysQueued) {
     BroadcastQueue queue;
-    queue.queue(subjectFor("x"), filled('A', 5));
-    queue.release(subjectFor("x"));
-    queue.release(subjectFor("never queued"));
-    queue.queue(subjectFor("x"), filled('B', 5));
+    queue.queue(subjectForName("x"), filled('A', 5));
+    queue.releaseSubject(subjectForName("x"));
+    queue.releaseSubject(subjectForName("never queued"));
+    queue.queue(subjectForName("x"), filled('B', 5));
     EXPECT_EQ(queue.size(), 2u);
-    queue.queue(subjectFor("x"), filled('C', 5));
+    queue.queue(subjectForName("x"), filled('C', 5));
     EXPECT_EQ(transmit(queue, 2, 100, 4), (std::vector<std::string>{"Cx5", "Ax5"}));
 }
 
@@ -148,9 +148,9 @@ TEST(BroadcastQueue, TakesNothingIfOverheadDoesNotFit) {
 
 TEST(BroadcastQueue, PrunesMostTransmittedFirst) {
     BroadcastQueue queue;
-    queue.queue(subjectFor("old"), filled('A', 5), 1);
+    queue.queue(subjectForName("old"), filled('A', 5), 1);
     transmit(queue, 2, 100, 9);
-    queue.queue(subjectFor("new"), filled('B', 5), 2);
+    queue.queue(subjectForName("new"), filled('B', 5), 2);
     queue.prune(1);
     EXPECT_EQ(transmit(queue, 2, 100, 9), std::vector<std::string>{"Bx5"});
 }
@@ -158,7 +158,7 @@ TEST(BroadcastQueue, PrunesMostTransmittedFirst) {
 /// Returns the tickets of entries that were replaced or evicted since the last call.
 std::vector<BroadcastQueue::Ticket> takeReplacedTickets(BroadcastQueue& queue) {
     std::vector<BroadcastQueue::TicketUpdate> updates;
-    queue.takeUpdates(updates);
+    queue.takeTicketUpdates(updates);
     std::vector<BroadcastQueue::Ticket> tickets;
     for (const auto& update : updates) {
         if (update.finished && update.replaced) {
@@ -175,7 +175,7 @@ TEST(BroadcastQueue, PlainBroadcastInvalidatesOnlyPlainOnes) {
     };
     queue.queuePlain(filled('A', 5), {}, 1);
     queue.queuePlain(filled('B', 5), {}, 2);
-    queue.queue(subjectFor("a"), filled('A', 5), 3);
+    queue.queue(subjectForName("a"), filled('A', 5), 3);
     queue.queue(BroadcastQueue::kNoSubject, filled('A', 5), 4);
     queue.queuePlain(filled('C', 5), fillIs('A'), 5);
     EXPECT_EQ(takeReplacedTickets(queue), std::vector<BroadcastQueue::Ticket>{1});
@@ -190,7 +190,7 @@ TEST(BroadcastQueue, PlainBroadcastInvalidatesOnlyPlainOnes) {
 
 TEST(BroadcastQueue, ResetFinishesAllTickets) {
     BroadcastQueue queue;
-    queue.queue(subjectFor("n"), filled('A', 5), 1);
+    queue.queue(subjectForName("n"), filled('A', 5), 1);
     queue.queue(BroadcastQueue::kNoSubject, filled('B', 6), 2);
     queue.queuePlain(filled('C', 7), {}, 3);
     queue.reset();
@@ -198,14 +198,14 @@ TEST(BroadcastQueue, ResetFinishesAllTickets) {
     auto tickets = takeReplacedTickets(queue);
     std::sort(tickets.begin(), tickets.end());
     EXPECT_EQ(tickets, (std::vector<BroadcastQueue::Ticket>{1, 2, 3}));
-    queue.queue(subjectFor("n"), filled('D', 5));
+    queue.queue(subjectForName("n"), filled('D', 5));
     EXPECT_EQ(transmit(queue, 2, 100, 4), std::vector<std::string>{"Dx5"});
 }
 
 TEST(BroadcastQueue, DrainsCompletely) {
     BroadcastQueue queue;
     for (int i = 0; i < 500; ++i) {
-        queue.queue(subjectFor("n" + std::to_string(i % 50)), filled('A', 20 + i % 7));
+        queue.queue(subjectForName("n" + std::to_string(i % 50)), filled('A', 20 + i % 7));
     }
     EXPECT_EQ(queue.size(), 50u);
     for (int i = 0; i < 1000 && !queue.empty(); ++i) {
@@ -216,10 +216,10 @@ TEST(BroadcastQueue, DrainsCompletely) {
 
 TEST(BroadcastQueue, PrunesToByteLimit) {
     BroadcastQueue queue;
-    queue.queue(subjectFor("old"), filled('A', 60), 1);
+    queue.queue(subjectForName("old"), filled('A', 60), 1);
     transmit(queue, 2, 100, 9);
     EXPECT_EQ(queue.bytes(), 60u);
-    queue.queue(subjectFor("new"), filled('B', 50), 2);
+    queue.queue(subjectForName("new"), filled('B', 50), 2);
     queue.prune(10, 100);
     EXPECT_EQ(queue.bytes(), 50u);
     EXPECT_EQ(transmit(queue, 2, 100, 1), std::vector<std::string>{"Bx50"});
@@ -240,12 +240,12 @@ TEST(BroadcastQueue, PrefetchHasNoEffect) {
 
 TEST(BroadcastQueue, DropsOversizedEntries) {
     BroadcastQueue queue;
-    queue.queue(subjectFor("long"), filled('A', 60), 1);
-    queue.queue(subjectFor("fits"), filled('B', 59), 2);
-    queue.dropLonger(59);
+    queue.queue(subjectForName("long"), filled('A', 60), 1);
+    queue.queue(subjectForName("fits"), filled('B', 59), 2);
+    queue.dropOversized(59);
     EXPECT_EQ(queue.size(), 1u);
     std::vector<BroadcastQueue::TicketUpdate> updates;
-    queue.takeUpdates(updates);
+    queue.takeTicketUpdates(updates);
     ASSERT_EQ(updates.size(), 1u);
     EXPECT_EQ(updates[0].ticket, 1u);
     EXPECT_TRUE(updates[0].finished && updates[0].replaced);

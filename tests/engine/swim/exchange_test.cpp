@@ -78,7 +78,7 @@ TEST(Exchange, StoresRequestDetails) {
     EXPECT_EQ(message.length(), 5u);
     const Exchange ping = Exchange::tcpPing({5}, kPeer, 77, {1}, local);
     EXPECT_EQ(ping.seqNo(), 77u);
-    EXPECT_TRUE(Exchange::inbound({2}, kPeer, local).opened());
+    EXPECT_TRUE(Exchange::inbound({2}, kPeer, local).isOpened());
 }
 
 }  // namespace

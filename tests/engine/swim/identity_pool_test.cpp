@@ -30,7 +30,7 @@ TEST(IdentityPool, InternsEqualIdentitiesOnce) {
 TEST(IdentityPool, DistinguishesNamesOfAnyLength) {
     IdentityPool pool(IdentityPool::Retention::Always);
     EXPECT_EQ(pool.findName(""), IdentityPool::kNone);
-    EXPECT_EQ(pool.guessName(IdentityPool::hashName("a")), IdentityPool::kNone);
+    EXPECT_EQ(pool.findNameByHash(IdentityPool::hashName("a")), IdentityPool::kNone);
     std::vector<std::string> names;
     for (std::size_t length = 0; length <= 40; ++length) {
         names.push_back(std::string(length, 'n'));
@@ -47,7 +47,7 @@ TEST(IdentityPool, DistinguishesNamesOfAnyLength) {
     for (std::size_t i = 0; i < names.size(); ++i) {
         const std::uint32_t hash = IdentityPool::hashName(names[i]);
         pool.prefetchHash(hash);
-        pool.prefetchName(pool.guessName(hash));
+        pool.prefetchName(pool.findNameByHash(hash));
         EXPECT_EQ(pool.findName(names[i]), numbers[i]) << names[i];
         EXPECT_EQ(pool.findName(names[i], hash), numbers[i]) << names[i];
     }
@@ -75,7 +75,7 @@ TEST(IdentityPool, RemovesUnreferencedAndReusesIds) {
     EXPECT_EQ(pool.findName("a"), IdentityPool::kNone);
     EXPECT_EQ(pool.nameCount(), 0u);
     EXPECT_EQ(pool.nameId(internAndRetain(pool, viewNamed("b"))), name);
-    EXPECT_EQ(pool.nameLimit(), 1u);
+    EXPECT_EQ(pool.nameIdLimit(), 1u);
 }
 
 TEST(IdentityPool, KeepsNameWhileAnyIdentityExists) {

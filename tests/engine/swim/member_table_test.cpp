@@ -168,7 +168,7 @@ TEST(MemberTable, AliveSizeMatchesEncodedMessage) {
             const Slot row = fixture.table.insert(view, incarnation, State::Alive,
                                                   base::Instant(1s), fixture.random);
             const auto vsn = kOld.bytes();
-            EXPECT_EQ(fixture.table.aliveSize(row),
+            EXPECT_EQ(fixture.table.aliveMessageSize(row),
                       wire::encoded(wire::Alive{incarnation, name, view.address.ip.bytes(),
                                                 view.address.port, view.meta, vsn})
                           .size());
@@ -179,7 +179,7 @@ TEST(MemberTable, AliveSizeMatchesEncodedMessage) {
 TEST(MemberTable, ChoosesDistinctMatchingRows) {
     for (const int size : {2, 5, 100}) {
         TableFixture fixture(size);
-        const auto chosen = fixture.table.choose(
+        const auto chosen = fixture.table.pickRandomRows(
             3, fixture.random, [&](Slot row) { return fixture.table.name(row) != "n0"; });
         EXPECT_EQ(chosen.size(), static_cast<std::size_t>(std::min(3, size - 1)));
         const std::set<Slot> different(chosen.begin(), chosen.end());
@@ -195,7 +195,7 @@ TEST(MemberTable, RoundVisitsEachRowOnceInRandomOrder) {
     std::vector<Slot> rounds[2];
     for (auto& round : rounds) {
         for (Slot row = 0;
-             (row = fixture.table.nextInRound(fixture.random)) != MemberTable::kNone;) {
+             (row = fixture.table.nextProbeTarget(fixture.random)) != MemberTable::kNone;) {
             round.push_back(row);
         }
         EXPECT_EQ(std::set<Slot>(round.begin(), round.end()).size(), 200u);
@@ -208,8 +208,8 @@ TEST(MemberTable, SameSeedGivesSameProbeOrder) {
     TableFixture one(50);
     TableFixture other(50);
     for (int i = 0; i < 50; ++i) {
-        EXPECT_EQ(one.table.name(one.table.nextInRound(one.random)),
-                  other.table.name(other.table.nextInRound(other.random)));
+        EXPECT_EQ(one.table.name(one.table.nextProbeTarget(one.random)),
+                  other.table.name(other.table.nextProbeTarget(other.random)));
     }
 }
 

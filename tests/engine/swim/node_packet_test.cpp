@@ -60,7 +60,7 @@ TEST(Packets, ProtocolVersionOneIgnoresPorts) {
     HostConfig config = namedConfig("a");
     config.options.versions.pCur = 1;
     Host& a = network.add(config);
-    EXPECT_EQ(a.node->security().blockVersion(), 0);
+    EXPECT_EQ(a.node->security().encryptionVersion(), 0);
     const auto ip = base::IpAddress::v4(10, 3, 3, 3);
     const base::Bytes vsn{1, 5, 2, 0, 255, 0};
     network.inject(a, kExternalAddress,
@@ -294,19 +294,20 @@ TEST(Packets, SurvivesFuzzedInput) {
     }
     for (int i = 0; i < 20000; ++i) {
         base::Bytes bytes;
-        if (random.below(4) == 0) {
-            bytes.resize(random.below(80));
+        if (random.nextBelow(4) == 0) {
+            bytes.resize(random.nextBelow(80));
             random.fill(bytes);
         } else {
-            bytes = samples[random.below(samples.size())];
-            for (std::uint64_t flips = random.below(4) + 1; flips > 0 && !bytes.empty(); --flips) {
-                bytes[random.below(bytes.size())] = static_cast<std::uint8_t>(random.next());
+            bytes = samples[random.nextBelow(samples.size())];
+            for (std::uint64_t flips = random.nextBelow(4) + 1; flips > 0 && !bytes.empty();
+                 --flips) {
+                bytes[random.nextBelow(bytes.size())] = static_cast<std::uint8_t>(random.next());
             }
-            if (random.below(5) == 0) {
-                bytes.resize(random.below(bytes.size() + 1));
+            if (random.nextBelow(5) == 0) {
+                bytes.resize(random.nextBelow(bytes.size() + 1));
             }
         }
-        if (random.below(10) == 0) {
+        if (random.nextBelow(10) == 0) {
             pair.network.exchange(pair.a(), kExternalAddress, bytes);
         } else {
             pair.network.inject(pair.a(), kExternalAddress, bytes);

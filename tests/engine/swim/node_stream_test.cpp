@@ -147,7 +147,7 @@ TEST(Streams, ClosesPushPullAboveLimit) {
         a.node->streamAccepted(network.now(), {id}, kExternalAddress);
         a.node->streamData(network.now(), {id}, truncatedPushPull());
     };
-    for (std::uint64_t i = 0; i < kMaxServedPushPulls; ++i) {
+    for (std::uint64_t i = 0; i < kMaxInboundPushPulls; ++i) {
         begin(1000 + 2 * i);
     }
     std::vector<io::Action> actions;

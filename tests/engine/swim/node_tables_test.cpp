@@ -9,7 +9,7 @@ namespace {
 
 std::shared_ptr<SharedPools> makeTableExchangePools() {
     auto pools = std::make_shared<SharedPools>(IdentityPool::Retention::Always);
-    pools->exchangesTables = true;
+    pools->directTableExchange = true;
     return pools;
 }
 

@@ -17,7 +17,7 @@ TEST(Probe, MeasuresRoundTripOnlyInDirectPhase) {
 }
 
 TEST(Probe, FailureWithoutHelpersCostsOne) {
-    EXPECT_EQ(Probe("x", 1, 7, kSent, kSent + 1s).failureDelta(), 1);
+    EXPECT_EQ(Probe("x", 1, 7, kSent, kSent + 1s).healthPenalty(), 1);
 }
 
 TEST(Probe, EachMissingNackCostsOne) {
@@ -25,13 +25,13 @@ TEST(Probe, EachMissingNackCostsOne) {
     probe.expectNack();
     probe.expectNack();
     probe.expectNack();
-    EXPECT_EQ(probe.failureDelta(), 3);
+    EXPECT_EQ(probe.healthPenalty(), 3);
     probe.recordNack();
-    EXPECT_EQ(probe.failureDelta(), 2);
+    EXPECT_EQ(probe.healthPenalty(), 2);
     for (int i = 0; i < 9; ++i) {
         probe.recordNack();
     }
-    EXPECT_EQ(probe.failureDelta(), 0);
+    EXPECT_EQ(probe.healthPenalty(), 0);
     EXPECT_EQ(probe.nacksReceived(), 3u);
 }
 

@@ -20,8 +20,8 @@ TEST(Suspicion, RemainingTimeMatchesMemberlist) {
             const auto ns = [&](const char* key) {
                 return base::Duration(one[key].get<std::int64_t>());
             };
-            EXPECT_EQ(remainingSuspicion(one["confirmations"], one["k"], ns("elapsed_ns"),
-                                         ns("min_ns"), ns("max_ns")),
+            EXPECT_EQ(remainingSuspicionTime(one["confirmations"], one["k"], ns("elapsed_ns"),
+                                             ns("min_ns"), ns("max_ns")),
                       ns("remaining_ns"))
                 << one;
         }

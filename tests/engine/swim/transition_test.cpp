@@ -159,10 +159,10 @@ TEST(Versions, AcceptsOnlyEmptyOrSixValidBytes) {
 }
 
 TEST(Refuting, ExceedsCurrentAndSuspectedIncarnation) {
-    EXPECT_EQ(refutingIncarnation(1, 1), 2u);
-    EXPECT_EQ(refutingIncarnation(7, 1), 8u);
-    EXPECT_EQ(refutingIncarnation(1, 40), 41u);
-    EXPECT_EQ(refutingIncarnation(1, 2), 3u);
+    EXPECT_EQ(refutationIncarnation(1, 1), 2u);
+    EXPECT_EQ(refutationIncarnation(7, 1), 8u);
+    EXPECT_EQ(refutationIncarnation(1, 40), 41u);
+    EXPECT_EQ(refutationIncarnation(1, 2), 3u);
 }
 
 /// Replays a script recorded against a real Serf agent and compares the member lists after every

@@ -84,7 +84,7 @@ void expectSamePushPull(const base::Bytes& stream, const base::Bytes& peeled,
 }
 
 void expectCaptures(const Json& file, const std::vector<base::Bytes>& keys) {
-    const Security security = test::securityWith(keys);
+    const Security security = test::makeSecurity(keys);
     std::size_t packets = 0;
     std::size_t streams = 0;
     for (const Json& capture : file.at("captures")) {

@@ -51,9 +51,9 @@ TEST_P(CipherVectors, KeyringDecryptionMatchesVectors) {
         for (const Json& key : item.at("keys_hex")) {
             keys.push_back(hexBytes(key));
         }
-        const Security security = test::securityWith(keys);
-        const auto opened =
-            openWithRing(security.keyring, hexBytes(item.at("hex")), hexBytes(item.at("aad_hex")));
+        const Security security = test::makeSecurity(keys);
+        const auto opened = decryptWithKeyring(security.keyring, hexBytes(item.at("hex")),
+                                               hexBytes(item.at("aad_hex")));
         EXPECT_EQ(static_cast<bool>(opened), item.at("result") == "ok");
         if (opened) {
             EXPECT_EQ(*opened, hexBytes(item.at("plain_hex")));
@@ -100,20 +100,20 @@ TEST(Cipher, RejectsInvalidPaddingWithValidTag) {
 TEST(Cipher, RejectsTruncatedOrModifiedBlock) {
     auto cipher = Cipher::create(testKey('A'));
     ASSERT_TRUE(cipher);
-    const Security security = test::securityWith({testKey('A')});
+    const Security security = test::makeSecurity({testKey('A')});
     for (const std::uint8_t version : {0, 1}) {
         base::Bytes block;
         (*cipher)->seal(version, Nonce{}, base::asBytes("hello"), base::asBytes("label"), block);
         for (std::size_t length = 0; length < block.size(); ++length) {
             const base::BytesView cut = base::BytesView(block).first(length);
-            EXPECT_FALSE(openWithRing(security.keyring, cut, base::asBytes("label")));
+            EXPECT_FALSE(decryptWithKeyring(security.keyring, cut, base::asBytes("label")));
         }
         for (std::size_t i = 1; i < block.size(); ++i) {
             base::Bytes damaged = block;
             damaged[i] ^= 1;
-            EXPECT_FALSE(openWithRing(security.keyring, damaged, base::asBytes("label")));
+            EXPECT_FALSE(decryptWithKeyring(security.keyring, damaged, base::asBytes("label")));
         }
-        EXPECT_TRUE(openWithRing(security.keyring, block, base::asBytes("label")));
+        EXPECT_TRUE(decryptWithKeyring(security.keyring, block, base::asBytes("label")));
     }
 }
 

@@ -91,14 +91,14 @@ TEST(FastDecode, ConsumesNodeStatesSequentially) {
     bytes.push_back(0x07);
     base::BytesView rest(bytes);
     PushNodeState node;
-    ASSERT_TRUE(fastTakeNodeState(rest, node));
+    ASSERT_TRUE(fastReadNodeState(rest, node));
     EXPECT_EQ(node.name, "a");
     EXPECT_EQ(node.state, 2);
     EXPECT_EQ(node.incarnation, 70000u);
-    ASSERT_TRUE(fastTakeNodeState(rest, node));
+    ASSERT_TRUE(fastReadNodeState(rest, node));
     EXPECT_EQ(node.name, "b");
     EXPECT_EQ(rest.size(), 1u);
-    EXPECT_FALSE(fastTakeNodeState(rest, node));
+    EXPECT_FALSE(fastReadNodeState(rest, node));
     EXPECT_EQ(rest.size(), 1u);
 }
 

@@ -92,7 +92,7 @@ TEST(Keyring, CiphersFollowKeyOrder) {
     ring->ciphers().front()->seal(1, Nonce{}, base::asBytes("text"), {}, block);
     auto other = Keyring::create({}, testKey('B'));
     ASSERT_TRUE(other);
-    const auto opened = openWithRing(*other, block, {});
+    const auto opened = decryptWithKeyring(*other, block, {});
     ASSERT_TRUE(opened);
     EXPECT_EQ(*opened, base::toBytes("text"));
 }

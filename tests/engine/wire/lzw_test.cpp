@@ -21,7 +21,7 @@ base::Bytes compressed(base::BytesView input) {
 }
 
 /// Returns a vector's input, which is either listed or produced by the named generator.
-base::Bytes inputOf(const Json& vector) {
+base::Bytes loadVectorInput(const Json& vector) {
     if (vector.contains("input_hex")) {
         return hexBytes(vector.at("input_hex"));
     }
@@ -49,7 +49,7 @@ class LzwVectors : public testing::TestWithParam<std::string> {};
 TEST_P(LzwVectors, CompressesAndDecompressesVectors) {
     for (const Json& vector : test::loadCases(GetParam() + "/lzw.json")) {
         SCOPED_TRACE(vector.at("name").get<std::string>());
-        const base::Bytes input = inputOf(vector);
+        const base::Bytes input = loadVectorInput(vector);
         ASSERT_EQ(test::sha256Hex(input), vector.at("input_sha256").get<std::string>());
         const base::Bytes stream = compressed(input);
         EXPECT_EQ(stream.size(), vector.at("lzw_len").get<std::size_t>());
@@ -153,10 +153,10 @@ TEST(Lzw, RoundTripsRandomInput) {
     base::Random random(kSeed);
     for (int round = 0; round < 300; ++round) {
         SCOPED_TRACE("seed " + std::to_string(kSeed) + " round " + std::to_string(round));
-        base::Bytes input(random.below(round % 10 == 0 ? 40000 : 2000));
-        const std::uint64_t alphabet = 1 + random.below(256);
+        base::Bytes input(random.nextBelow(round % 10 == 0 ? 40000 : 2000));
+        const std::uint64_t alphabet = 1 + random.nextBelow(256);
         for (std::uint8_t& byte : input) {
-            byte = static_cast<std::uint8_t>(random.below(alphabet));
+            byte = static_cast<std::uint8_t>(random.nextBelow(alphabet));
         }
         base::Bytes back;
         ASSERT_EQ(lzwDecompress(compressed(input), kMaxInflated, back), LzwResult::Ok);
@@ -169,7 +169,7 @@ TEST(Lzw, RandomStreamsRespectLimit) {
     base::Random random(kSeed);
     for (int round = 0; round < 2000; ++round) {
         SCOPED_TRACE("seed " + std::to_string(kSeed) + " round " + std::to_string(round));
-        base::Bytes stream(random.below(600));
+        base::Bytes stream(random.nextBelow(600));
         random.fill(stream);
         base::Bytes out;
         if (lzwDecompress(stream, 1000, out) != LzwResult::Ok) {

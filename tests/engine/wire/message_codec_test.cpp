@@ -12,7 +12,7 @@ using test::hexBytes;
 using test::Json;
 using test::MessageFields;
 
-base::Bytes encodedAs(const std::string& type, const MessageFields& fields) {
+base::Bytes encodeMessage(const std::string& type, const MessageFields& fields) {
     if (type == "ping") {
         return encoded(fields.ping());
     }
@@ -82,7 +82,7 @@ TEST(MessageCodec, MatchesVectorsOfBothVersions) {
             }
             SCOPED_TRACE(generation + " " + vector.at("name").get<std::string>());
             const MessageFields values(fields);
-            const base::Bytes bytes = encodedAs(vector.at("type"), values);
+            const base::Bytes bytes = encodeMessage(vector.at("type"), values);
             ASSERT_FALSE(bytes.empty());
             if (vector.contains("hex")) {
                 const base::Bytes listed = hexBytes(vector.at("hex"));

@@ -205,12 +205,12 @@ TEST(MessageDecode, SurvivesMutatedMessages) {
     }
     for (int round = 0; round < 20000; ++round) {
         SCOPED_TRACE("seed " + std::to_string(kSeed) + " round " + std::to_string(round));
-        base::Bytes body = bodies[random.below(bodies.size())];
-        for (std::uint64_t flips = random.below(4) + 1; flips > 0; --flips) {
-            body[random.below(body.size())] = static_cast<std::uint8_t>(random.next());
+        base::Bytes body = bodies[random.nextBelow(bodies.size())];
+        for (std::uint64_t flips = random.nextBelow(4) + 1; flips > 0; --flips) {
+            body[random.nextBelow(body.size())] = static_cast<std::uint8_t>(random.next());
         }
         Scratch scratch;
-        allDecoders()[random.below(allDecoders().size())](body, scratch);
+        allDecoders()[random.nextBelow(allDecoders().size())](body, scratch);
         std::size_t stored = 0;
         for (const base::Bytes& bytes : scratch) {
             stored += bytes.size();

@@ -17,11 +17,11 @@ std::string written(const std::function<void(MsgpackWriter&)>& write, std::size_
 }
 
 std::string number(std::uint64_t value) {
-    return written([=](MsgpackWriter& writer) { writer.number(value); });
+    return written([=](MsgpackWriter& writer) { writer.writeUnsigned(value); });
 }
 
 std::string signedNumber(std::int64_t value) {
-    return written([=](MsgpackWriter& writer) { writer.signedNumber(value); });
+    return written([=](MsgpackWriter& writer) { writer.writeSigned(value); });
 }
 
 TEST(MsgpackWriter, UsesSmallestUnsignedForm) {
@@ -54,7 +54,7 @@ TEST(MsgpackWriter, NeverWritesStr8) {
                                                                     {65536, "db00010000"}}) {
         const std::string text(length, 'x');
         const std::string hex =
-            written([&](MsgpackWriter& writer) { writer.text(text); }, length + 5);
+            written([&](MsgpackWriter& writer) { writer.writeText(text); }, length + 5);
         EXPECT_TRUE(hex.starts_with(header)) << length;
         EXPECT_EQ(hex.size(), std::string(header).size() + 2 * length);
     }
@@ -63,11 +63,11 @@ TEST(MsgpackWriter, NeverWritesStr8) {
 TEST(MsgpackWriter, AppendsAndTrimsUnusedSpace) {
     base::Bytes out = {1};
     MsgpackWriter writer(out, 1000);
-    writer.map(2);
-    writer.key("SeqNo");
-    writer.nil();
-    writer.key("Nack");
-    writer.boolean(true);
+    writer.writeMapHeader(2);
+    writer.writeKey("SeqNo");
+    writer.writeNil();
+    writer.writeKey("Nack");
+    writer.writeBool(true);
     writer.finish();
     EXPECT_EQ(base::toHex(out), "0182a55365714e6fc0a44e61636bc3");
 }

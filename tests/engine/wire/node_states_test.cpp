@@ -30,7 +30,7 @@ TEST(NodeStates, KeepsOrderOfMixedEncodings) {
     bytes.push_back(0x07);
     base::BytesView rest(bytes);
     Scratch scratch;
-    const auto nodes = NodeStates::take(3, rest, scratch);
+    const auto nodes = NodeStates::decode(3, rest, scratch);
     ASSERT_TRUE(nodes);
     EXPECT_EQ(joinNames(nodes->all()), "abc");
     EXPECT_EQ(base::toHex((*nodes)[1].meta), "0102");
@@ -43,9 +43,9 @@ TEST(NodeStates, DistrustsCountAndRejectsTruncation) {
     const base::Bytes bytes = encoded(PushNodeState{"a", kAddress, 7946, {}, 1, 0, kPlainVersions});
     Scratch scratch;
     base::BytesView whole(bytes);
-    EXPECT_EQ(NodeStates::take(~std::size_t{0}, whole, scratch)->size(), 1u);
+    EXPECT_EQ(NodeStates::decode(~std::size_t{0}, whole, scratch)->size(), 1u);
     base::BytesView cut = base::BytesView(bytes).first(bytes.size() - 1);
-    EXPECT_FALSE(NodeStates::take(1, cut, scratch));
+    EXPECT_FALSE(NodeStates::decode(1, cut, scratch));
 }
 
 TEST(NodeStates, SamplesFirstOfEachStateAndVersions) {
@@ -58,7 +58,7 @@ TEST(NodeStates, SamplesFirstOfEachStateAndVersions) {
     encode(PushNodeState{"f", kAddress, 1, {}, 1, 0, {}}, bytes);
     base::BytesView rest(bytes);
     Scratch scratch;
-    EXPECT_EQ(joinNames(NodeStates::take(6, rest, scratch)->samples()), "acdf");
+    EXPECT_EQ(joinNames(NodeStates::decode(6, rest, scratch)->samples()), "acdf");
 }
 
 TEST(NodeStates, SamplesAllVersionCombinations) {
@@ -69,7 +69,7 @@ TEST(NodeStates, SamplesAllVersionCombinations) {
     }
     base::BytesView rest(bytes);
     Scratch scratch;
-    EXPECT_EQ(NodeStates::take(200, rest, scratch)->samples().size(), 200u);
+    EXPECT_EQ(NodeStates::decode(200, rest, scratch)->samples().size(), 200u);
 }
 
 }  // namespace

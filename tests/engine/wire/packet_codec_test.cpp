@@ -95,7 +95,7 @@ TEST_P(PacketVectors, DecodesAndEncodesVectors) {
         const base::Bytes packet = hexBytes(vector.at("packet_hex"));
         const base::Bytes inner = hexBytes(vector.at("inner_hex"));
         const Security security =
-            test::securityWith(keysFromHex(vector.at("key_hex")), vector.at("label"),
+            test::makeSecurity(keysFromHex(vector.at("key_hex")), vector.at("label"),
                                vector.at("protocol_version").get<std::uint8_t>());
         const auto seen = decodePacket(packet, security);
         EXPECT_TRUE(seen.faults.empty());
@@ -105,7 +105,7 @@ TEST_P(PacketVectors, DecodesAndEncodesVectors) {
         options.compress = vector.at("compression");
         options.crc = vector.at("peer_pmax").get<int>() >= 5;
         if (security.encryptionEnabled()) {
-            const auto nonceAt = static_cast<long>(security.labelReserve()) + 1;
+            const auto nonceAt = static_cast<long>(security.labelOverhead()) + 1;
             std::copy_n(packet.begin() + nonceAt, options.nonce.size(), options.nonce.begin());
         }
         EXPECT_EQ(makePacket({inner}, security, options), packet);
@@ -157,7 +157,7 @@ TEST(PacketCodec, RoundTripsAllLayerCombinations) {
         SCOPED_TRACE(bits);
         const auto keys = bits & 1 ? test::BytesList{testKey('A')} : test::BytesList{};
         const std::uint8_t version = bits & 16 ? 1 : 2;
-        const Security security = test::securityWith(keys, bits & 2 ? "cluster" : "", version);
+        const Security security = test::makeSecurity(keys, bits & 2 ? "cluster" : "", version);
         PacketOptions options;
         options.compress = (bits & 4) != 0;
         options.crc = (bits & 8) != 0;
@@ -168,7 +168,7 @@ TEST(PacketCodec, RoundTripsAllLayerCombinations) {
 }
 
 TEST(PacketCodec, NoMessagesYieldNoPacket) {
-    EXPECT_TRUE(makePacket({}, test::securityWith({testKey('A')}, "lab"), {}).empty());
+    EXPECT_TRUE(makePacket({}, test::makeSecurity({testKey('A')}, "lab"), {}).empty());
     EXPECT_TRUE(makePacket({{}}, Security{}, {}).empty());
 }
 
@@ -181,7 +181,7 @@ TEST(PacketCodec, LimitsPartsForOldReleases) {
 
 TEST(PacketCodec, ChecksLabelFirst) {
     const base::Bytes message = {kUser, 'x'};
-    const Security lab = test::securityWith({}, "lab");
+    const Security lab = test::makeSecurity({}, "lab");
     const Security none;
     const base::Bytes packet = makePacket({message}, lab, {});
     EXPECT_EQ(decodePacket(packet, none).faults, Faults{PacketFault::BadLabel});
@@ -194,7 +194,7 @@ TEST(PacketCodec, ChecksLabelFirst) {
 
 TEST(PacketCodec, AuthenticatesLabelStrippedByProxy) {
     const base::Bytes message = {kUser, 'x'};
-    Security proxied = test::securityWith({testKey('A')}, "lab");
+    Security proxied = test::makeSecurity({testKey('A')}, "lab");
     const base::Bytes packet = makePacket({message}, proxied, {});
     proxied.skipInboundLabelCheck = true;
     EXPECT_EQ(decodePacket(packet, proxied).faults, Faults{PacketFault::BadLabel});
@@ -204,7 +204,7 @@ TEST(PacketCodec, AuthenticatesLabelStrippedByProxy) {
 
 TEST(PacketCodec, AcceptsPlaintextOnlyWithoutVerifyIncoming) {
     const base::Bytes message = {kUser, 'x'};
-    Security security = test::securityWith({testKey('A')});
+    Security security = test::makeSecurity({testKey('A')});
     EXPECT_EQ(decodePacket(message, security).faults, Faults{PacketFault::Undecryptable});
     security.verifyIncoming = false;
     EXPECT_EQ(decodePacket(message, security).messages, test::BytesList{message});
@@ -214,9 +214,9 @@ TEST(PacketCodec, AcceptsPlaintextOnlyWithoutVerifyIncoming) {
 
 TEST(PacketCodec, DecryptsWithAnyInstalledKey) {
     const base::Bytes message = {kUser, 'x'};
-    const Security rotating = test::securityWith({testKey('A'), testKey('B')});
-    const Security other = test::securityWith({testKey('B')});
-    const Security outsider = test::securityWith({testKey('C')});
+    const Security rotating = test::makeSecurity({testKey('A'), testKey('B')});
+    const Security other = test::makeSecurity({testKey('B')});
+    const Security outsider = test::makeSecurity({testKey('C')});
     EXPECT_EQ(decodePacket(makePacket({message}, other, {}), rotating).messages,
               test::BytesList{message});
     EXPECT_EQ(decodePacket(makePacket({message}, outsider, {}), rotating).faults,
@@ -286,7 +286,7 @@ TEST(PacketCodec, IdentifiesForeignProtocols) {
     const std::pair<std::string_view, const char*> kForeignProtocols[] = {
         {"GET / HTTP/1.1\r\n", "HTTP"}, {"\x16\x03\x01\x02", "TLS"}, {"SSH-2.0-OpenSSH", "SSH"}};
     for (const auto& [bytes, name] : kForeignProtocols) {
-        for (const Security& security : {Security{}, test::securityWith({testKey('k')}, "label")}) {
+        for (const Security& security : {Security{}, test::makeSecurity({testKey('k')}, "label")}) {
             ReasonRecorder reason;
             PacketDecoder().decode(base::asBytes(bytes), security, reason);
             EXPECT_EQ(reason.lastReason,
@@ -352,7 +352,7 @@ TEST(PacketCodec, SurvivesTruncatedPackets) {
     for (const Json& vector : test::loadCases("head/packets.json")) {
         const base::Bytes packet = hexBytes(vector.at("packet_hex"));
         const Security security =
-            test::securityWith(keysFromHex(vector.value("key_hex", "")), vector.value("label", ""));
+            test::makeSecurity(keysFromHex(vector.value("key_hex", "")), vector.value("label", ""));
         for (std::size_t length = 0; length < packet.size(); ++length) {
             const base::Bytes cut(packet.begin(), packet.begin() + static_cast<long>(length));
             const auto seen = decodePacket(cut, security);
@@ -375,9 +375,9 @@ TEST(PacketCodec, SurvivesMutatedPackets) {
     const Security security;
     for (int round = 0; round < 20000; ++round) {
         SCOPED_TRACE("seed " + std::to_string(kSeed) + " round " + std::to_string(round));
-        base::Bytes packet = packets[random.below(packets.size())];
-        for (std::uint64_t flips = random.below(4) + 1; flips > 0; --flips) {
-            packet[random.below(packet.size())] = static_cast<std::uint8_t>(random.next());
+        base::Bytes packet = packets[random.nextBelow(packets.size())];
+        for (std::uint64_t flips = random.nextBelow(4) + 1; flips > 0; --flips) {
+            packet[random.nextBelow(packet.size())] = static_cast<std::uint8_t>(random.next());
         }
         test::PacketRecorder recorder;
         decoder.decode(packet, security, recorder);

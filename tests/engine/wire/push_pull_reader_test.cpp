@@ -22,7 +22,8 @@ base::Bytes bigPushPull() {
 }
 
 /// Counts the complete nodes in the first `length` bytes of a stream.
-std::size_t nodesIn(const base::Bytes& stream, std::size_t length, const Security& security = {}) {
+std::size_t countCompleteNodes(const base::Bytes& stream, std::size_t length,
+                               const Security& security = {}) {
     StreamDecoder decoder(security, Role::Dialer, Nodes::Deferred);
     decoder.feed(base::BytesView(stream).first(length));
     decoder.endOfInput();
@@ -38,7 +39,7 @@ std::size_t nodesIn(const base::Bytes& stream, std::size_t length, const Securit
 
 TEST(PushPullReader, ReadsCompleteMessageWithAllLayers) {
     const Security none;
-    const Security key = test::securityWith({test::testKey('A')});
+    const Security key = test::makeSecurity({test::testKey('A')});
     for (const Security* security : {&none, &key}) {
         for (const bool compress : {false, true}) {
             const base::Bytes stream = encodeStream(bigPushPull(), *security, compress, Nonce{});
@@ -52,7 +53,7 @@ TEST(PushPullReader, ReadsCompleteMessageWithAllLayers) {
             for (; reader.next(); ++count) {
             }
             EXPECT_EQ(count, kNodes);
-            EXPECT_EQ(reader.missing(), 0u);
+            EXPECT_EQ(reader.unreadNodeCount(), 0u);
             EXPECT_EQ(base::asText(reader.userState()), "some state");
             EXPECT_TRUE(reader.isUserStateComplete());
         }
@@ -65,27 +66,27 @@ TEST(PushPullReader, ReadsCompleteNodesOfTruncatedMessage) {
     for (const base::Bytes* stream : {&plain, &compressed}) {
         std::size_t before = 0;
         for (std::size_t length = 0; length < stream->size(); length += 97) {
-            const std::size_t now = nodesIn(*stream, length);
+            const std::size_t now = countCompleteNodes(*stream, length);
             EXPECT_GE(now, before);
             before = now;
         }
         EXPECT_GT(before, kNodes / 2);
-        EXPECT_EQ(nodesIn(*stream, stream->size()), kNodes);
+        EXPECT_EQ(countCompleteNodes(*stream, stream->size()), kNodes);
     }
 }
 
 TEST(PushPullReader, ReadsNothingFromTruncatedCiphertext) {
-    const Security key = test::securityWith({test::testKey('A')});
+    const Security key = test::makeSecurity({test::testKey('A')});
     const base::Bytes stream = encodeStream(bigPushPull(), key, /*compress=*/true, Nonce{});
-    EXPECT_EQ(nodesIn(stream, stream.size() - 1, key), 0u);
-    EXPECT_EQ(nodesIn(stream, stream.size(), key), kNodes);
+    EXPECT_EQ(countCompleteNodes(stream, stream.size() - 1, key), 0u);
+    EXPECT_EQ(countCompleteNodes(stream, stream.size(), key), kNodes);
 }
 
 TEST(PushPullReader, ReadsPrefixOfDecompressionBomb) {
     base::Bytes bomb = bigPushPull();
     bomb.resize(kMaxInflated + 1);
-    EXPECT_EQ(nodesIn(encodeStream(bomb, Security{}, /*compress=*/true, {}),
-                      encodeStream(bomb, Security{}, /*compress=*/true, {}).size()),
+    EXPECT_EQ(countCompleteNodes(encodeStream(bomb, Security{}, /*compress=*/true, {}),
+                                 encodeStream(bomb, Security{}, /*compress=*/true, {}).size()),
               kNodes);
 }
 
@@ -95,7 +96,7 @@ TEST(PushPullReader, StopsAtCorruptionAndDistrustsCount) {
     PushPullReader reader(base::BytesView(stream).subspan(1));
     EXPECT_FALSE(reader.next());
     EXPECT_FALSE(reader.next());
-    EXPECT_EQ(reader.missing(), std::size_t{1} << 20);
+    EXPECT_EQ(reader.unreadNodeCount(), std::size_t{1} << 20);
     EXPECT_TRUE(reader.userState().empty());
     EXPECT_FALSE(reader.isUserStateComplete());
 }
@@ -112,7 +113,7 @@ TEST(PushPullReader, ReadsNothingWithoutHeader) {
     const base::Bytes cut = {0x83, 0xa4};
     EXPECT_FALSE(PushPullReader({}).hasHeader());
     EXPECT_FALSE(PushPullReader(cut).hasHeader());
-    EXPECT_EQ(nodesIn(base::Bytes{2, 0x80}, 2), 0u) << "an ack is not a push/pull";
+    EXPECT_EQ(countCompleteNodes(base::Bytes{2, 0x80}, 2), 0u) << "an ack is not a push/pull";
 }
 
 }  // namespace

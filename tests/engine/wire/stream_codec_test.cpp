@@ -23,8 +23,8 @@ using Progress = StreamDecoder::Progress;
 using Role = StreamDecoder::Role;
 
 /// Returns a decoder that has been fed all bytes and then the end of input.
-std::unique_ptr<StreamDecoder> decodedAs(Role role, const base::Bytes& bytes,
-                                         const Security& security, std::size_t piece = 65536) {
+std::unique_ptr<StreamDecoder> decodeStream(Role role, const base::Bytes& bytes,
+                                            const Security& security, std::size_t piece = 65536) {
     auto decoder = std::make_unique<StreamDecoder>(security, role);
     for (std::size_t at = 0; at < bytes.size(); at += piece) {
         decoder->feed(base::BytesView(bytes).subspan(at, std::min(piece, bytes.size() - at)));
@@ -39,7 +39,7 @@ bool isDone(StreamDecoder& decoder) {
 
 /// Expects decoding to fail and returns the fault.
 StreamFault decodeFault(Role role, const base::Bytes& bytes, const Security& security = {}) {
-    const auto decoder = decodedAs(role, bytes, security);
+    const auto decoder = decodeStream(role, bytes, security);
     EXPECT_FALSE(isDone(*decoder));
     return decoder->fault();
 }
@@ -50,7 +50,7 @@ base::Bytes compressedStream(const base::Bytes& message) {
 
 Security makeSecurity(const Json& vector) {
     const auto key = vector.at("key_hex").get<std::string>();
-    return test::securityWith(key.empty() ? test::BytesList{} : test::BytesList{hexBytes(key)},
+    return test::makeSecurity(key.empty() ? test::BytesList{} : test::BytesList{hexBytes(key)},
                               vector.at("label"),
                               vector.at("protocol_version").get<std::uint8_t>());
 }
@@ -93,10 +93,10 @@ TEST_P(StreamVectors, DecodesVectorsInAnyChunkSize) {
         const Security security = makeSecurity(vector);
         const base::Bytes stream = hexBytes(vector.at("stream_hex"));
         for (const std::size_t piece : {std::size_t{1}, std::size_t{7}, stream.size()}) {
-            const auto decoder = decodedAs(readerRole(vector), stream, security, piece);
+            const auto decoder = decodeStream(readerRole(vector), stream, security, piece);
             ASSERT_TRUE(isDone(*decoder)) << decoder->reason();
             EXPECT_EQ(decoder->keyIndex().has_value(), security.encryptionEnabled());
-            EXPECT_EQ(decoder->received(), stream.size());
+            EXPECT_EQ(decoder->bytesReceived(), stream.size());
             expectContent(vector, decoder->message());
         }
     }
@@ -143,17 +143,17 @@ TEST(StreamCodec, AcceptsOnlyMessageTypesValidForRole) {
     const base::Bytes ack = encoded(Ack{});
     const base::Bytes err = encoded(Err{"no"});
     const base::Bytes user = encodeUserStream(base::asBytes("x"));
-    EXPECT_TRUE(isDone(*decodedAs(Role::Acceptor, ping, {})));
-    EXPECT_TRUE(isDone(*decodedAs(Role::Acceptor, user, {})));
-    EXPECT_TRUE(isDone(*decodedAs(Role::Dialer, ack, {})));
-    EXPECT_TRUE(isDone(*decodedAs(Role::Dialer, err, {})));
+    EXPECT_TRUE(isDone(*decodeStream(Role::Acceptor, ping, {})));
+    EXPECT_TRUE(isDone(*decodeStream(Role::Acceptor, user, {})));
+    EXPECT_TRUE(isDone(*decodeStream(Role::Dialer, ack, {})));
+    EXPECT_TRUE(isDone(*decodeStream(Role::Dialer, err, {})));
     EXPECT_EQ(decodeFault(Role::Dialer, ping), StreamFault::UnknownType);
     EXPECT_EQ(decodeFault(Role::Dialer, user), StreamFault::UnknownType);
     EXPECT_EQ(decodeFault(Role::Acceptor, ack), StreamFault::UnknownType);
     EXPECT_EQ(decodeFault(Role::Acceptor, err), StreamFault::UnknownType);
     for (int type = 0; type < 256; ++type) {
         const base::Bytes stream = {static_cast<std::uint8_t>(type), 0x80};
-        const auto decoder = decodedAs(Role::Acceptor, stream, {});
+        const auto decoder = decodeStream(Role::Acceptor, stream, {});
         const bool known = type == 0 || type == 6 || type == 8;
         EXPECT_EQ(isDone(*decoder), known) << type;
     }
@@ -161,8 +161,8 @@ TEST(StreamCodec, AcceptsOnlyMessageTypesValidForRole) {
 
 TEST(StreamCodec, DistinguishesKeyMismatches) {
     const base::Bytes message = encodeUserStream(base::asBytes("x"));
-    const Security a = test::securityWith({testKey('A')});
-    const Security b = test::securityWith({testKey('B')});
+    const Security a = test::makeSecurity({testKey('A')});
+    const Security b = test::makeSecurity({testKey('B')});
     const Security none;
     for (const Role role : {Role::Acceptor, Role::Dialer}) {
         EXPECT_EQ(decodeFault(role, encodeStream(message, a, true, {}), b),
@@ -174,11 +174,11 @@ TEST(StreamCodec, DistinguishesKeyMismatches) {
 }
 
 TEST(StreamCodec, OnlyAcceptorRespondsToOuterLayerFaults) {
-    const Security key = test::securityWith({testKey('A')});
-    const Security lab = test::securityWith({}, "lab");
+    const Security key = test::makeSecurity({testKey('A')});
+    const Security lab = test::makeSecurity({}, "lab");
     const base::Bytes message = encodeUserStream(base::asBytes("x"));
     const auto answered = [](Role role, const base::Bytes& bytes, const Security& security) {
-        return decodedAs(role, bytes, security)->needsErrResponse();
+        return decodeStream(role, bytes, security)->needsErrResponse();
     };
     EXPECT_TRUE(answered(Role::Acceptor, message, key));
     EXPECT_FALSE(answered(Role::Dialer, message, key));
@@ -193,35 +193,35 @@ TEST(StreamCodec, OnlyAcceptorRespondsToOuterLayerFaults) {
 
 TEST(StreamCodec, AcceptsPlaintextOnlyWithoutVerifyIncoming) {
     const base::Bytes message = encodeUserStream(base::asBytes("x"));
-    Security security = test::securityWith({testKey('A')});
+    Security security = test::makeSecurity({testKey('A')});
     security.verifyIncoming = false;
-    const auto plain = decodedAs(Role::Acceptor, message, security);
+    const auto plain = decodeStream(Role::Acceptor, message, security);
     EXPECT_TRUE(isDone(*plain));
     EXPECT_FALSE(plain->keyIndex());
     const auto sealed =
-        decodedAs(Role::Acceptor, encodeStream(message, security, true, {}), security);
+        decodeStream(Role::Acceptor, encodeStream(message, security, true, {}), security);
     EXPECT_TRUE(isDone(*sealed));
     EXPECT_TRUE(sealed->keyIndex());
 }
 
 TEST(StreamCodec, OnlyAcceptorReadsLabel) {
-    const Security lab = test::securityWith({testKey('A')}, "lab");
-    const Security other = test::securityWith({testKey('A')}, "other");
+    const Security lab = test::makeSecurity({testKey('A')}, "lab");
+    const Security other = test::makeSecurity({testKey('A')}, "other");
     const base::Bytes body =
         encodeStream(encodeUserStream(base::asBytes("x")), lab, /*compress=*/false, {});
     base::Bytes outbound = encodeLabelHeader(lab);
     outbound.insert(outbound.end(), body.begin(), body.end());
-    EXPECT_TRUE(isDone(*decodedAs(Role::Acceptor, outbound, lab, 1)));
+    EXPECT_TRUE(isDone(*decodeStream(Role::Acceptor, outbound, lab, 1)));
     EXPECT_EQ(decodeFault(Role::Acceptor, outbound, other), StreamFault::BadLabel);
     EXPECT_EQ(decodeFault(Role::Acceptor, body, lab), StreamFault::BadLabel);
     EXPECT_EQ(decodeFault(Role::Acceptor, hexBytes("f400"), lab), StreamFault::BadLabel);
     const base::Bytes answer = encodeStream(encoded(Ack{3, {}}), lab, true, {});
-    EXPECT_TRUE(isDone(*decodedAs(Role::Dialer, answer, lab)));
+    EXPECT_TRUE(isDone(*decodeStream(Role::Dialer, answer, lab)));
     // The label is authenticated even though the response does not carry it.
     EXPECT_EQ(decodeFault(Role::Dialer, answer, other), StreamFault::Undecryptable);
-    Security proxied = test::securityWith({testKey('A')}, "lab");
+    Security proxied = test::makeSecurity({testKey('A')}, "lab");
     proxied.skipInboundLabelCheck = true;
-    EXPECT_TRUE(isDone(*decodedAs(Role::Acceptor, body, proxied)));
+    EXPECT_TRUE(isDone(*decodeStream(Role::Acceptor, body, proxied)));
     EXPECT_EQ(decodeFault(Role::Acceptor, outbound, proxied), StreamFault::BadLabel);
 }
 
@@ -247,7 +247,7 @@ TEST(StreamCodec, RejectsOversizedCountsImmediately) {
 }
 
 TEST(StreamCodec, RejectsOversizedEncryptedBlockByLength) {
-    const Security security = test::securityWith({testKey('A')});
+    const Security security = test::makeSecurity({testKey('A')});
     StreamDecoder decoder(security, Role::Acceptor);
     EXPECT_EQ(decoder.feed(hexBytes("0a01400001")), Progress::Failed);
     EXPECT_EQ(decoder.fault(), StreamFault::TooLarge);
@@ -267,7 +267,7 @@ TEST(StreamCodec, LimitsStreamSize) {
     EXPECT_EQ(progress, Progress::NeedMore);
     EXPECT_EQ(decoder.feed(endless), Progress::Failed);
     EXPECT_EQ(decoder.fault(), StreamFault::TooLarge);
-    EXPECT_LE(decoder.received(), kMaxStream);
+    EXPECT_LE(decoder.bytesReceived(), kMaxStream);
 }
 
 TEST(StreamCodec, ReportsCorruptCompression) {
@@ -279,7 +279,7 @@ TEST(StreamCodec, ReportsCorruptCompression) {
         EXPECT_EQ(decodeFault(Role::Acceptor, stream), StreamFault::BadCompress)
             << base::toHex(stream);
     }
-    EXPECT_TRUE(isDone(*decodedAs(Role::Acceptor, compressedStream(ping), {})));
+    EXPECT_TRUE(isDone(*decodeStream(Role::Acceptor, compressedStream(ping), {})));
     EXPECT_EQ(decodeFault(Role::Acceptor, compressedStream(compressedStream(ping))),
               StreamFault::UnknownType);
 }
@@ -289,7 +289,7 @@ TEST(StreamCodec, DecompressesSnappy) {
     base::Bytes block{static_cast<std::uint8_t>(ping.size()),
                       static_cast<std::uint8_t>((ping.size() - 1) << 2)};
     block.insert(block.end(), ping.begin(), ping.end());
-    EXPECT_TRUE(isDone(*decodedAs(Role::Acceptor, encoded(Compress{1, block}), {})));
+    EXPECT_TRUE(isDone(*decodeStream(Role::Acceptor, encoded(Compress{1, block}), {})));
 }
 
 TEST(StreamCodec, DecompressionBombStopsAtLimit) {
@@ -301,18 +301,18 @@ TEST(StreamCodec, RejectsCorruptBodies) {
     for (const char* stream : {"0005", "00c1", "0081a55365714e6fff", "0681a54e6f646573a161", "0883",
                                "0683a54e6f64657301c105", "0681a54e6f6465730105"}) {
         const base::Bytes bytes = hexBytes(stream);
-        const auto decoder = decodedAs(Role::Acceptor, bytes, {});
+        const auto decoder = decodeStream(Role::Acceptor, bytes, {});
         EXPECT_FALSE(isDone(*decoder));
         EXPECT_TRUE(decoder->fault() == StreamFault::BadMessage ||
                     decoder->fault() == StreamFault::Truncated)
             << stream;
-        const auto whole = decodedAs(Role::Acceptor, compressedStream(bytes), {});
+        const auto whole = decodeStream(Role::Acceptor, compressedStream(bytes), {});
         EXPECT_FALSE(isDone(*whole)) << stream;
     }
 }
 
 TEST(StreamCodec, AcceptsEmptyUserMessage) {
-    const auto decoder = decodedAs(Role::Acceptor, encodeUserStream({}), {});
+    const auto decoder = decodeStream(Role::Acceptor, encodeUserStream({}), {});
     ASSERT_TRUE(isDone(*decoder));
     EXPECT_TRUE(std::get<UserMessage>(decoder->message()).bytes.empty());
 }
@@ -320,11 +320,11 @@ TEST(StreamCodec, AcceptsEmptyUserMessage) {
 TEST(StreamCodec, RoundTripsLargePushPullWithAllLayers) {
     const base::Bytes message = makePushPull(5000, base::Bytes(3000, 7));
     const Security none;
-    const Security key = test::securityWith({testKey('A')});
+    const Security key = test::makeSecurity({testKey('A')});
     for (const Security* security : {&none, &key}) {
         for (const bool compress : {false, true}) {
             const base::Bytes stream = encodeStream(message, *security, compress, Nonce{});
-            const auto decoder = decodedAs(Role::Acceptor, stream, *security, 1000);
+            const auto decoder = decodeStream(Role::Acceptor, stream, *security, 1000);
             ASSERT_TRUE(isDone(*decoder)) << decoder->reason();
             const auto& pushPull = std::get<PushPull>(decoder->message());
             EXPECT_EQ(pushPull.nodes.size(), 5000u);
@@ -344,14 +344,14 @@ TEST(StreamCodec, SurvivesMutatedStreams) {
     const Security none;
     for (int round = 0; round < 10000; ++round) {
         SCOPED_TRACE("seed " + std::to_string(kSeed) + " round " + std::to_string(round));
-        base::Bytes stream = streams[random.below(streams.size())];
-        for (std::uint64_t flips = random.below(4) + 1; flips > 0; --flips) {
-            stream[random.below(stream.size())] = static_cast<std::uint8_t>(random.next());
+        base::Bytes stream = streams[random.nextBelow(streams.size())];
+        for (std::uint64_t flips = random.nextBelow(4) + 1; flips > 0; --flips) {
+            stream[random.nextBelow(stream.size())] = static_cast<std::uint8_t>(random.next());
         }
-        const Role role = random.below(2) == 0 ? Role::Acceptor : Role::Dialer;
-        const std::size_t piece = 1 + random.below(stream.size());
-        const auto cut = decodedAs(role, stream, none, piece);
-        const auto whole = decodedAs(role, stream, none);
+        const Role role = random.nextBelow(2) == 0 ? Role::Acceptor : Role::Dialer;
+        const std::size_t piece = 1 + random.nextBelow(stream.size());
+        const auto cut = decodeStream(role, stream, none, piece);
+        const auto whole = decodeStream(role, stream, none);
         ASSERT_EQ(isDone(*cut), isDone(*whole)) << "the result must not depend on chunk boundaries";
     }
 }

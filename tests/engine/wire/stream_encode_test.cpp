@@ -18,15 +18,15 @@ protected:
     Json vectors() { return test::loadCases(GetParam() + "/streams.json"); }
 };
 
-bool isBare(const Json& vector) {
+bool isPlainStream(const Json& vector) {
     return !vector.at("compression").get<bool>() && vector.at("key_hex") == "" &&
            vector.at("label") == "";
 }
 
 /// Returns the vector with the same content but no label, compression or encryption.
-base::Bytes bareFormOf(const Json& vector, const Json& vectors) {
+base::Bytes findPlainStream(const Json& vector, const Json& vectors) {
     for (const Json& other : vectors) {
-        if (isBare(other) && other.at("kind") == vector.at("kind") &&
+        if (isPlainStream(other) && other.at("kind") == vector.at("kind") &&
             other.value("user_state_hex", "") == vector.value("user_state_hex", "")) {
             return hexBytes(other.at("stream_hex"));
         }
@@ -40,7 +40,7 @@ TEST_P(StreamEncodeVectors, LayersMatchVectors) {
     for (const Json& vector : all) {
         SCOPED_TRACE(vector.dump());
         const auto key = vector.at("key_hex").get<std::string>();
-        const Security security = test::securityWith(
+        const Security security = test::makeSecurity(
             key.empty() ? test::BytesList{} : test::BytesList{hexBytes(key)}, vector.at("label"),
             vector.at("protocol_version").get<std::uint8_t>());
         const base::Bytes expected = hexBytes(vector.at("stream_hex"));
@@ -53,7 +53,7 @@ TEST_P(StreamEncodeVectors, LayersMatchVectors) {
                         nonce.begin());
         }
         const base::Bytes body =
-            encodeStream(bareFormOf(vector, all), security, vector.at("compression"), nonce);
+            encodeStream(findPlainStream(vector, all), security, vector.at("compression"), nonce);
         stream.insert(stream.end(), body.begin(), body.end());
         EXPECT_EQ(stream, expected);
     }
@@ -74,7 +74,7 @@ base::Bytes streamWithNilMeta(const base::Bytes& bytes) {
 TEST_P(StreamEncodeVectors, PlainMessagesMatchVectors) {
     std::size_t compared = 0;
     for (const Json& vector : vectors()) {
-        if (!isBare(vector)) {
+        if (!isPlainStream(vector)) {
             continue;
         }
         SCOPED_TRACE(vector.dump());
@@ -106,7 +106,7 @@ INSTANTIATE_TEST_SUITE_P(Generations, StreamEncodeVectors,
                          testing::ValuesIn(test::vectorVersions()), test::VectorVersionName());
 
 TEST(StreamEncode, SendsPlaintextWithoutVerifyOutgoing) {
-    Security security = test::securityWith({test::testKey('A')});
+    Security security = test::makeSecurity({test::testKey('A')});
     security.verifyOutgoing = false;
     const base::Bytes message = encodeUserStream(base::asBytes("x"));
     EXPECT_EQ(encodeStream(message, security, /*compress=*/false, {}), message);

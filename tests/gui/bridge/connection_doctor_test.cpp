@@ -37,7 +37,7 @@ private Q_SLOTS:
         const auto findings = runCheck(makeSettings({closedAddress(1)}));
         QCOMPARE(findings.size(), 1u);
         QVERIFY(findings[0].cause == diagnosis::CauseCode::NothingListens);
-        QVERIFY(engineText(findings[0].text)
+        QVERIFY(translatePhrase(findings[0].text)
                     .contains(QString::fromStdString(findings[0].address.toString())));
         QVERIFY(!findings[0].evidence.empty() && !findings[0].advice.empty());
     }
@@ -52,7 +52,7 @@ private Q_SLOTS:
         const auto findings = runCheck(makeSettings({closedAddress(1), peer.status().address()}));
         QCOMPARE(findings.size(), 2u);
         QVERIFY(findings[0].cause == diagnosis::CauseCode::NothingListens);
-        QVERIFY(findings[1].healthy());
+        QVERIFY(findings[1].isHealthy());
         QCOMPARE(peer.nodes().nodeNames().size(), 1);
     }
 

@@ -115,7 +115,7 @@ private Q_SLOTS:
         LabRequest request;
         request.nodes = 10;
         QCOMPARE(startLab(request), QString());
-        lab().request(sim::SetSpeed{20});
+        lab().requestCommand(sim::SetSpeed{20});
         const auto& views = m_bridge->memberViews();
         QTRY_COMPARE_WITH_TIMEOUT(views.columnCount(), 10, kLabTimeoutMs);
         QVERIFY(views.isFromLab());
@@ -123,7 +123,7 @@ private Q_SLOTS:
         // While the lab is paused, its clock stops, so the views do not age.
         const qint64 present = views.referenceTime(std::numeric_limits<qint64>::max());
         QVERIFY(present < std::numeric_limits<qint64>::max());
-        QVERIFY(views.answeredAt(0) <= present);
+        QVERIFY(views.responseTime(0) <= present);
         lab().requestFault(sim::Partition{{{1, 2, 3, 4}}});
         QTRY_COMPARE_WITH_TIMEOUT(views.groups().size(), std::size_t(2), kLabTimeoutMs);
         QCOMPARE(views.groups()[0].columns + views.groups()[1].columns, 10);
@@ -132,10 +132,10 @@ private Q_SLOTS:
 
     void seekingBackRemovesLaterEvents() {
         startPausedLab(6);
-        lab().request(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 2});
+        lab().requestCommand(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 2});
         QTRY_VERIFY_WITH_TIMEOUT(isAt(2), kLabTimeoutMs);
         lab().requestFault(sim::Kill{3});
-        lab().request(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 38});
+        lab().requestCommand(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 38});
         QTRY_VERIFY_WITH_TIMEOUT(countEvents("dead", "n-0003") == 1, kLabTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(isAt(40), kLabTimeoutMs);
         waitForEvents();
@@ -145,7 +145,7 @@ private Q_SLOTS:
         const std::size_t samples = record->rtt.size();
         const std::size_t spans = m_bridge->nodes().record("n-0003")->history.size();
 
-        lab().request(sim::SeekTime{swimscope::base::Instant{std::chrono::seconds(1)}});
+        lab().requestCommand(sim::SeekTime{swimscope::base::Instant{std::chrono::seconds(1)}});
         QTRY_VERIFY_WITH_TIMEOUT(isAt(1) && countEvents("dead", "n-0003") == 0, kLabTimeoutMs);
         const qint64 now = m_bridge->nodes().referenceTime();
         for (int row = 0; row < m_bridge->events().rowCount(); ++row) {
@@ -157,7 +157,7 @@ private Q_SLOTS:
             QVERIFY(sample.at <= now);
         }
 
-        lab().request(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 39});
+        lab().requestCommand(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 39});
         QTRY_VERIFY_WITH_TIMEOUT(isAt(40), kLabTimeoutMs);
         waitForEvents();
         // The replay produces the same events, plus one for the seek.
@@ -170,10 +170,10 @@ private Q_SLOTS:
     void undoRemovesAddedNode() {
         startPausedLab(4);
         lab().requestFault(sim::AddHost{});
-        lab().request(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 2});
-        lab().request(sim::SetViewpoint{5});
+        lab().requestCommand(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 2});
+        lab().requestCommand(sim::SetViewpoint{5});
         QTRY_COMPARE_WITH_TIMEOUT(m_bridge->status().nodeName(), QString("n-0005"), kLabTimeoutMs);
-        lab().request(sim::UndoAction{});
+        lab().requestCommand(sim::UndoAction{});
         QTRY_COMPARE_WITH_TIMEOUT(lab().frame().nodes.size(), std::size_t(4), kLabTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().totalCount(), 4, kLabTimeoutMs);
         QVERIFY(m_bridge->nodes().record("n-0005") == nullptr);
@@ -183,13 +183,13 @@ private Q_SLOTS:
 
     void viewpointChangesLocalNode() {
         startPausedLab(5);
-        lab().request(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 12});
+        lab().requestCommand(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 12});
         const NodeTableModel& nodes = m_bridge->nodes();
         QTRY_VERIFY_WITH_TIMEOUT(
             nodes.record("n-0002") != nullptr && !nodes.record("n-0002")->rtt.empty(),
             kLabTimeoutMs);
         QVERIFY(nodes.record("n-0001")->isLocal);
-        lab().request(sim::SetViewpoint{3});
+        lab().requestCommand(sim::SetViewpoint{3});
         QTRY_VERIFY_WITH_TIMEOUT(nodes.record("n-0003")->isLocal, kLabTimeoutMs);
         QVERIFY(!nodes.record("n-0001")->isLocal);
         QVERIFY(nodes.record("n-0002")->rtt.empty());
@@ -202,11 +202,11 @@ private Q_SLOTS:
 
     void globalViewpointNamesEventSources() {
         startPausedLab(6);
-        lab().request(sim::SetViewpoint{sim::kNoHost});
+        lab().requestCommand(sim::SetViewpoint{sim::kNoHost});
         lab().requestFault(sim::Kill{4});
         lab().requestFault(
             sim::SendText{2, 5, swimscope::base::toBytes("hello"), /*reliable=*/true});
-        lab().request(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 15});
+        lab().requestCommand(sim::StepPlayback{sim::StepPlayback::Unit::ProbePeriod, 15});
         // Each of the five remaining nodes reports the death, even though the lab is paused.
         QTRY_COMPARE_WITH_TIMEOUT(countEvents("dead", "n-0004"), 5, kLabTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().record("n-0004")->state(), MemberState::Dead,
@@ -222,20 +222,20 @@ private Q_SLOTS:
         QCOMPARE(m_bridge->messages().rowCount(), 1);
         QCOMPARE(m_bridge->messages().index(0, MessageLogModel::Peer).data().toString(),
                  QStringLiteral("n-0002 → n-0005"));
-        lab().request(sim::SeekTime{swimscope::base::Instant{}});
+        lab().requestCommand(sim::SeekTime{swimscope::base::Instant{}});
         QTRY_COMPARE_WITH_TIMEOUT(m_bridge->messages().rowCount(), 0, kLabTimeoutMs);
         QCOMPARE(m_bridge->messages().unreadCount(), 0);
     }
 
     void killedViewpointHasNoMembers() {
         startPausedLab(4);
-        QCOMPARE(m_bridge->nodes().stoppedViewpoint(), QString());
+        QCOMPARE(m_bridge->nodes().stoppedViewpointName(), QString());
         lab().requestFault(sim::Kill{1});
-        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().stoppedViewpoint(), QString("n-0001"),
+        QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().stoppedViewpointName(), QString("n-0001"),
                                   kLabTimeoutMs);
-        lab().request(sim::SetViewpoint{2});
+        lab().requestCommand(sim::SetViewpoint{2});
         QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().totalCount(), 4, kLabTimeoutMs);
-        QCOMPARE(m_bridge->nodes().stoppedViewpoint(), QString());
+        QCOMPARE(m_bridge->nodes().stoppedViewpointName(), QString());
     }
 
     void scriptErrorIncludesLineNumber() {

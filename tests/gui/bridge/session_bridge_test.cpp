@@ -67,7 +67,7 @@ private Q_SLOTS:
         QVERIFY(updated.count() > 0);
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Joined);
         QCOMPARE(m_bridge->status().nodeName(), QStringLiteral("scope"));
-        QVERIFY(m_bridge->status().demo());
+        QVERIFY(m_bridge->status().isDemo());
         QVERIFY(m_bridge->nodes().record("scope")->isLocal);
         QVERIFY(m_bridge->nodes().record(peer())->demo);
         QVERIFY(m_bridge->events().totalCount() >= 4);
@@ -202,9 +202,9 @@ private Q_SLOTS:
         serf.app = "serf";
         QCOMPARE(m_bridge->start(serf), QString());
         QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
-        const MessageSizeLimits limits = m_bridge->status().envelopeLimit();
+        const MessageSizeLimits limits = m_bridge->status().envelopePayloadLimits();
         QVERIFY(limits.broadcastIsUserEvent);
-        QVERIFY(m_bridge->status().rawLimit().bestEffort > limits.bestEffort);
+        QVERIFY(m_bridge->status().rawPayloadLimits().bestEffort > limits.bestEffort);
         m_bridge->send({peer(),
                         QByteArray(limits.bestEffort, 'x'),
                         /*reliable=*/false,
@@ -242,7 +242,7 @@ private Q_SLOTS:
         m_bridge->submitLine("leave");
         QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kTimeoutMs);
         QVERIFY(!m_bridge->isRunning());
-        QVERIFY(!m_bridge->status().noticeIsError());
+        QVERIFY(!m_bridge->status().isErrorNotice());
     }
 
     void restartsOnSamePort() {

@@ -32,7 +32,7 @@ public:
         }
         return ++m_lastId;
     }
-    bool take(events::EventBatch& batch) override {
+    bool takeEvents(events::EventBatch& batch) override {
         batch.records = std::exchange(m_script.records, {});
         return !batch.records.empty();
     }
@@ -94,7 +94,7 @@ private Q_SLOTS:
         });
         QTRY_COMPARE_WITH_TIMEOUT(messageCount(), kMessages, kTimeoutMs);
         QCoreApplication::processEvents();
-        const int slices = (kMessages + kMembers) / static_cast<int>(EventFeed::kSliceSize) + 1;
+        const int slices = (kMessages + kMembers) / static_cast<int>(EventFeed::kBatchSize) + 1;
         QCOMPARE(updated.count(), slices);
         QCOMPARE(turns, slices);
         QVERIFY(messageInserts.count() <= slices);

@@ -53,8 +53,8 @@ std::vector<swimscope::events::EventRecord> makeLargeCluster(int observers, int 
         const auto row = static_cast<std::size_t>(status->members.size());
         const swimscope::diagnosis::Tally tally = status->matrix.tally(row);
         member.nodeVerdict.verdict = swimscope::diagnosis::Verdict::Alive;
-        member.voters = tally.all();
-        member.agreeing = tally.alive;
+        member.observerCount = tally.total();
+        member.agreeingObserverCount = tally.alive;
         status->members.append({swimscope::wire::Identity::create({name}), std::move(member)});
     }
     status->matrix.computeSummaries();
@@ -97,7 +97,7 @@ private Q_SLOTS:
     void processesLargeClusterInBackground() {
         MemberViewsModel model;
         TaskRunner runner;
-        model.setTaskExecutor(runner.tasks());
+        model.setTaskExecutor(runner.executor());
         const auto reports = makeLargeCluster(100, 5000);
         double longest = 0;
         double longestWork = 0;
@@ -122,7 +122,7 @@ private Q_SLOTS:
         }
         QCOMPARE(model.columnCount(), 100);
         QCOMPARE(model.rowCount(), 5000);
-        QCOMPARE(model.disagreeingRows(), 715);
+        QCOMPARE(model.disputedRowCount(), 715);
         qInfo("100 views of 5,000 nodes: longest event loop iteration %.2f ms, %.2f ms of work",
               longest, longestWork);
     }
@@ -130,7 +130,7 @@ private Q_SLOTS:
     void dropsCallbacksAfterDestruction() {
         auto runner = std::make_unique<TaskRunner>();
         int done = 0;
-        const TaskExecutor tasks = runner->tasks();
+        const TaskExecutor tasks = runner->executor();
         tasks([] {}, [&done] { ++done; });
         runner.reset();
         QCoreApplication::processEvents();

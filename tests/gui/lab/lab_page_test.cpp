@@ -45,7 +45,7 @@ private Q_SLOTS:
         auto* viewpoint = page.findChild<QComboBox*>("labViewpoint");
         QCOMPARE(viewpoint->count(), 4);
         QCOMPARE(viewpoint->currentText(), QStringLiteral("n-01"));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         Q_EMIT viewpoint->activated(3);
         const auto command = requested.at(0).at(0).value<sim::LabCommand>();
         QCOMPARE(std::get<sim::SetViewpoint>(command).host, sim::HostId(3));

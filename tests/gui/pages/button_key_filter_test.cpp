@@ -61,7 +61,7 @@ private Q_SLOTS:
         auto* push = makeButton(&dialog, "push");
         auto* fallback = makeButton(&dialog, "default");
         auto* icon = makeIconButton(&dialog, "icon", "close");
-        const QList<QToolButton*> segments = makeSegments(&dialog, "segment", 2);
+        const QList<QToolButton*> segments = makeSegmentButtons(&dialog, "segment", 2);
         for (QWidget* widget : QList<QWidget*>{box, push, fallback, icon, segments[0]}) {
             column->addWidget(widget);
         }

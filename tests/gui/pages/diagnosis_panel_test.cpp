@@ -20,8 +20,8 @@ private Q_SLOTS:
     void showsSummaryAdviceAndEvidence() {
         DiagnosisPanel panel;
         panel.show();
-        panel.showFinding(makeEndpointDiagnosis("10.0.0.1:7946", CauseCode::NoKey,
-                                                "The cluster is <b>encrypted</b>."));
+        panel.showDiagnosis(makeEndpointDiagnosis("10.0.0.1:7946", CauseCode::NoKey,
+                                                  "The cluster is <b>encrypted</b>."));
         const auto text = [&](const char* name) { return panel.findChild<QLabel*>(name)->text(); };
         QCOMPARE(text("verdictMessage"), QStringLiteral("The cluster is <b>encrypted</b>."));
         QCOMPARE(panel.findChild<QLabel*>("verdictMessage")->textFormat(), Qt::PlainText);
@@ -45,7 +45,7 @@ private Q_SLOTS:
         auto blocked =
             makeEndpointDiagnosis("10.0.0.1:7946", CauseCode::UdpBlocked, "UDP is blocked.");
         blocked.bytes.clear();
-        panel.showFinding(blocked);
+        panel.showDiagnosis(blocked);
         QVERIFY(panel.findChild<QLabel*>("verdictEvidence")->isVisible());
         QVERIFY(!panel.findChild<QLabel*>("verdictBytes")->isVisible());
         toggle->click();

@@ -178,7 +178,7 @@ private Q_SLOTS:
         NodeTableView& table = m_window->pages.nodes().table();
         m_window->pages.nodes().setFilter("7946");
         table.setCurrentIndex(
-            m_window->nodes.index(m_window->nodes.rowOf("b"), NodeTableModel::StateColumn));
+            m_window->nodes.index(m_window->nodes.findRow("b"), NodeTableModel::StateColumn));
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
             findAction(menu, "Filter by state:suspect")->trigger();
         }));
@@ -194,7 +194,7 @@ private Q_SLOTS:
     void eventOffersActionsOfItsNode() {
         applyEvents(
             m_builder.joined("a").notice(events::SessionNotice::Severity::Info, "cluster healthy"));
-        m_window->pages.setView(SideBar::Events);
+        m_window->pages.setCurrentIndex(SideBar::Events);
         QTableView& table = m_window->pages.events().table();
         selectRow(table, 0);
         QSignalSpy nodeRequests(&m_window->pages.rowMenu(), &RowMenu::nodeRequested);
@@ -214,7 +214,7 @@ private Q_SLOTS:
 
     void disablesFilterForEmptyCell() {
         m_window->messages.apply(m_builder.message("a", "hello").take());
-        m_window->pages.setView(SideBar::Messages);
+        m_window->pages.setCurrentIndex(SideBar::Messages);
         QTableView& table = m_window->pages.messages().table();
         table.setCurrentIndex(m_window->messages.index(0, MessageLogModel::Result));
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
@@ -226,7 +226,7 @@ private Q_SLOTS:
 
     void cellHasSubmenusForBothNodes() {
         applyEvents(addPollRound(m_builder, partitionedCluster()));
-        m_window->pages.setView(SideBar::MemberViews);
+        m_window->pages.setCurrentIndex(SideBar::MemberViews);
         m_window->pages.memberViews().selectCell("d", "a");
         QSignalSpy fetched(&m_window->pages.rowMenu(), &RowMenu::fetchRequested);
         QVERIFY(withMenu(rightClick(m_window->pages.memberViews().matrix()), [](QMenu& menu) {
@@ -241,7 +241,7 @@ private Q_SLOTS:
     void findingHasSubmenusForItsNodes() {
         applyEvents(m_builder.joined("a").joined("g").add(
             events::StatusUpdated{StatusBuilder().dead("g", m_builder.instant())}));
-        m_window->pages.setView(SideBar::Findings);
+        m_window->pages.setCurrentIndex(SideBar::Findings);
         QVERIFY(withMenu(rightClick(m_window->pages.findings().list()), [](QMenu& menu) {
             QVERIFY(findAction(menu, "g")->menu() != nullptr);
             QVERIFY(findAction(menu, "a")->menu() != nullptr);
@@ -254,7 +254,7 @@ private Q_SLOTS:
     void escapesAmpersandsInNodeNames() {
         applyEvents(addPollRound(
             m_builder, {MemberViewBuilder("a&b").add("a&b"), MemberViewBuilder("c").add("a&b")}));
-        m_window->pages.setView(SideBar::MemberViews);
+        m_window->pages.setCurrentIndex(SideBar::MemberViews);
         m_window->pages.memberViews().selectCell("a&b", "c");
         QVERIFY(withMenu(rightClick(m_window->pages.memberViews().matrix()),
                          [](QMenu& menu) { QVERIFY(findAction(menu, "a&&b") != nullptr); }));

@@ -13,7 +13,7 @@ inline std::shared_ptr<sim::LabDissemination> labDissemination() {
     static std::uint64_t number = 0;
     auto dissemination = std::make_shared<sim::LabDissemination>();
     dissemination->revision = ++number;
-    dissemination->mark = {labSecond(5), 100, sim::MarkKind::OtherFault, 3, sim::kNoHost};
+    dissemination->mark = {labSecond(5), 100, sim::TimelineMarkKind::OtherFault, 3, sim::kNoHost};
     dissemination->origin = 3;
     dissemination->text = "hello";
     dissemination->startedAt = labSecond(5);
@@ -30,13 +30,13 @@ inline std::shared_ptr<sim::LabDissemination> labDissemination() {
     dissemination->timeTo99Percent = std::chrono::milliseconds(780);
     dissemination->timeToAll = std::chrono::milliseconds(780);
     dissemination->transmissions = 320;
-    dissemination->theory.members = 40;
-    dissemination->theory.fanOut = 3;
-    dissemination->theory.interval = std::chrono::milliseconds(200);
-    dissemination->theory.retransmitLimit = 8;
-    dissemination->theory.timeToHalf = std::chrono::milliseconds(244);
-    dissemination->theory.timeTo99Percent = std::chrono::milliseconds(550);
-    dissemination->theory.curve = {{0, 0.025}, {0.25, 0.5}, {0.85, 1}};
+    dissemination->prediction.members = 40;
+    dissemination->prediction.fanOut = 3;
+    dissemination->prediction.interval = std::chrono::milliseconds(200);
+    dissemination->prediction.retransmitLimit = 8;
+    dissemination->prediction.timeToHalf = std::chrono::milliseconds(244);
+    dissemination->prediction.timeTo99Percent = std::chrono::milliseconds(550);
+    dissemination->prediction.curve = {{0, 0.025}, {0.25, 0.5}, {0.85, 1}};
     return dissemination;
 }
 

@@ -28,7 +28,7 @@ inline std::shared_ptr<sim::LabFrame> labFrame(int nodes) {
     }
     frame->identities = identities;
     frame->reportedStates = std::make_shared<const std::vector<sim::LabReportedState>>();
-    frame->marks = std::make_shared<const std::vector<sim::Mark>>();
+    frame->marks = std::make_shared<const std::vector<sim::TimelineMark>>();
     frame->branches = std::make_shared<const std::vector<sim::LabBranch>>();
     frame->decisions = std::make_shared<const std::vector<sim::LabDecision>>();
     frame->script = std::make_shared<const sim::Script>();

@@ -11,7 +11,7 @@ namespace swimscope::gui::test {
 
 /// Builds a protocol decision by `observer` about `subject`, as the simulator reports it.
 inline sim::LabDecision labStep(int milliseconds, sim::HostId observer, sim::HostId subject,
-                                sim::Rule rule = sim::Rule::Suspicion) {
+                                sim::ProtocolRule rule = sim::ProtocolRule::Suspicion) {
     sim::LabDecision step;
     step.at = base::Instant(std::chrono::milliseconds(milliseconds));
     step.observer = observer;

@@ -29,11 +29,11 @@ inline std::shared_ptr<const sim::Script> lessonScript() {
         {lessonSecond(5), 6, question},
         {lessonSecond(10), 7, sim::Caption{{{"", "It has crashed."}, {"zh_CN", "它已崩溃。"}}}},
         {lessonSecond(12), 8,
-         sim::ScriptAssertion(sim::StateReported{2, swim::State::Suspect, {}})},
-        {lessonSecond(14), 9, sim::ScriptAssertion(sim::Converged{true})},
+         sim::ScriptAssertion(sim::StateAssertion{2, swim::State::Suspect, {}})},
+        {lessonSecond(14), 9, sim::ScriptAssertion(sim::ConvergedAssertion{true})},
     };
     script->finalAssertions = {
-        {lessonSecond(60), 10, sim::ScriptAssertion(sim::FalseDeathsAtMost{0})}};
+        {lessonSecond(60), 10, sim::ScriptAssertion(sim::MaxFalseDeathsAssertion{0})}};
     script->task = sim::Task{{{"", "Bring it back."}, {"zh_CN", "让它回来。"}}, {}, {}};
     return script;
 }

@@ -53,25 +53,26 @@ inline diagnosis::MemberStatus memberStatus(const diagnosis::ClusterStatus& befo
     diagnosis::NodeEvaluation member;
     const std::string_view name = matrix.members()[row];
     wire::IdentityRef identity = wire::Identity::create({name});
-    diagnosis::StateVotes votes;
+    diagnosis::VerdictInputs votes;
     votes.tally = matrix.tally(row);
     votes.responds = matrix.findObserver(name).has_value();
-    votes.contradicted = diagnosis::hasConflict(votes.tally, votes.responds);
+    votes.hasPersistentConflict = diagnosis::hasConflict(votes.tally, votes.responds);
     member.nodeVerdict = diagnosis::computeVerdict(votes);
-    member.voters = votes.tally.all() + (votes.responds ? 1 : 0);
+    member.observerCount = votes.tally.total() + (votes.responds ? 1 : 0);
     for (std::size_t observer = 0; observer < matrix.observers().size(); ++observer) {
         const poller::ViewRow* entry = matrix.row(row, observer);
         const std::string stateText =
             entry == nullptr ? "" : poller::reportedStateName(entry->state);
-        member.agreeing += stateText == diagnosis::verdictName(member.verdict()) ? 1 : 0;
+        member.agreeingObserverCount +=
+            stateText == diagnosis::verdictName(member.verdict()) ? 1 : 0;
         if (stateText == "suspect" || stateText == "dead") {
             member.suspectedBy.push_back(matrix.observers()[observer]);
         }
     }
-    if (const poller::ViewRow* newest = matrix.newest(row)) {
+    if (const poller::ViewRow* newest = matrix.newestEntry(row)) {
         identity = newest->identity;
         member.incarnation = newest->incarnation;
-        member.hasRecord = true;
+        member.wasEverListed = true;
         member.role = apps::describeMember(newest->identity->meta());
     } else {
         member.reapedSince = now;

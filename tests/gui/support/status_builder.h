@@ -54,7 +54,7 @@ public:
     StatusBuilder& acknowledged() {
         for (std::size_t row = 0; row < m_status.members.size(); ++row) {
             diagnosis::NodeEvaluation member = *m_status.members[row].evaluation();
-            member.acknowledged = true;
+            member.isAcknowledged = true;
             m_status.members.edit(row) = {m_status.members[row].identity(), std::move(member)};
         }
         m_status.findings.back().culpritCount = m_status.members.size();
@@ -64,7 +64,7 @@ public:
     StatusBuilder& recovered(const std::string& name, base::Instant linksFrom) {
         diagnosis::NodeEvaluation member;
         member.nodeVerdict.verdict = diagnosis::Verdict::Alive;
-        member.linksValidFrom = linksFrom;
+        member.linkFailureCutoff = linksFrom;
         m_status.members.append({wire::Identity::create({name}), std::move(member)});
         m_status.matrix.addMember(name);
         return *this;

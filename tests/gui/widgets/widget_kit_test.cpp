@@ -25,10 +25,10 @@ private Q_SLOTS:
     }
 
     void labelsUsePlainText() {
-        QLabel* label = makeLabel(&m_parent, "label", TypeRole::Small, "hint");
+        QLabel* label = makeLabel(&m_parent, "label", FontRole::Small, "hint");
         QCOMPARE(label->textFormat(), Qt::PlainText);
         QCOMPARE(label->property("tone").toString(), QStringLiteral("hint"));
-        QCOMPARE(label->font(), typeFont(TypeRole::Small));
+        QCOMPARE(label->font(), fontForRole(FontRole::Small));
     }
 
     void buttonsAreNotAutoDefault() {
@@ -43,7 +43,7 @@ private Q_SLOTS:
     }
 
     void segmentsAreExclusive() {
-        const QList<QToolButton*> segments = makeSegments(&m_parent, "how", 3);
+        const QList<QToolButton*> segments = makeSegmentButtons(&m_parent, "how", 3);
         QCOMPARE(segments.size(), 3);
         QVERIFY(segments[0]->isChecked());
         segments[2]->click();

@@ -14,29 +14,30 @@ constexpr base::Duration kLeavePropagationTime = std::chrono::seconds(8);
 
 /// Returns true if this host blocks traffic to the node, so the missing response proves nothing.
 bool isBlockedLocally(const Reachability* reach) {
-    return reach && reach->isFailing() && reach->failureKind == poller::FetchError::Forbidden;
+    return reach && reach->isFetchFailing() && reach->failureKind == poller::FetchError::Forbidden;
 }
 
-bool isRefusing(const Reachability* reach) {
-    return reach && reach->isRefusing();
+bool isConnectionRefused(const Reachability* reach) {
+    return reach && reach->isConnectionRefused();
 }
 
 /// Returns true if the node's host still accepts connections, which means that the process exists
 /// but hangs.
 bool isHung(const Reachability* reach) {
-    return reach && reach->isFailing() && reach->failureKind == poller::FetchError::Unresponsive;
+    return reach && reach->isFetchFailing() &&
+           reach->failureKind == poller::FetchError::Unresponsive;
 }
 
 Phrase describeDeadNode(const MemberStatus& status, const Reachability* reach, const Tally& tally) {
-    if (isRefusing(reach)) {
+    if (isConnectionRefused(reach)) {
         return phrase("Node down: {0} (connection refused at {1})", status.name(),
                       reach->address.toString());
     }
-    if (reach && reach->isFailing()) {
+    if (reach && reach->isFetchFailing()) {
         return phrase("Node down: {0} (or unreachable from its peers and this host)",
                       status.name());
     }
-    if (tally.listed() == 0) {
+    if (tally.listedCount() == 0) {
         return phrase("Node down: {0} (reported by peers, address unknown, not verified)",
                       status.name());
     }
@@ -46,10 +47,10 @@ Phrase describeDeadNode(const MemberStatus& status, const Reachability* reach, c
 /// Returns the product that the node runs. Falls back to a peer's product if the node is a
 /// Swimscope node or only its name is known.
 std::string detectProduct(const ClusterSnapshot& snapshot, const MemberStatus& status) {
-    std::string product = status.isSwimscope() ? std::string() : status.role()->product;
+    std::string product = status.isSwimscopeNode() ? std::string() : status.role()->product;
     for (std::size_t member = 0; member < snapshot.memberCount() && product.empty(); ++member) {
         const MemberStatus& other = snapshot.status(member);
-        product = other.isSwimscope() ? std::string() : other.role()->product;
+        product = other.isSwimscopeNode() ? std::string() : other.role()->product;
     }
     return product;
 }
@@ -57,12 +58,12 @@ std::string detectProduct(const ClusterSnapshot& snapshot, const MemberStatus& s
 /// Adds the advice. Removal is advised only if the node is proven to be gone.
 void addAdvice(const ClusterSnapshot& snapshot, const MemberStatus& status,
                const Reachability* reach, const Tally& tally, FindingBuilder& finding) {
-    const bool isProvenDead = isRefusing(reach) && tally.liveCount() == 0;
+    const bool isProvenDead = isConnectionRefused(reach) && tally.liveCount() == 0;
     const std::string command =
         isProvenDead ? apps::forceLeaveCommand(detectProduct(snapshot, status), status.name(),
                                                status.role()->datacenter)
                      : std::string();
-    if (!isProvenDead && isRefusing(reach)) {
+    if (!isProvenDead && isConnectionRefused(reach)) {
         finding.advice(
             phrase("Restart {0} unless it is already starting. Do not remove it yet, because some "
                    "nodes still list it as alive or suspect.",
@@ -81,13 +82,13 @@ void addAdvice(const ClusterSnapshot& snapshot, const MemberStatus& status,
         finding
             .advice(
                 phrase("Restart {0}. If it is permanently gone, run: {1}", status.name(), command))
-            .markAsRemoval();
+            .markRemovalAdvised();
     }
 }
 
 /// Adds an info finding for an earlier local node that the cluster reports as failed.
-void noteStaleSelfEntry(const ClusterSnapshot& snapshot, const MemberStatus& status,
-                        const StaleSelfEntries::Entry& entry, Hypotheses& out) {
+void reportStaleSelfEntry(const ClusterSnapshot& snapshot, const MemberStatus& status,
+                          const StaleSelfEntryTracker::Entry& entry, Hypotheses& out) {
     const SavedMember& node = entry.leave.node;
     const std::string command = apps::forceLeaveCommand(detectProduct(snapshot, status), node.name);
     FindingBuilder finding(CauseCode::StaleSelfEntry, Severity::Info, node.name);
@@ -104,14 +105,14 @@ void noteStaleSelfEntry(const ClusterSnapshot& snapshot, const MemberStatus& sta
                                          "or remove the entry by running: {1}",
                                          node.name, command));
     if (!command.empty()) {
-        finding.markAsRemoval();
+        finding.markRemovalAdvised();
     }
-    out.note(finding.build());
+    out.addStandalone(finding.build());
 }
 
 }  // namespace
 
-void proposeDead(const RuleContext& context, Hypotheses& out) {
+void detectDeadNodes(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     if (!snapshot.isOneShot() && !snapshot.hasCompletedRound()) {
         return;
@@ -120,39 +121,40 @@ void proposeDead(const RuleContext& context, Hypotheses& out) {
     const bool firewalled =
         std::any_of(reachability.begin(), reachability.end(),
                     [](const auto& entry) { return isBlockedLocally(&entry.second); });
-    for (const std::size_t member : snapshot.notable()) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
-        const StaleSelfEntries::Entry* staleEntry = context.staleSelfEntries.find(status.name());
+        const StaleSelfEntryTracker::Entry* staleEntry =
+            context.staleSelfEntries.find(status.name());
         if (staleEntry && status.verdict() == Verdict::Dead) {
-            noteStaleSelfEntry(snapshot, status, *staleEntry, out);
+            reportStaleSelfEntry(snapshot, status, *staleEntry, out);
             continue;
         }
         const Reachability* reach = snapshot.reachability().find(status.name());
         const Tally tally = snapshot.matrix().tally(member);
         // A refused connection does not prove death while any peer reports the node alive.
         const bool dead = status.verdict() == Verdict::Dead ||
-                          (status.verdict() != Verdict::Left && isRefusing(reach) && !firewalled &&
-                           tally.liveCount() == 0 &&
+                          (status.verdict() != Verdict::Left && isConnectionRefused(reach) &&
+                           !firewalled && tally.liveCount() == 0 &&
                            (snapshot.isOneShot() ||
                             snapshot.now() > *reach->failedSince + kLeavePropagationTime));
         // A refusal by this host means that several hosts use the node's address. Peers may then
         // also connect to their own hosts instead of the node, and mark a running node as dead.
-        const bool ambiguous = reach && reach->isFailing() && reach->refusedByThisHost;
-        if (!dead || ambiguous || status.isSwimscope() || isHung(reach) ||
-            mayBeAcrossPartition(context, member) ||
+        const bool ambiguous = reach && reach->isFetchFailing() && reach->refusedByThisHost;
+        if (!dead || ambiguous || status.isSwimscopeNode() || isHung(reach) ||
+            isPossiblyPartitioned(context, member) ||
             (isBlockedLocally(reach) && tally.suspect + tally.dead == 0)) {
             continue;
         }
         FindingBuilder finding(CauseCode::Dead, Severity::Critical, status.name());
         finding.text(describeDeadNode(status, reach, tally)).culprit(status.name());
         if (status.verdict() == Verdict::Dead) {
-            finding.since(status.since(), status.sinceIsUpperBound());
+            finding.since(status.since(), status.isStartTimeEstimated());
         }
         for (const SuspicionRecord& suspicion : context.suspicions.openSuspicions(status.name())) {
             finding.evidence(formatEvidence(suspicion, context.self));
         }
         addAdvice(snapshot, status, reach, tally, finding);
-        out.propose(finding.build());
+        out.addCandidate(finding.build());
     }
 }
 

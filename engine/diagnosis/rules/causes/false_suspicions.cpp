@@ -32,7 +32,7 @@ bool involvesFlappingNode(const ClusterSnapshot& snapshot, const FalseSuspecter&
 
 /// Returns true if a suspected node has a broken link, so the suspecter was right to relay the
 /// suspicion. Returns false if the suspecter itself has many broken links.
-bool isExplainedByLink(const RuleContext& context, const FalseSuspecter& suspecter) {
+bool isCausedByBrokenLink(const RuleContext& context, const FalseSuspecter& suspecter) {
     const auto pairs = [&](const auto& matches) {
         return std::count_if(context.badLinks.begin(), context.badLinks.end(),
                              [&](const Finding& link) {
@@ -46,9 +46,9 @@ bool isExplainedByLink(const RuleContext& context, const FalseSuspecter& suspect
 
 }  // namespace
 
-bool proposeMutualSuspicions(const RuleContext& context, Hypotheses& out) {
+bool detectMutualSuspicions(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
-    const std::vector<std::string>& targets = context.suspicions.mutuallySuspected();
+    const std::vector<std::string>& targets = context.suspicions.mutuallySuspectedNodes();
     // Do not apply this rule if broken links were measured, because measurements are better
     // evidence. Do not apply it either if a node loses pings from this host, because that node is
     // the more likely cause.
@@ -71,27 +71,29 @@ bool proposeMutualSuspicions(const RuleContext& context, Hypotheses& out) {
     }
     // The same cause explains any other responding node that becomes suspected.
     std::vector<std::string> live;
-    for (const std::size_t member : snapshot.notable()) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         if (snapshot.isResponding(member)) {
             live.emplace_back(snapshot.memberName(member));
         }
     }
-    out.prove(finding.build(), std::move(live));
+    out.addConfirmed(finding.build(), std::move(live));
     return true;
 }
 
-void proposeFalseSuspicions(const RuleContext& context, Hypotheses& out) {
+void detectFalseSuspicions(const RuleContext& context, Hypotheses& out) {
     for (const FalseSuspecter& suspecter :
          context.suspicions.findFalseSuspecters(context.snapshot)) {
         const std::string& name = suspecter.name;
         const auto row = context.snapshot.matrix().findMember(name);
-        if (row && context.snapshot.status(*row).isSwimscope()) {
+        if (row && context.snapshot.status(*row).isSwimscopeNode()) {
             continue;
         }
         // Skip weak evidence. A single refuted suspicion is normal, and a few unresolved suspicions
         // may still turn out to be correct.
-        const bool once = suspecter.openCount == 0 && suspecter.proven.size() < kRepeatThreshold;
-        if (once || (suspecter.proven.empty() && suspecter.targets.size() < kManyTargets)) {
+        const bool once =
+            suspecter.openCount == 0 && suspecter.confirmedTargets.size() < kRepeatThreshold;
+        if (once ||
+            (suspecter.confirmedTargets.empty() && suspecter.targets.size() < kManyTargets)) {
             continue;
         }
         const std::vector<std::string> targets(suspecter.targets.begin(), suspecter.targets.end());
@@ -100,10 +102,10 @@ void proposeFalseSuspicions(const RuleContext& context, Hypotheses& out) {
         // A node with packet loss suspects its peers because of that loss.
         const Reachability* reach = context.snapshot.reachability().find(name);
         const bool hasLoss = reach && reach->hasPacketLoss();
-        const bool link = isExplainedByLink(context, suspecter);
+        const bool link = isCausedByBrokenLink(context, suspecter);
         const bool isRepeated =
-            suspecter.proven.size() >= kRepeatThreshold && !flaps && !hasLoss && !link;
-        const bool many = suspecter.proven.size() >= kManyTargets && !flaps && !hasLoss &&
+            suspecter.confirmedTargets.size() >= kRepeatThreshold && !flaps && !hasLoss && !link;
+        const bool many = suspecter.confirmedTargets.size() >= kManyTargets && !flaps && !hasLoss &&
                           2 * suspecter.suspicionCount >= suspecter.totalCount;
         const Severity severity = many                                    ? Severity::Critical
                                   : isRepeated && suspecter.openCount > 1 ? Severity::Warning
@@ -123,7 +125,8 @@ void proposeFalseSuspicions(const RuleContext& context, Hypotheses& out) {
                            name))
             .culprit(name)
             .nodes(targets);
-        isRepeated ? out.prove(finding.build()) : out.propose(finding.build(), link ? 1.0 : 0.0);
+        isRepeated ? out.addConfirmed(finding.build())
+                   : out.addCandidate(finding.build(), link ? 1.0 : 0.0);
     }
 }
 

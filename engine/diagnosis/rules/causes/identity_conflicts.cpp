@@ -35,8 +35,8 @@ constexpr base::Duration kLeaveGrace = 10s;
 constexpr base::Duration kMaxResponseAge = 30s;
 
 bool isLivePeer(const MemberStatus& status) {
-    return status.hasRecord() && !status.isSwimscope() && status.verdict() != Verdict::Dead &&
-           status.verdict() != Verdict::Left;
+    return status.wasEverListed() && !status.isSwimscopeNode() &&
+           status.verdict() != Verdict::Dead && status.verdict() != Verdict::Left;
 }
 
 const MemberStatus* findStatus(const ClusterSnapshot& snapshot, const std::string& name) {
@@ -45,8 +45,8 @@ const MemberStatus* findStatus(const ClusterSnapshot& snapshot, const std::strin
 }
 
 /// Returns true if the node advertises `address`. Prefers the node's own member list if available.
-bool advertises(const ClusterSnapshot& snapshot, const std::string& name,
-                const base::Endpoint& address) {
+bool advertisesAddress(const ClusterSnapshot& snapshot, const std::string& name,
+                       const base::Endpoint& address) {
     const auto member = snapshot.matrix().findMember(name);
     const auto responder = snapshot.findResponder(name);
     const poller::ViewRow* selfEntry =
@@ -54,31 +54,32 @@ bool advertises(const ClusterSnapshot& snapshot, const std::string& name,
     if (selfEntry) {
         return selfEntry->identity->address().isSameAddress(address);
     }
-    return member && snapshot.status(*member).hasRecord() &&
+    return member && snapshot.status(*member).wasEverListed() &&
            snapshot.status(*member).address().isSameAddress(address);
 }
 
 /// Reports an address at which several names keep responding alternately.
-void proposeSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory::Entry& record,
-                          Hypotheses& out) {
+void reportSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory::Entry& record,
+                         Hypotheses& out) {
     const std::set<std::string> set = record.names();
     std::vector<std::string> names(set.begin(), set.end());
     // Ignore nodes that have left, and Swimscope nodes, which join and leave often.
     std::erase_if(names, [&snapshot](const std::string& name) {
         const MemberStatus* status = findStatus(snapshot, name);
-        return status && (status->isSwimscope() || status->verdict() == Verdict::Left);
+        return status && (status->isSwimscopeNode() || status->verdict() == Verdict::Left);
     });
     if (names.size() < 2) {
         return;
     }
     const std::string address = record.address.toString();
     const bool balanced = !std::all_of(names.begin(), names.end(), [&](const std::string& name) {
-        return advertises(snapshot, name, record.address);
+        return advertisesAddress(snapshot, name, record.address);
     });
     if (!balanced) {
-        out.prove(makeDuplicateAddressFinding(record.address, names)
-                      .evidence(phrase("These nodes responded alternately at the same address"))
-                      .build());
+        out.addConfirmed(
+            makeDuplicateAddressFinding(record.address, names)
+                .evidence(phrase("These nodes responded alternately at the same address"))
+                .build());
         return;
     }
     FindingBuilder finding(CauseCode::LoadBalancer, Severity::Info, address);
@@ -89,12 +90,12 @@ void proposeSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory:
     for (const std::string& name : names) {
         finding.culprit(name);
     }
-    out.prove(finding.build());
+    out.addConfirmed(finding.build());
 }
 
 /// Reports two processes that respond under one name at different addresses. A finding based on
 /// member lists takes precedence.
-void proposeDuplicateNames(const RuleContext& context, Hypotheses& out) {
+void detectDuplicateNames(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     for (const auto& [name, addresses] :
          context.names.duplicateNames(snapshot.now() - kDuplicateNameWindow)) {
@@ -108,14 +109,14 @@ void proposeDuplicateNames(const RuleContext& context, Hypotheses& out) {
                              "advertises that address"))
             .advice(phrase("Set a unique node name for each process."))
             .culprit(name);
-        out.note(finding.build());
+        out.addStandalone(finding.build());
     }
 }
 
 /// Reports a port forward or load balancer: an address that no node advertises but that reaches a
 /// node which also responds at its own address.
-void proposeForwardedAddresses(const ClusterSnapshot& snapshot, std::set<base::Endpoint>& explained,
-                               Hypotheses& out) {
+void detectForwardedAddresses(const ClusterSnapshot& snapshot, std::set<base::Endpoint>& explained,
+                              Hypotheses& out) {
     const auto& reachability = snapshot.reachability().all();
     const bool any = std::any_of(reachability.begin(), reachability.end(), [](const auto& entry) {
         return entry.second.unadvertisedAddress && entry.second.respondsAsAdvertised;
@@ -142,7 +143,7 @@ void proposeForwardedAddresses(const ClusterSnapshot& snapshot, std::set<base::E
             .advice(
                 phrase("Connect to each node at its own address to be sure which node responds."))
             .culprit(name);
-        out.prove(finding.build());
+        out.addConfirmed(finding.build());
     }
 }
 
@@ -171,10 +172,10 @@ std::string findCurrentName(const std::string& last,
 
 /// Reports a process that restarts under new names: several names share an address and at most one
 /// of them responds there.
-void proposeRenamed(const RuleContext& context, const base::Endpoint& address,
-                    const std::vector<const MemberStatus*>& members, Hypotheses& out) {
+void detectRenamedNode(const RuleContext& context, const base::Endpoint& address,
+                       const std::vector<const MemberStatus*>& members, Hypotheses& out) {
     std::vector<std::string> departed;
-    const std::string now = findCurrentName(context.names.lastNameAt(address), members);
+    const std::string now = findCurrentName(context.names.lastResponderName(address), members);
     // Collect the addresses at which the members respond. A member that responds elsewhere only
     // advertises the shared address, so it is not a renamed process.
     std::set<base::Endpoint> answering;
@@ -221,12 +222,12 @@ void proposeRenamed(const RuleContext& context, const base::Endpoint& address,
     if (!now.empty()) {
         finding.culprit(now);
     }
-    out.prove(finding.nodes(departed).build());
+    out.addConfirmed(finding.nodes(departed).build());
 }
 
 /// Groups the members by advertised address and checks each address that two or more share.
-void proposeReusedAddresses(const RuleContext& context, const std::set<base::Endpoint>& shared,
-                            Hypotheses& out) {
+void detectReusedAddresses(const RuleContext& context, const std::set<base::Endpoint>& shared,
+                           Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     std::vector<std::pair<base::Endpoint, const MemberStatus*>> addresses;
     for (const std::size_t member : snapshot.memberIndex().addressCollisions) {
@@ -235,7 +236,7 @@ void proposeReusedAddresses(const RuleContext& context, const std::set<base::End
         // recorded earlier.
         const base::Endpoint address = status.address();
         const bool hasAddress = address.ip.isV4() || address.ip.isV6();
-        if (hasAddress && !status.isSwimscope() && status.verdict() != Verdict::Left) {
+        if (hasAddress && !status.isSwimscopeNode() && status.verdict() != Verdict::Left) {
             addresses.emplace_back(address, &status);
         }
     }
@@ -250,46 +251,47 @@ void proposeReusedAddresses(const RuleContext& context, const std::set<base::End
         }
         if (!members.empty() && shared.count(address) == 0 && !address.ip.isUnspecified()) {
             members.insert(members.begin(), first->second);
-            proposeRenamed(context, address, members, out);
+            detectRenamedNode(context, address, members, out);
         }
         first = next;
     }
 }
 
 /// Reports pairs of nodes that each respond at the other's advertised address.
-void proposeSwappedAddresses(const RuleContext& context, std::set<base::Endpoint>& explained,
-                             Hypotheses& out) {
+void detectSwappedAddresses(const RuleContext& context, std::set<base::Endpoint>& explained,
+                            Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
-    for (const std::size_t member : snapshot.notable()) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& a = snapshot.status(member);
-        if (!a.hasRecord()) {
+        if (!a.wasEverListed()) {
             continue;
         }
-        const std::string& occupant = context.names.lastNameAt(a.address());
+        const std::string& occupant = context.names.lastResponderName(a.address());
         if (occupant.empty() || occupant <= a.name()) {
             continue;
         }
         const MemberStatus* b = findStatus(snapshot, occupant);
-        if (!b || !b->hasRecord() || context.names.lastNameAt(b->address()) != a.name()) {
+        if (!b || !b->wasEverListed() ||
+            context.names.lastResponderName(b->address()) != a.name()) {
             continue;
         }
-        out.prove(makeSwappedAddressFinding(a.name(), b->name(), a.address(), b->address()));
+        out.addConfirmed(makeSwappedAddressFinding(a.name(), b->name(), a.address(), b->address()));
         explained.insert(a.address());
         explained.insert(b->address());
     }
 }
 
 /// Divides the members into recent joiners, whatever their current state, and earlier members.
-struct Arrivals {
+struct RecentJoins {
     std::vector<const MemberStatus*> newcomers;
     std::vector<const MemberStatus*> existing;
     /// Members from both lists that are down or have left, grouped by address.
     std::map<base::Endpoint, std::vector<const MemberStatus*>> departedByAddress;
 
-    explicit Arrivals(const ClusterSnapshot& snapshot) {
+    explicit RecentJoins(const ClusterSnapshot& snapshot) {
         for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
             const MemberStatus& status = snapshot.status(member);
-            if (!status.hasRecord() || status.isSwimscope()) {
+            if (!status.wasEverListed() || status.isSwimscopeNode()) {
                 continue;
             }
             if (status.joinedAt() && snapshot.now() >= *status.joinedAt() + kMergeReportTime) {
@@ -314,7 +316,7 @@ struct Arrivals {
     }
     /// Counts the nodes that joined together with `first` at previously unused addresses, including
     /// nodes that were already gone when first seen.
-    std::size_t countForeignNodes(const MemberStatus& first) const {
+    std::size_t countSimultaneousJoins(const MemberStatus& first) const {
         return static_cast<std::size_t>(
             std::count_if(newcomers.begin(), newcomers.end(), [&](const MemberStatus* candidate) {
                 const auto gap = *candidate->joinedAt() - *first.joinedAt();
@@ -326,16 +328,17 @@ struct Arrivals {
 
 /// Reports a cluster merge if several unknown nodes joined at once and one of them has a former
 /// member's address. Returns false if there is no such evidence.
-bool proposeMerge(const ClusterSnapshot& snapshot, Hypotheses& out) {
+bool detectClusterMerge(const ClusterSnapshot& snapshot, Hypotheses& out) {
     const auto hasDeparted = [&](std::size_t member) {
         return snapshot.status(member).history()->currentAbsence ||
                snapshot.verdict(member) == Verdict::Left;
     };
-    if (std::none_of(snapshot.notable().begin(), snapshot.notable().end(), hasDeparted) ||
+    if (std::none_of(snapshot.nontrivialRows().begin(), snapshot.nontrivialRows().end(),
+                     hasDeparted) ||
         !snapshot.memberIndex().hasNewMembers) {
         return false;
     }
-    const Arrivals arrivals(snapshot);
+    const RecentJoins arrivals(snapshot);
     const MemberStatus* former = nullptr;
     const MemberStatus* occupant = nullptr;
     for (const MemberStatus* newcomer : arrivals.newcomers) {
@@ -362,7 +365,7 @@ bool proposeMerge(const ClusterSnapshot& snapshot, Hypotheses& out) {
     }
     // Require one more unknown node if the former member left gracefully. That member probably
     // restarted under a new name, and a single other node may have joined by coincidence.
-    const std::size_t foreignCount = arrivals.countForeignNodes(*occupant);
+    const std::size_t foreignCount = arrivals.countSimultaneousJoins(*occupant);
     if (foreignCount < (former->history()->currentAbsence ? 1u : 2u)) {
         return false;
     }
@@ -391,7 +394,7 @@ bool proposeMerge(const ClusterSnapshot& snapshot, Hypotheses& out) {
         .since(*occupant->joinedAt())
         .nodes(residents)
         .node(former->name());
-    out.prove(finding.build());
+    out.addConfirmed(finding.build());
     return true;
 }
 
@@ -420,17 +423,17 @@ std::string normalizeName(std::string name) {
 
 /// Reports nodes that list themselves as left but still respond, so the process keeps running
 /// outside the cluster.
-void proposeLeftButRunning(const ClusterSnapshot& snapshot, Hypotheses& out) {
-    for (const std::size_t member : snapshot.notable()) {
+void detectRunningAfterLeave(const ClusterSnapshot& snapshot, Hypotheses& out) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
         // Trust the node's own state: a peer that has reaped the leave may re-add the node from a
         // stale member list.
         const bool reportsLeft = reportsSelfAsLeft(snapshot.matrix(), member);
-        if (status.isSwimscope() || (status.verdict() != Verdict::Left && !reportsLeft)) {
+        if (status.isSwimscopeNode() || (status.verdict() != Verdict::Left && !reportsLeft)) {
             continue;
         }
         const Reachability* reach = snapshot.reachability().find(status.name());
-        if (!reach || reach->isSilent()) {
+        if (!reach || reach->isUnresponsive()) {
             continue;
         }
         // Find the earliest time of the leave. Some observers may have reported it before the
@@ -442,7 +445,7 @@ void proposeLeftButRunning(const ClusterSnapshot& snapshot, Hypotheses& out) {
         }
         base::Instant since = status.verdict() == Verdict::Left ? status.since() : snapshot.now();
         for (const std::size_t responder : leftReporters) {
-            since = std::min(since, snapshot.since(member, responder));
+            since = std::min(since, snapshot.reportedSince(member, responder));
         }
         const base::Instant last = reach->lastResponse().value_or(base::Instant{});
         const bool answers = last > base::Instant{} && snapshot.now() < last + kMaxResponseAge;
@@ -464,13 +467,13 @@ void proposeLeftButRunning(const ClusterSnapshot& snapshot, Hypotheses& out) {
             .advice(phrase("Rejoin {0} to the cluster, or stop its process.", status.name()))
             .culprit(status.name())
             .since(since);
-        out.prove(finding.build());
+        out.addConfirmed(finding.build());
     }
 }
 
 /// Reports many nodes that joined at once without replacing any. They may have been a separate
 /// cluster.
-void proposeMassJoin(const ClusterSnapshot& snapshot, Hypotheses& out) {
+void detectMassJoin(const ClusterSnapshot& snapshot, Hypotheses& out) {
     if (!snapshot.memberIndex().hasNewMembers) {
         return;
     }
@@ -484,7 +487,7 @@ void proposeMassJoin(const ClusterSnapshot& snapshot, Hypotheses& out) {
     // Members are visited in ascending order, so isAmong() can drop all entries below the current
     // member.
     std::span<const std::size_t> crowded = snapshot.memberIndex().addressCollisions;
-    std::span<const std::size_t> notable = snapshot.notable();
+    std::span<const std::size_t> notable = snapshot.nontrivialRows();
     const auto isAmong = [](std::span<const std::size_t>& rest, std::size_t member) {
         while (!rest.empty() && rest.front() < member) {
             rest = rest.subspan(1);
@@ -495,7 +498,7 @@ void proposeMassJoin(const ClusterSnapshot& snapshot, Hypotheses& out) {
     std::size_t residents = 0;
     for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
         const MemberStatus& status = snapshot.status(member);
-        if (status.isSwimscope() || !status.hasRecord()) {
+        if (status.isSwimscopeNode() || !status.wasEverListed()) {
             continue;
         }
         if (!status.joinedAt() || snapshot.now() > *status.joinedAt() + kMergeReportTime) {
@@ -526,11 +529,11 @@ void proposeMassJoin(const ClusterSnapshot& snapshot, Hypotheses& out) {
                            "or gossip key for each cluster."))
             .since(when)
             .nodes(names);
-        out.prove(finding.build());
+        out.addConfirmed(finding.build());
     }
 }
 
-void proposeSimilarIdentities(const ClusterSnapshot& snapshot, Hypotheses& out) {
+void detectSimilarIdentities(const ClusterSnapshot& snapshot, Hypotheses& out) {
     std::map<std::string, std::vector<std::string>> names;
     std::map<std::string, std::vector<std::string>> ids;
     // Check only the members that have a node ID or a name that is not normalized. Member names are
@@ -558,7 +561,7 @@ void proposeSimilarIdentities(const ClusterSnapshot& snapshot, Hypotheses& out) 
             .advice(phrase("Check whether these are separate nodes. If they are, set distinct "
                            "names, because DNS and Consul ignore case."))
             .nodes(all);
-        out.prove(finding.build());
+        out.addConfirmed(finding.build());
     }
     for (const auto& [id, reporters] : ids) {
         // A Consul server is NAME in the LAN pool and NAME.DATACENTER in the WAN pool.
@@ -582,29 +585,29 @@ void proposeSimilarIdentities(const ClusterSnapshot& snapshot, Hypotheses& out) 
         for (const std::string& name : all) {
             finding.culprit(name);
         }
-        out.prove(finding.build());
+        out.addConfirmed(finding.build());
     }
 }
 
 }  // namespace
 
-void proposeIdentityConflicts(const RuleContext& context, Hypotheses& out) {
+void detectIdentityConflicts(const RuleContext& context, Hypotheses& out) {
     std::set<base::Endpoint> explained;
-    proposeSwappedAddresses(context, explained, out);
+    detectSwappedAddresses(context, explained, out);
     for (const AddressHistory::Entry* record :
          context.names.sharedAddresses(context.snapshot.now() - kNamesWindow)) {
-        if (record->isAlternating() && explained.insert(record->address).second) {
-            proposeSharedAddress(context.snapshot, *record, out);
+        if (record->hasAlternatingNames() && explained.insert(record->address).second) {
+            reportSharedAddress(context.snapshot, *record, out);
         }
     }
-    proposeDuplicateNames(context, out);
-    proposeForwardedAddresses(context.snapshot, explained, out);
-    proposeReusedAddresses(context, explained, out);
-    if (!proposeMerge(context.snapshot, out)) {
-        proposeMassJoin(context.snapshot, out);
+    detectDuplicateNames(context, out);
+    detectForwardedAddresses(context.snapshot, explained, out);
+    detectReusedAddresses(context, explained, out);
+    if (!detectClusterMerge(context.snapshot, out)) {
+        detectMassJoin(context.snapshot, out);
     }
-    proposeLeftButRunning(context.snapshot, out);
-    proposeSimilarIdentities(context.snapshot, out);
+    detectRunningAfterLeave(context.snapshot, out);
+    detectSimilarIdentities(context.snapshot, out);
 }
 
 }  // namespace swimscope::diagnosis

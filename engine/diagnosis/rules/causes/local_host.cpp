@@ -11,22 +11,22 @@ namespace swimscope::diagnosis {
 namespace {
 
 /// Returns the nodes whose polls currently fail for one of `reasons`.
-std::vector<std::string> nodesFailingWith(const ClusterSnapshot& snapshot,
-                                          std::initializer_list<poller::FetchError> reasons) {
+std::vector<std::string> findNodesByFetchError(const ClusterSnapshot& snapshot,
+                                               std::initializer_list<poller::FetchError> reasons) {
     std::vector<std::string> names;
     for (const auto& [name, reach] : snapshot.reachability().all()) {
         const bool matches =
             std::find(reasons.begin(), reasons.end(), reach.failureKind) != reasons.end();
-        if (reach.isFailing() && matches && !reach.hasUdpAckSinceFailure()) {
+        if (reach.isFetchFailing() && matches && !reach.hasUdpAckSinceFailure()) {
             names.push_back(name);
         }
     }
     return names;
 }
 
-void proposeLocalFirewall(const ClusterSnapshot& snapshot, Hypotheses& out) {
+void detectLocalFirewall(const ClusterSnapshot& snapshot, Hypotheses& out) {
     const std::vector<std::string> names =
-        nodesFailingWith(snapshot, {poller::FetchError::Forbidden});
+        findNodesByFetchError(snapshot, {poller::FetchError::Forbidden});
     if (names.empty()) {
         return;
     }
@@ -37,16 +37,16 @@ void proposeLocalFirewall(const ClusterSnapshot& snapshot, Hypotheses& out) {
         .advice(phrase("Allow outbound TCP and UDP to the gossip port in the firewall on this "
                        "host. This is not a problem in the cluster."))
         .nodes(names);
-    out.prove(finding.build());
+    out.addConfirmed(finding.build());
 }
 
 /// Reports a key change if nodes respond with an unknown key and no poll succeeds.
-void proposeKeyChange(const ClusterSnapshot& snapshot, Hypotheses& out) {
+void detectKeyChange(const ClusterSnapshot& snapshot, Hypotheses& out) {
     const std::vector<std::string> names =
-        nodesFailingWith(snapshot, {poller::FetchError::KeyMismatch});
+        findNodesByFetchError(snapshot, {poller::FetchError::KeyMismatch});
     const auto& all = snapshot.reachability().all();
-    const bool reads = std::any_of(all.begin(), all.end(),
-                                   [](const auto& entry) { return !entry.second.isFailing(); });
+    const bool reads = std::any_of(
+        all.begin(), all.end(), [](const auto& entry) { return !entry.second.isFetchFailing(); });
     if (names.empty() || reads) {
         return;
     }
@@ -57,27 +57,29 @@ void proposeKeyChange(const ClusterSnapshot& snapshot, Hypotheses& out) {
         .advice(phrase("Enter the current gossip key, because the cluster's key has changed. The "
                        "data shown is from the last response that could be decrypted."))
         .nodes(names);
-    out.prove(finding.build());
+    out.addConfirmed(finding.build());
 }
 
 /// Reports a lost connection if no known node responds.
-void proposeConnectionLost(const ClusterSnapshot& snapshot, Hypotheses& out) {
+void detectConnectionLoss(const ClusterSnapshot& snapshot, Hypotheses& out) {
     std::vector<std::string> silent;
     base::Instant last{};
-    for (const ReachabilityTracker::Entry* responder : snapshot.reachability().referenceNodes()) {
+    for (const ReachabilityTracker::Entry* responder :
+         snapshot.reachability().connectivityCheckNodes()) {
         const auto& [name, reach] = *responder;
-        if (!reach.isFailing() || reach.hasUdpAckSinceFailure() || reach.isHostReachable()) {
+        if (!reach.isFetchFailing() || reach.hasUdpAckSinceFailure() || reach.isHostReachable()) {
             return;
         }
         silent.push_back(name);
         last = std::max(last, reach.lastResponse().value_or(base::Instant{}));
     }
-    if (!nodesFailingWith(snapshot, {poller::FetchError::Forbidden}).empty()) {
+    if (!findNodesByFetchError(snapshot, {poller::FetchError::Forbidden}).empty()) {
         return;
     }
-    const bool noNetwork = !nodesFailingWith(snapshot, {poller::FetchError::NoNetwork,
-                                                        poller::FetchError::AddressUnavailable})
-                                .empty();
+    const bool noNetwork =
+        !findNodesByFetchError(
+             snapshot, {poller::FetchError::NoNetwork, poller::FetchError::AddressUnavailable})
+             .empty();
     if (silent.empty() || (silent.size() < 2 && !noNetwork)) {
         return;
     }
@@ -93,14 +95,14 @@ void proposeConnectionLost(const ClusterSnapshot& snapshot, Hypotheses& out) {
     if (last != base::Instant{}) {
         finding.since(last);
     }
-    out.prove(finding.build());
+    out.addConfirmed(finding.build());
 }
 
 /// Returns the nodes that respond over TCP but not to UDP pings.
 std::vector<std::string> findTcpOnlyNodes(const RuleContext& context) {
     const ClusterSnapshot& snapshot = context.snapshot;
     std::vector<std::string> names;
-    for (const std::size_t member : snapshot.notable()) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
         const Reachability* reach = snapshot.reachability().find(status.name());
         if (reach && status.verdict() != Verdict::Left && reach->isTcpOnly() &&
@@ -111,7 +113,7 @@ std::vector<std::string> findTcpOnlyNodes(const RuleContext& context) {
     return names;
 }
 
-void proposeLocalUdpBlocked(const RuleContext& context, Hypotheses& out) {
+void detectLocalUdpBlocking(const RuleContext& context, Hypotheses& out) {
     if (!isLocalUdpBlocked(context)) {
         return;
     }
@@ -126,7 +128,7 @@ void proposeLocalUdpBlocked(const RuleContext& context, Hypotheses& out) {
     if (!names.empty()) {
         finding.evidence(phrase("UDP pings to {0} get no response", formatList(names)));
     }
-    names.empty() ? out.note(finding.build()) : out.prove(finding.build());
+    names.empty() ? out.addStandalone(finding.build()) : out.addConfirmed(finding.build());
 }
 
 }  // namespace
@@ -134,20 +136,20 @@ void proposeLocalUdpBlocked(const RuleContext& context, Hypotheses& out) {
 bool isLocalUdpBlocked(const RuleContext& context) {
     const ClusterSnapshot& snapshot = context.snapshot;
     std::size_t acking = 0;
-    for (const std::size_t member : snapshot.notable()) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
         const Reachability* reach = snapshot.reachability().find(status.name());
-        acking += reach && status.verdict() != Verdict::Left && reach->respondsToPings() ? 1 : 0;
+        acking += reach && status.verdict() != Verdict::Left && reach->isAckingPings() ? 1 : 0;
     }
     return context.inboundUdpBlocked ||
            isUdpBlockedLocally(acking, findTcpOnlyNodes(context).size());
 }
 
-void proposeLocalCauses(const RuleContext& context, Hypotheses& out) {
-    proposeLocalFirewall(context.snapshot, out);
-    proposeLocalUdpBlocked(context, out);
-    proposeKeyChange(context.snapshot, out);
-    proposeConnectionLost(context.snapshot, out);
+void detectLocalHostProblems(const RuleContext& context, Hypotheses& out) {
+    detectLocalFirewall(context.snapshot, out);
+    detectLocalUdpBlocking(context, out);
+    detectKeyChange(context.snapshot, out);
+    detectConnectionLoss(context.snapshot, out);
 }
 
 }  // namespace swimscope::diagnosis

@@ -19,27 +19,27 @@ constexpr std::size_t kMinLostPeers = 2;
 
 class StateCounter {
 public:
-    void count(std::optional<poller::ReportedState> reported) {
+    void add(std::optional<poller::ReportedState> reported) {
         ++m_counts[reported ? 1 + static_cast<std::size_t>(*reported) : 0];
     }
-    Phrase text() const {
+    Phrase format() const {
         std::vector<Phrase> parts;
         const auto part = [&parts](std::size_t count, const Phrase& description) {
             if (count > 0) {
                 parts.push_back(phrase("{0} ({1})", description, count));
             }
         };
-        part(times(poller::ReportedState::Dead) + times(poller::ReportedState::Unknown),
+        part(count(poller::ReportedState::Dead) + count(poller::ReportedState::Unknown),
              phrase("dead"));
-        part(times(poller::ReportedState::Suspect), phrase("suspect"));
-        part(times(poller::ReportedState::Left), phrase("left"));
+        part(count(poller::ReportedState::Suspect), phrase("suspect"));
+        part(count(poller::ReportedState::Left), phrase("left"));
         part(m_counts[0], phrase("not listed"));
-        part(times(poller::ReportedState::Alive), phrase("still alive"));
+        part(count(poller::ReportedState::Alive), phrase("still alive"));
         return formatList(std::move(parts));
     }
 
 private:
-    std::size_t times(poller::ReportedState state) const {
+    std::size_t count(poller::ReportedState state) const {
         return m_counts[1 + static_cast<std::size_t>(state)];
     }
 
@@ -54,7 +54,7 @@ Phrase formatGroupView(const RuleContext& context, std::size_t group) {
     const Partitions& partitions = context.partitions;
     std::vector<std::optional<std::size_t>> peers;
     for (std::size_t other = 0; other < snapshot.responderCount(); ++other) {
-        if (partitions.groupOf(other) != group) {
+        if (partitions.groupIndex(other) != group) {
             peers.push_back(snapshot.matrix().findMember(snapshot.responderName(other)));
         }
     }
@@ -62,13 +62,13 @@ Phrase formatGroupView(const RuleContext& context, std::size_t group) {
     for (const std::size_t responder : partitions.groups()[group]) {
         const ViewMatrix::ColumnReader reader = snapshot.columnReader(responder);
         for (const auto& other : peers) {
-            counter.count(other ? reader.state(*other) : std::nullopt);
+            counter.add(other ? reader.state(*other) : std::nullopt);
         }
     }
     const auto& members = partitions.groups()[group];
     return plural(members.size(), "{0} reports the nodes outside its group as {1}",
                   "{0} report the nodes outside their group as {1}",
-                  formatList(snapshot.responderNames(members), 8), counter.text());
+                  formatList(snapshot.responderNames(members), 8), counter.format());
 }
 
 FindingBuilder makePartitionFinding(CauseCode cause, const std::string& subject) {
@@ -87,7 +87,7 @@ Groups findPeerGroups(const RuleContext& context) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const auto isPeer = [&](std::size_t responder) {
         const auto known = snapshot.matrix().findMember(snapshot.responderName(responder));
-        return !(known && snapshot.status(*known).isSwimscope());
+        return !(known && snapshot.status(*known).isSwimscopeNode());
     };
     Groups groups;
     for (const auto& group : context.partitions.groups()) {
@@ -100,7 +100,7 @@ Groups findPeerGroups(const RuleContext& context) {
 
 /// Returns true if peers have disputed `member` for longer than a refutation takes. A quickly
 /// refuted suspicion or a recent restart is not isolation.
-bool isDisputedPastTimeout(const ClusterSnapshot& snapshot, std::size_t member) {
+bool isPersistentlyDisputed(const ClusterSnapshot& snapshot, std::size_t member) {
     const auto& since = snapshot.status(member).history()->disputedSince;
     return since &&
            (snapshot.isOneShot() || snapshot.now() > *since + ClusterSnapshot::kRefuteTime);
@@ -111,14 +111,14 @@ bool isDisputedPastTimeout(const ClusterSnapshot& snapshot, std::size_t member) 
 bool hasKeyOrAddressFault(const RuleContext& context, std::size_t member) {
     const MemberStatus& status = context.snapshot.status(member);
     const std::string_view there =
-        status.hasRecord() ? context.names.lastNameAt(status.address()) : status.name();
+        status.wasEverListed() ? context.names.lastResponderName(status.address()) : status.name();
     return context.snapshot.usesMinorityKey(status.name()) ||
            (!there.empty() && there != status.name());
 }
 
 /// Reports groups that do not list each other's nodes at all, and so are separate clusters.
-void proposeSeparateClusters(const ClusterSnapshot& snapshot, const Groups& groups,
-                             Hypotheses& out) {
+void reportSeparateClusters(const ClusterSnapshot& snapshot, const Groups& groups,
+                            Hypotheses& out) {
     FindingBuilder finding(CauseCode::Partition, Severity::Info, "cluster");
     finding.text(phrase("Separate clusters: {0} clusters with no nodes in common", groups.size()))
         .advice(phrase("Connect to each cluster separately."));
@@ -126,19 +126,19 @@ void proposeSeparateClusters(const ClusterSnapshot& snapshot, const Groups& grou
         finding.evidence(formatList(snapshot.responderNames(group), 12))
             .nodes(snapshot.responderNames(group));
     }
-    out.prove(finding.build());
+    out.addConfirmed(finding.build());
 }
 
 /// Reports a partition proven by member lists from several groups. Returns false if the groups have
 /// another explanation.
-bool proposeProvenPartition(const RuleContext& context, Hypotheses& out) {
+bool detectConfirmedPartition(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const Groups groups = findPeerGroups(context);
     if (groups.size() < 2) {
         return false;
     }
     if (context.partitions.areSeparateClusters()) {
-        proposeSeparateClusters(snapshot, groups, out);
+        reportSeparateClusters(snapshot, groups, out);
         return true;
     }
     const bool isSingleNode = groups.size() == 2 && groups[1].size() == 1 && groups[0].size() > 1;
@@ -146,7 +146,7 @@ bool proposeProvenPartition(const RuleContext& context, Hypotheses& out) {
         isSingleNode ? snapshot.responderName(groups[1][0]) : std::string();
     const auto member = snapshot.matrix().findMember(isolatedName);
     if (isSingleNode &&
-        (!member || snapshot.isFlapping(*member) || !isDisputedPastTimeout(snapshot, *member))) {
+        (!member || snapshot.isFlapping(*member) || !isPersistentlyDisputed(snapshot, *member))) {
         return false;
     }
     if (std::all_of(groups[1].begin(), groups[1].end(), [&](std::size_t responder) {
@@ -173,15 +173,15 @@ bool proposeProvenPartition(const RuleContext& context, Hypotheses& out) {
     for (auto group = named.rbegin(); group != named.rend(); ++group) {
         finding.nodes(*group);
     }
-    for (const std::size_t row : snapshot.notable()) {
-        if (mayBeAcrossPartition(context, row)) {
+    for (const std::size_t row : snapshot.nontrivialRows()) {
+        if (isPossiblyPartitioned(context, row)) {
             finding.node(snapshot.memberName(row));
         }
     }
     for (const auto& group : groups) {
-        finding.evidence(formatGroupView(context, context.partitions.groupOf(group.front())));
+        finding.evidence(formatGroupView(context, context.partitions.groupIndex(group.front())));
     }
-    out.prove(finding.build());
+    out.addConfirmed(finding.build());
     return true;
 }
 
@@ -193,9 +193,9 @@ bool isOnlyIsolatedNode(const RuleContext& context, const std::string& isolatedN
     const auto selfIndex = snapshot.findResponder(isolatedName);
     const auto isOther = [&](std::size_t responder) { return responder != selfIndex; };
     std::size_t suspectedCount = 0;
-    for (const std::size_t member : snapshot.notable()) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
-        if (status.name() == isolatedName || status.isSwimscope() ||
+        if (status.name() == isolatedName || status.isSwimscopeNode() ||
             !snapshot.isResponding(member)) {
             continue;
         }
@@ -215,15 +215,16 @@ bool isOnlyIsolatedNode(const RuleContext& context, const std::string& isolatedN
 
 /// Reports responding nodes that most peers mark suspect or dead. One such node is isolated.
 /// Several indicate a partition that the member lists do not fully show yet.
-void proposeIsolatedNodes(const RuleContext& context, Hypotheses& out) {
+void detectIsolatedNodes(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     std::vector<std::string> names;
     Tally of;
-    for (const std::size_t member : snapshot.notable()) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
         const Tally tally = snapshot.matrix().tally(member);
-        if (isDisputedPastTimeout(snapshot, member) && !status.isSwimscope() && tally.all() > 1 &&
-            !snapshot.isFlapping(member) && !hasKeyOrAddressFault(context, member)) {
+        if (isPersistentlyDisputed(snapshot, member) && !status.isSwimscopeNode() &&
+            tally.total() > 1 && !snapshot.isFlapping(member) &&
+            !hasKeyOrAddressFault(context, member)) {
             names.emplace_back(status.name());
             of = tally;
         }
@@ -236,34 +237,34 @@ void proposeIsolatedNodes(const RuleContext& context, Hypotheses& out) {
         FindingBuilder finding(CauseCode::Isolated, Severity::Critical, name);
         finding
             .text(phrase("Node isolated: {0} (not reported as alive by {1} of {2} nodes)", name,
-                         of.all() - of.alive, of.all()))
+                         of.total() - of.alive, of.total()))
             .evidence(phrase("{0} is running and responds to Swimscope", name))
             .advice(phrase("Check the network between {0} and its peers, starting with UDP. Do not "
                            "remove the node, because it is still running.",
                            name))
             .culprit(name);
-        out.propose(finding.build());
+        out.addCandidate(finding.build());
     } else if (!names.empty()) {
         FindingBuilder finding = makePartitionFinding(CauseCode::Partition, "cluster");
         finding
             .text(phrase("Network partition forming: most nodes suspect {0}", formatList(names, 6)))
             .evidence(phrase("The suspected nodes still respond to Swimscope"))
             .nodes(names);
-        out.propose(finding.build());
+        out.addCandidate(finding.build());
     }
 }
 
 /// Returns true if the node's host refuses the connection or accepts it without responding. Either
 /// way, the host is reachable.
 bool isHostUp(const Reachability* reach) {
-    return reach && reach->isFailing() &&
+    return reach && reach->isFetchFailing() &&
            (reach->failureKind == poller::FetchError::Refused ||
             reach->failureKind == poller::FetchError::Unresponsive);
 }
 
 /// Reports a partition seen from one side only: several nodes died together and none of their hosts
 /// is reachable.
-void proposeOneSidedPartition(const RuleContext& context, Hypotheses& out) {
+void detectOneSidedPartition(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     std::vector<std::string> departed;
     std::set<base::Endpoint> addresses;
@@ -271,20 +272,20 @@ void proposeOneSidedPartition(const RuleContext& context, Hypotheses& out) {
     bool allPolled = true;
     base::Instant first = base::Instant::max();
     base::Instant last = base::Instant::min();
-    for (const std::size_t member : snapshot.notable()) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
-        if (status.verdict() != Verdict::Dead || status.isSwimscope()) {
+        if (status.verdict() != Verdict::Dead || status.isSwimscopeNode()) {
             continue;
         }
         // The time of death is unknown for nodes that were reaped before monitoring began.
         const bool reapedBeforeStart =
-            status.sinceIsUpperBound() && snapshot.matrix().tally(member).listed() == 0;
+            status.isStartTimeEstimated() && snapshot.matrix().tally(member).listedCount() == 0;
         if (reapedBeforeStart || isHostUp(snapshot.reachability().find(status.name()))) {
             continue;
         }
         departed.emplace_back(status.name());
         const Reachability* reach = snapshot.reachability().find(status.name());
-        allPolled = allPolled && reach && reach->isFailing();
+        allPolled = allPolled && reach && reach->isFetchFailing();
         // A node that appears only in Serf's member list has no address.
         const bool hasAddress = status.address().ip.isV4() || status.address().ip.isV6();
         hasAddress ? void(addresses.insert(status.address())) : void(++withoutAddress);
@@ -313,28 +314,28 @@ void proposeOneSidedPartition(const RuleContext& context, Hypotheses& out) {
         .advice(phrase("Check whether these nodes are running. If not, restart them. If they are, "
                        "check routing and firewalls between them and the rest of the cluster."))
         .nodes(departed);
-    out.propose(finding.build());
+    out.addCandidate(finding.build());
 }
 
 }  // namespace
 
-bool mayBeAcrossPartition(const RuleContext& context, std::size_t member) {
+bool isPossiblyPartitioned(const RuleContext& context, std::size_t member) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const MemberStatus& status = snapshot.status(member);
     const bool hasAddress = status.address().ip.isV4() || status.address().ip.isV6();
     return context.partitions.isPartitioned() && status.verdict() == Verdict::Dead &&
-           !status.isSwimscope() && hasAddress && !snapshot.reachability().find(status.name());
+           !status.isSwimscopeNode() && hasAddress && !snapshot.reachability().find(status.name());
 }
 
-void proposePartitions(const RuleContext& context, Hypotheses& out) {
+void detectPartitions(const RuleContext& context, Hypotheses& out) {
     if (!context.snapshot.isOneShot() && !context.snapshot.hasCompletedRound()) {
         return;
     }
-    if (context.partitions.isPartitioned() && proposeProvenPartition(context, out)) {
+    if (context.partitions.isPartitioned() && detectConfirmedPartition(context, out)) {
         return;
     }
-    proposeIsolatedNodes(context, out);
-    proposeOneSidedPartition(context, out);
+    detectIsolatedNodes(context, out);
+    detectOneSidedPartition(context, out);
 }
 
 }  // namespace swimscope::diagnosis

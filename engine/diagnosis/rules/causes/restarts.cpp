@@ -21,7 +21,7 @@ constexpr std::int64_t kCrashLoopRestarts = 3;
 /// A completed restart is reported for this long.
 constexpr base::Duration kRestartReportTime = 90s;
 
-struct Restarts {
+struct RestartSummary {
     /// Nodes that are down and still within the expected restart time.
     std::vector<std::string> down;
     std::vector<std::string> restarted;
@@ -37,7 +37,7 @@ struct Restarts {
 
 /// Returns false if two absences overlap for longer than a restart takes. Such absences have a
 /// common cause, so their duration does not show how long a restart takes in this cluster.
-bool wereSequential(std::vector<Absence> absences) {
+bool areAbsencesSequential(std::vector<Absence> absences) {
     std::sort(absences.begin(), absences.end(),
               [](const Absence& a, const Absence& b) { return a.from < b.from; });
     base::Instant until{};
@@ -52,14 +52,14 @@ bool wereSequential(std::vector<Absence> absences) {
 
 /// Collects the nodes that recently restarted or have just gone down. A past absence counts only if
 /// the port was closed, which proves that the process exited.
-Restarts collectRestarts(const ClusterSnapshot& snapshot) {
-    Restarts restarts;
+RestartSummary collectRestarts(const ClusterSnapshot& snapshot) {
+    RestartSummary restarts;
     base::Duration longest{};
     std::vector<Absence> absences;
-    for (const std::size_t member : snapshot.notable()) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
         // A node that is down again has not completed a restart.
-        if (!status.history()->absences.empty() && !status.isSwimscope() &&
+        if (!status.history()->absences.empty() && !status.isSwimscopeNode() &&
             !status.history()->currentAbsence && status.verdict() != Verdict::Dead &&
             snapshot.now() < status.history()->absences.back().until + kRestartWindow &&
             status.history()->absences.back().refused) {
@@ -73,14 +73,14 @@ Restarts collectRestarts(const ClusterSnapshot& snapshot) {
             absences.push_back(last);
         }
     }
-    restarts.isRolling = wereSequential(std::move(absences));
+    restarts.isRolling = areAbsencesSequential(std::move(absences));
     const base::Duration timeout = restarts.isRolling
                                        ? std::max(kMaxRestartTime, kRestartTimeFactor * longest)
                                        : kMaxRestartTime;
-    for (const std::size_t member : snapshot.notable()) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
         // A node that is already reaped has been down since before it was observed.
-        if (!status.history()->currentAbsence || status.isSwimscope() ||
+        if (!status.history()->currentAbsence || status.isSwimscopeNode() ||
             status.verdict() == Verdict::Left || status.reapedSince() ||
             snapshot.now() >= status.history()->currentAbsence->from + timeout) {
             continue;
@@ -88,7 +88,7 @@ Restarts collectRestarts(const ClusterSnapshot& snapshot) {
         // Do not count the node as restarting if its process hangs, or if the connection was
         // refused by this host instead of the node's host.
         const Reachability* reach = snapshot.reachability().find(status.name());
-        if (!reach || !reach->isFailing() ||
+        if (!reach || !reach->isFetchFailing() ||
             (reach->failureKind != poller::FetchError::Unresponsive && !reach->refusedByThisHost)) {
             restarts.down.emplace_back(status.name());
             restarts.slow =
@@ -99,7 +99,7 @@ Restarts collectRestarts(const ClusterSnapshot& snapshot) {
     return restarts;
 }
 
-FindingBuilder makeRestartFinding(const Restarts& restarts) {
+FindingBuilder makeRestartFinding(const RestartSummary& restarts) {
     FindingBuilder finding(CauseCode::Restarting,
                            restarts.slow ? Severity::Warning : Severity::Info, "");
     if (restarts.down.empty()) {
@@ -137,16 +137,16 @@ bool isLikelyNextToRestart(const RuleContext& context, std::size_t member) {
     ObserversByState sides = snapshot.observersByState(member);
     sides.suspect.insert(sides.suspect.end(), sides.dead.begin(), sides.dead.end());
     return std::all_of(sides.suspect.begin(), sides.suspect.end(), [&](std::size_t responder) {
-        return snapshot.since(member, responder) > cutoff;
+        return snapshot.reportedSince(member, responder) > cutoff;
     });
 }
 
-void proposeRollingRestart(const RuleContext& context, Hypotheses& out) {
+void detectRollingRestart(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
-    const Restarts restarts = collectRestarts(snapshot);
+    const RestartSummary restarts = collectRestarts(snapshot);
     std::vector<std::string> next;
-    for (const std::size_t member : snapshot.notable()) {
-        if (!restarts.restarted.empty() && !snapshot.status(member).isSwimscope() &&
+    for (const std::size_t member : snapshot.nontrivialRows()) {
+        if (!restarts.restarted.empty() && !snapshot.status(member).isSwimscopeNode() &&
             isLikelyNextToRestart(context, member)) {
             next.emplace_back(snapshot.memberName(member));
         }
@@ -167,7 +167,7 @@ void proposeRollingRestart(const RuleContext& context, Hypotheses& out) {
             .nodes(next);
         // A node that has just gone down may have no symptoms yet, but the completed restarts must
         // still be reported.
-        over ? out.prove(finding.build()) : out.note(finding.build());
+        over ? out.addConfirmed(finding.build()) : out.addStandalone(finding.build());
     }
     if (over) {
         return;
@@ -182,12 +182,12 @@ void proposeRollingRestart(const RuleContext& context, Hypotheses& out) {
     explained.insert(explained.end(), restarts.recentlyRestarted.begin(),
                      restarts.recentlyRestarted.end());
     explained.insert(explained.end(), next.begin(), next.end());
-    out.propose(finding.build(), std::move(explained));
+    out.addCandidate(finding.build(), std::move(explained));
 }
 
-void proposeCrashLoops(const RuleContext& context, Hypotheses& out) {
+void detectCrashLoops(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
-    for (const std::size_t member : snapshot.notable()) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
         const auto recentCount =
             std::count_if(status.history()->absences.begin(), status.history()->absences.end(),
@@ -196,7 +196,7 @@ void proposeCrashLoops(const RuleContext& context, Hypotheses& out) {
                                      snapshot.now() < absence.until + kRestartWindow;
                           });
         // Two processes at one address would be mistaken for one process that keeps restarting.
-        if (recentCount < kCrashLoopRestarts || status.isSwimscope() ||
+        if (recentCount < kCrashLoopRestarts || status.isSwimscopeNode() ||
             hasSharedAddress(snapshot, context.names, member)) {
             continue;
         }
@@ -206,15 +206,15 @@ void proposeCrashLoops(const RuleContext& context, Hypotheses& out) {
                              static_cast<std::uint64_t>(recentCount)))
             .advice(phrase("Check the log of {0} for errors before each exit.", status.name()))
             .culprit(status.name())
-            .sinceEarliest(status.history()->absences.front().from);
-        out.prove(finding.build());
+            .lowerStartTime(status.history()->absences.front().from);
+        out.addConfirmed(finding.build());
     }
 }
 
 /// Reports a responding node that peers repeatedly mark as down and then as alive again. While that
 /// node is unreachable, it suspects its peers, so the peers also refute suspicions. The node that
 /// refutes most often is therefore taken as the cause.
-void proposeFlapping(const RuleContext& context, Hypotheses& out) {
+void detectFlapping(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     if (snapshot.hasAnyPacketLoss()) {
         return;
@@ -222,7 +222,7 @@ void proposeFlapping(const RuleContext& context, Hypotheses& out) {
     std::vector<std::string> flappingNodes;
     std::optional<std::size_t> worst;
     std::int64_t second = 0;
-    for (const std::size_t member : snapshot.notable()) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         if (!snapshot.isFlapping(member)) {
             continue;
         }
@@ -237,7 +237,8 @@ void proposeFlapping(const RuleContext& context, Hypotheses& out) {
     }
     // If the only suspecter also suspects other nodes about as often, the suspecter is at fault.
     const bool isFalselySuspected =
-        worst && context.suspicions.refutedSuspecters(snapshot.memberName(*worst)).size() == 1 &&
+        worst &&
+        context.suspicions.refutedSuspicionOrigins(snapshot.memberName(*worst)).size() == 1 &&
         2 * second > snapshot.recoveryCount(*worst);
     if (!worst || isFalselySuspected) {
         return;
@@ -254,17 +255,17 @@ void proposeFlapping(const RuleContext& context, Hypotheses& out) {
         finding.evidence(
             phrase("Most recently suspected by {0}", formatList(status.suspectedBy())));
     }
-    out.propose(finding.build(), flappingNodes);
+    out.addCandidate(finding.build(), flappingNodes);
 }
 
 }  // namespace
 
-void proposeRestarts(const RuleContext& context, Hypotheses& out) {
+void detectRestarts(const RuleContext& context, Hypotheses& out) {
     if (!context.snapshot.isOneShot()) {
-        proposeRollingRestart(context, out);
+        detectRollingRestart(context, out);
     }
-    proposeCrashLoops(context, out);
-    proposeFlapping(context, out);
+    detectCrashLoops(context, out);
+    detectFlapping(context, out);
 }
 
 }  // namespace swimscope::diagnosis

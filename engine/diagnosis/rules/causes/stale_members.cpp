@@ -36,13 +36,13 @@ struct StaleEntry {
     std::uint32_t incarnation(std::size_t responder) const {
         return snapshot.row(member, responder)->incarnation;
     }
-    std::size_t newestReporter() const {
+    std::size_t highestIncarnationReporter() const {
         return *std::max_element(reporters.begin(), reporters.end(), [this](auto a, auto b) {
             return incarnation(a) < incarnation(b);
         });
     }
-    bool wouldReturn() const {
-        return !deadIncarnation || incarnation(newestReporter()) > *deadIncarnation;
+    bool canResurrectNode() const {
+        return !deadIncarnation || incarnation(highestIncarnationReporter()) > *deadIncarnation;
     }
 };
 
@@ -57,7 +57,7 @@ std::optional<std::uint32_t> highestIncarnation(const ClusterSnapshot& snapshot,
 
 Phrase formatMajorityState(const StaleEntry& stale, const ObserversByState& sides) {
     const std::size_t dissenterCount = stale.dissenters.size();
-    Phrase all = formatObserverCount(sides.all());
+    Phrase all = formatObserverCount(sides.total());
     if (sides.dead.size() >= sides.left.size() && sides.dead.size() >= sides.absent.size()) {
         return phrase("{0} is marked dead by {1} of {2}", stale.name, dissenterCount, all);
     }
@@ -66,19 +66,20 @@ Phrase formatMajorityState(const StaleEntry& stale, const ObserversByState& side
                : phrase("{0} is no longer listed by {1} of {2}", stale.name, dissenterCount, all);
 }
 
-Phrase formatRevivalRisk(const StaleEntry& stale) {
-    const std::string nodeName = stale.snapshot.responderName(stale.newestReporter());
+Phrase formatResurrectionRisk(const StaleEntry& stale) {
+    const std::string nodeName = stale.snapshot.responderName(stale.highestIncarnationReporter());
     if (!stale.deadIncarnation) {
         return phrase(
             "The next push/pull with {0} will revive the entry, because no other node still has a "
             "record of the failure",
             nodeName);
     }
-    if (stale.wouldReturn()) {
+    if (stale.canResurrectNode()) {
         return phrase(
             "The next push/pull with {0} will revive the entry, because incarnation {1} is higher "
             "than {2}",
-            nodeName, stale.incarnation(stale.newestReporter()), *stale.deadIncarnation);
+            nodeName, stale.incarnation(stale.highestIncarnationReporter()),
+            *stale.deadIncarnation);
     }
     return phrase(
         "{0} can revive the entry only after the other nodes reap their dead entry (incarnation "
@@ -96,10 +97,11 @@ Finding makeStaleAliveFinding(const StaleEntry& stale, const ObserversByState& s
         const poller::ViewRow& row = *stale.snapshot.row(stale.member, reporter);
         finding.evidence(formatReport(stale.snapshot.responderName(reporter), row));
     }
-    finding.evidence(formatRevivalRisk(stale))
+    finding.evidence(formatResurrectionRisk(stale))
         .advice(phrase("Check why {0} does not receive gossip. Removing {1} on other nodes has "
                        "no lasting effect while any node lists it as alive.",
-                       stale.snapshot.responderName(stale.newestReporter()), stale.name))
+                       stale.snapshot.responderName(stale.highestIncarnationReporter()),
+                       stale.name))
         .node(stale.name)
         .nodes(stale.snapshot.responderNames(stale.reporters));
     return finding.build();
@@ -113,7 +115,7 @@ Finding makeUnreapedFinding(const ClusterSnapshot& snapshot, std::size_t member,
     const std::vector<std::size_t> reporters = mergeSorted(sides.dead, sides.left);
     FindingBuilder finding(CauseCode::StaleMember, Severity::Info, name);
     finding.text(phrase("Stale entry: {0} was reaped by {1} of {2} but not by {3}", name,
-                        sides.absent.size(), formatObserverCount(sides.all()),
+                        sides.absent.size(), formatObserverCount(sides.total()),
                         formatList(snapshot.responderNames(reporters))));
     for (const std::size_t reporter : reporters) {
         finding.evidence(
@@ -127,8 +129,8 @@ Finding makeUnreapedFinding(const ClusterSnapshot& snapshot, std::size_t member,
     return finding.build();
 }
 
-bool findUnreaped(const ClusterSnapshot& snapshot, std::size_t member,
-                  const ObserversByState& sides, std::vector<Finding>& out) {
+bool detectUnreapedEntry(const ClusterSnapshot& snapshot, std::size_t member,
+                         const ObserversByState& sides, std::vector<Finding>& out) {
     const std::vector<std::size_t> reporters = mergeSorted(sides.dead, sides.left);
     const base::Duration timeout =
         kDeadRetention + 2 * kProbeInterval * static_cast<int>(snapshot.memberCount());
@@ -142,8 +144,8 @@ bool findUnreaped(const ClusterSnapshot& snapshot, std::size_t member,
 }
 
 /// Reports a node that a minority still lists as alive although it is gone for the majority.
-void findStaleAlive(const ClusterSnapshot& snapshot, std::size_t member,
-                    const ObserversByState& sides, std::vector<Finding>& out) {
+void detectStaleAliveEntry(const ClusterSnapshot& snapshot, std::size_t member,
+                           const ObserversByState& sides, std::vector<Finding>& out) {
     StaleEntry stale{snapshot, member, std::string(snapshot.memberName(member)), {}, {}, {}};
     stale.dissenters = mergeSorted(mergeSorted(sides.dead, sides.left), sides.absent);
     stale.deadIncarnation =
@@ -152,8 +154,8 @@ void findStaleAlive(const ClusterSnapshot& snapshot, std::size_t member,
         return;
     }
     const base::Duration timeout = sides.absent.size() > sides.dead.size() + sides.left.size()
-                                       ? snapshot.repairTime()
-                                       : snapshot.gossipTime();
+                                       ? snapshot.antiEntropyTime()
+                                       : snapshot.gossipPropagationTime();
     for (const std::size_t reporter : mergeSorted(sides.alive, sides.suspect)) {
         if (snapshot.isPersistentConflict(member, reporter, stale.dissenters, timeout)) {
             stale.reporters.push_back(reporter);
@@ -164,26 +166,26 @@ void findStaleAlive(const ClusterSnapshot& snapshot, std::size_t member,
     }
 }
 
-void proposeStaleEntry(const ClusterSnapshot& snapshot, std::size_t member,
-                       const ObserversByState& sides, Hypotheses& out) {
+void detectStaleEntry(const ClusterSnapshot& snapshot, std::size_t member,
+                      const ObserversByState& sides, Hypotheses& out) {
     std::vector<Finding> found;
     if (sides.liveCount() == 0) {
-        if (sides.absent.size() > sides.listed()) {
-            findUnreaped(snapshot, member, sides, found);
+        if (sides.absent.size() > sides.listedCount()) {
+            detectUnreapedEntry(snapshot, member, sides, found);
         }
     } else {
-        findStaleAlive(snapshot, member, sides, found);
+        detectStaleAliveEntry(snapshot, member, sides, found);
     }
     for (Finding& finding : found) {
-        out.propose(std::move(finding),
-                    std::vector<std::string>{std::string(snapshot.memberName(member))});
+        out.addCandidate(std::move(finding),
+                         std::vector<std::string>{std::string(snapshot.memberName(member))});
     }
 }
 
 /// Reports a live node that peers mark dead at an incarnation higher than its own. The node never
 /// received the suspicion, so it does not refute it.
-void proposeStaleIncarnation(const ClusterSnapshot& snapshot, std::size_t member,
-                             const ObserversByState& sides, Hypotheses& out) {
+void detectStaleIncarnation(const ClusterSnapshot& snapshot, std::size_t member,
+                            const ObserversByState& sides, Hypotheses& out) {
     std::vector<std::size_t> reporters;
     std::uint32_t incarnation = 0;
     for (const std::size_t responder : mergeSorted(sides.dead, sides.suspect)) {
@@ -196,7 +198,8 @@ void proposeStaleIncarnation(const ClusterSnapshot& snapshot, std::size_t member
     if (reporters.empty()) {
         return;
     }
-    const base::Instant due = snapshot.since(member, reporters.front()) + snapshot.gossipTime();
+    const base::Instant due =
+        snapshot.reportedSince(member, reporters.front()) + snapshot.gossipPropagationTime();
     if (snapshot.view(reporters.front()).requestedAt < due) {
         snapshot.requestRecheck(due);
         return;
@@ -219,13 +222,13 @@ void proposeStaleIncarnation(const ClusterSnapshot& snapshot, std::size_t member
                       name, snapshot.responderName(reporters.front())))
         .culprit(name)
         .nodes(snapshot.responderNames(reporters));
-    out.propose(finding.build());
+    out.addCandidate(finding.build());
 }
 
 /// Reports a new host that reuses the name of a dead node. Peers reject the new address until they
 /// have reaped the old entry (protocol.md 4.4). Returns false if that is not the case.
-bool proposeReplacedHost(const ClusterSnapshot& snapshot, std::size_t member,
-                         const ObserversByState& sides, Hypotheses& out) {
+bool detectReplacedHost(const ClusterSnapshot& snapshot, std::size_t member,
+                        const ObserversByState& sides, Hypotheses& out) {
     const base::Endpoint address = sides.selfRow->identity->address();
     const auto selfIndex = snapshot.findResponder(snapshot.memberName(member));
     std::vector<std::size_t> reporters;
@@ -253,26 +256,26 @@ bool proposeReplacedHost(const ClusterSnapshot& snapshot, std::size_t member,
         .advice(phrase("Wait about a minute for the peers to reap the old entry."))
         .culprit(name)
         .nodes(snapshot.responderNames(reporters));
-    out.propose(finding.build());
+    out.addCandidate(finding.build());
     return true;
 }
 
 }  // namespace
 
-void proposeStaleMembers(const RuleContext& context, Hypotheses& out) {
+void detectStaleMembers(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
-    for (const std::size_t member : snapshot.notable()) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         const Tally tally = snapshot.matrix().tally(member);
-        if (tally.alive == tally.all() || snapshot.status(member).isSwimscope()) {
+        if (tally.alive == tally.total() || snapshot.status(member).isSwimscopeNode()) {
             continue;
         }
         const ObserversByState sides = snapshot.observersByState(member);
         if (sides.selfRow) {
-            if (!proposeReplacedHost(snapshot, member, sides, out)) {
-                proposeStaleIncarnation(snapshot, member, sides, out);
+            if (!detectReplacedHost(snapshot, member, sides, out)) {
+                detectStaleIncarnation(snapshot, member, sides, out);
             }
         } else if (!snapshot.isResponding(member)) {
-            proposeStaleEntry(snapshot, member, sides, out);
+            detectStaleEntry(snapshot, member, sides, out);
         }
     }
 }

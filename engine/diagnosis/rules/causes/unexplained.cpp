@@ -11,10 +11,11 @@ namespace {
 
 /// Returns true if the address that served the node's member list now refuses connections.
 bool hasExited(const Reachability& reach) {
-    return reach.isRefusing() && reach.fetchedAt && reach.fetchedFrom == reach.address;
+    return reach.isConnectionRefused() && reach.fetchedAt && reach.fetchedFrom == reach.address;
 }
 
-Phrase adviceForUnreachable(const ClusterSnapshot& snapshot, const std::vector<Symptom>& symptoms) {
+Phrase formatUnreachableAdvice(const ClusterSnapshot& snapshot,
+                               const std::vector<Symptom>& symptoms) {
     std::size_t keys = 0;
     std::size_t ended = 0;
     for (const Symptom& symptom : symptoms) {
@@ -43,7 +44,8 @@ Phrase adviceForUnreachable(const ClusterSnapshot& snapshot, const std::vector<S
 
 /// Builds one finding for all unreachable nodes. Through a port forward, nearly every node is
 /// unreachable.
-Finding reportUnreachable(const ClusterSnapshot& snapshot, const std::vector<Symptom>& symptoms) {
+Finding makeUnreachableFinding(const ClusterSnapshot& snapshot,
+                               const std::vector<Symptom>& symptoms) {
     std::vector<std::string> names;
     names.reserve(symptoms.size());
     for (const Symptom& symptom : symptoms) {
@@ -53,17 +55,17 @@ Finding reportUnreachable(const ClusterSnapshot& snapshot, const std::vector<Sym
     finding.text(phrase("Cannot poll {0}: {1}", counted(names.size(), "{0} node", "{0} nodes"),
                         formatList(names)));
     for (const Symptom& symptom : symptoms) {
-        finding.culprit(symptom.node).evidence(symptom.text).sinceEarliest(symptom.since);
+        finding.culprit(symptom.node).evidence(symptom.text).lowerStartTime(symptom.since);
     }
-    finding.advice(adviceForUnreachable(snapshot, symptoms));
+    finding.advice(formatUnreachableAdvice(snapshot, symptoms));
     return finding.build();
 }
 
-Phrase adviceFor(const ClusterSnapshot& snapshot, const Symptom& symptom) {
+Phrase formatSymptomAdvice(const ClusterSnapshot& snapshot, const Symptom& symptom) {
     // A response that predates the symptom does not show that the node is running.
     const Reachability* reach = snapshot.reachability().find(symptom.node);
     const auto last = reach ? reach->lastResponse() : std::nullopt;
-    const bool isRunning = last && *last > symptom.since && !reach->isFailing();
+    const bool isRunning = last && *last > symptom.since && !reach->isFetchFailing();
     switch (symptom.kind) {
         case SymptomKind::ReportedSuspect:
             return isRunning
@@ -92,7 +94,7 @@ Phrase adviceFor(const ClusterSnapshot& snapshot, const Symptom& symptom) {
 }
 
 /// Reports each observer whose member list lacks several live nodes.
-void reportIncompleteLists(std::vector<Symptom>& symptoms, std::vector<Finding>& out) {
+void reportIncompleteMemberLists(std::vector<Symptom>& symptoms, std::vector<Finding>& out) {
     std::map<std::string, std::vector<Symptom>> missing;
     for (const Symptom& symptom : symptoms) {
         if (symptom.kind == SymptomKind::Missing && !symptom.other.empty()) {
@@ -108,7 +110,7 @@ void reportIncompleteLists(std::vector<Symptom>& symptoms, std::vector<Finding>&
         finding.culprit(nodeName);
         for (const Symptom& symptom : all) {
             names.push_back(symptom.node);
-            finding.node(symptom.node).evidence(symptom.text).sinceEarliest(symptom.since);
+            finding.node(symptom.node).evidence(symptom.text).lowerStartTime(symptom.since);
         }
         finding
             .text(phrase("Incomplete member list: {0} does not list {1}", nodeName,
@@ -136,15 +138,15 @@ CauseCode fallbackCause(SymptomKind kind) {
 
 }  // namespace
 
-std::vector<Finding> reportUnexplained(const ClusterSnapshot& snapshot,
-                                       std::vector<Symptom> symptoms) {
+std::vector<Finding> reportUnexplainedSymptoms(const ClusterSnapshot& snapshot,
+                                               std::vector<Symptom> symptoms) {
     std::vector<Finding> findings;
-    reportIncompleteLists(symptoms, findings);
+    reportIncompleteMemberLists(symptoms, findings);
     const auto unreachableEnd = std::stable_partition(
         symptoms.begin(), symptoms.end(),
         [](const Symptom& symptom) { return symptom.kind == SymptomKind::FetchFailed; });
     if (unreachableEnd != symptoms.begin()) {
-        findings.push_back(reportUnreachable(snapshot, {symptoms.begin(), unreachableEnd}));
+        findings.push_back(makeUnreachableFinding(snapshot, {symptoms.begin(), unreachableEnd}));
     }
     std::map<std::pair<std::string, CauseCode>, std::vector<const Symptom*>> byMember;
     for (auto symptom = unreachableEnd; symptom != symptoms.end(); ++symptom) {
@@ -155,10 +157,10 @@ std::vector<Finding> reportUnexplained(const ClusterSnapshot& snapshot,
             return isNewSuspicion(snapshot, *symptom);
         });
         FindingBuilder finding(key.second, isNew ? Severity::Info : Severity::Warning, key.first);
-        finding.text(all.front()->text).advice(adviceFor(snapshot, *all.front()));
+        finding.text(all.front()->text).advice(formatSymptomAdvice(snapshot, *all.front()));
         finding.culprit(key.first);
         for (const Symptom* symptom : all) {
-            finding.evidence(symptom->text).sinceEarliest(symptom->since);
+            finding.evidence(symptom->text).lowerStartTime(symptom->since);
             if (!symptom->other.empty()) {
                 finding.node(symptom->other);
             }
@@ -172,40 +174,40 @@ namespace {
 
 /// Reports a partition found by the connectivity test. Member lists may not show it, because a node
 /// that reaches all groups, such as the local node, relays their gossip.
-bool proveMeasuredPartition(const RuleContext& context, Hypotheses& out) {
+bool detectPartitionFromProbes(const RuleContext& context, Hypotheses& out) {
     const auto partition =
         std::find_if(context.badLinks.begin(), context.badLinks.end(),
                      [](const Finding& link) { return link.cause == CauseCode::Partition; });
     if (partition == context.badLinks.end()) {
         return false;
     }
-    out.prove(*partition);
+    out.addConfirmed(*partition);
     return true;
 }
 
 }  // namespace
 
-void proposeAll(const RuleContext& context, Hypotheses& out) {
-    proposeLocalCauses(context, out);
+void runAllRules(const RuleContext& context, Hypotheses& out) {
+    detectLocalHostProblems(context, out);
     // A partition already explains widespread suspicions, so the rules for those are skipped.
-    const bool measured = proveMeasuredPartition(context, out);
+    const bool measured = detectPartitionFromProbes(context, out);
     const bool partition = measured || context.partitions.isPartitioned();
-    const bool mutual = !partition && proposeMutualSuspicions(context, out);
+    const bool mutual = !partition && detectMutualSuspicions(context, out);
     if (!mutual && !measured) {
-        proposePartitions(context, out);
+        detectPartitions(context, out);
     }
-    proposeDead(context, out);
-    proposeUnresponsive(context, out);
+    detectDeadNodes(context, out);
+    detectUnresponsiveNodes(context, out);
     if (!partition && !mutual) {
-        proposeFalseSuspicions(context, out);
+        detectFalseSuspicions(context, out);
     }
     if (!partition) {
-        proposeStaleMembers(context, out);
+        detectStaleMembers(context, out);
     }
-    proposeRestarts(context, out);
-    proposeIdentityConflicts(context, out);
+    detectRestarts(context, out);
+    detectIdentityConflicts(context, out);
     for (const Finding& link : context.badLinks) {
-        out.propose(link);
+        out.addCandidate(link);
     }
 }
 

@@ -13,14 +13,14 @@ namespace {
 constexpr base::Duration kTwoPollsTime = std::chrono::seconds(5);
 
 /// Returns true if TCP connections to the node stay silent or are closed without data.
-bool acceptsWithoutReply(const Reachability& reach) {
+bool isTcpUnresponsive(const Reachability& reach) {
     return reach.failureKind == poller::FetchError::Unresponsive ||
            reach.failureKind == poller::FetchError::Closed;
 }
 
 /// Proposes a cause for a node that answers UDP pings but whose member list cannot be fetched.
-void proposeUdpOnly(std::string_view name, const Reachability& reach, Hypotheses& out) {
-    if (acceptsWithoutReply(reach)) {
+void diagnoseUdpOnlyNode(std::string_view name, const Reachability& reach, Hypotheses& out) {
+    if (isTcpUnresponsive(reach)) {
         FindingBuilder finding(CauseCode::FdExhaustion, Severity::Warning, name);
         finding.text(phrase("TCP unresponsive: {0} is probably out of file descriptors", name))
             .evidence(phrase("The node responds to UDP pings but sends no data on TCP connections"))
@@ -29,7 +29,7 @@ void proposeUdpOnly(std::string_view name, const Reachability& reach, Hypotheses
                 "If the limit is reached, look for a leak or raise the limit.",
                 name))
             .culprit(name);
-        return out.propose(finding.build());
+        return out.addCandidate(finding.build());
     }
     if (reach.failureKind != poller::FetchError::TimedOut &&
         reach.failureKind != poller::FetchError::Unreachable &&
@@ -43,11 +43,11 @@ void proposeUdpOnly(std::string_view name, const Reachability& reach, Hypotheses
                        "with the node, so missed gossip is never repaired.",
                        name))
         .culprit(name);
-    out.propose(finding.build());
+    out.addCandidate(finding.build());
 }
 
 /// Reports a node whose TCP works while some of its UDP packets are lost.
-void proposePacketLoss(std::string_view name, const Reachability& reach, Hypotheses& out) {
+void reportPacketLoss(std::string_view name, const Reachability& reach, Hypotheses& out) {
     FindingBuilder finding(CauseCode::PacketLoss, Severity::Warning, name);
     finding.text(phrase("High UDP packet loss: {0}", name))
         .evidence(counted(static_cast<std::size_t>(std::popcount(reach.lostBits)),
@@ -57,10 +57,10 @@ void proposePacketLoss(std::string_view name, const Reachability& reach, Hypothe
                        "peers to suspect the node intermittently.",
                        name))
         .culprit(name);
-    out.prove(finding.build());
+    out.addConfirmed(finding.build());
 }
 
-void proposeHung(const MemberStatus& status, const Reachability& reach, Hypotheses& out) {
+void reportHungNode(const MemberStatus& status, const Reachability& reach, Hypotheses& out) {
     const std::string_view name = status.name();
     FindingBuilder finding(CauseCode::Hung, Severity::Critical, name);
     finding.text(phrase("Node unresponsive: {0} (accepts TCP connections, no response)", name))
@@ -72,10 +72,10 @@ void proposeHung(const MemberStatus& status, const Reachability& reach, Hypothes
             "proxy accepts its connections. Do not remove the node: it may still be running.",
             name))
         .culprit(name);
-    out.propose(finding.build());
+    out.addCandidate(finding.build());
 }
 
-void proposeGossipStalled(std::string_view name, Hypotheses& out) {
+void reportStalledGossip(std::string_view name, Hypotheses& out) {
     FindingBuilder finding(CauseCode::GossipStalled, Severity::Critical, name);
     finding.text(phrase("Gossip stalled: {0} (push/pull does not complete)", name))
         .evidence(phrase("The node responds to TCP pings but not to other TCP requests"))
@@ -83,15 +83,15 @@ void proposeGossipStalled(std::string_view name, Hypotheses& out) {
                        "delegate. A restart is needed only if the handler stays blocked.",
                        name))
         .culprit(name);
-    out.propose(finding.build());
+    out.addCandidate(finding.build());
 }
 
 }  // namespace
 
-void proposeUnresponsive(const RuleContext& context, Hypotheses& out) {
+void detectUnresponsiveNodes(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const bool localUdpBlocked = isLocalUdpBlocked(context);
-    for (const std::size_t member : snapshot.notable()) {
+    for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
         const Reachability* reach = snapshot.reachability().find(status.name());
         if (!reach || status.verdict() == Verdict::Left) {
@@ -106,19 +106,19 @@ void proposeUnresponsive(const RuleContext& context, Hypotheses& out) {
             snapshot.isOneShot() || (reach->failures > (reach->hasRecentLoss() ? 3u : 1u) &&
                                      snapshot.now() > *reach->failedSince + kTwoPollsTime);
         if (!isAmbiguous && hasLoss) {
-            proposePacketLoss(status.name(), *reach, out);
-        } else if (isPersistent && reach->hasTcpAckSinceFailure() && acceptsWithoutReply(*reach) &&
+            reportPacketLoss(status.name(), *reach, out);
+        } else if (isPersistent && reach->hasTcpAckSinceFailure() && isTcpUnresponsive(*reach) &&
                    (snapshot.isOneShot() || reach->failuresAfterTcpAck > 0)) {
-            proposeGossipStalled(status.name(), out);
+            reportStalledGossip(status.name(), out);
         } else if (reach->hasUdpAckSinceFailure() &&
                    (snapshot.isOneShot() ||
                     reach->failuresAfterUdpAck > (reach->hasRecentLoss() ? 3u : 0u))) {
-            proposeUdpOnly(status.name(), *reach, out);
-        } else if (isPersistent && reach->isFailing() &&
+            diagnoseUdpOnlyNode(status.name(), *reach, out);
+        } else if (isPersistent && reach->isFetchFailing() &&
                    reach->failureKind == poller::FetchError::Unresponsive) {
-            proposeHung(status, *reach, out);
+            reportHungNode(status, *reach, out);
         } else if (!isAmbiguous && reach->isTcpOnly() && !localUdpBlocked) {
-            out.prove(makeUdpBlockedFinding(status.name()).build());
+            out.addConfirmed(makeUdpBlockedFinding(status.name()).build());
         }
     }
 }

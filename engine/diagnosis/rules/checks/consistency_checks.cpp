@@ -34,22 +34,22 @@ void ConsistencyChecks::handle(const poller::ReverseProbeReceived& event) {
     m_addresses.handleReverseProbe(event);
 }
 
-void ConsistencyChecks::find(const ClusterSnapshot& snapshot, bool isPartitioned,
-                             std::vector<Finding>& out) {
-    for (const std::size_t member : snapshot.matrix().differingMembers()) {
-        findMetadataDifference(snapshot, member, out);
+void ConsistencyChecks::collectFindings(const ClusterSnapshot& snapshot, bool isPartitioned,
+                                        std::vector<Finding>& out) {
+    for (const std::size_t member : snapshot.matrix().conflictingMembers()) {
+        detectMetadataConflict(snapshot, member, out);
     }
-    m_roundTrips.find(out);
-    m_settings.find(snapshot, out);
-    m_addresses.find(snapshot, out);
-    findVersionConflicts(snapshot, out);
+    m_roundTrips.collectFindings(out);
+    m_settings.collectFindings(snapshot, out);
+    m_addresses.collectFindings(snapshot, out);
+    detectVersionConflicts(snapshot, out);
     // Serf state is expected to diverge during a partition.
     if (!isPartitioned) {
-        m_serf.find(snapshot, out);
-        m_leaveIntents.find(snapshot, out);
+        m_serf.collectFindings(snapshot, out);
+        m_leaveIntents.collectFindings(snapshot, out);
     }
-    m_replicas.find(snapshot, out);
-    findMergedProducts(snapshot, out);
+    m_replicas.collectFindings(snapshot, out);
+    detectMixedProducts(snapshot, out);
 }
 
 }  // namespace swimscope::diagnosis

@@ -4,12 +4,12 @@
 #include <vector>
 
 #include "engine/apps/user_state.h"
-#include "engine/diagnosis/rules/checks/address_findings.h"
-#include "engine/diagnosis/rules/checks/leave_intents.h"
-#include "engine/diagnosis/rules/checks/replica_findings.h"
-#include "engine/diagnosis/rules/checks/round_trip_findings.h"
-#include "engine/diagnosis/rules/checks/serf_findings.h"
-#include "engine/diagnosis/rules/checks/setting_findings.h"
+#include "engine/diagnosis/rules/checks/address_checker.h"
+#include "engine/diagnosis/rules/checks/leave_intent_checker.h"
+#include "engine/diagnosis/rules/checks/replica_checker.h"
+#include "engine/diagnosis/rules/checks/rtt_checker.h"
+#include "engine/diagnosis/rules/checks/serf_state_checker.h"
+#include "engine/diagnosis/rules/checks/settings_checker.h"
 #include "engine/poller/event.h"
 
 namespace swimscope::diagnosis {
@@ -30,15 +30,16 @@ public:
         m_replicas.syncWallClock(instant, time);
     }
 
-    void find(const ClusterSnapshot& snapshot, bool isPartitioned, std::vector<Finding>& out);
+    void collectFindings(const ClusterSnapshot& snapshot, bool isPartitioned,
+                         std::vector<Finding>& out);
 
 private:
-    RoundTripFindings m_roundTrips;
-    SettingFindings m_settings;
-    AddressFindings m_addresses;
-    SerfFindings m_serf;
-    StaleLeaveIntents m_leaveIntents;
-    ReplicaFindings m_replicas;
+    RttChecker m_roundTrips;
+    SettingsChecker m_settings;
+    AddressChecker m_addresses;
+    SerfStateChecker m_serf;
+    LeaveIntentChecker m_leaveIntents;
+    ReplicaChecker m_replicas;
 };
 
 }  // namespace swimscope::diagnosis

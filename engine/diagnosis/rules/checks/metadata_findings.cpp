@@ -23,9 +23,9 @@ Phrase formatMetadata(base::BytesView meta) {
 
 }  // namespace
 
-void findMetadataDifference(const ClusterSnapshot& snapshot, std::size_t member,
+void detectMetadataConflict(const ClusterSnapshot& snapshot, std::size_t member,
                             std::vector<Finding>& out) {
-    if (!snapshot.matrix().metadataDiffers(member)) {
+    if (!snapshot.matrix().hasMetadataConflict(member)) {
         return;
     }
     const std::string_view name = snapshot.matrix().members()[member];
@@ -34,34 +34,36 @@ void findMetadataDifference(const ClusterSnapshot& snapshot, std::size_t member,
         const poller::ViewRow* row = snapshot.row(member, responder);
         newest = row ? std::max(newest, row->incarnation) : newest;
     }
-    struct Variant {
+    struct MetadataVariant {
         const poller::ViewRow* row;
         std::vector<std::string> reporters;
     };
-    std::vector<Variant> variants;
+    std::vector<MetadataVariant> variants;
     for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
         const poller::ViewRow* row = snapshot.row(member, responder);
         if (!row || row->incarnation != newest || row->state != poller::ReportedState::Alive) {
             continue;
         }
-        auto variant = std::find_if(variants.begin(), variants.end(), [row](const Variant& known) {
-            return sameMetadata(known.row->identity->meta(), row->identity->meta());
-        });
+        auto variant =
+            std::find_if(variants.begin(), variants.end(), [row](const MetadataVariant& known) {
+                return isSameMetadata(known.row->identity->meta(), row->identity->meta());
+            });
         if (variant == variants.end()) {
-            variant = variants.insert(variants.end(), Variant{row, {}});
+            variant = variants.insert(variants.end(), MetadataVariant{row, {}});
         }
         variant->reporters.push_back(snapshot.responderName(responder));
     }
     if (variants.size() < 2) {
         return;
     }
-    std::stable_sort(variants.begin(), variants.end(), [](const Variant& a, const Variant& b) {
-        return a.reporters.size() < b.reporters.size();
-    });
+    std::stable_sort(variants.begin(), variants.end(),
+                     [](const MetadataVariant& a, const MetadataVariant& b) {
+                         return a.reporters.size() < b.reporters.size();
+                     });
     FindingBuilder finding(CauseCode::MetadataDiffers, Severity::Warning, name);
     finding.text(
         phrase("Metadata mismatch: nodes disagree about {0} at incarnation {1}", name, newest));
-    for (const Variant& variant : variants) {
+    for (const MetadataVariant& variant : variants) {
         finding
             .evidence(phrase("{0}: {1}", formatList(variant.reporters),
                              formatMetadata(variant.row->identity->meta())))

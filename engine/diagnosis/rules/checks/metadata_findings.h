@@ -9,7 +9,7 @@ namespace swimscope::diagnosis {
 
 /// Reports a member with different metadata at the same incarnation. Gossip never resolves such a
 /// conflict.
-void findMetadataDifference(const ClusterSnapshot& snapshot, std::size_t member,
+void detectMetadataConflict(const ClusterSnapshot& snapshot, std::size_t member,
                             std::vector<Finding>& out);
 
 }  // namespace swimscope::diagnosis

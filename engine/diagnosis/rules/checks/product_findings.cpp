@@ -8,7 +8,7 @@
 
 namespace swimscope::diagnosis {
 
-void findMergedProducts(const ClusterSnapshot& snapshot, std::vector<Finding>& out) {
+void detectMixedProducts(const ClusterSnapshot& snapshot, std::vector<Finding>& out) {
     if (snapshot.memberIndex().hasSingleProduct) {
         return;
     }

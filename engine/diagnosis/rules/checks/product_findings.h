@@ -9,6 +9,6 @@ namespace swimscope::diagnosis {
 
 /// Reports a cluster with nodes of two different products, which usually results from a reused
 /// address.
-void findMergedProducts(const ClusterSnapshot& snapshot, std::vector<Finding>& out);
+void detectMixedProducts(const ClusterSnapshot& snapshot, std::vector<Finding>& out);
 
 }  // namespace swimscope::diagnosis

@@ -16,13 +16,13 @@ namespace {
 /// Describes one of the two versioned protocols: the memberlist protocol or the delegate protocol.
 /// Includes the offset of that protocol's minimum, maximum and current version in the six version
 /// bytes.
-struct Kind {
+struct ProtocolDescription {
     const char* name;
     std::size_t offset;
     base::Template<0> none;
     base::Template<2> some;
 };
-constexpr Kind kKinds[] = {
+constexpr ProtocolDescription kKinds[] = {
     {"protocol", 0, base::Template<0>("No protocol version is supported by all nodes"),
      base::Template<2>("Only protocol versions {0} to {1} are supported by all nodes")},
     {"delegate protocol", 3,
@@ -53,7 +53,7 @@ struct Range {
     std::uint8_t highest = 255;
 };
 
-Range commonRange(const std::vector<NodeVersions>& all, const Kind& kind) {
+Range commonRange(const std::vector<NodeVersions>& all, const ProtocolDescription& kind) {
     Range range;
     for (const NodeVersions& node : all) {
         if (node.alive && node.complete) {
@@ -64,7 +64,7 @@ Range commonRange(const std::vector<NodeVersions>& all, const Kind& kind) {
     return range;
 }
 
-Phrase formatVersionRange(const NodeVersions& node, const Kind& kind) {
+Phrase formatVersionRange(const NodeVersions& node, const ProtocolDescription& kind) {
     if (!node.complete) {
         return phrase("{0} advertises no versions, which counts as version 0", node.name);
     }
@@ -78,7 +78,7 @@ bool contains(const Range& range, std::uint8_t version) {
 }
 
 /// Returns true if every node's current version is in the range that all nodes accept.
-bool areCompatible(const std::vector<NodeVersions>& all, const Kind& kind) {
+bool areCompatible(const std::vector<NodeVersions>& all, const ProtocolDescription& kind) {
     const Range range = commonRange(all, kind);
     return std::all_of(all.begin(), all.end(), [&](const NodeVersions& node) {
         return contains(range, node.versions[kind.offset + 2]);
@@ -93,7 +93,7 @@ struct Conflict {
 
 /// Returns the nodes outside the most common range. Used if the ranges have no overlap.
 std::vector<const NodeVersions*> findOutliers(const std::vector<NodeVersions>& all,
-                                              const Kind& kind) {
+                                              const ProtocolDescription& kind) {
     const auto rangeOf = [&kind](const NodeVersions& node) {
         return Range{node.versions[kind.offset], node.versions[kind.offset + 1]};
     };
@@ -117,7 +117,8 @@ std::vector<const NodeVersions*> findOutliers(const std::vector<NodeVersions>& a
     return outliers;
 }
 
-Conflict findConflict(const std::vector<NodeVersions>& all, const Kind& kind, const Range& range) {
+Conflict findConflict(const std::vector<NodeVersions>& all, const ProtocolDescription& kind,
+                      const Range& range) {
     Conflict conflict;
     if (range.lowest > range.highest) {
         conflict.outside = findOutliers(all, kind);
@@ -147,7 +148,8 @@ Conflict findConflict(const std::vector<NodeVersions>& all, const Kind& kind, co
 
 /// Returns the nodes that cause a version conflict. Also adds a finding for them, unless they are
 /// the same nodes as in `alreadyReported`.
-std::vector<std::string> reportConflict(const std::vector<NodeVersions>& all, const Kind& kind,
+std::vector<std::string> reportConflict(const std::vector<NodeVersions>& all,
+                                        const ProtocolDescription& kind,
                                         const std::vector<std::string>& alreadyReported,
                                         std::vector<Finding>& out) {
     const Range range = commonRange(all, kind);
@@ -195,7 +197,7 @@ VersionGroups groupByVersions(const ClusterSnapshot& snapshot) {
     VersionGroups groups(MemberTraits::kOverflowId);
     for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
         const MemberTraits& traits = snapshot.traits(member);
-        if (!traits.hasRecord || traits.isSwimscope) {
+        if (!traits.wasEverListed || traits.isSwimscopeNode) {
             continue;
         }
         if (traits.versionId != MemberTraits::kOverflowId) {
@@ -208,15 +210,16 @@ VersionGroups groupByVersions(const ClusterSnapshot& snapshot) {
     return groups;
 }
 
-void findVersionConflicts(const ClusterSnapshot& snapshot, std::vector<Finding>& out) {
+void detectVersionConflicts(const ClusterSnapshot& snapshot, std::vector<Finding>& out) {
     // One sample per set of versions is enough to check compatibility. Only alive nodes narrow the
     // range.
     std::vector<NodeVersions> kinds;
     for (const std::size_t member : snapshot.memberIndex().versionSamples) {
         kinds.push_back(readVersions(snapshot, member));
     }
-    if (std::all_of(std::begin(kKinds), std::end(kKinds),
-                    [&kinds](const Kind& kind) { return areCompatible(kinds, kind); })) {
+    if (std::all_of(
+            std::begin(kKinds), std::end(kKinds),
+            [&kinds](const ProtocolDescription& kind) { return areCompatible(kinds, kind); })) {
         return;
     }
     std::vector<std::size_t> members;
@@ -229,7 +232,7 @@ void findVersionConflicts(const ClusterSnapshot& snapshot, std::vector<Finding>&
         all.push_back(readVersions(snapshot, member));
     }
     std::vector<std::string> alreadyReported;
-    for (const Kind& kind : kKinds) {
+    for (const ProtocolDescription& kind : kKinds) {
         alreadyReported = reportConflict(all, kind, alreadyReported, out);
     }
 }

@@ -11,7 +11,7 @@ namespace swimscope::diagnosis {
 /// dead ones, before every push/pull, so one incompatible member blocks every push/pull
 /// (protocol.md 4.9). The finding blames the smallest set of members whose removal resolves the
 /// conflict.
-void findVersionConflicts(const ClusterSnapshot& snapshot, std::vector<Finding>& out);
+void detectVersionConflicts(const ClusterSnapshot& snapshot, std::vector<Finding>& out);
 /// Members grouped by their version bytes, including dead members and excluding Swimscope nodes.
 using VersionGroups = std::vector<std::vector<std::size_t>>;
 VersionGroups groupByVersions(const ClusterSnapshot& snapshot);

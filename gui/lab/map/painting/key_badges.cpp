@@ -15,7 +15,7 @@ namespace {
 enum class BadgeDetail { None, PrimaryOnly, All };
 
 double badgeSize() {
-    return std::round(QFontMetricsF(typeFont(TypeRole::TinyStrong)).capHeight()) + 4;
+    return std::round(QFontMetricsF(fontForRole(FontRole::TinyStrong)).capHeight()) + 4;
 }
 /// Returns the distance between the centers of adjacent badges.
 double badgeSpacing() {
@@ -32,7 +32,7 @@ double firstBadgeOffset(const MapScene& scene) {
 /// Returns true if `badges` badges fit beside each node. In a ring, the badges extend toward the
 /// center, where there is less space between neighboring nodes. In a grid, they extend to the
 /// right.
-bool badgesFit(const MapScene& scene, std::size_t badges) {
+bool canFitBadges(const MapScene& scene, std::size_t badges) {
     const double last = firstBadgeOffset(scene) + static_cast<double>(badges - 1) * badgeSpacing();
     if (!scene.isRing()) {
         return scene.pitch() >= last + badgeSpacing() / 2 + scene.radius();
@@ -42,18 +42,18 @@ bool badgesFit(const MapScene& scene, std::size_t badges) {
 }
 
 BadgeDetail chooseBadgeDetail(const MapScene& scene) {
-    if (!badgesFit(scene, 1) || !hasMultipleKeys(scene.model.frame())) {
+    if (!canFitBadges(scene, 1) || !hasMultipleKeys(scene.model.frame())) {
         return BadgeDetail::None;
     }
     std::size_t maximum = 1;
     for (const sim::LabNode& node : scene.model.frame().nodes) {
         maximum = std::max(maximum, node.keys.installed.size());
     }
-    return badgesFit(scene, maximum) ? BadgeDetail::All : BadgeDetail::PrimaryOnly;
+    return canFitBadges(scene, maximum) ? BadgeDetail::All : BadgeDetail::PrimaryOnly;
 }
 
 void paintBadge(QPainter& painter, const QPointF& center, const QString& number, bool isPrimary) {
-    const QFont font = typeFont(TypeRole::TinyStrong);
+    const QFont font = fontForRole(FontRole::TinyStrong);
     const double h = badgeSize();
     const double w = std::max(h, QFontMetricsF(font).horizontalAdvance(number) + 4);
     const QRectF box(center - QPointF(w, h) / 2, QSizeF(w, h));
@@ -68,11 +68,11 @@ void paintBadge(QPainter& painter, const QPointF& center, const QString& number,
 void paintNodeBadges(QPainter& painter, const MapScene& scene, int node, BadgeDetail detail) {
     const sim::LabKeys& keys = scene.node(node).keys;
     QPointF direction(1, 0);
-    if (const QPointF in = scene.layout.center() - scene.layout.at(node);
+    if (const QPointF in = scene.layout.center() - scene.layout.position(node);
         scene.isRing() && scene.count() > 1) {
         direction = in / std::hypot(in.x(), in.y());
     }
-    QPointF pos = scene.at(node) + direction * firstBadgeOffset(scene);
+    QPointF pos = scene.position(node) + direction * firstBadgeOffset(scene);
     for (const std::uint32_t key : keys.installed) {
         const bool isPrimary = key == keys.primary;
         if (isPrimary || detail == BadgeDetail::All) {
@@ -107,9 +107,10 @@ double paintKeyLegend(QPainter& painter, const MapScene& scene, const QPointF& c
     const BadgeDetail detail = chooseBadgeDetail(scene);
     double top = corner.y();
     const auto line = [&](bool isPrimary, const QString& text) {
-        const double h = std::max(badgeSize(), QFontMetricsF(typeFont(TypeRole::Small)).height());
+        const double h =
+            std::max(badgeSize(), QFontMetricsF(fontForRole(FontRole::Small)).height());
         paintBadge(painter, QPointF(corner.x() + 4, top + h / 2), QStringLiteral("n"), isPrimary);
-        painter.setFont(typeFont(TypeRole::Small));
+        painter.setFont(fontForRole(FontRole::Small));
         painter.setPen(theme().text2);
         painter.drawText(QRectF(corner.x() + 16, top, scene.size.width(), h),
                          Qt::AlignLeft | Qt::AlignVCenter, text);

@@ -29,17 +29,17 @@ struct NodeLabelText {
 NodeLabelText makeLabelText(const MapScene& scene, int node) {
     NodeLabelText label;
     label.name = scene.model.nodeName(scene.hostAt(node));
-    label.note = MapText::countdown(scene, node);
+    label.note = MapText::formatCountdown(scene, node);
     label.countdown = !label.note.isEmpty();
     if (!label.countdown) {
-        label.note = MapText::note(scene, node);
+        label.note = MapText::nodeSubtitle(scene, node);
     }
     return label;
 }
 
 /// Returns the priority of a node's label. Lower values are placed first.
 int labelPriority(const MapScene& scene, int node, const NodeStyle& style) {
-    if (scene.hostAt(node) == scene.model.current() || node == scene.hovered) {
+    if (scene.hostAt(node) == scene.model.currentHost() || node == scene.hovered) {
         return 0;
     }
     if (scene.hostAt(node) == scene.model.frame().viewpoint) {
@@ -48,13 +48,13 @@ int labelPriority(const MapScene& scene, int node, const NodeStyle& style) {
     if (style.selected || style.shape == NodeStyle::Shape::Suspect) {
         return 2;
     }
-    return style.isUnremarkable() ? 4 : 3;
+    return style.hasLowLabelPriority() ? 4 : 3;
 }
 
 QFont nameFont(const MapScene& scene, int node) {
-    const bool strong = scene.hostAt(node) == scene.model.current() ||
+    const bool strong = scene.hostAt(node) == scene.model.currentHost() ||
                         scene.hostAt(node) == scene.model.frame().viewpoint;
-    return typeFont(strong ? TypeRole::SmallStrong : TypeRole::Small);
+    return fontForRole(strong ? FontRole::SmallStrong : FontRole::Small);
 }
 
 /// Measures the text itself rather than using the font height, because Chinese glyphs come from a
@@ -70,7 +70,7 @@ QSizeF measureLabel(const MapScene& scene, int node, bool inOneLine) {
     if (label.note.isEmpty()) {
         return {name.width() + 2, name.height()};
     }
-    const QSizeF note = measureLabel(label.note, typeFont(TypeRole::Tiny));
+    const QSizeF note = measureLabel(label.note, fontForRole(FontRole::Tiny));
     return inOneLine
                ? QSizeF(name.width() + note.width() + 8, std::max(name.height(), note.height()))
                : QSizeF(std::max(name.width(), note.width()) + 2, name.height() + note.height());
@@ -80,10 +80,10 @@ QSizeF measureLabel(const MapScene& scene, int node, bool inOneLine) {
 /// its size, so that it does not overlap the node.
 QRectF boxBesideRing(const MapScene& scene, int node, const QSizeF& size) {
     const QPointF center = scene.view.toView(scene.layout.center());
-    const QPointF at = scene.at(node);
+    const QPointF at = scene.position(node);
     const double length = std::max(1.0, std::hypot(at.x() - center.x(), at.y() - center.y()));
     const QPointF out = (at - center) / length;
-    const bool ringed = scene.hostAt(node) == scene.model.current() ||
+    const bool ringed = scene.hostAt(node) == scene.model.currentHost() ||
                         scene.hostAt(node) == scene.model.frame().viewpoint ||
                         visibleSuspicion(scene, node) != nullptr;
     const double offset = scene.radius() + (ringed ? kRingedGap : kGap) +
@@ -94,12 +94,12 @@ QRectF boxBesideRing(const MapScene& scene, int node, const QSizeF& size) {
 }
 
 QRectF boxBelowNode(const MapScene& scene, int node, const QSizeF& size) {
-    const QPointF at = scene.at(node);
+    const QPointF at = scene.position(node);
     return {QPointF(at.x() - size.width() / 2, at.y() + scene.radius() + 3), size};
 }
 
 Qt::Alignment labelAlignment(const MapScene& scene, int node) {
-    const double away = scene.layout.at(node).x() - scene.layout.center().x();
+    const double away = scene.layout.position(node).x() - scene.layout.center().x();
     if (!scene.isRing() || std::abs(away) < scene.layout.ringRadius() * 0.3) {
         return Qt::AlignHCenter;
     }
@@ -109,7 +109,7 @@ Qt::Alignment labelAlignment(const MapScene& scene, int node) {
 void paintLabelText(QPainter& painter, const MapScene& scene, int node, const QRectF& box,
                     Qt::Alignment side, bool inOneLine) {
     const NodeLabelText label = makeLabelText(scene, node);
-    const bool strong = scene.hostAt(node) == scene.model.current() ||
+    const bool strong = scene.hostAt(node) == scene.model.currentHost() ||
                         scene.hostAt(node) == scene.model.frame().viewpoint;
     const QFont font = nameFont(scene, node);
     const QString name = elideMiddle(label.name, font, static_cast<int>(kMaxNameWidth));
@@ -118,21 +118,21 @@ void paintLabelText(QPainter& painter, const MapScene& scene, int node, const QR
     painter.setPen(strong || label.countdown ? theme().text : theme().text2);
     if (inOneLine && side == Qt::AlignRight) {
         painter.drawText(box, Qt::AlignRight | Qt::AlignVCenter | Qt::TextSingleLine, name);
-        painter.setFont(typeFont(TypeRole::Tiny));
+        painter.setFont(fontForRole(FontRole::Tiny));
         painter.setPen(noteColor);
         painter.drawText(box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, label.note);
         return;
     }
     if (inOneLine) {
         painter.drawText(box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, name);
-        painter.setFont(typeFont(TypeRole::Tiny));
+        painter.setFont(fontForRole(FontRole::Tiny));
         painter.setPen(noteColor);
         painter.drawText(box, Qt::AlignRight | Qt::AlignVCenter | Qt::TextSingleLine, label.note);
         return;
     }
     const auto flags = static_cast<int>(side | Qt::AlignTop | Qt::TextSingleLine);
     painter.drawText(box, flags, name);
-    painter.setFont(typeFont(TypeRole::Tiny));
+    painter.setFont(fontForRole(FontRole::Tiny));
     painter.setPen(noteColor);
     painter.drawText(box.adjusted(0, measureLabel(label.name, font).height(), 0, 0), flags,
                      label.note);
@@ -143,7 +143,7 @@ void paintLabelText(QPainter& painter, const MapScene& scene, int node, const QR
 void MapLabels::layOut(const MapScene& scene, const std::vector<NodeStyle>& styles) {
     m_placed.clear();
     const bool all = scene.showsAllLabels();
-    const double line = QFontMetricsF(typeFont(TypeRole::Small)).height();
+    const double line = QFontMetricsF(fontForRole(FontRole::Small)).height();
     m_inOneLine =
         scene.isRing() && scene.count() > 12 &&
         2 * M_PI * scene.layout.ringRadius() * scene.view.scale() / scene.count() < 2.1 * line;
@@ -152,7 +152,7 @@ void MapLabels::layOut(const MapScene& scene, const std::vector<NodeStyle>& styl
     for (int node = 0; node < scene.count(); ++node) {
         const NodeStyle& style = styles[static_cast<std::size_t>(node)];
         const int rank = labelPriority(scene, node, style);
-        if ((all || (scene.isRing() && rank < 4)) && viewport.contains(scene.at(node))) {
+        if ((all || (scene.isRing() && rank < 4)) && viewport.contains(scene.position(node))) {
             candidates.emplace_back(rank, node);
         }
     }
@@ -176,7 +176,7 @@ bool MapLabels::overlapsExisting(const QRectF& box) const {
                        [&](const PlacedLabel& other) { return other.box.intersects(core); });
 }
 
-bool MapLabels::has(int node) const {
+bool MapLabels::hasLabel(int node) const {
     return std::any_of(m_placed.begin(), m_placed.end(),
                        [&](const PlacedLabel& placed) { return placed.node == node; });
 }
@@ -207,7 +207,7 @@ void paintCallout(QPainter& painter, const MapScene& scene, int node) {
     const QSizeF size = measureLabel(scene, node, /*inOneLine=*/false);
     const QRectF area(QPointF(), QSizeF(scene.size));
     const double offset = std::max(scene.radius(), 8.0) + 6;
-    const QPointF at = scene.at(node);
+    const QPointF at = scene.position(node);
     QRectF callout(at.x() + offset, at.y() - size.height() / 2 - 3, size.width() + 14,
                    size.height() + 6);
     if (callout.right() > area.right() - 4) {

@@ -20,7 +20,7 @@ public:
     /// Paints the labels that contain a countdown and change with every frame.
     void paintDynamic(QPainter& painter, const MapScene& scene) const;
     std::size_t count() const { return m_placed.size(); }
-    bool has(int node) const;
+    bool hasLabel(int node) const;
 
 private:
     struct PlacedLabel {

@@ -21,7 +21,7 @@ constexpr double kCrossPosition = 0.5;
 constexpr double kOneWayPosition = 0.8;
 constexpr double kArm = 4;
 
-void paintCut(QPainter& painter, const MapChord& chord, bool oneWay) {
+void paintCutLink(QPainter& painter, const MessagePath& chord, bool oneWay) {
     QPen pen(theme().error, 1.4);
     pen.setDashPattern({4, 4});
     QPainterPath path(chord.from);
@@ -69,11 +69,11 @@ void paintPartitionGroups(QPainter& painter, const MapScene& scene) {
     for (int node = 0; node < scene.count(); ++node) {
         const auto index = static_cast<std::size_t>(node);
         painter.setBrush(groupColor(index < sides.size() ? sides[index] : 0));
-        painter.drawEllipse(scene.at(node), radius, radius);
+        painter.drawEllipse(scene.position(node), radius, radius);
     }
 }
 
-void paintCuts(QPainter& painter, const MapScene& scene) {
+void paintCutLinks(QPainter& painter, const MapScene& scene) {
     const sim::LabLinks& links = *scene.model.frame().links;
     if (links.cutCount == 0 || links.cutCount > kMaxDrawnCuts) {
         return;
@@ -83,7 +83,7 @@ void paintCuts(QPainter& painter, const MapScene& scene) {
         const int from = scene.indexOf(cut.from);
         const int to = scene.indexOf(cut.to);
         if (from >= 0 && to >= 0) {
-            paintCut(painter, makeChord(scene, from, to), cut.oneWay);
+            paintCutLink(painter, makeMessagePath(scene, from, to), cut.oneWay);
         }
     }
 }

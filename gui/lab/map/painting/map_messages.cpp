@@ -28,8 +28,8 @@ QColor faded(QColor color, double opacity) {
     return color;
 }
 
-void drawChordRange(QPainter& painter, const MapChord& chord, double from, double to,
-                    int segments) {
+void drawPathSegment(QPainter& painter, const MessagePath& chord, double from, double to,
+                     int segments) {
     std::array<QPointF, kPathSegments + 1> points;
     for (int i = 0; i <= segments; ++i) {
         points[static_cast<std::size_t>(i)] = chord.at(from + (to - from) * i / segments);
@@ -47,17 +47,17 @@ void paintCross(QPainter& painter, const QPointF& at, double size, double opacit
 
 }  // namespace
 
-QPointF MapChord::at(double t) const {
+QPointF MessagePath::at(double t) const {
     return from * ((1 - t) * (1 - t)) + control * (2 * t * (1 - t)) + to * (t * t);
 }
 
-double MapChord::angleAt(double t) const {
+double MessagePath::angleAt(double t) const {
     const QPointF tangent = (control - from) * (1 - t) + (to - control) * t;
     return std::atan2(tangent.y(), tangent.x());
 }
 
-MapChord makeChord(const MapScene& scene, int from, int to) {
-    MapChord chord{scene.at(from), {}, scene.at(to)};
+MessagePath makeMessagePath(const MapScene& scene, int from, int to) {
+    MessagePath chord{scene.position(from), {}, scene.position(to)};
     const QPointF middle = (chord.from + chord.to) / 2;
     chord.control = middle;
     if (scene.isRing()) {
@@ -80,7 +80,7 @@ MapChord makeChord(const MapScene& scene, int from, int to) {
 void paintMessages(QPainter& painter, const MapScene& scene, MapSprites& stamps,
                    const std::vector<VisibleFlight>& flights) {
     struct DrawnMessage {
-        MapChord chord;
+        MessagePath chord;
         MessageStyle style;
         double progress;
         double cross;
@@ -91,7 +91,7 @@ void paintMessages(QPainter& painter, const MapScene& scene, MapSprites& stamps,
         const int from = scene.indexOf(flight.message.from);
         const int to = scene.indexOf(flight.message.to);
         if (from >= 0 && to >= 0) {
-            drawn.push_back({makeChord(scene, from, to), messageStyle(flight.message.kind),
+            drawn.push_back({makeMessagePath(scene, from, to), messageStyle(flight.message.kind),
                              flight.progress, flight.crossOpacity});
         }
     }
@@ -100,15 +100,15 @@ void paintMessages(QPainter& painter, const MapScene& scene, MapSprites& stamps,
     if (drawn.size() <= kMaxFullPaths) {
         for (const DrawnMessage& message : drawn) {
             painter.setPen(QPen(faded(messageColor(message.style), 0.2), 1));
-            drawChordRange(painter, message.chord, 0, 1, kPathSegments);
+            drawPathSegment(painter, message.chord, 0, 1, kPathSegments);
         }
     }
     const bool smooth = drawn.size() <= kMaxSmoothTails;
     for (const DrawnMessage& message : drawn) {
         painter.setPen(
             QPen(faded(messageColor(message.style), smooth ? 0.6 : 0.35), smooth ? 1.6 : 0));
-        drawChordRange(painter, message.chord, std::max(0.0, message.progress - kTail),
-                       message.progress, scene.isRing() && smooth ? kTailSegments : 1);
+        drawPathSegment(painter, message.chord, std::max(0.0, message.progress - kTail),
+                        message.progress, scene.isRing() && smooth ? kTailSegments : 1);
     }
     const double size = scene.isRing() && smooth ? 1 : scene.radius() >= 6 ? 0.75 : 0.55;
     for (const DrawnMessage& message : drawn) {
@@ -131,7 +131,7 @@ const VisibleFlight* flightAt(const MapScene& scene, const std::vector<VisibleFl
         if (from < 0 || to < 0) {
             continue;
         }
-        const QPointF offset = makeChord(scene, from, to).at(flight.progress) - pixel;
+        const QPointF offset = makeMessagePath(scene, from, to).at(flight.progress) - pixel;
         if (const double length = std::hypot(offset.x(), offset.y()); length < minimum) {
             minimum = length;
             nearest = &flight;

@@ -11,7 +11,7 @@ namespace swimscope::gui {
 
 /// Path of a message between the edges of two nodes. It curves toward the center in a ring and is
 /// straight in a grid.
-struct MapChord {
+struct MessagePath {
     QPointF from;
     QPointF control;
     QPointF to;
@@ -21,7 +21,7 @@ struct MapChord {
     double angleAt(double fraction) const;
 };
 
-MapChord makeChord(const MapScene& scene, int from, int to);
+MessagePath makeMessagePath(const MapScene& scene, int from, int to);
 
 /// Paints the path, tail and glyph of every message in flight.
 void paintMessages(QPainter& painter, const MapScene& scene, MapSprites& stamps,

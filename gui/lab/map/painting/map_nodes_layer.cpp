@@ -20,10 +20,10 @@ void paintBackground(QPainter& painter, const MapScene& scene) {
         painter.drawEllipse(scene.view.toView(scene.layout.center()), radius, radius);
     }
     paintPartitionGroups(painter, scene);
-    painter.setFont(typeFont(TypeRole::Tiny));
+    painter.setFont(fontForRole(FontRole::Tiny));
     painter.setPen(theme().text3);
     for (const MapLayout::Title& title : scene.layout.titles()) {
-        painter.drawText(scene.view.toView(title.at), title.text);
+        painter.drawText(scene.view.toView(title.position), title.text);
     }
 }
 
@@ -34,8 +34,8 @@ bool MapNodesLayer::needsFullRepaint(const MapScene& scene) const {
     return m_invalid || m_sides != scene.model.frame().links->groups || m_size != scene.size ||
            m_ratio != scene.devicePixelRatio || !(m_view == scene.view) ||
            static_cast<int>(m_styles.size()) != scene.count() ||
-           (namesMatter &&
-            (m_current != scene.model.current() || m_viewpoint != scene.model.frame().viewpoint));
+           (namesMatter && (m_current != scene.model.currentHost() ||
+                            m_viewpoint != scene.model.frame().viewpoint));
 }
 
 void MapNodesLayer::findChangedNodes(const std::vector<NodeStyle>& styles) {
@@ -53,12 +53,12 @@ void MapNodesLayer::storeSceneState(const MapScene& scene) {
     m_size = scene.size;
     m_ratio = scene.devicePixelRatio;
     m_view = scene.view;
-    m_current = scene.model.current();
+    m_current = scene.model.currentHost();
     m_viewpoint = scene.model.frame().viewpoint;
 }
 
 int MapNodesLayer::sync(const MapScene& scene, MapSprites& sprites) {
-    sprites.prepare(scene.radius(), scene.cell(), scene.devicePixelRatio, scene.isRing());
+    sprites.prepare(scene.radius(), scene.cellSize(), scene.devicePixelRatio, scene.isRing());
     std::vector<NodeStyle> styles = scene.nodeStyles();
     findChangedNodes(styles);
     const bool fullRepaint = needsFullRepaint(scene);
@@ -92,7 +92,7 @@ void MapNodesLayer::paint(QPainter& painter, const MapScene& scene, MapSprites& 
     const QRectF viewport =
         QRectF(QPointF(), QSizeF(scene.size)).adjusted(-edge, -edge, edge, edge);
     for (int node = 0; node < scene.count(); ++node) {
-        const QPointF at = scene.at(node);
+        const QPointF at = scene.position(node);
         if (viewport.contains(at)) {
             sprites.drawNode(painter, at, m_styles[static_cast<std::size_t>(node)]);
         }
@@ -109,8 +109,8 @@ int MapNodesLayer::paintChanged(const MapScene& scene, MapSprites& sprites,
         if (styles[i] == m_styles[i]) {
             continue;
         }
-        const QPixmap& sprite = sprites.node(styles[i]);
-        const QPointF at = scene.at(node);
+        const QPixmap& sprite = sprites.nodeSprite(styles[i]);
+        const QPointF at = scene.position(node);
         painter.fillRect(sprites.targetRect(at, sprite), theme().surface);
         sprites.draw(painter, at, sprite);
         m_styles[i] = styles[i];

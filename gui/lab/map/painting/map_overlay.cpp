@@ -32,9 +32,9 @@ double remainingFraction(base::Instant from, base::Instant to, base::Instant now
 }
 
 /// Returns the time used for timers, rounded down to whole seconds with reduced motion.
-base::Instant clockTime(const MapScene& scene) {
+base::Instant timerDisplayTime(const MapScene& scene) {
     const base::Instant now = scene.model.frame().now;
-    return reducedMotion() ? std::chrono::floor<std::chrono::seconds>(now) : now;
+    return isMotionReduced() ? std::chrono::floor<std::chrono::seconds>(now) : now;
 }
 
 void paintCountdown(QPainter& painter, const QPointF& center, double radius, double fraction) {
@@ -49,7 +49,8 @@ void paintCountdown(QPainter& painter, const QPointF& center, double radius, dou
     painter.drawArc(box, 16 * 90, static_cast<int>(16 * 360 * fraction));
 }
 
-void paintRingAround(QPainter& painter, const QPointF& center, double ringRadius, const QPen& pen) {
+void paintHighlightRing(QPainter& painter, const QPointF& center, double ringRadius,
+                        const QPen& pen) {
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(theme().surface, pen.widthF() + 2));
     painter.drawEllipse(center, ringRadius, ringRadius);
@@ -57,20 +58,20 @@ void paintRingAround(QPainter& painter, const QPointF& center, double ringRadius
     painter.drawEllipse(center, ringRadius, ringRadius);
 }
 
-void paintUpperCorner(QPainter& painter, const MapScene& scene) {
+void paintCounterCaptions(QPainter& painter, const MapScene& scene) {
     double top = kCornerMargin;
-    for (const MapText::CountLine& line : MapText::countLines(scene)) {
-        const QFontMetricsF plain(typeFont(TypeRole::Small));
+    for (const MapText::CounterCaption& line : MapText::counterCaptions(scene)) {
+        const QFontMetricsF plain(fontForRole(FontRole::Small));
         const double height = plain.height();
         painter.setPen(Qt::NoPen);
         painter.setBrush(line.state ? stateColors(toMemberState(*line.state)).fill
                                     : theme().accent);
         painter.drawEllipse(QPointF(kCornerMargin + 4, top + height / 2), 4, 4);
-        painter.setFont(typeFont(TypeRole::Small));
+        painter.setFont(fontForRole(FontRole::Small));
         painter.setPen(theme().text2);
         const double left = kCornerMargin + 16;
         painter.drawText(QPointF(left, top + plain.ascent()), line.label);
-        painter.setFont(typeFont(TypeRole::SmallStrong));
+        painter.setFont(fontForRole(FontRole::SmallStrong));
         painter.setPen(theme().text);
         painter.drawText(
             QPointF(left + plain.horizontalAdvance(line.label) + 6, top + plain.ascent()),
@@ -78,10 +79,10 @@ void paintUpperCorner(QPainter& painter, const MapScene& scene) {
         top += height + 4;
     }
     top = paintKeyLegend(painter, scene, {kCornerMargin, top});
-    painter.setFont(typeFont(TypeRole::Small));
+    painter.setFont(fontForRole(FontRole::Small));
     const QFontMetricsF plain(painter.font());
     const QString cut = QStringLiteral("\u2715");
-    for (const QString& line : FaultFormatter::activeFaults(scene.model)) {
+    for (const QString& line : FaultFormatter::formatActiveFaults(scene.model)) {
         const double base = top + plain.ascent();
         painter.setPen(theme().error);
         painter.drawText(QPointF(kCornerMargin, base), cut);
@@ -94,7 +95,7 @@ void paintUpperCorner(QPainter& painter, const MapScene& scene) {
 }  // namespace
 
 void paintTimers(QPainter& painter, const MapScene& scene, MapSprites& sprites) {
-    const base::Instant now = clockTime(scene);
+    const base::Instant now = timerDisplayTime(scene);
     const double radius = scene.radius();
     const bool arcs = scene.isRing() && scene.pitch() >= 2 * radius + kArcMargin;
     const bool countdowns = radius >= 4;
@@ -104,16 +105,16 @@ void paintTimers(QPainter& painter, const MapScene& scene, MapSprites& sprites) 
         const sim::LabNode& labNode = scene.node(node);
         const sim::LabSuspicion* suspicion = countdowns ? visibleSuspicion(scene, node) : nullptr;
         if (suspicion != nullptr && left-- > 0) {
-            paintCountdown(painter, scene.at(node), radius,
+            paintCountdown(painter, scene.position(node), radius,
                            remainingFraction(suspicion->since, suspicion->deadline, now));
         } else if (arcs && hasProbeTimer(labNode)) {
-            sprites.drawArc(painter, scene.at(node),
+            sprites.drawArc(painter, scene.position(node),
                             remainingFraction(*labNode.periodStart, *labNode.nextProbe, now));
         }
     }
 }
 
-void paintInformedNodes(QPainter& painter, const MapScene& scene) {
+void paintGossipRecipients(QPainter& painter, const MapScene& scene) {
     const sim::LabDissemination* gossip = scene.trackedGossip();
     if (gossip == nullptr || gossip->informedHosts == nullptr) {
         return;
@@ -124,7 +125,7 @@ void paintInformedNodes(QPainter& painter, const MapScene& scene) {
     const double ringRadius = scene.radius() + 4;
     for (const sim::HostId host : *gossip->informedHosts) {
         if (const int node = scene.indexOf(host); node >= 0) {
-            painter.drawEllipse(scene.at(node), ringRadius, ringRadius);
+            painter.drawEllipse(scene.position(node), ringRadius, ringRadius);
         }
     }
 }
@@ -136,26 +137,26 @@ void paintSelection(QPainter& painter, const MapScene& scene, const MapLabels& l
     if (viewpoint >= 0) {
         QPen pen(theme().text, 1.5);
         pen.setDashPattern({2.2, 2});
-        paintRingAround(painter, scene.at(viewpoint), ringRadius, pen);
+        paintHighlightRing(painter, scene.position(viewpoint), ringRadius, pen);
     }
-    const int current = scene.indexOf(scene.model.current());
+    const int current = scene.indexOf(scene.model.currentHost());
     if (current >= 0 && (!scene.isRing() || scene.focused)) {
         const double further = scene.isRing() ? scene.radius() + 16 : ringRadius;
-        paintRingAround(painter, scene.at(current), further, QPen(theme().focus, 2));
+        paintHighlightRing(painter, scene.position(current), further, QPen(theme().focus, 2));
     }
-    if (current >= 0 && !labels.has(current)) {
+    if (current >= 0 && !labels.hasLabel(current)) {
         paintCallout(painter, scene, current);
     }
-    if (scene.hovered >= 0 && scene.hovered != current && !labels.has(scene.hovered)) {
+    if (scene.hovered >= 0 && scene.hovered != current && !labels.hasLabel(scene.hovered)) {
         paintCallout(painter, scene, scene.hovered);
     }
 }
 
-void paintCorners(QPainter& painter, const MapScene& scene, std::size_t omittedMessages,
-                  const QString& note) {
+void paintCornerCaptions(QPainter& painter, const MapScene& scene, std::size_t omittedMessages,
+                         const QString& note) {
     painter.setRenderHint(QPainter::Antialiasing);
-    paintUpperCorner(painter, scene);
-    painter.setFont(typeFont(TypeRole::Small));
+    paintCounterCaptions(painter, scene);
+    painter.setFont(fontForRole(FontRole::Small));
     painter.setPen(theme().text3);
     const QRectF foot(kCornerMargin, scene.size.height() - 34, scene.size.width() - 32, 26);
     if (omittedMessages > 0) {
@@ -189,7 +190,7 @@ void paintLasso(QPainter& painter, const QPolygonF& lasso, const QString& text) 
     painter.setPen(pen);
     painter.setBrush(background);
     painter.drawPolygon(lasso);
-    const QFont font = typeFont(TypeRole::SmallStrong);
+    const QFont font = fontForRole(FontRole::SmallStrong);
     const QFontMetricsF metrics(font);
     const QSizeF size(metrics.horizontalAdvance(text) + 16, metrics.height() + 8);
     const QRectF labelBox(lasso.last() + QPointF(14, -size.height() / 2), size);

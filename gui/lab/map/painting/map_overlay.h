@@ -12,12 +12,12 @@ namespace swimscope::gui {
 /// Paints the probe timer arcs and suspicion countdowns around the nodes.
 void paintTimers(QPainter& painter, const MapScene& scene, MapSprites& sprites);
 /// Highlights the nodes that have received the tracked gossip message.
-void paintInformedNodes(QPainter& painter, const MapScene& scene);
+void paintGossipRecipients(QPainter& painter, const MapScene& scene);
 void paintSelection(QPainter& painter, const MapScene& scene, const MapLabels& labels);
 /// Paints the corner captions: suspicion counts, active link faults, the number of undrawn messages
 /// and the layout note.
-void paintCorners(QPainter& painter, const MapScene& scene, std::size_t omittedMessages,
-                  const QString& note);
+void paintCornerCaptions(QPainter& painter, const MapScene& scene, std::size_t omittedMessages,
+                         const QString& note);
 /// Paints the selection rectangle during a drag.
 void paintRubberBand(QPainter& painter, const QRectF& box);
 void paintLasso(QPainter& painter, const QPolygonF& lasso, const QString& text);

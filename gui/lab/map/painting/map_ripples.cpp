@@ -50,7 +50,7 @@ void MapRipples::paint(QPainter& painter, const MapScene& scene, double wallMs) 
         color.setAlphaF(static_cast<float>(1 - progress));
         const double radius = scene.radius() + 2 + kGrowth * eased;
         painter.setPen(QPen(color, 2));
-        painter.drawEllipse(scene.at(ripple.node), radius, radius);
+        painter.drawEllipse(scene.position(ripple.node), radius, radius);
     }
 }
 

@@ -22,7 +22,7 @@ constexpr double kMessageSide = 18;
 
 /// Paints a simplified state shape for nodes only a few pixels wide: a dot, triangle, cross, hollow
 /// square or ring.
-void paintTinyShape(QPainter& painter, const QPointF& c, double r, NodeStyle::Shape shape) {
+void paintSimplifiedShape(QPainter& painter, const QPointF& c, double r, NodeStyle::Shape shape) {
     const Theme& t = theme();
     painter.setPen(Qt::NoPen);
     switch (shape) {
@@ -106,14 +106,14 @@ void paintMark(QPainter& painter, const QPointF& c, double r, NodeStyle::Mark ma
     }
 }
 
-void paintPip(QPainter& painter, const QPointF& c, double r, NodeStyle::Pip pip) {
-    if (pip == NodeStyle::Pip::None) {
+void paintSuspicionDot(QPainter& painter, const QPointF& c, double r, NodeStyle::SuspicionDot pip) {
+    if (pip == NodeStyle::SuspicionDot::None) {
         return;
     }
     const Theme& t = theme();
     const double size = std::clamp(r * 0.36, 1.4, 4.0);
     painter.setPen(QPen(t.surface, r < 4 ? 0.6 : 1.4));
-    painter.setBrush(pip == NodeStyle::Pip::Suspect ? t.suspF : t.deadF);
+    painter.setBrush(pip == NodeStyle::SuspicionDot::Suspect ? t.suspF : t.deadF);
     painter.drawEllipse(c + QPointF(r, -r) * 0.78, size, size);
 }
 
@@ -125,11 +125,11 @@ void paintNode(QPainter& painter, const QPointF& center, double radius, const No
         style.shape == NodeStyle::Shape::Suspect || style.shape == NodeStyle::Shape::Dead;
     const double r = radius * (isFailing ? 1.1 : 1.0);
     if (radius < kMinGlyphRadius) {
-        paintTinyShape(painter, center, r, style.shape);
+        paintSimplifiedShape(painter, center, r, style.shape);
     } else {
         const double side = 2 * (r + 0.8);
         paintGlyph(painter, QRectF(center - QPointF(side, side) / 2, QSizeF(side, side)),
-                   glyphOf(style.shape));
+                   severityGlyph(style.shape));
         paintMark(painter, center, radius, style.mark);
     }
     if (style.isExternal) {
@@ -138,7 +138,7 @@ void paintNode(QPainter& painter, const QPointF& center, double radius, const No
         const double side = 2 * radius + 5;
         painter.drawRoundedRect(QRectF(center - QPointF(side, side) / 2, QSizeF(side, side)), 3, 3);
     }
-    paintPip(painter, center, radius, style.pip);
+    paintSuspicionDot(painter, center, radius, style.suspicionDot);
 }
 
 bool isVectorPainter(const QPainter& painter) {
@@ -199,7 +199,7 @@ void MapSprites::paintNodeSprite(QPainter& painter, const QRectF& area,
     paintNode(painter, center, m_radius, style);
 }
 
-const QPixmap& MapSprites::node(const NodeStyle& style) {
+const QPixmap& MapSprites::nodeSprite(const NodeStyle& style) {
     QPixmap& sprite = m_nodes[style.key()];
     if (sprite.isNull()) {
         sprite = makeBlankPixmap(spriteSize(style));
@@ -215,7 +215,7 @@ void MapSprites::drawNode(QPainter& painter, const QPointF& center, const NodeSt
         paintNodeSprite(painter, QRectF(center - QPointF(side, side) / 2, QSizeF(side, side)),
                         style);
     } else {
-        draw(painter, center, node(style));
+        draw(painter, center, nodeSprite(style));
     }
 }
 
@@ -224,7 +224,7 @@ void MapSprites::drawMessage(QPainter& painter, const QPointF& center, MessageSt
     if (isVectorPainter(painter)) {
         paintMessage(painter, center, style, angle, size);
     } else {
-        draw(painter, center, message(style, angle, size));
+        draw(painter, center, messageSprite(style, angle, size));
     }
 }
 
@@ -232,11 +232,11 @@ void MapSprites::drawArc(QPainter& painter, const QPointF& center, double fracti
     if (isVectorPainter(painter)) {
         paintArc(painter, center, std::clamp(fraction, 0.0, 1.0));
     } else {
-        draw(painter, center, arc(fraction));
+        draw(painter, center, arcSprite(fraction));
     }
 }
 
-const QPixmap& MapSprites::message(MessageStyle style, double angle, double size) {
+const QPixmap& MapSprites::messageSprite(MessageStyle style, double angle, double size) {
     if (size != m_messageSize) {
         m_messages.clear();
         m_messageSize = size;
@@ -255,7 +255,7 @@ const QPixmap& MapSprites::message(MessageStyle style, double angle, double size
     return sprite;
 }
 
-const QPixmap& MapSprites::arc(double fraction) {
+const QPixmap& MapSprites::arcSprite(double fraction) {
     const int step = std::clamp(qRound(fraction * kArcSteps), 0, kArcSteps);
     QPixmap& sprite = m_arcs[step];
     if (sprite.isNull()) {

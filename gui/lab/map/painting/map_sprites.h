@@ -21,11 +21,11 @@ public:
     /// Clears the cache. Call this when the theme or zoom changes.
     void clear();
 
-    const QPixmap& node(const NodeStyle& style);
+    const QPixmap& nodeSprite(const NodeStyle& style);
     /// Returns the sprite for a message moving in direction `angle`, in radians.
-    const QPixmap& message(MessageStyle style, double angle, double size);
+    const QPixmap& messageSprite(MessageStyle style, double angle, double size);
     /// Returns the sprite for a timer arc with the given remaining fraction (0 to 1).
-    const QPixmap& arc(double fraction);
+    const QPixmap& arcSprite(double fraction);
     /// Draws the node's sprite at `center`. On a vector device, paints the shapes directly instead.
     void drawNode(QPainter& painter, const QPointF& center, const NodeStyle& style);
     void drawMessage(QPainter& painter, const QPointF& center, MessageStyle style, double angle,

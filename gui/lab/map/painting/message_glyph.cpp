@@ -35,7 +35,7 @@ void paintRing(QPainter& painter, const QColor& color, bool dot) {
 
 /// Paints a filled shape with an outline in the background color, so that it stands out from lines
 /// behind it.
-void paintFilled(QPainter& painter, const QPolygonF& shape, const QColor& color) {
+void paintFilledShape(QPainter& painter, const QPolygonF& shape, const QColor& color) {
     painter.setPen(QPen(theme().surface, 2.4, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter.setBrush(Qt::NoBrush);
     painter.drawPolygon(shape);
@@ -64,7 +64,7 @@ void paintBars(QPainter& painter, const QColor& color) {
     }
 }
 
-void paintOpaque(QPainter& painter, const QColor& color) {
+void paintEncryptedGlyph(QPainter& painter, const QColor& color) {
     const QRectF box(-4, -4, 8, 8);
     painter.setPen(QPen(theme().surface, 2.4));
     painter.setBrush(color);
@@ -185,14 +185,14 @@ void paintMessage(QPainter& painter, const QPointF& center, MessageStyle style, 
             paintRing(painter, color, /*dot=*/true);
             break;
         case MessageStyle::Ack:
-            paintFilled(painter, arrowShape(), color);
+            paintFilledShape(painter, arrowShape(), color);
             break;
         case MessageStyle::Nack:
             paintBarredArrow(painter, color);
             break;
         case MessageStyle::Gossip: {
             static const QPolygonF star = starShape(6.2, 2.7);
-            paintFilled(painter, star, color);
+            paintFilledShape(painter, star, color);
             break;
         }
         case MessageStyle::PushPull:
@@ -200,7 +200,7 @@ void paintMessage(QPainter& painter, const QPointF& center, MessageStyle style, 
             break;
         case MessageStyle::Opaque:
         case MessageStyle::Count:
-            paintOpaque(painter, color);
+            paintEncryptedGlyph(painter, color);
             break;
     }
     painter.restore();

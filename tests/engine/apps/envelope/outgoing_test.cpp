@@ -29,7 +29,8 @@ TEST(Outgoing, LimitIsLargestPayloadThatFits) {
     for (const std::size_t capacity :
          {100u, 180u, 181u, 182u, 1395u, 16'460u, 65'500u, 20u << 20}) {
         for (const bool rebroadcast : {true, false}) {
-            const std::size_t payload = envelopeLimit(capacity, "n1", "text/plain", rebroadcast);
+            const std::size_t payload =
+                maxEnvelopePayload(capacity, "n1", "text/plain", rebroadcast);
             EXPECT_LE(envelopeSize(payload, rebroadcast), capacity);
             EXPECT_GT(envelopeSize(payload + 1, rebroadcast), capacity) << capacity;
         }
@@ -37,8 +38,8 @@ TEST(Outgoing, LimitIsLargestPayloadThatFits) {
 }
 
 TEST(Outgoing, LimitIsZeroIfEnvelopeDoesNotFit) {
-    EXPECT_EQ(envelopeLimit(0, "n1", "text/plain", true), 0u);
-    EXPECT_EQ(envelopeLimit(20, "n1", "text/plain", true), 0u);
+    EXPECT_EQ(maxEnvelopePayload(0, "n1", "text/plain", true), 0u);
+    EXPECT_EQ(maxEnvelopePayload(20, "n1", "text/plain", true), 0u);
 }
 
 }  // namespace

@@ -8,7 +8,7 @@ namespace {
 TEST(LamportClock, StartsAtOneAndIncrementsAfterStamp) {
     LamportClock clock;
     EXPECT_EQ(clock.now(), 1u);
-    EXPECT_EQ(clock.stamp(), 1u);
+    EXPECT_EQ(clock.fetchAndIncrement(), 1u);
     EXPECT_EQ(clock.now(), 2u);
 }
 

@@ -13,42 +13,43 @@ std::string packed(const std::function<void(Packer&)>& write) {
 }
 
 TEST(Packer, MatchesWireEncoding) {
-    EXPECT_EQ(packed([](Packer& p) { p.map(2); }), "82");
-    EXPECT_EQ(packed([](Packer& p) { p.map(16); }), "de0010");
-    EXPECT_EQ(packed([](Packer& p) { p.array(512); }), "dc0200");
-    EXPECT_EQ(packed([](Packer& p) { p.array(70000); }), "dd00011170");
-    EXPECT_EQ(packed([](Packer& p) { p.bytesOrNil({}); }), "c0");
-    EXPECT_EQ(packed([](Packer& p) { p.text(std::string(32, 'x')); }).substr(0, 6), "da0020");
-    EXPECT_EQ(packed([](Packer& p) { p.real(1.5); }), "cb3ff8000000000000");
-    EXPECT_EQ(packed([](Packer& p) { p.signedNumber(-1); }), "ff");
+    EXPECT_EQ(packed([](Packer& p) { p.writeMapHeader(2); }), "82");
+    EXPECT_EQ(packed([](Packer& p) { p.writeMapHeader(16); }), "de0010");
+    EXPECT_EQ(packed([](Packer& p) { p.writeArrayHeader(512); }), "dc0200");
+    EXPECT_EQ(packed([](Packer& p) { p.writeArrayHeader(70000); }), "dd00011170");
+    EXPECT_EQ(packed([](Packer& p) { p.writeBytesOrNil({}); }), "c0");
+    EXPECT_EQ(packed([](Packer& p) { p.writeString(std::string(32, 'x')); }).substr(0, 6),
+              "da0020");
+    EXPECT_EQ(packed([](Packer& p) { p.writeDouble(1.5); }), "cb3ff8000000000000");
+    EXPECT_EQ(packed([](Packer& p) { p.writeInt(-1); }), "ff");
 }
 
 TEST(Unpacker, RoundTrips) {
     base::Bytes bytes;
     Packer packer(bytes);
-    packer.map(3);
-    packer.text("a");
-    packer.array(2);
-    packer.number(300);
-    packer.number(1);
-    packer.text("b");
-    packer.real(-0.25);
-    packer.text("c");
-    packer.boolean(true);
+    packer.writeMapHeader(3);
+    packer.writeString("a");
+    packer.writeArrayHeader(2);
+    packer.writeUint(300);
+    packer.writeUint(1);
+    packer.writeString("b");
+    packer.writeDouble(-0.25);
+    packer.writeString("c");
+    packer.writeBool(true);
     std::vector<std::uint32_t> numbers;
     double real = 0;
     bool flag = false;
     Unpacker reader(bytes);
-    EXPECT_TRUE(reader.map([&](std::string_view key) {
+    EXPECT_TRUE(reader.readMap([&](std::string_view key) {
         if (key == "a") {
-            return reader.array([&] { return reader.read(numbers.emplace_back()); });
+            return reader.readArray([&] { return reader.read(numbers.emplace_back()); });
         }
         return key == "b" ? reader.read(real) : reader.read(flag);
     }));
     EXPECT_EQ(numbers, (std::vector<std::uint32_t>{300, 1}));
     EXPECT_EQ(real, -0.25);
     EXPECT_TRUE(flag);
-    EXPECT_TRUE(reader.rest().empty());
+    EXPECT_TRUE(reader.remainingBytes().empty());
 }
 
 TEST(Unpacker, ReadsFloatsOfBothWidths) {
@@ -66,7 +67,7 @@ TEST(Unpacker, RejectsImpossibleCount) {
     const base::Bytes bytes{0xdd, 0xff, 0xff, 0xff, 0xff, 0x00};
     int items = 0;
     Unpacker reader(bytes);
-    EXPECT_FALSE(reader.array([&] {
+    EXPECT_FALSE(reader.readArray([&] {
         ++items;
         return reader.skip();
     }));
@@ -76,10 +77,10 @@ TEST(Unpacker, RejectsImpossibleCount) {
 TEST(Unpacker, ReadsNilAsEmptyCollection) {
     const base::Bytes bytes{0xc0, 0xc0, 0x07};
     Unpacker reader(bytes);
-    EXPECT_TRUE(reader.map([](std::string_view) { return false; }));
-    EXPECT_TRUE(reader.array([] { return false; }));
+    EXPECT_TRUE(reader.readMap([](std::string_view) { return false; }));
+    EXPECT_TRUE(reader.readArray([] { return false; }));
     EXPECT_FALSE(reader.takeNil());
-    EXPECT_EQ(reader.rest().size(), 1u);
+    EXPECT_EQ(reader.remainingBytes().size(), 1u);
 }
 
 }  // namespace

@@ -13,9 +13,9 @@ namespace swimscope::apps {
 inline base::Bytes encodeNodeFilter(const std::vector<std::string>& names) {
     base::Bytes out{0};
     Packer packer(out);
-    packer.array(names.size());
+    packer.writeArrayHeader(names.size());
     for (const std::string& name : names) {
-        packer.text(name);
+        packer.writeString(name);
     }
     return out;
 }
@@ -24,11 +24,11 @@ inline base::Bytes encodeNodeFilter(const std::vector<std::string>& names) {
 inline base::Bytes encodeTagFilter(std::string_view expression, std::string_view tag) {
     base::Bytes out{1};
     Packer packer(out);
-    packer.map(2);
-    packer.text("Expr");
-    packer.text(expression);
-    packer.text("Tag");
-    packer.text(tag);
+    packer.writeMapHeader(2);
+    packer.writeString("Expr");
+    packer.writeString(expression);
+    packer.writeString("Tag");
+    packer.writeString(tag);
     return out;
 }
 

@@ -12,7 +12,7 @@ using Kind = RebroadcastQueue::Kind;
 std::vector<base::Bytes> drawMessages(RebroadcastQueue& queue, std::size_t limit = 1000,
                                       std::uint32_t transmits = 2) {
     std::vector<base::Bytes> out;
-    queue.draw(/*overhead=*/3, limit, transmits, out);
+    queue.getBroadcasts(/*overhead=*/3, limit, transmits, out);
     return out;
 }
 

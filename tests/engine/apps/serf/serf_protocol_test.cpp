@@ -98,7 +98,7 @@ TEST(SerfProtocol, RefusesBroadcasts) {
 
 TEST(SerfProtocol, WrapsDirectMessageInEnvelope) {
     TestAgent agent;
-    const auto bytes = agent.serf.wrap(base::asBytes("hello"), "text/plain", {});
+    const auto bytes = agent.serf.wrapMessage(base::asBytes("hello"), "text/plain", {});
     ASSERT_TRUE(bytes);
     TestAgent other;
     const auto messages = filterEvents<AppMessage>(other.receive(*bytes));

@@ -36,7 +36,7 @@ public:
         m_session = *session::startLive(std::move(settings), [] {});
         events::EventBatch batch;
         while (address.empty()) {
-            m_session->take(batch);
+            m_session->takeEvents(batch);
             for (const events::EventRecord& report : batch.records) {
                 if (const auto* started = std::get_if<events::SessionStarted>(&report.event)) {
                     address = started->address.toString();

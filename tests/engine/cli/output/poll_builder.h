@@ -49,8 +49,8 @@ inline diagnosis::MemberStatus makeMember(const std::string& name, diagnosis::No
                                           std::uint32_t agree = 2, std::uint32_t of = 2) {
     diagnosis::NodeEvaluation member;
     member.nodeVerdict = verdict;
-    member.agreeing = agree;
-    member.voters = of;
+    member.agreeingObserverCount = agree;
+    member.observerCount = of;
     return {wire::Identity::create({name, *base::Endpoint::parse("10.0.0.9:7946")}), member};
 }
 

@@ -60,8 +60,9 @@ TEST(StatusText, ListsDisagreeingObservers) {
 TEST(StatusText, MarksUnknownStartTime) {
     diagnosis::MemberStatus died = makeMember("a", {Verdict::Dead});
     diagnosis::MemberStatus found = makeMember("b", {Verdict::Dead});
-    found = withChange(
-        found, [](diagnosis::NodeEvaluation& evaluation) { evaluation.sinceIsUpperBound = true; });
+    found = withChange(found, [](diagnosis::NodeEvaluation& evaluation) {
+        evaluation.isStartTimeEstimated = true;
+    });
     const std::string both = membersText(makeStatus({died, found}), kAnchor);
     EXPECT_TRUE(containsText(both, "since " + timeOfDay(kAnchor.wall).substr(0, 8))) << both;
     EXPECT_TRUE(containsText(both, "since before " + timeOfDay(kAnchor.wall).substr(0, 8))) << both;

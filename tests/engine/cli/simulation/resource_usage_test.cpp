@@ -8,8 +8,8 @@ namespace {
 TEST(ResourceUsage, ReturnsPlausibleValues) {
     const double before = cpuSeconds();
     EXPECT_GE(cpuSeconds(), before);
-    EXPECT_GT(peakBytes(), 1u << 20);
-    EXPECT_LT(peakBytes(), 1ull << 40);
+    EXPECT_GT(peakMemoryBytes(), 1u << 20);
+    EXPECT_LT(peakMemoryBytes(), 1ull << 40);
 }
 
 }  // namespace

@@ -31,7 +31,7 @@ TEST(StudyCommandLine, ParsesCauseAndMode) {
     EXPECT_EQ(parsed.command->diagnosis.incidents, 30u);
     EXPECT_EQ(parseStudyCommand({"diagnosis", "--explain"}).command->diagnosis.incidents, 1u);
     EXPECT_TRUE(
-        parseStudyCommand({"diagnosis", "--cause", "healthy"}).command->diagnosis.quietOnly);
+        parseStudyCommand({"diagnosis", "--cause", "healthy"}).command->diagnosis.healthyOnly);
 }
 
 TEST(StudyCommandLine, InvalidOptionsExitWithTwo) {

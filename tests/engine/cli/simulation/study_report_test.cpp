@@ -52,10 +52,10 @@ TEST(StudyReport, CsvQuotesSpecialCharacters) {
 }
 
 TEST(StudyReport, FormatsShortNumbers) {
-    EXPECT_EQ(shortNumber(0), "0");
-    EXPECT_EQ(shortNumber(2), "2");
-    EXPECT_EQ(shortNumber(1.23456), "1.235");
-    EXPECT_EQ(shortNumber(98765.4), "98765");
+    EXPECT_EQ(formatCompactNumber(0), "0");
+    EXPECT_EQ(formatCompactNumber(2), "2");
+    EXPECT_EQ(formatCompactNumber(1.23456), "1.235");
+    EXPECT_EQ(formatCompactNumber(98765.4), "98765");
 }
 
 TEST(StudyReport, InfinityBecomesNeverOrNull) {

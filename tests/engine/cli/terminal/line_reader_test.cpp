@@ -43,7 +43,7 @@ TEST(LineReader, EndOfInputTerminatesLine) {
     reader.feed("first\nquit");
     EXPECT_EQ(nextLine(reader), "'first'");
     EXPECT_EQ(nextLine(reader), "nothing");
-    reader.end();
+    reader.markEndOfInput();
     EXPECT_EQ(nextLine(reader), "'quit'");
     EXPECT_EQ(nextLine(reader), "nothing");
 }
@@ -53,7 +53,7 @@ TEST(LineReader, DiscardsRemainderOfOverlongLine) {
     reader.feed(std::string(LineReader::kMaxLine + 1, 'x'));
     EXPECT_EQ(nextLine(reader), "too long");
     reader.feed("rest");
-    reader.end();
+    reader.markEndOfInput();
     EXPECT_EQ(nextLine(reader), "nothing");
 }
 

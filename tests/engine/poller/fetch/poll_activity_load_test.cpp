@@ -46,7 +46,7 @@ struct StreamStats {
 
 TEST(PollLoad, RespectsRateAndConcurrencyLimits) {
     PollerOptions options;
-    options.concurrent = 4;
+    options.maxConcurrentFetches = 4;
     options.fetchesPerSecond = 20;
     options.minInterval = 2s;
     PolledCluster polled(convergedCluster(40), options);
@@ -56,7 +56,7 @@ TEST(PollLoad, RespectsRateAndConcurrencyLimits) {
     };
     polled.command(PollCluster{{polled.addressOf(1)}, 10ms});
     polled.cluster.runFor(20s);
-    EXPECT_LE(stats.maxOpen, options.concurrent);
+    EXPECT_LE(stats.maxOpen, options.maxConcurrentFetches);
     EXPECT_GT(stats.maxOpen, 1u);
     EXPECT_EQ(stats.maxOpenPerHost, 1u);
     // One fetch opens one stream for the push/pull and up to three streams for pings that verify
@@ -67,7 +67,7 @@ TEST(PollLoad, RespectsRateAndConcurrencyLimits) {
             EXPECT_GE(dials[i] - dials[i - kStreams], options.minInterval);
         }
     }
-    EXPECT_LE(stats.all.size(), kStreams * (20u * 20u + options.concurrent));
+    EXPECT_LE(stats.all.size(), kStreams * (20u * 20u + options.maxConcurrentFetches));
     EXPECT_GT(stats.all.size(), 300u);
 }
 
@@ -139,7 +139,7 @@ TEST(PollLoad, PollsAllOfThousandMembers) {
     EXPECT_EQ(names.size(), 1000u);
     EXPECT_EQ(rows, 1000u * 1000u);
     EXPECT_EQ(doneCount, 1u);
-    EXPECT_LE(stats.maxOpen, PollerOptions{}.concurrent);
+    EXPECT_LE(stats.maxOpen, PollerOptions{}.maxConcurrentFetches);
     EXPECT_EQ(stats.maxOpenPerHost, 1u);
     // Each fetch opens three streams: one for the push/pull, and one each for the pings that verify
     // the node's name before and after it.

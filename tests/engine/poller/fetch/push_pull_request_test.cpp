@@ -52,8 +52,8 @@ TEST(PushPullRequest, SupportsAllSecuritySettings) {
           SecurityCase{"key and label", {test::testKey('A')}, "lab", 2, false}}) {
         SCOPED_TRACE(entry.description);
         auto options = convergedCluster(3);
-        options.secrets.keys = entry.keys;
-        options.secrets.label = entry.label;
+        options.security.keys = entry.keys;
+        options.security.label = entry.label;
         options.node.enableCompression = entry.compressed;
         PolledCluster polled(options);
         const auto result = polled.run(FetchMembers{polled.addressOf(1)});
@@ -69,7 +69,7 @@ TEST(PushPullRequest, SupportsAllSecuritySettings) {
 TEST(PushPullRequest, IdentifiesObserverBehindPortForward) {
     PolledCluster polled(convergedCluster(9));
     const base::Endpoint forwardedAddress{base::IpAddress::v4(127, 0, 0, 1), 17946};
-    polled.cluster.forward(forwardedAddress, 6);
+    polled.cluster.forwardPort(forwardedAddress, 6);
     const auto result = polled.run(FetchMembers{forwardedAddress.toString()});
     ASSERT_TRUE(result && result->ok);
     const auto responses = polled.all<FetchSucceeded>();
@@ -115,12 +115,12 @@ TEST(PushPullRequest, ReportsFailureReason) {
     for (const FailureCase& entry : failureCases) {
         SCOPED_TRACE(entry.expected);
         auto options = convergedCluster(3);
-        options.secrets.keys = entry.clusterKeys;
-        options.secrets.label = entry.clusterLabel;
+        options.security.keys = entry.clusterKeys;
+        options.security.label = entry.clusterLabel;
         sim::Cluster cluster(options);
-        Poller poller({}, test::securityWith(entry.localKeys), /*seed=*/1);
+        Poller poller({}, test::makeSecurity(entry.localKeys), /*seed=*/1);
         const auto id = cluster.attach(poller, test::kPollerAddress);
-        poller.command(cluster.now(), 1, FetchMembers{cluster.host(1).address().toString()});
+        poller.submitCommand(cluster.now(), 1, FetchMembers{cluster.host(1).address().toString()});
         cluster.drainActions(id);
         cluster.runFor(30s);
         std::vector<PollerEvent> events;
@@ -197,10 +197,10 @@ TEST(PushPullRequest, DecodesAllMemberlistVersions) {
             const auto key = vector.at("key_hex").get<std::string>();
             Poller poller(
                 {},
-                test::securityWith(key.empty() ? std::vector<base::Bytes>{}
+                test::makeSecurity(key.empty() ? std::vector<base::Bytes>{}
                                                : std::vector<base::Bytes>{test::hexBytes(key)}),
                 /*seed=*/1);
-            poller.command({}, 1, FetchMembers{"10.0.0.1"});
+            poller.submitCommand({}, 1, FetchMembers{"10.0.0.1"});
             auto streams = acceptDials(poller);
             ASSERT_EQ(streams.size(), 1u);
             poller.streamData({}, streams[0].id, test::hexBytes(vector.at("stream_hex")));
@@ -227,7 +227,7 @@ TEST(PushPullRequest, DecodesAllMemberlistVersions) {
 TEST(PushPullRequest, DialsIpv4AndIpv6) {
     for (const char* text : {"[2001:db8::7]:8301", "10.0.0.7:8301"}) {
         Poller poller({}, {}, /*seed=*/1);
-        poller.command({}, 1, FetchMembers{text});
+        poller.submitCommand({}, 1, FetchMembers{text});
         const auto streams = acceptDials(poller);
         ASSERT_EQ(streams.size(), 1u);
         EXPECT_EQ(streams[0].to.toString(), text);

@@ -15,7 +15,7 @@ const base::Instant kStart{1h};
 
 TEST(Throttle, LimitsConcurrency) {
     PollerOptions options;
-    options.concurrent = 2;
+    options.maxConcurrentFetches = 2;
     Throttle throttle(options);
     throttle.acquire(kStart);
     throttle.acquire(kStart);
@@ -27,7 +27,7 @@ TEST(Throttle, LimitsConcurrency) {
 
 TEST(Throttle, LimitsRate) {
     PollerOptions options;
-    options.concurrent = 1000;
+    options.maxConcurrentFetches = 1000;
     options.fetchesPerSecond = 10;
     Throttle throttle(options);
     base::Instant now = kStart;

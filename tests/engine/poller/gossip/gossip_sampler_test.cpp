@@ -171,7 +171,7 @@ TEST(GossipSampler, SendsNoBurstAfterSuspend) {
     for (int i = 0; i < 10; ++i) {
         sampler.expire(now);
     }
-    EXPECT_EQ(context.sender.datagrams(), 2u) << "one before the pause and one after it";
+    EXPECT_EQ(context.sender.packetsSent(), 2u) << "one before the pause and one after it";
 }
 
 TEST(GossipSampler, NewCommandReplacesActiveOne) {

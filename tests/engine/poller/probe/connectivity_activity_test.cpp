@@ -228,7 +228,7 @@ TEST(ConnectivityActivity, IgnoresUnrelatedPings) {
     EXPECT_FALSE(activity.handlePing({}, {}, ping));
     ping.node = "swimscope-link-99999999999999999999x";
     EXPECT_TRUE(activity.handlePing({}, {}, ping));
-    EXPECT_EQ(context.sender.datagrams(), 0u);
+    EXPECT_EQ(context.sender.packetsSent(), 0u);
 }
 
 }  // namespace

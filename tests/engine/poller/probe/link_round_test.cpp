@@ -12,7 +12,7 @@ TEST(LinkRound, VisitsEachOrderedPairOnceAndEachHelperInTurn) {
     LinkRound round(kMembers);
     std::set<std::pair<std::size_t, std::size_t>> seen;
     std::size_t expectedHelper = 0;
-    while (const auto task = round.next()) {
+    while (const auto task = round.current()) {
         EXPECT_NE(task->from, task->to);
         EXPECT_EQ(task->from, expectedHelper++ % kMembers);
         EXPECT_TRUE(seen.insert({task->from, task->to}).second);
@@ -22,9 +22,9 @@ TEST(LinkRound, VisitsEachOrderedPairOnceAndEachHelperInTurn) {
 }
 
 TEST(LinkRound, FewerThanTwoMembersYieldNoPairs) {
-    EXPECT_FALSE(LinkRound(0).next());
-    EXPECT_FALSE(LinkRound(1).next());
-    EXPECT_EQ(LinkRound().pairs(), 0u);
+    EXPECT_FALSE(LinkRound(0).current());
+    EXPECT_FALSE(LinkRound(1).current());
+    EXPECT_EQ(LinkRound().pairCount(), 0u);
 }
 
 }  // namespace

@@ -16,19 +16,19 @@ TEST(BackgroundRuns, StartsAndStopsComparison) {
     LabHarness lab;
     ASSERT_TRUE(lab.control(ApplyAction{sim::Fault(sim::Kill{3})}).ok);
     ASSERT_TRUE(lab.control(StepPlayback{StepPlayback::Unit::ProbePeriod, 30}).ok);
-    ASSERT_TRUE(lab.control(CompareWith{{{"suspicionMult", "9"}}}).ok);
+    ASSERT_TRUE(lab.control(StartComparison{{{"suspicionMult", "9"}}}).ok);
     const auto frame = lab.awaitFrame(comparisonCaughtUp);
     ASSERT_TRUE(comparisonCaughtUp(*frame));
     EXPECT_EQ(frame->comparison->differences.size(), 1u);
     EXPECT_EQ(frame->comparison->variant.detections.size(), 1u);
-    ASSERT_TRUE(lab.control(StopComparing{}).ok);
+    ASSERT_TRUE(lab.control(StopComparison{}).ok);
     EXPECT_FALSE(lab.awaitFrame([](const LabFrame& now) { return !now.comparison; })->comparison);
 }
 
 TEST(BackgroundRuns, ComparisonRewindsWithMainRun) {
     LabHarness lab;
     ASSERT_TRUE(lab.control(StepPlayback{StepPlayback::Unit::ProbePeriod, 30}).ok);
-    ASSERT_TRUE(lab.control(CompareWith{{{"suspicionMult", "9"}}}).ok);
+    ASSERT_TRUE(lab.control(StartComparison{{{"suspicionMult", "9"}}}).ok);
     ASSERT_TRUE(comparisonCaughtUp(*lab.awaitFrame(comparisonCaughtUp)));
     ASSERT_TRUE(lab.control(SeekTime{atSecond(5)}).ok);
     const auto frame = lab.awaitFrame(
@@ -38,8 +38,9 @@ TEST(BackgroundRuns, ComparisonRewindsWithMainRun) {
 
 TEST(BackgroundRuns, RejectsInvalidComparison) {
     LabHarness lab;
-    EXPECT_EQ(lab.control(CompareWith{{{"nonsense", "1"}}}).text, "unknown option \"nonsense\"");
-    const auto same = lab.control(CompareWith{{{"timing", "local"}}});
+    EXPECT_EQ(lab.control(StartComparison{{{"nonsense", "1"}}}).text,
+              "unknown option \"nonsense\"");
+    const auto same = lab.control(StartComparison{{{"timing", "local"}}});
     EXPECT_FALSE(same.ok);
     EXPECT_FALSE(lab.lab->frame()->comparison);
 }
@@ -66,8 +67,8 @@ TEST(BackgroundRuns, TracksPastUpdate) {
     ASSERT_TRUE(lab.control(ApplyAction{sim::Fault(sim::Kill{3})}).ok);
     ASSERT_TRUE(lab.control(StepPlayback{StepPlayback::Unit::ProbePeriod, 40}).ok);
     const auto before = lab.awaitFrame([](const LabFrame& now) { return now.marks->size() > 2; });
-    for (const sim::Mark& mark : *before->marks) {
-        if (mark.kind == sim::MarkKind::Suspected) {
+    for (const sim::TimelineMark& mark : *before->marks) {
+        if (mark.kind == sim::TimelineMarkKind::Suspected) {
             ASSERT_TRUE(lab.control(TrackDissemination{mark}).ok);
         }
     }

@@ -83,11 +83,11 @@ protected:
     diagnosis::NodeVerdict evaluate(bool isRunning = false) {
         return VerdictCalculator(tally, marks, /*running=*/5,
                                  base::Instant(std::chrono::minutes(1)))
-            .verdictFor(kSubject, isRunning);
+            .computeNodeVerdict(kSubject, isRunning);
     }
 
     sim::StateTally tally;
-    std::vector<sim::Mark> marks;
+    std::vector<sim::TimelineMark> marks;
 };
 
 TEST_F(VerdictCalculatorTest, SuspectOnlyWhenAllNodesAgree) {
@@ -106,7 +106,8 @@ TEST_F(VerdictCalculatorTest, StaysDisputedAfterReaping) {
     tally.markUnlisted(1, kSubject);
     tally.markUnlisted(2, kSubject);
     EXPECT_TRUE(evaluate(/*isRunning=*/true).disputed);
-    marks.push_back({base::Instant(std::chrono::seconds(58)), 0, sim::MarkKind::Died, kSubject, 1});
+    marks.push_back(
+        {base::Instant(std::chrono::seconds(58)), 0, sim::TimelineMarkKind::Died, kSubject, 1});
     EXPECT_FALSE(evaluate(/*isRunning=*/true).disputed) << "the update may still be spreading";
 }
 
@@ -116,7 +117,7 @@ TEST_F(VerdictCalculatorTest, ReapedNodeKeepsLastVerdict) {
         tally.markUnlisted(observer, kSubject);
     }
     EXPECT_EQ(evaluate().verdict, diagnosis::Verdict::Dead);
-    marks.push_back({{}, 0, sim::MarkKind::Left, kSubject, 1});
+    marks.push_back({{}, 0, sim::TimelineMarkKind::Left, kSubject, 1});
     EXPECT_EQ(evaluate().verdict, diagnosis::Verdict::Left);
 }
 
@@ -129,7 +130,7 @@ TEST_F(FramePartsTest, SingleObserverDecidesForNewNode) {
     member.identity = swim::Identity::create({"external", cluster->addressOf(external)});
     const auto evaluate = [&] {
         return VerdictCalculator(notes.stateTally(), notes.marks(), /*running=*/3, cluster->now())
-            .verdictFor(external, /*isRunning=*/false);
+            .computeNodeVerdict(external, /*isRunning=*/false);
     };
     notes.handleEvent(1, swim::Joined{member});
     EXPECT_EQ(evaluate().verdict, diagnosis::Verdict::Alive);
@@ -142,7 +143,7 @@ TEST(FrameParts, RelistedMemberIsNoLongerReaped) {
     sim::StateTally tally;
     tally.markUnlisted(4, 9);
     EXPECT_EQ(tally.unlistedCount(9), 1u);
-    EXPECT_EQ(tally.unlistedBy(4).count(9), 1u);
+    EXPECT_EQ(tally.unlistedMembers(4).count(9), 1u);
     tally.setState(4, 9, swim::State::Alive);
     EXPECT_EQ(tally.unlistedCount(9), 0u);
     tally.markUnlisted(4, 9);

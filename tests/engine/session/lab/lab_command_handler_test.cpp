@@ -83,7 +83,7 @@ TEST(LabCommandHandler, ListsRenamesAndSwitchesBranches) {
 
 TEST(LabCommandHandler, NextCommandCancelsSeek) {
     LabHarness lab;
-    const auto id = lab.lab->control(SeekTime{atSecond(100'000)});
+    const auto id = lab.lab->submitLabCommand(SeekTime{atSecond(100'000)});
     EXPECT_TRUE(lab.control(CancelSeek{}).ok);
     EXPECT_TRUE(lab.awaitReport([id](const events::EventRecord& report) {
         const auto* result = LabHarness::find<swim::CommandResult>(report);

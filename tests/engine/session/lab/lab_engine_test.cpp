@@ -115,7 +115,7 @@ TEST(LabEngine, FramesShareUnchangedTimeline) {
 
 TEST(LabEngine, ShutsDownDuringSeek) {
     LabHarness lab;
-    lab.lab->control(SeekTime{atSecond(100'000)});
+    lab.lab->submitLabCommand(SeekTime{atSecond(100'000)});
     lab.lab.reset();
     EXPECT_FALSE(lab.lab);
 }

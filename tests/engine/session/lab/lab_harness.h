@@ -44,7 +44,7 @@ public:
 
     /// Submits a command and waits for its result.
     swim::CommandResult control(LabCommand command) {
-        return await(lab->control(std::move(command)));
+        return await(lab->submitLabCommand(std::move(command)));
     }
     swim::CommandResult execute(SessionCommand command) {
         return await(lab->submit(std::move(command)));
@@ -109,7 +109,7 @@ private:
     }
     void collect() {
         events::EventBatch batch;
-        while (lab->take(batch)) {
+        while (lab->takeEvents(batch)) {
             for (events::EventRecord& report : batch.records) {
                 reports.push_back(std::move(report));
             }

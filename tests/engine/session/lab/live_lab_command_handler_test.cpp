@@ -44,8 +44,8 @@ TEST_F(LiveLabCommandHandlerTest, ExternalNodeCanBeIsolatedButNotStopped) {
     };
     ASSERT_TRUE(awaitState(events::ConnectionState::Kind::Joined));
     const auto marks = lab.lab->frame()->marks;
-    EXPECT_TRUE(std::any_of(marks->begin(), marks->end(), [](const sim::Mark& mark) {
-        return mark.kind == sim::MarkKind::Started && mark.host == 4;
+    EXPECT_TRUE(std::any_of(marks->begin(), marks->end(), [](const sim::TimelineMark& mark) {
+        return mark.kind == sim::TimelineMarkKind::Started && mark.host == 4;
     }));
     for (const sim::Fault& fault :
          {sim::Fault(sim::Kill{4}), sim::Fault(sim::Pause{4}), sim::Fault(sim::Slow{4, {}}),

@@ -56,13 +56,14 @@ TEST_F(LiveLabFrameTest, IsLiveAndHasNoBranches) {
 TEST_F(LiveLabFrameTest, MarksRecordFaultAndItsEffects) {
     ASSERT_TRUE(lab.apply(sim::Kill{2}).ok);
     EXPECT_TRUE(lab.eventually([](const LabFrame& frame) {
-        const auto hasMark = [&](sim::MarkKind kind) {
-            return std::any_of(
-                frame.marks->begin(), frame.marks->end(),
-                [kind](const sim::Mark& mark) { return mark.kind == kind && mark.host == 2; });
+        const auto hasMark = [&](sim::TimelineMarkKind kind) {
+            return std::any_of(frame.marks->begin(), frame.marks->end(),
+                               [kind](const sim::TimelineMark& mark) {
+                                   return mark.kind == kind && mark.host == 2;
+                               });
         };
-        return hasMark(sim::MarkKind::Killed) && hasMark(sim::MarkKind::Suspected) &&
-               hasMark(sim::MarkKind::Died);
+        return hasMark(sim::TimelineMarkKind::Killed) &&
+               hasMark(sim::TimelineMarkKind::Suspected) && hasMark(sim::TimelineMarkKind::Died);
     }));
     EXPECT_EQ(lab.lab->frame()->falseDeaths, 0u);
     EXPECT_GT(lab.lab->frame()->suspicions, 0u);

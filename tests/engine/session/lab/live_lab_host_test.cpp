@@ -17,7 +17,7 @@ protected:
             network.attach(host->id(), host->address(), /*external=*/false);
             host->start();
         }
-        a.command(1, swim::Join{{b.address().toString()}});
+        a.submitCommand(1, swim::Join{{b.address().toString()}});
         EXPECT_TRUE(runUntil([this] { return memberCount(a) == 2 && memberCount(b) == 2; }));
     }
     LiveHostConfig makeConfig(const std::string& name) {
@@ -27,7 +27,7 @@ protected:
         config.options.pushPullInterval = {};
         return config;
     }
-    LiveHost::OnEvent countEvents(std::size_t& events) {
+    LiveHost::EventHandler countEvents(std::size_t& events) {
         return [&events](base::Instant, apps::AppNode::AnyEvent) { ++events; };
     }
     template <typename Done>
@@ -55,7 +55,7 @@ protected:
                         1,
                         {[](sim::MessageKind, bool) {},
                          [this](const base::Endpoint& from) {
-                             return a.hasDialedFrom(from) || b.hasDialedFrom(from);
+                             return a.hasOutboundConnection(from) || b.hasOutboundConnection(from);
                          }}};
     std::size_t eventsOfA = 0;
     std::size_t eventsOfB = 0;
@@ -77,7 +77,7 @@ TEST_F(LiveHostTest, KilledHostRestartsAtSameAddress) {
     ASSERT_TRUE(b.bind(address));
     b.start();
     EXPECT_EQ(b.generation(), 2u);
-    b.command(2, swim::Join{{a.address().toString()}});
+    b.submitCommand(2, swim::Join{{a.address().toString()}});
     EXPECT_TRUE(runUntil([this] { return reportedState(a, "b") == swim::State::Alive; }));
 }
 

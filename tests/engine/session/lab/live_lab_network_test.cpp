@@ -56,13 +56,13 @@ protected:
 
 TEST_F(LiveNetworkTest, InstantPacketIsDisplayedForMinimumTime) {
     EXPECT_EQ(send(17947).delay, base::Duration{});
-    ASSERT_EQ(live.inFlight(now).size(), 1u);
-    const LiveMessage message = live.inFlight(now).front();
+    ASSERT_EQ(live.messagesInFlight(now).size(), 1u);
+    const LiveMessage message = live.messagesInFlight(now).front();
     EXPECT_EQ(message.from, kLabNode);
     EXPECT_EQ(message.to, kOtherLabNode);
     EXPECT_EQ(message.kind, sim::MessageKind::Ping);
     EXPECT_EQ(message.arrival, now + kMinDisplayTime);
-    EXPECT_TRUE(live.inFlight(now + kMinDisplayTime).empty());
+    EXPECT_TRUE(live.messagesInFlight(now + kMinDisplayTime).empty());
 }
 
 TEST_F(LiveNetworkTest, DelayedPacketIsDisplayedForItsDelay) {
@@ -70,7 +70,7 @@ TEST_F(LiveNetworkTest, DelayedPacketIsDisplayedForItsDelay) {
     slow.latency = sim::Latency::constant(milliseconds(900));
     network().setPairLink(kLabNode, kOtherLabNode, slow);
     EXPECT_EQ(send(17947).delay, milliseconds(900));
-    EXPECT_EQ(live.inFlight(now).front().arrival, now + milliseconds(900));
+    EXPECT_EQ(live.messagesInFlight(now).front().arrival, now + milliseconds(900));
 }
 
 TEST_F(LiveNetworkTest, CutIsOneWay) {
@@ -98,13 +98,13 @@ TEST_F(LiveNetworkTest, UnknownPeersPassAndAreNotDisplayed) {
         return dead;
     }());
     EXPECT_FALSE(send(9999).lost);
-    EXPECT_TRUE(live.inFlight(now).empty());
+    EXPECT_TRUE(live.messagesInFlight(now).empty());
     EXPECT_TRUE(send(7950).lost);
 }
 
 TEST_F(LiveNetworkTest, IdentifiesExternalNodeByPort) {
-    EXPECT_EQ(live.hostAt({base::IpAddress::v4(172, 17, 0, 2), 7950}), kSerf);
-    EXPECT_EQ(live.hostAt({base::IpAddress::v4(172, 17, 0, 2), 17946}), sim::kNoHost);
+    EXPECT_EQ(live.findHostByAddress({base::IpAddress::v4(172, 17, 0, 2), 7950}), kSerf);
+    EXPECT_EQ(live.findHostByAddress({base::IpAddress::v4(172, 17, 0, 2), 17946}), sim::kNoHost);
 }
 
 TEST_F(LiveNetworkTest, TcpNeedsBothDirections) {
@@ -141,7 +141,7 @@ TEST_F(LiveNetworkTest, IsolationCoversAllSocketsOfNode) {
     network().partition({{kSerf}});
     EXPECT_TRUE(receive(50123).lost) << "the node's poller uses a separate port";
     EXPECT_TRUE(send(50123).lost);
-    EXPECT_TRUE(live.inFlight(now).empty());
+    EXPECT_TRUE(live.messagesInFlight(now).empty());
     EXPECT_FALSE(send(17947).lost);
     network().healAll();
     EXPECT_FALSE(receive(50123).lost);
@@ -179,7 +179,7 @@ TEST_F(LiveNetworkOnLan, IsolationAffectsOnlyOneHost) {
 }
 
 TEST_F(LiveNetworkOnLan, DoesNotIdentifyNewHostByPort) {
-    EXPECT_EQ(live.hostAt(lanAddress(4)), sim::kNoHost);
+    EXPECT_EQ(live.findHostByAddress(lanAddress(4)), sim::kNoHost);
 }
 
 TEST_F(LiveNetworkOnLan, ColocatedNodeStillPassesOnAdvertisedPort) {
@@ -195,13 +195,13 @@ TEST_F(LiveNetworkTest, LabConnectionsAreEvaluatedAtCaller) {
     network().partition({{kLabNode}});
     const net::StreamPeerId labNode = gate->identifyPeer(loopback(50125), /*dialed=*/false);
     EXPECT_TRUE(gate->segmentDelay(now, labNode, /*isOutgoing=*/true, 10));
-    EXPECT_TRUE(live.inFlight(now).empty());
+    EXPECT_TRUE(live.messagesInFlight(now).empty());
 }
 
 TEST_F(LiveNetworkTest, MovedHostReleasesOldAddress) {
     live.attach(kOtherLabNode, loopback(17999), /*external=*/false);
-    EXPECT_EQ(live.hostAt(loopback(17999)), kOtherLabNode);
-    EXPECT_EQ(live.hostAt(loopback(17947)), sim::kNoHost);
+    EXPECT_EQ(live.findHostByAddress(loopback(17999)), kOtherLabNode);
+    EXPECT_EQ(live.findHostByAddress(loopback(17947)), sim::kNoHost);
 }
 
 TEST_F(LiveNetworkTest, RemovedMessageIsNotDisplayed) {

@@ -11,7 +11,7 @@ constexpr base::Instant kStart{std::chrono::seconds(100)};
 
 TEST(Pacer, AdvancesAtConfiguredSpeed) {
     Pacer pacer;
-    pacer.anchor(kStart, base::Instant{});
+    pacer.setAnchor(kStart, base::Instant{});
     EXPECT_EQ(pacer.targetTime(kStart + std::chrono::seconds(3)),
               base::Instant{std::chrono::seconds(3)});
     pacer.setSpeed(10, kStart + std::chrono::seconds(3), base::Instant{std::chrono::seconds(3)});
@@ -23,7 +23,7 @@ TEST(Pacer, AdvancesAtConfiguredSpeed) {
 
 TEST(Pacer, NeverReturnsTimeBeforeAnchor) {
     Pacer pacer;
-    pacer.anchor(kStart, base::Instant{std::chrono::seconds(5)});
+    pacer.setAnchor(kStart, base::Instant{std::chrono::seconds(5)});
     EXPECT_EQ(pacer.targetTime(kStart - std::chrono::seconds(1)),
               base::Instant{std::chrono::seconds(5)});
     EXPECT_EQ(pacer.toWallTime(base::Instant{}), kStart);
@@ -41,7 +41,7 @@ TEST(Pacer, ClampsSpeed) {
 
 TEST(Pacer, CatchesUpSmallLagAndDropsLargeLag) {
     Pacer pacer;
-    pacer.anchor(kStart, base::Instant{});
+    pacer.setAnchor(kStart, base::Instant{});
     // The pacer catches up on a lag of 100 ms.
     pacer.limitLag(kStart + std::chrono::seconds(1), base::Instant{std::chrono::milliseconds(900)});
     EXPECT_EQ(pacer.targetTime(kStart + std::chrono::seconds(1)),

@@ -64,7 +64,7 @@ TEST(AddressLookup, QueriesOnlyMembersWithoutAddressAtLimitedRate) {
     EXPECT_TRUE(lookup.update(makeDeadStatus({"b", "c", "placed"})));
     EXPECT_EQ(lookup.count(), 2u);
     EXPECT_TRUE(lookup.takeDueQueries(kQueryTime, kSelf).empty()) << "no agent has responded yet";
-    lookup.setResponder(makeAgentView({"b", "placed"}));
+    lookup.setQueryTarget(makeAgentView({"b", "placed"}));
     const auto queries = lookup.takeDueQueries(kQueryTime, kSelf);
     ASSERT_EQ(queries.size(), 1u) << "an agent is queried only about nodes that it lists";
     EXPECT_EQ(queries[0].address, kAgent);
@@ -89,7 +89,7 @@ TEST(AddressLookup, DoesNotQueryPlainCluster) {
     lookup.update(makeDeadStatus({"b", "placed"}));
     auto view = std::make_shared<poller::MemberView>();
     view->address = kAgent;
-    lookup.setResponder(view);
+    lookup.setQueryTarget(view);
     EXPECT_TRUE(lookup.takeDueQueries(kQueryTime, kSelf).empty());
     EXPECT_FALSE(lookup.update(makeDeadStatus({"placed"})));
 }

@@ -54,11 +54,11 @@ TEST_F(Commands, PingsExplicitAddress) {
 }
 
 TEST_F(Commands, ChangesVerificationAndAddsFirstKey) {
-    EXPECT_EQ(session.execute(VerifyCommand{false, false}).text,
+    EXPECT_EQ(session.execute(SetVerificationCommand{false, false}).text,
               "Incoming plaintext: accepted, outgoing traffic: not encrypted (takes effect when a "
               "key is installed)");
     EXPECT_TRUE(session.execute(KeysCommand{KeysCommand::Action::Add, base::Bytes(16, 7)}).ok);
-    EXPECT_EQ(session.execute(VerifyCommand{true, true}).text,
+    EXPECT_EQ(session.execute(SetVerificationCommand{true, true}).text,
               "Incoming plaintext: rejected, outgoing traffic: encrypted");
 }
 

@@ -68,7 +68,7 @@ TEST(DemoCluster, StartsWithoutMergeFinding) {
         EXPECT_NE(finding.cause, diagnosis::CauseCode::Merged) << finding.text.english();
     }
     for (const auto& node : whole->status->members) {
-        EXPECT_TRUE(node.isSwimscope() || !node.joinedAt()) << node.name();
+        EXPECT_TRUE(node.isSwimscopeNode() || !node.joinedAt()) << node.name();
     }
 }
 

@@ -19,8 +19,8 @@ namespace {
 struct BusyNode {
     explicit BusyNode(FallbackPingResponder::Node node) {
         responder = std::make_unique<FallbackPingResponder>(
-            loop, localSockets->bound().front().udp.native_handle(), std::move(node), security,
-            [this](const base::Endpoint& from, base::BytesView bytes) {
+            loop, localSockets->boundSockets().front().udp.native_handle(), std::move(node),
+            security, [this](const base::Endpoint& from, base::BytesView bytes) {
                 EXPECT_EQ(from, peerSockets->local());
                 forwarded.push_back(base::toBytes(bytes));
                 if (forwarded.size() == sent) {
@@ -53,7 +53,7 @@ struct BusyNode {
             wire::decodeAck(base::BytesView(seen.messages.at(0)).subspan(/*type=*/1), scratch);
         return ack ? ack->seqNo : 0;
     }
-    asio::ip::udp::socket& peer() { return peerSockets->bound().front().udp; }
+    asio::ip::udp::socket& peer() { return peerSockets->boundSockets().front().udp; }
 
     net::Loop loop;
     const wire::Security security = *makeSecurity({base::Bytes(32, 'a')}, "label");

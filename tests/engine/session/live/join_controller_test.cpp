@@ -87,11 +87,11 @@ struct JoinControllerTest : testing::Test {
 
 TEST_F(JoinControllerTest, RestartsOnSamePortWhenSerfIsDetected) {
     node = makeController(test::anyPort());
-    const base::Endpoint before = node->bound();
+    const base::Endpoint before = node->boundAddress();
     feedSerfView();
     loop.run();
     EXPECT_EQ(starts, 2);
-    EXPECT_EQ(node->bound(), before);
+    EXPECT_EQ(node->boundAddress(), before);
     EXPECT_EQ(lost, "");
 }
 
@@ -127,7 +127,7 @@ TEST_F(JoinControllerTest, SuppressesSeedDiagnosisOncePeerHasJoined) {
     onDiagnose = [&] {
         loop.post([&] {
             if (!other) {
-                other = makeController(test::anyPort(), "other", node->bound().toString());
+                other = makeController(test::anyPort(), "other", node->boundAddress().toString());
                 other->forceJoin();
             }
         });

@@ -16,7 +16,7 @@ struct JoinStateTrackerTest : testing::Test {
     }
 
     JoinStateTracker tracker;
-    JoinInputs inputs;
+    JoinStateInputs inputs;
     base::Instant now{};
 };
 
@@ -131,7 +131,7 @@ TEST_F(JoinStateTrackerTest, LeaveWithoutAdmissionNotifiesNoPeer) {
     EXPECT_EQ(after(1s), Kind::Leaving);
     inputs.left = true;
     EXPECT_EQ(after(1s), Kind::Left);
-    EXPECT_TRUE(tracker.isOutside());
+    EXPECT_TRUE(tracker.isAwaitingAdmission());
     EXPECT_EQ(tracker.state().text.english(),
               "No leave message was needed because the local node had not joined.");
 }

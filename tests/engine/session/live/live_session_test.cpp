@@ -210,8 +210,8 @@ TEST(LiveSession, WarnsAboutTheConsulClientRole) {
     EXPECT_TRUE(tagged.awaitEvent<events::SessionNotice>(isWarning));
 
     settings.app = "plain";
-    EXPECT_FALSE(catalogWarning(settings));
-    EXPECT_FALSE(catalogWarning(memberSettings("untagged")));
+    EXPECT_FALSE(consulCatalogWarning(settings));
+    EXPECT_FALSE(consulCatalogWarning(memberSettings("untagged")));
 }
 
 TEST(LiveSession, DetectsApplicationOfCluster) {

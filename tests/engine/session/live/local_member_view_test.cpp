@@ -16,7 +16,7 @@ TEST(LocalMemberView, BatchesJoinsAndSortsRowsByName) {
     options.name = "us";
     options.advertise = {base::IpAddress::v4(10, 0, 0, 1), 7946};
     options.bulkEvents = true;
-    apps::AppNode node(options, {}, apps::makePlain({}), /*seed=*/1);
+    apps::AppNode node(options, {}, apps::makePlainProtocol({}), /*seed=*/1);
     node.start({});
     std::vector<swim::Event> events;
     LocalMemberView table;
@@ -27,8 +27,8 @@ TEST(LocalMemberView, BatchesJoinsAndSortsRowsByName) {
         const std::size_t before = names.size();
         for (int i = 0; i < 500; ++i) {
             // Generate names that share prefixes, end in zero bytes or are prefixes of other names.
-            std::string name(1 + random.below(24), 'a');
-            name[random.below(name.size())] = "\0b\xff"[random.below(3)];
+            std::string name(1 + random.nextBelow(24), 'a');
+            name[random.nextBelow(name.size())] = "\0b\xff"[random.nextBelow(3)];
             names.insert(name);
             node.node().datagram(
                 {}, options.advertise,
@@ -56,7 +56,7 @@ TEST(LocalMemberView, EvaluatesLargeListImmediately) {
     options.name = "us";
     options.advertise = {base::IpAddress::v4(127, 0, 0, 1), 1};
     monitor.attachLocalNode(options.name, options.advertise, options.advertise, {}, {});
-    apps::AppNode node(options, {}, apps::makePlain({}), /*seed=*/1);
+    apps::AppNode node(options, {}, apps::makePlainProtocol({}), /*seed=*/1);
     node.start({});
     for (std::size_t i = 0; i < kSmallCluster; ++i) {
         node.node().datagram({}, options.advertise,
@@ -76,8 +76,9 @@ TEST(LocalMemberView, SharesRowsUntilTableOrNodeChanges) {
         swim::Options options;
         options.name = name;
         options.advertise = {base::IpAddress::v4(10, 0, 0, 1), 7946};
-        auto node = std::make_unique<apps::AppNode>(options, wire::Security(), apps::makePlain({}),
-                                                    /*seed=*/1);
+        auto node =
+            std::make_unique<apps::AppNode>(options, wire::Security(), apps::makePlainProtocol({}),
+                                            /*seed=*/1);
         node->start({});
         return node;
     };
@@ -87,7 +88,7 @@ TEST(LocalMemberView, SharesRowsUntilTableOrNodeChanges) {
     EXPECT_EQ(&table.makeView({}, *node, {})->rows[0], &first->rows[0]);
     node = startNode("another");
     EXPECT_EQ(table.makeView({}, *node, {})->rows[0].name(), "another");
-    node->command({}, 1, swim::UpdateNode{});
+    node->submitCommand({}, 1, swim::UpdateNode{});
     EXPECT_EQ(table.makeView({}, *node, {})->rows[0].incarnation, 2u);
     EXPECT_EQ(first->rows[0].name(), "us");
 }

@@ -37,9 +37,9 @@ struct Host {
                 ++(problem ? problems : answers);
                 loop.stop();
             }};
-        host = std::make_unique<LocalNodeHost>(loop, *std::move(sockets), options,
-                                               *makeSecurity({}, ""), apps::makePlain(appOptions),
-                                               1, std::move(callbacks));
+        host = std::make_unique<LocalNodeHost>(
+            loop, *std::move(sockets), options, *makeSecurity({}, ""),
+            apps::makePlainProtocol(appOptions), 1, std::move(callbacks));
         host->start();
     }
 
@@ -77,11 +77,11 @@ TEST(LocalNodeHost, FallbackAnswersPingsWhenEngineStalls) {
     b.onResult = [&](const swim::CommandResult& result) {
         answered += result.ok ? 1 : 0;
         answered < 3 ? loop.post([&] {
-            b.host->command(1, swim::SendPing{"a", a.address});
+            b.host->submitCommand(1, swim::SendPing{"a", a.address});
         })
                      : loop.stop();
     };
-    b.host->command(1, swim::SendPing{"a", a.address});
+    b.host->submitCommand(1, swim::SendPing{"a", a.address});
     loop.after(30s, [&] { loop.stop(); });
     loop.run();
     EXPECT_EQ(answered, 3);

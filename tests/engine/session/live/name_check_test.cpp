@@ -30,16 +30,16 @@ struct NameCheckTest : testing::Test {
 TEST_F(NameCheckTest, AllowsAnUnlistedName) {
     NameCheck other("web", /*isConfirmed=*/false);
     EXPECT_FALSE(other.checkView(now, reaped));
-    EXPECT_FALSE(other.blocksJoin());
+    EXPECT_FALSE(other.isBlockingJoin());
 }
 
 TEST_F(NameCheckTest, RefusesANameInTheMemberListOfSerfOnly) {
     const auto members = test::ViewBuilder("agent").alive("agent").alive("db").build();
     check.checkView(now, *members);
-    EXPECT_FALSE(check.blocksJoin());
+    EXPECT_FALSE(check.isBlockingJoin());
     EXPECT_FALSE(check.checkView(now, withSerfState(members)));
-    EXPECT_TRUE(check.refusal(now));
-    EXPECT_TRUE(check.isTakenAt(owner));
+    EXPECT_TRUE(check.refusalReason(now));
+    EXPECT_TRUE(check.isOwnerAddress(owner));
 }
 
 TEST_F(NameCheckTest, RefusesTheNameOfAReapedAgentUntilConfirmed) {
@@ -47,21 +47,21 @@ TEST_F(NameCheckTest, RefusesTheNameOfAReapedAgentUntilConfirmed) {
     EXPECT_FALSE(check.checkView(now, reaped)) << "lookups are rate limited";
     check.handleLookup({"web", owner, /*isSwimscope=*/true});
     check.handleLookup({"db", owner, /*isSwimscope=*/false});
-    EXPECT_TRUE(check.refusal(now));
-    check.confirm();
+    EXPECT_TRUE(check.refusalReason(now));
+    check.allowName();
     check.reset();
     check.checkView(now, reaped);
-    EXPECT_FALSE(check.blocksJoin());
+    EXPECT_FALSE(check.isBlockingJoin());
 }
 
 TEST_F(NameCheckTest, BlocksUntilALookupShowsASwimscopeNode) {
     check.checkView(now, reaped);
-    EXPECT_TRUE(check.blocksJoin());
-    EXPECT_FALSE(check.refusal(now));
+    EXPECT_TRUE(check.isBlockingJoin());
+    EXPECT_FALSE(check.refusalReason(now));
     EXPECT_TRUE(check.checkView(now + kPreJoinPollTimeout, reaped));
-    EXPECT_TRUE(check.refusal(now + kPreJoinPollTimeout));
+    EXPECT_TRUE(check.refusalReason(now + kPreJoinPollTimeout));
     check.handleLookup({"db", owner, /*isSwimscope=*/true});
-    EXPECT_FALSE(check.blocksJoin());
+    EXPECT_FALSE(check.isBlockingJoin());
 }
 
 }  // namespace

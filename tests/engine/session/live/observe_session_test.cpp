@@ -83,7 +83,7 @@ TEST(ObserveSession, AcknowledgesADeadNodeFromTheStateFile) {
             const diagnosis::MemberStatus* stopped = now.status->find("gone");
             return now.status->find("stays") && stopped &&
                    stopped->verdict() == diagnosis::Verdict::Dead &&
-                   stopped->acknowledged() == acknowledged;
+                   stopped->isAcknowledged() == acknowledged;
         };
     };
     EXPECT_TRUE(observing.awaitEvent<events::StatusUpdated>(isDead(false)));

@@ -99,7 +99,7 @@ public:
     /// Discards the recorded events, so that the next wait matches only new ones.
     void clearEvents() {
         events::EventBatch batch;
-        m_session->take(batch);
+        m_session->takeEvents(batch);
         reports.clear();
     }
 
@@ -135,7 +135,7 @@ private:
 
     bool collect(std::chrono::steady_clock::time_point limit) {
         events::EventBatch batch;
-        while (!m_session->take(batch)) {
+        while (!m_session->takeEvents(batch)) {
             std::unique_lock lock(m_mutex);
             if (!m_wake.wait_until(lock, limit, [this] { return m_woken; })) {
                 return false;

@@ -34,7 +34,7 @@ TEST(ChaosRunner, SeedsVaryClusterOptions) {
         const ClusterOptions& options = runner.options();
         EXPECT_GE(options.nodes, 5u);
         EXPECT_LE(options.nodes, 9u);
-        encrypted += options.secrets.keys.empty() ? 0 : 1;
+        encrypted += options.security.keys.empty() ? 0 : 1;
         compressed += options.node.enableCompression ? 1 : 0;
     }
     EXPECT_GT(encrypted, 5u);
@@ -49,7 +49,7 @@ TEST(ChaosRunner, FullConvergenceIncludesMetadata) {
     Cluster cluster(options);
     EXPECT_TRUE(isFullyConverged(cluster));
     EXPECT_TRUE(cluster.apply(SetMeta{2, base::toBytes(std::string_view("new"))}));
-    EXPECT_TRUE(cluster.agreement().isConverged());
+    EXPECT_TRUE(cluster.convergence().isConverged());
     EXPECT_FALSE(isFullyConverged(cluster));
     EXPECT_TRUE(cluster.runUntil([&] { return isFullyConverged(cluster); }, 60s));
 }

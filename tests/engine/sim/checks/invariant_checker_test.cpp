@@ -24,7 +24,7 @@ TEST(InvariantChecker, PassesHealthyRun) {
         cluster.runFor(30s);
         EXPECT_TRUE(cluster.apply(Restart{3, false, std::nullopt}));
         cluster.runFor(30s);
-        checker->end(cluster);
+        checker->finish(cluster);
         for (const Violation& violation : checker->violations().stored()) {
             ADD_FAILURE() << InvariantChecker::describe(cluster.truth(), violation);
         }

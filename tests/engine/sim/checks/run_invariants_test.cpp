@@ -79,9 +79,9 @@ std::size_t countMissedDeliveries(std::uint32_t mult, const std::vector<HostId>&
     for (const HostId host : receivers) {
         rule.onEvent({trial.truth, host, {}, event, kNoHost, nullptr, {}, {}, true}, findings);
     }
-    rule.end(trial.truth, base::Instant(2s), findings);
+    rule.onRunEnded(trial.truth, base::Instant(2s), findings);
     EXPECT_EQ(findings.count(), 0u);
-    rule.end(trial.truth, base::Instant(2s) + kBroadcastTimeout, findings);
+    rule.onRunEnded(trial.truth, base::Instant(2s) + kBroadcastTimeout, findings);
     return findings.count();
 }
 

@@ -129,8 +129,8 @@ TEST(AttachedMachine, ReachesAllPartitionGroupsButNotDeadHosts) {
 }
 
 TEST(AttachedMachine, ObservesDisabledProcessParts) {
-    for (const auto& [part, answer] : {std::pair(Disable::Part::Streams, "datagram opened "),
-                                       {Disable::Part::Gossip, "opened "}}) {
+    for (const auto& [part, answer] : {std::pair(Disable::Subsystem::Tcp, "datagram opened "),
+                                       {Disable::Subsystem::Gossip, "opened "}}) {
         Cluster cluster(convergedOptions(3));
         FakeClient client;
         const HostId id = cluster.attach(client, kClientAddress);
@@ -148,7 +148,7 @@ TEST(AttachedMachine, ObservesDisabledProcessParts) {
 
 TEST(AttachedMachine, ReceivesSerfAgentState) {
     ClusterOptions options = convergedOptions(3);
-    options.agents = true;
+    options.simulateSerf = true;
     Cluster cluster(options);
     FakeClient client;
     const HostId id = cluster.attach(client, kClientAddress);
@@ -165,7 +165,7 @@ TEST(AttachedMachine, PortForwardCarriesOnlyTcp) {
     FakeClient client;
     const HostId id = cluster.attach(client, kClientAddress);
     const base::Endpoint forwarded{base::IpAddress::v4(127, 0, 0, 1), 17946};
-    cluster.forward(forwarded, 2);
+    cluster.forwardPort(forwarded, 2);
     client.pendingActions.push_back(pingTo(forwarded));
     requestMemberList(client, forwarded);
     cluster.drainActions(id);
@@ -181,7 +181,7 @@ TEST(AttachedMachine, DoesNotAffectHosts) {
         FakeClient client;
         const HostId id = cluster.attach(client, kClientAddress);
         for (int i = 0; observed && i < 100; ++i) {
-            cluster.at(base::Instant{} + i * 500ms, [&cluster, &client, id, i] {
+            cluster.scheduleAt(base::Instant{} + i * 500ms, [&cluster, &client, id, i] {
                 const auto host = static_cast<HostId>(1 + i % 10);
                 client.pendingActions.push_back(io::OpenStream{
                     {static_cast<std::uint64_t>(2 * i + 1)}, cluster.host(host).address(), 1s});

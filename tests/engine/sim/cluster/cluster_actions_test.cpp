@@ -22,7 +22,8 @@ protected:
         ASSERT_TRUE(status) << status.error();
     }
     bool runUntilConverged(base::Duration timeout) {
-        return m_cluster.runUntil([this] { return m_cluster.agreement().isConverged(); }, timeout);
+        return m_cluster.runUntil([this] { return m_cluster.convergence().isConverged(); },
+                                  timeout);
     }
 
     Cluster m_cluster{options()};
@@ -95,7 +96,7 @@ TEST(SimulatedMessages, ReachTheirRecipients) {
 
 TEST_F(ClusterActions, KeyRotationKeepsClusterConnected) {
     auto encrypted = options();
-    encrypted.secrets.keys = {base::Bytes(16, 1)};
+    encrypted.security.keys = {base::Bytes(16, 1)};
     Cluster cluster(encrypted);
     using Step = RotateKey::Step;
     for (const auto& [step, key] : {std::pair(Step::Add, 2), {Step::Use, 2}, {Step::Remove, 1}}) {
@@ -106,13 +107,13 @@ TEST_F(ClusterActions, KeyRotationKeepsClusterConnected) {
         }
     }
     cluster.runFor(20s);
-    EXPECT_TRUE(cluster.agreement().isConverged());
+    EXPECT_TRUE(cluster.convergence().isConverged());
     EXPECT_EQ(cluster.statistics().falseDeaths(), 0u);
 }
 
 TEST_F(ClusterActions, UnsharedPrimaryKeyMarksHostAffected) {
     auto encrypted = options();
-    encrypted.secrets.keys = {base::Bytes(16, 1)};
+    encrypted.security.keys = {base::Bytes(16, 1)};
     Cluster cluster(encrypted);
     const base::Bytes unsharedKey(16, 9);
     ASSERT_TRUE(cluster.apply(RotateKey{3, RotateKey::Step::Add, unsharedKey}));

@@ -22,7 +22,8 @@ protected:
         ASSERT_TRUE(status) << status.error();
     }
     bool runUntilConverged(base::Duration timeout) {
-        return m_cluster.runUntil([this] { return m_cluster.agreement().isConverged(); }, timeout);
+        return m_cluster.runUntil([this] { return m_cluster.convergence().isConverged(); },
+                                  timeout);
     }
     std::optional<swim::State> reportedState(HostId observer, HostId subject) {
         for (const swim::Member& member : m_cluster.host(observer).node().members()) {
@@ -38,7 +39,7 @@ protected:
 
 TEST_F(ClusterFaults, AllNodesDetectKilledHost) {
     apply(Kill{3});
-    EXPECT_FALSE(m_cluster.agreement().isConverged());
+    EXPECT_FALSE(m_cluster.convergence().isConverged());
     EXPECT_TRUE(runUntilConverged(60s));
     EXPECT_EQ(m_cluster.statistics().detections().size(), 7u);
     EXPECT_EQ(m_cluster.statistics().falseDeaths(), 0u);
@@ -93,12 +94,12 @@ TEST_F(ClusterFaults, SlowHostRefutesSuspicion) {
 
 TEST_F(ClusterFaults, StutteringHostIsSuspectedAndRecovers) {
     apply(Stutter{5, 4s, 1ms});
-    EXPECT_TRUE(m_cluster.host(5).blocked());
+    EXPECT_TRUE(m_cluster.host(5).isBlocked());
     m_cluster.runFor(30s);
     EXPECT_GT(m_cluster.statistics().suspicions(), 0u);
     apply(Stutter{5, 0s, 0s});
     m_cluster.runFor(5s);
-    EXPECT_FALSE(m_cluster.host(5).blocked());
+    EXPECT_FALSE(m_cluster.host(5).isBlocked());
     EXPECT_TRUE(runUntilConverged(120s));
 }
 
@@ -122,7 +123,7 @@ TEST_F(ClusterFaults, LongPartitionHealsAfterJoin) {
     m_cluster.runFor(180s);
     apply(Heal{});
     m_cluster.runFor(60s);
-    EXPECT_FALSE(m_cluster.agreement().isConverged());
+    EXPECT_FALSE(m_cluster.convergence().isConverged());
     apply(JoinHosts{1, {5}});
     EXPECT_TRUE(runUntilConverged(120s));
 }
@@ -155,13 +156,13 @@ TEST_F(ClusterFaults, HostSurvivesOneBlockedTransport) {
 }
 
 TEST_F(ClusterFaults, PartlyDisabledProcessStaysAlive) {
-    apply(Disable{3, Disable::Part::Streams});
+    apply(Disable{3, Disable::Subsystem::Tcp});
     m_cluster.runFor(60s);
     EXPECT_EQ(reportedState(1, 3), swim::State::Alive);
     apply(Disable{3});
     // Host 3 must be re-enabled before gossip is disabled on host 4. Without TCP, host 3 would
     // suspect host 4, and host 4 could not refute the suspicion.
-    apply(Disable{4, Disable::Part::Gossip});
+    apply(Disable{4, Disable::Subsystem::Gossip});
     m_cluster.runFor(60s);
     EXPECT_EQ(reportedState(1, 4), swim::State::Alive);
     apply(Disable{4});
@@ -185,7 +186,7 @@ TEST_F(ClusterFaults, HostCanKeepRunningAfterLeave) {
     apply(LeaveGracefully{4, /*keepRunning=*/true});
     m_cluster.runFor(5s);
     EXPECT_EQ(reportedState(1, 4), swim::State::Left);
-    EXPECT_TRUE(m_cluster.host(4).running());
+    EXPECT_TRUE(m_cluster.host(4).isRunning());
 }
 
 TEST_F(ClusterFaults, RejectsInvalidFaults) {

@@ -19,8 +19,8 @@ TEST(Cluster, ColdStartConverges) {
     Cluster cluster(localOptions(20));
     EXPECT_TRUE(cluster.runUntil(
         [&] {
-            return cluster.agreement().isConverged() &&
-                   cluster.agreement().participantCount() == 20;
+            return cluster.convergence().isConverged() &&
+                   cluster.convergence().participantCount() == 20;
         },
         30s));
     for (HostId id = 1; id <= cluster.size(); ++id) {
@@ -44,7 +44,7 @@ TEST(Cluster, SteppingMatchesContinuousRun) {
     Cluster whole(localOptions(8));
     whole.runUntil(base::Instant(10s));
     Cluster stepped(localOptions(8));
-    while (stepped.next() && *stepped.next() <= base::Instant(10s)) {
+    while (stepped.nextEventTime() && *stepped.nextEventTime() <= base::Instant(10s)) {
         stepped.step();
     }
     EXPECT_EQ(stepped.traceHash(), whole.traceHash());
@@ -55,21 +55,22 @@ TEST(Cluster, ConvergedStartAgreesImmediately) {
     auto options = localOptions(30);
     options.converged = true;
     Cluster cluster(options);
-    EXPECT_TRUE(cluster.agreement().isConverged());
-    EXPECT_EQ(cluster.agreement().participantCount(), 30u);
+    EXPECT_TRUE(cluster.convergence().isConverged());
+    EXPECT_EQ(cluster.convergence().participantCount(), 30u);
     cluster.runFor(10s);
-    EXPECT_TRUE(cluster.agreement().isConverged());
+    EXPECT_TRUE(cluster.convergence().isConverged());
     EXPECT_EQ(cluster.statistics().falseDeaths(), 0u);
 }
 
 TEST(Cluster, ConvergesWithEncryptionAndCompression) {
     auto options = localOptions(6);
-    options.secrets = {{base::Bytes(16, 7)}, "blue"};
+    options.security = {{base::Bytes(16, 7)}, "blue"};
     options.node.enableCompression = true;
     Cluster cluster(options);
     EXPECT_TRUE(cluster.runUntil(
         [&] {
-            return cluster.agreement().isConverged() && cluster.agreement().participantCount() == 6;
+            return cluster.convergence().isConverged() &&
+                   cluster.convergence().participantCount() == 6;
         },
         30s));
 }

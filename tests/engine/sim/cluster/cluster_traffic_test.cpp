@@ -101,7 +101,7 @@ TEST(ClusterTraffic, CommandResultCarriesCommandId) {
     cluster.runFor(5s);
     CountingListener listener;
     cluster.addListener(&listener);
-    const auto id = cluster.command(1, swim::SendToAddress{makeSimAddress(2), base::Bytes(3)});
+    const auto id = cluster.sendCommand(1, swim::SendToAddress{makeSimAddress(2), base::Bytes(3)});
     const auto* result =
         std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&listener.last.event));
     ASSERT_NE(result, nullptr);

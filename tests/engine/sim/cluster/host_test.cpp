@@ -32,7 +32,7 @@ protected:
 };
 
 TEST_F(HostTest, RunsNodeWithConfiguredMetadata) {
-    EXPECT_TRUE(m_host.running());
+    EXPECT_TRUE(m_host.isRunning());
     ASSERT_EQ(m_host.node().members().size(), 1u);
     EXPECT_EQ(base::toBytes(m_host.node().members()[0].identity->meta()), config().meta);
     EXPECT_EQ(m_host.node().members()[0].identity->address(), makeSimAddress(1));
@@ -69,7 +69,7 @@ TEST_F(HostTest, HaltDiscardsQueuedInput) {
     m_host.setPaused(true);
     queuePacket(1s);
     m_host.halt();
-    EXPECT_FALSE(m_host.running());
+    EXPECT_FALSE(m_host.isRunning());
     EXPECT_EQ(m_host.queuedCount(), 0u);
     m_host.boot(2, nullptr);
     EXPECT_EQ(m_host.generation(), 2u);
@@ -79,23 +79,24 @@ TEST_F(HostTest, HaltDiscardsQueuedInput) {
 TEST_F(HostTest, PrefetchIsSafeInAnyState) {
     const auto fetch = [this] {
         for (std::size_t step = 0; step < 2 + swim::Node::kPrefetchSteps; ++step) {
-            m_host.prefetch(step, /*toExpire=*/true);
-            m_host.prefetch(step, /*toExpire=*/false);
+            m_host.prefetch(step, /*forTimeout=*/true);
+            m_host.prefetch(step, /*forTimeout=*/false);
         }
     };
     fetch();
     EXPECT_EQ(m_host.node().members().size(), 1u);
     m_host.halt();
     fetch();
-    EXPECT_FALSE(m_host.running());
+    EXPECT_FALSE(m_host.isRunning());
 }
 
 TEST_F(HostTest, SecretsBuildKeyring) {
-    const Secrets secrets{{base::Bytes(16, 1), base::Bytes(16, 2), base::Bytes(5, 3)}, "blue"};
-    const wire::Security security = secrets.security();
+    const SecurityConfig secrets{{base::Bytes(16, 1), base::Bytes(16, 2), base::Bytes(5, 3)},
+                                 "blue"};
+    const wire::Security security = secrets.toWireSecurity();
     EXPECT_EQ(security.label, "blue");
     EXPECT_EQ(security.keyring.keys().size(), 2u);
-    EXPECT_FALSE(Secrets{}.security().encryptionEnabled());
+    EXPECT_FALSE(SecurityConfig{}.toWireSecurity().encryptionEnabled());
 }
 
 }  // namespace

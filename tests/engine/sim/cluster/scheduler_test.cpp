@@ -15,22 +15,22 @@ using namespace std::chrono_literals;
 
 TEST(Scheduler, OrdersEventsByTime) {
     Scheduler scheduler;
-    scheduler.schedule(base::Instant(3s), ScheduledKind::Callback, 3);
-    scheduler.schedule(base::Instant(1s), ScheduledKind::Callback, 1);
-    scheduler.schedule(base::Instant(2s), ScheduledKind::Callback, 2);
-    EXPECT_EQ(scheduler.take().index, 1u);
-    EXPECT_EQ(scheduler.take().index, 2u);
-    EXPECT_EQ(scheduler.take().index, 3u);
+    scheduler.schedule(base::Instant(3s), ScheduledEventKind::Callback, 3);
+    scheduler.schedule(base::Instant(1s), ScheduledEventKind::Callback, 1);
+    scheduler.schedule(base::Instant(2s), ScheduledEventKind::Callback, 2);
+    EXPECT_EQ(scheduler.takeFirst().index, 1u);
+    EXPECT_EQ(scheduler.takeFirst().index, 2u);
+    EXPECT_EQ(scheduler.takeFirst().index, 3u);
     EXPECT_TRUE(scheduler.empty());
 }
 
 TEST(Scheduler, SimultaneousEventsKeepInsertionOrder) {
     Scheduler scheduler;
     for (std::uint32_t i = 0; i < 100; ++i) {
-        scheduler.schedule(base::Instant(1s), ScheduledKind::Deadline, i);
+        scheduler.schedule(base::Instant(1s), ScheduledEventKind::Deadline, i);
     }
     for (std::uint32_t i = 0; i < 100; ++i) {
-        EXPECT_EQ(scheduler.take().index, i);
+        EXPECT_EQ(scheduler.takeFirst().index, i);
     }
 }
 
@@ -40,10 +40,10 @@ TEST(Scheduler, StaysSortedUnderInterleavedUse) {
     std::vector<std::pair<base::Instant, std::uint64_t>> taken;
     base::Instant now{};
     for (int i = 0; i < 20'000; ++i) {
-        scheduler.schedule(now + base::Duration(static_cast<std::int64_t>(random.below(1000))),
-                           ScheduledKind::Datagram, 0);
-        if (random.below(3) != 0) {
-            const ScheduledEvent event = scheduler.take();
+        scheduler.schedule(now + base::Duration(static_cast<std::int64_t>(random.nextBelow(1000))),
+                           ScheduledEventKind::Datagram, 0);
+        if (random.nextBelow(3) != 0) {
+            const ScheduledEvent event = scheduler.takeFirst();
             now = event.at;
             taken.emplace_back(event.at, event.sequence);
         }
@@ -58,12 +58,13 @@ TEST(Scheduler, UpcomingMatchesTakeOrder) {
     base::Instant now{};
     EXPECT_TRUE(scheduler.upcoming().empty());
     for (int i = 0; i < 5'000; ++i) {
-        const std::size_t planned = random.below(4);
+        const std::size_t planned = random.nextBelow(4);
         for (std::size_t k = 0; k < planned; ++k) {
-            scheduler.schedule(now + base::Duration(static_cast<std::int64_t>(random.below(50))),
-                               ScheduledKind::Datagram, 0);
+            scheduler.schedule(
+                now + base::Duration(static_cast<std::int64_t>(random.nextBelow(50))),
+                ScheduledEventKind::Datagram, 0);
         }
-        if (scheduler.empty() || random.below(2) == 0) {
+        if (scheduler.empty() || random.nextBelow(2) == 0) {
             continue;
         }
         std::vector<std::uint64_t> expected;
@@ -73,9 +74,9 @@ TEST(Scheduler, UpcomingMatchesTakeOrder) {
         ASSERT_FALSE(expected.empty());
         EXPECT_EQ(expected.front(), scheduler.first().sequence);
         const std::size_t before = scheduler.size();
-        const std::size_t taken = 1 + random.below(expected.size());
+        const std::size_t taken = 1 + random.nextBelow(expected.size());
         for (std::size_t k = 0; k < taken; ++k) {
-            const ScheduledEvent event = scheduler.take();
+            const ScheduledEvent event = scheduler.takeFirst();
             ASSERT_EQ(event.sequence, expected[k]);
             ASSERT_GE(event.at, now);
             now = event.at;

@@ -38,7 +38,7 @@ TEST_F(StatisticsTest, CountsDeathOfRunningHostAsFalse) {
     m_statistics.handleEvent(m_truth, 1, base::Instant(1s), makeDied("n-0003", "n-0001"));
     m_statistics.handleEvent(m_truth, 1, base::Instant(1s), makeDied("n-0002", "n-0003"));
     EXPECT_EQ(m_statistics.falseDeaths(), 2u);
-    EXPECT_EQ(m_statistics.falseDeathsOfHealthy(), 1u);
+    EXPECT_EQ(m_statistics.healthyNodeFalseDeaths(), 1u);
     EXPECT_EQ(m_statistics.directFalseDeaths(), 1u);
     EXPECT_FALSE(m_statistics.detectionQuantile(0.5));
 }

@@ -39,7 +39,7 @@ TEST(TraceHash, DependsOnEventOrder) {
     back.add({}, 2, swim::HealthChanged{1});
     back.add({}, 1, swim::HealthChanged{1});
     EXPECT_NE(forth.value(), back.value());
-    EXPECT_EQ(forth.events(), 2u);
+    EXPECT_EQ(forth.eventCount(), 2u);
 }
 
 TEST(TraceHash, StableHashIsPlatformIndependent) {

@@ -20,10 +20,11 @@ LabSuspicion toLabSuspicion(const swim::Suspicion& suspicion) {
 TEST(LabSuspicion, PredictsDeadlineAfterConfirmation) {
     const base::Instant start(seconds(12));
     swim::Suspicion suspicion("a", start, /*expected=*/3, seconds(4), seconds(24));
-    EXPECT_EQ(deadlineWith(toLabSuspicion(suspicion), 0, start), suspicion.deadline());
+    EXPECT_EQ(computeSuspicionDeadline(toLabSuspicion(suspicion), 0, start), suspicion.deadline());
     for (std::uint32_t confirmations = 1; confirmations <= 3; ++confirmations) {
         const base::Instant now = start + milliseconds(700) * confirmations;
-        const base::Instant predicted = deadlineWith(toLabSuspicion(suspicion), confirmations, now);
+        const base::Instant predicted =
+            computeSuspicionDeadline(toLabSuspicion(suspicion), confirmations, now);
         ASSERT_TRUE(suspicion.confirm("suspecter " + std::to_string(confirmations), now));
         EXPECT_EQ(predicted, suspicion.deadline());
     }
@@ -33,7 +34,7 @@ TEST(LabSuspicion, PredictsDeadlineAfterSeveralConfirmations) {
     const base::Instant start(seconds(1));
     const base::Instant now = start + seconds(2);
     swim::Suspicion suspicion("a", start, /*expected=*/2, seconds(4), seconds(24));
-    const base::Instant predicted = deadlineWith(toLabSuspicion(suspicion), 2, now);
+    const base::Instant predicted = computeSuspicionDeadline(toLabSuspicion(suspicion), 2, now);
     suspicion.confirm("b", now);
     suspicion.confirm("c", now);
     EXPECT_EQ(predicted, suspicion.deadline());
@@ -43,14 +44,14 @@ TEST(LabSuspicion, DeadlineIsNeverInThePast) {
     const base::Instant start(seconds(1));
     const swim::Suspicion suspicion("a", start, /*expected=*/2, seconds(4), seconds(24));
     const base::Instant late = start + seconds(20);
-    EXPECT_EQ(deadlineWith(toLabSuspicion(suspicion), 2, late), late);
+    EXPECT_EQ(computeSuspicionDeadline(toLabSuspicion(suspicion), 2, late), late);
 }
 
 TEST(LabSuspicion, IgnoresExcessConfirmations) {
     const base::Instant start(seconds(1));
     const swim::Suspicion suspicion("a", start, /*expected=*/2, seconds(4), seconds(24));
-    EXPECT_EQ(deadlineWith(toLabSuspicion(suspicion), 9, start),
-              deadlineWith(toLabSuspicion(suspicion), 2, start));
+    EXPECT_EQ(computeSuspicionDeadline(toLabSuspicion(suspicion), 9, start),
+              computeSuspicionDeadline(toLabSuspicion(suspicion), 2, start));
 }
 
 }  // namespace

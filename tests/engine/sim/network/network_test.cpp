@@ -13,14 +13,14 @@ TEST(Network, FindsHostsByAddress) {
     network.attach(1, makeSimAddress(1));
     network.attach(2, makeSimAddress(70'000));
     network.attach(3, customAddress);
-    EXPECT_EQ(network.at(makeSimAddress(1)), 1u);
-    EXPECT_EQ(network.at(makeSimAddress(70'000)), 2u);
-    EXPECT_EQ(network.at(customAddress), 3u);
-    EXPECT_EQ(network.at(makeSimAddress(2)), kNoHost);
+    EXPECT_EQ(network.hostAt(makeSimAddress(1)), 1u);
+    EXPECT_EQ(network.hostAt(makeSimAddress(70'000)), 2u);
+    EXPECT_EQ(network.hostAt(customAddress), 3u);
+    EXPECT_EQ(network.hostAt(makeSimAddress(2)), kNoHost);
     network.detach(makeSimAddress(1));
     network.detach(customAddress);
-    EXPECT_EQ(network.at(makeSimAddress(1)), kNoHost);
-    EXPECT_EQ(network.at(customAddress), kNoHost);
+    EXPECT_EQ(network.hostAt(makeSimAddress(1)), kNoHost);
+    EXPECT_EQ(network.hostAt(customAddress), kNoHost);
 }
 
 TEST(Network, MapsNumberToAddress) {
@@ -32,7 +32,7 @@ TEST(Network, CutIsOneWayUntilHealed) {
     network.cut(1, 2);
     EXPECT_FALSE(network.canReach(1, 2));
     EXPECT_TRUE(network.canReach(2, 1));
-    network.heal(1, 2);
+    network.restoreLink(1, 2);
     EXPECT_TRUE(network.canReach(1, 2));
 }
 
@@ -64,7 +64,7 @@ TEST(Network, MostSpecificLinkApplies) {
     network.setPairLink(1, 2, near);
     EXPECT_EQ(network.link(1, 2), near);
     EXPECT_EQ(network.link(2, 1), farther);
-    network.resetLinksOf(1);
+    network.resetHostLinks(1);
     EXPECT_EQ(network.link(1, 2), farther);
     network.resetLinks();
     EXPECT_EQ(network.link(1, 2), near);

@@ -26,7 +26,7 @@ protected:
         }
     }
 
-    void streamInput(HostId host, StreamInput input) override {
+    void onStreamInput(HostId host, StreamInput input) override {
         if (input.kind == Kind::Accepted) {
             m_accepted = input.id;
         }
@@ -42,7 +42,7 @@ protected:
         m_times.push_back(m_now);
     }
     std::uint32_t generationOf(HostId host) const override { return m_generations.at(host); }
-    io::ExchangeId nextAccepted(HostId) override { return {m_nextAccepted += 2}; }
+    io::ExchangeId allocateInboundId(HostId) override { return {m_nextAccepted += 2}; }
     const base::Endpoint& addressOf(HostId host) const override { return m_addresses.at(host); }
 
     void open() { m_streams.open(m_now, 1, {kId, m_addresses[2], 5s}); }
@@ -52,9 +52,9 @@ protected:
     void run(base::Duration duration) {
         const base::Instant end = m_now + duration;
         while (!m_scheduler.empty() && m_scheduler.first().at <= end) {
-            const ScheduledEvent event = m_scheduler.take();
+            const ScheduledEvent event = m_scheduler.takeFirst();
             m_now = event.at;
-            if (event.kind == ScheduledKind::Segment) {
+            if (event.kind == ScheduledEventKind::Segment) {
                 m_streams.handleSegment(m_now, event.index);
             } else {
                 m_streams.handleConnectionTimer(m_now, event.index, event.detail);
@@ -121,7 +121,7 @@ TEST_F(TcpSimulatorTest, DialSucceedsIfCutHealsInTime) {
     m_network.cut(1, 2);
     open();
     run(500ms);
-    m_network.heal(1, 2);
+    m_network.restoreLink(1, 2);
     run(10s);
     EXPECT_EQ(log(), (Log{"2 accepted", "1 opened"}));
 }
@@ -154,7 +154,7 @@ TEST_F(TcpSimulatorTest, TerminatedProcessResetsConnections) {
     open();
     run(1s);
     log();
-    m_streams.processEnded(m_now, 2);
+    m_streams.onProcessEnded(m_now, 2);
     m_generations[2] = 0;
     run(1s);
     EXPECT_EQ(log(), Log{"1 failed connection reset by peer"});

@@ -48,8 +48,8 @@ label blue
     EXPECT_EQ(script.cluster.link.latency, Latency::uniform(1ms, 5ms));
     EXPECT_DOUBLE_EQ(script.cluster.link.loss, 0.05);
     EXPECT_EQ(script.cluster.link.reorderBy, 30ms);
-    EXPECT_EQ(script.cluster.secrets.keys.size(), 1u);
-    EXPECT_EQ(script.cluster.secrets.label, "blue");
+    EXPECT_EQ(script.cluster.security.keys.size(), 1u);
+    EXPECT_EQ(script.cluster.security.label, "blue");
 }
 
 TEST(Script, SortsEntriesByTime) {
@@ -115,11 +115,11 @@ expect received all good morning
     const auto assertion = [&](std::size_t i) {
         return std::get<ScriptAssertion>(script.finalAssertions[i].content);
     };
-    EXPECT_FALSE(std::get<Converged>(assertion(1)).expected);
-    EXPECT_EQ(std::get<StateReported>(assertion(3)).state, std::nullopt);
-    EXPECT_EQ(std::get<StateReported>(assertion(3)).observers.size(), 2u);
-    EXPECT_FALSE(std::get<StateEverReported>(assertion(5)).expected);
-    EXPECT_EQ(std::get<MessageReached>(assertion(8)).text, "good morning");
+    EXPECT_FALSE(std::get<ConvergedAssertion>(assertion(1)).expected);
+    EXPECT_EQ(std::get<StateAssertion>(assertion(3)).state, std::nullopt);
+    EXPECT_EQ(std::get<StateAssertion>(assertion(3)).observers.size(), 2u);
+    EXPECT_FALSE(std::get<PastStateAssertion>(assertion(5)).expected);
+    EXPECT_EQ(std::get<ReceivedAssertion>(assertion(8)).text, "good morning");
 }
 
 TEST(Script, ParsesTimedAndTriggeredCues) {
@@ -139,7 +139,7 @@ caption[zh_CN] when n-0003 suspect 它被怀疑。
     EXPECT_EQ(std::get<SelectNodeCue>(cue(0)).host, 2u);
     EXPECT_EQ(std::get<ViewpointCue>(cue(1)).host, kNoHost);
     EXPECT_EQ(std::get<ShowViewCue>(cue(2)).view, ShowViewCue::View::SpaceTime);
-    EXPECT_EQ(std::get<HighlightInformedCue>(cue(3)).subject, 2u);
+    EXPECT_EQ(std::get<HighlightCue>(cue(3)).subject, 2u);
     EXPECT_TRUE(std::holds_alternative<PauseCue>(cue(4)));
     EXPECT_TRUE(std::holds_alternative<Fault>(script.entries[5].content))
         << "an action on a node is a fault";
@@ -215,8 +215,8 @@ TEST(Script, SurvivesRandomInput) {
     const std::string alphabet = "at expect n-0001..| kill\n\t[]%~5s#\xff";
     for (int round = 0; round < 3000; ++round) {
         std::string text;
-        for (std::uint64_t i = random.below(80); i > 0; --i) {
-            text += alphabet[random.below(alphabet.size())];
+        for (std::uint64_t i = random.nextBelow(80); i > 0; --i) {
+            text += alphabet[random.nextBelow(alphabet.size())];
         }
         const auto script = readScript(text);
         if (!script) {

@@ -33,8 +33,8 @@ TEST(Incident, IsDeterministic) {
     const Incident incident{CauseCode::Dead, 7, AccessMode::Observe};
     std::vector<std::string> first;
     std::vector<std::string> second;
-    const IncidentResult one = playIncident(incident, &first);
-    const IncidentResult other = playIncident(incident, &second);
+    const IncidentResult one = runIncident(incident, &first);
+    const IncidentResult other = runIncident(incident, &second);
     EXPECT_EQ(first, second);
     EXPECT_EQ(one.seconds, other.seconds);
     EXPECT_GT(one.seconds, 0);

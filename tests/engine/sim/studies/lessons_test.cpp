@@ -8,7 +8,7 @@
 
 #include "engine/sim/script/script.h"
 #include "engine/sim/timeline/execution.h"
-#include "engine/sim/tracking/spread_formula.h"
+#include "engine/sim/tracking/dissemination_model.h"
 
 // Checks that every lesson is readable during playback, that its assertions hold, and that its task
 // can be solved. The sim.demo.NAME tests also run the lessons through the executable.
@@ -74,11 +74,12 @@ protected:
         std::vector<ScriptEntry> entries = script.entries;
         for (ScriptEntry& entry : entries) {
             if (entry.trigger) {
-                const auto mark = std::find_if(
-                    run.log().marks().begin(), run.log().marks().end(), [&](const Mark& one) {
-                        return one.at >= entry.at && one.host == entry.trigger->host &&
-                               one.kind == kindOf(entry.trigger->state);
-                    });
+                const auto mark = std::find_if(run.log().marks().begin(), run.log().marks().end(),
+                                               [&](const TimelineMark& one) {
+                                                   return one.at >= entry.at &&
+                                                          one.host == entry.trigger->host &&
+                                                          one.kind == kindOf(entry.trigger->state);
+                                               });
                 EXPECT_NE(mark, run.log().marks().end()) << "line " << entry.line;
                 entry.at = mark == run.log().marks().end() ? entry.at : mark->at;
             }
@@ -87,11 +88,11 @@ protected:
                          [](const auto& a, const auto& b) { return a.at < b.at; });
         return entries;
     }
-    static MarkKind kindOf(swim::State state) {
-        return state == swim::State::Suspect ? MarkKind::Suspected
-               : state == swim::State::Dead  ? MarkKind::Died
-               : state == swim::State::Left  ? MarkKind::Left
-                                             : MarkKind::Refuted;
+    static TimelineMarkKind kindOf(swim::State state) {
+        return state == swim::State::Suspect ? TimelineMarkKind::Suspected
+               : state == swim::State::Dead  ? TimelineMarkKind::Died
+               : state == swim::State::Left  ? TimelineMarkKind::Left
+                                             : TimelineMarkKind::Refuted;
     }
     /// Runs a script to its end and returns its failures.
     static std::vector<std::string> failuresOf(const Script& script) {
@@ -265,7 +266,8 @@ TEST(Lessons, LifeguardLessonHasFalseDeathsWithoutLifeguard) {
 
 TEST(Lessons, AThousandNodesTakeTwiceAsLong) {
     const auto time = [](std::size_t nodes) {
-        return SpreadFormula{nodes, /*fanOut=*/3, /*interval=*/0.2, /*loss=*/0}.secondsTo(0.99);
+        return DisseminationModel{nodes, /*fanOut=*/3, /*interval=*/0.2, /*loss=*/0}
+            .secondsToCoverage(0.99);
     };
     EXPECT_GT(time(1000), 1.3 * time(32));
     EXPECT_LT(time(1000), 2.5 * time(32));

@@ -16,13 +16,13 @@ std::shared_ptr<const Script> baselineScript() {
 }
 
 std::shared_ptr<const Script> variantWith(const OptionMap& options) {
-    auto script = withOptions(kBaselineScript, {}, options);
+    auto script = parseScriptWithOptions(kBaselineScript, {}, options);
     EXPECT_TRUE(script) << script.error();
     return script ? *script : nullptr;
 }
 
 std::string errorFor(const OptionMap& options) {
-    const auto script = withOptions(kBaselineScript, {}, options);
+    const auto script = parseScriptWithOptions(kBaselineScript, {}, options);
     return script ? std::string() : script.error().text();
 }
 
@@ -56,7 +56,7 @@ TEST(Comparison, ListsDifferences) {
     const auto snapshot = comparison.snapshot(timeline);
     EXPECT_EQ(snapshot->differences, (std::vector<OptionDifference>{{"suspicionMult", "3", "2"}}));
     Comparison same(variantWith({{"gossipNodes", "2"}}), {}, timeline);
-    EXPECT_FALSE(same.isDifferent());
+    EXPECT_FALSE(same.hasDifferences());
 }
 
 TEST(Comparison, AppliesSameActionsAtSameTimes) {

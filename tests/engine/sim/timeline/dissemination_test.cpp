@@ -16,17 +16,17 @@ void runToCompletion(DisseminationRun& dissemination, const Timeline& timeline) 
     }
 }
 
-const Mark* findMark(const Timeline& timeline, MarkKind kind, HostId host) {
+const TimelineMark* findMark(const Timeline& timeline, TimelineMarkKind kind, HostId host) {
     const auto& marks = timeline.branch().marks;
-    const auto found = std::find_if(marks.begin(), marks.end(), [&](const Mark& mark) {
+    const auto found = std::find_if(marks.begin(), marks.end(), [&](const TimelineMark& mark) {
         return mark.kind == kind && mark.host == host;
     });
     return found == marks.end() ? nullptr : &*found;
 }
 
-std::shared_ptr<const LabDissemination> trackUpdate(const Timeline& timeline, MarkKind kind,
+std::shared_ptr<const LabDissemination> trackUpdate(const Timeline& timeline, TimelineMarkKind kind,
                                                     HostId host) {
-    const Mark* mark = findMark(timeline, kind, host);
+    const TimelineMark* mark = findMark(timeline, kind, host);
     if (mark == nullptr) {
         ADD_FAILURE() << "no such mark";
         return std::make_shared<const LabDissemination>();
@@ -41,7 +41,7 @@ TEST(DisseminationRun, BroadcastReachesAllCloseToFormula) {
     timeline.advance({atSecond(5)}, kNoLimit);
     ASSERT_TRUE(timeline.applyAction(Fault{BroadcastText{3, base::toBytes("hello")}}));
     timeline.advance({atSecond(30)}, kNoLimit);
-    const auto snapshot = trackUpdate(timeline, MarkKind::OtherFault, 3);
+    const auto snapshot = trackUpdate(timeline, TimelineMarkKind::OtherFault, 3);
     EXPECT_FALSE(snapshot->searchProgress);
     EXPECT_TRUE(snapshot->finished);
     EXPECT_EQ(snapshot->kind, UpdateKind::Text);
@@ -56,18 +56,18 @@ TEST(DisseminationRun, BroadcastReachesAllCloseToFormula) {
     EXPECT_LE(*snapshot->timeToHalf, *snapshot->timeTo99Percent);
     EXPECT_LE(*snapshot->timeTo99Percent, *snapshot->timeToAll);
     EXPECT_LT(*snapshot->timeToAll, std::chrono::seconds(5));
-    EXPECT_GT(snapshot->theory.timeToHalf, base::Duration{});
-    EXPECT_LT(snapshot->theory.timeToHalf, *snapshot->timeToAll);
+    EXPECT_GT(snapshot->prediction.timeToHalf, base::Duration{});
+    EXPECT_LT(snapshot->prediction.timeToHalf, *snapshot->timeToAll);
     ASSERT_TRUE(snapshot->transmissions);
     EXPECT_GT(*snapshot->transmissions, 40u);
-    EXPECT_LE(*snapshot->transmissions, 40u * snapshot->theory.retransmitLimit);
+    EXPECT_LE(*snapshot->transmissions, 40u * snapshot->prediction.retransmitLimit);
 }
 
 TEST(DisseminationRun, CountsOriginAsInformed) {
     Timeline timeline(parseLabScript(kWideLab));
     ASSERT_TRUE(timeline.applyAction(Fault{BroadcastText{3, base::toBytes("hello")}}));
     timeline.advance({atSecond(10)}, kNoLimit);
-    const auto snapshot = trackUpdate(timeline, MarkKind::OtherFault, 3);
+    const auto snapshot = trackUpdate(timeline, TimelineMarkKind::OtherFault, 3);
     ASSERT_FALSE(snapshot->samples->empty());
     EXPECT_EQ(snapshot->samples->front(), (CoverageSample{base::Duration{}, 1, 40}));
     for (std::size_t i = 1; i < snapshot->samples->size(); ++i) {
@@ -79,11 +79,11 @@ TEST(DisseminationRun, DeathReachesAllRunningNodes) {
     Timeline timeline(parseLabScript(kWideLab));
     ASSERT_TRUE(timeline.applyAction(Fault{Kill{5}}));
     timeline.advance({atSecond(60)}, kNoLimit);
-    const auto suspicion = trackUpdate(timeline, MarkKind::Suspected, 5);
+    const auto suspicion = trackUpdate(timeline, TimelineMarkKind::Suspected, 5);
     EXPECT_EQ(suspicion->kind, UpdateKind::Suspect);
     EXPECT_EQ(suspicion->members, 39u);
     EXPECT_EQ(suspicion->informed, 39u);
-    const auto death = trackUpdate(timeline, MarkKind::Died, 5);
+    const auto death = trackUpdate(timeline, TimelineMarkKind::Died, 5);
     EXPECT_EQ(death->kind, UpdateKind::Dead);
     EXPECT_EQ(death->subject, 5u);
     EXPECT_EQ(death->informed, 39u);
@@ -96,13 +96,13 @@ TEST(DisseminationRun, RefutationStartsAtSubject) {
     timeline.advance({atSecond(6)}, kNoLimit);
     ASSERT_TRUE(timeline.applyAction(Fault{Resume{5}}));
     timeline.advance({atSecond(40)}, kNoLimit);
-    const auto snapshot = trackUpdate(timeline, MarkKind::Refuted, 5);
+    const auto snapshot = trackUpdate(timeline, TimelineMarkKind::Refuted, 5);
     EXPECT_EQ(snapshot->kind, UpdateKind::Alive);
     EXPECT_EQ(snapshot->origin, 5u);
     EXPECT_GT(snapshot->incarnation, 1u);
     EXPECT_EQ(snapshot->informed, 40u);
     EXPECT_EQ(snapshot->samples->front().informed, 1u);
-    EXPECT_LE(snapshot->startedAt, findMark(timeline, MarkKind::Refuted, 5)->at);
+    EXPECT_LE(snapshot->startedAt, findMark(timeline, TimelineMarkKind::Refuted, 5)->at);
 }
 
 TEST(DisseminationRun, TracksLeaveAndMetadata) {
@@ -111,10 +111,10 @@ TEST(DisseminationRun, TracksLeaveAndMetadata) {
     timeline.advance({atSecond(10)}, kNoLimit);
     ASSERT_TRUE(timeline.applyAction(Fault{LeaveGracefully{6}}));
     timeline.advance({atSecond(30)}, kNoLimit);
-    const auto meta = trackUpdate(timeline, MarkKind::OtherFault, 4);
+    const auto meta = trackUpdate(timeline, TimelineMarkKind::OtherFault, 4);
     EXPECT_EQ(meta->kind, UpdateKind::Meta);
     EXPECT_EQ(meta->informed, 40u);
-    const auto leave = trackUpdate(timeline, MarkKind::Left, 6);
+    const auto leave = trackUpdate(timeline, TimelineMarkKind::Left, 6);
     EXPECT_EQ(leave->kind, UpdateKind::Left);
     EXPECT_EQ(leave->informed, 39u);
 }
@@ -140,7 +140,7 @@ TEST(DisseminationRun, UpdateIsNotFoundOnOtherBranch) {
     Timeline timeline(parseLabScript(kWideLab));
     timeline.advance({atSecond(5)}, kNoLimit);
     ASSERT_TRUE(timeline.applyAction(Fault{BroadcastText{3, base::toBytes("hello")}}));
-    const Mark mark = timeline.branch().marks.back();
+    const TimelineMark mark = timeline.branch().marks.back();
     timeline.advance({atSecond(20)}, kNoLimit);
     DisseminationRun dissemination(timeline, mark);
     runToCompletion(dissemination, timeline);
@@ -174,7 +174,7 @@ TEST(DisseminationRun, MarkWithoutUpdateIsNotFound) {
     Timeline timeline(parseLabScript(kWideLab));
     ASSERT_TRUE(timeline.applyAction(Fault{Pause{3}}));
     timeline.advance({atSecond(2)}, kNoLimit);
-    EXPECT_TRUE(trackUpdate(timeline, MarkKind::OtherFault, 3)->notFound);
+    EXPECT_TRUE(trackUpdate(timeline, TimelineMarkKind::OtherFault, 3)->notFound);
 }
 
 }  // namespace

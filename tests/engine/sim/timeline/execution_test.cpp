@@ -80,10 +80,10 @@ TEST(Execution, StepGoalLeavesLaterActionPending) {
     Execution again(parseLabScript(), first.actions());
     again.advance({base::Instant::max(), position.steps}, kNoLimit);
     EXPECT_EQ(again.appliedCount(), 0u);
-    EXPECT_EQ(again.next(), position.at);
+    EXPECT_EQ(again.nextEventTime(), position.at);
     again.advance(RunGoal::at(position), kNoLimit);
     EXPECT_EQ(again.appliedCount(), 1u);
-    EXPECT_FALSE(again.cluster().host(3).running());
+    EXPECT_FALSE(again.cluster().host(3).isRunning());
 }
 
 TEST(Execution, InvalidActionChangesNothing) {

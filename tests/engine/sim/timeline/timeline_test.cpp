@@ -80,18 +80,18 @@ TEST(Timeline, UndoAndRedoRestoreHash) {
     ASSERT_TRUE(timeline.undo());
     finishSeek(timeline);
     EXPECT_EQ(hashOf(timeline), first);
-    EXPECT_TRUE(timeline.run().cluster().host(4).running());
-    EXPECT_FALSE(timeline.run().cluster().host(4).paused());
+    EXPECT_TRUE(timeline.run().cluster().host(4).isRunning());
+    EXPECT_FALSE(timeline.run().cluster().host(4).isPaused());
     ASSERT_TRUE(timeline.undo());
     finishSeek(timeline);
     EXPECT_EQ(hashOf(timeline), before);
-    EXPECT_TRUE(timeline.run().cluster().host(3).running());
+    EXPECT_TRUE(timeline.run().cluster().host(3).isRunning());
     EXPECT_EQ(timeline.run().cluster().now(), atSecond(5));
     EXPECT_FALSE(timeline.undo());
 
     ASSERT_TRUE(timeline.redo());
     finishSeek(timeline);
-    EXPECT_FALSE(timeline.run().cluster().host(3).running());
+    EXPECT_FALSE(timeline.run().cluster().host(3).isRunning());
     ASSERT_TRUE(timeline.redo());
     finishSeek(timeline);
     EXPECT_FALSE(timeline.redo());

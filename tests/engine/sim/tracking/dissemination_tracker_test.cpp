@@ -19,19 +19,21 @@ TEST(DisseminationTracker, DoesNotCountEncryptedPackets) {
     Execution run(parseLabScript("nodes 8\nseed 7\nstart converged\n"
                                  "gossip-key 000102030405060708090a0b0c0d0e0f\n"),
                   {});
-    DisseminationTracker tracker(run.cluster(), Mark{{}, 0, MarkKind::OtherFault, 2, kNoHost});
+    DisseminationTracker tracker(run.cluster(),
+                                 TimelineMark{{}, 0, TimelineMarkKind::OtherFault, 2, kNoHost});
     run.addListener(&tracker);
     ASSERT_TRUE(run.applyAction(Fault{BroadcastText{2, base::toBytes("hello")}}));
     play(run, tracker, atSecond(10));
     run.removeListener(&tracker);
-    EXPECT_TRUE(tracker.found());
+    EXPECT_TRUE(tracker.isUpdateFound());
     EXPECT_EQ(tracker.samples().back().informed, 8u);
     EXPECT_FALSE(tracker.transmissions());
 }
 
 TEST(DisseminationTracker, ExcludesKilledHosts) {
     Execution run(parseLabScript(), {});
-    DisseminationTracker tracker(run.cluster(), Mark{{}, 0, MarkKind::OtherFault, 2, kNoHost});
+    DisseminationTracker tracker(run.cluster(),
+                                 TimelineMark{{}, 0, TimelineMarkKind::OtherFault, 2, kNoHost});
     run.addListener(&tracker);
     ASSERT_TRUE(run.applyAction(Fault{BroadcastText{2, base::toBytes("hello")}}));
     ASSERT_TRUE(run.applyAction(Fault{Kill{3}}));

@@ -59,7 +59,7 @@ TEST(Explain, UsesDeadlineOfEvent) {
         explain(swim::SuspicionConfirmed{memberNamed("c"), "a", 1, atSecond(14)},
                 {"b", options, 50, atSecond(10)});
     ASSERT_TRUE(explanation);
-    EXPECT_EQ(explanation->rule, Rule::Confirmation);
+    EXPECT_EQ(explanation->rule, ProtocolRule::Confirmation);
     EXPECT_EQ(explanation->deadline, atSecond(14));
 }
 

@@ -28,8 +28,8 @@ TEST(LabJournal, MarksFirstSuspicionAndCountsAll) {
     journal.handleEvent(2, swim::Suspected{memberWithName("n-0003"), "n-0001", {}});
     ASSERT_EQ(journal.marks().size(), 1u);
     EXPECT_EQ(journal.marks()[0],
-              (Mark{cluster.now(), cluster.steps(), MarkKind::Suspected, /*host=*/3,
-                    /*observer=*/1}));
+              (TimelineMark{cluster.now(), cluster.steps(), TimelineMarkKind::Suspected, /*host=*/3,
+                            /*observer=*/1}));
     EXPECT_EQ(journal.stateTally().stateCounts(3)[static_cast<std::size_t>(swim::State::Suspect)],
               2u);
 }
@@ -56,7 +56,7 @@ TEST(LabJournal, KillClearsStatesReportedByHost) {
     journal.handleEvent(1, swim::Died{memberWithName("n-0003"), "n-0001"});
     journal.handleFault(Kill{1});
     EXPECT_EQ(journal.stateTally().size(), 0u);
-    EXPECT_EQ(journal.marks().back().kind, MarkKind::Killed);
+    EXPECT_EQ(journal.marks().back().kind, TimelineMarkKind::Killed);
 }
 
 }  // namespace

@@ -10,9 +10,9 @@
 namespace swimscope::sim {
 namespace {
 
-std::vector<MarkKind> markKindsFor(const RunLog& notes, HostId host) {
-    std::vector<MarkKind> kinds;
-    for (const Mark& mark : notes.marks()) {
+std::vector<TimelineMarkKind> markKindsFor(const RunLog& notes, HostId host) {
+    std::vector<TimelineMarkKind> kinds;
+    for (const TimelineMark& mark : notes.marks()) {
         if (mark.host == host) {
             kinds.push_back(mark.kind);
         }
@@ -26,7 +26,8 @@ TEST(RunLog, KillProducesThreeMarks) {
     ASSERT_TRUE(run.applyAction(Fault{Kill{3}}));
     run.advance({atSecond(20)}, kNoLimit);
     EXPECT_EQ(markKindsFor(run.log(), 3),
-              (std::vector{MarkKind::Killed, MarkKind::Suspected, MarkKind::Died}));
+              (std::vector{TimelineMarkKind::Killed, TimelineMarkKind::Suspected,
+                           TimelineMarkKind::Died}));
     EXPECT_EQ(run.log().stateTally().stateCounts(3)[2], 7u);
 }
 
@@ -39,8 +40,8 @@ TEST(RunLog, RestartClearsDeadState) {
     // After the restart, no node reports the host as suspect, dead or left.
     EXPECT_EQ(run.log().stateTally().stateCounts(3), (std::array<std::uint32_t, 4>{}));
     const auto kinds = markKindsFor(run.log(), 3);
-    EXPECT_EQ(std::count(kinds.begin(), kinds.end(), MarkKind::Started), 1);
-    EXPECT_EQ(std::count(kinds.begin(), kinds.end(), MarkKind::Refuted), 1);
+    EXPECT_EQ(std::count(kinds.begin(), kinds.end(), TimelineMarkKind::Started), 1);
+    EXPECT_EQ(std::count(kinds.begin(), kinds.end(), TimelineMarkKind::Refuted), 1);
 }
 
 TEST(RunLog, MarksLeaveAsLeft) {
@@ -48,9 +49,9 @@ TEST(RunLog, MarksLeaveAsLeft) {
     ASSERT_TRUE(run.applyAction(Fault{LeaveGracefully{3}}));
     run.advance({atSecond(20)}, kNoLimit);
     const auto kinds = markKindsFor(run.log(), 3);
-    EXPECT_EQ(std::count(kinds.begin(), kinds.end(), MarkKind::Leaving), 1);
-    EXPECT_EQ(std::count(kinds.begin(), kinds.end(), MarkKind::Left), 1);
-    EXPECT_EQ(std::count(kinds.begin(), kinds.end(), MarkKind::Died), 0);
+    EXPECT_EQ(std::count(kinds.begin(), kinds.end(), TimelineMarkKind::Leaving), 1);
+    EXPECT_EQ(std::count(kinds.begin(), kinds.end(), TimelineMarkKind::Left), 1);
+    EXPECT_EQ(std::count(kinds.begin(), kinds.end(), TimelineMarkKind::Died), 0);
 }
 
 TEST(RunLog, StoresRecentAndLostMessages) {
@@ -89,7 +90,7 @@ TEST(RunLog, MarksDroppedMessage) {
         run.cluster().forEachMessage([&](const MessageView& message) { serial = message.serial; });
     }
     ASSERT_TRUE(run.applyAction(DropMessage{serial}));
-    EXPECT_EQ(run.log().marks().back().kind, MarkKind::Message);
+    EXPECT_EQ(run.log().marks().back().kind, TimelineMarkKind::Message);
 }
 
 }  // namespace

@@ -17,7 +17,7 @@ TEST(StateTally, CountsEachObserverOnce) {
     EXPECT_EQ(tally.size(), 2u);
     tally.setState(1, 3, State::Alive);
     EXPECT_EQ(tally.stateCounts(3)[1], 0u);
-    EXPECT_EQ(tally.statesReportedBy(2).at(3), State::Dead);
+    EXPECT_EQ(tally.reportedStates(2).at(3), State::Dead);
 }
 
 TEST(StateTally, ClearsObserver) {
@@ -30,7 +30,7 @@ TEST(StateTally, ClearsObserver) {
     EXPECT_EQ(tally.size(), 0u);
     EXPECT_EQ(tally.stateCounts(3)[2], 0u);
     EXPECT_GT(tally.changes(), changes);
-    EXPECT_TRUE(tally.statesReportedBy(77).empty());
+    EXPECT_TRUE(tally.reportedStates(77).empty());
     EXPECT_EQ(tally.stateCounts(77)[0], 0u);
 }
 

@@ -90,7 +90,7 @@ class LabEndToEndTest : public QObject {
     Verdict matrixVerdict() {
         m_fixture->window->showView(gui::SideBar::MemberViews);
         MemberViewsModel& views = m_fixture->bridge->memberViews();
-        const int row = views.rowOf(lab().nodeName(kKilledNode));
+        const int row = views.findRow(lab().nodeName(kKilledNode));
         const Verdict verdict = row < 0 ? Verdict::Unknown : views.member(row).verdict();
         m_fixture->window->showView(gui::SideBar::Lab);
         return verdict;
@@ -191,7 +191,7 @@ private Q_SLOTS:
                 const int to = int(candidate.message.to) - 1;
                 // Mouse positions are whole pixels.
                 const QPointF at =
-                    gui::makeChord(map().scene(), from, to).at(candidate.progress).toPoint();
+                    gui::makeMessagePath(map().scene(), from, to).at(candidate.progress).toPoint();
                 if (candidate.message.serial != 0 && map().nodeAt(at) < 0 &&
                     gui::flightAt(map().scene(), map().flights().visible(), at) == &candidate) {
                     flight = &candidate;

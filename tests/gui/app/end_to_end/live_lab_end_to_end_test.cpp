@@ -96,10 +96,11 @@ private Q_SLOTS:
                  qPrintable(map.nodeDescription(index)));
         m_fixture->window->showView(SideBar::MemberViews);
         MemberViewsModel& views = m_fixture->bridge->memberViews();
-        QTRY_VERIFY_WITH_TIMEOUT(views.rowOf(QStringLiteral("pupil")) >= 0 &&
-                                     views.member(views.rowOf(QStringLiteral("pupil"))).verdict() ==
-                                         swimscope::diagnosis::Verdict::Dead,
-                                 kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            views.findRow(QStringLiteral("pupil")) >= 0 &&
+                views.member(views.findRow(QStringLiteral("pupil"))).verdict() ==
+                    swimscope::diagnosis::Verdict::Dead,
+            kTimeoutMs);
     }
 };
 

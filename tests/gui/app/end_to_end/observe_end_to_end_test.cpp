@@ -103,14 +103,14 @@ private Q_SLOTS:
         m_fixture->window->showView(SideBar::MemberViews);
         MemberViewsModel& model = m_fixture->bridge->memberViews();
         memberViewsPage().selectNode(QStringLiteral("s3"));
-        QTRY_VERIFY_WITH_TIMEOUT(model.rowOf(QStringLiteral("s3")) >= 0, kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(model.findRow(QStringLiteral("s3")) >= 0, kTimeoutMs);
         const auto firstReporter = [&] {
-            return model.cellDetails(model.rowOf(QStringLiteral("s3")), 0).firstReporter;
+            return model.cellDetails(model.findRow(QStringLiteral("s3")), 0).firstReporter;
         };
         QTRY_VERIFY_WITH_TIMEOUT(!firstReporter().isEmpty(), kTimeoutMs);
         QVERIFY2(firstReporter() == "s1" || firstReporter() == "s2", qPrintable(firstReporter()));
 
-        QTRY_COMPARE_WITH_TIMEOUT(model.member(model.rowOf(QStringLiteral("s3"))).verdict(),
+        QTRY_COMPARE_WITH_TIMEOUT(model.member(model.findRow(QStringLiteral("s3"))).verdict(),
                                   swimscope::diagnosis::Verdict::Dead, kTimeoutMs);
         memberViewsPage().selectNode(QStringLiteral("s3"));
         m_fixture->find<QAction>("actionCopyJson").trigger();
@@ -157,7 +157,7 @@ private Q_SLOTS:
         const QString question = measure("confirmCancel");
         QVERIFY2(question.contains("9 UDP packet"), qPrintable(question));
         QVERIFY(!measure("confirmDo").isEmpty());
-        QTRY_COMPARE_WITH_TIMEOUT(int(m_fixture->bridge->connectivity().measuredPairs()), 6,
+        QTRY_COMPARE_WITH_TIMEOUT(int(m_fixture->bridge->connectivity().measuredPairCount()), 6,
                                   kTimeoutMs);
         QCOMPARE(measure("confirmCancel"), QString());
     }

@@ -136,7 +136,7 @@ private Q_SLOTS:
 
     void persistsMutesPerCluster() {
         startSession(/*demo=*/false, LabKind::None);
-        m_alerts->mute(QStringLiteral("dead db-3"), /*muted=*/true);
+        m_alerts->setMuted(QStringLiteral("dead db-3"), /*muted=*/true);
         startSession(/*demo=*/true, LabKind::None);
         QVERIFY(!m_alerts->isMuted(QStringLiteral("dead db-3")));
         startSession(/*demo=*/false, LabKind::None);

@@ -64,14 +64,15 @@ private Q_SLOTS:
             base::plural(4, "{0} node restarted: {1}", "{0} nodes restarted: {1}", 4, names(3)));
         Translator translator;
         translator.setLanguage("zh_CN");
-        QCOMPARE(engineText(phrase),
+        QCOMPARE(translatePhrase(phrase),
                  QStringLiteral(
                      "db-3 被 3 个节点中的 2 个标记为失效；4 个节点已重启：a、b、c 和另外 1 个"));
-        QCOMPARE(engineText(base::formatDuration(std::chrono::milliseconds(1500))),
+        QCOMPARE(translatePhrase(base::formatDuration(std::chrono::milliseconds(1500))),
                  QStringLiteral("1.5 秒"));
         translator.setLanguage("en");
-        QCOMPARE(engineText(base::counted(1, "{0} node", "{0} nodes")), QStringLiteral("1 node"));
-        QCOMPARE(engineText(phrase), englishText(phrase));
+        QCOMPARE(translatePhrase(base::counted(1, "{0} node", "{0} nodes")),
+                 QStringLiteral("1 node"));
+        QCOMPARE(translatePhrase(phrase), englishText(phrase));
     }
 
     void defaultsToSystemLanguage() {

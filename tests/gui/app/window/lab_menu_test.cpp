@@ -39,7 +39,7 @@ private Q_SLOTS:
         LabModel model;
         model.setFrame(labFrame(3));
         LabMenu menu(model);
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         findAction(menu, "labMenuRun").trigger();
         findAction(menu, "labMenuStepEvent").trigger();
         findAction(menu, "labMenuStepPeriod").trigger();
@@ -85,7 +85,7 @@ private Q_SLOTS:
         LabMenu menu(model);
         auto* faults = menu.findChild<QMenu*>("labMenuFaults");
         Q_EMIT faults->aboutToShow();
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         findAction(*faults, "faultKill").trigger();
         const auto action = std::get<sim::ApplyAction>(request(requested, 0)).action;
         QCOMPARE(std::get<sim::Kill>(std::get<sim::Fault>(action)).host, sim::HostId(2));

@@ -172,7 +172,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->bridge->nodes().rowCount(), 0);
         Q_EMIT m_fixture->find<RowMenu>("rowMenus").nodeRequested(m_fixture->peer());
         QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), m_fixture->peer());
-        QVERIFY(m_fixture->bridge->nodes().rowOf(m_fixture->peer()) >= 0);
+        QVERIFY(m_fixture->bridge->nodes().findRow(m_fixture->peer()) >= 0);
     }
 
     void fetchesMemberListOnRequest() {

@@ -46,7 +46,7 @@ private Q_SLOTS:
 
     void welcomeScreenOpensLab() {
         openThreeNodeLab();
-        QCOMPARE(m_fixture->find<SessionPages>("sessionPages").view(), int(SideBar::Lab));
+        QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), int(SideBar::Lab));
         QCOMPARE(m_fixture->find<QLabel>("stripMode").text(), QStringLiteral("SIMULATION"));
         QVERIFY(m_fixture->find<QLabel>("stripHealth").text().contains(QStringLiteral("seed 1")));
         const auto& sideBar = m_fixture->find<SideBar>("sideBar");
@@ -107,7 +107,7 @@ private Q_SLOTS:
         openThreeNodeLab();
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
         m_fixture->window->selectNode(lab().nodeName(2));
-        QCOMPARE(lab().current(), sim::HostId(2));
+        QCOMPARE(lab().currentHost(), sim::HostId(2));
         lab().select({3});
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("actionKill").isEnabled(), kTimeoutMs);
         m_fixture->action("actionKill").trigger();

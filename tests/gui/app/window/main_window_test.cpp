@@ -24,7 +24,7 @@ class MainWindowTest : public QObject {
     std::unique_ptr<WindowFixture> m_fixture;
 
     MainWindow& window() { return *m_fixture->window; }
-    int view() { return m_fixture->find<SessionPages>("sessionPages").view(); }
+    int view() { return m_fixture->find<SessionPages>("sessionPages").currentIndex(); }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier) {
         QTest::keyClick(&window(), key, modifiers);
     }
@@ -68,7 +68,7 @@ private Q_SLOTS:
         m_fixture->action("actionKill").trigger();
         auto& nodes = m_fixture->bridge->nodes();
         QTRY_COMPARE_WITH_TIMEOUT(nodes.record(killed)->state(), MemberState::Dead, kTimeoutMs);
-        const QModelIndex state = nodes.index(nodes.rowOf(killed), NodeTableModel::StateColumn);
+        const QModelIndex state = nodes.index(nodes.findRow(killed), NodeTableModel::StateColumn);
         QCOMPARE(state.data().toString(), QStringLiteral("dead"));
         QVERIFY(m_fixture->action("actionRestart").isEnabled());
         m_fixture->action("actionRestart").trigger();

@@ -413,11 +413,11 @@ private Q_SLOTS:
             }
             window().showView(SideBar::Findings);
             auto& card = m_fixture->find<FindingCard>("findingDetails");
-            card.setManualLookup(true);
+            card.setManualAddressLookup(true);
             auto& list = m_fixture->find<QListView>("findingsList");
             for (int row = 0; row < list.model()->rowCount(); ++row) {
                 list.setCurrentIndex(list.model()->index(row, 0));
-                card.setMute(/*available=*/true, /*muted=*/true);
+                card.setMuteState(/*available=*/true, /*muted=*/true);
                 checkWidget(QStringLiteral("finding %1").arg(row), window());
             }
         }

@@ -73,7 +73,7 @@ private Q_SLOTS:
         QCOMPARE(text(card, "lessonQuestion"), QStringLiteral("What will they call it first?"));
         QCOMPARE(findUnnamedWidgets(card), QStringList());
         find<QRadioButton>(card, "lessonChoice0").click();
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         find<QPushButton>(card, "lessonPlayOn").click();
         QVERIFY(std::holds_alternative<sim::ResumePlayback>(
             requested.at(0).at(0).value<sim::LabCommand>()));
@@ -196,7 +196,7 @@ private Q_SLOTS:
         model.setFrame(lessonFrame(m_script, 1, false));
         QVERIFY(button.isVisibleTo(&card));
         QCOMPARE(findUnnamedWidgets(card), QStringList());
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         button.click();
         QVERIFY(std::holds_alternative<sim::ResumePlayback>(
             requested.at(0).at(0).value<sim::LabCommand>()));
@@ -207,7 +207,7 @@ private Q_SLOTS:
         LabModel model;
         LessonCard card(model);
         find<QCheckBox>(card, "lessonAutoPlay").click();
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         model.setFrame(lessonFrame(m_script, 3, true));
         QCOMPARE(text(card, "lessonCaption"), QStringLiteral("Three nodes."));
         QCOMPARE(requested.size(), 0);

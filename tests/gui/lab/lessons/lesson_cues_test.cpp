@@ -49,17 +49,17 @@ private Q_SLOTS:
             scriptWithCues({{lessonSecond(3), 20, sim::Cue(sim::SelectNodeCue{2})}});
         model.setFrame(lessonFrame(script, 2, false));
         model.setFrame(lessonFrame(script, 4, false));
-        QCOMPARE(model.current(), sim::kNoHost);
+        QCOMPARE(model.currentHost(), sim::kNoHost);
         model.setFrame(lessonFrame(script, 2, true));
         model.setFrame(lessonFrame(script, 4, true));
-        QCOMPARE(model.current(), sim::HostId{2});
+        QCOMPARE(model.currentHost(), sim::HostId{2});
     }
 
     void seekRestoresScriptedSpeed() {
         LabModel model;
         LessonCues cues(model);
         const auto script = scriptWithCues({{lessonSecond(3), 20, sim::Cue(sim::SpeedCue{0.1})}});
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         model.setFrame(lessonFrame(script, 2, true));
         model.setFrame(lessonFrame(script, 4, true));
         for (const bool seeking : {true, false}) {
@@ -82,22 +82,22 @@ private Q_SLOTS:
                             {lessonSecond(5), 22, sim::Cue(sim::SelectNodeCue{3})}});
         model.setFrame(lessonFrame(script, 0, false));
         cues.seekTo(lessonSecond(4));
-        QCOMPARE(model.current(), sim::kNoHost);
+        QCOMPARE(model.currentHost(), sim::kNoHost);
         model.setFrame(lessonFrame(script, 4, false));
-        QCOMPARE(model.current(), sim::HostId{2});
+        QCOMPARE(model.currentHost(), sim::HostId{2});
         cues.seekTo(lessonSecond(2));
         model.setFrame(lessonFrame(script, 2, false));
-        QCOMPARE(model.current(), sim::HostId{1});
+        QCOMPARE(model.currentHost(), sim::HostId{1});
         model.select({3});
         model.setFrame(lessonFrame(script, 4, false));
-        QCOMPARE(model.current(), sim::HostId{3});
+        QCOMPARE(model.currentHost(), sim::HostId{3});
     }
 
     void keepsUserSelectedSpeed() {
         LabModel model;
         LessonCues cues(model);
         const auto script = scriptWithCues({{lessonSecond(3), 20, sim::Cue(sim::SpeedCue{0.1})}});
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         for (const double speed : {10.0, 1.0}) {
             for (const int second : {2, 4}) {
                 auto frame = lessonFrame(script, second, true);

@@ -50,7 +50,7 @@ private Q_SLOTS:
         LessonGuide guide(model);
         const auto script = lessonScript();
         model.setFrame(lessonFrame(script, 4, false));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         model.setFrame(lessonFrame(script, 5, true));
         model.setFrame(lessonFrame(script, 5, true));
         QCOMPARE(requested.size(), 1);
@@ -76,7 +76,7 @@ private Q_SLOTS:
         guide.setAnswer(0);
         guide.resume();
         model.setFrame(lessonFrame(script, 6, true));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         model.setFrame(lessonFrame(script, 10, true));
         QVERIFY(guide.isShowingExplanation() && !guide.isAwaitingAnswer());
         QVERIFY(std::holds_alternative<sim::PausePlayback>(requestAt(requested, 0)));
@@ -96,8 +96,9 @@ private Q_SLOTS:
         QCOMPARE(captionText(guide), QStringLiteral("Three nodes."));
         QVERIFY(!guide.stepTime(2));
         auto frame = lessonFrame(script, 14, false);
-        frame->marks = std::make_shared<const std::vector<sim::Mark>>(
-            std::vector<sim::Mark>{{lessonSecond(14), 1, sim::MarkKind::Suspected, 2, 1}});
+        frame->marks =
+            std::make_shared<const std::vector<sim::TimelineMark>>(std::vector<sim::TimelineMark>{
+                {lessonSecond(14), 1, sim::TimelineMarkKind::Suspected, 2, 1}});
         model.setFrame(frame);
         QCOMPARE(captionText(guide), QStringLiteral("It has crashed."));
         QVERIFY(guide.stepTime(2) == lessonSecond(14));
@@ -108,7 +109,7 @@ private Q_SLOTS:
         LessonGuide guide(model);
         const auto script = lessonScript();
         model.setFrame(lessonFrame(script, 4, false));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         model.setFrame(lessonFrame(script, 8, true));
         QVERIFY(std::get<sim::SeekTime>(requestAt(requested, 0)).to == lessonSecond(5));
     }
@@ -122,7 +123,7 @@ private Q_SLOTS:
         guide.setAnswer(1);
         guide.resume();
         model.setFrame(lessonFrame(script, 9, true));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         model.setFrame(lessonFrame(script, 6, true));
         QCOMPARE(requested.size(), 0);
         QCOMPARE(guide.answer(), std::optional(1));
@@ -154,7 +155,7 @@ private Q_SLOTS:
         model.setFrame(lessonFrame(script, 4, false));
         model.setFrame(lessonFrame(script, 5, true));
         model.setFrame(lessonFrame(script, 5, false));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         model.setFrame(lessonFrame(script, 6, true));
         QVERIFY(!guide.isAwaitingAnswer());
         QCOMPARE(requested.size(), 0);
@@ -165,7 +166,7 @@ private Q_SLOTS:
         LessonGuide guide(model);
         const auto script = lessonScript();
         model.setFrame(lessonFrame(script, 4, false));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         model.setFrame(lessonFrame(script, 20, false));
         auto live = lessonFrame(lessonScript(), 4, true);
         live->live = true;
@@ -184,7 +185,7 @@ private Q_SLOTS:
         model.setFrame(lessonFrame(script, end - 2, false));
         model.setFrame(lessonFrame(script, end - 1, true));
         QVERIFY(!guide.isFinished());
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         model.setFrame(lessonFrame(script, end, true));
         QVERIFY(guide.isFinished());
         QVERIFY(std::holds_alternative<sim::PausePlayback>(requestAt(requested, 0)));
@@ -209,7 +210,7 @@ private Q_SLOTS:
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         model.setFrame(lessonFrame(script, 1, true));
         model.setFrame(lessonFrame(script, 1, false));
         QVERIFY(guide.isPausedAtCaption());
@@ -224,7 +225,7 @@ private Q_SLOTS:
         LabModel model;
         LessonGuide guide(model);
         const auto script = lessonScript();
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         int pauses = 0;
         for (const int second : {1, 5, 10}) {
             auto frame = lessonFrame(script, 10, true);
@@ -244,7 +245,7 @@ private Q_SLOTS:
         const auto script = lessonScript();
         model.setFrame(lessonFrame(script, 1, true));
         model.setFrame(lessonFrame(script, 1, false));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         model.setFrame(lessonFrame(script, 10, false));
         QVERIFY(!guide.isPausedAtCaption());
         model.setFrame(lessonFrame(script, 11, true));
@@ -257,7 +258,7 @@ private Q_SLOTS:
         const auto script = lessonScript();
         model.setFrame(lessonFrame(script, 1, true));
         model.setFrame(lessonFrame(script, 1, false));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         guide.setAutoPlay(true);
         QVERIFY(std::holds_alternative<sim::ResumePlayback>(requestAt(requested, 0)));
         model.setFrame(lessonFrame(script, 5, true));

@@ -16,7 +16,7 @@ namespace sim = swimscope::sim;
 struct MapKeysFixture {
     LabModel model;
     LabMap map{model};
-    QSignalSpy requested{&model, &LabModel::requested};
+    QSignalSpy requested{&model, &LabModel::commandRequested};
 
     MapKeysFixture() {
         map.resize(600, 500);
@@ -38,14 +38,14 @@ private Q_SLOTS:
     void arrowKeysStartAtViewpoint() {
         MapKeysFixture fixture;
         QTest::keyClick(&fixture.map, Qt::Key_Right);
-        QCOMPARE(fixture.model.current(), sim::HostId(1));
+        QCOMPARE(fixture.model.currentHost(), sim::HostId(1));
         QTest::keyClick(&fixture.map, Qt::Key_Right);
-        QCOMPARE(fixture.model.current(), sim::HostId(2));
+        QCOMPARE(fixture.model.currentHost(), sim::HostId(2));
         QTest::keyClick(&fixture.map, Qt::Key_Left);
         QTest::keyClick(&fixture.map, Qt::Key_Left);
-        QCOMPARE(fixture.model.current(), sim::HostId(8));
+        QCOMPARE(fixture.model.currentHost(), sim::HostId(8));
         QTest::keyClick(&fixture.map, Qt::Key_Escape);
-        QCOMPARE(fixture.model.current(), sim::kNoHost);
+        QCOMPARE(fixture.model.currentHost(), sim::kNoHost);
     }
 
     void letterKeysInjectFaults() {

@@ -17,7 +17,7 @@ double minNodeDistance(const MapLayout& layout) {
     double minimum = 1e9;
     for (int a = 0; a < layout.count(); ++a) {
         for (int b = a + 1; b < layout.count(); ++b) {
-            minimum = std::min(minimum, QLineF(layout.at(a), layout.at(b)).length());
+            minimum = std::min(minimum, QLineF(layout.position(a), layout.position(b)).length());
         }
     }
     return minimum;
@@ -41,17 +41,17 @@ private Q_SLOTS:
         QCOMPARE(MapLayout::defaultShape(401), MapShape::Zones);
         QCOMPARE(MapLayout::defaultShape(5000), MapShape::Zones);
         QCOMPARE(MapLayout::defaultShape(5001), MapShape::Matrix);
-        QVERIFY(!MapLayout::fits(MapShape::Ring, 401));
-        QVERIFY(MapLayout::fits(MapShape::Matrix, 3));
-        QVERIFY(!MapLayout::fits(MapShape::Zones, 10'000));
+        QVERIFY(!MapLayout::canFit(MapShape::Ring, 401));
+        QVERIFY(MapLayout::canFit(MapShape::Matrix, 3));
+        QVERIFY(!MapLayout::canFit(MapShape::Zones, 10'000));
     }
 
     void ringStartsAtTopAndRunsClockwise() {
         MapLayout layout;
         layout.arrangeRing(4, kLayoutSize, 80);
-        QVERIFY(layout.at(0).y() < layout.center().y());
-        QVERIFY(layout.at(1).x() > layout.center().x());
-        QVERIFY(layout.at(2).y() > layout.center().y());
+        QVERIFY(layout.position(0).y() < layout.center().y());
+        QVERIFY(layout.position(1).x() > layout.center().x());
+        QVERIFY(layout.position(2).y() > layout.center().y());
         QCOMPARE(layout.radius(), 10.0);
     }
 
@@ -78,7 +78,7 @@ private Q_SLOTS:
                 layout.arrangeMatrix(count, kLayoutSize);
             }
             for (int node = 0; node < count; ++node) {
-                QVERIFY(layout.bounds().contains(layout.at(node)));
+                QVERIFY(layout.bounds().contains(layout.position(node)));
             }
             QVERIFY(layout.bounds().height() <= kLayoutSize.height() + 1);
             QVERIFY(layout.bounds().width() <= kLayoutSize.width() + 1);

@@ -18,7 +18,7 @@ namespace sim = swimscope::sim;
 struct MapPointerFixture {
     LabModel model;
     LabMap map{model};
-    QSignalSpy requested{&model, &LabModel::requested};
+    QSignalSpy requested{&model, &LabModel::commandRequested};
 
     explicit MapPointerFixture(const std::shared_ptr<sim::LabFrame>& frame) {
         map.resize(600, 500);
@@ -162,7 +162,7 @@ private Q_SLOTS:
         MapPointerFixture fixture(frame);
         QTest::mouseClick(&fixture.map, Qt::LeftButton, {}, fixture.at(1));
         QCOMPARE(fixture.request<sim::InspectPacket>(0).serial, std::uint64_t(0));
-        QCOMPARE(fixture.model.current(), sim::HostId(2));
+        QCOMPARE(fixture.model.currentHost(), sim::HostId(2));
     }
 
     void backgroundMenuTargetsAllLinks() {

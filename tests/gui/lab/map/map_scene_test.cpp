@@ -42,7 +42,7 @@ private Q_SLOTS:
     void distinctStylesHaveDistinctKeys() {
         NodeStyle one;
         NodeStyle other;
-        other.pip = NodeStyle::Pip::Dead;
+        other.suspicionDot = NodeStyle::SuspicionDot::Dead;
         QVERIFY(one.key() != other.key());
         other = one;
         other.selected = true;
@@ -60,11 +60,11 @@ private Q_SLOTS:
         tally.update(*frame, 3);
         QCOMPARE(tally.suspectCount(), 1);
         QCOMPARE(tally.deadCount(), 1);
-        QCOMPARE(tally.pipAt(0), NodeStyle::Pip::Suspect);
-        QCOMPARE(tally.pipAt(1), NodeStyle::Pip::Dead);
-        QCOMPARE(tally.pipAt(2), NodeStyle::Pip::None);
+        QCOMPARE(tally.dotAt(0), NodeStyle::SuspicionDot::Suspect);
+        QCOMPARE(tally.dotAt(1), NodeStyle::SuspicionDot::Dead);
+        QCOMPARE(tally.dotAt(2), NodeStyle::SuspicionDot::None);
         tally.update(*frame, sim::kNoHost);
-        QCOMPARE(tally.pipAt(1), NodeStyle::Pip::None);
+        QCOMPARE(tally.dotAt(1), NodeStyle::SuspicionDot::None);
     }
 
     void suspicionIsVisibleUntilDeadline() {

@@ -29,7 +29,7 @@ private Q_SLOTS:
     void findsEveryNodeAtItsPosition() {
         for (const MapLayout& layout : {makeRing(1), makeRing(400), makeMatrix(10'000)}) {
             for (int node = 0; node < layout.count(); ++node) {
-                QCOMPARE(layout.nodeAt(layout.at(node)), node);
+                QCOMPARE(layout.nodeAt(layout.position(node)), node);
             }
         }
     }
@@ -50,7 +50,7 @@ private Q_SLOTS:
 
     void findsNodesInsideLasso() {
         const MapLayout layout = makeMatrix(100);
-        const QPointF first = layout.at(0);
+        const QPointF first = layout.position(0);
         const double step = layout.pitch();
         // The triangle contains the corner cell and its right and lower neighbors, but not its
         // diagonal neighbor.
@@ -77,7 +77,7 @@ private Q_SLOTS:
         QCOMPARE(layout.neighbor(0, Direction::Left), 0);
         const int below = layout.neighbor(0, Direction::Down);
         QVERIFY(below > 1);
-        QCOMPARE(layout.at(below).x(), layout.at(0).x());
+        QCOMPARE(layout.position(below).x(), layout.position(0).x());
         QCOMPARE(layout.neighbor(below, Direction::Up), 0);
     }
 };

@@ -41,8 +41,8 @@ private Q_SLOTS:
         QCOMPARE(MapText::describeNode(scene, 6),
                  QStringLiteral("n-07, suspect, actual state: isolated, dead in 30.7 s"));
         QCOMPARE(MapText::describeNode(scene, 0), QStringLiteral("n-01, alive, viewpoint"));
-        QCOMPARE(MapText::countdown(scene, 6), QStringLiteral("dead in 30.7 s"));
-        QVERIFY(MapText::note(scene, 1).isEmpty());
+        QCOMPARE(MapText::formatCountdown(scene, 6), QStringLiteral("dead in 30.7 s"));
+        QVERIFY(MapText::nodeSubtitle(scene, 1).isEmpty());
     }
 
     void listsKeysOnlyIfSeveralExist() {
@@ -67,12 +67,13 @@ private Q_SLOTS:
         LabModel model;
         auto frame = suspectFrame();
         frame->nodes[14].truth = sim::HostStatus::Killed;
-        frame->marks = std::make_shared<const std::vector<sim::Mark>>(std::vector<sim::Mark>{
-            {base::Instant(milliseconds(6400)), 0, sim::MarkKind::Killed, 15, 0},
-            {base::Instant(milliseconds(20000)), 0, sim::MarkKind::Killed, 15, 0}});
+        frame->marks =
+            std::make_shared<const std::vector<sim::TimelineMark>>(std::vector<sim::TimelineMark>{
+                {base::Instant(milliseconds(6400)), 0, sim::TimelineMarkKind::Killed, 15, 0},
+                {base::Instant(milliseconds(20000)), 0, sim::TimelineMarkKind::Killed, 15, 0}});
         model.setFrame(frame);
         const MapScene scene(model);
-        QCOMPARE(MapText::note(scene, 14), QStringLiteral("killed at 6.4 s"));
+        QCOMPARE(MapText::nodeSubtitle(scene, 14), QStringLiteral("killed at 6.4 s"));
     }
 
     void suspicionCountExcludesKilledNodes() {
@@ -86,11 +87,11 @@ private Q_SLOTS:
         frame->reportedStates = std::make_shared<const std::vector<sim::LabReportedState>>(states);
         model.setFrame(frame);
         MapScene scene(model);
-        QVERIFY(MapText::countLines(scene).isEmpty());
+        QVERIFY(MapText::counterCaptions(scene).isEmpty());
         model.select({7});
         scene.tally.update(model.frame(), 7);
-        QCOMPARE(MapText::countLines(scene).size(), 1);
-        QCOMPARE(MapText::countLines(scene)[0].count, QStringLiteral("7 of 18"));
+        QCOMPARE(MapText::counterCaptions(scene).size(), 1);
+        QCOMPARE(MapText::counterCaptions(scene)[0].count, QStringLiteral("7 of 18"));
     }
 
     void inspectedMessageShowsContent() {
@@ -118,7 +119,7 @@ private Q_SLOTS:
 
     void everyActualStateHasName() {
         for (int state = 0; state <= static_cast<int>(sim::HostStatus::Isolated); ++state) {
-            QVERIFY(!MapText::actualState(static_cast<sim::HostStatus>(state)).isEmpty());
+            QVERIFY(!MapText::actualStateName(static_cast<sim::HostStatus>(state)).isEmpty());
         }
     }
 

@@ -26,7 +26,7 @@ private Q_SLOTS:
         LabModel model;
         model.setFrame(labFrame(5));
         model.select({2, 4});
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         NodeFaults(model).kill();
         QCOMPARE(requested.size(), 2);
         QCOMPARE(std::get<sim::Kill>(requestedFault(requested, 1)).host, sim::HostId(4));
@@ -37,7 +37,7 @@ private Q_SLOTS:
         auto frame = labFrame(3);
         frame->nodes[1].truth = sim::HostStatus::Paused;
         model.setFrame(frame);
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         model.select({2});
         NodeFaults(model).pauseOrResume();
         QVERIFY(std::holds_alternative<sim::Resume>(requestedFault(requested, 0)));
@@ -49,13 +49,13 @@ private Q_SLOTS:
     void cutRequiresSecondNode() {
         LabModel model;
         model.setFrame(labFrame(3));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         QSignalSpy refused(&model, &LabModel::requestFailed);
         model.select({1});
-        NodeFaults(model).cutFromViewpoint();
+        NodeFaults(model).cutLinksToViewpoint();
         QCOMPARE(refused.size(), 1);
         model.select({1, 3});
-        NodeFaults(model).cutFromViewpoint();
+        NodeFaults(model).cutLinksToViewpoint();
         QCOMPARE(requested.size(), 1);
         QCOMPARE(std::get<sim::Cut>(requestedFault(requested, 0)).to, sim::HostId(3));
     }
@@ -65,7 +65,7 @@ private Q_SLOTS:
         auto frame = labFrame(3);
         frame->nodes[1].truth = sim::HostStatus::Killed;
         model.setFrame(frame);
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         QSignalSpy refused(&model, &LabModel::requestFailed);
         NodeFaults(model).kill();
         model.select({2});

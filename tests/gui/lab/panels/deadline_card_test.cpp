@@ -17,7 +17,7 @@ sim::LabSuspicion makeSuspicion(std::uint32_t confirmations) {
     suspicion.since = base::Instant(seconds(10));
     suspicion.minTimeout = seconds(6);
     suspicion.maxTimeout = seconds(36);
-    suspicion.expected = 2;
+    suspicion.expectedConfirmations = 2;
     suspicion.confirmations = confirmations;
     suspicion.deadline = base::Instant(seconds(46));
     return suspicion;

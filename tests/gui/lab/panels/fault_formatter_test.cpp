@@ -91,8 +91,8 @@ private Q_SLOTS:
     void describesActiveFaults() {
         LabModel model;
         model.setFrame(labFrame(5));
-        QCOMPARE(FaultFormatter::activeFaults(model), QStringList());
-        QCOMPARE(FaultFormatter::activeFaultsFor(model, 2), QString());
+        QCOMPARE(FaultFormatter::formatActiveFaults(model), QStringList());
+        QCOMPARE(FaultFormatter::formatNodeLinkFaults(model, 2), QString());
         sim::LabLinks links;
         links.groups = {1, 1, 0, 0, 0};
         links.defaultLink = sim::Link{};
@@ -103,14 +103,15 @@ private Q_SLOTS:
         late.latency = sim::Latency::constant(std::chrono::milliseconds(50));
         links.hostLinks = {{2, late}};
         model.setFrame(frameWithLinks(links));
-        const QStringList lines = FaultFormatter::activeFaults(model);
+        const QStringList lines = FaultFormatter::formatActiveFaults(model);
         QVERIFY(lines.contains(QLatin1String("partition: 3 | 2")));
         QVERIFY(lines.contains(QLatin1String("all links: 20% packet loss")));
-        QCOMPARE(FaultFormatter::activeFaultsFor(model, 2),
+        QCOMPARE(FaultFormatter::formatNodeLinkFaults(model, 2),
                  QStringLiteral("cut off from n-01; traffic to n-03 blocked; traffic from n-04 "
                                 "blocked; latency 50 ms"));
-        QCOMPARE(FaultFormatter::activeFaultsFor(model, 1), QStringLiteral("cut off from n-02"));
-        QCOMPARE(FaultFormatter::activeFaultsFor(model, 5), QString());
+        QCOMPARE(FaultFormatter::formatNodeLinkFaults(model, 1),
+                 QStringLiteral("cut off from n-02"));
+        QCOMPARE(FaultFormatter::formatNodeLinkFaults(model, 5), QString());
     }
 };
 

@@ -37,7 +37,7 @@ private Q_SLOTS:
         model.select({2, 4});
         QMenu menu;
         fillFaultMenu(menu, model);
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         findAction(menu, "faultKill").trigger();
         QCOMPARE(requested.size(), 2);
         QCOMPARE(faultAt<sim::Kill>(requested, 0).host, sim::HostId(2));
@@ -83,7 +83,7 @@ private Q_SLOTS:
             QVERIFY2(!findAction(menu, name).isEnabled(), name);
             QVERIFY(findAction(menu, name).toolTip().contains(QLatin1String("simulation")));
         }
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         for (QAction* action : menu.findChildren<QAction*>()) {
             action->trigger();
         }
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QMenu menu;
         fillFaultMenu(menu, model);
         QVERIFY(!findAction(menu, "faultPause").isEnabled());
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         findAction(menu, "faultResume").trigger();
         QCOMPARE(faultAt<sim::Resume>(requested, 0).host, sim::HostId(2));
     }
@@ -115,7 +115,7 @@ private Q_SLOTS:
         model.select({3});
         QMenu menu;
         fillFaultMenu(menu, model);
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         findAction(menu, "faultCutIn").trigger();
         findAction(menu, "faultCutOut").trigger();
         const auto in = faultAt<sim::Cut>(requested, 0);
@@ -136,7 +136,7 @@ private Q_SLOTS:
         QMenu menu;
         fillFaultMenu(menu, model);
         QVERIFY(!findAction(menu, "faultKill").isEnabled());
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         findAction(menu, "faultLoss20").trigger();
         const auto loss = faultAt<sim::SetLoss>(requested, 0);
         QCOMPARE(loss.probability, 0.2);

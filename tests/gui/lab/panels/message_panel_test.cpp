@@ -71,7 +71,7 @@ private Q_SLOTS:
         LabModel model;
         MessagePanel panel(model);
         model.setFrame(frameWithInspection(true));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         panel.findChild<QPushButton*>("messageDrop")->click();
         panel.findChild<QPushButton*>("messageDelayLong")->click();
         panel.findChild<QToolButton*>("messageClose")->click();
@@ -89,7 +89,7 @@ private Q_SLOTS:
         QSignalSpy opened(&panel, &MessagePanel::opened);
         model.setFrame(frameWithInspection(true));
         QCOMPARE(opened.at(0).at(0).toBool(), true);
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         model.select({3});
         const auto command = requested.at(0).at(0).value<sim::LabCommand>();
         QCOMPARE(std::get<sim::InspectPacket>(command).serial, std::uint64_t(0));

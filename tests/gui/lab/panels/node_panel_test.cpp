@@ -92,7 +92,7 @@ private Q_SLOTS:
         frame->nodes[1].truth = sim::HostStatus::Killed;
         model.setFrame(frame);
         model.select({2});
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         QCOMPARE(button(panel, "nodeFirstFault").text(), QStringLiteral("Restart"));
         QTest::mouseClick(&button(panel, "nodeFirstFault"), Qt::LeftButton);
         QCOMPARE(std::get<sim::Restart>(requestedFault(requested, 0)).host, sim::HostId(2));
@@ -123,7 +123,7 @@ private Q_SLOTS:
         panel.show();
         model.setFrame(labFrame(4));
         model.select({2, 3});
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         QTest::mouseClick(&button(panel, "nodeSecondFault"), Qt::LeftButton);
         QCOMPARE(requested.size(), 2);
     }

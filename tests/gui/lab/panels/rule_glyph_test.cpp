@@ -23,8 +23,8 @@ class RuleGlyphTest : public QObject {
 private Q_SLOTS:
     void everyRuleHasNameAndGlyph() {
         QSet<QString> texts;
-        for (int i = 0; i <= static_cast<int>(sim::Rule::Reap); ++i) {
-            const auto rule = static_cast<sim::Rule>(i);
+        for (int i = 0; i <= static_cast<int>(sim::ProtocolRule::Reap); ++i) {
+            const auto rule = static_cast<sim::ProtocolRule>(i);
             texts.insert(RuleGlyph::ruleName(rule));
             const QImage image = renderImage({16, 16}, theme().surface, [rule](QPainter& painter) {
                 paintRule(painter, QRectF(0, 0, 16, 16), rule);
@@ -32,12 +32,12 @@ private Q_SLOTS:
             QVERIFY2(countPaintedPixels(image, theme().surface) > 8,
                      qPrintable(RuleGlyph::ruleName(rule)));
         }
-        QCOMPARE(texts.size(), static_cast<int>(sim::Rule::Reap) + 1);
+        QCOMPARE(texts.size(), static_cast<int>(sim::ProtocolRule::Reap) + 1);
     }
 
     void accessibleNameIsRuleName() {
         RuleGlyph glyph;
-        glyph.setRule(sim::Rule::Death);
+        glyph.setRule(sim::ProtocolRule::Death);
         QCOMPARE(glyph.accessibleName(), QStringLiteral("Declared dead"));
     }
 };

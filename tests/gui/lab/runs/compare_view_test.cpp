@@ -41,14 +41,14 @@ private Q_SLOTS:
         CompareView view(model);
         view.show();
         QCOMPARE(view.findChild<QStackedWidget*>("compareStack")->currentIndex(), 0);
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         QTest::mouseClick(view.findChild<QPushButton*>("compareExample"), Qt::LeftButton);
         int compares = 0;
         int actions = 0;
         int resumes = 0;
         for (const auto& request : requested) {
             const auto command = request.at(0).value<sim::LabCommand>();
-            compares += std::holds_alternative<sim::CompareWith>(command) ? 1 : 0;
+            compares += std::holds_alternative<sim::StartComparison>(command) ? 1 : 0;
             actions += std::holds_alternative<sim::ApplyAction>(command) ? 1 : 0;
             resumes += std::holds_alternative<sim::ResumePlayback>(command) ? 1 : 0;
         }

@@ -106,9 +106,10 @@ private Q_SLOTS:
 
     void warnsWhenOtherRunLags() {
         auto comparison = test::labComparison(0, 0);
-        QVERIFY(ComparisonFormatter::caveat(*comparison).isEmpty());
+        QVERIFY(ComparisonFormatter::comparabilityWarning(*comparison).isEmpty());
         comparison->lag = std::chrono::seconds(3);
-        QVERIFY(ComparisonFormatter::caveat(*comparison).contains(QStringLiteral("3.00 s behind")));
+        QVERIFY(ComparisonFormatter::comparabilityWarning(*comparison)
+                    .contains(QStringLiteral("3.00 s behind")));
     }
 };
 

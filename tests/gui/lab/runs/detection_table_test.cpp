@@ -31,7 +31,7 @@ private Q_SLOTS:
         kill.lastDead = std::chrono::seconds(9);
         comparison->variant.detections = {kill};
         swimscope::gui::DetectionTable table;
-        table.showKills(model, *comparison);
+        table.showDetections(model, *comparison);
         QCOMPARE(table.rowCount(), 1);
         QCOMPARE(table.item(0, 0)->text(), QStringLiteral("n-03"));
         QCOMPARE(table.item(0, 2)->text(), QStringLiteral("1.00 s vs. 2.00 s"));
@@ -48,7 +48,7 @@ private Q_SLOTS:
         kill.restarted = true;
         comparison->baseline.detections = {kill};
         swimscope::gui::DetectionTable table;
-        table.showKills(model, *comparison);
+        table.showDetections(model, *comparison);
         QVERIFY(table.item(0, 4)->text().startsWith(QStringLiteral("never")));
     }
 };

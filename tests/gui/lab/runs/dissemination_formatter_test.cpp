@@ -22,13 +22,15 @@ private Q_SLOTS:
     void describesStartMark() {
         LabModel model;
         model.setFrame(test::labFrame(9));
-        const sim::Mark suspicion{test::labSecond(2), 7, sim::MarkKind::Suspected, 3, 5};
-        QCOMPARE(DisseminationFormatter::describeStart(model, suspicion, {}),
+        const sim::TimelineMark suspicion{test::labSecond(2), 7, sim::TimelineMarkKind::Suspected,
+                                          3, 5};
+        QCOMPARE(DisseminationFormatter::describeUpdate(model, suspicion, {}),
                  QStringLiteral("n-05 suspected n-03"));
         QCOMPARE(DisseminationFormatter::glyph(suspicion.kind), Glyph::Suspect);
-        const sim::Mark touch{test::labSecond(2), 7, sim::MarkKind::OtherFault, 3, 0};
-        QVERIFY(DisseminationFormatter::describeStart(model, touch, {}).isEmpty());
-        QCOMPARE(DisseminationFormatter::describeStart(model, touch, QStringLiteral("hello")),
+        const sim::TimelineMark touch{test::labSecond(2), 7, sim::TimelineMarkKind::OtherFault, 3,
+                                      0};
+        QVERIFY(DisseminationFormatter::describeUpdate(model, touch, {}).isEmpty());
+        QCOMPARE(DisseminationFormatter::describeUpdate(model, touch, QStringLiteral("hello")),
                  QStringLiteral("Broadcast from n-03: hello"));
     }
 
@@ -48,19 +50,20 @@ private Q_SLOTS:
 
     void describesProgress() {
         auto dissemination = test::labDissemination();
-        QVERIFY(DisseminationFormatter::progress(*dissemination)
+        QVERIFY(DisseminationFormatter::formatProgress(*dissemination)
                     .startsWith(QStringLiteral("40 of 40")));
         dissemination->informed = 30;
-        QVERIFY(DisseminationFormatter::progress(*dissemination)
+        QVERIFY(DisseminationFormatter::formatProgress(*dissemination)
                     .endsWith(QStringLiteral("(dissemination has ended)")));
         dissemination->supersededCount = 4;
-        QVERIFY(DisseminationFormatter::progress(*dissemination)
+        QVERIFY(DisseminationFormatter::formatProgress(*dissemination)
                     .contains(QStringLiteral("4 received a newer update")));
         dissemination->searchProgress = 0.25;
-        QVERIFY(DisseminationFormatter::progress(*dissemination).contains(QStringLiteral("25 %")));
+        QVERIFY(DisseminationFormatter::formatProgress(*dissemination)
+                    .contains(QStringLiteral("25 %")));
         dissemination->notFound = true;
-        QVERIFY(
-            DisseminationFormatter::progress(*dissemination).contains(QStringLiteral("branch")));
+        QVERIFY(DisseminationFormatter::formatProgress(*dissemination)
+                    .contains(QStringLiteral("branch")));
     }
 
     void metricsIncludePredictedValues() {
@@ -94,11 +97,11 @@ private Q_SLOTS:
 
     void formulaIncludesParameters() {
         auto dissemination = test::labDissemination();
-        const QString formula = DisseminationFormatter::formula(*dissemination);
+        const QString formula = DisseminationFormatter::formatFormula(*dissemination);
         QVERIFY(formula.contains(QStringLiteral("1 / (1 + 39 e^(-3 t / 0.2 s))")));
         QVERIFY(!formula.contains(QStringLiteral("exceed the limit")));
         dissemination->transmissions = 10'000;
-        QVERIFY(DisseminationFormatter::formula(*dissemination)
+        QVERIFY(DisseminationFormatter::formatFormula(*dissemination)
                     .contains(QStringLiteral("transmissions exceed the limit")));
     }
 };

@@ -16,13 +16,14 @@ namespace test = swimscope::gui::test;
 using swimscope::gui::DisseminationList;
 using swimscope::gui::LabModel;
 
-sim::Mark makeMark(double at, sim::MarkKind kind, sim::HostId host, sim::HostId observer = 0) {
+sim::TimelineMark makeMark(double at, sim::TimelineMarkKind kind, sim::HostId host,
+                           sim::HostId observer = 0) {
     return {test::labSecond(at), static_cast<std::uint64_t>(at * 10), kind, host, observer};
 }
 
-std::shared_ptr<sim::LabFrame> frameWithMarks(const std::vector<sim::Mark>& marks) {
+std::shared_ptr<sim::LabFrame> frameWithMarks(const std::vector<sim::TimelineMark>& marks) {
     auto frame = test::labFrame(9);
-    frame->marks = std::make_shared<const std::vector<sim::Mark>>(marks);
+    frame->marks = std::make_shared<const std::vector<sim::TimelineMark>>(marks);
     return frame;
 }
 
@@ -42,13 +43,13 @@ private Q_SLOTS:
         LabModel model;
         DisseminationList list(model);
         QAbstractItemModelTester tester(&list.updates());
-        std::vector<sim::Mark> marks = {makeMark(1, sim::MarkKind::Killed, 3),
-                                        makeMark(2, sim::MarkKind::Suspected, 3, 5),
-                                        makeMark(3, sim::MarkKind::OtherFault, 4)};
+        std::vector<sim::TimelineMark> marks = {makeMark(1, sim::TimelineMarkKind::Killed, 3),
+                                                makeMark(2, sim::TimelineMarkKind::Suspected, 3, 5),
+                                                makeMark(3, sim::TimelineMarkKind::OtherFault, 4)};
         model.setFrame(frameWithMarks(marks));
         list.refresh();
         QCOMPARE(rowTexts(list), QStringList{"2.00 s  n-05 suspected n-03"});
-        marks.push_back(makeMark(4, sim::MarkKind::Died, 3, 6));
+        marks.push_back(makeMark(4, sim::TimelineMarkKind::Died, 3, 6));
         model.setFrame(frameWithMarks(marks));
         list.refresh();
         QCOMPARE(rowTexts(list),
@@ -61,8 +62,8 @@ private Q_SLOTS:
     void listsUserAndScriptBroadcasts() {
         LabModel model;
         DisseminationList list(model);
-        auto frame = frameWithMarks(
-            {makeMark(1, sim::MarkKind::OtherFault, 2), makeMark(3, sim::MarkKind::OtherFault, 4)});
+        auto frame = frameWithMarks({makeMark(1, sim::TimelineMarkKind::OtherFault, 2),
+                                     makeMark(3, sim::TimelineMarkKind::OtherFault, 4)});
         sim::LabBranch branch;
         branch.id = 1;
         branch.actions = {{{0, test::labSecond(3)}, *sim::readAction("broadcast n-0004 update 1")}};
@@ -82,14 +83,15 @@ private Q_SLOTS:
         LabModel model;
         DisseminationList list(model);
         list.show();
-        const std::vector<sim::Mark> marks = {makeMark(2, sim::MarkKind::Suspected, 3, 5),
-                                              makeMark(4, sim::MarkKind::Died, 3, 6)};
+        const std::vector<sim::TimelineMark> marks = {
+            makeMark(2, sim::TimelineMarkKind::Suspected, 3, 5),
+            makeMark(4, sim::TimelineMarkKind::Died, 3, 6)};
         model.setFrame(frameWithMarks(marks));
         list.refresh();
         QSignalSpy chosen(&list, &DisseminationList::markSelected);
         list.setCurrentIndex(list.updates().index(1));
         QCOMPARE(chosen.count(), 1);
-        QCOMPARE(chosen[0][0].value<sim::Mark>(), marks[0]);
+        QCOMPARE(chosen[0][0].value<sim::TimelineMark>(), marks[0]);
         auto frame = frameWithMarks(marks);
         auto dissemination = test::labDissemination();
         dissemination->mark = marks[1];

@@ -45,7 +45,7 @@ private Q_SLOTS:
         QVERIFY(start->text().endsWith(QStringLiteral("n-01")));
         model.select({4});
         QVERIFY(start->text().endsWith(QStringLiteral("n-04")));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         QTest::mouseClick(start, Qt::LeftButton);
         const auto command = requested.at(0).at(0).value<sim::LabCommand>();
         QCOMPARE(std::get<sim::StartBroadcast>(command).host, sim::HostId(4));

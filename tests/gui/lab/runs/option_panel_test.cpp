@@ -36,13 +36,14 @@ private Q_SLOTS:
     void presetStartsComparisonImmediately() {
         LabModel model;
         OptionPanel panel(model);
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         auto* presets = panel.findChild<QComboBox*>("comparePreset");
         Q_EMIT presets->activated(1);
         const auto command = lastRequest(requested);
-        QCOMPARE(std::get<sim::CompareWith>(command).options.at("buddySystem"), std::string("no"));
+        QCOMPARE(std::get<sim::StartComparison>(command).options.at("buddySystem"),
+                 std::string("no"));
         Q_EMIT presets->activated(0);
-        QVERIFY(std::holds_alternative<sim::StopComparing>(lastRequest(requested)));
+        QVERIFY(std::holds_alternative<sim::StopComparison>(lastRequest(requested)));
     }
 
     void acceptsCustomOptions() {
@@ -50,7 +51,7 @@ private Q_SLOTS:
         OptionPanel panel(model);
         panel.show();
         model.setFrame(frameWithOptions());
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         auto* presets = panel.findChild<QComboBox*>("comparePreset");
         auto* options = panel.findChild<QLineEdit*>("compareOptions");
         QVERIFY(!options->isVisible());
@@ -65,7 +66,7 @@ private Q_SLOTS:
         options->clear();
         QTest::keyClicks(options, QStringLiteral("suspicionMult 9"));
         QTest::keyClick(options, Qt::Key_Return);
-        QCOMPARE(std::get<sim::CompareWith>(lastRequest(requested)).options.at("suspicionMult"),
+        QCOMPARE(std::get<sim::StartComparison>(lastRequest(requested)).options.at("suspicionMult"),
                  std::string("9"));
     }
 

@@ -39,7 +39,7 @@ struct ChartFixture {
     }
     /// Returns the midpoint of the first arrow with the given role.
     QPointF arrowMidpoint(ArrowRole role) {
-        for (const auto& arrow : chart.digest().arrows) {
+        for (const auto& arrow : chart.traceLayout().arrows) {
             if (arrow.role == role) {
                 return (chart.scale().arrowStart(arrow) + chart.scale().arrowEnd(arrow, false)) / 2;
             }
@@ -63,7 +63,7 @@ private Q_SLOTS:
         ChartFixture fixture;
         const int arrow = fixture.chart.arrowAt(fixture.arrowMidpoint(ArrowRole::Suspicion));
         QVERIFY(arrow >= 0);
-        QVERIFY(fixture.chart.digest().arrows[static_cast<std::size_t>(arrow)].role ==
+        QVERIFY(fixture.chart.traceLayout().arrows[static_cast<std::size_t>(arrow)].role ==
                 ArrowRole::Suspicion);
         QCOMPARE(fixture.chart.arrowAt({5, 5}), -1);
     }
@@ -78,7 +78,7 @@ private Q_SLOTS:
 
     void clickingAxisSeeks() {
         ChartFixture fixture;
-        QSignalSpy requested(&fixture.model, &LabModel::requested);
+        QSignalSpy requested(&fixture.model, &LabModel::commandRequested);
         const auto x = static_cast<int>(fixture.chart.scale().timeToX(instantFromSeconds(2)));
         QTest::mouseClick(fixture.chart.viewport(), Qt::LeftButton, {}, QPoint(x, 12));
         QCOMPARE(requested.count(), 1);
@@ -95,25 +95,25 @@ private Q_SLOTS:
         QTest::mouseMove(fixture.chart.viewport(), {500, 200});
         QTest::mouseRelease(fixture.chart.viewport(), Qt::LeftButton, {}, {500, 200});
         QVERIFY(windows.count() >= 1);
-        QVERIFY(fixture.chart.from() > instantFromSeconds(0.5));
-        QCOMPARE(fixture.chart.width(), swimscope::base::Duration(seconds(5)));
+        QVERIFY(fixture.chart.windowStart() > instantFromSeconds(0.5));
+        QCOMPARE(fixture.chart.windowDuration(), swimscope::base::Duration(seconds(5)));
     }
 
     void keysPanZoomAndSelectLanes() {
         ChartFixture fixture;
         QTest::keyClick(&fixture.chart, Qt::Key_Right);
-        QCOMPARE(fixture.chart.from(), instantFromSeconds(0.5));
+        QCOMPARE(fixture.chart.windowStart(), instantFromSeconds(0.5));
         QTest::keyClick(&fixture.chart, Qt::Key_Left);
         QTest::keyClick(&fixture.chart, Qt::Key_Left);
-        QCOMPARE(fixture.chart.from(), instantFromSeconds(0));
+        QCOMPARE(fixture.chart.windowStart(), instantFromSeconds(0));
         QTest::keyClick(&fixture.chart, Qt::Key_Plus);
-        QVERIFY(fixture.chart.width() < seconds(5));
+        QVERIFY(fixture.chart.windowDuration() < seconds(5));
         QTest::keyClick(&fixture.chart, Qt::Key_Down);
         QCOMPARE(fixture.chart.currentLane(), 0);
         QVERIFY(fixture.chart.accessibleDescription().contains(QStringLiteral("n-02")));
         QTest::keyClick(&fixture.chart, Qt::Key_Return);
-        QCOMPARE(fixture.model.current(), sim::HostId{2});
-        QSignalSpy present(&fixture.chart, &SpaceTimeChart::presentRequested);
+        QCOMPARE(fixture.model.currentHost(), sim::HostId{2});
+        QSignalSpy present(&fixture.chart, &SpaceTimeChart::currentTimeRequested);
         QTest::keyClick(&fixture.chart, Qt::Key_Home);
         QCOMPARE(present.count(), 1);
     }
@@ -121,15 +121,15 @@ private Q_SLOTS:
     void keepsCurrentLaneWhenLanesChange() {
         ChartFixture fixture;
         fixture.chart.setCurrentLane(3);
-        fixture.chart.setLanes(LaneFilter::All);
-        QCOMPARE(fixture.chart.digest().lanes.size(), std::size_t{6});
+        fixture.chart.setLaneFilter(LaneFilter::All);
+        QCOMPARE(fixture.chart.traceLayout().lanes.size(), std::size_t{6});
         QCOMPARE(fixture.chart.currentLane(), 3);
     }
 
     void scrollsToCurrentLane() {
         ChartFixture fixture;
         fixture.chart.resize(500, 180);
-        fixture.chart.setLanes(LaneFilter::All);
+        fixture.chart.setLaneFilter(LaneFilter::All);
         fixture.chart.setCurrentLane(5);
         const double y = fixture.chart.scale().laneToY(5);
         QVERIFY(y > 0 && y < fixture.chart.viewport()->height());

@@ -31,7 +31,8 @@ private Q_SLOTS:
         model.setFrame(labFrame(6));
         SpaceTimeChart chart(model);
         SpaceTimeSidePanel side(model, chart);
-        connect(&chart, &SpaceTimeChart::digestChanged, &side, &SpaceTimeSidePanel::onDigest);
+        connect(&chart, &SpaceTimeChart::traceLayoutChanged, &side,
+                &SpaceTimeSidePanel::onTraceLayoutChanged);
         side.show();
         chart.setTrace(suspicionAndRefutation());
         auto* list = side.findChild<QListWidget*>("spaceTimeSteps");
@@ -51,7 +52,7 @@ private Q_SLOTS:
         QCOMPARE(list->textElideMode(), Qt::ElideMiddle);
         list->setCurrentRow(lost);
         QVERIFY(chart.currentArrow() >= 0);
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         Q_EMIT list->itemActivated(list->item(lost));
         QCOMPARE(requested.count(), 1);
         const auto command = requested.at(0).at(0).value<sim::LabCommand>();
@@ -63,14 +64,15 @@ private Q_SLOTS:
     void offersJumpToLastSuspicion() {
         LabModel model;
         auto frame = labFrame(6);
-        frame->marks = std::make_shared<const std::vector<sim::Mark>>(
-            std::vector<sim::Mark>{{instantFromSeconds(40), 1, sim::MarkKind::Suspected, 3, 2}});
+        frame->marks =
+            std::make_shared<const std::vector<sim::TimelineMark>>(std::vector<sim::TimelineMark>{
+                {instantFromSeconds(40), 1, sim::TimelineMarkKind::Suspected, 3, 2}});
         model.setFrame(frame);
         SpaceTimeChart chart(model);
         SpaceTimeSidePanel side(model, chart);
         chart.setWindow(instantFromSeconds(0), std::chrono::seconds(5));
         chart.setTrace(suspicionAndRefutation());
-        side.onDigest();
+        side.onTraceLayoutChanged();
         side.show();
         auto* button = side.findChild<QPushButton*>("spaceTimeToSuspicion");
         QVERIFY(button->isVisible());

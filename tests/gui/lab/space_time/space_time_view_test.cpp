@@ -53,7 +53,7 @@ private Q_SLOTS:
         model.setFrame(frameAtSecond(4));
         model.select({3});
         SpaceTimeView view(model);
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         QVERIFY(traceRequests(requested).empty());
         view.show();
         QTRY_VERIFY_WITH_TIMEOUT(!traceRequests(requested).empty(), 30000);
@@ -75,7 +75,7 @@ private Q_SLOTS:
         auto frame = frameAtSecond(4);
         frame->trace = suspicionAndRefutation();
         model.setFrame(frame);
-        QCOMPARE(view.chart().digest().lanes.size(), std::size_t{4});
+        QCOMPARE(view.chart().traceLayout().lanes.size(), std::size_t{4});
         QCOMPARE(view.findChild<QComboBox*>("spaceTimeLanes")->itemText(0),
                  QStringLiteral("4 of 6 nodes"));
         QVERIFY(view.findChild<QListWidget*>("spaceTimeSteps")->count() >= 5);
@@ -89,7 +89,7 @@ private Q_SLOTS:
         model.select({3});
         SpaceTimeView view(model);
         view.show();
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         for (int i = 1; i <= 20; ++i) {
             model.setFrame(frameAtSecond(4 + i * 0.05));
         }
@@ -103,14 +103,14 @@ private Q_SLOTS:
         model.select({3});
         SpaceTimeView view(model);
         view.show();
-        QVERIFY(view.isFollowing());
+        QVERIFY(view.isFollowingPlayhead());
         QTest::keyClick(&view.chart(), Qt::Key_Left);
-        QVERIFY(!view.isFollowing());
-        const auto from = view.chart().from();
+        QVERIFY(!view.isFollowingPlayhead());
+        const auto from = view.chart().windowStart();
         model.setFrame(frameAtSecond(12));
-        QCOMPARE(view.chart().from(), from);
+        QCOMPARE(view.chart().windowStart(), from);
         QTest::mouseClick(view.findChild<QToolButton*>("spaceTimePresent"), Qt::LeftButton);
-        QVERIFY(view.isFollowing());
+        QVERIFY(view.isFollowingPlayhead());
     }
 
     void filterButtonHidesMessageKind() {
@@ -134,7 +134,7 @@ private Q_SLOTS:
         auto* subjects = view.findChild<QComboBox*>("spaceTimeSubject");
         subjects->setCurrentIndex(4);
         Q_EMIT subjects->activated(4);
-        QCOMPARE(model.current(), sim::HostId{5});
+        QCOMPARE(model.currentHost(), sim::HostId{5});
         QCOMPARE(view.subject(), sim::HostId{5});
     }
 
@@ -144,7 +144,7 @@ private Q_SLOTS:
         model.setFrame(frame);
         SpaceTimeView view(model);
         view.show();
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         auto* run = view.findChild<QPushButton*>("spaceTimeRun");
         QVERIFY(run->isVisible());
         QTest::mouseClick(run, Qt::LeftButton);
@@ -158,7 +158,7 @@ private Q_SLOTS:
         frame->live = true;
         model.setFrame(frame);
         SpaceTimeView view(model);
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         view.show();
         QVERIFY(view.findChild<QLabel*>("spaceTimeEmpty")->isVisible());
         QVERIFY(!view.findChild<QPushButton*>("spaceTimeRun")->isVisible());

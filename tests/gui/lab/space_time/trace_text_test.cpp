@@ -31,7 +31,7 @@ private Q_SLOTS:
         const auto digest = layoutTrace(*trace, LaneFilter::Participants);
         QStringList texts;
         for (const TraceAnnotation& note : digest.annotations) {
-            texts << TraceText::formatNote(model, *trace, note);
+            texts << TraceText::formatAnnotation(model, *trace, note);
         }
         QCOMPARE(texts, QStringList({"isolated", "ping 88 (lost)", "suspects n-03",
                                      "refutes (incarnation 2)"}));

@@ -66,7 +66,7 @@ private Q_SLOTS:
         owner.show();
         list.popUp(owner);
         auto* tree = list.findChild<QTreeWidget*>("branchTree");
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         Q_EMIT tree->itemClicked(tree->topLevelItem(0)->child(0), 0);
         QCOMPARE(requested.size(), 0);
         Q_EMIT tree->itemClicked(tree->topLevelItem(0), 0);

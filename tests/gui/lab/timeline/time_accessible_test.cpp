@@ -33,7 +33,7 @@ private Q_SLOTS:
         QCOMPARE(value->currentValue().toDouble(), 12.4);
         QCOMPARE(value->maximumValue().toDouble(), 60.0);
         QVERIFY(found->text(QAccessible::Value).contains(QLatin1String("12.400")));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         value->setCurrentValue(5.0);
         const auto command = requested.at(0).at(0).value<sim::LabCommand>();
         QVERIFY(std::get<sim::SeekTime>(command).to == base::Instant(std::chrono::seconds(5)));

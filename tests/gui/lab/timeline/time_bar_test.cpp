@@ -64,7 +64,7 @@ private Q_SLOTS:
         BarPage bar(1200);
         bar.model.setFrame(pausedFrame());
         QCOMPARE(bar.find<QLabel>("labTime").text(), QStringLiteral("12.400 s"));
-        QSignalSpy requested(&bar.model, &LabModel::requested);
+        QSignalSpy requested(&bar.model, &LabModel::commandRequested);
         QTest::mouseClick(&bar.find<QPushButton>("labRun"), Qt::LeftButton);
         barRequest<sim::ResumePlayback>(requested, 0);
         bar.find<QComboBox>("labStepUnit").setCurrentIndex(1);
@@ -95,7 +95,7 @@ private Q_SLOTS:
         bar.model.setFrame(frame);
         QVERIFY(undo.isEnabled());
         QVERIFY(undo.toolTip().contains(QLatin1String("n-03 killed")));
-        QSignalSpy requested(&bar.model, &LabModel::requested);
+        QSignalSpy requested(&bar.model, &LabModel::commandRequested);
         bar.page.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&bar.page, kBarTimeoutMs));
         auto& unit = bar.find<QComboBox>("labStepUnit");
@@ -113,7 +113,7 @@ private Q_SLOTS:
         bar.model.setFrame(frame);
         QTRY_COMPARE_WITH_TIMEOUT(bar.find<QStackedWidget>("labClock").currentIndex(), 1,
                                   kBarTimeoutMs);
-        QSignalSpy requested(&bar.model, &LabModel::requested);
+        QSignalSpy requested(&bar.model, &LabModel::commandRequested);
         QTest::mouseClick(&bar.find<QToolButton>("labCancelSeek"), Qt::LeftButton);
         barRequest<sim::CancelSeek>(requested, 0);
         bar.model.setFrame(pausedFrame());

@@ -31,7 +31,7 @@ private Q_SLOTS:
         frame->now = base::Instant(seconds(12));
         frame->steps = 40;
         model.setFrame(frame);
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         TimeRequests requests(model);
         requests.stepBack(TimeRequests::Unit::Event);
         requests.stepBack(TimeRequests::Unit::ProbePeriod);
@@ -43,7 +43,7 @@ private Q_SLOTS:
     void stepBackStopsAtStart() {
         LabModel model;
         model.setFrame(labFrame(3));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         TimeRequests requests(model);
         requests.stepBack(TimeRequests::Unit::Event);
         QCOMPARE(requested.size(), 0);
@@ -54,7 +54,7 @@ private Q_SLOTS:
     void toggleResumesAndPauses() {
         LabModel model;
         model.setFrame(labFrame(3));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         TimeRequests(model).toggleRunning();
         timeRequest<sim::ResumePlayback>(requested, 0);
         auto frame = labFrame(3);
@@ -70,7 +70,7 @@ private Q_SLOTS:
         frame->live = true;
         frame->steps = 9;
         model.setFrame(frame);
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         TimeRequests requests(model);
         requests.toggleRunning();
         requests.stepForward(TimeRequests::Unit::Event);

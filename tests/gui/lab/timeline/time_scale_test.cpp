@@ -12,7 +12,7 @@ namespace base = swimscope::base;
 namespace sim = swimscope::sim;
 using std::chrono::seconds;
 
-sim::Mark markAt(int second, sim::MarkKind kind) {
+sim::TimelineMark markAt(int second, sim::TimelineMarkKind kind) {
     return {base::Instant(seconds(second)), 0, kind, 1, 2};
 }
 
@@ -49,14 +49,15 @@ private Q_SLOTS:
 
     void mergesNearbyMarksByPriority() {
         const TimeScale scale(seconds(60), 0, 600);
-        const auto clusters =
-            clusterMarks({markAt(0, sim::MarkKind::Started), markAt(20, sim::MarkKind::Suspected),
-                          markAt(21, sim::MarkKind::Died), markAt(21, sim::MarkKind::Suspected)},
-                         scale, 14);
+        const auto clusters = clusterMarks(
+            {markAt(0, sim::TimelineMarkKind::Started),
+             markAt(20, sim::TimelineMarkKind::Suspected), markAt(21, sim::TimelineMarkKind::Died),
+             markAt(21, sim::TimelineMarkKind::Suspected)},
+            scale, 14);
         QCOMPARE(clusters.size(), std::size_t(2));
         QCOMPARE(clusters[1].count, std::size_t(3));
         QCOMPARE(clusters[1].first, std::size_t(1));
-        QVERIFY(clusters[1].mark.kind == sim::MarkKind::Died);
+        QVERIFY(clusters[1].mark.kind == sim::TimelineMarkKind::Died);
         QCOMPARE(clusters[1].x, 200.0);
     }
 };

@@ -47,7 +47,7 @@ private Q_SLOTS:
         slider.show();
         model.setFrame(frameAt(10, 30));
         const int x = static_cast<int>(slider.scale().timeToX(base::Instant(seconds(20))));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         QTest::mousePress(&slider, Qt::LeftButton, {}, QPoint(40, 23));
         QTest::mouseMove(&slider, QPoint(x, 23));
         QCOMPARE(requested.size(), 0);
@@ -62,7 +62,7 @@ private Q_SLOTS:
         TimeSlider slider(model);
         slider.show();
         model.setFrame(frameAt(10, 30));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         QTest::keyClick(&slider, Qt::Key_Left);
         QTest::keyClick(&slider, Qt::Key_Right);
         QTest::keyClick(&slider, Qt::Key_Home);
@@ -85,7 +85,7 @@ private Q_SLOTS:
         slider.resize(620, slider.height());
         slider.show();
         model.setFrame(frameAt(10, 30));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         QTest::mousePress(&slider, Qt::LeftButton, {}, QPoint(40, 23));
         QTest::keyClick(&slider, Qt::Key_Escape);
         QTest::mouseRelease(&slider, Qt::LeftButton, {}, QPoint(300, 23));
@@ -99,8 +99,9 @@ private Q_SLOTS:
         slider.show();
         model.setFrame(frameAt(10, 30));
         auto frame = frameAt(10, 30);
-        frame->marks = std::make_shared<const std::vector<sim::Mark>>(std::vector<sim::Mark>{
-            {base::Instant(seconds(5)), 3, sim::MarkKind::Killed, 2, sim::kNoHost}});
+        frame->marks =
+            std::make_shared<const std::vector<sim::TimelineMark>>(std::vector<sim::TimelineMark>{
+                {base::Instant(seconds(5)), 3, sim::TimelineMarkKind::Killed, 2, sim::kNoHost}});
         const QImage without = grabImage(slider);
         model.setFrame(frame);
         QVERIFY(grabImage(slider) != without);

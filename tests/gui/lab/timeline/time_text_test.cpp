@@ -33,10 +33,10 @@ private Q_SLOTS:
     void markTextNamesSubjectAndObserver() {
         LabModel model;
         model.setFrame(labFrame(3));
-        const sim::Mark mark{base::Instant{}, 1, sim::MarkKind::Suspected, 2, 3};
+        const sim::TimelineMark mark{base::Instant{}, 1, sim::TimelineMarkKind::Suspected, 2, 3};
         QCOMPARE(TimeText::formatMark(model, mark), QStringLiteral("n-02 first suspected by n-03"));
-        const sim::Mark cut{base::Instant{}, 1, sim::MarkKind::OtherFault, sim::kNoHost,
-                            sim::kNoHost};
+        const sim::TimelineMark cut{base::Instant{}, 1, sim::TimelineMarkKind::OtherFault,
+                                    sim::kNoHost, sim::kNoHost};
         QCOMPARE(TimeText::formatMark(model, cut), QStringLiteral("network conditions changed"));
     }
 };

@@ -36,7 +36,7 @@ class EngineTextTest : public QObject {
     static QString translateWithStub(const base::Phrase& phrase) {
         StubTranslator translator;
         QCoreApplication::installTranslator(&translator);
-        QString text = engineText(phrase);
+        QString text = translatePhrase(phrase);
         QCoreApplication::removeTranslator(&translator);
         return text;
     }
@@ -46,10 +46,10 @@ class EngineTextTest : public QObject {
 
 private Q_SLOTS:
     void fallsBackToEnglish() {
-        QCOMPARE(engineText(members(1)), QStringLiteral("1 member"));
-        QCOMPARE(engineText(base::phrase("{1} of {0}", members(3), 2)),
+        QCOMPARE(translatePhrase(members(1)), QStringLiteral("1 member"));
+        QCOMPARE(translatePhrase(base::phrase("{1} of {0}", members(3), 2)),
                  QStringLiteral("2 of 3 members"));
-        QCOMPARE(engineText(base::Phrase()), QString());
+        QCOMPARE(translatePhrase(base::Phrase()), QString());
     }
 
     void reordersArguments() {
@@ -70,10 +70,11 @@ private Q_SLOTS:
     }
 
     void doesNotExpandPlaceholdersInArguments() {
-        QCOMPARE(engineText(base::phrase("{0} says {1}", std::string("%1"), std::string("{0}"))),
-                 QStringLiteral("%1 says {0}"));
-        QCOMPARE(engineText(base::verbatim("a\xff")), QStringLiteral("a\\xff"));
-        QCOMPARE(engineText(base::phrase("{0} is {1}", std::string("nimda\u202e"), 1)),
+        QCOMPARE(
+            translatePhrase(base::phrase("{0} says {1}", std::string("%1"), std::string("{0}"))),
+            QStringLiteral("%1 says {0}"));
+        QCOMPARE(translatePhrase(base::verbatim("a\xff")), QStringLiteral("a\\xff"));
+        QCOMPARE(translatePhrase(base::phrase("{0} is {1}", std::string("nimda\u202e"), 1)),
                  QStringLiteral("nimda\\xe2\\x80\\xae is 1"));
     }
 
@@ -83,7 +84,7 @@ private Q_SLOTS:
         QCOMPARE(englishText(members(2)), QStringLiteral("2 members"));
         QCOMPARE(englishText(std::vector{members(1), base::phrase("dead")}),
                  QStringList({"1 member", "dead"}));
-        QCOMPARE(engineText(std::vector{base::phrase("dead")}), QStringList({"失效"}));
+        QCOMPARE(translatePhrase(std::vector{base::phrase("dead")}), QStringList({"失效"}));
         QCoreApplication::removeTranslator(&translator);
     }
 };

@@ -52,9 +52,9 @@ private Q_SLOTS:
     }
 
     void formatsSizes() {
-        QCOMPARE(TextFormat::size(37), QStringLiteral("37 B"));
-        QCOMPARE(TextFormat::size(1400), QStringLiteral("1.4 kB"));
-        QCOMPARE(TextFormat::size(3000000), QStringLiteral("3.0 MB"));
+        QCOMPARE(TextFormat::byteSize(37), QStringLiteral("37 B"));
+        QCOMPARE(TextFormat::byteSize(1400), QStringLiteral("1.4 kB"));
+        QCOMPARE(TextFormat::byteSize(3000000), QStringLiteral("3.0 MB"));
     }
 
     void previewsTextAsOneLineAndBytesAsHex() {
@@ -99,11 +99,11 @@ private Q_SLOTS:
             const QString text = TextFormat::nodeName(name);
             QVERIFY2(!displayed.contains(text), qPrintable(text));
             displayed.insert(text);
-            QCOMPARE(TextFormat::rawName(text), name);
+            QCOMPARE(TextFormat::unescapeNodeName(text), name);
         }
         QCOMPARE(TextFormat::nodeName("a\xff"), QStringLiteral("a\\xff"));
         QCOMPARE(TextFormat::nodeName("nöde"), QString::fromUtf8("nöde"));
-        QCOMPARE(TextFormat::rawName(QStringLiteral("ends \\x")), std::string("ends \\x"));
+        QCOMPARE(TextFormat::unescapeNodeName(QStringLiteral("ends \\x")), std::string("ends \\x"));
     }
 
     void escapesMarkupInToolTips() {

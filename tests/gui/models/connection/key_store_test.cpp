@@ -28,7 +28,7 @@ private Q_SLOTS:
     void persistsKeys() {
         FakeKeyringStore keyring;
         auto store = makeKeyStore(keyring);
-        store->keep("a", {"first", "second"});
+        store->store("a", {"first", "second"});
         QCOMPARE(fetch(*store, "a"), (Keys{"first", "second"}));
         QTRY_COMPARE(keyring.entries.size(), 2);
         store = makeKeyStore(keyring);
@@ -40,9 +40,9 @@ private Q_SLOTS:
     void removesObsoleteKeys() {
         FakeKeyringStore keyring;
         auto store = makeKeyStore(keyring);
-        store->keep("a", {"1", "2", "3"});
+        store->store("a", {"1", "2", "3"});
         QTRY_COMPARE(keyring.entries.size(), 3);
-        store->keep("a", {"4"});
+        store->store("a", {"4"});
         QTRY_COMPARE(keyring.entries.size(), 1);
         QCOMPARE(keyring.entries.first(), QByteArray("4"));
         store->remove("a");
@@ -53,8 +53,8 @@ private Q_SLOTS:
     void latestRequestWins() {
         FakeKeyringStore keyring;
         auto store = makeKeyStore(keyring);
-        store->keep("a", {"1", "2", "3"});
-        store->keep("a", {"4", "5"});
+        store->store("a", {"1", "2", "3"});
+        store->store("a", {"4", "5"});
         QTRY_COMPARE(keyring.entries.value("a/1"), QByteArray("5"));
         QTRY_COMPARE(keyring.entries.size(), 2);
         QCOMPARE(keyring.entries.value("a/0"), QByteArray("4"));
@@ -71,7 +71,7 @@ private Q_SLOTS:
         keyring.forcedResult = SecretService::Status(trouble);
         auto store = makeKeyStore(keyring);
         QSignalSpy warned(store.get(), &KeyStore::warningChanged);
-        store->keep("a", {"first"});
+        store->store("a", {"first"});
         QTRY_COMPARE(warned.count(), 1);
         QVERIFY(store->warning().endsWith("The key is kept in memory until you quit."));
         QCOMPARE(fetch(*store, "a"), Keys{"first"});
@@ -82,7 +82,7 @@ private Q_SLOTS:
     void skipsCallbacksAfterDestruction() {
         FakeKeyringStore keyring;
         auto store = makeKeyStore(keyring);
-        store->keep("a", {"first"});
+        store->store("a", {"first"});
         store.reset();
         QCoreApplication::processEvents();
         QCOMPARE(keyring.calls, 1);
@@ -93,7 +93,7 @@ private Q_SLOTS:
         qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=/nonexistent/bus");
         KeyStore store(makeKeyring());
         QSignalSpy warned(&store, &KeyStore::warningChanged);
-        store.keep("swimscope-test", {QByteArray(16, 'k')});
+        store.store("swimscope-test", {QByteArray(16, 'k')});
         QTRY_VERIFY_WITH_TIMEOUT(!warned.isEmpty(), 30000);
         QCOMPARE(store.warning(),
                  KeyStore::tr(

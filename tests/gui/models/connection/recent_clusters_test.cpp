@@ -62,7 +62,7 @@ private Q_SLOTS:
         recents.add(a, makeSettings("a:1"), 3000);
         QCOMPARE(names(recents), (QStringList{"a", "10.0.0.1:7946"}));
         QCOMPARE(recents.list(1).size(), 1);
-        const QList<RecentCluster> saved = recents.saved();
+        const QList<RecentCluster> saved = recents.savedClusters();
         QCOMPARE(saved.size(), 2);
         QCOMPARE(saved[0].name, QStringLiteral("a"));
         QCOMPARE(saved[1].name, QStringLiteral("b"));

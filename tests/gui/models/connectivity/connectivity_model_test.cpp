@@ -47,7 +47,7 @@ private Q_SLOTS:
         QCOMPARE(model.indexOf("nobody"), -1);
         QCOMPARE(model.link(1, 0)->rttMs, 4.0);
         QVERIFY(model.link(0, 1) == nullptr);
-        QCOMPARE(model.measuredPairs(), 1);
+        QCOMPARE(model.measuredPairCount(), 1);
         model.clear();
         QCOMPARE(model.count(), 0);
     }
@@ -113,7 +113,7 @@ private Q_SLOTS:
             diagnosis::NodeEvaluation member;
             member.nodeVerdict.verdict = diagnosis::Verdict::Alive;
             member.joinedAt = events.instant();
-            member.isSwimscope = std::string_view(name) == "us";
+            member.isSwimscopeNode = std::string_view(name) == "us";
             status->members.append({wire::Identity::create({name}), std::move(member)});
         }
         model.apply(events.add(events::StatusUpdated{status}).take());
@@ -142,7 +142,7 @@ private Q_SLOTS:
         addProbeResult(events, "a", "b", Verdict::Reachable, 2);
         model.apply(events.take());
         QVERIFY(model.anomalies().empty());
-        QCOMPARE(model.measuredPairs(), qint64{2});
+        QCOMPARE(model.measuredPairCount(), qint64{2});
         QVERIFY(model.heatThresholds().back() < 10);
         model.clear();
         QVERIFY(model.heatThresholds().empty());
@@ -171,8 +171,8 @@ private Q_SLOTS:
         addProbeResult(events, "gone", "a", Verdict::HelperUnresponsive);
         model.apply(events.take());
         QCOMPARE(model.count(), 3);
-        QCOMPARE(model.measuredPairs(), qint64{1});
-        QCOMPARE(model.unansweredPairs(), qint64{1});
+        QCOMPARE(model.measuredPairCount(), qint64{1});
+        QCOMPARE(model.untestedPairCount(), qint64{1});
         model.beginMeasurement(7);
         QVERIFY(model.isMeasuring());
         QCOMPARE(model.count(), 0);
@@ -180,7 +180,7 @@ private Q_SLOTS:
         model.apply(events.commandResult(6, /*ok=*/true, "stopped").take());
         QVERIFY(model.isMeasuring());
         QCOMPARE(model.count(), 2);
-        QCOMPARE(model.unansweredPairs(), qint64{0});
+        QCOMPARE(model.untestedPairCount(), qint64{0});
         model.apply(events.commandResult(7, /*ok=*/false, "no node is responding").take());
         QVERIFY(!model.isMeasuring());
         QVERIFY(!model.failure().empty());

@@ -44,11 +44,11 @@ private Q_SLOTS:
             << QVariant(QString::fromUtf8("köln 北京")) << QByteArray("köln 北京");
         QTest::newRow("unknown") << QVariant() << QByteArray();
         QTest::newRow("boolean") << QVariant(true) << QByteArray("true");
-        QTest::newRow("number") << exportNumber(12.34567) << QByteArray("12.346");
+        QTest::newRow("number") << makeNumberCell(12.34567) << QByteArray("12.346");
         QTest::newRow("negative") << QVariant(-3) << QByteArray("-3");
-        QTest::newRow("time") << exportTime(1767323045678)
+        QTest::newRow("time") << makeTimeCell(1767323045678)
                               << QByteArray("2026-01-02T03:04:05.678Z");
-        QTest::newRow("no time") << exportTime(0) << QByteArray();
+        QTest::newRow("no time") << makeTimeCell(0) << QByteArray();
         QTest::newRow("list") << QVariant(QStringList{"a", "b"})
                               << QByteArray(R"("[""a"",""b""]")");
         QTest::newRow("empty list") << QVariant(QStringList()) << QByteArray();
@@ -87,13 +87,14 @@ private Q_SLOTS:
 
     void exportsBytesAsTextOrHex() {
         const auto view = [](const char* text) { return swimscope::base::asBytes(text); };
-        QCOMPARE(exportPrintable(view("hello")).toString(), QStringLiteral("hello"));
-        QVERIFY(!exportHex(view("hello")).isValid());
+        QCOMPARE(makePrintableCell(view("hello")).toString(), QStringLiteral("hello"));
+        QVERIFY(!makeHexCell(view("hello")).isValid());
         // The right-to-left override character is escaped.
-        QCOMPARE(exportPrintable(view("a\u202eb")).toString(), QStringLiteral("a\\xe2\\x80\\xaeb"));
-        QVERIFY(!exportPrintable(view("\x01\xff")).isValid());
-        QCOMPARE(exportHex(view("\x01\xff")).toString(), QStringLiteral("01ff"));
-        QVERIFY(!exportPrintable({}).isValid() && !exportHex({}).isValid());
+        QCOMPARE(makePrintableCell(view("a\u202eb")).toString(),
+                 QStringLiteral("a\\xe2\\x80\\xaeb"));
+        QVERIFY(!makePrintableCell(view("\x01\xff")).isValid());
+        QCOMPARE(makeHexCell(view("\x01\xff")).toString(), QStringLiteral("01ff"));
+        QVERIFY(!makePrintableCell({}).isValid() && !makeHexCell({}).isValid());
     }
 
     void choosesFormatByExtension() {

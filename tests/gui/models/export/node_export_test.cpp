@@ -18,7 +18,7 @@ class NodeExportTest : public QObject {
     Q_OBJECT
 
     static QJsonObject exported(const NodeTableModel& model, const QString& name) {
-        const ExportTable table = exportNodes(model, {model.rowOf(name)});
+        const ExportTable table = exportNodes(model, {model.findRow(name)});
         return QJsonDocument::fromJson(toJson(table).toUtf8()).array().at(0).toObject();
     }
 

@@ -27,9 +27,9 @@ class NodeFilterTest : public QObject {
         record.serfStatus = QStringLiteral("alive");
         record.lastSeen = kNow - 12000;
         swimscope::diagnosis::NodeEvaluation status;
-        status.agreeing = 2;
-        status.voters = 3;
-        status.loss = 0.5;
+        status.agreeingObserverCount = 2;
+        status.observerCount = 3;
+        status.lossRate = 0.5;
         record.memberStatus.emplace(swimscope::wire::Identity::create({}), status);
         record.addSuspecter({QStringLiteral("web-1"), Suspecter::Source::MemberList, false});
         return record;
@@ -181,19 +181,20 @@ private Q_SLOTS:
     void buildsTermFromCell() {
         using Model = NodeTableModel;
         const NodeRecord node = makeDatabaseNode();
-        QCOMPARE(nodeFilterTerm(node, Model::StateColumn, kNow), QStringLiteral("state:suspect"));
-        QCOMPARE(nodeFilterTerm(node, Model::Name, kNow), QStringLiteral("name:db-3"));
-        QCOMPARE(nodeFilterTerm(node, Model::Rtt, kNow), QStringLiteral("rtt>=60"));
-        QCOMPARE(nodeFilterTerm(node, Model::LastSeen, kNow), QStringLiteral("lastseen>=12"));
-        QCOMPARE(nodeFilterTerm(node, Model::Agreement, kNow), QStringLiteral("agree:partial"));
-        QCOMPARE(nodeFilterTerm(node, Model::SuspectedBy, kNow),
+        QCOMPARE(makeCellFilterTerm(node, Model::StateColumn, kNow),
+                 QStringLiteral("state:suspect"));
+        QCOMPARE(makeCellFilterTerm(node, Model::Name, kNow), QStringLiteral("name:db-3"));
+        QCOMPARE(makeCellFilterTerm(node, Model::Rtt, kNow), QStringLiteral("rtt>=60"));
+        QCOMPARE(makeCellFilterTerm(node, Model::LastSeen, kNow), QStringLiteral("lastseen>=12"));
+        QCOMPARE(makeCellFilterTerm(node, Model::Agreement, kNow), QStringLiteral("agree:partial"));
+        QCOMPARE(makeCellFilterTerm(node, Model::SuspectedBy, kNow),
                  QStringLiteral("suspectedby:web-1"));
-        QCOMPARE(nodeFilterTerm(node, Model::Tags, kNow),
+        QCOMPARE(makeCellFilterTerm(node, Model::Tags, kNow),
                  QStringLiteral("tags:\"role=db zone=b\""));
-        QCOMPARE(nodeFilterTerm(node, Model::TimeInState, kNow), QString());
-        QCOMPARE(nodeFilterTerm(node, Model::Segment, kNow), QString());
+        QCOMPARE(makeCellFilterTerm(node, Model::TimeInState, kNow), QString());
+        QCOMPARE(makeCellFilterTerm(node, Model::Segment, kNow), QString());
         for (int column = 0; column < Model::ColumnCount; ++column) {
-            const QString term = nodeFilterTerm(node, column, kNow);
+            const QString term = makeCellFilterTerm(node, column, kNow);
             QVERIFY2(NodeFilter::parse(term).filter.matches(node, kNow), qPrintable(term));
         }
     }

@@ -46,13 +46,13 @@ private Q_SLOTS:
         QSignalSpy changed(&model, &LabModel::selectionChanged);
         model.select({2, 3, 2, 9});
         QCOMPARE(model.selection(), (QList<sim::HostId>{2, 3}));
-        QCOMPARE(model.current(), sim::HostId(3));
+        QCOMPARE(model.currentHost(), sim::HostId(3));
         model.select({2, 3});
         QCOMPARE(changed.count(), 1);
         model.setFrame(labFrame(2));
         QCOMPARE(model.selection(), QList<sim::HostId>{2});
         model.clear();
-        QCOMPARE(model.current(), sim::kNoHost);
+        QCOMPARE(model.currentHost(), sim::kNoHost);
     }
 
     void endedLabKeepsLastFrameAndIgnoresRequests() {
@@ -69,13 +69,13 @@ private Q_SLOTS:
         QCOMPARE(changed.count(), 1);
         QVERIFY(model.hasEnded() && model.hasNodes());
         QVERIFY(!model.frame().running && !model.frame().canUndo);
-        QCOMPARE(model.current(), sim::HostId(2));
-        QSignalSpy requested(&model, &LabModel::requested);
+        QCOMPARE(model.currentHost(), sim::HostId(2));
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         model.requestFault(sim::Kill{2});
         QCOMPARE(requested.count(), 0);
         model.clear();
         QVERIFY(!model.hasEnded() && !model.hasNodes());
-        model.request(sim::ResumePlayback{});
+        model.requestCommand(sim::ResumePlayback{});
         QCOMPARE(requested.count(), 1);
     }
 
@@ -87,7 +87,7 @@ private Q_SLOTS:
         connect(&model, &LabModel::nodesChanged, this, [&] { order << "nodes"; });
         connect(&model, &LabModel::selectionChanged, this, [&] {
             order << "selection";
-            QCOMPARE(model.current(), sim::kNoHost);
+            QCOMPARE(model.currentHost(), sim::kNoHost);
         });
         model.clear();
         QCOMPARE(order, (QStringList{"nodes", "selection"}));
@@ -95,7 +95,7 @@ private Q_SLOTS:
 
     void forwardsRequests() {
         LabModel model;
-        QSignalSpy requested(&model, &LabModel::requested);
+        QSignalSpy requested(&model, &LabModel::commandRequested);
         model.requestFault(sim::Kill{2});
         const auto command = requested.at(0).at(0).value<sim::LabCommand>();
         const auto* action = std::get_if<sim::ApplyAction>(&command);

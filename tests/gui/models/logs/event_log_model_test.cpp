@@ -82,7 +82,7 @@ private Q_SLOTS:
         const auto cell = [&](const char* field) {
             return cells[table.fields.indexOf(QLatin1String(field))];
         };
-        QCOMPARE(cell("at"), exportTime(kStart + 250));
+        QCOMPARE(cell("at"), makeTimeCell(kStart + 250));
         QCOMPARE(cell("severity").toString(), QStringLiteral("warning"));
         QCOMPARE(cell("node").toString(), QStringLiteral("a"));
         QCOMPARE(cell("state").toString(), QStringLiteral("dead"));
@@ -177,7 +177,7 @@ private Q_SLOTS:
                                swimscope::base::phrase("node unreachable")};
         applyEvents(events.after(1000).addSwimEvent(refused).add(died).joined("d"));
         QCOMPARE(log(), (QStringList{"join a", "dead c", "join b", "rejected ", "join d"}));
-        QCOMPARE(m_model->rowOf(number), 2);
+        QCOMPARE(m_model->findRow(number), 2);
         const QString detail = m_model->index(3, EventLogModel::Detail).data().toString();
         QVERIFY2(detail.contains("(2 times"), qPrintable(detail));
     }
@@ -298,7 +298,8 @@ private Q_SLOTS:
     }
 
     void logsOtherNodesOnlyInLab() {
-        m_model->setObserverNames([](events::ObserverId id) { return QString("n-%1").arg(id); });
+        m_model->setObserverNameResolver(
+            [](events::ObserverId id) { return QString("n-%1").arg(id); });
         EventBuilder events;
         applyEvents(events.seenBy(2).joined("a"));
         QCOMPARE(m_model->rowCount(), 0);
@@ -352,9 +353,9 @@ private Q_SLOTS:
         applyEvents(events.joined("a").joined("b").left("b"));
         const auto number = m_model->index(2, 0).data(EventLogModel::NumberRole).toULongLong();
         m_model->setFilter("leave");
-        QCOMPARE(m_model->rowOf(number), 0);
+        QCOMPARE(m_model->findRow(number), 0);
         m_model->setFilter("join");
-        QCOMPARE(m_model->rowOf(number), -1);
+        QCOMPARE(m_model->findRow(number), -1);
     }
 
     void clears() {

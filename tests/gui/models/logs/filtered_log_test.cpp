@@ -62,8 +62,8 @@ private Q_SLOTS:
         QCOMPARE(m_hookCalls, (QStringList{"insert 0-2", "remove 0-1", "insert 1-3"}));
         QVERIFY(log.find(first) == nullptr);
         QCOMPARE(log.find(third)->value, 3);
-        QCOMPARE(log.rowOf(third), 0);
-        QCOMPARE(log.rowOf(first), -1);
+        QCOMPARE(log.findRow(third), 0);
+        QCOMPARE(log.findRow(first), -1);
     }
 
     void enforcesByteLimit() {
@@ -103,8 +103,8 @@ private Q_SLOTS:
         log.append(entries(6, 6));
         QCOMPARE(m_hookCalls, (QStringList{"remove 0-0", "insert 1-1"}));
         QCOMPARE(values(log), (QList<int>{4, 6}));
-        QCOMPARE(log.rowOf(sixth), 1);
-        QCOMPARE(log.rowOf(fifth), -1);
+        QCOMPARE(log.findRow(sixth), 1);
+        QCOMPARE(log.findRow(fifth), -1);
         log.setFilter({});
         QCOMPARE(values(log), (QList<int>{3, 4, 5, 6}));
     }
@@ -131,14 +131,14 @@ private Q_SLOTS:
         log.insert({{5}, {12}, {14}, {40}}, isLater);
         QCOMPARE(values(log), (QList<int>{5, 10, 12, 14, 20, 30, 40}));
         QCOMPARE(m_hookCalls, (QStringList{"insert 3-3", "insert 1-2", "insert 0-0"}));
-        QCOMPARE(log.rowOf(twentieth), 4);
+        QCOMPARE(log.findRow(twentieth), 4);
         log.append({{50}});
         log.setFilter(isEven);
         m_hookCalls.clear();
         log.insert({{11}, {16}}, isLater);
         QCOMPARE(m_hookCalls, QStringList{"insert 3-3"});
         QCOMPARE(values(log), (QList<int>{10, 12, 14, 16, 20, 30, 40, 50}));
-        QCOMPARE(log.rowOf(twentieth), 4);
+        QCOMPARE(log.findRow(twentieth), 4);
     }
 
     void insertsManyLateLines() {

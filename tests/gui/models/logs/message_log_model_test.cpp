@@ -133,7 +133,7 @@ private Q_SLOTS:
         m_model->addSentMessage(2, "web-1", /*reliable=*/true, "two");
         EventBuilder events;
         applyEvents(events.commandResult(1, true, "written to web-1"));
-        m_model->abandonPending();
+        m_model->markPendingAsUnknown();
         QCOMPARE(rows(*m_model, {Log::Result}),
                  (QStringList{"written to web-1", "unknown (session ended)"}));
     }

@@ -49,8 +49,8 @@ private Q_SLOTS:
         QCOMPARE(cell.incarnation, 4u);
         QVERIFY(model.isSelf(0, 1));
         QVERIFY(!model.isSelf(0, 0));
-        QCOMPARE(model.disagreeingRows(), 1);
-        QCOMPARE(model.answeredAt(0), events.now());
+        QCOMPARE(model.disputedRowCount(), 1);
+        QCOMPARE(model.responseTime(0), events.now());
     }
 
     void groupsPartitionsAndSortsDisagreementsFirst() {
@@ -60,15 +60,15 @@ private Q_SLOTS:
         addPollRound(events, partitionedCluster());
         applyAndRefresh(model, events);
         QCOMPARE(rowNames(model), QStringList({"a", "b", "c", "d", "e", "x"}));
-        QCOMPARE(model.disagreeingRows(), 5);
+        QCOMPARE(model.disputedRowCount(), 5);
         QCOMPARE(model.groups().size(), std::size_t{2});
         const PartitionBlock& second = model.groups()[1];
         QCOMPARE(second.firstColumn, 3);
         QCOMPARE(second.columns, 2);
         QCOMPARE(second.firstRow, 3);
         QCOMPARE(second.rows, 2);
-        QCOMPARE(model.member(5).agreeing(), 5u);
-        QVERIFY(model.disagreeingCells() > 0);
+        QCOMPARE(model.member(5).agreeingObserverCount(), 5u);
+        QVERIFY(model.disagreeingCellCount() > 0);
     }
 
     void filtersToDisagreements() {
@@ -80,9 +80,9 @@ private Q_SLOTS:
         model.setDisagreementsOnly(true);
         QCOMPARE(changed.count(), 1);
         QCOMPARE(model.rowCount(), 5);
-        QCOMPARE(model.rowOf("x"), -1);
-        QCOMPARE(model.rowOf("e"), 4);
-        QCOMPARE(model.columnOf("e"), 4);
+        QCOMPARE(model.findRow("x"), -1);
+        QCOMPARE(model.findRow("e"), 4);
+        QCOMPARE(model.findColumn("e"), 4);
     }
 
     void findsFirstReporter() {
@@ -97,7 +97,8 @@ private Q_SLOTS:
         events.after(1000);
         addPollRound(events, {MemberViewBuilder("b").add("a").add("b")});
         applyAndRefresh(model, events);
-        const ViewCellDetails details = model.cellDetails(model.rowOf("b"), model.columnOf("a"));
+        const ViewCellDetails details =
+            model.cellDetails(model.findRow("b"), model.findColumn("a"));
         QCOMPARE(details.firstReporter, QStringLiteral("a"));
         QCOMPARE(details.firstReportAt, noticed);
         QCOMPARE(details.since, noticed);
@@ -112,7 +113,7 @@ private Q_SLOTS:
                      {MemberViewBuilder("a").add("a").add("b", poller::ReportedState::Dead, 7),
                       MemberViewBuilder("c").add("a")});
         applyAndRefresh(model, events);
-        const ExportTable cells = model.exportRows({model.rowOf("b")});
+        const ExportTable cells = model.exportRows({model.findRow("b")});
         // The exported table must stay valid after the model is cleared, since another thread may
         // still be writing it.
         model.clear();
@@ -162,9 +163,9 @@ private Q_SLOTS:
         addPollRound(events, {MemberViewBuilder("a").truncate("truncated response"),
                               MemberViewBuilder("b").add("a").add("b")});
         applyAndRefresh(model, events);
-        QVERIFY(model.isPartial(model.columnOf("a")));
-        QVERIFY(!model.isPartial(model.columnOf("b")));
-        QCOMPARE(model.cellDetails(0, model.columnOf("a")).partialReason,
+        QVERIFY(model.isPartial(model.findColumn("a")));
+        QVERIFY(!model.isPartial(model.findColumn("b")));
+        QCOMPARE(model.cellDetails(0, model.findColumn("a")).partialResponseReason,
                  QStringLiteral("truncated response"));
         QVERIFY(toTsv(model.exportRows({0})).contains("truncated response"));
     }

@@ -29,10 +29,10 @@ private Q_SLOTS:
     void sortsDisagreementsFirstByGroup() {
         const auto snapshot = makeSnapshot(partitionedCluster());
         QCOMPARE(snapshot->groups.size(), std::size_t{2});
-        QCOMPARE(snapshot->disagreeingRows, 5);
+        QCOMPARE(snapshot->disputedRowCount, 5);
         QCOMPARE(rowAt(*snapshot, 0), QStringLiteral("a"));
         QCOMPARE(rowAt(*snapshot, 5), QStringLiteral("x"));
-        QCOMPARE(snapshot->columnRows[0].value(), snapshot->rows[0]);
+        QCOMPARE(snapshot->observerNodeIndices[0].value(), snapshot->rows[0]);
     }
 
     void sortsDissentingObserverFirst() {
@@ -46,15 +46,15 @@ private Q_SLOTS:
         const auto snapshot = makeSnapshot(tables);
         QCOMPARE(columnAt(*snapshot, 0), QStringLiteral("node-1150"));
         QCOMPARE(columnAt(*snapshot, 1), QStringLiteral("node-1000"));
-        QCOMPARE(snapshot->disagreeingRows, 1);
-        QCOMPARE(snapshot->disagreeingCells, std::int64_t{1});
+        QCOMPARE(snapshot->disputedRowCount, 1);
+        QCOMPARE(snapshot->disagreeingCellCount, std::int64_t{1});
     }
 
     void treatsReapedAsAgreeingWithDead() {
         const auto snapshot = makeSnapshot(
             {MemberViewBuilder("a").add("a").add("b").add("x", poller::ReportedState::Dead),
              MemberViewBuilder("b").add("a").add("b")});
-        QCOMPARE(snapshot->disagreeingRows, 0);
+        QCOMPARE(snapshot->disputedRowCount, 0);
     }
 
     void sortsUnresponsiveObserversLast() {

@@ -61,7 +61,7 @@ private Q_SLOTS:
             record.addSample({static_cast<qint64>(i), 1});
         }
         for (std::size_t i = 0; i < NodeRecord::kMaxStateSpans + 1; ++i) {
-            record.addSpan({static_cast<qint64>(i), {diagnosis::Verdict::Alive}, 0});
+            record.addStateSpan({static_cast<qint64>(i), {diagnosis::Verdict::Alive}, 0});
         }
         QCOMPARE(record.rtt.size(), NodeRecord::kMaxRttSamples);
         QCOMPARE(record.rtt.front().at, qint64(1));

@@ -280,14 +280,14 @@ private Q_SLOTS:
         applyEvents(addPollRound(events.after(1000), {MemberViewBuilder("a").add("a")}));
         QCOMPARE(node("x").state(), MemberState::Dead);
         QCOMPARE(node("x").reapedAt.value(), kStart + 1000);
-        QVERIFY(!m_store.takeChanges().pendingRemovals);
+        QVERIFY(!m_store.takeChanges().pendingRemovalMask);
         auto without = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
         const diagnosis::MemberStatuses all = std::exchange(without->members, {});
         for (std::size_t row = 0; row + 1 < all.size(); ++row) {
             without->members.append(all[row]);
         }
         applyEvents(events.add(events::StatusUpdated{without}));
-        QVERIFY(m_store.takeChanges().pendingRemovals);
+        QVERIFY(m_store.takeChanges().pendingRemovalMask);
         QVERIFY(node("x").pendingRemoval);
     }
 
@@ -299,7 +299,7 @@ private Q_SLOTS:
         const auto applyRing = [&](const Tags& ring) {
             auto status = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
             diagnosis::NodeEvaluation member = *status->members[0].evaluation();
-            member.ring = ring;
+            member.ringTags = ring;
             status->members.edit(0) = {status->members[0].identity(), member};
             applyEvents(events.add(events::StatusUpdated{status}));
             QCOMPARE(node("a").tags, ring);
@@ -395,7 +395,7 @@ private Q_SLOTS:
         const std::vector<ReportedStateRow> entries = m_store.reportedStates("x");
         QCOMPARE(entries.size(), std::size_t{3});
         QCOMPARE(entries[0].observer, QStringLiteral("c"));
-        QVERIFY(entries[0].dissents && !entries[1].dissents);
+        QVERIFY(entries[0].differsFromMajority && !entries[1].differsFromMajority);
         QCOMPARE(entries[0].since, kStart + 500);
         QVERIFY(m_store.reportedStates("nobody").empty());
     }

@@ -25,7 +25,7 @@ private Q_SLOTS:
     void sortsVocabularyNaturally() {
         EventBuilder events;
         applyEvents(events.joined("web-10", 1, "role=db zone=a").joined("web-9", 1, "role=web"));
-        const FilterVocabulary vocabulary = collectVocabulary(m_store);
+        const FilterVocabulary vocabulary = collectFilterVocabulary(m_store);
         QCOMPARE(vocabulary.names, (QStringList{"web-9", "web-10"}));
         QCOMPARE(vocabulary.tags.value("role"), (QStringList{"db", "web"}));
         QCOMPARE(vocabulary.tags.value("zone"), QStringList{"a"});
@@ -34,7 +34,7 @@ private Q_SLOTS:
     void suggestsFieldsWhenNoNodeMatches() {
         const auto hint = [this](const char* text) {
             const QString filter = QString::fromLatin1(text);
-            return fieldHint(m_store, filter, NodeFilter::parse(filter).filter);
+            return fieldCompletionHint(m_store, filter, NodeFilter::parse(filter).filter);
         };
         QCOMPARE(hint("stat"), QString());
         EventBuilder events;

@@ -100,7 +100,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.joined("a").joined("b").joined("c").joined("d"));
         QItemSelectionModel selection(m_model.get());
-        const auto row = m_model->rowOf("c");
+        const auto row = m_model->findRow("c");
         selection.select(m_model->index(row, 0),
                          QItemSelectionModel::Rows | QItemSelectionModel::Select);
         const auto selected = [&] {
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(selected(), QStringLiteral("c"));
         applyEvents(events.left("a").reaped("a"));
         applyEvents(addPollRound(events, {MemberViewBuilder("b").add("b").add("c").add("d")}));
-        QCOMPARE(m_model->rowOf("a"), -1);
+        QCOMPARE(m_model->findRow("a"), -1);
         QCOMPARE(selected(), QStringLiteral("c"));
         m_model->setFilter("name:b");
         QCOMPARE(selected(), QStringLiteral("nothing"));
@@ -154,7 +154,7 @@ private Q_SLOTS:
 
     void highlightsChangedValuesTemporarily() {
         const auto isHighlighted = [&](NodeTableModel::Column column) {
-            return m_model->index(m_model->rowOf("a"), column)
+            return m_model->index(m_model->findRow("a"), column)
                 .data(NodeTableModel::HighlightRole)
                 .toBool();
         };
@@ -182,7 +182,7 @@ private Q_SLOTS:
     void providesFilterVocabulary() {
         EventBuilder events;
         applyEvents(events.joined("web-10", 1, "role=db zone=a").joined("web-9", 1, "role=web"));
-        const FilterVocabulary vocabulary = m_model->vocabulary();
+        const FilterVocabulary vocabulary = m_model->filterVocabulary();
         QCOMPARE(vocabulary.names, (QStringList{"web-9", "web-10"}));
         QCOMPARE(vocabulary.tags.value("role"), (QStringList{"db", "web"}));
         QCOMPARE(vocabulary.tags.value("zone"), QStringList{"a"});
@@ -193,7 +193,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.joined("a").joined("b"));
         QCOMPARE(table(), QStringList());
-        QCOMPARE(m_model->rowOf("a"), -1);
+        QCOMPARE(m_model->findRow("a"), -1);
         applyEvents(events.suspected("a", "b"));
         QCOMPARE(table(), (QStringList{"suspect a"}));
         applyEvents(events.refuted("a").died("b"));
@@ -314,7 +314,7 @@ private Q_SLOTS:
         QCOMPARE(record, m_model->record("a"));
         QCOMPARE(record->incarnation, 3u);
         QCOMPARE(m_model->record("nobody"), nullptr);
-        QCOMPARE(m_model->rowOf("nobody"), -1);
+        QCOMPARE(m_model->findRow("nobody"), -1);
     }
 
     void scalesSparklinesOverAllNodes() {
@@ -353,7 +353,7 @@ private Q_SLOTS:
         QVERIFY(layouts.count() <= 1);
         QCOMPARE(changed.count(), 1);
         for (int i = 0; i < 10000; ++i) {
-            QCOMPARE(m_model->rowOf("node-" + QString::number(i)), i);
+            QCOMPARE(m_model->findRow("node-" + QString::number(i)), i);
         }
         for (int i = 0; i < 10000; ++i) {
             events.probeAcked("node-" + std::to_string(i), i % 13);

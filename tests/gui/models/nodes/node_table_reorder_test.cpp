@@ -20,7 +20,7 @@ private Q_SLOTS:
         EventBuilder events;
         model.apply(events.joined("a").joined("b").joined("c").take());
         const QPersistentModelIndex persistent =
-            model.index(model.rowOf("b"), NodeTableModel::Name);
+            model.index(model.findRow("b"), NodeTableModel::Name);
         model.sort(NodeTableModel::Name, Qt::DescendingOrder);
         model.setFilter("!name:a");
         QCOMPARE(rows(model, {NodeTableModel::Name}), (QStringList{"c", "b"}));

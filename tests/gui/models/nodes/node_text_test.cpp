@@ -63,7 +63,7 @@ private Q_SLOTS:
         diagnosis::NodeEvaluation status;
         status.role =
             swimscope::apps::MemberRole{"Consul", "server", "dc1", "", "eu", "", "1.17.2", "", ""};
-        status.flaps = 3;
+        status.flapCount = 3;
         record.memberStatus.emplace(swimscope::wire::Identity::create({}), status);
         QCOMPARE(cellText(record, NodeTableModel::Type), QStringLiteral("server"));
         QCOMPARE(cellText(record, NodeTableModel::Build), QStringLiteral("1.17.2"));
@@ -119,8 +119,8 @@ private Q_SLOTS:
         QCOMPARE(toolTip(NodeTableModel::SuspectedBy), QStringLiteral("Not suspected by any node"));
         record.verdict = {diagnosis::Verdict::Suspect};
         diagnosis::NodeEvaluation status;
-        status.agreeing = 2;
-        status.voters = 5;
+        status.agreeingObserverCount = 2;
+        status.observerCount = 5;
         record.memberStatus.emplace(swimscope::wire::Identity::create({}), status);
         record.lastSeen = 6000;
         record.addSuspecter({"db-2", Suspecter::Source::MemberList, true});

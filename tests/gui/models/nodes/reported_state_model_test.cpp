@@ -64,7 +64,8 @@ private Q_SLOTS:
                      PolledView::make("g", poller::ReportedState::Alive, 3, 1)},
                     record);
         QCOMPARE(names(entries), (QStringList{"e", "c", "b", "f", "g", "a", "x"}));
-        QVERIFY(entries[1].dissents && entries[1].suspicionSource == Suspecter::Source::SecondHand);
+        QVERIFY(entries[1].differsFromMajority &&
+                entries[1].suspicionSource == Suspecter::Source::SecondHand);
         QVERIFY(entries[2].suspicionSource == Suspecter::Source::MemberList);
         QVERIFY(entries[4].hasOldIncarnation && !entries[5].hasOldIncarnation);
         QVERIFY(entries[6].isSelf && !entries[6].suspicionSource);
@@ -79,10 +80,11 @@ private Q_SLOTS:
                                       PolledView::make("f", poller::ReportedState::Alive, 4, 1)},
                                      NodeRecord());
         QCOMPARE(entries[0].observer, QStringLiteral("f"));
-        QVERIFY(entries[0].dissents);
-        QCOMPARE(std::count_if(entries.begin(), entries.end(),
-                               [](const ReportedStateRow& entry) { return entry.dissents; }),
-                 1);
+        QVERIFY(entries[0].differsFromMajority);
+        QCOMPARE(
+            std::count_if(entries.begin(), entries.end(),
+                          [](const ReportedStateRow& entry) { return entry.differsFromMajority; }),
+            1);
     }
 
     void sortsSoleAliveReportFirst() {
@@ -106,7 +108,8 @@ private Q_SLOTS:
         const auto entries =
             collectReportedStates(matrix, 0, {}, [](base::Instant) { return qint64(0); });
         QCOMPARE(names(entries), (QStringList{"b", "c", "a"}));
-        QVERIFY(!entries[2].isResponding && !entries[2].dissents && !entries[0].dissents);
+        QVERIFY(!entries[2].isResponding && !entries[2].differsFromMajority &&
+                !entries[0].differsFromMajority);
     }
 
     void providesTextRoles() {
@@ -122,7 +125,7 @@ private Q_SLOTS:
                                      record);
         model.setEntries(entries, 5000);
         QCOMPARE(model.rowCount(), 3);
-        QCOMPARE(model.dissenterCount(), 1);
+        QCOMPARE(model.disagreeingCount(), 1);
         const QModelIndex first = model.index(0);
         QCOMPARE(first.data(ReportedStateModel::ObserverRole).toString(), QStringLiteral("b"));
         QCOMPARE(first.data(ReportedStateModel::StateTextRole).toString(),

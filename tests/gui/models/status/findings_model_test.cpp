@@ -77,9 +77,9 @@ private Q_SLOTS:
         const QString key = model.keyAt(0);
         model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("f").dead("g")}).take());
         QCOMPARE(resets.count(), 1);
-        QCOMPARE(model.rowOf(key), 1);
+        QCOMPARE(model.findRow(key), 1);
         model.clear();
-        QCOMPARE(model.rowOf(key), -1);
+        QCOMPARE(model.findRow(key), -1);
         QCOMPARE(model.rowCount(), 0);
         QVERIFY(!model.headline().isKnown());
     }

@@ -42,15 +42,15 @@ private Q_SLOTS:
         started.payloadLimits.raw.bestEffort = 1000;
         EventBuilder events;
         status.apply(events.add(started).take());
-        QCOMPARE(status.rawLimit().bestEffort, 1000);
-        QVERIFY(status.rawLimit().broadcastIsUserEvent);
+        QCOMPARE(status.rawPayloadLimits().bestEffort, 1000);
+        QVERIFY(status.rawPayloadLimits().broadcastIsUserEvent);
         events::ConnectionState observing;
         observing.mode = AccessMode::ObserveTcp;
         started = {};
         started.app = "auto";
         status.apply(events.add(observing).add(started).take());
-        QCOMPARE(status.rawLimit().bestEffort, 0);
-        QVERIFY(status.rawLimit().broadcastIsUserEvent);
+        QCOMPARE(status.rawPayloadLimits().bestEffort, 0);
+        QVERIFY(status.rawPayloadLimits().broadcastIsUserEvent);
     }
 
     void observeSessionConnectsOnFirstResponse() {
@@ -164,7 +164,7 @@ private Q_SLOTS:
         QCOMPARE(status.phase(), Phase::Offline);
         status.setStarting("me", /*demo=*/true);
         QCOMPARE(status.phase(), Phase::Starting);
-        QVERIFY(status.demo());
+        QVERIFY(status.isDemo());
         events::SessionStarted started;
         started.name = "me-2";
         started.address = {base::IpAddress::v4(127, 0, 0, 1), 7946};
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QCOMPARE(status.address(), QStringLiteral("127.0.0.1:7946"));
         QCOMPARE(status.app(), QStringLiteral("serf"));
         QCOMPARE(status.label(), QStringLiteral("eu"));
-        QVERIFY(status.encrypted());
+        QVERIFY(status.isEncrypted());
         status.setLeaving();
         QCOMPARE(status.phase(), Phase::Leaving);
         status.setEnded({});
@@ -195,8 +195,8 @@ private Q_SLOTS:
         status.setStarting("new", /*demo=*/false);
         QVERIFY(status.address().isEmpty());
         QVERIFY(status.notice().isEmpty());
-        QVERIFY(!status.noticeIsError());
-        QCOMPARE(status.dropped(), std::uint64_t(0));
+        QVERIFY(!status.isErrorNotice());
+        QCOMPARE(status.droppedEventCount(), std::uint64_t(0));
         QCOMPARE(status.healthScore(), 0u);
     }
 
@@ -212,8 +212,8 @@ private Q_SLOTS:
             status.apply(events.after(1000).add(traffic(1040, 510)).take());
         }
         QCOMPARE(status.trafficRate().in, 0.0);
-        QCOMPARE(status.dropped(), std::uint64_t(7));
-        QCOMPARE(status.rejected(), std::uint64_t(3));
+        QCOMPARE(status.droppedEventCount(), std::uint64_t(7));
+        QCOMPARE(status.rejectedPacketCount(), std::uint64_t(3));
         QCOMPARE(status.healthScore(), 2u);
     }
 
@@ -222,7 +222,7 @@ private Q_SLOTS:
         EventBuilder events;
         status.apply(events.notice(Severity::Warning, "seed is not responding").take());
         QCOMPARE(status.notice(), QStringLiteral("seed is not responding"));
-        QVERIFY(!status.noticeIsError());
+        QVERIFY(!status.isErrorNotice());
         status.apply(events.notice(Severity::Info, "joined").take());
         QVERIFY(status.notice().isEmpty());
 
@@ -236,7 +236,7 @@ private Q_SLOTS:
         EventBuilder events;
         status.apply(events.notice(Severity::Error, "broken").notice(Severity::Info, "hm").take());
         QCOMPARE(status.notice(), QStringLiteral("broken"));
-        QVERIFY(status.noticeIsError());
+        QVERIFY(status.isErrorNotice());
     }
 
     void warnsOnNameConflict() {

@@ -217,7 +217,7 @@ private Q_SLOTS:
         QCOMPARE(m_dialog->focusWidget(), &test);
         QVERIFY(!find<DiagnosisPanel>("verdictPanel").isVisible());
         using swimscope::test::makeEndpointDiagnosis;
-        m_dialog->showFindings(
+        m_dialog->showDiagnoses(
             {makeEndpointDiagnosis("10.0.0.1:7946", std::nullopt, "The seed responded."),
              makeEndpointDiagnosis("10.0.0.1:7946", swimscope::diagnosis::CauseCode::NoKey,
                                    "The cluster is encrypted.")});

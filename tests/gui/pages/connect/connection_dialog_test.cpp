@@ -125,7 +125,7 @@ private Q_SLOTS:
         ProfileStore store(directory.path());
         QCOMPARE(store.save(profile), QString());
         KeyStore writer(std::make_unique<FakeKeyring>(keyring));
-        writer.keep(profile.id, {QByteArray(16, 'k')});
+        writer.store(profile.id, {QByteArray(16, 'k')});
         QTRY_COMPARE(keyring.entries.size(), 1);
         keyring.forcedResult = SecretService::Status::Denied;
 
@@ -170,7 +170,7 @@ private Q_SLOTS:
     void showsFailureUntilEdited() {
         auto* failure = m_dialog->findChild<QLabel*>("connectionFailure");
         QVERIFY(failure->isHidden());
-        m_dialog->setFailure("No seed responded.");
+        m_dialog->showConnectionError("No seed responded.");
         QVERIFY(!failure->isHidden());
         QCOMPARE(failure->text(), QStringLiteral("No seed responded."));
         edit("nameEdit").setText("x");

@@ -53,12 +53,12 @@ private Q_SLOTS:
         recent.name = "prod-eu";
         recent.settings.mode = AccessMode::Observe;
         recent.lastUsedAt = 1;
-        m_view->setRecent({recent, recent}, 120'001);
+        m_view->setRecentClusters({recent, recent}, 120'001);
         QVERIFY(list->isVisible());
         QCOMPARE(list->count(), 2);
         QCOMPARE(list->item(0)->data(Qt::AccessibleTextRole).toString(),
                  QStringLiteral("prod-eu, Observe, 2 min ago"));
-        QSignalSpy requested(m_view.get(), &WelcomePage::recentRequested);
+        QSignalSpy requested(m_view.get(), &WelcomePage::recentClusterRequested);
         QTest::mouseClick(list->viewport(), Qt::LeftButton, {},
                           list->visualItemRect(list->item(1)).center());
         QCOMPARE(requested.count(), 1);
@@ -66,7 +66,7 @@ private Q_SLOTS:
         auto* title = m_view->findChild<QLabel*>("recentTitle");
         QCOMPARE(title->text(), QStringLiteral("Recent"));
         recent.lastUsedAt = 0;
-        m_view->setRecent({recent}, 120'001);
+        m_view->setRecentClusters({recent}, 120'001);
         QCOMPARE(title->text(), QStringLiteral("Recent and saved"));
         QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString());
     }
@@ -79,7 +79,7 @@ private Q_SLOTS:
         recent.lastUsedAt = 1;
         m_view->setStyleSheet(styleSheet(Theme::light()));
         m_view->setLessons(QStringList(9, "The probe and the indirect probe"));
-        m_view->setRecent(QList<RecentCluster>(5, recent), 120'001);
+        m_view->setRecentClusters(QList<RecentCluster>(5, recent), 120'001);
         for (const QSize size : {QSize(1280, 770), QSize(1024, 770), QSize(1024, 570)}) {
             m_view->resize(size);
             QCoreApplication::sendPostedEvents();
@@ -100,7 +100,7 @@ private Q_SLOTS:
         m_view->setStyleSheet(styleSheet(Theme::light()));
         RecentCluster recent;
         recent.name = "prod-eu";
-        m_view->setRecent({recent, recent}, 0);
+        m_view->setRecentClusters({recent, recent}, 0);
         auto* list = m_view->findChild<QListWidget*>("recentList");
         m_view->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_view.get()));

@@ -92,8 +92,8 @@ private Q_SLOTS:
         QCOMPARE(view.findChild<QLabel*>("linkReverse")->text(), QStringLiteral("reachable"));
         QCOMPARE(view.findChild<QLabel*>("linksProgress")->text(), QStringLiteral("3 of 6 pairs"));
         QCOMPARE(view.rowContext().members, (QStringList{"b", "a"}));
-        QCOMPARE(view.plainRows(TablePage::Rows::Selected).count, 1);
-        QCOMPARE(view.plainRows(TablePage::Rows::Visible).count, 3);
+        QCOMPARE(view.exportRows(TablePage::RowScope::Selected).count, 1);
+        QCOMPARE(view.exportRows(TablePage::RowScope::Visible).count, 3);
         QCOMPARE(findUnnamedWidgets(view).join('\n'), QString());
     }
 };

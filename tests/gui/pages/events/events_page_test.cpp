@@ -47,7 +47,7 @@ private Q_SLOTS:
         addEvents(100);
         QTRY_COMPARE(bar().value(), bar().maximum());
         addEvents(50);
-        QVERIFY(m_view->isFollowing());
+        QVERIFY(m_view->isFollowingTail());
         QTRY_COMPARE(bar().value(), bar().maximum());
         QVERIFY(newEventsButton().isHidden());
     }
@@ -56,13 +56,13 @@ private Q_SLOTS:
         addEvents(100);
         QTRY_VERIFY(bar().maximum() > 10);
         bar().setValue(0);
-        QVERIFY(!m_view->isFollowing());
+        QVERIFY(!m_view->isFollowingTail());
         addEvents(7);
         QCOMPARE(bar().value(), 0);
         QVERIFY(!newEventsButton().isHidden());
         QVERIFY2(newEventsButton().text().contains("7"), qPrintable(newEventsButton().text()));
         newEventsButton().click();
-        QVERIFY(m_view->isFollowing());
+        QVERIFY(m_view->isFollowingTail());
         QTRY_COMPARE(bar().value(), bar().maximum());
         QVERIFY(newEventsButton().isHidden());
     }
@@ -73,7 +73,7 @@ private Q_SLOTS:
         QVERIFY2(!count.text().contains("last", Qt::CaseInsensitive), qPrintable(count.text()));
         addEvents(1);
         QVERIFY2(count.text().startsWith("Last "), qPrintable(count.text()));
-        m_view->filterBy("node-1");
+        m_view->addFilterTerm("node-1");
         QVERIFY2(count.text().contains("last"), qPrintable(count.text()));
     }
 
@@ -82,7 +82,7 @@ private Q_SLOTS:
         QTRY_VERIFY(bar().maximum() > 10);
         bar().setValue(0);
         bar().setValue(bar().maximum());
-        QVERIFY(m_view->isFollowing());
+        QVERIFY(m_view->isFollowingTail());
     }
 
     void filtersAndExplainsEmptyState() {
@@ -118,7 +118,7 @@ private Q_SLOTS:
 
     void doubleClickSelectsNode() {
         addEvents(3);
-        QSignalSpy selected(m_view.get(), &EventsPage::nodeChosen);
+        QSignalSpy selected(m_view.get(), &EventsPage::nodeActivated);
         Q_EMIT table().doubleClicked(m_model->index(1, 0));
         QCOMPARE(selected.at(0).at(0).toString(), QStringLiteral("node-1"));
     }

@@ -61,8 +61,8 @@ private Q_SLOTS:
         find<QPushButton>(view, "findingShow").click();
         QCOMPARE(requested.at(0).at(0).toString(), QStringLiteral("h"));
         QCOMPARE(view.rowContext().members.value(0), QStringLiteral("h"));
-        QVERIFY(toJson(view.plainRows(TablePage::Rows::Selected)).contains("\"warning\""));
-        QCOMPARE(view.plainRows(TablePage::Rows::Visible).count, 2);
+        QVERIFY(toJson(view.exportRows(TablePage::RowScope::Selected)).contains("\"warning\""));
+        QCOMPARE(view.exportRows(TablePage::RowScope::Visible).count, 2);
         // The selection must survive the arrival of another finding.
         model.apply(
             builder.add(events::StatusUpdated{StatusBuilder().dead("f").dead("g").dead("h")})
@@ -81,9 +81,9 @@ private Q_SLOTS:
                 .take());
         auto& search = find<QPushButton>(view, "findingSearch");
         QVERIFY(!search.isVisible());
-        view.setManualLookup(true);
+        view.setManualAddressLookup(true);
         QVERIFY(search.isVisible());
-        QSignalSpy requested(&view, &FindingsPage::lookupRequested);
+        QSignalSpy requested(&view, &FindingsPage::addressLookupRequested);
         search.click();
         QCOMPARE(requested.count(), 1);
         view.select(1);
@@ -182,7 +182,7 @@ private Q_SLOTS:
                         .add(events::StatusUpdated{StatusBuilder().finding(
                             diagnosis::CauseCode::LinkOneWay, "a", diagnosis::Severity::Warning)})
                         .take());
-        view.setCanPoll(true);
+        view.setPollEnabled(true);
         QSignalSpy measured(&view, &FindingsPage::measureRequested);
         QSignalSpy read(&view, &FindingsPage::pollRequested);
         find<QPushButton>(view, "findingCheck").click();
@@ -193,11 +193,11 @@ private Q_SLOTS:
     void requestsPollOnlyWhenEnabled() {
         FindingsModel model;
         FindingsPage view(model);
-        view.setCanPoll(true);
+        view.setPollEnabled(true);
         QSignalSpy requested(&view, &FindingsPage::pollRequested);
         find<QPushButton>(view, "findingCheck").click();
         QCOMPARE(requested.count(), 1);
-        view.setCanPoll(false);
+        view.setPollEnabled(false);
         find<QPushButton>(view, "findingCheck").click();
         QCOMPARE(requested.count(), 1);
     }

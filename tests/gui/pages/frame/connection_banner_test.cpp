@@ -127,7 +127,7 @@ private Q_SLOTS:
 
     void isReadableWhileJoining() {
         m_banner->setStyleSheet(styleSheet(theme()));
-        m_banner->setCluster({}, /*production=*/true);
+        m_banner->setClusterStyle({}, /*production=*/true);
         m_status->setStarting("scope", false);
         events::ConnectionState state;
         state.mode = AccessMode::Join;
@@ -173,7 +173,7 @@ private Q_SLOTS:
         auto* mark = m_banner->findChild<QLabel*>("stripProduction");
         QVERIFY(mark->isHidden());
         const QImage plain = grabImage(*m_banner);
-        m_banner->setCluster(clusterColors()[2], true);
+        m_banner->setClusterStyle(clusterColors()[2], true);
         QVERIFY(!mark->isHidden());
         QVERIFY(grabImage(*m_banner).pixelColor(2, 15) != plain.pixelColor(2, 15));
         QCOMPARE(findUnnamedWidgets(*m_banner).join('\n'), QString());
@@ -181,7 +181,7 @@ private Q_SLOTS:
 
     void showsHowManyPeersListLocalNode() {
         m_banner->resize(1024, m_banner->height());
-        m_banner->setCluster({}, /*production=*/true);
+        m_banner->setClusterStyle({}, /*production=*/true);
         EventBuilder builder;
         m_status->apply(builder.started("laptop-7f3a").take());
         becomeMember(3, 4);

@@ -40,17 +40,17 @@ private Q_SLOTS:
             {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status});
         pages.show();
         QVERIFY(pages.nodes().isVisible());
-        pages.setView(SideBar::Events);
+        pages.setCurrentIndex(SideBar::Events);
         QVERIFY(pages.events().isVisible());
         QVERIFY(!pages.nodes().isVisible());
-        pages.setView(SideBar::MemberViews);
+        pages.setCurrentIndex(SideBar::MemberViews);
         QVERIFY(pages.memberViews().isVisible());
-        pages.setView(SideBar::Connectivity);
+        pages.setCurrentIndex(SideBar::Connectivity);
         QVERIFY(pages.connectivity().isVisible());
-        pages.setView(SideBar::Findings);
+        pages.setCurrentIndex(SideBar::Findings);
         QVERIFY(pages.findings().isVisible());
-        pages.setView(SideBar::Messages);
-        QCOMPARE(pages.view(), int(SideBar::Messages));
+        pages.setCurrentIndex(SideBar::Messages);
+        QCOMPARE(pages.currentIndex(), int(SideBar::Messages));
         QVERIFY(pages.messages().isVisible());
     }
 

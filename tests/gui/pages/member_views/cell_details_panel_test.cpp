@@ -38,7 +38,7 @@ private Q_SLOTS:
         facts.suspectedBy = QStringList{"c", "a"};
         CellDetailsPanel panel;
         panel.show();
-        panel.setFacts(facts, 1000);
+        panel.setDetails(facts, 1000);
         QCOMPARE(text(panel, "viewPair"), QStringLiteral("b as reported by a"));
         QCOMPARE(text(panel, "viewCaption"), QStringLiteral("suspect at incarnation 3"));
         QVERIFY(text(panel, "viewFirst").startsWith("c at "));
@@ -46,7 +46,7 @@ private Q_SLOTS:
         QCOMPARE(text(panel, "viewSuspectedBy"), QStringLiteral("c, a"));
         QCOMPARE(text(panel, "viewAgree"), QStringLiteral("2 of 3"));
         QVERIFY(!panel.findChild<QLabel*>("viewSelfReported")->isVisible());
-        panel.setFacts(std::nullopt, 1000);
+        panel.setDetails(std::nullopt, 1000);
         QVERIFY(!panel.findChild<QLabel*>("viewPair")->isVisible());
     }
 };

@@ -65,13 +65,13 @@ private Q_SLOTS:
         applyViews({MemberViewBuilder("a").add("a").add("b").add("c"),
                     MemberViewBuilder("b").add("a").add("b").add("c")});
         matrix.syncWithModel();
-        Q_EMIT matrix.cellSelected(m_model.rowOf("c"), m_model.columnOf("a"));
-        matrix.setSelected(m_model.rowOf("c"), m_model.columnOf("a"));
+        Q_EMIT matrix.cellSelected(m_model.findRow("c"), m_model.findColumn("a"));
+        matrix.setSelected(m_model.findRow("c"), m_model.findColumn("a"));
         m_builder.after(1000);
         applyViews(
             {MemberViewBuilder("a").add("a").add("b").add("c", poller::ReportedState::Dead)});
         matrix.syncWithModel();
-        QCOMPARE(matrix.selectedRow(), m_model.rowOf("c"));
+        QCOMPARE(matrix.selectedRow(), m_model.findRow("c"));
         QCOMPARE(matrix.selectedRow(), 0);
         QCOMPARE(
             matrix.accessibleDescription(),

@@ -51,7 +51,7 @@ private Q_SLOTS:
     void explainsEmptyState() {
         QVERIFY(find<QLabel>("memberViewsEmpty").isVisible());
         QVERIFY(!find<QPushButton>("emptyPoll").isVisible());
-        m_view->setCanPoll(true);
+        m_view->setPollEnabled(true);
         QSignalSpy requested(m_view.get(), &MemberViewsPage::pollRequested);
         find<QPushButton>("emptyPoll").click();
         find<QPushButton>("pollAgain").click();
@@ -103,10 +103,10 @@ private Q_SLOTS:
         QVERIFY(m_view->rowContext().members.isEmpty());
         m_view->selectNode("d");
         QCOMPARE(m_view->rowContext().members, (QStringList{"d", "a"}));
-        QCOMPARE(m_view->plainRows(TablePage::Rows::Selected).count, 5);
-        QCOMPARE(m_view->plainRows(TablePage::Rows::Visible).count, 30);
+        QCOMPARE(m_view->exportRows(TablePage::RowScope::Selected).count, 5);
+        QCOMPARE(m_view->exportRows(TablePage::RowScope::Visible).count, 30);
         find<QCheckBox>("disagreementsOnly").click();
-        QCOMPARE(m_view->plainRows(TablePage::Rows::Visible).count, 25);
+        QCOMPARE(m_view->exportRows(TablePage::RowScope::Visible).count, 25);
     }
 
     void hasAccessibleNames() {

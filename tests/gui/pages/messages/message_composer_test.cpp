@@ -46,7 +46,7 @@ private Q_SLOTS:
     void init() {
         m_composer = std::make_unique<MessageComposer>();
         m_composer->setNodes({"db-1", "web-1"});
-        m_composer->setAllowed(true, {});
+        m_composer->setSendingAllowed(true, {});
         m_composer->show();
     }
 
@@ -242,20 +242,20 @@ private Q_SLOTS:
     void explainsWhySendingIsDisabled() {
         editor().setPlainText("x");
         QVERIFY(sendButton().isEnabled());
-        m_composer->setAllowed(false, "Sending is locked.");
+        m_composer->setSendingAllowed(false, "Sending is locked.");
         QVERIFY(!sendButton().isEnabled());
         QCOMPARE(sendButton().toolTip(), QStringLiteral("Sending is locked."));
         QCOMPARE(sendButton().accessibleDescription(), QStringLiteral("Sending is locked."));
         QCOMPARE(text("payloadVerdict"), QStringLiteral("Sending is locked."));
         auto* unlockButton = m_composer->findChild<QPushButton*>("unlockButton");
         QVERIFY(unlockButton->isHidden());
-        m_composer->setAllowed(false, "Sending is locked.", "Connect…");
+        m_composer->setSendingAllowed(false, "Sending is locked.", "Connect…");
         QVERIFY(!unlockButton->isHidden());
         QCOMPARE(unlockButton->text(), QStringLiteral("Connect…"));
         QSignalSpy requested(m_composer.get(), &MessageComposer::unlockRequested);
         unlockButton->click();
         QCOMPARE(requested.count(), 1);
-        m_composer->setAllowed(true, {});
+        m_composer->setSendingAllowed(true, {});
         QVERIFY(unlockButton->isHidden());
         editor().clear();
         QVERIFY(m_composer->validationError().contains("empty"));
@@ -269,7 +269,7 @@ private Q_SLOTS:
         };
         editor().setPlainText("hello");
         selectBroadcast();
-        m_composer->setAllowed(false, "Observe mode is read-only.", "Join…");
+        m_composer->setSendingAllowed(false, "Observe mode is read-only.", "Join…");
         m_composer->setPayloadLimits({0, 0, 0, false}, {0, 0, 0, false});
         QCOMPARE(editor().toPlainText(), QStringLiteral("hello"));
         QCOMPARE(text("sizeMeter"), QStringLiteral("5 B"));

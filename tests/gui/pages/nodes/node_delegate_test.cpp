@@ -44,7 +44,7 @@ private Q_SLOTS:
     }
 
     void paintsEveryColumn() {
-        const int row = m_model->rowOf("web-1");
+        const int row = m_model->findRow("web-1");
         for (const int column : {NodeTableModel::StateColumn, NodeTableModel::Name,
                                  NodeTableModel::Address, NodeTableModel::Rtt}) {
             QVERIFY2(paintedPixels(row, column) > 40, qPrintable(QString::number(column)));
@@ -60,12 +60,12 @@ private Q_SLOTS:
                                               MemberViewBuilder("b").add("x").add("y")})
                            .take());
         const auto bar = [&](const char* name) {
-            return countPixels(cell(m_model->rowOf(name), NodeTableModel::Agreement, 78),
+            return countPixels(cell(m_model->findRow(name), NodeTableModel::Agreement, 78),
                                theme().suspF);
         };
         QCOMPARE(bar("x"), 0);
         QVERIFY(bar("y") > 10);
-        QVERIFY(paintedPixels(m_model->rowOf("y"), NodeTableModel::SuspectedBy, 100) > 0);
+        QVERIFY(paintedPixels(m_model->findRow("y"), NodeTableModel::SuspectedBy, 100) > 0);
     }
 
     void showsAsManySuspectersAsFit() {
@@ -84,7 +84,7 @@ private Q_SLOTS:
 
     void deadAndAliveDifferInGrayscale() {
         const auto gray = [&](const char* name) {
-            return cell(m_model->rowOf(name), NodeTableModel::StateColumn, 26)
+            return cell(m_model->findRow(name), NodeTableModel::StateColumn, 26)
                 .convertToFormat(QImage::Format_Grayscale8);
         };
         QVERIFY(gray("web-1") != gray("web-2"));
@@ -94,7 +94,7 @@ private Q_SLOTS:
         EventBuilder builder;
         builder.joined("tagged", 1, "role=db dc=eu rack=r17");
         m_model->apply(builder.take());
-        const int row = m_model->rowOf("tagged");
+        const int row = m_model->findRow("tagged");
         QCOMPARE(m_model->record("tagged")->tags.size(), std::size_t(3));
         const int wide = paintedPixels(row, NodeTableModel::Tags, 400);
         const int narrow = paintedPixels(row, NodeTableModel::Tags, 100);

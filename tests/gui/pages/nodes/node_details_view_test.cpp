@@ -94,7 +94,7 @@ private Q_SLOTS:
         namespace diagnosis = swimscope::diagnosis;
         auto status = std::make_shared<diagnosis::ClusterStatus>(*m_builder.lastStatus);
         diagnosis::NodeEvaluation member = *status->members[0].evaluation();
-        member.ring = swimscope::apps::Tags{{"collectors/ring", "ACTIVE"}, {"zone", "z1"}};
+        member.ringTags = swimscope::apps::Tags{{"collectors/ring", "ACTIVE"}, {"zone", "z1"}};
         status->members.edit(0) = {status->members[0].identity(), member};
         applyEvents(m_builder.add(swimscope::events::StatusUpdated{status}));
         m_view->setNode("loki-1");

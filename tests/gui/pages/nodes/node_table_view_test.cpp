@@ -171,7 +171,7 @@ private Q_SLOTS:
         QVERIFY(m_view->selectionModel()->selectedRows().isEmpty());
         QCOMPARE(selected.size(), 0);
         m_model->setFilter("");
-        QCOMPARE(m_view->currentIndex().row(), m_model->rowOf(QStringLiteral("b")));
+        QCOMPARE(m_view->currentIndex().row(), m_model->findRow(QStringLiteral("b")));
     }
 
     void togglesColumnsAndKeepsOne() {
@@ -193,12 +193,12 @@ private Q_SLOTS:
 
     void selectionFollowsNode() {
         QSignalSpy selected(m_view.get(), &NodeTableView::nodeSelected);
-        m_view->setCurrentIndex(m_model->index(m_model->rowOf("c"), 0));
+        m_view->setCurrentIndex(m_model->index(m_model->findRow("c"), 0));
         QCOMPARE(selected.count(), 1);
         QCOMPARE(m_view->selectedNode(), QStringLiteral("c"));
         EventBuilder builder;
         applyEvents(builder.suspected("c", "a"));
-        QCOMPARE(m_model->rowOf("c"), 0);
+        QCOMPARE(m_model->findRow("c"), 0);
         QCOMPARE(m_view->selectedNode(), QStringLiteral("c"));
         QCOMPARE(m_view->selectionModel()->selectedRows().at(0).row(), 0);
         QCOMPARE(selected.count(), 1);
@@ -220,7 +220,7 @@ private Q_SLOTS:
 
     void sortsByAClickedHeader() {
         m_view->sortByColumn(NodeTableModel::Name, Qt::DescendingOrder);
-        QCOMPARE(m_model->rowOf("c"), 0);
+        QCOMPARE(m_model->findRow("c"), 0);
     }
 
     void hasAccessibleNames() {

@@ -22,7 +22,7 @@ class ReportedStatesViewTest : public QObject {
             report.observer = QStringLiteral("db-%1").arg(i);
             report.listed = true;
             report.state = i == 0 ? poller::ReportedState::Suspect : poller::ReportedState::Alive;
-            report.dissents = i == 0;
+            report.differsFromMajority = i == 0;
             report.incarnation = 14;
             all.push_back(report);
         }

@@ -7,8 +7,8 @@
 
 namespace {
 
+using swimscope::gui::isMotionReduced;
 using swimscope::gui::MotionSettings;
-using swimscope::gui::reducedMotion;
 
 class MotionSettingsTest : public QObject {
     Q_OBJECT
@@ -20,14 +20,14 @@ private Q_SLOTS:
     }
 
     void preferenceOverridesSystemSetting() {
-        QVERIFY(!reducedMotion());
+        QVERIFY(!isMotionReduced());
         MotionSettings::instance().setSystemReduced(true);
-        QVERIFY(reducedMotion());
+        QVERIFY(isMotionReduced());
         MotionSettings::instance().setPreference(MotionSettings::Preference::Full);
-        QVERIFY(!reducedMotion());
+        QVERIFY(!isMotionReduced());
         MotionSettings::instance().setSystemReduced(false);
         MotionSettings::instance().setPreference(MotionSettings::Preference::Reduced);
-        QVERIFY(reducedMotion());
+        QVERIFY(isMotionReduced());
     }
 
     void emitsOnlyOnChange() {

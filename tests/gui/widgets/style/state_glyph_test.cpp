@@ -67,8 +67,8 @@ private Q_SLOTS:
     }
 
     void mapsStatesToGlyphsAndColors() {
-        QCOMPARE(glyphOf(swim::State::Suspect), Glyph::Suspect);
-        QCOMPARE(glyphOf(swim::State::Left), Glyph::Left);
+        QCOMPARE(severityGlyph(swim::State::Suspect), Glyph::Suspect);
+        QCOMPARE(severityGlyph(swim::State::Left), Glyph::Left);
         QCOMPARE(stateColors(MemberState::Suspect).text, theme().suspT);
         QCOMPARE(stateColors(MemberState::Dead).fill, theme().deadF);
         QCOMPARE(stateColors(MemberState::Disputed).outline, theme().confO);

@@ -20,20 +20,20 @@ private Q_SLOTS:
         QFont font = m_before;
         font.setPointSizeF(20);
         QApplication::setFont(font);
-        QCOMPARE(typeFont(TypeRole::Body).pointSizeF(), 20.0);
-        QVERIFY(typeFont(TypeRole::Page).pointSizeF() > 30);
-        QVERIFY(typeFont(TypeRole::Small).pointSizeF() < 20);
-        QVERIFY(typeFont(TypeRole::Mono).pointSizeF() > 18);
+        QCOMPARE(fontForRole(FontRole::Body).pointSizeF(), 20.0);
+        QVERIFY(fontForRole(FontRole::Page).pointSizeF() > 30);
+        QVERIFY(fontForRole(FontRole::Small).pointSizeF() < 20);
+        QVERIFY(fontForRole(FontRole::Mono).pointSizeF() > 18);
     }
 
     void ordersRolesBySize() {
-        const auto size = [](TypeRole role) { return typeFont(role).pointSizeF(); };
-        QVERIFY(size(TypeRole::Tiny) < size(TypeRole::Small));
-        QVERIFY(size(TypeRole::Small) < size(TypeRole::Body));
-        QVERIFY(size(TypeRole::Body) < size(TypeRole::Title));
-        QVERIFY(size(TypeRole::Title) < size(TypeRole::Page));
-        QVERIFY(size(TypeRole::Page) < size(TypeRole::Poster));
-        QVERIFY(typeFont(TypeRole::Heading).weight() > typeFont(TypeRole::Body).weight());
+        const auto size = [](FontRole role) { return fontForRole(role).pointSizeF(); };
+        QVERIFY(size(FontRole::Tiny) < size(FontRole::Small));
+        QVERIFY(size(FontRole::Small) < size(FontRole::Body));
+        QVERIFY(size(FontRole::Body) < size(FontRole::Title));
+        QVERIFY(size(FontRole::Title) < size(FontRole::Page));
+        QVERIFY(size(FontRole::Page) < size(FontRole::Poster));
+        QVERIFY(fontForRole(FontRole::Heading).weight() > fontForRole(FontRole::Body).weight());
     }
 
     void raisesSmallBodyFont() {
@@ -50,7 +50,7 @@ private Q_SLOTS:
 
     void elidesNamesInTheMiddle() {
         const QString name = "web-frontend-production-eu-west-0017";
-        const QFont font = typeFont(TypeRole::Body);
+        const QFont font = fontForRole(FontRole::Body);
         const QString cut = elideMiddle(name, font, 120);
         QVERIFY(QFontMetrics(font).horizontalAdvance(cut) <= 120);
         QVERIFY(cut.startsWith("we"));
@@ -59,7 +59,7 @@ private Q_SLOTS:
     }
 
     void keepsTrailingNumberOfDottedName() {
-        const QFont font = typeFont(TypeRole::Body);
+        const QFont font = fontForRole(FontRole::Body);
         const QString name = "prod.eu-west.a-rather-long-node-name-0001";
         for (const int width : {60, 100}) {
             QVERIFY2(elideMiddle(name, font, width).endsWith("01"), qPrintable(name));
@@ -67,7 +67,7 @@ private Q_SLOTS:
     }
 
     void elidesNamesBeforeEndOfSentence() {
-        const QFont font = typeFont(TypeRole::Body);
+        const QFont font = fontForRole(FontRole::Body);
         const QFontMetrics metrics(font);
         const auto cut = [&](const QString& text, double share) {
             const int available = static_cast<int>(metrics.horizontalAdvance(text) * share);
@@ -90,7 +90,7 @@ private Q_SLOTS:
     }
 
     void keepsHostsInSameDomainDistinct() {
-        const QFont font = typeFont(TypeRole::Body);
+        const QFont font = fontForRole(FontRole::Body);
         const QString domain = ".store-headless.production.svc.cluster.local";
         for (const int width : {100, 200}) {
             const QString elided = elideMiddle("store-gateway-zone-a-11" + domain, font, width);

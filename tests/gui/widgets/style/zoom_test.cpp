@@ -29,7 +29,7 @@ private Q_SLOTS:
 
     void scalesAndRestoresFonts() {
         QWidget window;
-        const QLabel* page = makeLabel(&window, QStringLiteral("page"), TypeRole::Page);
+        const QLabel* page = makeLabel(&window, QStringLiteral("page"), FontRole::Page);
         const QLabel plain(QStringLiteral("text"), &window);
         const double before = page->font().pointSizeF();
         const double body = plain.font().pointSizeF();
@@ -39,7 +39,7 @@ private Q_SLOTS:
         QVERIFY(qAbs(page->font().pointSizeF() - before * 1.5) < 0.01);
         QVERIFY2(qAbs(plain.font().pointSizeF() - body * 1.5) < 0.01,
                  qPrintable(QString::number(plain.font().pointSizeF())));
-        QVERIFY(qAbs(typeFont(TypeRole::Page).pointSizeF() - before * 1.5) < 0.01);
+        QVERIFY(qAbs(fontForRole(FontRole::Page).pointSizeF() - before * 1.5) < 0.01);
         Zoom::instance().setPercent(100);
         QVERIFY(qAbs(page->font().pointSizeF() - before) < 0.01);
     }
@@ -49,7 +49,7 @@ private Q_SLOTS:
         QWidget window;
         const QLineEdit field(&window);
         const QPushButton* button = makeButton(&window, QStringLiteral("button"), "primary");
-        QLabel* page = makeLabel(&window, QStringLiteral("page"), TypeRole::Page, "hint");
+        QLabel* page = makeLabel(&window, QStringLiteral("page"), FontRole::Page, "hint");
         const double pageBefore = page->font().pointSizeF();
         window.show();
         const double before = field.font().pointSizeF();

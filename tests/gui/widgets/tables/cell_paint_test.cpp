@@ -17,11 +17,12 @@ class CellPaintTest : public QObject {
 
     static QImage runs(const QRect& available, const QVector<TextRun>& text, bool right = false) {
         return renderImage({200, 30}, Qt::white, [&](QPainter& painter) {
-            right ? paintRunsRight(painter, available, text) : paintRuns(painter, available, text);
+            right ? paintRunsRightAligned(painter, available, text)
+                  : paintRuns(painter, available, text);
         });
     }
     static TextRun run(const QString& text, const QColor& color = Qt::black) {
-        return {text, color, typeFont(TypeRole::Body)};
+        return {text, color, fontForRole(FontRole::Body)};
     }
 
 private Q_SLOTS:
@@ -75,7 +76,7 @@ private Q_SLOTS:
         const QImage image = renderImage(
             {100, kRowHeight}, theme().surface,
             [&](QPainter& painter) { delegate.paint(&painter, option, model.index(0, 0)); });
-        QVERIFY(countPaintedPixels(image.copy(cellContent(option.rect)), theme().surface) > 10);
+        QVERIFY(countPaintedPixels(image.copy(cellContentRect(option.rect)), theme().surface) > 10);
     }
 };
 

@@ -32,7 +32,7 @@ private Q_SLOTS:
         m_table->setModel(m_model.get());
         m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
         new SelectionKeeper(*m_table, EventLogModel::NumberRole,
-                            [this](quint64 number) { return m_model->rowOf(number); });
+                            [this](quint64 number) { return m_model->findRow(number); });
         EventBuilder builder;
         m_model->apply(builder.joined("a").joined("b").left("c").left("b").take());
     }

@@ -69,9 +69,9 @@ private Q_SLOTS:
         layOutRing(scene, 200);
         MapLabels labels;
         labels.layOut(scene, scene.nodeStyles());
-        QVERIFY(labels.has(50));
-        QVERIFY(labels.has(119));
-        QVERIFY(labels.has(0));
+        QVERIFY(labels.hasLabel(50));
+        QVERIFY(labels.hasLabel(119));
+        QVERIFY(labels.hasLabel(0));
         QCOMPARE(labels.count(), std::size_t(3));
     }
 
@@ -88,7 +88,7 @@ private Q_SLOTS:
         MapLabels labels;
         labels.layOut(scene, scene.nodeStyles());
         QVERIFY(labels.count() < 150);
-        QVERIFY(labels.has(199));
+        QVERIFY(labels.hasLabel(199));
     }
 };
 

@@ -35,27 +35,27 @@ class MapLinksTest : public QObject {
         painter.end();
         return image;
     }
-    static QImage blank() { return renderLinks({}, swimscope::gui::paintCuts); }
+    static QImage blank() { return renderLinks({}, swimscope::gui::paintCutLinks); }
 
 private Q_SLOTS:
     void oneWayAndTwoWayCutsDiffer() {
         sim::LabLinks links;
         links.cuts = {{1, 3, false}};
         links.cutCount = 1;
-        const QImage both = renderLinks(links, swimscope::gui::paintCuts);
+        const QImage both = renderLinks(links, swimscope::gui::paintCutLinks);
         QVERIFY(both != blank());
         links.cuts[0].oneWay = true;
-        QVERIFY(renderLinks(links, swimscope::gui::paintCuts) != both);
+        QVERIFY(renderLinks(links, swimscope::gui::paintCutLinks) != both);
     }
 
     void manyCutsAndUnknownNodesAreNotDrawn() {
         sim::LabLinks links;
         links.cuts = {{1, 99, false}};
         links.cutCount = 1;
-        QCOMPARE(renderLinks(links, swimscope::gui::paintCuts), blank());
+        QCOMPARE(renderLinks(links, swimscope::gui::paintCutLinks), blank());
         links.cuts = {{1, 2, false}};
         links.cutCount = 5000;
-        QCOMPARE(renderLinks(links, swimscope::gui::paintCuts), blank());
+        QCOMPARE(renderLinks(links, swimscope::gui::paintCutLinks), blank());
     }
 
     void partitionGroupsHaveDistinctColors() {

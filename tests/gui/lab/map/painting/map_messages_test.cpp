@@ -12,9 +12,9 @@
 namespace {
 
 using swimscope::gui::LabModel;
-using swimscope::gui::MapChord;
 using swimscope::gui::MapScene;
 using swimscope::gui::MapSprites;
+using swimscope::gui::MessagePath;
 using swimscope::gui::theme;
 using swimscope::gui::VisibleFlight;
 using swimscope::gui::test::countPixels;
@@ -46,20 +46,20 @@ class MapMessagesTest : public QObject {
 private Q_SLOTS:
     void chordStartsAtEdgeAndCurvesInward() {
         RingOfFour ring;
-        const MapChord chord = swimscope::gui::makeChord(ring.scene, 0, 1);
-        const QPointF middle = (ring.scene.at(0) + ring.scene.at(1)) / 2;
+        const MessagePath chord = swimscope::gui::makeMessagePath(ring.scene, 0, 1);
+        const QPointF middle = (ring.scene.position(0) + ring.scene.position(1)) / 2;
         const QPointF center = ring.scene.layout.center();
         const auto away = [&](const QPointF& pos) {
             return std::hypot(pos.x() - center.x(), pos.y() - center.y());
         };
         QVERIFY(away(chord.at(0.5)) < away(middle));
-        const QPointF start = chord.at(0) - ring.scene.at(0);
+        const QPointF start = chord.at(0) - ring.scene.position(0);
         QVERIFY(std::hypot(start.x(), start.y()) >= ring.scene.radius());
     }
 
     void angleFollowsDirectionOfTravel() {
         RingOfFour ring;
-        const MapChord down = swimscope::gui::makeChord(ring.scene, 0, 2);
+        const MessagePath down = swimscope::gui::makeMessagePath(ring.scene, 0, 2);
         QVERIFY(std::abs(down.angleAt(0.5) - M_PI / 2) < 0.01);
     }
 

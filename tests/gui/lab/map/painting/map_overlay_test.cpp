@@ -31,7 +31,7 @@ QImage renderTimers(const std::shared_ptr<sim::LabFrame>& frame) {
     scene.size = kOverlaySize;
     scene.layout.arrangeRing(static_cast<int>(frame->nodes.size()), kOverlaySize, 80);
     MapSprites sprites;
-    sprites.prepare(scene.radius(), scene.cell(), 1, /*round=*/true);
+    sprites.prepare(scene.radius(), scene.cellSize(), 1, /*round=*/true);
     return renderImage(kOverlaySize, theme().surface, [&](QPainter& painter) {
         swimscope::gui::paintTimers(painter, scene, sprites);
     });
@@ -80,8 +80,8 @@ private Q_SLOTS:
         const auto ink = [&](std::size_t left, const QString& note) {
             return countPaintedPixels(renderImage(kOverlaySize, theme().surface,
                                                   [&](QPainter& painter) {
-                                                      swimscope::gui::paintCorners(painter, scene,
-                                                                                   left, note);
+                                                      swimscope::gui::paintCornerCaptions(
+                                                          painter, scene, left, note);
                                                   }),
                                       theme().surface);
         };

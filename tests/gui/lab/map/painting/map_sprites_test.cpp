@@ -55,11 +55,11 @@ private Q_SLOTS:
         MapSprites sprites;
         sprites.prepare(10, 24, 1, /*round=*/true);
         const NodeStyle style;
-        const qint64 first = sprites.node(style).cacheKey();
+        const qint64 first = sprites.nodeSprite(style).cacheKey();
         sprites.prepare(10, 24, 1, /*round=*/true);
-        QCOMPARE(sprites.node(style).cacheKey(), first);
+        QCOMPARE(sprites.nodeSprite(style).cacheKey(), first);
         sprites.prepare(12, 28, 1, /*round=*/true);
-        QVERIFY(sprites.node(style).cacheKey() != first);
+        QVERIFY(sprites.nodeSprite(style).cacheKey() != first);
     }
 
     void gridSpriteFitsCell() {
@@ -67,16 +67,16 @@ private Q_SLOTS:
         sprites.prepare(3, 7.4, 1, /*round=*/false);
         NodeStyle style;
         style.selected = true;
-        QVERIFY(sprites.node(style).width() <= 7);
+        QVERIFY(sprites.nodeSprite(style).width() <= 7);
     }
 
     void onlyDirectionalGlyphsRotate() {
         MapSprites sprites;
         sprites.prepare(10, 24, 1, /*round=*/true);
-        QVERIFY(sprites.message(MessageStyle::Ack, 0, 1).cacheKey() !=
-                sprites.message(MessageStyle::Ack, 1.5, 1).cacheKey());
-        QCOMPARE(sprites.message(MessageStyle::Ping, 0, 1).cacheKey(),
-                 sprites.message(MessageStyle::Ping, 1.5, 1).cacheKey());
+        QVERIFY(sprites.messageSprite(MessageStyle::Ack, 0, 1).cacheKey() !=
+                sprites.messageSprite(MessageStyle::Ack, 1.5, 1).cacheKey());
+        QCOMPARE(sprites.messageSprite(MessageStyle::Ping, 0, 1).cacheKey(),
+                 sprites.messageSprite(MessageStyle::Ping, 1.5, 1).cacheKey());
     }
 
     void arcShowsRemainingFraction() {
@@ -86,7 +86,7 @@ private Q_SLOTS:
             return swimscope::gui::test::countPixels(
                 renderImage({40, 40}, theme().surface,
                             [&](QPainter& painter) {
-                                sprites.draw(painter, {20, 20}, sprites.arc(fraction));
+                                sprites.draw(painter, {20, 20}, sprites.arcSprite(fraction));
                             }),
                 theme().control);
         };

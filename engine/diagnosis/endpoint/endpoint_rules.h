@@ -1,0 +1,48 @@
+#pragma once
+
+#include <optional>
+#include <span>
+
+#include "engine/base/phrase.h"
+#include "engine/diagnosis/cause_code.h"
+#include "engine/diagnosis/endpoint/endpoint_observations.h"
+#include "engine/poller/doctor/endpoint_check_result.h"
+
+namespace swimscope::diagnosis {
+
+/// The text and advice for an endpoint, and the response that determined them.
+struct EndpointMessage {
+    base::Phrase text;
+    base::Phrase advice;
+    const poller::CheckResponse* decisiveResponse = nullptr;
+};
+
+/// A rule that maps the signs observed at an endpoint to a cause.
+struct EndpointRule {
+    CauseCode code;
+    /// Signs that must all be present.
+    EndpointObservations requiresAll;
+    /// Signs of which at least one must be present. Ignored if empty.
+    EndpointObservations requiresAny;
+    /// Signs that this cause explains.
+    EndpointObservations explains;
+    /// Signs that rule out this cause.
+    EndpointObservations excludedBy;
+    EndpointMessage (*describe)(const poller::EndpointCheckResult& check);
+
+    bool matches(EndpointObservations signs) const {
+        return signs.hasAll(requiresAll) && (signs & excludedBy).isEmpty() &&
+               (requiresAny.isEmpty() || !(signs & requiresAny).isEmpty());
+    }
+};
+
+/// Returns all endpoint rules, most likely cause first.
+std::span<const EndpointRule> endpointRules();
+/// Returns the matching cause that explains the most symptoms, preferring the more likely one in a
+/// tie. Returns null if there are no symptoms.
+const EndpointRule* findBestRule(EndpointObservations signs);
+
+/// Returns the message for a healthy endpoint.
+EndpointMessage describeHealthy(const poller::EndpointCheckResult& check);
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,49 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "engine/sim/timeline/execution.h"
+#include "engine/sim/timeline/timeline.h"
+
+namespace swimscope::sim {
+
+/// Replays the current branch of a timeline in a second run, for analyses that need more detail
+/// than the timeline records. The replay stops at the furthest position that has been simulated on
+/// the branch. Single-threaded; uses no system clock.
+class BranchReplayer {
+public:
+    /// Starts a new run at the beginning of the current branch. Listeners of the previous run are
+    /// detached.
+    void restart(const Timeline& timeline);
+    /// Updates knownEnd() from the timeline. Returns false if the part already replayed is not on
+    /// the current branch, in which case restart() is required.
+    bool sync(const Timeline& timeline);
+    /// Destroys the run when it is no longer needed. sync() can still check whether the replayed
+    /// part is valid.
+    void releaseRun() { m_run = nullptr; }
+
+    /// Returns the run, or null before the first restart() and after releaseRun().
+    Execution* run() { return m_run.get(); }
+    /// Advances the run and returns true if the goal was reached. run() must not be null.
+    bool advance(const RunGoal& goal, std::uint64_t budget);
+    /// Returns the current position, or the last one if the run was released.
+    const RunPosition& position() const { return m_position; }
+    /// Returns the furthest position that has been simulated on the branch.
+    const RunPosition& knownEnd() const { return m_knownEnd; }
+
+private:
+    bool isConsistentWith(const Branch& branch) const;
+
+    std::unique_ptr<Execution> m_run;
+    BranchId m_branch = kNoBranch;
+    std::vector<RecordedAction> m_actions;
+    /// Number of actions applied so far.
+    std::size_t m_appliedCount = 0;
+    RunPosition m_position;
+    RunPosition m_knownEnd;
+};
+
+}  // namespace swimscope::sim

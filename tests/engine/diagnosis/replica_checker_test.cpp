@@ -1,0 +1,155 @@
+#include "engine/diagnosis/rules/checks/replica_checker.h"
+
+#include <gtest/gtest.h>
+
+#include "tests/support/alertmanager_state.h"
+#include "tests/support/analyzer_fixture.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+using test::AlertmanagerBuilder;
+using test::AnalyzerFixture;
+using test::memberNames;
+using test::pollWithUserState;
+
+const auto kWall = test::WallTime(1763856000s);  // 2025-11-23 00:00:00 UTC
+
+TEST(ReplicaChecker, ReportsSilenceMissingOnOneReplica) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("am", 3);
+    scenario.analyzer().syncWallClock(scenario.now(), kWall);
+    const auto state = [](const std::string& observer) {
+        AlertmanagerBuilder builder;
+        if (observer != "am-02") {
+            builder.silence("84c3e97f-f93d", "maintenance", kWall + 24h);
+        }
+        return builder.build();
+    };
+    pollWithUserState(scenario, all, 2, state);
+    EXPECT_TRUE(scenario.findings().empty())
+        << "the silence may still be replicating: " << scenario.dump();
+    pollWithUserState(scenario, all, 2, state);
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
+              "Replica state diverged: silence 84c3e97f (job=web: maintenance)");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged), "am-02: missing"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "am-01 and am-03: active until 2025-11-24 00:00:00 UTC"));
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(ReplicaChecker, ReportsSilenceExpiredOnOneReplica) {
+    AnalyzerFixture scenario;
+    scenario.analyzer().syncWallClock(scenario.now(), kWall);
+    pollWithUserState(scenario, memberNames("am", 2), 4, [](const std::string& observer) {
+        return AlertmanagerBuilder()
+            .silence("84c3e97f-f93d", "m", observer == "am-02" ? kWall - 1h : kWall + 1h)
+            .build();
+    });
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "am-01: active until 2025-11-23 01:00:00 UTC"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "am-02: expired at 2025-11-22 23:00:00 UTC"));
+}
+
+TEST(ReplicaChecker, IgnoresSilenceThatIsStillReplicating) {
+    AnalyzerFixture scenario;
+    int round = 0;
+    pollWithUserState(scenario, memberNames("am", 3), 6, [&](const std::string& observer) {
+        // Each round adds a silence, which am-03 receives one round later.
+        round += observer == "am-01" ? 1 : 0;
+        AlertmanagerBuilder builder;
+        const int known = observer == "am-03" ? round - 1 : round;
+        for (int i = 1; i <= known; ++i) {
+            builder.silence("id-" + std::to_string(i), "m", kWall + 1h);
+        }
+        return builder.build();
+    });
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(ReplicaChecker, IgnoresMissingExpiredRecord) {
+    AnalyzerFixture scenario;
+    scenario.analyzer().syncWallClock(scenario.now(), kWall);
+    pollWithUserState(scenario, memberNames("am", 2), 4, [](const std::string& observer) {
+        AlertmanagerBuilder builder;
+        if (observer == "am-01") {
+            builder.silence("84c3e97f-f93d", "m", kWall - 1000h);
+        }
+        return builder.build();
+    });
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(ReplicaChecker, ReportsNotificationMissingOnOneReplica) {
+    AnalyzerFixture scenario;
+    pollWithUserState(scenario, memberNames("am", 3), 4, [](const std::string& observer) {
+        AlertmanagerBuilder builder;
+        if (observer != "am-03") {
+            builder.notification("{}:{job=\"web\"}", "team", kWall);
+        }
+        return builder.build();
+    });
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
+              "Replica state diverged: notification for {}:{job=\"web\"} to team/webhook");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged), "am-03: missing"));
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::StateDiverged), "am-01 and am-02: present"));
+}
+
+TEST(ReplicaChecker, LaggingReplicaIsOneFinding) {
+    AnalyzerFixture scenario;
+    pollWithUserState(scenario, memberNames("am", 2), 4, [](const std::string& observer) {
+        AlertmanagerBuilder builder;
+        for (int i = 0; i < 9 && observer == "am-01"; ++i) {
+            builder.silence("id-" + std::to_string(i), "m", kWall + 1h);
+        }
+        return builder.build();
+    });
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
+              "Replica state diverged: 9 silences missing on am-02");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+/// Encodes the Grafana state of one organization with one silence.
+base::Bytes makeOrganizationState(const std::string& number, const std::string& silence) {
+    const auto parts =
+        apps::decodeFullState(AlertmanagerBuilder().silence(silence, "m", kWall + 24h).build());
+    return apps::encodeFullState(
+        {{"notificationlog:" + number, {}}, {"silences:" + number, parts->back().data}});
+}
+
+TEST(ReplicaChecker, ReportsDisjointGrafanaOrganizations) {
+    AnalyzerFixture scenario;
+    pollWithUserState(scenario, memberNames("gf", 3), 4, [](const std::string& observer) {
+        return observer == "gf-03" ? makeOrganizationState("7", "two")
+                                   : makeOrganizationState("1", "one");
+    });
+    EXPECT_EQ(scenario.text(CauseCode::Merged),
+              "Alertmanager replicas share no state (different organizations)");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Merged),
+                                  "gf-01 and gf-02: Grafana organization 1"));
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::Merged), "gf-03: Grafana organization 7"));
+    EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 0u)
+        << "silences are not replicated across organizations: " << scenario.dump();
+}
+
+TEST(ReplicaChecker, ReportsMissingSilenceWithinOrganization) {
+    AnalyzerFixture scenario;
+    scenario.analyzer().syncWallClock(scenario.now(), kWall);
+    pollWithUserState(scenario, memberNames("gf", 2), 4, [](const std::string& observer) {
+        return observer == "gf-01" ? makeOrganizationState("1", "one")
+                                   : apps::encodeFullState({{"silences:1", {}}});
+    });
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
+              "Replica state diverged: silence one in organization 1 (job=web: m)");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged), "gf-02: missing"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "gf-01: active until 2025-11-24 00:00:00 UTC"));
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis

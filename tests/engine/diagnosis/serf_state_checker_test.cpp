@@ -1,0 +1,203 @@
+#include "engine/diagnosis/rules/checks/serf_state_checker.h"
+
+#include <gtest/gtest.h>
+
+#include "engine/apps/serf/serf_state_codec.h"
+#include "tests/support/analyzer_fixture.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+using test::AnalyzerFixture;
+using test::memberNames;
+using test::pollWithUserState;
+
+base::Bytes makeSerfState(std::uint64_t eventClock, std::vector<std::string> left = {},
+                          std::vector<std::string> known = {}) {
+    apps::SerfPushPull state;
+    state.ltime = 10;
+    state.eventLTime = eventClock;
+    state.queryLTime = 1;
+    for (const std::string& name : left) {
+        state.statusLTimes[name] = 5;
+    }
+    for (const std::string& name : known) {
+        state.statusLTimes[name] = 5;
+    }
+    state.leftMembers = std::move(left);
+    return encode(state);
+}
+
+TEST(SerfStateChecker, ReportsLaggingClock) {
+    AnalyzerFixture scenario;
+    pollWithUserState(scenario, memberNames("s", 3), 4, [](const std::string& observer) {
+        return makeSerfState(observer == "s-02" ? 40 : 100);
+    });
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
+              "Missed user events: s-02 (event clock 60 behind s-01)");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(SerfStateChecker, LagPersistsWhenAgentMissesRound) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("s", 3);
+    const auto state = [](const std::string& observer) {
+        return makeSerfState(observer == "s-02" ? 40 : 100);
+    };
+    pollWithUserState(scenario, all, 4, state);
+    for (int i = 0; i < 5; ++i) {
+        pollWithUserState(scenario, {"s-01", "s-03"}, 1, state);
+        EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 1u) << i << scenario.dump();
+    }
+}
+
+TEST(SerfStateChecker, DetectsLagWithInfrequentPolling) {
+    AnalyzerFixture scenario;
+    for (int i = 0; i < 4; ++i) {
+        pollWithUserState(scenario.wait(5min), memberNames("s", 3), 1,
+                          [](const std::string& observer) {
+                              return makeSerfState(observer == "s-02" ? 40 : 100);
+                          });
+    }
+    EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 1u) << scenario.dump();
+}
+
+TEST(SerfStateChecker, AdvancingClocksDoNotLag) {
+    AnalyzerFixture scenario;
+    std::uint64_t clock = 100;
+    pollWithUserState(scenario, memberNames("s", 3), 6,
+                      [&](const std::string&) { return makeSerfState(clock += 500); });
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(SerfStateChecker, IgnoresClockResetAfterClusterRestart) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("s", 3);
+    pollWithUserState(scenario, all, 4, [](const std::string&) { return makeSerfState(160); });
+    pollWithUserState(scenario, all, 4, [](const std::string&) { return makeSerfState(5); });
+    EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 0u) << scenario.dump();
+}
+
+TEST(SerfStateChecker, RemovesDeadNodeOnceSerfReapsIt) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("s", 3);
+    const auto rounds = [&](int count, const std::vector<std::string>& failed) {
+        for (int i = 0; i < count; ++i) {
+            scenario.wait(5s).pollRound(
+                all, [&](test::ViewBuilder& view) { view.state(makeSerfState(5, {}, failed)); });
+            scenario.status();
+        }
+        return scenario.count(CauseCode::Dead);
+    };
+    EXPECT_EQ(rounds(20, {"db-3"}), 1u) << scenario.dump();
+    EXPECT_EQ(rounds(2, {}), 1u) << "the node may be listed again: " << scenario.dump();
+    EXPECT_EQ(rounds(20, {}), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.status().find("db-3"), nullptr);
+    EXPECT_TRUE(scenario.status().headline.healthy) << scenario.status().headline.text.english();
+}
+
+TEST(SerfStateChecker, AcknowledgedNodeStaysDeadUntilItReturns) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("s", 3);
+    const auto rounds = [&](int count) {
+        for (int i = 0; i < count; ++i) {
+            scenario.wait(5s).pollRound(
+                all, [](test::ViewBuilder& view) { view.state(makeSerfState(5, {}, {"db-3"})); });
+            scenario.status();
+        }
+        return scenario.count(CauseCode::Dead);
+    };
+    ASSERT_EQ(rounds(10), 1u) << scenario.dump();
+    const auto saved = scenario.analyzer().saveMembers().size();
+    ASSERT_TRUE(scenario.analyzer().acknowledge("db-3", true));
+    EXPECT_EQ(rounds(10), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.status().find("db-3")->verdict(), Verdict::Dead);
+    EXPECT_EQ(scenario.status().counts.left, 0u);
+    EXPECT_FALSE(scenario.status().headline.healthy);
+    EXPECT_TRUE(
+        scenario.status().headline.text.english().starts_with("Acknowledged: Node down: db-3"));
+    EXPECT_EQ(scenario.analyzer().saveMembers().size(), saved - 1);
+    ASSERT_TRUE(scenario.analyzer().acknowledge("db-3", false));
+    EXPECT_EQ(scenario.status().headline.severity, Severity::Critical);
+    EXPECT_FALSE(scenario.analyzer().acknowledge("db-3", false));
+    ASSERT_TRUE(scenario.analyzer().acknowledge("db-3", true));
+    // The node rejoins, so its next failure is reported again.
+    const std::vector<std::string> four{"db-3", "s-01", "s-02", "s-03"};
+    for (int i = 0; i < 3; ++i) {
+        scenario.wait(5s).pollRound(four).status();
+    }
+    for (int i = 0; i < 10; ++i) {
+        scenario.wait(5s).feedNoResponse("db-3", poller::FetchError::Refused);
+        scenario.pollRound(all, [](test::ViewBuilder& view) { view.dead("db-3", 2); }).status();
+    }
+    EXPECT_FALSE(scenario.status().find("db-3")->isAcknowledged());
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
+}
+
+TEST(SerfStateChecker, ReportsForceLeftMemberStillListedAsFailed) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("s", 4);
+    const auto state = [](const std::string& observer) {
+        return observer == "s-03" ? makeSerfState(5, {}, {"db-3"}) : makeSerfState(5, {"db-3"});
+    };
+    pollWithUserState(scenario, all, 1, state);
+    EXPECT_TRUE(scenario.findings().empty())
+        << "the leave intent may still be spreading: " << scenario.dump();
+    pollWithUserState(scenario, all, 2, state);
+    EXPECT_EQ(scenario.text(CauseCode::StaleMember),
+              "Stale entry: db-3 has left, but s-03 still lists it as failed");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StaleMember),
+                                  "Listed as left by: s-01, s-02 and s-04"));
+    EXPECT_EQ(scenario.find(CauseCode::StaleMember)->nodes,
+              (std::vector<std::string>{"db-3", "s-03"}));
+    EXPECT_EQ(scenario.find(CauseCode::StaleMember)->advice.english(),
+              "Check that db-3 is permanently gone. If it is, run force-leave for it on s-03.");
+}
+
+TEST(SerfStateChecker, ReportsForceLeftMemberUntilReaped) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("s", 3);
+    scenario.pollAll(all, [](test::ViewBuilder& view) {
+        view.dead("db-3", 2).state(makeSerfState(5, {"db-3"}));
+    });
+    EXPECT_EQ(scenario.text(CauseCode::StaleMember),
+              "Stale entry: db-3 was forced to leave, but s-01, s-02 and s-03 list it as dead");
+    EXPECT_EQ(scenario.find(CauseCode::StaleMember)->severity, Severity::Info);
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    scenario.wait(5s).pollAll(
+        all, [](test::ViewBuilder& view) { view.state(makeSerfState(5, {"db-3"})); });
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(SerfStateChecker, StaleSelfEntryIsNotADeadNode) {
+    const auto all = memberNames("s", 2);
+    const auto state = [](const std::string&) { return makeSerfState(5, {}, {"laptop"}); };
+    const auto at = [](const std::string& name, Verdict verdict) {
+        return SavedMember{name, test::addressForName(name), verdict, {}, {}};
+    };
+    const std::chrono::system_clock::time_point wall(1h);
+    UnconfirmedLeave laptop{at("laptop", Verdict::Dead), {at("s-02", Verdict::Alive)}};
+    laptop.node.since = wall - 10min;
+    AnalyzerFixture scenario;
+    scenario.analyzer().syncWallClock(scenario.now(), wall);
+    scenario.analyzer().setUnconfirmedLeaves({laptop});
+    pollWithUserState(scenario, all, 2, state);
+    const Finding* found = scenario.find(CauseCode::StaleSelfEntry);
+    ASSERT_TRUE(found) << scenario.dump();
+    EXPECT_EQ(found->severity, Severity::Info);
+    EXPECT_EQ(found->since, base::Instant{} + 100s - 10min);
+    EXPECT_EQ(
+        found->advice.english().find("Join once as laptop so that the node can leave gracefully"),
+        0u);
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_TRUE(scenario.status().headline.healthy);
+    AnalyzerFixture elsewhere;
+    laptop.peers = {at("db-1", Verdict::Alive)};
+    elsewhere.analyzer().setUnconfirmedLeaves({laptop});
+    pollWithUserState(elsewhere, all, 2, state);
+    EXPECT_EQ(elsewhere.count(CauseCode::Dead), 1u) << elsewhere.dump();
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis
