@@ -11,8 +11,8 @@ namespace {
 /// Command ID used for all commands that the application protocol issues. The results of these
 /// commands are not emitted.
 constexpr swim::CommandId kInternal = 0;
-/// Maximum number of times per input that events are passed to the protocol and the resulting
-/// commands are run. The limit prevents an endless loop.
+/// Limits the rounds of event handling for one input. A node event can make the protocol issue
+/// commands, which cause further events, so the loop could otherwise run forever.
 constexpr int kMaxRounds = 32;
 
 swim::Options withDelegateVersion(swim::Options options, const AppProtocol& protocol) {

@@ -34,7 +34,8 @@ public:
     AppProtocol& protocol();
     const AppProtocol& protocol() const;
 
-    /// Passes a gossip message that was received outside the node's own socket to the node.
+    /// Passes the node a gossip message that did not arrive on the node's own socket, such as
+    /// gossip piggybacked on an ack to the poller.
     void injectGossip(base::Instant now, const base::Endpoint& from, wire::MessageType type,
                       base::BytesView body);
     void datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) override;

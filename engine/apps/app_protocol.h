@@ -46,8 +46,8 @@ public:
     virtual base::Result<swim::Broadcast> wrapBroadcast(
         base::BytesView payload, std::string_view contentType,
         std::chrono::system_clock::time_point wallClock) = 0;
-    /// Returns the largest payloads that wrap() and wrapBroadcast() can fit into messages of the
-    /// given sizes.
+    /// Returns the largest payloads that wrapMessage() and wrapBroadcast() can fit into messages of
+    /// the sizes in `capacity`.
     virtual swim::PayloadLimits payloadLimit(const swim::PayloadLimits& capacity,
                                              std::string_view contentType) const = 0;
     /// Encodes a Serf user event. Fails if the protocol has no user events or the event is too
@@ -67,9 +67,10 @@ public:
     /// keyring must stay valid while in use. Not called if there is no local node.
     virtual void setKeyring(const wire::Keyring&) {}
 
-    /// Starts a graceful leave (for Serf: broadcasts a leave intent, then pauses). Returns true if
-    /// the node may leave immediately; otherwise isReadyToLeave() becomes true later.
-    /// `hasReachablePeers` indicates that a peer is reachable even if the member list shows none.
+    /// Starts a graceful leave. The Serf protocol first broadcasts a leave intent and waits for it
+    /// to spread. Returns true if the node may leave immediately. Otherwise the caller must wait
+    /// until isReadyToLeave() returns true. Set `hasReachablePeers` if a peer is known to be
+    /// reachable, even if the member list shows none.
     virtual bool beginLeave(base::Instant now, bool hasReachablePeers) = 0;
     virtual bool isReadyToLeave() const = 0;
     virtual std::optional<base::Instant> deadline() const = 0;
@@ -89,14 +90,16 @@ base::BytesView displayableMeta(base::BytesView meta);
 struct AppOptions {
     std::string nodeName;
     Tags tags;
-    /// Sent unchanged, even if empty. Must not be combined with `tags`.
+    /// Raw node metadata to advertise instead of tags. It is sent unchanged, even if empty, and
+    /// must not be combined with `tags`.
     std::optional<base::Bytes> meta;
     /// Retransmit multiplier for queued Serf messages (memberlist's RetransmitMult).
     std::uint32_t retransmitMult = 4;
     /// Seed for generating message IDs.
     std::uint64_t seed = 0;
-    /// Version advertised in kSwimscopeTag. Empty for a node that emulates another program. The tag
-    /// is not added if `tags` already contains it, if raw metadata is set, or if it does not fit.
+    /// Swimscope version that the node advertises in the kSwimscopeTag tag. Leave it empty for a
+    /// node that emulates another program. The tag is not added if `tags` already contains it, if
+    /// raw metadata is set, or if the metadata would become too large.
     std::string swimscopeVersion;
 };
 

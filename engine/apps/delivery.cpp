@@ -8,7 +8,8 @@ namespace swimscope::apps {
 
 namespace {
 
-/// A dskit user message has the format of one state entry without its length prefix.
+/// Returns true if `payload` is a dskit key-value pair. A dskit user message is encoded like one
+/// pair of the push/pull state, but without the length prefix.
 bool isDskitPair(base::BytesView payload) {
     base::Bytes state;
     for (const int shift : {24, 16, 8, 0}) {

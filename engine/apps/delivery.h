@@ -28,8 +28,9 @@ enum class Application : std::uint8_t {
     Dskit,
 };
 
-/// Returns the application that runs on the node `name`. `stateName` is the result of
-/// userStateName() for the cluster. An unrecognized value means plain memberlist.
+/// Returns the application that runs on the node `name`. `stateName` names the format of the
+/// cluster's push/pull user state, as returned by userStateName(). An unrecognized format is
+/// treated as plain memberlist.
 Application detectApplication(std::string_view name, const MemberRole& role,
                               std::string_view stateName);
 

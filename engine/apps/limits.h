@@ -14,12 +14,12 @@ inline constexpr std::size_t kMaxIdBytes = 64;
 inline constexpr std::size_t kMaxDisplayedText = 255;
 /// Maximum size of a received Serf user event. Serf itself limits name and payload to 9 KiB.
 inline constexpr std::size_t kMaxUserEventBytes = 10 * 1024;
-/// Maximum size of an envelope offered for rebroadcast, equal to the largest UDP payload. The node
-/// applies the same size check as for its own broadcasts, so any message that one node can
-/// broadcast is relayed by all others.
+/// Maximum size of an envelope that is passed to the node for rebroadcast, equal to the largest UDP
+/// payload. The effective limit is the node's size check, which also applies to its own broadcasts.
+/// Any message that one node can broadcast is therefore relayed by all other nodes.
 inline constexpr std::size_t kMaxRebroadcastBytes = 65507;
-/// Maximum size of a rebroadcast Serf message. Always fits one packet with label and encryption,
-/// and equals Serf's limit for queries and responses.
+/// Maximum size of a Serf message that is rebroadcast. It equals Serf's limit for queries and
+/// responses. A message of this size fits in one packet, even with a label and encryption.
 inline constexpr std::size_t kMaxSerfRebroadcastBytes = 1024;
 
 inline constexpr std::size_t kMaxTags = 256;

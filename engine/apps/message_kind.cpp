@@ -90,7 +90,8 @@ bool containsKeys(base::BytesView bytes) {
         }
         case SerfType::Relay: {
             const auto relay = decodeSerfRelay(bytes.subspan(1));
-            // Only relayed query responses are inspected, so the recursion is one level deep.
+            // Inspect the relayed message only if it is a query response. Nested relay messages
+            // therefore cannot cause deep recursion.
             return relay && !relay->inner.empty() &&
                    relay->inner[0] == static_cast<std::uint8_t>(SerfType::QueryResponse) &&
                    containsKeys(relay->inner);

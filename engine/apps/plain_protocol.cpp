@@ -12,8 +12,8 @@ PlainProtocol::PlainProtocol(AppOptions options)
       m_meta(options.meta.value_or(base::Bytes())),
       m_raw(options.meta.has_value()),
       m_random(options.seed) {
-    // Tags that cannot be encoded are dropped. Callers validate user input with setTags() on a
-    // temporary instance, or check tags() afterward.
+    // If the initial tags cannot be encoded, they are silently dropped. A caller that needs the
+    // error can try setTags() on a temporary instance first, or check tags() afterward.
     if (!options.tags.empty()) {
         (void)setTags(std::move(options.tags));
     } else {

@@ -120,8 +120,9 @@ Result<std::vector<Bytes>> parseKeys(std::string_view text) {
     }
     std::vector<Bytes> keys;
     std::size_t number = 0;
-    // A keyring listing from Consul's API contains counts and names in addition to keys. In such a
-    // listing, skip the tokens that are not keys.
+    // Consul's keyring API returns a JSON object that contains counts and names as well as keys. If
+    // the text is such an object, tokens that are not valid keys are skipped instead of causing an
+    // error.
     const bool isListing =
         !encrypt && plain.find('{') != plain.npos && plain.find('{') < plain.find('"');
     for (const std::string_view word : encrypt ? *encrypt : tokens) {

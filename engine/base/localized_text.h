@@ -16,7 +16,8 @@ class LocalizedText {
 public:
     LocalizedText() noexcept;
     LocalizedText(Phrase source);
-    // Defined out of line to limit code size, as in Phrase.
+    // The special members are defined out of line, because inlining them at every call site would
+    // increase code size.
     LocalizedText(const LocalizedText&);
     LocalizedText(LocalizedText&&) noexcept;
     LocalizedText& operator=(const LocalizedText&);

@@ -11,9 +11,9 @@ namespace swimscope::base {
 
 namespace {
 
-/// Size of the blocks in which the heap is grown, and the smallest range that is prefaulted. A
-/// smaller range is not worth a system call. malloc would allocate a block of twice this size with
-/// mmap instead of from the heap.
+/// Size of the blocks that growHeap() allocates. It is small enough that malloc takes the blocks
+/// from the heap; at twice this size, malloc would use mmap. prefault() also skips smaller ranges,
+/// which are not worth a system call.
 constexpr std::size_t kHeapStep = 1u << 16;
 
 }  // namespace

@@ -3,8 +3,9 @@
 #include <cstddef>
 #include <vector>
 
-/// Memory hints that speed up merging thousands of members at once, which is dominated by page
-/// faults and cache misses. The hints never affect results and may be no-ops. Thread-safe.
+/// Hints that reduce page faults and cache misses, which are the main cost of merging thousands of
+/// members at once. The hints never affect results and may do nothing. All functions are
+/// thread-safe.
 namespace swimscope::base {
 
 /// Prefetches `address` into the CPU cache. The address does not have to be valid.

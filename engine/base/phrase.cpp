@@ -63,7 +63,8 @@ Phrase::Phrase(const char* singular, const char* pluralForm, std::uint64_t count
     for (const ArgumentView& argument : arguments) {
         stored.push_back(argument.toArgument());
     }
-    // Replace an empty argument with "(no name)", unless quotation marks already make it visible.
+    // An empty argument would leave a gap in the sentence, so replace it with "(no name)". A
+    // placeholder in quotation marks needs no replacement, because it is displayed as "".
     for (const char* at = pluralForm; *at != '\0'; ++at) {
         if (*at == '{' && (at == pluralForm || at[-1] != '"')) {
             Argument& argument = stored[static_cast<std::size_t>(at[1] - '0')];

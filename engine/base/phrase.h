@@ -101,7 +101,7 @@ class LocalizedText;
 struct Argument {
     std::string text;
     bool isEmptyText = false;
-    /// Used instead of `text` if not empty.
+    /// A translatable argument. If it is not empty, it is used instead of `text`.
     Phrase nested;
 
     bool operator==(const Argument&) const = default;
@@ -111,8 +111,8 @@ struct Argument {
 class ArgumentView {
 public:
     ArgumentView(std::string_view text) : m_kind(Kind::Text), m_text(text) {}
-    /// Deleted so that English literals cannot bypass translation. Pass a Phrase, or a std::string
-    /// for a protocol term.
+    /// Deleted because a string literal argument would never be translated. Pass a Phrase for
+    /// translatable text, or a std::string for a protocol term that must stay untranslated.
     ArgumentView(const char*) = delete;
     ArgumentView(const Phrase& nested) : m_kind(Kind::Nested), m_nested(&nested) {}
     ArgumentView(const LocalizedText& text);

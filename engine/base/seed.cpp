@@ -30,8 +30,9 @@ std::string normalizePunctuation(std::string text) {
     return text;
 }
 
-/// Returns an error message if `host` is an IP address with a "%" interface suffix. Call after
-/// IpAddress::parse() has failed.
+/// Returns an "unknown network interface" message if `host` is a valid IP address followed by
+/// "%interface". Call only after IpAddress::parse() has rejected `host`, so that the interface is
+/// the only possible cause.
 std::optional<Phrase> unknownInterfaceError(std::string_view host) {
     const std::size_t percent = host.find('%');
     if (percent == std::string_view::npos || !IpAddress::parse(host.substr(0, percent))) {

@@ -54,8 +54,9 @@ std::optional<std::string> readKeysFromEnvironment() {
     return keys == nullptr ? std::nullopt : std::optional<std::string>(keys);
 }
 
-/// Returns the directory that records local nodes whose leave no peer confirmed. The GUI uses the
-/// same directory, which is next to its settings.
+/// Returns the directory that stores a record of each local node that left a cluster without
+/// confirmation from any peer. The directory is next to the GUI's settings file and is shared with
+/// the GUI.
 std::string unackedLeaveDir() {
     const char* const settings = std::getenv("XDG_CONFIG_HOME");
     const char* const home = std::getenv("HOME");
@@ -132,7 +133,8 @@ constexpr int kLargeBlock = 16 << 20;
 
 int runNodeCommand(Arguments arguments) {
 #ifdef M_ARENA_MAX
-    // Use one arena. Per-thread arenas grow a page at a time, and one thread makes nearly all
+    // Limit malloc to one arena. The additional per-thread arenas grow only one page at a time,
+    // which is slow. They also bring no benefit here, because one thread makes nearly all
     // allocations.
     mallopt(M_ARENA_MAX, 1);
     // Keep large blocks on the heap, so that memory from decoding a large member list is reused.

@@ -70,8 +70,8 @@ struct Cluster::Impl {
                               : change.kind == Kind::Leave ? handlers.onLeave
                                                            : handlers.onUpdate;
         if (handler) {
-            // Move the reusable Member object to a local variable, because the handler may call
-            // dispatch() recursively.
+            // Take ownership of the reusable Member object while the handler runs. The handler may
+            // call dispatch() recursively, which would otherwise overwrite the object.
             auto reported = spareMember ? std::move(spareMember) : std::make_unique<Member>();
             fillMember(*change.identity, change.state, *reported);
             handler(*reported);
@@ -171,7 +171,7 @@ void Cluster::setMeta(std::string_view meta, Callback callback) {
 }
 
 bool Cluster::leave(std::chrono::nanoseconds timeout) {
-    // swim::Leave treats 0 as no timeout.
+    // Use at least 1 ns, because the Leave command waits indefinitely if its timeout is 0.
     timeout = std::max(timeout, std::chrono::nanoseconds(1));
     std::promise<bool> finished;
     m_impl->member->postCommand(
@@ -193,7 +193,8 @@ void Cluster::stop() {
 
 bool Cluster::dispatch(std::chrono::nanoseconds timeout) {
     m_impl->inbox.wait(timeout);
-    // Defer events that handlers generate to the next call, so that this call terminates.
+    // Process only the events that are already queued. Handlers may queue more events, so draining
+    // the whole queue might never end.
     const std::size_t due = m_impl->inbox.size();
     for (std::size_t i = 0; i < due; ++i) {
         if (const auto item = m_impl->inbox.next()) {

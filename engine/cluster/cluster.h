@@ -78,9 +78,9 @@ struct Config {
     std::vector<std::string> keys;
     Timing timing = Timing::Lan;
     /// Version of the application protocol on top of memberlist (DelegateProtocolVersion). A join
-    /// is rejected if any member does not support it. Serf, Consul and Nomad agents accept 4;
-    /// standalone Serf agents use and also accept 5. These agents list a node that leaves as
-    /// failed, because Serf has its own leave intent.
+    /// is rejected if any member does not support this version. Serf, Consul and Nomad agents
+    /// accept 4. Standalone Serf agents use 5 and accept both. Note that all these agents list this
+    /// node as failed after it leaves, because it does not send Serf's leave intent message.
     std::uint8_t delegateVersion = 0;
 
     // Event handlers. They run in event order inside Cluster::run() or dispatch(), on the calling

@@ -149,7 +149,8 @@ void Inbox::wait(base::Duration timeout) const {
 
 void Inbox::wake() const {
     const std::uint64_t increment = 1;
-    // The write can only fail if the eventfd is already readable.
+    // Ignore the result. The write fails only if the eventfd counter is full, and in that case the
+    // reader wakes up anyway.
     [[maybe_unused]] const auto written = ::write(m_fd, &increment, sizeof increment);
 }
 

@@ -86,7 +86,8 @@ private:
     /// A batch of joins that arrived while the queue was empty, in reverse order. Delivered before
     /// all other items.
     std::vector<swim::Member> m_batchedJoins;
-    // Changes are stored separately because they are small and up to 100,000 may be pending.
+    // Membership changes have their own queue with a compact element type, because up to 100,000 of
+    // them may be pending.
     std::vector<Entry<MemberChange>> m_changes;
     /// Number of entries at the front of m_changes that have been consumed. Always less than
     /// m_changes.size(), unless m_changes is empty.
@@ -96,7 +97,8 @@ private:
     std::size_t m_messages = 0;
     std::size_t m_messageBytes = 0;
     std::size_t m_notices = 0;
-    /// Number of pending changes above which they are merged.
+    /// When more membership changes than this are pending, they are merged to one change per
+    /// member.
     std::size_t m_mergeThreshold;
     std::uint64_t m_dropped = 0;
 };

@@ -77,7 +77,8 @@ base::Result<std::unique_ptr<MemberThread>> MemberThread::start(Config config, I
         member->run();
         return member;
     } catch (const std::runtime_error& error) {
-        // A file descriptor, thread or entropy source is unavailable.
+        // Startup failed because the system could not provide a file descriptor, a thread or an
+        // entropy source.
         return base::Error{base::verbatim(error.what())};
     }
 }
@@ -276,8 +277,8 @@ void MemberThread::handleSeedResult(const swim::CommandResult& result) {
         }
         return;
     }
-    // Report only failed joins. A join can also succeed without finding a peer, if the node is its
-    // own only seed and is bootstrapping a cluster.
+    // No peer is alive. This is an error only if the join failed. The first node of a new cluster
+    // may list itself as the only seed, and its join then succeeds without finding a peer.
     if (!result.ok && m_lastSeedError != result.text.text()) {
         m_lastSeedError = result.text;
         const bool isVersionError =

@@ -25,9 +25,10 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// An observer's member view is discarded when it has not responded for this long.
+/// A node's member list is discarded after the node has not responded for this long.
 constexpr base::Duration kStaleViewRetention = 10min;
-/// Minimum interval between two decodings of the hash rings.
+/// Minimum interval between two decodings of the hash rings that Loki and similar products send in
+/// a push/pull.
 constexpr base::Duration kRingRefreshInterval = 1s;
 /// A conflict over the local node's name is reported for this long after the last response from the
 /// conflicting node.
@@ -71,8 +72,8 @@ struct Analyzer::Impl {
     MemberTracker::Topology topology = MemberTracker::Topology::Connected;
 
     bool dirty = false;
-    /// The latest period in which changes could go unobserved: before the first complete poll
-    /// round, or while no node responded.
+    /// The latest period in which Swimscope could have missed changes. Such a period lasts until
+    /// the first poll round is complete, or for as long as no node responds.
     struct {
         base::Instant from = base::Instant::max();
         base::Instant until{};
@@ -93,8 +94,8 @@ struct Analyzer::Impl {
         reachability.handleFetchFailure(now, named);
     }
     void handle(base::Instant, const poller::PollProgress& event) { cadence.handleProgress(event); }
-    /// Returns true for periodic events: poll progress and the local member list. They require an
-    /// evaluation only if changeStamp() changes.
+    /// Returns true for events that arrive periodically: poll progress and the local member list.
+    /// These events trigger an evaluation only if they change stateVersion().
     bool isPeriodicEvent(const poller::PollerEvent& event) const {
         const auto* answered = std::get_if<poller::FetchSucceeded>(&event);
         return std::holds_alternative<poller::PollProgress>(event) ||
@@ -126,7 +127,8 @@ struct Analyzer::Impl {
     template <typename Other>
     void handle(base::Instant, const Other&) {}
 
-    /// Converts a wall-clock time. The result may precede the start of this run's clock.
+    /// Converts a wall-clock time to the monotonic clock. The result may be earlier than the start
+    /// of the program.
     base::Instant toInstant(std::chrono::system_clock::time_point wall) const {
         return wallInstant - std::chrono::duration_cast<base::Duration>(wallTime - wall);
     }
@@ -149,7 +151,8 @@ void Analyzer::Impl::handle(base::Instant, const poller::FetchSucceeded& event) 
         return;
     }
     const poller::MemberView& view = *event.view;
-    // A response from the local node does not show that the network works.
+    // Do not record the local node's own member list as a response, because it arrives even when
+    // the network is down.
     if (self.empty() || view.observer != self) {
         reachability.handleView(view);
         names.handleView(view);
@@ -184,9 +187,9 @@ void Analyzer::Impl::handle(base::Instant, const poller::FetchSucceeded& event) 
     }
 }
 
-/// Treats each join as a refutation of any open suspicion of that node. The join itself does not
-/// trigger an evaluation. New nodes are evaluated when the local member list arrives, so thousands
-/// of joins cause one evaluation instead of one per packet.
+/// Closes any open suspicion of the nodes that joined. Otherwise a join does not trigger an
+/// evaluation, because thousands of nodes may join at once. The new nodes are evaluated together
+/// when the next local member list arrives.
 void Analyzer::Impl::handleJoins(std::span<const swim::Member> members) {
     for (const swim::Member& member : members) {
         dirty = suspicions.handleAlive(member.name(), member.incarnation) || dirty;
@@ -230,8 +233,8 @@ void Analyzer::Impl::handleLostProbe(base::Instant now, const std::string& node,
     dirty = true;
 }
 
-/// Returns the time before which responses are stale. Without periodic polling, it is relative to
-/// the newest response.
+/// Returns the time before which responses count as stale. Without periodic polling, the cutoff is
+/// measured from the newest response instead of from `now`.
 base::Instant Analyzer::Impl::freshnessCutoff(base::Instant now) const {
     if (const auto timeout = cadence.staleTimeout()) {
         return std::max(now - *timeout, cadence.lastResumeTime());
@@ -265,8 +268,8 @@ void Analyzer::Impl::updateResponders(base::Instant now) {
     }
     dropDuplicateViews();
     const auto localColumn = self.empty() ? std::nullopt : matrix.findObserver(self);
-    // If no peer is reachable, the local node's view reflects a local network failure rather than
-    // node failures. A view without peers provides no evidence either.
+    // Count the local node's member list only if it includes peers and some peer responds.
+    // Otherwise a network failure on this host would make all peers appear dead.
     if (localColumn) {
         const bool hasPeers = matrix.view(*localColumn)->rows.size() > 1;
         matrix.setResponding(*localColumn,
@@ -274,7 +277,8 @@ void Analyzer::Impl::updateResponders(base::Instant now) {
     }
 }
 
-/// Drops a member view whose node name is unknown if a named node responds at the same address.
+/// Drops a member list from an unidentified node if an identified node responds at the same
+/// address. Both lists come from one node, which would otherwise be counted twice.
 void Analyzer::Impl::dropDuplicateViews() {
     std::set<base::Endpoint> named;
     std::vector<base::Endpoint> unnamed;
@@ -427,8 +431,9 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     std::optional<ClusterSnapshot> current(std::in_place, now, matrix, tracker, reachability,
                                            cadence);
     std::optional<Partitions> groups(std::in_place, *current);
-    // If the topology has changed, recompute the verdicts. One more pass is enough, because the
-    // topology affects only which verdicts are disputed.
+    // The verdicts and the partition state depend on each other, so recompute the verdicts if a
+    // partition has begun or ended. One more pass is enough, because a partition changes only which
+    // verdicts are marked as disputed.
     if (const MemberTracker::Topology found = classifyTopology(*groups); found != topology) {
         topology = found;
         updateVerdicts();

@@ -15,22 +15,23 @@
 
 namespace swimscope::diagnosis {
 
-/// The state of a member that is saved between runs. It contains no keys or payloads.
+/// The state of a member that is saved between program runs. It contains no encryption keys or
+/// message payloads.
 struct SavedMember {
     std::string name;
     base::Endpoint address;
     Verdict verdict = Verdict::Unknown;
-    /// When the verdict began, and when it was last confirmed.
+    /// When the member entered the state in `verdict`, and when that state was last confirmed.
     std::chrono::system_clock::time_point since;
     std::chrono::system_clock::time_point confirmed;
-    /// See MemberStatus::sinceIsUpperBound().
+    /// True if the state may have begun before `since`.
     bool isStartTimeEstimated = false;
 
     bool operator==(const SavedMember&) const = default;
 };
 
-/// A local node that exited while no peer could receive its leave message. Peers report the node as
-/// failed, although it exited on purpose.
+/// Records that Swimscope's embedded node shut down while no peer could receive its leave message.
+/// Peers report that node as failed, although it exited on purpose.
 struct UnconfirmedLeave {
     /// The local node. Its `since` is the time at which it exited.
     SavedMember node;
@@ -60,8 +61,8 @@ public:
     /// Processes an event of the local node in Join mode. The local member list arrives separately,
     /// as a poller event under the local node's name.
     bool handle(base::Instant now, const swim::Event& event);
-    /// Sets the name of the local node, or an empty string if not joined. The local node is never
-    /// reported as faulty.
+    /// Sets the name of the local node, or an empty string if not joined. No finding ever blames
+    /// the local node.
     void setLocalName(std::string name);
     /// Removes the local node after it has shut down, so that another node with the same name does
     /// not inherit its history. `address` is the address that the local node used.
@@ -71,24 +72,26 @@ public:
     void setInboundUdpReachable(bool reachable);
     /// Returns true if nodes respond over TCP but none acks this host's UDP pings.
     bool isUdpUnavailable() const;
-    /// Adds addresses of this host. See ReachabilityTracker::addLocalAddresses(). Nodes on this
-    /// host do not count as responding while its network is down.
+    /// Registers IP addresses of this host, so that nodes running on this host can be recognized.
+    /// Such nodes respond even when the network is down, so their responses are ignored during an
+    /// outage.
     void addLocalAddresses(const std::vector<base::IpAddress>& addresses);
     /// Maps `instant` to the wall-clock `time`. Call it at startup and whenever the system clock
     /// changes.
     void syncWallClock(base::Instant instant, std::chrono::system_clock::time_point time);
     /// Marks all data as stale because this host was suspended until `now`.
     void handleSystemResume(base::Instant now);
-    /// Sets or clears the user's acknowledgment that a node is dead. The verdict and the findings
-    /// stay as they are; see ClusterStatus::isAcknowledged(). The acknowledgment ends when the node
-    /// returns or leaves. Returns false if the node is not dead. When clearing, returns false if
-    /// the node is not acknowledged.
+    /// Sets or clears the user's acknowledgment that a node is dead. This does not change the
+    /// verdict or the findings (see ClusterStatus::isAcknowledged()). The acknowledgment ends when
+    /// the node returns or leaves. Setting it fails if the node is not dead, and clearing it fails
+    /// if it was not set. Returns false on failure.
     bool acknowledge(std::string_view member, bool acknowledged);
 
     /// Returns the current cluster status. Reuses the previous object if it is recent and nothing
     /// has changed. Verdicts are updated incrementally, but any change reruns all rules.
     ClusterStatusRef evaluate(base::Instant now);
-    /// Returns all symptoms of the last evaluation, explained or not, for simulation studies. Valid
+    /// Returns all symptoms from the last evaluation, including those that no finding explains. The
+    /// simulator uses them to learn which symptoms each fault produces. The reference is valid
     /// until the next evaluation.
     const std::vector<Symptom>& symptoms() const;
     /// Returns the changes that evaluate() has detected since the last call, oldest first.
@@ -103,8 +106,9 @@ public:
     /// Restores the members saved by an earlier run. Call it after syncWallClock() and before the
     /// first event.
     void restoreMembers(base::Instant now, const std::vector<SavedMember>& members);
-    /// Sets the local nodes of earlier runs that exited without a confirmed leave. They may belong
-    /// to any cluster. Call it after syncWallClock().
+    /// Sets the list of nodes that earlier Swimscope runs joined to a cluster and shut down without
+    /// a confirmed leave. The list may include nodes of other clusters. Call it after
+    /// syncWallClock().
     void setUnconfirmedLeaves(std::vector<UnconfirmedLeave> nodes);
 
 private:

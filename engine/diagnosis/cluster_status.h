@@ -25,8 +25,8 @@ struct VerdictCounts {
     std::size_t suspect = 0;
     std::size_t dead = 0;
     std::size_t left = 0;
-    /// Number of members whose state the observers persistently disagree about, regardless of the
-    /// verdict.
+    /// Number of members whose state differs persistently between member lists. Such a member is
+    /// counted here instead of under its verdict.
     std::size_t disputed = 0;
     std::size_t unknown = 0;
 
@@ -45,7 +45,8 @@ struct Headline {
     Page page = Page::Nodes;
     /// Members to highlight on that page.
     std::vector<std::string> nodes;
-    /// When the condition began. See NodeEvaluation::since for `sinceIsUpperBound`.
+    /// When the condition began. If `isStartTimeEstimated` is set, this is when the condition was
+    /// first observed, and it may have begun earlier.
     std::optional<base::Instant> since;
     bool isStartTimeEstimated = false;
 
@@ -76,10 +77,11 @@ struct Change {
     std::string node;
     Severity severity = Severity::Info;
     base::Phrase text;
-    /// For a change of a finding, the nodes that cause the finding. At most kMaxFindingNodes.
+    /// If a finding began or ended, the nodes that the finding blames. At most kMaxFindingNodes.
     std::vector<std::string> culprits{};
-    /// The nodes of a mass join, which is reported as one change without `node` and `text`. See
-    /// makeJoinChange().
+    /// The joined nodes, if many nodes joined at once. Such a mass join is reported as one change
+    /// whose `node` and `text` are empty. makeJoinChange() creates the change for one of these
+    /// nodes.
     std::vector<wire::IdentityRef> newcomers{};
 
     bool operator==(const Change&) const = default;
@@ -90,7 +92,7 @@ Change makeJoinChange(const wire::Identity& newcomer, base::Instant at);
 const char* changeName(Change::Kind kind);
 
 /// An immutable snapshot of the cluster that threads can share. Successive snapshots share their
-/// data. A copy therefore costs a few machine words per observer, and even less per member.
+/// unchanged data, so copying one is cheap even for a large cluster.
 struct ClusterStatus {
     base::Instant at{};
     /// Set while no node responds. The data is then as of this time, and the cluster is never
@@ -110,14 +112,14 @@ struct ClusterStatus {
     Headline headline;
     /// Polled addresses that do not respond and belong to no known member.
     std::vector<base::Endpoint> unreachableAddresses;
-    /// Set if observers disagree about a change that may still be propagating. A poll after this
-    /// time shows whether the disagreement persists.
+    /// Set if member lists disagree about a change that gossip may still be spreading. Poll again
+    /// after this time to find out whether the disagreement persists.
     std::optional<base::Instant> undecidedUntil;
 
     const MemberStatus* find(std::string_view name) const;
-    /// Returns true if the finding is active and the user has acknowledged all of its culprits and
-    /// dead nodes. Such a finding raises no alert, and other findings take precedence in the
-    /// headline. The cluster is still not reported as healthy.
+    /// Returns true if the finding is active and the user has acknowledged every node that it
+    /// blames and every dead node that it affects. Such a finding raises no alert, and the headline
+    /// prefers other findings. The cluster is still not reported as healthy.
     bool isAcknowledged(const Finding& finding) const;
 };
 using ClusterStatusRef = std::shared_ptr<const ClusterStatus>;

@@ -32,13 +32,13 @@ struct Finding {
     /// True if the advice is to remove a node from the cluster. That requires proof that the node
     /// is gone.
     bool advisesRemoval = false;
-    /// The culprits followed by the affected nodes. Limited to kMaxFindingNodes when the finding is
-    /// published.
+    /// The nodes at fault (the culprits), followed by the affected nodes. FindingTracker truncates
+    /// the list to kMaxFindingNodes.
     std::vector<std::string> nodes;
     /// Number of leading entries in `nodes` that are culprits.
     std::size_t culpritCount = 0;
-    /// When the condition began. If `sinceIsUpperBound` is set, it already existed when first
-    /// observed and may have begun earlier.
+    /// When the condition began. If `isStartTimeEstimated` is set, this is when the condition was
+    /// first observed, and it may have begun earlier.
     base::Instant since{};
     bool isStartTimeEstimated = false;
     /// When the finding was resolved. Empty while it is active.

@@ -82,7 +82,8 @@ Headline summarizeFindings(const std::vector<Finding>& findings, std::size_t tot
     }
     Headline headline;
     std::size_t covered = 1;
-    // Among equally severe findings, prefer the one that affects the most nodes.
+    // Summarize the dead nodes instead of the top finding, unless that finding has another cause
+    // and affects at least as many nodes.
     if (dead > 1 && worst.severity == Severity::Critical &&
         (worst.cause == CauseCode::Dead || dead > worst.nodes.size())) {
         headline = summarizeDeadNodes(findings);
@@ -98,8 +99,8 @@ Headline summarizeFindings(const std::vector<Finding>& findings, std::size_t tot
     return headline;
 }
 
-/// Returns the info finding that reports separate clusters or a node that is down for a restart, or
-/// null if there is none.
+/// Returns an info finding that is important enough for the headline, or null if there is none.
+/// Such a finding reports either separate clusters or a node that is down for a restart.
 const Finding* findHeadlineInfoFinding(const ClusterStatus& status) {
     std::set<std::string_view> away;
     for (const MemberStatus& member : status.members) {
@@ -132,8 +133,8 @@ Headline summarizeNormalState(const ClusterStatus& status) {
     std::vector<std::string> departed;
     for (const MemberStatus& member : status.members) {
         if (isExpectedToRespond(member)) {
-            // List only the nodes that are currently absent. A node that only its peers report as
-            // alive either was not polled or has its own finding.
+            // List a node as not responding only if it is known to be down. Any other node without
+            // a response either was not polled or is covered by a separate finding.
             if (member.history()->currentAbsence) {
                 silent.emplace_back(member.name());
             }

@@ -2,7 +2,7 @@
 
 #include <cstddef>
 
-/// Limits that bound the memory which data from remote nodes can use in this layer.
+/// Limits on the memory that the diagnosis layer uses for data received from remote nodes.
 namespace swimscope::diagnosis {
 
 /// Maximum number of evidence lines per finding. The last line gives the number of omitted lines.
@@ -17,12 +17,12 @@ inline constexpr std::size_t kMaxTracked = 16384;
 inline constexpr std::size_t kMaxObservers = 65000;
 /// Maximum number of resolved findings to keep.
 inline constexpr std::size_t kMaxResolvedFindings = 500;
-/// Maximum numbers of absences and refutations recorded per node.
+/// Maximum numbers of downtime periods and of refutations recorded per node.
 inline constexpr std::size_t kMaxAbsences = 8;
 inline constexpr std::size_t kMaxRefutations = 16;
 /// Maximum number of name changes recorded per address.
 inline constexpr std::size_t kMaxAddressPeriods = 16;
-/// Maximum number of suspecters listed for a node.
+/// Maximum number of suspecting peers listed for one suspected node.
 inline constexpr std::size_t kMaxNamedSuspecters = 64;
 /// Maximum number of suspected nodes, and of suspicions recorded for each.
 inline constexpr std::size_t kMaxSuspectedNodes = 4096;

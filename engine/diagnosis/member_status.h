@@ -44,7 +44,7 @@ struct MemberHistory {
     /// start of the ongoing period.
     std::vector<Absence> disputes;
     std::optional<base::Instant> disputedSince;
-    /// The node that first suspected this member. Empty if the member is not suspected or was
+    /// The node that first suspected this member. Empty if the member is not suspected, or was
     /// already suspected when monitoring began.
     std::optional<FirstSuspicion> firstSuspicion;
 
@@ -55,28 +55,29 @@ struct MemberHistory {
 /// share one instance.
 struct NodeEvaluation {
     NodeVerdict nodeVerdict;
-    /// When the current verdict began. If `sinceIsUpperBound` is set, the state already existed
-    /// when first observed and may have begun earlier.
+    /// When the current verdict began. If `isStartTimeEstimated` is set, this is when the state was
+    /// first observed, and it may have begun earlier.
     base::Instant since{};
     bool isStartTimeEstimated = false;
-    /// Number of responding observers, including the member itself, that agree with the verdict.
+    /// Number of responding observers, including the member itself, that agree with the verdict. An
+    /// observer that does not list the member agrees with a dead or left verdict.
     std::uint32_t agreeingObserverCount = 0;
-    /// Number of observers whose member list is recent enough to count (see Analyzer). An observer
-    /// that does not list the member agrees with a dead or left verdict.
+    /// Number of observers whose member list is recent enough to count toward the verdict.
     std::uint32_t observerCount = 0;
     /// Responding observers that report the member suspect or dead, and the suspecters named in
     /// gossip. At most kMaxNamedSuspecters.
     std::vector<std::string> suspectedBy;
     base::Shared<MemberHistory> history;
     std::uint32_t incarnation = 0;
-    /// True if a member list has included the member. Otherwise it is known only from an
-    /// application's list or an earlier run, and its identity has just a name and possibly an
-    /// address.
+    /// True if any member list has ever included the member. If false, the member is known only
+    /// from application state, such as Serf's, or from an earlier run. Its identity then has just a
+    /// name and possibly an address.
     bool wasEverListed = false;
     base::Shared<apps::MemberRole> role;
     /// The user has acknowledged that the node is dead. The verdict is not affected.
     bool isAcknowledged = false;
-    /// True for a Swimscope node, which is never reported as faulty.
+    /// True if the member is the embedded node of this or another Swimscope instance. Such a node
+    /// is never reported as faulty.
     bool isSwimscopeNode = false;
     /// The status in Serf's member list: "alive", "leaving", "left" or "failed". Empty if there is
     /// none.
@@ -98,7 +99,8 @@ struct NodeEvaluation {
     std::optional<double> lossRate;
     /// Number of times that the member has recovered from suspect or dead since monitoring began.
     std::uint32_t flapCount = 0;
-    /// Link failures up to this time are ignored, because the member or this host was down.
+    /// Failed probes between this member and its peers are ignored up to this time, because the
+    /// member or this host was down.
     std::optional<base::Instant> linkFailureCutoff;
 
     Verdict verdict() const { return nodeVerdict.verdict; }
@@ -151,8 +153,8 @@ public:
         return m_evaluation->linkFailureCutoff;
     }
 
-    /// Returns true if the member is dead and its address is unknown, because only an application's
-    /// list still has its name.
+    /// Returns true if the member is dead and its address is unknown. This happens when memberlist
+    /// has reaped the node and only the application, such as Serf, still lists its name.
     bool isDeadWithoutAddress() const {
         return verdict() == Verdict::Dead && m_identity->ipBytes().empty();
     }

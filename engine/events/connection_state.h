@@ -10,10 +10,11 @@
 /// Access mode and connection state of a live session.
 namespace swimscope::events {
 
-/// Determines what a session may send. Each mode includes the previous one. ObserveTcp fetches
-/// member lists and pings only nodes that do not respond. Observe pings all nodes, which consumes
-/// one retransmission of each piggybacked broadcast. Neither mode announces the local node. Join
-/// makes it a member that peers list and probe.
+/// Determines what a session may send. Each mode allows everything that the previous mode allows.
+/// ObserveTcp fetches member lists and pings only nodes that do not respond. Observe pings all
+/// nodes. This slightly affects the cluster, because a broadcast that is piggybacked on an ack uses
+/// up one of its retransmissions. Neither mode announces the local node. Join makes the local node
+/// a member that peers list and probe.
 enum class AccessMode : std::uint8_t { ObserveTcp, Observe, Join };
 /// Returns "observe-tcp", "observe" or "join".
 const char* accessModeName(AccessMode mode);

@@ -9,7 +9,8 @@ namespace swimscope::events {
 /// The events removed from an EventQueue by one take(), in order.
 struct EventBatch {
     std::vector<EventRecord> records;
-    /// Number of events dropped since the last take(). Samples and traces are dropped first.
+    /// Number of events dropped since the last take(). Nonessential events, such as RTT samples and
+    /// periodic metrics, are dropped first.
     std::uint64_t dropped = 0;
 };
 

@@ -16,7 +16,8 @@ const swim::ProbeAnswered* asRttSample(const EventRecord& record) {
     return probe && probe->kind != swim::ProbeKind::Application ? probe : nullptr;
 }
 
-/// Identifies poller events that may be dropped because they are periodic or duplicates.
+/// Identifies poller events that may be dropped: ping results, rejected input, intermediate
+/// progress and duplicate gossip.
 struct IsDroppablePollerEvent {
     bool operator()(const poller::PingCompleted&) const { return true; }
     bool operator()(const poller::InputRejected&) const { return true; }
@@ -148,7 +149,8 @@ void EventQueue::store(EventRecord record) {
     if (replaceStatus(record)) {
         return;
     }
-    // Keep all RTT samples for the charts as long as the consumer keeps up.
+    // Merge the RTT samples of a node only once the queue is half full. Until then, keep every
+    // sample, because the charts plot them.
     const bool halfFull = m_pending.records.size() >= m_capacity / 2;
     if (halfFull && mergeRttSample(record)) {
         return;
@@ -156,8 +158,9 @@ void EventQueue::store(EventRecord record) {
     truncatePayload(record);
     if (isFull(estimateSize(record))) {
         dropNonessentialEvents();
-        // Require an eighth of the queue to be free. Otherwise, nearly every put() would scan the
-        // whole queue.
+        // Treat the queue as overflowed unless at least an eighth of it is now free. With less free
+        // space, the queue would soon be full again, and nearly every put() would scan it for
+        // events to drop.
         if (isFull(estimateSize(record) + m_maxBytes / 8) ||
             m_pending.records.size() + m_capacity / 8 > m_capacity) {
             handleOverflow(record);
@@ -174,8 +177,9 @@ bool EventQueue::isFull(std::size_t incomingBytes) const {
     return overByteLimit || m_pending.records.size() >= m_capacity;
 }
 
-/// Truncates the payload if it would fill the queue beyond half of the byte limit. The other half
-/// is thus reserved for events with truncated payloads.
+/// Truncates the event's payload if storing it would fill more than half of the queue's byte limit.
+/// This leaves the other half for further events, so a burst of large messages does not overflow
+/// the queue.
 void EventQueue::truncatePayload(EventRecord& record) const {
     const Payload payload = findPayload(record);
     if (payload.bytes == nullptr || payload.bytes->size() <= kTruncatedPayloadSize ||

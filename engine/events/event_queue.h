@@ -11,11 +11,12 @@
 
 namespace swimscope::events {
 
-/// Bounded, thread-safe queue that carries events from the engine thread to the consumer. It is
-/// limited in both events and bytes. Under pressure, it merges each node's RTT samples, truncates
-/// payloads to kTruncatedPayloadSize, and drops samples and rejections, while preserving state
-/// changes, messages and results. If it still overflows, it replaces its contents with one
-/// MemberListing for resynchronization and counts the loss.
+/// Bounded, thread-safe queue that carries events from the engine thread to the consumer. Both the
+/// number of events and their total size are limited. As the queue fills, it keeps only the latest
+/// RTT sample per node, truncates payloads to kTruncatedPayloadSize, and drops nonessential events
+/// such as RTT samples and reports of rejected input. State changes, messages and command results
+/// are preserved. If the queue still overflows, it counts its events as dropped and replaces them
+/// with one MemberListing, from which the consumer can resynchronize.
 class EventQueue {
 public:
     using Snapshot = std::function<MemberListing()>;

@@ -52,7 +52,7 @@ struct SessionNotice {
     enum class Severity : std::uint8_t { Info, Warning, Error };
     Severity severity = Severity::Info;
     base::LocalizedText text;
-    /// A successful join does not resolve this warning; it applies until the session ends.
+    /// If true, the warning applies until the session ends, even after a successful join.
     bool persistent = false;
 };
 /// Metrics of the local node. Emitted about once per second while they change, and in response to
@@ -90,7 +90,8 @@ struct ViewpointChanged {
     /// their own observer IDs.
     std::string name;
     base::Endpoint address;
-    /// Events previously emitted for this time or later have been undone by a rewind.
+    /// After a rewind of the lab, the events that were emitted for this time or later are no longer
+    /// valid.
     base::Instant undoneFrom = base::Instant::max();
     /// True if times are simulated and count from the start of the lab.
     bool simulated = false;

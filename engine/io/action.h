@@ -10,8 +10,8 @@
 #include "engine/base/time.h"
 #include "engine/io/exchange_id.h"
 
-/// Sends one UDP packet. Like the other actions in this file, it is a request from a StateMachine
-/// to its driver. The driver performs actions in order.
+/// Actions that a StateMachine requests from its driver, such as sending a UDP packet or opening a
+/// stream. The driver performs them in order.
 namespace swimscope::io {
 
 struct SendDatagram {
@@ -37,8 +37,9 @@ struct Payload {
 };
 using PayloadRef = std::shared_ptr<const Payload>;
 
-/// Writes bytes to a stream, or a payload if the driver supports payloads. Data sent before
-/// streamOpened() is buffered until the stream is open.
+/// Writes bytes to a stream. A driver that connects state machines in the same process may accept a
+/// Payload object instead of bytes. Data sent before streamOpened() is buffered until the stream is
+/// open.
 struct SendOnStream {
     ExchangeId id;
     base::Bytes bytes;

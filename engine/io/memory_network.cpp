@@ -91,7 +91,7 @@ struct MemoryNetwork::Impl {
     std::map<StreamEnd, StreamEnd> streams;
     std::set<Link> cutDatagrams;
     std::set<Link> cutStreams;
-    /// Bytes written on streams opened by exchange().
+    /// Responses that state machines have written to the streams opened by exchange().
     std::map<StreamEnd, base::Bytes> externalOutput;
 };
 

@@ -13,7 +13,8 @@ namespace swimscope::net {
 
 /// Returns nullopt if the address has an invalid length. Mapped IPv4 becomes plain IPv4.
 std::optional<asio::ip::address> toAsio(const base::IpAddress& ip);
-/// Mapped IPv4 becomes plain IPv4, which hides dual-stack sockets from the state machine.
+/// Converts an Asio address. An IPv4-mapped address becomes plain IPv4, so the state machine
+/// receives the same address from an IPv4 socket and from a dual-stack socket.
 base::IpAddress fromAsio(const asio::ip::address& address);
 
 template <typename AsioEndpoint>

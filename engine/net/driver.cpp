@@ -80,7 +80,8 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
 void Driver::Impl::onDatagram(base::Instant now, const base::Endpoint& from,
                               base::BytesView bytes) {
     machine.datagram(now, withScopeId(from), bytes);
-    // onDatagramsDone() arms the timer once for the whole batch.
+    // Do not re-arm the timer for each packet. onDatagramBatchEnd() does that once after the last
+    // packet of the batch.
     drain(now);
 }
 
@@ -204,7 +205,8 @@ void Driver::Impl::armTimer() {
     timer.expires_after(std::max(base::Duration::zero(), *deadline - loop.now()));
     timer.async_wait([weak = std::weak_ptr<Impl*>(self), round](const asio::error_code& error) {
         const auto alive = weak.lock();
-        // A timer that had already expired when it was replaced still completes without an error.
+        // Asio cannot cancel a wait that has already expired, so an outdated handler may run
+        // without an error code. The generation number detects that case.
         if (alive && !error && (*alive)->timerGeneration == round) {
             (*alive)->expire();
         }

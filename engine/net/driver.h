@@ -31,8 +31,8 @@ public:
     /// Performs pending actions and re-arms the timer. Call after using the state machine directly,
     /// such as to start it or submit a command.
     void flush();
-    /// Returns true if one of this driver's outbound streams has the local address `from`. Lets an
-    /// acceptor in the same process identify the caller.
+    /// Returns true if one of this driver's outbound streams has the local address `from`. Another
+    /// node in the same process can use this to find out which node opened an incoming connection.
     bool hasOutboundStream(const base::Endpoint& from) const;
     /// Returns true if all stream data has been sent and no stream is open.
     bool isIdle() const;

@@ -135,7 +135,8 @@ void GatedStreams::flushOutgoing(base::Instant now, ExchangeId id, Stream& strea
     if (!stream.closed) {
         return;
     }
-    // Discard segments that are still blocked when the state machine closes the stream.
+    // The state machine has closed the stream. If the gate is still blocking the next segment,
+    // discard the remaining segments so that the socket can be closed.
     if (!segments.empty() && !segments.front().readyAt) {
         segments.clear();
     }

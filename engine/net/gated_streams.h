@@ -67,7 +67,8 @@ private:
         StreamPeerId peerId = 0;
         Direction outgoing;
         Direction incoming;
-        /// Deadline for the dial to pass the gate. Cleared once it has passed.
+        /// Time at which the connection attempt times out if the gate is still delaying or blocking
+        /// it. Cleared when the gate lets the attempt through.
         std::optional<base::Instant> dialDeadline;
         /// Incoming bytes that are waiting for delivery.
         std::size_t bufferedBytes = 0;

@@ -22,8 +22,9 @@ inline constexpr int kUdpKernelBufferMin = 64 << 10;
 /// Maximum number of inbound connections. A new one evicts the connection that has been idle
 /// longest, or waits in the listen queue if all are active.
 inline constexpr std::size_t kMaxInboundConnections = 512;
-/// A connection counts as active for this long after it was accepted or received data. A client
-/// that opens hundreds of connections may not send until all are established.
+/// An inbound connection cannot be evicted for this long after it was accepted or last received
+/// data. The grace period protects a client that opens hundreds of connections before it sends on
+/// any of them.
 inline constexpr base::Duration kIdleGracePeriod = std::chrono::milliseconds(500);
 inline constexpr base::Duration kAcceptBackoffMin = std::chrono::milliseconds(5);
 inline constexpr base::Duration kAcceptBackoffMax = std::chrono::seconds(1);
@@ -53,17 +54,18 @@ inline constexpr base::Duration kDnsTimeout = std::chrono::seconds(1);
 inline constexpr std::size_t kMaxDnsRecords = 512;
 inline constexpr std::size_t kMaxHostName = 253;
 
-/// Limits for a gated machine: delayed packets per direction, and bytes of queued input. Excess
-/// packets are dropped.
+/// Queue limits of GatedMachine, the fault injection wrapper: the number of delayed packets per
+/// direction, and the bytes of queued input. Excess packets are dropped.
 inline constexpr std::size_t kMaxDelayedPackets = 8192;
 inline constexpr std::size_t kMaxBufferedBytes = 4u << 20;
-/// Maximum stream bytes buffered per gated stream or gated machine. A stream that exceeds it is
-/// reset.
+/// Maximum number of stream bytes that fault injection buffers, for one stream and for a whole
+/// GatedMachine. A stream that exceeds the limit is reset.
 inline constexpr std::size_t kMaxBufferedStreamBytes = 32u << 20;
-/// Retry interval for a stream segment that the gate blocked.
+/// Interval at which a stream segment is retried while fault injection (TrafficGate) blocks it.
 inline constexpr base::Duration kGateRetry = std::chrono::milliseconds(200);
 
-/// Maximum rounds of actions and events per input before yielding to the loop.
+/// Handling a state machine's events can produce new actions. The driver repeats that cycle at most
+/// this many times per input before it yields to the event loop.
 inline constexpr int kMaxDrainRounds = 16;
 
 }  // namespace swimscope::net

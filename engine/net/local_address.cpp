@@ -99,7 +99,8 @@ std::optional<base::IpAddress> findSourceAddress(const base::IpAddress& peer) {
     }
     asio::ip::udp::endpoint from;
     auto size = static_cast<socklen_t>(from.capacity());
-    // Connecting a UDP socket only selects a route.
+    // connect() on a UDP socket sends no packet. It only selects a route, and getsockname() then
+    // returns the source address of that route.
     const bool found = ::connect(fd, to.data(), static_cast<socklen_t>(to.size())) == 0 &&
                        ::getsockname(fd, from.data(), &size) == 0;
     ::close(fd);
@@ -108,7 +109,9 @@ std::optional<base::IpAddress> findSourceAddress(const base::IpAddress& peer) {
 
 base::IpAddress chooseAdvertiseAddress(const base::IpAddress& bound,
                                        const std::optional<base::IpAddress>& peer) {
-    // Documentation addresses (RFC 5737, RFC 3849) match only the default route.
+    // To find the source address of the default route, look up the route to an address that is
+    // reserved for documentation (RFC 5737, RFC 3849). No more specific route should exist for such
+    // an address.
     const bool wantsV4 = bound.isV4();
     const auto defaultRouteProbe = base::IpAddress::parse(wantsV4 ? "192.0.2.1" : "2001:db8::1");
     for (const auto& destination : {peer, defaultRouteProbe}) {

@@ -32,7 +32,7 @@ std::optional<base::IpAddress> findSourceAddress(const base::IpAddress& peer);
 
 /// Chooses the address to advertise when bound to the wildcard address `bound`. Prefers the source
 /// address of the route to `peer`, then that of the default route, and finally falls back to
-/// pickInterface().
+/// pickInterfaceAddress().
 base::IpAddress chooseAdvertiseAddress(const base::IpAddress& bound,
                                        const std::optional<base::IpAddress>& peer);
 

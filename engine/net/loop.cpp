@@ -25,9 +25,9 @@ struct ContextHandle {
 struct Loop::Impl {
     Impl() {
         handle->context = &context;
-        // Asio opens its file descriptors when the first timer or socket is created, and throws if
-        // that fails. Create a timer now, because the creator of the loop can handle the exception
-        // and the engine thread cannot.
+        // Asio opens its internal file descriptors when the first timer or socket is created, and
+        // throws if that fails. Create a timer here so that any exception comes from the
+        // constructor, where the caller can catch it, and not later from the loop's thread.
         const asio::steady_timer first(context);
     }
 

@@ -25,14 +25,16 @@ asio::error_code adoptSocket(Socket& socket, const Protocol& protocol, int descr
     return error;
 }
 
-/// Replaces socket.open(). Call it before async_connect().
+/// Like socket.open(), but sets SOCK_CLOEXEC. Call it before async_connect(), which would otherwise
+/// open the socket without that flag.
 template <typename Socket, typename Protocol>
 asio::error_code openSocket(Socket& socket, const Protocol& protocol) {
     return adoptSocket(socket, protocol,
                        ::socket(protocol.family(), protocol.type() | SOCK_CLOEXEC, 0));
 }
 
-/// Replaces accept(). The acceptor must be non-blocking.
+/// Like acceptor.accept(), but sets SOCK_CLOEXEC on the new socket. The acceptor must be
+/// non-blocking.
 template <typename Acceptor, typename Socket>
 asio::error_code acceptSocket(Acceptor& acceptor, Socket& socket) {
     asio::error_code ignored;

@@ -33,7 +33,8 @@ public:
     /// its own overhead.
     int receiveBufferSize() const;
 
-    /// Returns the sockets in binding order, for the driver to move from.
+    /// Returns the sockets in the order in which they were bound. The reference is mutable so that
+    /// the Driver can move the sockets out.
     std::vector<BoundSocket>& boundSockets() { return m_boundSockets; }
 
 private:

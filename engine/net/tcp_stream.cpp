@@ -206,8 +206,8 @@ void TcpStream::finishClose() {
 
 void TcpStream::expireAfter(base::Duration delay, io::NetworkError reason) {
     m_timer.expires_after(delay);
-    // A timer that had already expired when it was replaced still completes without an error, so
-    // check its generation.
+    // Asio cannot cancel a wait that has already expired, so an outdated handler may run without an
+    // error code. The generation number detects that case.
     m_timer.async_wait([self = shared_from_this(), reason = std::move(reason),
                         round = ++m_timerGeneration](const asio::error_code& error) {
         if (!error && !self->m_closed && round == self->m_timerGeneration) {

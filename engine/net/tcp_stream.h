@@ -42,8 +42,9 @@ public:
     bool isClosed() const { return m_closed; }
     /// Returns true if the stream is open and has no queued or unread data.
     bool isIdle() const;
-    /// The peer's last activity, recorded by the owner to choose a stream for eviction. Streams
-    /// that never received data sort first. Ties are broken by idle time, longest first.
+    /// The peer's last activity. At the connection limit, the owner evicts the stream whose
+    /// Activity compares lowest. Streams that never received data come first, followed by those
+    /// that have been idle longest.
     struct Activity {
         bool hasReceivedData = false;
         base::Instant since{};
@@ -67,8 +68,8 @@ public:
     void close();
     /// Closes the socket immediately and reports `error`, unless close() was called before.
     void fail(const io::NetworkError& error);
-    /// Like fail(), but sends a TCP reset, because a peer treats a normal close as proof that all
-    /// data was read.
+    /// Like fail(), but sends a TCP reset. After a normal close, the peer would wrongly assume that
+    /// all its data had been read.
     void reset(const io::NetworkError& error);
     /// Like fail(), but deferred to the event loop.
     void failLater(io::NetworkError error);

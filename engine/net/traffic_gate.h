@@ -16,7 +16,8 @@ struct PacketDecision {
     base::Duration delay{};
     /// If set, a duplicate is delivered after this delay.
     std::optional<base::Duration> duplicateDelay{};
-    /// Identifies the packet and its duplicate while they are delayed.
+    /// ID of the packet and its duplicate. While the packet is delayed, the ID can be passed to
+    /// GatedMachine::drop() or GatedMachine::delay().
     std::uint64_t ticket = 0;
 };
 

@@ -66,12 +66,12 @@ struct PollerContext {
     std::uint64_t rejected = 0;
 };
 
-/// Base class for one function of the poller: polling, gossip sampling, connectivity measurement,
+/// Base class for one task of the poller: polling, gossip sampling, connectivity measurement,
 /// reverse probes or endpoint checks. The poller offers each input to its activities in turn until
-/// a handler returns true. Activities are independent of each other and match replies by ping
-/// sequence number, stream ID or DNS lookup ID, all of which are unique within a poller. Replies
-/// that no activity is waiting for are ignored.
-/// \n`now` never decreases. Calling expire() early or repeatedly is harmless. No handler throws.
+/// a handler returns true. Activities are independent of each other. They recognize their replies
+/// by ping sequence number, stream ID or DNS lookup ID, all of which are unique within a poller.
+/// Replies that no activity is waiting for are ignored. The `now` argument never decreases between
+/// calls. Calling expire() early or repeatedly is harmless. No handler throws.
 class Activity {
 public:
     explicit Activity(PollerContext& context) : m_context(context) {}

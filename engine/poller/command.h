@@ -26,10 +26,11 @@ struct PollCluster {
     base::Duration interval{};
     /// Ignores the limit on polling hosts outside the seeds' subnets.
     bool anySubnet = false;
-    /// Slows polling while the cluster is idle. The interval is tripled after one round without
-    /// changes, and is six times the original after two such rounds. A 5-second interval thus grows
-    /// to memberlist's push/pull interval. Applies only while the local node receives gossip,
-    /// because the poller's owner then starts a new poll on any change.
+    /// Slows polling while the cluster is idle. After one round without changes, the interval is
+    /// three times the original. After two such rounds, it is six times the original, so 5 seconds
+    /// become memberlist's push/pull interval of 30 seconds. The backoff applies only while a local
+    /// node receives gossip. Changes are then not noticed late, because the session starts a new
+    /// poll whenever gossip reports one.
     bool idleBackoff = false;
 };
 /// Pings the known members in turn to collect piggybacked gossip, at a total rate of `perSecond` (0
@@ -70,8 +71,8 @@ struct SendAppQuery {
     base::Bytes payload;
     std::uint8_t responseType = 0;
 };
-/// Registers the address of a node that is in no member list, so that poll rounds try it like a
-/// former member.
+/// Registers the last known address of a node that is no longer in any member list. Poll rounds
+/// then try that address, as they do for recently reaped members.
 struct AddFormerMember {
     std::string name;
     base::Endpoint address;

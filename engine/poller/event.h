@@ -54,8 +54,8 @@ struct FetchFailed {
     /// One-sentence description of the failure.
     base::LocalizedText reason;
     FetchError error = FetchError::Other;
-    /// True if no member view reports the node as live. The fetch was only a confirmation and is
-    /// not counted in the poll round.
+    /// True if no member view reports the node as live. The fetch only checked that the node is
+    /// really down, so its failure is not counted in the poll round.
     bool presumedDown = false;
 };
 /// Progress of a poll round. Exactly one event per round has `done` set.
@@ -135,12 +135,14 @@ struct LinkProbed {
     std::optional<base::Duration> rtt;
     /// The helper's probe timeout, derived from the delay of its nack.
     std::optional<base::Duration> probeTimeout;
-    /// Whether packets sent by `from` arrive at `to`, or nullopt if not tested. A probe needs both
-    /// directions to work, so a one-way failure makes the probes from both ends Unreachable. Only
-    /// this field identifies the broken direction.
+    /// Whether packets sent by `from` arrive at `to`, or nullopt if this was not tested. A probe
+    /// needs a ping in one direction and an ack in the other. If either direction is broken, the
+    /// verdict is therefore Unreachable for both nodes, and only this field shows which direction
+    /// failed.
     std::optional<bool> oneWayDelivered;
 };
-/// Number of regular probes that a member sent between two reverse probes.
+/// Number of regular failure detector probes that a member sent between two of the poller's reverse
+/// probes. It is derived from the member's ping sequence numbers.
 struct ProbeCount {
     double probes = 0;
     base::Duration period{};

@@ -29,7 +29,8 @@ Iterator lowerBoundByName(Iterator from, Iterator end, const ViewRow& row) {
 }
 
 constexpr std::uint8_t kNetworkBits = 24;
-/// Covers as many hosts as the IPv4 prefix. A /64 would be too large to act as a limit.
+/// An IPv6 /120 contains as many addresses as an IPv4 /24. The usual /64 is so large that it would
+/// not limit which hosts are polled.
 constexpr std::uint8_t kNetworkBitsV6 = 120;
 constexpr std::size_t kMaxNetworks = 256;
 
@@ -68,8 +69,9 @@ void KnownMembers::replaceView(const std::string& key, const MemberViewRef& view
         known->second.view = view;
         return;
     }
-    // If some nodes of the old view exceeded kMaxHosts, they were never counted. The merge may add
-    // those nodes now, so subtract the old view's counts before the merge.
+    // An incomplete old view contains nodes that were omitted at the kMaxHosts limit and were never
+    // counted. Subtract its counts before the merge. The merge may add those nodes, and subtracting
+    // afterward would make their counts too low.
     if (!previous.complete) {
         updateCounts(*previous.view, /*added=*/false);
     }

@@ -37,9 +37,9 @@ struct KnownMember {
     bool isLive() const { return liveCount > 0; }
 };
 
-/// Union of the nodes in all current member views, sorted by name and limited to kMaxHosts. An
-/// observer's current view is the most recently added one, unless removeView() has removed it.
-/// References stay valid until the next addView() or removeView().
+/// Union of the nodes in all current member views, sorted by name and limited to kMaxHosts. Each
+/// polled node (observer) has one current view: the one added last, unless removeView() has removed
+/// it. References stay valid until the next addView() or removeView().
 class KnownMembers {
 public:
     /// `defaultPort` is used for rows without a port, as in memberlist.
@@ -76,7 +76,7 @@ public:
     }
 
     /// Returns the members that have disappeared from all views since the last call, at most
-    /// kMaxFormer.
+    /// kMaxFormerMembers.
     std::vector<KnownMember> takeReaped() { return std::exchange(m_reaped, {}); }
 
     std::span<const KnownMember> all() const { return m_all; }

@@ -73,10 +73,11 @@ struct MemberView {
     base::Endpoint address;
     /// Name of the node that the member lists show at `address`. Empty if none.
     std::string expectedName;
-    /// Names of the nodes that acked a ping at the address just before and just after the fetch. A
-    /// name is empty if the node could not be identified. If the same node has responded for
-    /// several rounds, `nameBefore` comes from the previous round. If no name was known in advance,
-    /// both pings were sent after the fetch.
+    /// Names of the nodes that acked a ping at the address just before and just after the fetch.
+    /// Different names mean that the address routes to several nodes. A name is empty if the node
+    /// could not be identified. If the same node has responded for several rounds, `nameBefore`
+    /// comes from the previous round. If no name was known in advance, both pings were sent after
+    /// the fetch.
     std::string nameBefore;
     std::string nameAfter;
     /// Sorted bytewise by name, without duplicates. As in memberlist, the last duplicate wins.

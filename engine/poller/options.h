@@ -32,11 +32,12 @@ struct PollerOptions {
     std::size_t maxConcurrentFetches = 16;
     double fetchesPerSecond = 200;
     /// Maximum number of hosts to poll outside the seeds' subnets (/24 for IPv4, /120 for IPv6). If
-    /// the member lists contain more such hosts, no host outside those subnets is polled, because
-    /// member lists are untrusted input.
+    /// the member lists contain more such hosts, none of them is polled. Member lists are
+    /// untrusted, and a forged list could otherwise make the poller scan arbitrary networks.
     std::size_t maxOutsideHosts = kMaxHosts;
-    /// Default total ping rate for gossip sampling. Each ack consumes one retransmission of every
-    /// broadcast that it carries.
+    /// Default number of pings per second for gossip sampling, across all members. The rate is low
+    /// because each broadcast that is piggybacked on an ack uses up one of its limited
+    /// retransmissions.
     double samplesPerSecond = 5;
     double maxSamplesPerSecond = 50;
     /// Maximum indirect probe requests per second, per helper and in total.

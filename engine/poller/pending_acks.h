@@ -12,7 +12,7 @@
 namespace swimscope::poller {
 
 /// Requests awaiting a reply, keyed by sequence number, each with its own deadline. Stores at most
-/// kMaxWaiting entries.
+/// kMaxPendingAcks entries.
 template <typename T>
 class PendingAcks {
 public:

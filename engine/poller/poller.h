@@ -26,8 +26,8 @@ public:
         std::uint64_t failed = 0;
         std::uint64_t pings = 0;
         std::uint64_t indirectProbes = 0;
-        /// Number of piggybacked gossip messages received. Each consumed one retransmission at its
-        /// sender.
+        /// Number of piggybacked gossip messages received. Each one used up a retransmission that
+        /// its sender would otherwise have sent to a member.
         std::uint64_t gossip = 0;
         std::uint64_t datagramsSent = 0;
         std::uint64_t bytesSent = 0;
@@ -52,9 +52,9 @@ public:
     void setLocalNode(const base::Endpoint& address,
                       std::function<MemberViewRef(base::Instant)> read);
     void takeEvents(std::vector<PollerEvent>& out);
-    /// Enables buffering of raw gossip so that it can be forwarded to the local node. Each ack that
-    /// a member sends to the poller consumes one of a broadcast's few retransmissions. Without
-    /// forwarding, the local node could miss the broadcast.
+    /// Enables buffering of raw gossip so that it can be forwarded to the local node. A member
+    /// retransmits a broadcast only a few times, and a copy piggybacked on an ack to the poller
+    /// counts as one of them. Without forwarding, the local node could miss the broadcast.
     void setGossipCapture(bool enabled);
     /// Moves the gossip buffered since the last call into `out`.
     void takeGossip(std::vector<GossipMessage>& out);

@@ -16,7 +16,6 @@ struct Poller::Impl final : wire::PacketSink {
         createActivities();
     }
 
-    // Defined in poller.cpp.
     void createActivities();
     void submitCommand(base::Instant at, PollerCommandId id, PollerCommand command);
     void handlePacket(base::Instant at, const base::Endpoint& from, base::BytesView bytes);

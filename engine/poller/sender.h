@@ -26,9 +26,9 @@ public:
     /// Asks `helper` to ping `target` and to send a nack on timeout.
     void sendIndirectPing(const base::Endpoint& helper, std::uint32_t seqNo,
                           const base::Endpoint& target, std::string_view node);
-    /// Sends a ping whose ack goes to `replyTo`, since memberlist replies to the source address in
-    /// the ping (protocol.md 4.1). With a sequence number that `replyTo` is waiting for, this tests
-    /// the path from `to` to `replyTo`.
+    /// Pings `to` with `replyTo` as the source address in the ping. memberlist sends the ack to
+    /// that address (protocol.md 4.1). If `replyTo` is waiting for an ack with `seqNo`, its
+    /// reaction shows whether packets from `to` reach `replyTo`.
     void sendPingWithReplyAddress(const base::Endpoint& to, std::uint32_t seqNo,
                                   std::string_view node, const base::Endpoint& replyTo,
                                   std::string_view replyName);
@@ -49,9 +49,9 @@ public:
                         bool encrypt = true);
     /// Sends the byte that starts a stream in dskit's transport. Must precede the label.
     void sendDskitStreamType(io::ExchangeId stream);
-    /// labelPrefix() sends the first byte of a label header, and labelSuffix() completes the header
-    /// with a dummy label. The peer's behavior between the two calls shows whether it parses
-    /// labels.
+    /// sendLabelPrefix() sends the first byte of a label header, and sendLabelSuffix() completes
+    /// the header with a dummy label. A peer that parses labels keeps the connection open between
+    /// the two calls.
     void sendLabelPrefix(io::ExchangeId stream);
     void sendLabelSuffix(io::ExchangeId stream);
     /// Sends CRLF twice, which makes line-based servers such as HTTP return an error.

@@ -16,9 +16,10 @@ namespace swimscope::session {
 
 using events::AccessMode;
 
-/// Changes the access mode of a running session. Switching to Join mode joins the local node
+/// Changes the access mode of a running session. Switching to Join mode makes the local node join
 /// through the seeds. Switching away from Join mode leaves the cluster first. If `mode` is unset,
-/// the result text describes the connection state, its start time and the next step.
+/// nothing changes, and the result describes the current connection state, when that state began
+/// and what happens next.
 struct SetModeCommand {
     std::optional<AccessMode> mode = std::nullopt;
 };
@@ -43,8 +44,8 @@ struct SendCommand {
 struct BroadcastCommand {
     base::Bytes payload;
     std::string contentType = "text/plain";
-    /// Wraps the payload as in SendCommand. Swimscope nodes also retransmit and deduplicate a
-    /// broadcast with an envelope.
+    /// Wraps the payload in the Swimscope envelope (see SendCommand). The envelope allows Swimscope
+    /// nodes to retransmit the broadcast and to discard duplicates.
     bool envelope = false;
 };
 /// A Serf user event. In a Consul cluster it is encoded in Consul's envelope.
@@ -92,18 +93,20 @@ struct KillNodeCommand {
 struct RestartNodeCommand {
     std::string node;
 };
-/// Sets or clears the acknowledgment of a dead node; see Analyzer::acknowledge().
+/// Marks a dead node as acknowledged, which means that the user knows about the failure, or clears
+/// that mark. See Analyzer::acknowledge().
 struct AcknowledgeCommand {
     std::string node;
     bool acknowledged = true;
 };
-/// Allows the session to ask Serf agents for the addresses of failed nodes that appear only in
-/// Serf's member lists. Observe mode and Join mode send these queries automatically. TCP-only
-/// Observe mode sends them only after this command.
+/// Allows the session to query Serf agents for the addresses of failed nodes. Serf's push/pull
+/// state lists such nodes by name only, so they cannot be polled otherwise. Observe mode and Join
+/// mode send these queries automatically. TCP-only Observe mode sends them only after this command.
 struct LookUpFailedNodesCommand {};
-/// Asks every node to ping every other node. The measurement sends UDP packets, so in TCP-only
-/// Observe mode `confirmed` must be set once per session. Until then, the result only states how
-/// many packets would be sent and to which nodes.
+/// Asks every node to ping every other node. The measurement sends UDP packets, which TCP-only
+/// Observe mode normally never does. In that mode the user must therefore set `confirmed` once per
+/// session. Without confirmation, the command only reports how many packets it would send and to
+/// which nodes.
 struct ConnectivityCommand {
     bool confirmed = false;
 };

@@ -359,8 +359,8 @@ constexpr std::array<CommandSpec, 25> kCommandSpecs{{
     {"quit", "quit", "Leave the cluster and exit.", nullptr},
 }};
 
-/// Returns the candidates that start with `prefix`. If one of them needs quotes, all are quoted so
-/// that they keep a common prefix.
+/// Returns the candidates that start with `prefix`. If any match needs quotes, all matches are
+/// quoted. Otherwise the opening quote would leave the matches without a common prefix to complete.
 std::vector<std::string> filterByPrefix(const std::vector<std::string>& candidates,
                                         std::string_view prefix, bool inQuotes) {
     std::vector<std::string> found;

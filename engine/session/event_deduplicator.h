@@ -55,7 +55,8 @@ private:
     std::deque<Key> m_seen;
 };
 
-/// State for notifications and confirmations that occur only once per session.
+/// Records what the session has already reported and what the user has already confirmed, so that
+/// neither is repeated.
 struct SessionHistory {
     UserEventDeduplicator userEvents;
     /// True once the user has confirmed connectivity measurements in TCP-only Observe mode.

@@ -15,13 +15,14 @@
 #include "engine/sim/timeline/lab_command.h"
 #include "engine/swim/options.h"
 
-/// Settings of a lab: a cluster of real nodes on its own engine thread that accepts lab actions and
-/// can be viewed from any node. A simulated lab is paced by the wall clock and can be paused and
-/// rewound. A live lab uses real sockets, so external nodes can join it.
+/// A lab is a practice cluster that runs on its own engine thread. The user can inject faults and
+/// view the cluster from any node. A simulated lab runs in virtual time and can be paused and
+/// rewound. A live lab uses real sockets, so other programs (external nodes) can join it.
 namespace swimscope::session {
 
 struct LabSettings {
-    /// If unset, the script's values apply, or 50 nodes and seed 1 by default.
+    /// Node count and random seed. If unset, the values come from the script. The defaults are 50
+    /// nodes and seed 1.
     std::optional<std::size_t> nodes;
     std::optional<std::uint64_t> seed;
     swim::Timing timing = swim::Timing::Lan;
@@ -35,8 +36,9 @@ struct LabSettings {
     std::map<std::string, std::string> options;
     /// Lab script. It replaces all settings above except `nodes` and `seed`.
     std::string script;
-    /// A run produced by `SaveRun`. It replaces all settings above. The lab replays the run to its
-    /// end and verifies the hash.
+    /// A run saved by the `SaveRun` command. It replaces all settings above. The lab replays the
+    /// run to its end and compares the trace hash with the saved one to verify that the replay is
+    /// identical.
     std::string savedRun;
     /// Starts running immediately instead of paused.
     bool running = true;
@@ -95,21 +97,23 @@ public:
     /// Submits a lab command and returns its ID immediately. The result arrives as an event with
     /// that ID.
     virtual swim::CommandId submitLabCommand(LabCommand command) = 0;
-    /// Returns the latest frame without blocking; never null. Frame 0 has no nodes because the
-    /// cluster is still being created. Frames are built at most 60 times per second and after every
-    /// command.
+    /// Returns the latest frame, which is a snapshot of the lab for display. Does not block and
+    /// never returns null. Frame 0 has no nodes because the cluster is still being created. A frame
+    /// is built after every command, and otherwise at most 60 times per second.
     virtual std::shared_ptr<const LabFrame> frame() const = 0;
 };
 
 /// Starts a lab on its own engine thread. An error in a script or saved run includes the line
-/// number. `onWake` works as in a live session. Session commands that a simulated node supports are
-/// applied to the viewpoint node as lab actions.
+/// number. `onWake` signals that events are available, as in startLive(). Session commands are
+/// applied to the viewpoint node (the node from which the user views the lab) if a simulated node
+/// supports them.
 base::Result<std::unique_ptr<Lab>> startLab(LabSettings settings, std::function<void()> onWake);
 
 /// Checks the settings without starting a lab. Returns the same errors as startLab().
 base::Status validateLab(const LabSettings& settings);
 
-/// Returns the lab script equivalent to settings that do not contain a script.
+/// Generates a lab script that describes the same lab as `settings`. Intended for settings that
+/// have no script of their own.
 std::string makeLabScript(const LabSettings& settings);
 
 }  // namespace swimscope::session

@@ -17,7 +17,8 @@ inline constexpr std::size_t kMaxScriptFile = 16u << 20;
 /// Maximum length of user input that is quoted in an error message.
 inline constexpr std::size_t kMaxQuotedLength = 80;
 inline constexpr std::size_t kMaxDemoNodes = 200;
-/// Number of queued events above which samples are merged or dropped.
+/// If the event queue grows beyond this many events, periodic measurement events are merged or
+/// dropped.
 inline constexpr std::size_t kEventQueueCapacity = 65536;
 /// Maximum bytes of payloads and member lists in the event queue. A payload larger than half of
 /// this is truncated.
@@ -33,23 +34,24 @@ inline constexpr std::size_t kStateWarnPercent = 60;
 
 /// Delay before an evaluation, so that poller events that arrive together are evaluated together.
 inline constexpr base::Duration kEvaluateDelay = std::chrono::milliseconds(50);
-/// The delay between evaluations is this multiple of the last evaluation's duration, up to
-/// kMaxEvaluateDelay. This leaves the local node time to answer pings in a large cluster.
+/// The analyzer waits this multiple of the last evaluation's duration before it evaluates again, up
+/// to kMaxEvaluateDelay. Evaluations are slow in a large cluster and share a thread with the local
+/// node, which needs time to answer pings.
 inline constexpr int kEvaluateDelayFactor = 400;
 inline constexpr base::Duration kMaxEvaluateDelay = std::chrono::seconds(5);
 inline constexpr base::Duration kTickInterval = std::chrono::seconds(1);
-/// The session tick runs this long before a probe, so that it does not inflate the probe's
-/// round-trip time.
+/// The session's periodic tick runs this long before the local node sends a probe. If the tick ran
+/// while the ack was in flight, it would inflate the measured round-trip time.
 inline constexpr base::Duration kTickBeforeProbe = std::chrono::microseconds(20);
-/// kHealthyInterval is the interval between evaluations while the cluster is healthy and unchanged.
-/// It is also the refresh interval of an idle local node. Up to kMaxDeferredEvents routine events
-/// are deferred until the next refresh.
+/// Interval between analyzer evaluations while the cluster is healthy and unchanged. An idle
+/// session also does its periodic work at this interval. In between, it buffers up to
+/// kMaxDeferredEvents routine events, such as successful probes.
 inline constexpr base::Duration kHealthyInterval = std::chrono::seconds(5);
 inline constexpr std::size_t kMaxDeferredEvents = 64;
 /// Interval at which the local node passes its unchanged member list to the analyzer.
 inline constexpr base::Duration kLocalViewInterval = std::chrono::seconds(5);
-/// Delay per member before a changed member list is passed to the analyzer. The total is capped at
-/// kLocalViewInterval.
+/// A changed member list is passed to the analyzer after a delay that grows with the list. This is
+/// the delay per member. The total is capped at kLocalViewInterval.
 inline constexpr base::Duration kLocalViewDelayPerRow = std::chrono::microseconds(200);
 /// Interval between writes of the state file, and the maximum file size that is read.
 inline constexpr base::Duration kSaveInterval = std::chrono::seconds(30);
@@ -88,16 +90,17 @@ inline constexpr std::size_t kMaxLastKnownPeers = 16;
 inline constexpr std::size_t kMaxUnackedLeaves = 64;
 /// Assumed maximum number of nodes on one host. A larger group must include remote nodes.
 inline constexpr std::size_t kMaxColocatedNodes = 8;
-/// After an address change, the local node rejoins under its old address in order to leave
-/// gracefully. This is the maximum time that it waits for the rejoin before it sends the leave.
+/// After an address change, the local node rejoins under its old address so that it can leave
+/// gracefully. If the rejoin has not completed after this time, the node sends the leave anyway.
 inline constexpr base::Duration kRejoinTimeout = std::chrono::seconds(10);
-/// Maximum number of seeds that are diagnosed when none responds. More would add no information.
+/// Maximum number of seeds that are diagnosed when no seed responds. Diagnosing more seeds would
+/// add no information.
 inline constexpr std::size_t kMaxSeedsChecked = 8;
 /// If the engine thread has not read a UDP packet within this time, the fallback ping responder
 /// reads the packet instead.
 inline constexpr std::chrono::milliseconds kEngineStallThreshold{50};
-/// Up to this cluster size, processing a member list never stalls the engine thread for
-/// kEngineStallThreshold.
+/// Largest cluster that counts as small. The engine thread can process a member list of this size
+/// in less than kEngineStallThreshold.
 inline constexpr std::size_t kSmallCluster = 256;
 /// An engine thread that stalls for longer is considered hung, and the fallback responder stops
 /// answering for it.

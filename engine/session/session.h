@@ -14,8 +14,9 @@
 
 namespace swimscope::session {
 
-/// A source of events that accepts commands and runs its own engine thread. Its methods may be
-/// called from any single thread. Only the destructor blocks.
+/// A connection to a cluster or lab. It runs its own engine thread, accepts commands and produces
+/// events. Any thread may call its methods, but only one thread may use a given session. Only the
+/// destructor blocks.
 class Session {
 public:
     virtual ~Session() = default;
@@ -80,7 +81,7 @@ struct LiveSettings {
     bool allowAnySubnet = false;
     /// Measures connectivity automatically while members suspect each other.
     bool autoMeasure = false;
-    /// Queries Serf agents for the addresses of failed members, like LocateFailedCommand.
+    /// Queries Serf agents for the addresses of failed members, like LookUpFailedNodesCommand.
     bool lookUpFailed = false;
     /// Optional callback that overrides the poller's options.
     std::function<void(poller::PollerOptions&)> tunePoller;
@@ -130,7 +131,7 @@ struct LiveSettings {
 /// Starts a session with a real cluster on its own engine thread. Fails on invalid settings or a
 /// port in use. An unreachable seed is not an error; it is retried and reported through notices.
 /// `onWake` signals that events are available. It is called on the engine thread, at most once
-/// between two calls to take(), and must only wake the caller's event loop. In Join mode the
+/// between two calls to takeEvents(), and must only wake the caller's event loop. In Join mode the
 /// session's destructor leaves gracefully, which takes at most about 6 s.
 base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
                                                  std::function<void()> onWake);

@@ -108,7 +108,9 @@ base::Status checkOptions(const LiveSettings& settings) {
     if (!options) {
         return base::Error{options.error()};
     }
-    // The address is selected when the sockets are bound, so validate with a placeholder.
+    // The advertise address is not known until the sockets are bound. Validate the other options
+    // with a placeholder address, and clear the allowed networks, which might exclude the
+    // placeholder.
     options->allowed = {};
     options->advertise = {base::IpAddress::v4(127, 0, 0, 1), kDefaultPort};
     return options->validate();
@@ -139,8 +141,8 @@ base::Status checkAddresses(SessionConfig& config) {
     // The poller uses its own port but the local node's IP address, so that the same access rules
     // apply to both.
     config.bind = {config.listen.front().ip, 0};
-    // Only in Observe mode must the poller's port be reachable, so the poller binds to the
-    // configured address. In the other modes the configured port is reserved for the local node.
+    // In Observe mode, members ping the poller, so the poller binds to the configured port. In the
+    // other modes that port stays reserved for the local node.
     if (settings.mode == AccessMode::Observe) {
         const std::string first = base::splitAddresses({&settings.bind, 1}).front();
         config.bind = *base::parseIpPort(first, {base::IpAddress::v4(0, 0, 0, 0), 0});

@@ -51,8 +51,8 @@ base::Result<wire::Security> makeSecurity(const LiveSettings& settings);
 /// Returns the local node's options, except its addresses.
 base::Result<swim::Options> makeOptions(const LiveSettings& settings);
 
-/// Returns the six protocol versions that the local node announces, which a cluster may reject.
-/// Empty if the application is "auto".
+/// Returns the six version bytes of the local node's alive message: the minimum, maximum and
+/// current versions of the protocol and of the delegate. Empty if the application is "auto".
 base::Bytes announcedVersions(const LiveSettings& settings);
 
 /// Returns an error message if the tags would make the local node appear as a Consul or Nomad

@@ -13,8 +13,8 @@ using HostId = events::ObserverId;
 
 inline constexpr HostId kNoHost = 0;
 
-/// IDs from this value on do not identify hosts. They identify attached state machines, such as a
-/// poller (see Cluster::attach).
+/// First ID for state machines that are attached to the simulation but are not cluster hosts, such
+/// as a poller (see Cluster::attach).
 inline constexpr HostId kFirstAttachedId = HostId{1} << 30;
 inline bool isAttached(HostId id) {
     return id >= kFirstAttachedId;

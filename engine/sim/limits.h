@@ -31,7 +31,7 @@ inline constexpr std::size_t kMaxMarks = 20'000;
 /// Number of recently sent messages, and of recently lost ones, stored for display.
 inline constexpr std::size_t kMaxRecentMessages = 400;
 /// Maximum number of suspect, dead and left entries tracked across all member lists of a run.
-/// Further entries appear only in events.
+/// Entries beyond the limit are not tracked, but their events are still emitted.
 inline constexpr std::size_t kMaxTrackedStates = 2'000'000;
 /// Maximum number of points in a run's statistics curve (see RunCurve), and maximum number of
 /// killed nodes whose detection is tracked.
@@ -41,8 +41,8 @@ inline constexpr std::size_t kMaxTrackedKills = 200;
 inline constexpr base::Duration kCurveInterval = std::chrono::milliseconds(100);
 /// Maximum number of samples shown in an update's dissemination curve.
 inline constexpr std::size_t kMaxCoverageSamples = 600;
-/// The spread of an update is tracked for twice the retransmit limit plus this number, measured in
-/// gossip intervals. The resulting time is clamped to the limits below.
+/// Extra gossip intervals for which the dissemination of an update is tracked. The tracking time is
+/// (2 * retransmit limit + this value) gossip intervals, clamped to the limits below.
 inline constexpr std::uint32_t kExtraTrackedIntervals = 20;
 inline constexpr base::Duration kMinTrackingTime = std::chrono::seconds(5);
 inline constexpr base::Duration kMaxTrackingTime = std::chrono::seconds(60);
@@ -55,8 +55,8 @@ inline constexpr std::size_t kMaxTraceMessages = 20'000;
 inline constexpr std::size_t kMaxTraceChanges = 200'000;
 /// Recording starts this long before a trace's window, to capture messages already in flight.
 inline constexpr base::Duration kTraceLead = std::chrono::milliseconds(500);
-/// Limits on the protocol decisions that are stored so that they can be explained: the approximate
-/// total across all nodes, and the maximum per node.
+/// Limits on the protocol events that are stored for the lab's explanations. The first is the
+/// approximate total across all nodes, and the second is the maximum per node.
 inline constexpr std::size_t kMaxDecisions = 20'000;
 inline constexpr std::size_t kMaxDecisionsPerNode = 100;
 /// Maximum size of a saved run.

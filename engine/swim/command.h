@@ -28,8 +28,8 @@ struct Leave {
     /// If not empty, the leave message is sent to these addresses, even if they are not in the
     /// member list.
     std::vector<base::Endpoint> priorityPeers{};
-    /// If true, the command completes at once and sends nothing. Use this for a node that the
-    /// cluster has not accepted.
+    /// If true, the command completes at once and sends no leave message. Use this if the cluster
+    /// never added this node to its member list.
     bool silent = false;
 };
 /// Sends a UDP user message to a member by name. Delivery is not confirmed.
@@ -69,7 +69,7 @@ struct SendPing {
 /// Reloads the metadata from the delegate and announces it with a new incarnation.
 struct UpdateNode {
     base::Duration timeout = std::chrono::seconds(5);
-    /// See Leave::pushPulls.
+    /// Number of peers that also receive the update by push/pull, in case UDP is blocked.
     std::size_t pushPulls = 0;
 };
 // Keyring operations on a running node. Adding the first key enables encryption, which could

@@ -43,7 +43,8 @@ void CommandHandler::perform(CommandId id, const Leave& command) {
             base::phrase("No leave message sent: the cluster does not list the local node"));
     }
     if (const auto& holder = m_components.updater.conflictingAddress()) {
-        // Send nothing, because peers would apply the leave to the other node with this name.
+        // Another node is using the local node's name. Send no leave message, because peers would
+        // mark that other node as left.
         return m_core.emitResult(
             id, true,
             base::phrase("No leave message sent: the local node's name belongs to the node at {0}",
@@ -180,7 +181,8 @@ void CommandHandler::perform(CommandId id, const Broadcast& command) {
                                               command.bytes.size(), maxBroadcastSize()));
     }
     base::Bytes message = encodeUserMessage(command.bytes);
-    // Relayed broadcasts have no command ID and are not tracked.
+    // An ID of 0 means that the caller expects no result, as when it relays a peer's broadcast.
+    // Such a broadcast needs no ticket to track its progress.
     const BroadcastTickets::Ticket ticket =
         id == 0 ? 0
                 : m_components.tickets.issue(BroadcastTickets::Purpose::Broadcast, id,

@@ -55,13 +55,13 @@ public:
     /// Returns the payload to attach to acks. Nullopt is encoded as nil.
     virtual std::optional<base::Bytes> ackPayload() { return std::nullopt; }
     /// Returns a reason to reject the entire merge of a join, or nullopt to accept it. Called only
-    /// if checksMerge() is true.
+    /// if hasMergeVeto() is true.
     virtual std::optional<std::string> vetoMerge(std::span<const PeerInfo> peers) {
         static_cast<void>(peers);
         return std::nullopt;
     }
     /// Returns a reason to reject an alive message, or nullopt to accept it. Called only if
-    /// checksAlive() is true.
+    /// hasAliveVeto() is true.
     virtual std::optional<std::string> vetoAlive(const PeerInfo& peer) {
         static_cast<void>(peer);
         return std::nullopt;

@@ -78,8 +78,9 @@ struct SelfRefuted {
     /// instead of a suspicion, for example after a restart under the same name.
     std::string suspectedBy;
 };
-/// A peer lists the local node's name at another address, so this node is not a member until that
-/// entry is reaped (protocol.md 4.4). An empty `holder` means that the conflict has ended.
+/// Name conflict: a peer lists the local node's name at another address, `holder`. The local node
+/// cannot become a member until that entry is reaped (protocol.md 4.4). An empty `holder` means
+/// that the conflict has ended.
 struct NameTaken {
     base::Endpoint holder;
 };

@@ -28,7 +28,7 @@ inline constexpr std::size_t kMaxInboundStreams = 512;
 /// Maximum number of concurrent inbound push/pulls. Further ones are closed without a response.
 /// Matches memberlist, which increments its counter first and rejects at 128 (protocol.md 2.4).
 inline constexpr std::size_t kMaxInboundPushPulls = 127;
-/// When kMaxServedPushPulls is reached, a push/pull that has been idle for this long is closed to
+/// When kMaxInboundPushPulls is reached, a push/pull that has been idle for this long is closed to
 /// make room for a new one.
 inline constexpr base::Duration kPushPullStallTime = std::chrono::seconds(1);
 /// Maximum bytes buffered across all incomplete inbound streams. The stream that exceeds it is

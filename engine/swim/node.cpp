@@ -119,7 +119,8 @@ void Node::Impl::expire(base::Instant now) {
     if (!core.started) {
         return;
     }
-    // The delegate may have queued broadcasts since the last input.
+    // Update the gossip schedule first, because the delegate may have queued broadcasts since the
+    // last input.
     gossip.updateSchedule();
     handleInput(now, [&] {
         while (const auto key = core.timers.takeDue(now)) {

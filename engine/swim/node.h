@@ -19,8 +19,8 @@
 
 namespace swimscope::swim {
 
-/// The headers for these two types are not installed. The methods that use them exist for
-/// Swimscope's simulator and poller.
+/// These two types are internal, and their headers are not installed with the library. Only
+/// Swimscope's simulator and poller call the methods that use them.
 class MemberTable;
 struct SharedPools;
 
@@ -104,9 +104,9 @@ public:
     std::optional<base::Instant> deadline() const override;
     void takeActions(std::vector<io::Action>& out) override;
 
-    /// Prefetches the memory that the next input will use, for drivers that run many nodes. Each
-    /// step reads what the previous one loaded, so process another node's input between steps. Has
-    /// no observable effect.
+    /// Prefetches the memory that the next input will use into the CPU cache, for drivers that run
+    /// many nodes. Call once for each `step` below kPrefetchSteps. A step reads the memory that the
+    /// previous step prefetched, so do other work between the calls. Has no observable effect.
     void prefetch(std::size_t step, bool forTimer) const;
     static constexpr std::size_t kPrefetchSteps = 2;
 

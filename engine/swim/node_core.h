@@ -81,7 +81,8 @@ struct NodeCore {
     Delegate& delegate;
     base::Random random;
     Awareness awareness;
-    /// Owned by the shared pools, which `table` keeps alive.
+    /// The buffers belong to the SharedPools object. The reference stays valid because `table` has
+    /// a shared pointer to that object.
     ScratchBuffers& buffers;
     io::TimerTable<TimerKey> timers;
     Counters counters;

@@ -96,8 +96,8 @@ void PacketHandler::onPing(base::BytesView body) {
         return;
     }
     if (m_updater.conflictingAddress() && !ping->node.empty() && !ping->sourceNode.empty()) {
-        // The ping is addressed to the local node's name, so the sender now lists that name at the
-        // local node's address. The name conflict is over.
+        // A peer sent a ping for the local node's name to this address, so that peer now lists the
+        // name at the correct address. Clear the name conflict.
         m_updater.updateNameConflict(m_core.options.advertise);
     }
     const std::optional<base::Bytes> payload = m_core.delegate.ackPayload();

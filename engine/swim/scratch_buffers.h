@@ -47,7 +47,7 @@ private:
 
 /// The most recently encoded push/pull message, cached until its inputs change.
 struct EncodedState {
-    /// MemberTable::lastChange() of the encoded table.
+    /// MemberTable::revision() of the table when it was encoded.
     std::uint64_t revision = 0;
     bool join = false;
     bool compressed = false;

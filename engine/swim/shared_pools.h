@@ -9,8 +9,8 @@
 
 namespace swimscope::swim {
 
-/// Caches the latest alive message for each identity, so that thousands of nodes can share one
-/// copy. Enabled only for pools that never remove identities.
+/// Caches the latest encoded alive message for each identity, so that thousands of simulated nodes
+/// can share one copy. Enabled only if the identity pool never removes identities.
 class AliveMessageCache {
 public:
     explicit AliveMessageCache(bool enabled) : m_enabled(enabled) {}
@@ -40,8 +40,9 @@ private:
     std::vector<CacheEntry> m_entries;
 };
 
-/// Storage that nodes on the same thread can share. A standalone node has its own. In a simulation
-/// all nodes share one, so that each identity is stored once instead of once per node.
+/// Storage that several nodes on the same thread can share. A standalone node has its own instance.
+/// All nodes of a simulation share one instance, so that each identity is stored once instead of
+/// once per node.
 struct SharedPools {
     explicit SharedPools(IdentityPool::Retention keep = IdentityPool::Retention::WhileUsed)
         : identities(keep), aliveCache(keep == IdentityPool::Retention::Always) {}
@@ -52,7 +53,7 @@ struct SharedPools {
     /// encoded bytes. The merge result is the same either way. Ignored if a label or encryption is
     /// in use.
     bool directTableExchange = false;
-    /// Source of version stamps for all tables.
+    /// The last revision number that was assigned to any member table that uses these pools.
     std::uint64_t lastRevision = 0;
     ScratchBuffers buffers;
 };

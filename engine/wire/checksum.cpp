@@ -74,8 +74,8 @@ template <int Bits>
     }
     std::array<std::uint8_t, kLane> folded;
     _mm_storeu_si128(reinterpret_cast<__m128i*>(folded.data()), fourth);
-    // The initial value is already folded in, so the table-based CRC continues from a zero
-    // register.
+    // `folded` already includes the initial CRC value, so zlib must start with a zero register.
+    // zlib inverts its starting value, hence 0xffffffff.
     return updateCrc(updateCrc(0xffffffffu, folded), {next, remainingBytes});
 }
 

@@ -120,8 +120,8 @@ bool Cipher::open(base::BytesView block, base::BytesView aad, base::Bytes& out) 
     bool good = EVP_DecryptFinal_ex(context, &none, &written) == 1;
     std::size_t pad = 0;
     if (good && block[0] == 0) {
-        // Validate the padding even though it is authenticated. A sender that omits the padding
-        // must not cause an out-of-bounds read.
+        // Validate the padding length even though the block was authenticated. A peer that has the
+        // key could omit the padding, and an unchecked length would cause an out-of-bounds access.
         pad = text.empty() ? 0 : out.back();
         good = pad >= 1 && pad <= kBlock && pad <= text.size();
     }

@@ -8,13 +8,13 @@ namespace swimscope::wire {
 
 namespace {
 
-/// RFC 9110 section 9 and RFC 9113 section 3.4.
+/// HTTP request prefixes (RFC 9110 section 9 and RFC 9113 section 3.4).
 constexpr std::string_view kHttp[] = {"GET ",   "HEAD ",   "POST ",    "PUT ",
                                       "PATCH ", "DELETE ", "OPTIONS ", "CONNECT ",
                                       "TRACE ", "PRI * ",  "HTTP/"};
 /// TLS (RFC 8446 section 5.1) and DTLS (RFC 9147 section 4) handshake records.
 constexpr std::string_view kTls[] = {"\x16\x03", "\x16\xfe"};
-/// RFC 4253 section 4.2.
+/// Prefix of the SSH identification string (RFC 4253 section 4.2).
 constexpr std::string_view kSsh[] = {"SSH-"};
 
 bool startsWithAny(std::string_view text, std::span<const std::string_view> prefixes) {

@@ -74,7 +74,8 @@ private:
     const std::uint8_t* trailingData() const {
         return reinterpret_cast<const std::uint8_t*>(this + 1) + m_nameSize;
     }
-    /// Returns an address that is not 4 bytes long. Its scope ID is stored after the metadata.
+    /// Slow path of address() for an IP address that is not 4 bytes long. The scope ID of such an
+    /// address is stored after the metadata.
     base::IpAddress nonV4Address() const;
     void release() const;
 

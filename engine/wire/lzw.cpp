@@ -95,7 +95,8 @@ constexpr auto kLiterals = [] {
 /// Open-addressing hash table from (code, next byte) to code. An entry holds a 20-bit key and a
 /// 12-bit code, or 0 if empty. Short inputs use only a prefix of the table to reduce cache misses.
 struct LzwEncoder::Table {
-    static constexpr std::size_t kSlots = 16384;  // At most 3838 are in use.
+    // LZW defines at most 3838 codes before the table is reset, so the table stays sparse.
+    static constexpr std::size_t kSlots = 16384;
 
     std::array<std::uint32_t, kSlots> slots;
     /// Number of active slots, a power of two.
@@ -170,7 +171,8 @@ LzwEncoder::LzwEncoder() : m_table(std::make_unique<Table>()) {}
 LzwEncoder::~LzwEncoder() = default;
 
 void LzwEncoder::encode(base::BytesView input, base::Bytes& out) {
-    // Worst case: one 12-bit code per byte, plus a 12-bit clear code every 3838 codes.
+    // Reserve space for the worst case: one 12-bit code per input byte, plus a 12-bit clear code
+    // after every 3838 codes.
     const std::size_t start = out.size();
     out.resize(start + input.size() + input.size() / 2 + input.size() / 1024 + 16);
     m_table->begin(input.size());
@@ -288,8 +290,8 @@ struct LzwDecoder::Run {
         previous = {};
     }
 
-    /// Force inlining so that the decoder state stays in registers. Otherwise byte writes could
-    /// alias it.
+    /// Force inlining so that the decoder state can stay in registers. Without inlining, the
+    /// compiler must assume that each output byte may overwrite the state, and reloads it.
     [[gnu::flatten, gnu::always_inline]] LzwResult process(base::BytesView input) {
         BitReader bits(input);
         std::uint32_t code = 0;

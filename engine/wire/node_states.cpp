@@ -11,8 +11,9 @@ namespace {
 /// Lower bound on the size of a realistic entry, used to reserve memory without trusting the
 /// declared count.
 constexpr std::size_t kMinNodeBytes = 48;
-/// Maximum number of samples that each new entry is compared with. Real clusters have few version
-/// combinations, but a peer can send any number of them.
+/// Maximum number of entries in samples() that are searched for a duplicate of a new entry. Real
+/// clusters have few combinations of state and versions, but a malicious peer could send enough to
+/// make the search quadratic.
 constexpr std::size_t kSamplesCompared = 16;
 
 }  // namespace

@@ -255,8 +255,9 @@ void PacketDecoder::unwrapCompressed(base::BytesView message, std::size_t depth,
 
 base::Bytes encodePacket(std::span<const base::BytesView> messages, const Security& security,
                          const PacketOptions& options, base::Bytes storage) {
-    // Without compression, space for the checksum header is reserved in advance. With compression,
-    // the header is inserted after the packet has been compressed.
+    // Without compression, reserve space for the checksum header now, which avoids moving the
+    // payload later. With compression, the header can only be inserted after the packet has been
+    // compressed.
     const bool crcInPlace = options.crc && !options.compress;
     base::Bytes packet = packMessages(messages, crcInPlace ? kCrcHeader : 0, std::move(storage));
     if (packet.empty()) {

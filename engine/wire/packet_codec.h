@@ -17,14 +17,18 @@ namespace swimscope::wire {
 /// Reason why a packet, or one message in it, was dropped. The node has a counter for each.
 enum class PacketFault {
     Empty,
-    BadLabel,       ///< The label is truncated, empty, unexpected or different.
+    /// The label header is truncated or empty, or does not match the configured label.
+    BadLabel,
     Undecryptable,  ///< No installed key decrypts it, and plaintext is not accepted.
     BadCrc,
-    BadCompound,  ///< Truncated. The preceding parts are still delivered.
+    /// The compound message is truncated. Its complete parts are still delivered.
+    BadCompound,
     BadCompress,  ///< Unknown algorithm, corrupt data or output above the limit.
     TooDeep,      ///< Nested deeper than kMaxUnwrapDepth.
     UnknownType,  ///< The message type is not valid at this position in a packet.
-    Undecodable,  ///< Reported by the message handler, not by the codec.
+    /// The message body cannot be decoded. PacketDecoder does not decode bodies, so the message
+    /// handler reports this fault.
+    Undecodable,
 };
 const char* packetFaultName(PacketFault fault);
 

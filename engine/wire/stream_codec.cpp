@@ -170,8 +170,8 @@ StreamDecoder::Progress StreamDecoder::fail(StreamFault fault, base::LocalizedTe
     return m_progress;
 }
 
-/// Waits for more input, or fails if the current layer was decrypted or decompressed and cannot
-/// grow.
+/// Returns NeedMore if more input can still complete the message. Decrypted or decompressed data is
+/// already complete, so missing bytes there cause a Truncated failure.
 StreamDecoder::Progress StreamDecoder::requireMoreInput() {
     return m_complete
                ? fail(Fault::Truncated, phrase("message is shorter than its declared length"))

@@ -31,13 +31,17 @@ using StreamMessage = std::variant<Ping, Ack, PushPull, UserMessage, Err>;
 
 /// Reason why a stream could not be decoded (protocol.md 2.4).
 enum class StreamFault {
-    BadLabel,             ///< The stream is closed without a response.
+    /// The message type is unknown or not valid on this stream. The stream is closed without a
+    /// response.
+    BadLabel,
     Undecryptable,        ///< No installed key decrypts it (wrong key).
     NotEncrypted,         ///< The stream is plaintext, but encryption is required.
     EncryptedWithoutKey,  ///< The stream is encrypted, but no key is installed.
     BadCompress,
-    BadMessage,   ///< Undecodable header, node or ping.
-    UnknownType,  ///< The stream is closed without a response.
+    BadMessage,  ///< Undecodable header, node or ping.
+    /// The message type is unknown or not valid on this stream. The stream is closed without a
+    /// response.
+    UnknownType,
     TooLarge,
     Truncated,  ///< The peer closed before sending a complete message.
 };
@@ -106,7 +110,7 @@ private:
     template <typename T>
     Progress finishSimpleMessage(base::Result<T> decoded);
 
-    /// Returns the bytes of the current layer from m_offset onward.
+    /// Returns the bytes of the buffer that is being parsed (m_layer), from m_offset onward.
     base::BytesView rest() const;
     bool isAllowedType(MessageType type) const;
 
@@ -116,12 +120,13 @@ private:
     Step m_step = Step::Label;
     Progress m_progress = Progress::NeedMore;
     std::optional<std::size_t> m_keyIndex;
-    /// True if the body is in m_plain or m_inflated and therefore cannot grow.
+    /// True if the decoder is parsing decrypted or decompressed data, to which further input cannot
+    /// add.
     bool m_complete = false;
     base::Bytes m_input;
     base::Bytes m_plain;
     base::Bytes m_inflated;
-    /// The buffer of the current layer.
+    /// The buffer that is being parsed: the raw input, the decrypted data or the decompressed data.
     const base::Bytes* m_layer = &m_input;
     std::size_t m_offset = 0;
     std::size_t m_blockLength = 0;

@@ -44,8 +44,9 @@ QString ConnectionDoctor::check(const ConnectionSettings& settings) {
     // advertised address, which a check does not use.
     liveSettings.bind.clear();
     if (!std::exchange(liveSettings.advertise, {}).empty()) {
-        // Traffic to the advertised address is forwarded only to the local node's configured port,
-        // which the check does not use. Skip the inbound check.
+        // An advertised address usually forwards only to the local node's configured port, and the
+        // check uses a different port. Pings from the seed would never arrive, so skip the inbound
+        // UDP test.
         liveSettings.tunePoller = [](poller::PollerOptions& options) { options.self.reset(); };
     }
     // The state files belong to the main session, so the check must not write them.

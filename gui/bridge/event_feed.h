@@ -8,13 +8,13 @@
 
 namespace swimscope::gui {
 
-/// Buffers session events and passes them to the models in slices, one slice per event loop
+/// Buffers session events and passes them to the models in batches, one batch per event loop
 /// iteration, so that a flood of events does not block input and painting. Further events wait in
 /// the session's queue. That queue is bounded and reports any events that it drops.
 class EventFeed {
 public:
-    /// Number of events per slice. The models process this many in a few tens of milliseconds. With
-    /// smaller slices, most of the time would be spent repainting.
+    /// Number of events per batch. The models process this many in a few tens of milliseconds. With
+    /// smaller batches, most of the time would be spent repainting.
     static constexpr std::size_t kBatchSize = 2000;
 
     /// Appends the events that the session has produced since the last call.
@@ -22,7 +22,7 @@ public:
     bool isEmpty() const { return m_next == m_records.size(); }
     /// Returns true if the session's final event has been received. It may still be buffered.
     bool hasEnded() const { return m_ended; }
-    /// Removes and returns up to kSliceSize of the oldest events.
+    /// Removes and returns up to kBatchSize of the oldest events.
     std::vector<events::EventRecord> takeBatch();
     void clear() { *this = EventFeed(); }
 

@@ -57,7 +57,8 @@ void LabBridge::handleResult(const swim::CommandResult& result) {
 
 void LabBridge::save() {
     submit(sim::SaveRun{[self = QPointer<LabBridge>(this)](const std::string& text) {
-        // Runs on the engine thread, which stops before this object is destroyed.
+        // This callback runs on the engine thread. Using `self` here is safe, because that thread
+        // stops before this object is destroyed.
         QMetaObject::invokeMethod(
             self.data(),
             [self, bytes = QByteArray::fromStdString(text)] { Q_EMIT self->saved(bytes); },

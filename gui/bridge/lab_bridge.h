@@ -25,7 +25,8 @@ public:
     /// Handles a command result from the session. Results of commands that this bridge did not
     /// submit are ignored.
     void handleResult(const swim::CommandResult& result);
-    /// Requests the current run as text. saved() delivers it on the GUI thread.
+    /// Requests the current simulation run, serialized as text. The saved() signal delivers the
+    /// text on the GUI thread.
     void save();
 
 Q_SIGNALS:

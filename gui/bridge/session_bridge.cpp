@@ -16,7 +16,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// 20 updates per second look smooth, and the cost is independent of the traffic.
+/// Interval at which the GUI fetches session events. 20 updates per second look smooth, and a fixed
+/// rate limits repainting under heavy traffic.
 constexpr int kDrainMilliseconds = 50;
 
 /// Slightly longer than the engine's own timeout for a graceful leave.
@@ -252,7 +253,8 @@ void SessionBridge::submitLine(const QString& line) {
     m_console.add(ConsoleModel::Input, line);
     const auto parsed = session::parseConsoleLine(line.toStdString());
     if (!parsed) {
-        // The parse error quotes the input, which may contain a key.
+        // Do not print the parse error if the line may contain an encryption key, because the error
+        // quotes the input.
         m_console.add(ConsoleModel::Failure,
                       ConsoleModel::containsSecret(line)
                           ? tr("Invalid command. Run “help” for the syntax of the keys command.")

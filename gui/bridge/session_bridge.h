@@ -30,7 +30,7 @@
 namespace swimscope::gui {
 
 /// Connects the GUI to a session (see also `LabBridge`). It starts and stops the session, delivers
-/// its events to the models in slices, and turns requests from the views into commands. GUI thread
+/// its events to the models in batches, and turns requests from the views into commands. GUI thread
 /// only. Kept as one class because it is the single point where the GUI thread and the session
 /// thread meet.
 class SessionBridge final : public QObject {
@@ -92,14 +92,14 @@ Q_SIGNALS:
     /// the models yet.
     void sessionDestroyed();
     void stopped();
-    /// Emitted after a slice of events has been applied to all models.
+    /// Emitted after a batch of events has been applied to all models.
     void updated();
     /// Emitted when the user enters "quit" in the console.
     void quitRequested();
 
 private:
     QString startSession(const ConnectionSettings& settings);
-    /// Fetches new events from the session and applies one slice.
+    /// Fetches new events from the session and applies one batch to the models.
     void processSessionEvents();
     void fetchEvents();
     void applyEvents(const std::vector<events::EventRecord>& records);
@@ -110,9 +110,9 @@ private:
     /// Destroys the session on a separate thread, because a graceful leave can take seconds.
     void shutdownAsync();
     void onShutdownFinished();
-    /// Emits stopped() and starts the next session if one is waiting. Does nothing until the old
-    /// session is destroyed and its events have been applied. If a new session is waiting, the
-    /// remaining events do not delay it.
+    /// Completes a shutdown: emits stopped() and starts the pending session, if any. Does nothing
+    /// until the old session is destroyed. Without a pending session, it also waits until the old
+    /// session's events have reached the models.
     void maybeFinishShutdown();
 
     NodeTableModel m_nodes;

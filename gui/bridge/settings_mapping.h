@@ -14,7 +14,7 @@ base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& set
 /// the user has not confirmed this role.
 bool hasUnconfirmedServerRole(const ConnectionSettings& settings);
 /// Returns a translated warning if Consul would register the local node in its catalog, or an empty
-/// string otherwise. See session::catalogWarning().
+/// string otherwise. See session::consulCatalogWarning().
 QString joinWarning(const ConnectionSettings& settings);
 /// Converts a lab request to lab settings. The session validates the script.
 base::Result<session::LabSettings> toLabSettings(const LabRequest& request);

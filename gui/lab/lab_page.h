@@ -17,9 +17,9 @@ class LessonCard;
 class MapView;
 class NodePanel;
 
-/// The Lab page: the current lab view, with the lesson card below it, a details panel beside it and
-/// the time bar at the bottom. Each child widget reads the model directly. Kept as one class
-/// because the open view determines which panels fit beside it.
+/// The Lab page. It shows the current lab view, with the lesson card below it, a details panel
+/// beside it and the playback bar at the bottom. Each child widget reads the model directly. Kept
+/// as one class because the open view determines which panels fit beside that view.
 class LabPage final : public QWidget {
     Q_OBJECT
 
@@ -44,8 +44,8 @@ private:
     QWidget* makeView(View view);
     void makeSidePanel();
     /// Adapts the layout to the page size. On a narrow page, a button toggles the side panel. On a
-    /// short page, the lesson card moves into the side panel. While a node is selected, the node
-    /// details replace the card there.
+    /// short page, the lesson card moves into the side panel, where it shares its space with the
+    /// details of the selected node.
     void updateLayout();
     void moveLesson(bool toSide);
     void onSelectionChanged();

@@ -17,7 +17,8 @@ public:
     enum class RowScope { Visible, Selected };
     /// The nodes and the filter term that the current row or cell refers to.
     struct RowContext {
-        /// Node names as displayed. Observers and other reporting nodes come last.
+        /// Display names of the nodes. The nodes that the row is about come first, followed by the
+        /// nodes that reported it.
         QStringList members;
         /// Filter term that matches similar rows. Empty if the filter cannot express this; nullopt
         /// if the page has no filter.
@@ -30,7 +31,8 @@ public:
     virtual RowContext rowContext() const = 0;
     /// Returns the nodes that the selected rows refer to.
     virtual QStringList selectedNodes() const { return rowContext().members; }
-    /// Narrows the page's filter to rows that also match the given term.
+    /// Adds a term to the page's filter, so that rows must match both the existing filter and the
+    /// term.
     virtual void addFilterTerm(const QString&) {}
     /// Returns the selected rows as text for the clipboard.
     virtual QString selectedText() const { return toTsv(exportRows(RowScope::Selected)); }

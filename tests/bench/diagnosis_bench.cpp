@@ -35,8 +35,8 @@ std::vector<wire::IdentityRef> makeIdentities(std::size_t members = kMembers) {
     return all;
 }
 
-/// Builds the member view of `observer`. Every hundredth member gets a new incarnation on each
-/// `turn`.
+/// Builds a poll result with the member list of node `observer`. Every hundredth member has an
+/// incarnation that depends on `turn`, so that consecutive polls differ.
 poller::FetchSucceeded makeFetchEvent(
     const std::vector<wire::IdentityRef>& all, std::size_t observer, std::size_t turn,
     poller::ReportedState changedState = poller::ReportedState::Alive) {

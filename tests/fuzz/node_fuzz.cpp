@@ -313,7 +313,7 @@ private:
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace swimscope;
-    /// Longer runs have not found additional bugs.
+    /// Limit the number of steps per input, because longer runs have not found additional bugs.
     constexpr int kMaxSteps = 400;
     fuzz::FuzzInput input(base::BytesView(data, size));
     fuzz::NodeHarness harness(input);

@@ -47,8 +47,8 @@ public:
             ++rows;
             require(table.find(table.name(slot)) == slot);
             const auto tracked = m_rows.find(table.name(slot));
-            // A stale alive message for an unknown node creates a dead entry without emitting an
-            // event.
+            // A row for which no event was emitted must be dead. An alive message with incarnation
+            // 0 for an unknown node creates such a row.
             require(tracked != m_rows.end() || table.state(slot) == swim::State::Dead);
             if (tracked != m_rows.end()) {
                 require(tracked->second.state == table.state(slot));
@@ -91,7 +91,8 @@ private:
         require(from.contains(known == m_rows.end() ? State::Dead : known->second.state));
         require(member.state == to);
         if (known != m_rows.end()) {
-            // A reused name may start at any incarnation.
+            // The incarnation may decrease when a new node takes over the name of a node that left
+            // or died.
             const bool takeover = known->second.state == State::Left ||
                                   (known->second.state == State::Dead && m_reclaims);
             require(member.incarnation >= known->second.incarnation || takeover);

@@ -9,9 +9,10 @@
 
 namespace swimscope::test {
 
-/// A simulated cluster with a continuously running poller that feeds an analyzer. In Observe mode,
-/// the poller also samples gossip, measures connectivity and runs reverse probes. Findings are
-/// evaluated every 250 ms and recorded with the time they first appeared.
+/// A simulated cluster whose member lists are polled continuously and fed to a diagnosis analyzer.
+/// In Observe mode, the poller also samples gossip, measures connectivity and asks nodes to ping it
+/// back (reverse probes). Findings are evaluated every 250 ms and recorded with the time they first
+/// appeared.
 class AnalyzedCluster {
 public:
     struct TimedFinding {

@@ -37,8 +37,8 @@ public:
         m_now += std::chrono::milliseconds(1);
         return feed(view.buildEvent());
     }
-    /// Feeds a view from each observer that reports all of them alive. `change` may modify each
-    /// view.
+    /// Feeds one member list from each node in `observers`. Each list reports all these nodes as
+    /// alive, unless `change` modifies it.
     AnalyzerFixture& pollAll(const std::vector<std::string>& observers,
                              const ViewEditor& change = nullptr) {
         for (const std::string& observer : observers) {

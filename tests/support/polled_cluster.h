@@ -140,7 +140,8 @@ public:
     sim::Cluster cluster;
     SpyPoller spy;
     std::vector<TimedEvent> eventLog;
-    /// Disable for long runs, so that events go only to `onEvent`.
+    /// If true, all poller events are stored in the log. Disable this for long runs to save memory;
+    /// `onEvent` is still called.
     bool recordsEvents = true;
     std::function<void(const poller::PollerEvent&)> onEvent;
 

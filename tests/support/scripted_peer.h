@@ -208,8 +208,8 @@ struct FakeMember {
                     node = read ? std::string(read->node) : "";
                     ping = *read;
                 } else if (type == wire::MessageType::IndirectPing) {
-                    // Decoding may fail, because an encrypted packet starts with the same byte as
-                    // an indirect ping.
+                    // The body may not be an indirect ping at all. Encrypted packets start with
+                    // version byte 1, which is also the type byte of an indirect ping.
                     const auto read = wire::decodeIndirectPing(body, scratch);
                     indirectTarget = read ? std::string(read->node) : "";
                 }

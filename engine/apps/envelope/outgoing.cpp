@@ -37,13 +37,15 @@ std::size_t maxEnvelopePayload(std::size_t capacity, const std::string& sender,
     apps::Envelope empty;
     empty.id.assign(kIdBytes, 0xff);
     empty.sender = sender;
-    // All timestamps from 2006 to 2112 have the same encoded size as this one.
+    // Any current date will do for measuring the overhead, because all timestamps from 2006 to 2112
+    // have the same encoded size.
     empty.sentAt = std::chrono::system_clock::time_point(std::chrono::hours(24 * 365 * 60));
     empty.contentType = contentType;
     empty.rebroadcast = rebroadcast;
     const std::size_t overhead = apps::encode(empty).size();
     std::size_t payload = capacity > overhead ? capacity - overhead : 0;
-    // The loop runs only a few times, because the field's tag and length prefix are short.
+    // Shrink the payload until its field tag and length prefix fit as well. They take only a few
+    // bytes, so the loop is short.
     while (payload > 0 && overhead + fieldSize(payload) > capacity) {
         --payload;
     }

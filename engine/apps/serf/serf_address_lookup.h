@@ -34,9 +34,10 @@ base::Bytes encodeAddressQuery(std::string_view name, std::uint64_t queryLTime, 
 /// know the name.
 std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message);
 
-/// If `query` is a name conflict vote on `name`, returns the address of the agent that sent it.
-/// Queries from encodeAddressQuery() do not count as votes. They differ from votes in having the
-/// no-broadcast flag set.
+/// A Serf agent that detects a name conflict sends a query that asks the cluster to vote on the
+/// name's owner. If `query` is such a vote on `name`, returns the address of that agent. Queries
+/// from encodeAddressQuery() are similar but are not votes; they are recognized by their
+/// no-broadcast flag.
 std::optional<base::Endpoint> conflictingNodeAddress(const SerfQuery& query, std::string_view name);
 
 }  // namespace swimscope::apps

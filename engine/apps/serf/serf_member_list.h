@@ -36,14 +36,15 @@ struct SerfListEntry {
 std::vector<SerfListEntry> buildSerfMemberList(
     const SerfPushPull& state, const std::function<bool(std::string_view name)>& isLive);
 
-/// Detects a leave intent that an agent accepted for the live node `member` but that `member` never
-/// received. Such an agent shows the member as "leaving" indefinitely. `state` is the agent's
-/// state. `memberState` is the member's own state and must not be older than `state`.
-/// The agent's status time for the member can exceed the member's own status time only if another
-/// node sent a leave intent for the member. A member that receives the intent refutes it. A member
-/// that was isolated misses the intent and adopts the newer time at its next push/pull without
-/// refuting. The two states then match, but the agent shows "leaving" until its status time for the
-/// member increases again.
+/// Returns true if an agent accepted a leave intent for the live node `member`, but `member` itself
+/// never received the intent. Such an agent shows the member as "leaving" indefinitely. `state` is
+/// the agent's state. `memberState` is the member's own state and must not be older than `state`.
+/// The function compares status times, which are the Lamport times of the member's latest intent.
+/// The agent's status time can exceed the member's own only if another node sent a leave intent for
+/// the member. A member that receives such an intent refutes it. An isolated member misses the
+/// intent, and at its next push/pull it adopts the newer time without refuting. From then on the
+/// two states match and the problem cannot be detected, although the agent shows "leaving" until
+/// the status time increases again.
 bool hasStaleLeaveIntent(const SerfPushPull& state, const SerfPushPull& memberState,
                          const std::string& member);
 

@@ -10,7 +10,8 @@ namespace swimscope::apps {
 namespace {
 
 constexpr base::Duration kRecentIntentTimeout = std::chrono::minutes(5);
-/// Long enough for several push/pull intervals.
+/// How long a member is retained after memberlist has reaped it. The period spans several push/pull
+/// intervals, so that peers can still learn that the member left.
 constexpr base::Duration kReapedRetention = std::chrono::minutes(5);
 
 bool isLiveStatus(SerfStatus status) {

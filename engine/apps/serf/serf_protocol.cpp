@@ -43,7 +43,8 @@ SerfProtocol::SerfProtocol(AppOptions options)
       m_random(options.seed),
       m_members(options.nodeName),
       m_coordinates(options.seed) {
-    // Tags that cannot be encoded are dropped. Callers can detect this through tags().
+    // If the initial tags cannot be encoded, they are silently dropped. Callers can detect this by
+    // checking tags().
     (void)setTags(std::move(options.tags));
     m_rawMeta = std::move(options.meta);
 }
@@ -261,8 +262,9 @@ bool SerfProtocol::handleRelay(base::BytesView bytes) {
 }
 
 void SerfProtocol::broadcastJoinIntent() {
-    // Send no join intent during a leave or a name conflict. If another node owns the name, the
-    // intent would cancel that node's graceful leave.
+    // Do not send a join intent while leaving or during a name conflict. In a conflict, peers would
+    // apply the intent to the other node with this name, which would cancel that node's graceful
+    // leave.
     if (m_leave != LeaveState::NotLeaving) {
         return;
     }
@@ -335,16 +337,18 @@ base::Status SerfProtocol::setMeta(base::BytesView meta) {
     return {};
 }
 
-// All copies of the leave intent must carry the same Lamport time. Serf before 0.9.3 does not store
-// the time of a newer intent for a member that is already leaving or has left. It would therefore
-// rebroadcast such an intent every time it received it.
+// Creates the leave intent once, so that the gossiped copy and the direct copies have the same
+// Lamport time. Different times would cause endless gossip in Serf before 0.9.3. Those versions do
+// not store the time of a second intent for a member that is leaving or has left, so they treat it
+// as new and rebroadcast it on every receipt.
 void SerfProtocol::sendLeaveIntent() {
     const SerfLeave leave{m_clock.fetchAndIncrement(), m_nodeName, false};
     m_members.markSelfLeaving(leave.ltime);
     const base::Bytes intent = encode(leave);
     m_broadcasts.queue(RebroadcastQueue::Kind::Intents, intent, kLeaveTicket);
-    // Send the intent directly to the members first. If an agent learned the intent's Lamport time
-    // from a push/pull instead, it would treat that time as a join and then ignore the intent.
+    // Send the intent directly to the members, so that it arrives before the next push/pull. An
+    // agent that first sees the intent's Lamport time in a push/pull records that time as a join.
+    // The agent then ignores the leave intent, because the intent is not newer.
     std::size_t byStream = kTcpLeaveIntents;
     for (std::string& name : m_members.livePeers(kMaxDirectLeaveIntents)) {
         if (byStream > 0) {

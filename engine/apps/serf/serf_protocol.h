@@ -93,7 +93,8 @@ private:
 
     std::string m_nodeName;
     LocalTags m_tags;
-    /// Sent instead of the tags. Serf agents read metadata that is not a tag map as the role.
+    /// Raw metadata that is advertised instead of the tags, if set. A Serf agent interprets
+    /// metadata that is not a tag map as the value of the `role` tag.
     std::optional<base::Bytes> m_rawMeta;
     std::uint32_t m_retransmitMult;
     base::Random m_random;

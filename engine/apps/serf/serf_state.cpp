@@ -18,8 +18,9 @@ base::Bytes SerfProtocol::localState(bool) {
     if (m_leave == LeaveState::NotLeaving && m_members.statusLTime(m_nodeName) > 0) {
         state.statusLTimes[m_nodeName] = m_members.statusLTime(m_nodeName);
     }
-    // Include left members so that peers that missed the gossip do not mark them as failed. The
-    // receiver adds 1 to the status time, so subtract 1 to preserve the intent's original time.
+    // Include the members that left, so that peers that missed the leave intent do not mark them as
+    // failed. A Serf receiver creates a leave intent for each of them at the listed Lamport time
+    // plus 1. Subtract 1, so that the created intent has the original time.
     for (const auto& [name, ltime] : m_members.leftMembers(m_now, kMaxLeftMembersSent)) {
         state.leftMembers.push_back(name);
         state.statusLTimes[name] = ltime - 1;
@@ -46,9 +47,9 @@ void SerfProtocol::mergeRemoteState(base::BytesView bytes, bool join) {
             continue;
         }
         m_clock.witness(intent.ltime);
-        // Do not rebroadcast this intent, which was derived from the push/pull state. Peers would
-        // treat it as new and advance their clocks, and each push/pull would then produce a newer
-        // intent.
+        // This leave intent was created locally from the push/pull state, so do not rebroadcast it.
+        // Peers would store its Lamport time, and the next push/pull would create an intent with a
+        // higher time, without end.
         if (m_members.handleLeaveIntent(m_now, intent) == SerfMembers::IntentAction::Refute) {
             broadcastJoinIntent();
         }

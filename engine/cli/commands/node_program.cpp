@@ -35,16 +35,16 @@ constexpr std::size_t kFlushThreshold = 1u << 16;
 /// After the session has ended, remaining output is discarded if the reader accepts nothing for
 /// this long.
 constexpr std::chrono::seconds kFlushTimeout{1};
-/// Number of members at or above which the heap is trimmed after a status update. Evaluating such a
-/// cluster leaves megabytes of freed memory on the heap.
+/// Cluster size from which freed heap memory is returned to the OS after each status update.
+/// Computing the status of such a large cluster leaves megabytes of unused heap.
 constexpr std::size_t kLargeCluster = 20000;
 constexpr int kQuittingPollMs = 100;
 /// Events that follow the previous batch within this time are printed together.
 constexpr std::chrono::milliseconds kBatchDelay{10};
 
-/// Returns true for a join or leave event of the local node itself. Text output omits these events,
-/// because they do not show whether peers list the local node. The connection state reports that
-/// instead.
+/// Returns true if the event reports that the local node itself joined or left. Text output omits
+/// such an event, because it reflects only the local member list and could suggest that peers have
+/// accepted the node. The ConnectionState event reports whether they have.
 bool isLocalNodeEvent(const events::EventRecord& report, const std::string& name) {
     const auto* event = std::get_if<swim::Event>(&report.event);
     const auto* joined = event == nullptr ? nullptr : std::get_if<swim::Joined>(event);
@@ -53,8 +53,9 @@ bool isLocalNodeEvent(const events::EventRecord& report, const std::string& name
            (left != nullptr && left->member.name() == name);
 }
 
-/// Runs the local node on a terminal or in a pipe. Kept as one class because input, output, signals
-/// and the session's end together determine when the program sleeps and exits.
+/// Runs the local node with a terminal or pipes as its input and output. Kept as one class because
+/// a single event loop must consider input, output, signals and the end of the session to decide
+/// when to sleep and when to exit.
 class NodeProgram {
 public:
     NodeProgram(const NodeProgramOptions& options, const Stdio& stdio)
@@ -250,8 +251,9 @@ void NodeProgram::quit() {
 }
 
 void NodeProgram::printEvents() {
-    // During shutdown, keep reading events to see the session end. print() drops lines that do not
-    // fit.
+    // During shutdown, keep reading events even if the output is backlogged, so that the
+    // SessionEnded event is not missed. print() drops the lines that do not fit in the output
+    // buffer.
     while (!isBacklogged() || m_quitting) {
         if (m_printed == m_batch.records.size()) {
             m_printed = 0;

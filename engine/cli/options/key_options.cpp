@@ -5,7 +5,8 @@
 namespace swimscope::cli {
 
 void declareKeys(CLI::App& app, session::KeySources& sources) {
-    // Each option takes exactly one value, because the next argument may be an address.
+    // Each option takes exactly one value. Otherwise it would also consume a positional address
+    // argument that follows it.
     app.add_option("--key", sources.keys,
                    "Use this gossip key (base64 or hex); repeatable, primary key first")
         ->type_name("KEY")

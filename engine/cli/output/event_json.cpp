@@ -253,8 +253,8 @@ public:
             const swim::Member& row = e.members[i];
             e.members[std::min(i + wire::IdentityRef::kPrefetchDistance, e.members.size() - 1)]
                 .identity.prefetch();
-            // Reuse the formatted fields at the end of the line where possible, because consecutive
-            // members often have the same state and metadata.
+            // Consecutive members often have the same state and metadata. Format the trailing
+            // fields of the line again only if they differ from those of the previous member.
             if (before == nullptr || before->incarnation != row.incarnation ||
                 before->state != row.state ||
                 !base::equal(before->identity->meta(), row.identity->meta())) {

@@ -64,8 +64,8 @@ void append(std::string& out, std::string_view text) {
         }
         const std::size_t length = base::utf8SequenceLength(base::asBytes(text));
         if (length == 0) {
-            // JSON cannot represent raw bytes, so use the terminal escape instead of substituting a
-            // character.
+            // JSON cannot represent a byte that is not valid UTF-8. Write the byte as a \xNN
+            // escape, as in text output, because a replacement character would lose its value.
             out += "\\" + base::printable(text.substr(0, 1));
             text.remove_prefix(1);
             continue;

@@ -74,8 +74,9 @@ public:
 
 private:
     std::string m_line;
-    /// The prefix includes the node name's opening quote, and the suffix includes the address's
-    /// closing quote.
+    /// A line consists of the prefix, the node name and address, and the suffix. The prefix ends
+    /// with the quote that opens the node name. The suffix starts with the quote that closes the
+    /// address.
     std::size_t m_prefixLength;
     std::string m_suffix;
 };

@@ -28,8 +28,9 @@ private:
         session::HostStatus truth{};
         std::optional<swim::State> reported;
         std::array<std::uint32_t, 4> votes{};
-        /// These fields apply to external nodes. `polled` is true if the node was polled recently.
-        /// `nonAlive` contains the members that the node does not report as alive.
+        /// These two fields apply only to external nodes, which are user programs that joined the
+        /// lab. `polled` is true if the node's member list was fetched recently. `nonAlive`
+        /// contains the members that this list does not show as alive.
         bool polled = false;
         std::map<std::string, std::string> nonAlive;
 

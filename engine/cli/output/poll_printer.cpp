@@ -164,7 +164,8 @@ std::string PollPrinter::roundText(const PingResults& pings) const {
     if (m_subcommand == PollSubcommand::Doctor) {
         return {};
     }
-    // Omit the headline if no member is known. The diagnosis of the seeds explains why.
+    // Omit the one-line cluster summary if no member is known. In that case, the diagnosis of the
+    // seed addresses is printed and explains the failure.
     std::string text = m_status->headline.text.empty() || m_status->members.empty()
                            ? std::string()
                            : printable(m_status->headline.text.english()) + "\n";
@@ -204,9 +205,9 @@ bool PollPrinter::isComplete() const {
                 return entry.second.verdict == poller::LinkProbed::Verdict::Reachable;
             });
         case PollSubcommand::Status:
-            // A known member that does not respond still gets a verdict, so the poll counts as
-            // complete. An unresponsive address without a node name was requested explicitly, so it
-            // makes the poll incomplete.
+            // A known member that does not respond is reported in its verdict, so the result is
+            // still complete. An address without a node name was given by the user and has no
+            // verdict. If such an address does not respond, the result is incomplete.
             return m_skippedCount == 0 &&
                    std::none_of(m_unanswered.begin(), m_unanswered.end(),
                                 [](const auto& entry) { return entry.second.name.empty(); });

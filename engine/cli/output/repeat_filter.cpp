@@ -10,8 +10,8 @@ namespace swimscope::cli {
 
 namespace {
 
-/// Maximum number of series that are tracked by topic and source. Above this limit, lines from new
-/// sources are grouped by topic only.
+/// Maximum number of series (groups of similar lines, see SeriesKey) that are tracked per source.
+/// Above this limit, lines from all new sources share one series per topic.
 constexpr std::size_t kMaxSeries = 256;
 
 /// Returns the template of a phrase, without the names and numbers in its arguments.
@@ -23,8 +23,9 @@ std::string templateKey(const base::Phrase& phrase) {
     return text;
 }
 
-/// Number of identical messages from one sender that are printed before suppression starts, because
-/// scripts may wait for them.
+/// Number of identical messages from one sender that are printed before further copies are
+/// suppressed. The limit is high because a script may send the same message repeatedly and wait for
+/// each copy in the output.
 constexpr std::uint64_t kMaxIdenticalMessages = 100;
 
 /// Identifies a series of repeated lines by their topic and source. An empty topic means that the
@@ -113,7 +114,8 @@ int RepeatFilter::timeout(Clock::time_point now) const {
     return static_cast<int>(m_next ? std::max<long long>(left.count(), 0) : -1);
 }
 
-/// A series ends if no line has been suppressed since its last summary.
+/// Returns a summary for each series with suppressed lines. A series without suppressed lines is
+/// removed, so its next line is printed immediately.
 std::string RepeatFilter::takeAll() {
     std::string text;
     for (auto series = m_series.begin(); series != m_series.end();) {

@@ -10,9 +10,10 @@
 
 namespace swimscope::cli {
 
-/// Rate-limits repeated log lines, so that remote hosts cannot flood the log. The first line of a
-/// series is printed immediately, or the first 100 for identical messages. After that, the latest
-/// line is printed every kSummaryInterval with the number of omitted lines.
+/// Rate-limits repeated log lines, so that remote hosts cannot flood the log. Similar lines from
+/// one source form a series. The first line of a series is printed immediately; for identical user
+/// messages, the first 100 are. After that, only the latest line is printed every kSummaryInterval,
+/// with the number of omitted lines.
 class RepeatFilter {
 public:
     using Clock = std::chrono::steady_clock;

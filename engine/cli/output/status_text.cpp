@@ -124,8 +124,8 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     std::stable_sort(members.begin(), members.end(), [](const auto* a, const auto* b) {
         return sortRank(a->nodeVerdict()) < sortRank(b->nodeVerdict());
     });
-    // After only one poll, the start time of every verdict is unknown, so the SINCE column stays
-    // empty.
+    // Leave the SINCE column empty if the time of no state change is known. This is the case after
+    // a single poll.
     const bool anyOnsetKnown = std::any_of(members.begin(), members.end(), [](const auto* member) {
         return !member->isStartTimeEstimated();
     });

@@ -10,8 +10,9 @@
 namespace swimscope::cli {
 
 struct SimulateOptions {
-    /// An unset option takes its value from the script. The defaults are 50 nodes, seed 1 and a
-    /// duration of one minute. A cold start without a duration runs until the cluster converges.
+    /// An option that is not set takes its value from the script. The defaults are 50 nodes, seed 1
+    /// and a duration of one minute. If the nodes start unjoined (a cold start) and no duration is
+    /// set, the simulation runs until the cluster converges.
     std::optional<std::size_t> nodes;
     std::optional<std::uint64_t> seed;
     std::optional<base::Duration> duration;

@@ -23,8 +23,8 @@ namespace swimscope::cli {
 namespace {
 
 constexpr int kSlices = 500;
-/// Time limit for a cold start without an explicit duration, which otherwise runs until
-/// convergence.
+/// Time limit for a simulation that starts with unjoined nodes and has no explicit duration. Such a
+/// simulation normally ends when the cluster converges.
 constexpr base::Duration kMaxColdStart = std::chrono::minutes(10);
 
 /// Loads the script file, or builds a script from the options if no file is given.

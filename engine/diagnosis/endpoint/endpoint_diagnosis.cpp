@@ -15,8 +15,9 @@ int severityRank(const EndpointDiagnosis& finding) {
                                 : static_cast<int>(finding.inbound == InboundStatus::Closed);
 }
 
-/// A missing reverse ping counts as blocked only if the node returned its member list. That proves
-/// the node is running, so the packets were lost in transit.
+/// Returns whether the endpoint can ping this host. If the requested ping did not arrive, inbound
+/// UDP counts as blocked only if the node returned its member list. Otherwise the node may simply
+/// be down.
 InboundStatus inboundStatus(const poller::EndpointCheckResult& check) {
     if (!check.reversePingRequested) {
         return InboundStatus::NotRequested;

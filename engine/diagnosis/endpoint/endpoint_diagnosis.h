@@ -13,8 +13,8 @@
 
 namespace swimscope::diagnosis {
 
-/// Whether the endpoint can ping this host. If it cannot, a node that joins from here is suspected
-/// constantly.
+/// Whether the endpoint can ping this host. If it cannot, peers would constantly suspect a node
+/// that joins from this host.
 enum class InboundStatus : std::uint8_t { NotRequested, NotMeasured, Open, Closed };
 
 /// The result of checking one endpoint: a summary, the evidence and advice.

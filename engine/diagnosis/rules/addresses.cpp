@@ -89,8 +89,9 @@ bool detectAddressCollision(const ClusterSnapshot& snapshot, std::size_t member,
                 first ? *advertised : *otherAdvertised, first ? *otherAdvertised : *advertised));
             return true;
         }
-        // Report nothing yet if the other node's view predates the last change of this member's own
-        // entry. The other node may advertise a different address by now.
+        // Report nothing yet if the other node was last polled before this member's own entry
+        // changed. That poll result may be outdated, and the other node may advertise a different
+        // address by now.
         const ViewMatrix& matrix = snapshot.matrix();
         const auto column = matrix.findObserver(otherName);
         if (!snapshot.isOneShot() && column &&

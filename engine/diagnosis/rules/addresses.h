@@ -16,7 +16,7 @@ namespace swimscope::diagnosis {
 struct ReportedAddress {
     base::Endpoint address;
     std::vector<std::string> reporters;
-    /// The source of the address if it is not a member list.
+    /// Describes where the address was seen. Empty if it was seen in a member list.
     Phrase source{};
 
     Phrase formatSources(std::size_t limit) const {
@@ -36,8 +36,8 @@ std::optional<base::Endpoint> advertisedAddress(const ClusterSnapshot& snapshot,
 bool hasSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory& names,
                       std::size_t member);
 
-/// Reports swapped or duplicate addresses if `member` advertises an address at which another node
-/// responds. Returns false if it does not.
+/// Checks whether another node responds at the address that `member` advertises. If so, reports
+/// swapped or duplicate addresses and returns true.
 bool detectAddressCollision(const ClusterSnapshot& snapshot, std::size_t member,
                             std::vector<Finding>& out);
 

@@ -33,8 +33,8 @@ bool isUnexplained(const Finding& finding) {
 bool isIntermittent(const Finding& finding) {
     switch (finding.cause) {
         case CauseCode::LinkBroken:
-            // The state of a measured link is known. Only the inferred cluster-wide finding is
-            // intermittent.
+            // A finding for a single link is based on direct measurements and is stable. Only the
+            // cluster-wide finding, which is inferred from suspicions, is intermittent.
             return finding.subject == "cluster";
         case CauseCode::FalseSuspicions:
         case CauseCode::PacketLoss:
@@ -55,9 +55,9 @@ bool hasCulprit(const Finding& finding, const std::string& name) {
     return std::find(finding.nodes.begin(), culprits, name) != culprits;
 }
 
-/// Returns how long a finding remains visible with info severity after it is no longer detected.
-/// The period is zero except for false suspicions, recurring problems other than restarts, and a
-/// suspicion that the next poll may show again.
+/// Returns how long a finding stays visible with info severity after it is no longer detected. Only
+/// three kinds of finding stay visible: false suspicions, recurring problems other than restarts,
+/// and unexplained suspicions. The period is zero for all other findings.
 base::Duration cooldownPeriod(const Finding& finding, bool isRecurring) {
     return finding.cause == CauseCode::FalseSuspicions             ? 4 * kReopenWindow
            : isRecurring && finding.cause != CauseCode::Restarting ? kReopenWindow
@@ -71,7 +71,8 @@ std::vector<std::string> listCulprits(const Finding& finding) {
     return {finding.nodes.begin(), finding.nodes.begin() + static_cast<std::ptrdiff_t>(count)};
 }
 
-/// Returns an info version of a finding that is no longer detected. Its advice is only to wait.
+/// Returns a copy of a finding that is no longer detected, downgraded to info severity. The copy
+/// advises the user to wait and see whether the problem recurs.
 Finding makeCooldownFinding(const Finding& finding) {
     Finding remark = finding;
     remark.severity = Severity::Info;
@@ -205,7 +206,8 @@ void FindingTracker::resolve(base::Instant at, Finding finding) {
 }
 
 std::optional<Finding> FindingTracker::reopen(base::Instant now, const Key& key) {
-    // Nodes have responded in between, so this is a separate outage.
+    // Never reopen a lost connection. Nodes have responded since it was resolved, so this is a
+    // separate outage.
     if (key.first == CauseCode::ConnectionLost) {
         return std::nullopt;
     }

@@ -36,7 +36,8 @@ private:
     struct DetectionState {
         /// When the finding was last detected.
         base::Instant lastSeen{};
-        /// The finding as last detected. Set while it is shown only as an info finding.
+        /// The original finding. Set only during the cooldown, while a copy with info severity is
+        /// shown in its place.
         std::optional<Finding> findingBeforeCooldown;
     };
 

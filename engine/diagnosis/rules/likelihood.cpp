@@ -14,7 +14,7 @@ using enum SymptomKind;
 
 struct LearnedCounts {
     std::string_view causeName;
-    /// For each symptom, the number of the kTrainingRuns incidents that showed it.
+    /// For each symptom, how many of the kTrainingRuns simulated incidents showed it.
     std::array<std::uint32_t, kSymptomKindCount> occurrences;
 };
 const std::initializer_list<LearnedCounts> kLearned = {
@@ -37,9 +37,9 @@ struct Prior {
 };
 
 /// Hand-written priors. Each entry gives the cost of a cause and the symptoms that it produces in
-/// real clusters, because the simulator may not reproduce all of them. The symptoms learned from
-/// simulation are added to these lists. A cause without listed symptoms is proven by its own
-/// evidence.
+/// real clusters. The symptoms are listed by hand because the simulator may not reproduce all of
+/// them. Symptoms learned from simulation are added to the lists. A cause without listed symptoms
+/// is detected from direct evidence instead.
 const Prior kPriors[] = {
     {CauseCode::Dead,
      1.0,
@@ -152,8 +152,8 @@ std::optional<double> likelihood(CauseCode cause, SymptomKind symptom) {
 }
 
 double symptomCost(CauseCode cause, SymptomKind symptom) {
-    // A symptom seen in at least half of the incidents costs nothing, because the counts are not
-    // precise.
+    // The solver prefers causes with low cost. A symptom seen in at least half of the simulated
+    // incidents adds no cost, because the counts are too imprecise to rank common symptoms.
     constexpr double kCommonShare = 0.5;
     // A symptom that was never observed still gets a nonzero probability.
     constexpr double kMinShare = 1.0 / (kTrainingRuns + 1);

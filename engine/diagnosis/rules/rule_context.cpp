@@ -52,7 +52,8 @@ private:
         if (tally.listedCount() == 0) {
             return checkReaped(status);
         }
-        // If a responding node is suspected, the symptom also implicates the suspecter.
+        // If the suspected node responds to polls, the suspicion may be false. Record the
+        // suspecting node too, so that a fault of that node can explain the symptom.
         const std::string by = m_snapshot.isResponding(m_member)
                                    ? m_context.suspicions.firstSuspecter(m_snapshot, m_member)
                                    : std::string();
@@ -131,8 +132,8 @@ private:
     }
 
     void checkReaped(const MemberStatus& status) {
-        // A single poll cannot distinguish a node that peers have reaped from one that has just
-        // joined.
+        // A responding node that no peer lists may have been reaped or may have just joined. A
+        // single poll cannot distinguish the two cases, so request another poll.
         const base::Instant due = status.history()->disputedSince.value_or(m_snapshot.now()) +
                                   m_snapshot.gossipPropagationTime();
         if (status.history()->disputedSince && m_snapshot.isOneShot() && m_snapshot.now() < due) {
@@ -177,7 +178,8 @@ private:
             !sides.left.empty()) {
             return;
         }
-        // A one-shot poll waits only for gossip to spread, not for push/pull repair.
+        // With periodic polling, wait until push/pull has had time to add the missing entry. A
+        // one-shot poll cannot wait that long, so it waits only for gossip.
         const base::Duration timeout = m_snapshot.isOneShot() ? m_snapshot.gossipPropagationTime()
                                                               : m_snapshot.antiEntropyTime();
         std::vector<std::size_t> without;
@@ -186,8 +188,8 @@ private:
                 without.push_back(responder);
             }
         }
-        // A node with a dead verdict counts as missing even if an observer has just started to list
-        // it.
+        // If the verdict is still dead but some observers have started to list the node as alive,
+        // report the missing entries without waiting for the timeout.
         if (without.empty() && status.verdict() == Verdict::Dead && sides.dead.empty()) {
             without = sides.absent;
         }
@@ -260,7 +262,8 @@ private:
         base::Instant dead = base::Instant::max();
         base::Instant suspect = base::Instant::max();
     };
-    /// Computes the onsets of all members on first use, view by view for cache locality.
+    /// Returns the first report times of all members and computes them on first use. The loop reads
+    /// one member list at a time for cache locality.
     const std::vector<FirstReportTimes>& ensureFirstReportTimes() {
         if (!m_firstReportTimes.empty()) {
             return m_firstReportTimes;

@@ -72,8 +72,8 @@ public:
             selectHypothesis(*best);
         }
         dropRedundant();
-        // Add the proven findings that explain no symptoms last. If two findings have the same
-        // cause and subject, only the first is kept.
+        // Add the standalone findings last. Of two findings with the same cause and subject, only
+        // the first is kept, and the one that explains symptoms should win.
         chooseProven(/*explaining=*/false);
         return m_chosen;
     }

@@ -9,13 +9,13 @@
 
 namespace swimscope::diagnosis {
 
-/// A candidate explanation of the observed symptoms, proposed by a rule.
+/// A candidate explanation of the observed symptoms, produced by a diagnosis rule.
 struct Hypothesis {
     /// The finding to report if the hypothesis is chosen.
     Finding finding;
-    /// The members whose symptoms the hypothesis explains. Only symptoms that its cause can produce
-    /// are covered. The hypothesis also explains broken links that have an end in this list, and
-    /// suspicions started by the finding's culprits.
+    /// The members whose symptoms the hypothesis explains, as far as its cause can produce those
+    /// symptoms. The hypothesis also explains broken links to or from these members, and suspicions
+    /// raised by the nodes that the finding blames.
     std::vector<std::string> members;
     /// True if the evidence is conclusive, so the finding is always reported.
     bool isConfirmed = false;
@@ -24,14 +24,15 @@ struct Hypothesis {
     double penalty = 0;
 };
 
-/// Collects the hypotheses that the rules propose.
+/// Collects the hypotheses that the diagnosis rules produce.
 class Hypotheses {
 public:
-    /// Adds a proven finding that explains the symptoms of its nodes.
+    /// Adds a finding with conclusive evidence. It is always reported and explains the symptoms of
+    /// its nodes.
     void addConfirmed(Finding finding);
     void addConfirmed(Finding finding, std::vector<std::string> members);
-    /// Adds a proven finding that explains no symptoms. It is reported unless a chosen explanation
-    /// has the same cause and subject.
+    /// Adds a finding with conclusive evidence that explains no symptoms. It is reported unless the
+    /// solver chooses another finding with the same cause and subject.
     void addStandalone(Finding finding);
     /// Adds a candidate that is reported only if the solver chooses it.
     void addCandidate(Finding finding, double penalty = 0);
@@ -51,9 +52,9 @@ struct Solution {
 };
 
 /// Selects a small set of likely causes that explains the symptoms (parsimonious covering, Peng and
-/// Reggia 1990). It takes the proven hypotheses, greedily adds those with the lowest cost per
-/// symptom, and then drops redundant ones. The result is deterministic, and the work is at most
-/// symptoms times hypotheses.
+/// Reggia 1990). It starts with the confirmed hypotheses, greedily adds those with the lowest cost
+/// per symptom, and then drops redundant ones. The result is deterministic. The work is at most the
+/// number of symptoms times the number of hypotheses.
 Solution explainSymptoms(const std::vector<Symptom>& symptoms, std::vector<Hypothesis> hypotheses);
 
 }  // namespace swimscope::diagnosis

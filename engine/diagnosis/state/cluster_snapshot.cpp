@@ -14,7 +14,8 @@ using namespace std::chrono_literals;
 
 /// Longest delay that a one-shot poll waits for a recheck.
 constexpr base::Duration kMaxRecheckDelay = 10s;
-/// The LAN profile's multiplier and push/pull interval, and the WAN profile's gossip interval.
+/// memberlist's default retransmit multiplier and push/pull interval for a LAN, and its slower
+/// default gossip interval for a WAN.
 constexpr std::uint32_t kRetransmitMult = 4;
 constexpr base::Duration kGossipInterval = 500ms;
 constexpr base::Duration kPushPullInterval = 30s;

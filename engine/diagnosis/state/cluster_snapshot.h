@@ -54,9 +54,9 @@ public:
     const ReachabilityTracker& reachability() const { return m_reachability; }
 
     std::size_t memberCount() const { return m_members.size(); }
-    /// Returns the rows for which more is known than a unanimous alive state (see
-    /// MemberTracker::notable()). All other members have no reachability data, suspicions, own view
-    /// or history. They have not left and are not polled Swimscope nodes.
+    /// Returns the rows of the members that the diagnosis rules need to examine. Every omitted
+    /// member is reported alive by all observers, and nothing else is known about it: it has never
+    /// been polled or suspected and has no history. In a large cluster, this skips most members.
     const std::vector<std::size_t>& nontrivialRows() const { return m_nontrivialRows; }
     const MemberTraits& traits(std::size_t member) const { return m_traits[member]; }
     const MemberIndex& memberIndex() const { return m_memberIndex; }
@@ -114,8 +114,8 @@ public:
     bool isPersistentConflict(std::size_t member, std::size_t responder,
                               const std::vector<std::size_t>& peers, base::Duration timeout) const;
 
-    /// Requests another poll after `due` to decide a current disagreement. Use it only for delays
-    /// on the scale of gossip. Longer ones are left to periodic polling.
+    /// Requests another poll after `due`, to find out whether a disagreement between member lists
+    /// persists. Use it only for delays of a few seconds. Periodic polling covers longer delays.
     void requestRecheck(base::Instant due) const;
     /// Returns the latest time passed to requestRecheck(), or nullopt if there was no request.
     std::optional<base::Instant> recheckTime() const { return m_recheckTime; }

@@ -21,12 +21,14 @@ struct MemberIndex {
     /// Live peers that must be checked for duplicate IDs or similar names, because they have a node
     /// ID or a name that is not normalized.
     std::vector<std::size_t> ambiguousIdentities;
-    /// `undialableOrAbsent` lists the members for which MemberTraits::isDialable() is false.
-    /// `loopbackCount` is the number of other members that have a loopback address.
+    /// `undialableOrAbsent` lists the members that have no usable address or are not live peers
+    /// (see MemberTraits::isDialable()). `loopbackCount` is the number of remaining members that
+    /// have a loopback address.
     std::vector<std::size_t> undialableOrAbsent;
     std::size_t loopbackCount = 0;
-    /// One member for each distinct set of versions: the first alive one, or else the last one.
-    /// Omits Swimscope nodes and members without a record.
+    /// One representative member for each distinct set of protocol versions. It is the first alive
+    /// member with those versions or, if none is alive, the last member. Omits Swimscope nodes and
+    /// members that no member list has included.
     std::vector<std::size_t> versionSamples;
     /// True if all members that identify a product run the same one.
     bool hasSingleProduct = true;

@@ -15,11 +15,13 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// A left or dead member stays visible for this long after all observers have reaped it.
+/// A member that has left, or a failed member that Serf has removed, stays visible for this long
+/// after all observers have reaped it.
 constexpr base::Duration kLeftRetention = 60s;
 /// Time that it takes to detect a link failure.
 constexpr base::Duration kLinkFailureDelay = 3s;
-/// If at most one in this many rows needs evaluation, only those rows are visited.
+/// If at most one in this many rows needs evaluation, only those rows are visited instead of the
+/// whole table.
 constexpr std::size_t kIncrementalRatio = 16;
 /// At least this many simultaneous joins are reported as one change.
 constexpr std::size_t kJoinBatchSize = 16;
@@ -61,8 +63,9 @@ Phrase formatTagChanges(base::BytesView before, base::BytesView now) {
     return formatList(std::move(parts));
 }
 
-/// Returns the newest record of a member. For the local node it prefers the local entry, because
-/// peers may still have a higher incarnation from an earlier local node.
+/// Returns the entry with the highest incarnation that any observer has for a member. For the local
+/// node, returns the node's own entry, because peers may still have a higher incarnation from an
+/// earlier run under the same name.
 const poller::ViewRow* selectNewestEntry(const MemberTracker::Inputs& inputs, std::size_t row) {
     const std::string_view name = inputs.matrix.members()[row];
     const bool isLocal = !name.empty() && name == inputs.self;
@@ -276,7 +279,8 @@ void MemberTracker::evaluate(const Inputs& inputs, std::size_t row) {
     TrackingState& tracking = update.tracking;
     const bool unknown = m_members[row].verdict() == Verdict::Unknown;
     tracking.lastKnown = unknown ? update.lastKnown : nullptr;
-    // For a new member, a second evaluation would give the same result as the first.
+    // A member is stable only if this evaluation changed nothing. A new member also qualifies,
+    // because evaluating it again would give the same result.
     tracking.stable = (same || isNew) && isStable(inputs, row, m_members[row]);
     if (!tracking.stable) {
         m_unstableRows.push_back(row);
@@ -339,8 +343,9 @@ void MemberTracker::checkExpiry(const Inputs& inputs, RowUpdate& update) {
     }
 }
 
-/// Returns true if a failed member has disappeared from all Serf lists. Serf keeps failed nodes for
-/// a day, so an earlier removal means that an operator pruned the node or all agents restarted.
+/// Tracks how long a failed member has been missing from all Serf member lists, and returns true
+/// once that exceeds kLeftRetention. Serf keeps failed nodes for a day, so an earlier removal means
+/// that an operator pruned the node or all agents restarted.
 bool MemberTracker::checkSerfReap(const Inputs& inputs, bool unlisted, RowUpdate& update) {
     TrackingState& tracking = update.tracking;
     tracking.wasFailedInSerf = tracking.wasFailedInSerf || update.evaluation.serfStatus == "failed";
@@ -462,7 +467,8 @@ VerdictInputs MemberTracker::collectVerdictInputs(const Inputs& inputs, RowUpdat
         votes.serfLeft = counts->second.left;
     }
     if (update.lastKnown) {
-        // A verdict from an incomplete first round is not a reliable previous verdict.
+        // Use the previous verdict only after all nodes have been polled. An earlier verdict is
+        // based on too few member lists.
         if (inputs.isPolling && inputs.hasCompletedRound) {
             votes.previous = update.lastKnown->verdict();
         }
@@ -617,9 +623,10 @@ void MemberTracker::updateAbsence(const Inputs& inputs, const RowUpdate& update,
     }
 }
 
-/// Sets the time before which the member's link failures are ignored, based on when it last
-/// returned. For a Swimscope node, the start of its current verdict is used, because such nodes
-/// often rejoin from a different address.
+/// Sets the time up to which failed probes to or from the member are ignored, so that downtime is
+/// not reported as broken links. The cutoff is shortly after the member last came back. For a
+/// Swimscope node, it is measured from the start of the current verdict, because such nodes often
+/// rejoin from a different address.
 void MemberTracker::updateLinkFailureCutoff(RowUpdate& update) {
     const Reachability* reach = update.reach;
     NodeEvaluation& now = update.evaluation;
@@ -672,8 +679,9 @@ void MemberTracker::updateIdentity(const poller::ViewRow* newest, RowUpdate& upd
         }
         return;
     }
-    // Decode the role again if ring data was merged into it, or if the name belonged to a Swimscope
-    // node and may have been reused.
+    // Reuse the decoded role if the member's identity is unchanged. Do not reuse a role that
+    // includes hash ring data, which may have changed. Do not reuse the role of a Swimscope node
+    // either, because another node may have taken its name.
     if (before && before->identity() == update.identity && before->ringTags()->empty() &&
         !before->isSwimscopeNode()) {
         now.role = before->role();

@@ -35,7 +35,8 @@ using AppStateMap = std::map<std::string, AppStateInfo, std::less<>>;
 /// of the same row.
 class MemberTracker {
 public:
-    /// How the observers are divided.
+    /// Whether the responding nodes form one cluster, a partitioned cluster or several unrelated
+    /// clusters.
     enum class Topology : std::uint8_t { Connected, Partitioned, SeparateClusters };
     /// The inputs of one evaluation.
     struct Inputs {
@@ -56,20 +57,22 @@ public:
         /// Name of the local node, or empty if not joined.
         const std::string& self;
         const StaleSelfEntryTracker& staleSelfEntries;
-        /// In a partition, disagreement between observers counts as a dispute without delay.
+        /// During a partition, a member on which the observers disagree is marked as disputed
+        /// immediately, without waiting for gossip to spread.
         Topology topology = Topology::Connected;
     };
 
     MemberTracker() = default;
-    /// Creates a tracker from statuses that were evaluated elsewhere, one per matrix row. notable()
-    /// then returns all rows.
+    /// Creates a tracker from statuses that were evaluated elsewhere, one per matrix row.
+    /// nontrivialRows() then returns all rows.
     explicit MemberTracker(MemberStatuses evaluated);
 
     /// Updates the members and returns one status per matrix row, in row order.
     const MemberStatuses& evaluate(const Inputs& inputs);
     const MemberStatuses& members() const { return m_members; }
-    /// Returns the sorted rows for which more is known than a unanimous alive state. In a large
-    /// cluster whose nodes are not polled individually, there are very few.
+    /// Returns the sorted rows of the members that need closer examination. It omits a member if
+    /// all observers report it alive and nothing else is known about it. In a large cluster whose
+    /// nodes are not polled individually, very few rows remain.
     const std::vector<std::size_t>& nontrivialRows() const { return m_nontrivialRows; }
     /// Returns the traits of the members, indexed by row.
     const std::vector<MemberTraits>& traits() const { return m_traits; }
@@ -86,13 +89,13 @@ public:
 
     /// See Analyzer::acknowledge().
     bool acknowledge(std::string_view member, bool acknowledged);
-    /// Adds a member saved by an earlier run. Its `since` may precede the start of this run's
-    /// clock.
+    /// Adds a member saved by an earlier run. Its `since` time may be earlier than the start of the
+    /// program.
     void restore(MemberStatus status);
 
 private:
-    /// The inputs other than the member views that affect the verdict of a stable member (see
-    /// isStable()).
+    /// The cluster-wide inputs that affect every member's verdict. If one of them changes, all
+    /// members are reevaluated.
     struct EvaluationSettings {
         std::string self;
         bool isPolling = false;
@@ -110,7 +113,7 @@ private:
         bool removed = false;
         /// When the observers began to disagree about the member.
         std::optional<base::Instant> conflictSince;
-        /// `failedForSerf` is true if Serf has listed the member as failed. `serfReapedSince` is
+        /// `wasFailedInSerf` is true if Serf has listed the member as failed. `serfReapedSince` is
         /// the time since which no agent has listed the member.
         bool wasFailedInSerf = false;
         std::optional<base::Instant> serfReapedSince;
@@ -120,14 +123,14 @@ private:
         bool acknowledged = false;
         /// Result of isStable() at the last evaluation.
         bool stable = false;
-        /// Start of the uninterrupted period in which the verdict has been known. A verdict change
-        /// within this period has an exact start time.
+        /// The time since which the member has been monitored without interruption. The exact time
+        /// of a verdict change is known only if the change happened after this time.
         std::optional<base::Instant> observedSince;
 
         bool operator==(const TrackingState&) const = default;
     };
-    /// A member that was just evaluated as stable, and its previous tracking state (null for a new
-    /// member).
+    /// The most recently evaluated stable member, whose result can be copied to similar members.
+    /// `before` is its tracking state before that evaluation, or null if the member is new.
     struct CachedResult {
         std::size_t row = 0;
         base::Ref<TrackingState> before;
@@ -157,7 +160,7 @@ private:
     void insertRestoredMembers(const ViewMatrix& matrix);
     std::optional<std::size_t> findRow(std::string_view member) const;
     bool isNontrivialRow(std::size_t row) const;
-    /// Updates m_notable for the `evaluated` rows. No other row can have changed.
+    /// Updates m_nontrivialRows for the `evaluated` rows. No other row can have changed.
     void updateNontrivialRows(const std::vector<std::size_t>& evaluated);
     void evaluateAll(const Inputs& inputs, bool sameMode);
     void evaluate(const Inputs& inputs, std::size_t row);
@@ -217,7 +220,8 @@ private:
     EvaluationSettings m_settings;
     std::vector<Change> m_changes;
     std::vector<std::string> m_expired;
-    /// True once all initial members are known.
+    /// True once the first poll round has found the existing members. A member that appears later
+    /// is reported as joined.
     bool m_hasBaseline = false;
 };
 

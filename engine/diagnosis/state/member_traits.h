@@ -11,13 +11,13 @@
 
 namespace swimscope::diagnosis {
 
-/// A 12-byte summary of a member for rules that compare members. An evaluation scans the cluster
-/// many times, and the full statuses are scattered in memory.
+/// A 12-byte summary of a member for rules that compare members. An evaluation scans all members
+/// many times, and an array of summaries is much faster to scan than the full statuses.
 struct MemberTraits {
     /// Hash of the address. An IPv4-mapped IPv6 address hashes like the IPv4 address.
     std::uint32_t addressHash = 0;
-    /// IDs of the member's version bytes and product. Equal values have equal IDs, and all values
-    /// after the first 254 get kOverflowId.
+    /// Small integer IDs for the member's protocol versions and product name. Equal values have
+    /// equal IDs. After 254 distinct values, all further values get kOverflowId.
     std::uint8_t versionId = 0;
     std::uint8_t productId = 0;
     NodeVerdict nodeVerdict;
@@ -36,8 +36,8 @@ struct MemberTraits {
 
     Verdict verdict() const { return nodeVerdict.verdict; }
     static constexpr std::uint8_t kOverflowId = std::numeric_limits<std::uint8_t>::max();
-    /// Returns true if the member takes part in comparisons: it has a record, is not dead or left,
-    /// and is not a Swimscope node.
+    /// Returns true if the member has appeared in a member list, is neither dead nor left, and is
+    /// not a Swimscope node. Only such members are compared with each other.
     bool isLivePeer() const {
         return wasEverListed && !isSwimscopeNode && verdict() != Verdict::Dead &&
                verdict() != Verdict::Left;

@@ -7,8 +7,8 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Two groups count as partitioned even if one in this many entries for the other group is still
-/// alive, because nodes detect the partition at different times.
+/// Two groups still count as partitioned if at most one in this many of their entries for each
+/// other is alive. The tolerance is needed because nodes detect a partition at different times.
 constexpr std::size_t kAliveToleranceRatio = 10;
 
 bool isAlive(std::optional<poller::ReportedState> reported) {
@@ -64,8 +64,9 @@ bool Partitions::areMutuallyAlive(std::size_t a, std::size_t b) const {
            isAlive(m_snapshot.reportedState(*m_rows[a], b));
 }
 
-/// Groups the responders that report each other alive. Most match the first node of a group, so
-/// only the groups need pairwise comparison.
+/// Groups the responders that report each other alive. To avoid comparing all pairs, each responder
+/// is first compared only with the first node of each group. The few resulting groups are then
+/// merged if they are connected.
 void Partitions::groupConnectedNodes() {
     std::vector<Group> groups;
     for (std::size_t responder = 0; responder < m_parents.size(); ++responder) {
@@ -162,8 +163,9 @@ bool Partitions::areSeparateClusters() const {
             answers[*row] = true;
         }
     }
-    // If Serf lists a responding node as failed, the groups were once one cluster. A failed node
-    // that does not respond may really be dead, so it is no evidence.
+    // If Serf lists a responding node as failed, the groups were once one cluster and have been
+    // partitioned. A failed node that does not respond may really be dead, so it does not indicate
+    // a partition.
     bool hasSerfStatus = false;
     for (const std::size_t member : m_snapshot.nontrivialRows()) {
         const std::string_view serfStatus = m_snapshot.status(member).serfStatus();

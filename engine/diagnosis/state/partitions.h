@@ -19,9 +19,10 @@ public:
     /// Returns the groups as sorted lists of responder indexes.
     const std::vector<std::vector<std::size_t>>& groups() const { return m_groups; }
     bool isPartitioned() const { return m_groups.size() > 1; }
-    /// Returns true if the groups were never one cluster. This requires that no group lists a node
-    /// of another group, either in its member lists or in its Serf state. Serf keeps failed nodes
-    /// for days.
+    /// Returns true if the groups are unrelated clusters rather than parts of a partitioned one. No
+    /// group may list a node of another group, either in memberlist or in Serf. Returns false
+    /// without Serf data, because only Serf keeps failed nodes long enough to reveal an old
+    /// partition.
     bool areSeparateClusters() const;
     /// Returns the index of the group that contains `responder`.
     std::size_t groupIndex(std::size_t responder) const { return m_groupIndexes[responder]; }

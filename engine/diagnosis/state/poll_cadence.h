@@ -8,15 +8,16 @@
 
 namespace swimscope::diagnosis {
 
-/// Derives from the poller's progress events how often each node is polled.
+/// Tracks how often the nodes are polled, based on the poller's progress events.
 class PollCadence {
 public:
     /// Without periodic polling, responses within this time of the newest one count as current.
     static constexpr base::Duration kOneShotWindow = std::chrono::seconds(60);
 
     void handleProgress(const poller::PollProgress& progress) {
-        // When an idle backoff ends, the stored responses are still as old as the longer interval
-        // allowed. Keep that interval until the current round has refreshed them.
+        // The poller uses a longer interval while the cluster is idle. When the interval shrinks
+        // again, keep the longer one until the round is complete. Otherwise the responses from the
+        // last slow round would suddenly count as stale.
         const bool repeats = progress.done || progress.interval == base::Duration{};
         m_interval = repeats ? progress.interval : std::max(m_interval, progress.interval);
         m_currentRoundTime = progress.done ? base::Duration{} : progress.elapsed;

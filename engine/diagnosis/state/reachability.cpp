@@ -15,19 +15,21 @@ namespace swimscope::diagnosis {
 namespace {
 
 constexpr std::uint32_t kPingWindow = 64;
-/// A node without a recent fetch counts as silent after this many lost pings.
+/// A node counts as unresponsive after this many consecutive lost pings, unless its member list was
+/// fetched recently.
 constexpr std::uint32_t kSilentPings = 3;
 /// Time until a ping counts as lost, including its retry.
 constexpr base::Duration kPingTimeout = std::chrono::seconds(2);
 /// A node that responds only at a new address for this long has moved.
 constexpr base::Duration kMoveTimeout = std::chrono::seconds(60);
-/// This many consecutive connection timeouts are not attributed to chance.
+/// After this many consecutive connection timeouts, a node that appeared hung is treated as
+/// unreachable instead.
 constexpr std::uint32_t kMaxDialTimeouts = 3;
 /// A node whose member list was fetched within this time counts as responding, even if its pings
 /// are lost.
 constexpr base::Duration kFetchValidity = std::chrono::seconds(30);
-/// Time to poll all nodes once. A node's absence is still attributed to an outage of this host if
-/// it ends at most this long after the outage.
+/// Time to poll all nodes once. After a network outage on this host, a node that responds again
+/// within this time is not considered to have been down itself.
 constexpr base::Duration kOneRound = std::chrono::seconds(10);
 /// Minimum number of pings for a meaningful loss rate.
 constexpr std::uint32_t kMinPingsForLoss = 32;
@@ -106,7 +108,8 @@ std::optional<double> Reachability::lossRate() const {
     if (pings < kMinPingsForLoss) {
         return std::nullopt;
     }
-    // Once the node responds again, downtime at either end does not count as loss.
+    // Once the node responds again, exclude long runs of lost pings. They mean that the node or
+    // this host was down, which is not packet loss.
     const std::uint64_t lost = consecutiveLosses == 0 ? clearDowntimeRuns(lostBits) : lostBits;
     return double(std::popcount(lost)) / double(std::min(pings, kPingWindow));
 }
@@ -290,8 +293,8 @@ void ReachabilityTracker::handleView(const poller::MemberView& view) {
                 kPingStatsTtl) {
             reach->resetPingStats();
         }
-        // The node counts as returned now only if earlier fetches had failed. If only pings were
-        // lost, it counts as returned at the next ack.
+        // Update `returnedAt` only if earlier fetches had failed. If only pings were lost, the next
+        // ack updates it.
         if (std::exchange(reach->failures, 0) > 0) {
             reach->returnedAt = view.receivedAt;
             // Pings lost while the node was down are no longer relevant.
@@ -319,8 +322,9 @@ void ReachabilityTracker::handleFetchFailure(base::Instant now,
     if (!failure.name.empty()) {
         remove(failure.address.toString());
     }
-    // Ignore a failure at another address, such as an outdated seed or an advertised address behind
-    // a port forward.
+    // Ignore a failure at an address other than the one where the node recently responded. Examples
+    // are an outdated seed, and the advertised address of a node that is reachable only through a
+    // port forward.
     if (reach->fetchedAt && failure.address != reach->fetchedFrom &&
         now < *reach->fetchedAt + kMoveTimeout) {
         return;
@@ -331,9 +335,10 @@ void ReachabilityTracker::handleFetchFailure(base::Instant now,
     reach->failedSince = reach->failedSince.value_or(now);
     reach->lastFailureAt = now;
     ++reach->failures;
-    // A timeout does not replace the earlier failure reason in two cases. First, a local firewall
-    // drops TCP silently, so the error that it caused for a ping is more precise. Second, a single
-    // timeout does not prove that a host is gone if it has just accepted connections.
+    // Keep the earlier failure reason after a timeout in two cases. First, a firewall on this host
+    // rejected a ping. That firewall also drops TCP silently, so it explains the timeout. Second,
+    // the host was accepting connections until now, and one or two timeouts do not prove that it is
+    // gone.
     const bool timedOut = failure.error == poller::FetchError::TimedOut;
     reach->timeouts = timedOut ? reach->timeouts + 1 : 0;
     const bool keepReason = reach->failures > 1 && timedOut &&

@@ -22,12 +22,12 @@ inline constexpr double kNormalLoss = 0.04;
 struct Reachability {
     /// The address at which the node was last polled.
     base::Endpoint address;
-    /// The address at which the node responds consistently, and when it last did. A shared address
-    /// reaches the node only sometimes.
+    /// The address at which the node responds consistently, and when it last responded there.
+    /// Occasional responses at another address, such as a load balancer's, do not change it.
     std::optional<base::Endpoint> stableAddress;
     base::Instant stableAddressSeenAt{};
-    /// When another node responded at this node's address. The process is assumed to have exited
-    /// unless it responds again.
+    /// When another node responded at this node's address. This node is then assumed to have
+    /// exited, unless it responds again.
     std::optional<base::Instant> replacedAt;
     /// True if the node responded again after being replaced, so two nodes run at one address.
     bool sharesAddress = false;
@@ -51,11 +51,11 @@ struct Reachability {
     base::LocalizedText failureReason;
     /// Time of the last ack to a UDP ping.
     std::optional<base::Instant> udpAckAt;
-    /// Number of further failed fetches after the node acked a UDP ping while its fetches were
-    /// already failing.
+    /// Number of fetches that failed although the node had acked a UDP ping since the first
+    /// failure. Such failures show that the node is running and only TCP is affected.
     std::uint32_t failuresAfterUdpAck = 0;
-    /// Number of further failed fetches after the node acked a TCP ping while its fetches were
-    /// already failing.
+    /// Number of fetches that failed although the node had acked a TCP ping since the first
+    /// failure. Such failures show that TCP works and only push/pull is affected.
     std::uint32_t failuresAfterTcpAck = 0;
     std::optional<base::Instant> lostSince;
     base::Instant lastLossAt{};
@@ -64,7 +64,7 @@ struct Reachability {
     /// `lossesSinceTcpOnly` counts the lost pings that were sent after that time.
     std::optional<base::Instant> tcpOnlySince;
     std::uint32_t lossesSinceTcpOnly = 0;
-    /// When the node last responded after being silent.
+    /// When the node last resumed responding after being unresponsive.
     base::Instant returnedAt = base::Instant::min();
     /// Results of the last 64 pings, newest in the lowest bit. A set bit is a lost ping.
     std::uint64_t lostBits = 0;
@@ -99,7 +99,7 @@ struct Reachability {
     }
     /// Returns true if the node no longer responds over any transport.
     bool isUnresponsive() const;
-    /// Returns when the node stopped responding. Requires isSilent().
+    /// Returns when the node stopped responding. Requires isUnresponsive().
     base::Instant unresponsiveSince() const { return isFetchFailing() ? *failedSince : *lostSince; }
     /// Returns true if the node's address is unreliable, so pings may reach a different node.
     bool hasAmbiguousAddress() const { return unadvertisedAddress || sharesAddress; }
@@ -152,8 +152,9 @@ public:
     /// works.
     bool isOnThisHost(const Reachability& reach) const;
     using Entry = std::pair<const std::string, Reachability>;
-    /// Returns the nodes whose silence indicates a lost connection: the remote nodes if any has
-    /// ever responded, otherwise all nodes.
+    /// Returns the nodes that are used to decide whether this host has lost its connection to the
+    /// cluster. These are the nodes on other hosts or, if none of those has ever responded, all
+    /// nodes.
     std::vector<const Entry*> connectivityCheckNodes() const;
     /// Returns true if a node's absence from `from` to `until` coincides with an outage of this
     /// host.

@@ -24,8 +24,9 @@ constexpr base::Duration kRefuteTimeout = 15s;
 constexpr base::Duration kGossipDelay = 4s;
 /// Suspicions older than this do not count against the suspecter.
 constexpr base::Duration kSuspecterWindow = 10min;
-/// Minimum number of false suspicions, and of suspected nodes, that is needed to rule out chance.
-/// In simulations, a faulty node is involved in at least 60% of the suspicions. A node that only
+/// Minimum numbers of false suspicions and of suspected nodes before the nodes count as suspecting
+/// each other. Fewer suspicions can occur by chance. In addition, no single node may dominate: in
+/// simulations, a faulty node is involved in at least 60% of the suspicions, while a node that only
 /// bridges a partition is involved in fewer.
 constexpr std::size_t kMinMutualSuspicions = 8;
 constexpr std::size_t kMinMutualTargets = 3;
@@ -179,9 +180,9 @@ void SuspicionTracker::handleGossip(base::Instant now, const poller::GossipRecei
     openSuspicion(gossip.node, *entry, gossip.incarnation);
     entry->dead = entry->dead || dead;
     entry->lastGossipAt = now;
-    // If an observer's member list showed the suspicion before gossip could have delivered it, keep
-    // that observer as the origin. The gossip may name a different node, because a node that merges
-    // the observer's list raises the suspicion in its own name.
+    // Decide which node raised the suspicion first. If a node's member list showed the suspicion
+    // well before this gossip arrived, keep that node as the origin. The gossip is less reliable,
+    // because a node that learns of a suspicion through a push/pull gossips it under its own name.
     const bool sooner = entry->first && now > entry->first->at + kGossipDelay;
     if (!entry->isStartTimeUnknown &&
         (!entry->first ||
@@ -234,8 +235,8 @@ void SuspicionTracker::handleView(const ViewMatrix& matrix, const poller::Member
         const auto member = matrix.findMember(target);
         if (member) {
             entry.listed = true;
-            // Check only if this view reports the target alive. No other entry can make alive the
-            // majority state.
+            // Only a member list that reports the target alive can end the suspicion, so skip the
+            // check for all other lists.
             const poller::ViewRow* reported = entry.open ? view.find(target) : nullptr;
             if (reported && reported->state == poller::ReportedState::Alive &&
                 reported->incarnation > entry.incarnation) {
@@ -365,7 +366,8 @@ bool SuspicionTracker::isSuspectedInGossip(const ClusterSnapshot& snapshot,
     if (!snapshot.matrix().findMember(target)) {
         return true;
     }
-    // Member lists fetched after the gossip had time to spread take precedence.
+    // Ignore the gossiped suspicion if most member lists were fetched after it had time to spread.
+    // Those lists are more recent evidence.
     std::size_t later = 0;
     for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
         later += snapshot.view(responder).requestedAt >

@@ -18,7 +18,8 @@ namespace swimscope::diagnosis {
 struct FalseSuspecter {
     std::string name;
     std::set<std::string> targets;
-    /// The targets that have refuted, or have stayed suspected for longer than a refutation takes.
+    /// The targets for which the suspicion is known to be false. Each has either refuted it, or
+    /// still responds after being suspected for longer than a refutation takes.
     std::set<std::string> confirmedTargets;
     /// Number of targets that are currently suspected.
     std::size_t openCount = 0;
@@ -46,8 +47,8 @@ public:
     /// Withdraws all suspicions raised by `suspecter`. Used when the local node shuts down.
     void removeSuspecter(const ViewMatrix& matrix, std::string_view suspecter);
 
-    /// Returns all nodes that were ever suspected, sorted by name. The views are valid until the
-    /// next update.
+    /// Returns the names of all nodes with a current or past suspicion, sorted. The string views
+    /// are valid until the next update.
     std::vector<std::string_view> trackedNodes() const;
     std::optional<FirstSuspicion> firstSuspicion(std::string_view node) const;
     /// Returns the nodes that suspect `node` at its latest incarnation, earliest first.
@@ -65,13 +66,14 @@ public:
     std::vector<std::string> suspectedNodes() const;
     /// Returns the nodes that started the suspicions that `target` has refuted.
     std::set<std::string> refutedSuspicionOrigins(std::string_view target) const;
-    /// Returns the nodes that suspected live nodes, sorted by name. A node that most peers
-    /// considered dead at the time was isolated and does not count.
+    /// Returns the nodes that suspected live nodes, sorted by name. Suspicions raised by an
+    /// isolated node are ignored, because such a node suspects all of its peers.
     std::vector<FalseSuspecter> findFalseSuspecters(const ClusterSnapshot& snapshot) const;
-    /// Recomputes mutuallySuspected(). Call it before each evaluation.
+    /// Recomputes mutuallySuspectedNodes(). Call it before each evaluation.
     void updateMutualSuspicions(const ClusterSnapshot& snapshot);
-    /// Returns the live nodes that were recently suspected, if no single node is involved in most
-    /// of those suspicions. Empty if one node is, or if there are too few suspicions.
+    /// Returns the live nodes that were recently suspected as part of a cluster-wide pattern of
+    /// false suspicions. The list is empty if there are too few suspicions, or if a single node is
+    /// involved in most of them.
     const std::vector<std::string>& mutuallySuspectedNodes() const {
         return m_mutuallySuspectedNodes;
     }
@@ -100,7 +102,7 @@ private:
     TargetState* findOrAddTarget(std::string_view target);
     void openSuspicion(std::string_view target, TargetState& entry, std::uint32_t incarnation);
     void closeSuspicion(const std::string& target, TargetState& entry);
-    /// Closes the case and records that the suspicion was false.
+    /// Closes the suspicion and records that it was false.
     void closeAsRefuted(const std::string& target, TargetState& entry);
     /// Withdraws the suspicions that `suspecter` raised before `until`.
     void withdrawSuspicions(const ViewMatrix& matrix, const std::string& target, TargetState& entry,

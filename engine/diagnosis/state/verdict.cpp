@@ -8,7 +8,8 @@ namespace {
 
 constexpr std::uint32_t kMinMajority = 3;
 
-/// Drops a single vote that opposes three or more unanimous votes.
+/// Ignores one observer's report if all other observers, at least three, agree on a different
+/// state.
 Tally dropSingleOutlier(Tally tally) {
     std::uint32_t* const counts[] = {&tally.alive, &tally.suspect, &tally.dead, &tally.left,
                                      &tally.absent};

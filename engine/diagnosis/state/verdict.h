@@ -51,20 +51,20 @@ struct NodeVerdict {
     bool operator==(const NodeVerdict&) const = default;
 };
 
-/// Computes a member's verdict. All views, counters, labs and scripts use this function. The first
-/// matching rule applies:
-/// 1. Without any responding observer, the verdict is unknown, or left if the member had left.
-/// 2. A responding member is alive, and disputed if peers persistently disagree. It is left if it
-///    reports itself as left and no peer reports it alive.
-/// 3. A single outlier against three or more agreeing observers is ignored. The member is then left
-///    if no observer reports it alive and an observer or Serf saw it leave. It is alive (indirect)
-///    if all report it alive, suspect if none report alive and some suspect, and dead if none
-///    report alive or suspect. Otherwise the previous verdict stays, and becomes disputed if the
-///    conflict persists.
+/// Computes a member's verdict, which is its state combined over all member lists. The GUI, the CLI
+/// and the lab all use this function. If the member itself responds, it is alive. The exception is
+/// a member that reports itself as left while no peer reports it alive or suspect. If there is no
+/// information about the member, it is unknown, or left if it had already left. In all other cases
+/// the observers decide, and a single outlier against three or more agreeing observers is ignored.
+/// The member is left if most observers report so, or if none reports it alive or suspect and an
+/// observer or Serf saw it leave. It is alive if all observers report it alive. If none reports it
+/// alive, it is suspect if any observer suspects it and dead otherwise. If the reports are mixed,
+/// the previous verdict stays. A verdict is marked as disputed if the observers persistently
+/// disagree.
 NodeVerdict computeVerdict(const VerdictInputs& votes);
 
-/// Returns true if the member is alive for some observers and gone for the rest, ignoring a single
-/// outlier.
+/// Returns true if the member responds or is reported alive, while other observers report it dead
+/// or left or do not list it. A single outlier is ignored.
 bool hasConflict(const Tally& tally, bool responds);
 
 }  // namespace swimscope::diagnosis

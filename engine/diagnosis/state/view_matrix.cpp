@@ -474,9 +474,9 @@ const ViewMatrix::Summary& ViewMatrix::computeSummary(Id id) const {
                  !lastLive->identity->address().isSameAddress(row->identity->address()));
             lastLive = row;
         }
-        // Each entry is compared only with the newest entry so far, so a difference at an older
-        // incarnation can be missed. The flag only triggers a more detailed check. Pointers are
-        // compared first, because equal identities are usually the same object.
+        // Each entry is compared only with the newest entry so far, so a metadata difference at an
+        // older incarnation can be missed. Pointers are compared first, because equal identities
+        // are usually the same object. The flag only triggers a more detailed check.
         if (first && first->incarnation == row->incarnation && first->identity != row->identity &&
             !isSameMetadata(first->identity->meta(), row->identity->meta())) {
             summary.hasMetadataConflict = true;

@@ -73,8 +73,8 @@ public:
         : m_byId(byId), m_order(order) {}
     std::size_t size() const { return m_order.size(); }
     std::string_view operator[](std::size_t member) const { return identity(member)->name(); }
-    /// Returns the identity from which the name was taken. The member's current identity may be
-    /// newer.
+    /// Returns the identity object that stores the member's name. Its address and metadata may be
+    /// outdated.
     const wire::IdentityRef& identity(std::size_t member) const { return m_byId[m_order[member]]; }
     Iterator begin() const { return {m_byId, m_order.data()}; }
     Iterator end() const { return {m_byId, m_order.data() + m_order.size()}; }
@@ -208,7 +208,7 @@ public:
     /// Returns true if two observers that do not report `member` as dead or left have different
     /// addresses for it.
     bool hasAddressConflict(std::size_t member) const { return summary(member).hasAddressConflict; }
-    /// Returns the sorted rows for which metadataDiffers() or addressDiffers() is true.
+    /// Returns the sorted rows for which hasMetadataConflict() or hasAddressConflict() is true.
     std::vector<std::size_t> conflictingMembers() const;
     /// Computes all lazily cached summaries. Afterward, const methods do not modify the object, so
     /// several threads can read a copy.
@@ -312,8 +312,9 @@ bool isSameMetadata(base::BytesView a, base::BytesView b);
 /// is unidentified.
 std::string observerKey(const poller::MemberView& view);
 
-/// Returns true if the member's own latest view lists it as left or omits it. A node that keeps
-/// running reaps its own entry 30 seconds after leaving (protocol.md 5.7).
+/// Returns true if the member's own latest member list shows it as left or omits it. An omission
+/// also means that it left, because a node that keeps running reaps its own entry 30 seconds after
+/// leaving (protocol.md 5.7).
 bool reportsSelfAsLeft(const ViewMatrix& matrix, std::size_t member);
 
 }  // namespace swimscope::diagnosis

@@ -166,7 +166,8 @@ bool needsPingResults(const EndpointCheckResult& result) {
     switch (first->reply) {
         case CheckReply::NotConnected:
         case CheckReply::Closed:
-            // One ping is enough to determine whether a node is running at the address.
+            // The TCP connection failed, so only a UDP ping can show whether a node runs at the
+            // address. Wait for the first ping, but not for its retries.
             return result.unnamedPing.sent < 2;
         case CheckReply::Unresponsive:
         case CheckReply::MemberList:
@@ -197,8 +198,9 @@ std::optional<CheckRequest> firstUntriedRequest(const EndpointCheckResult& resul
     return std::nullopt;
 }
 
-/// Chooses the next request after the peer closed the connection. A UDP ack already proves the
-/// protocol and label, so in that case only a TCP ping is tried.
+/// Chooses the next request after the peer closed the connection without responding. If a UDP ping
+/// was acked, the peer is known to run memberlist with the configured label. Only a TCP ping is
+/// then tried, and the requests that detect other labels and protocols are skipped.
 std::optional<CheckRequest> nextRequestAfterClose(const EndpointCheckResult& result) {
     constexpr std::array kFallbacks{CheckKind::Ping, CheckKind::Unlabeled, CheckKind::PartialLabel,
                                     CheckKind::Dskit, CheckKind::TlsHello};
@@ -226,8 +228,8 @@ CheckRequest makeNamedPing(const std::string& name) {
     return {CheckKind::NamedPing, name};
 }
 
-/// Counts the TCP pings sent for `name` regardless of the response, because an arbitrary server may
-/// reply with anything.
+/// Returns the number of TCP pings sent for `name`, whatever their response. Callers use the count
+/// to limit retries, and a server of another protocol may send neither an ack nor a rejection.
 std::size_t namedPingCount(const EndpointCheckResult& result, const std::string& name) {
     return static_cast<std::size_t>(std::count_if(
         result.responses.begin(), result.responses.end(), [&name](const CheckResponse& response) {
@@ -236,9 +238,10 @@ std::size_t namedPingCount(const EndpointCheckResult& result, const std::string&
         }));
 }
 
-/// Tests for swapped addresses. `name` is the node that responded at the checked address. If the
-/// member list shows a different node at that address, returns a request that pings this other node
-/// at the listed address of `name`.
+/// Returns a request that tests whether two nodes have swapped addresses. The node `name` responded
+/// at the checked address, although the member list shows another node there. The request pings
+/// that other node at the address listed for `name`. Returns nullopt if the test was already run or
+/// does not apply.
 std::optional<CheckRequest> makeAddressSwapRequest(const EndpointCheckResult& result,
                                                    const std::string& name) {
     const auto home = std::find_if(result.members.begin(), result.members.end(),
@@ -296,7 +299,8 @@ std::optional<CheckRequest> nextRequestAfterMemberList(const EndpointCheckResult
     if (!result.namesAtAddress.empty() && !isListedAtAddress(result, lookup.name)) {
         return makeAddressSwapRequest(result, lookup.name);
     }
-    // An address advertised by no node or by several nodes may route to a different node each time.
+    // If no node or several nodes advertise the address, it may belong to a load balancer. Repeat
+    // the ping to find out whether the same node responds every time.
     const bool ambiguous = result.namesAtAddress.size() != 1 && result.liveCount > 1;
     return ambiguous && namedPingCount(result, lookup.name) < kMaxRepeatedPings
                ? std::optional(makeNamedPing(lookup.name))

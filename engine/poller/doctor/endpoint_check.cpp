@@ -15,8 +15,8 @@ constexpr std::size_t kPingTries = 3;
 constexpr const char* kReverseProbePrefix = "swimscope-back-";
 /// How long to keep reading from a non-memberlist peer in order to capture its response.
 constexpr base::Duration kDrainTime = std::chrono::milliseconds(200);
-/// Delay before the rest of a partial label is sent. A node without label support closes the
-/// connection within this time.
+/// Delay between the first byte of a label header and the rest. A node without label support closes
+/// the connection during this delay, whereas a node that parses labels waits for the rest.
 constexpr base::Duration kPartialLabelDelay = std::chrono::milliseconds(500);
 
 /// Returns a copy of `security` with `primary` as the primary key.
@@ -401,8 +401,9 @@ void EndpointCheck::readMemberList(const wire::PushPull& table) {
     m_result.memberList = std::move(rows);
 }
 
-/// Records a live node. The expected node and nodes at the dialed address go first and are exempt
-/// from kMaxNameGuesses.
+/// Records a live node as a candidate for the name of the endpoint. The expected node and the nodes
+/// listed at the checked address are the most likely candidates, so they go first and are exempt
+/// from the kMaxNameGuesses limit.
 void EndpointCheck::addLiveMember(ListedMember member) {
     ++m_result.liveCount;
     const bool atAddress = member.address.isSameAddress(m_result.address);

@@ -28,8 +28,9 @@ inline constexpr std::size_t kMaxIncompatibleNodes = 8;
 /// supported range, and all nodes, including dead and left ones, must use a version within it.
 /// Returns nullopt if there is no conflict.
 std::optional<VersionConflict> findVersionConflict(std::span<const ViewRow> rows);
-/// Checks whether a node with `versions` could join. Returns a description of the conflict without
-/// a subject, or nullopt if the node is compatible or the cluster already has a conflict.
+/// Checks whether a node with `versions` could join. Returns a description of the conflict, to be
+/// appended to the node's name. Returns nullopt if the node is compatible or the cluster already
+/// has a conflict.
 std::optional<base::Phrase> findJoinVersionConflict(std::span<const ViewRow> rows,
                                                     const base::Bytes& versions);
 

@@ -110,7 +110,8 @@ void FetchScheduler::dispatchUpdates(base::Instant now, ActiveFetch& running) {
     MemberFetch::Updates updates = running.fetch->takeUpdates();
     PollTarget& target = running.request.target;
     if (target.name.empty() && updates.failure) {
-        // Other nodes' views may have supplied the name in the meantime.
+        // The node's name was unknown when the fetch was queued. A member list fetched since then
+        // may show which node has this address.
         target.name = m_listener.nameAtAddress(target.address);
     }
     if (updates.view) {

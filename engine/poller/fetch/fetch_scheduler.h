@@ -29,7 +29,8 @@ public:
         virtual ~Listener() = default;
         /// Returns the name of the node listed at `address`, or an empty string.
         virtual std::string nameAtAddress(const base::Endpoint& address) const = 0;
-        /// Called with a fetched view, and again if its observer is identified later.
+        /// Called with a fetched member view. If the name of the responding node is determined only
+        /// later, it is called a second time with that name set.
         virtual void onFetchSucceeded(base::Instant now, const Request& request,
                                       const MemberViewRef& view) = 0;
         /// Called when a fetch fails or stalls. A response may still follow.

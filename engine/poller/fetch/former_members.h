@@ -10,7 +10,8 @@ namespace swimscope::poller {
 
 /// Tracks nodes that no longer appear in any member list. memberlist reaps dead nodes within a
 /// minute. After that, polling a node's last address is the only way to notice that it has
-/// recovered or was only partitioned. Keeps the newest kMaxFormer nodes for kFormerRetention.
+/// recovered or was only partitioned. Keeps the newest kMaxFormerMembers nodes for
+/// kFormerRetention.
 class FormerMembers {
 public:
     struct Record {

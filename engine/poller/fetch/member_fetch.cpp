@@ -38,11 +38,12 @@ const Timeouts& selectTimeouts(const MemberFetch::Task& task) {
     return task.presumedDown ? kShortTimeouts : kDefaultTimeouts;
 }
 
-/// Returns the names of the nodes that may have supplied `view`, most likely first. The order is
-/// the previous responder, the nodes listed at the polled address, and then the other alive nodes.
-/// If there are no such nodes, returns the nodes that left. Suspect nodes are excluded, because a
-/// node never reports itself as suspect. Nodes at other addresses are skipped if their name is not
-/// greater than `after`, because earlier rounds tried those names without success.
+/// Returns the names to ping in order to identify the node that sent `view`, most likely first. The
+/// list starts with `first`, the node that responded previously. The alive nodes listed at the
+/// polled address follow, and then the other alive nodes. If this yields no name, the nodes that
+/// left are used. Suspect nodes are excluded, because a node never reports itself as suspect. Nodes
+/// at other addresses are included only if their name sorts after `after`, because earlier rounds
+/// already tried the preceding names.
 std::deque<std::string> candidateNames(const MemberView& view, const std::string& first,
                                        const std::string& after) {
     std::deque<std::string> atAddress;
@@ -302,7 +303,8 @@ void MemberFetch::startNameSearch(base::Instant now) {
     m_search = std::make_unique<NameSearch>(now, m_context, std::move(params));
 }
 
-/// Reports the view with the observer determined by the name search, if any.
+/// Stores the responding node's name in the view, if the name search found it, and reports the
+/// view.
 void MemberFetch::handleNameSearchDone() {
     const std::unique_ptr<NameSearch> search = std::move(m_search);
     MemberView& view = *m_view;
@@ -413,8 +415,9 @@ void MemberFetch::reportFailure(FailureInfo failure) {
 
 void MemberFetch::fail(base::Instant now, FailureInfo failure, bool accepted) {
     m_step = Step::Done;
-    // A failure other than a closed connection may mean that a different program will start at this
-    // address. In that case, allow the next fetch to try both transports again.
+    // Any failure other than a closed connection suggests that the program at this address has
+    // stopped or changed. In that case, let the next fetch try both the standard and the dskit
+    // transport again.
     bool& closesOnBothTransports = m_task.responder.closesOnBothTransports;
     closesOnBothTransports = closesOnBothTransports && failure.kind == FetchError::Closed;
     // Skip the presence check on a key mismatch, because the node could not decrypt the pings

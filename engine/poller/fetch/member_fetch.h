@@ -14,12 +14,13 @@
 
 namespace swimscope::poller {
 
-/// Fetches one node's member list. An address does not identify a node, so pings that carry a node
-/// name are sent before and after the fetch. If no list arrives, a PresenceCheck tests whether the
-/// node is running. A failure is reported after three seconds without data, but a response within
-/// the stream timeout is still accepted.
-/// The owner calls takeUpdates() after every input. The destructor closes all connections. Kept as
-/// one class because the fetch and the presence check each depend on the other's results.
+/// Fetches one node's member list. The response does not name its sender, and an address may route
+/// to any node. The sender is therefore identified by pings before and after the fetch, which only
+/// the node with the pinged name acks. If no list arrives, a PresenceCheck tests whether the node
+/// is running. A failure is reported after three seconds without data, but a response within the
+/// stream timeout is still accepted. The owner calls takeUpdates() after every input. The
+/// destructor closes all connections. Kept as one class because the fetch and the presence check
+/// each depend on the other's results.
 class MemberFetch {
 public:
     struct Task {
@@ -36,7 +37,8 @@ public:
         base::LocalizedText reason;
     };
     struct Updates {
-        /// The fetched view. Reported once, and a second time if the observer is identified later.
+        /// The fetched view. If the name of the responding node is determined only after the view
+        /// was reported, the view is reported again with that name.
         MemberViewRef view;
         /// The fetch failure. Reported as soon as it is known, and again if its kind changes.
         std::optional<FailureInfo> failure;
@@ -112,7 +114,7 @@ private:
     std::optional<FailureInfo> m_firstFailure;
     std::unique_ptr<NameSearch> m_search;
     std::unique_ptr<PresenceCheck> m_check;
-    /// The fetched view, stored while its observer is being identified.
+    /// The fetched view, stored while the name search identifies the node that sent it.
     std::optional<MemberView> m_view;
     bool m_viewEmitted = false;
     Updates m_updates;

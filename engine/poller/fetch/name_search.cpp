@@ -27,8 +27,8 @@ void NameSearch::expire(base::Instant now) {
     }
     m_ping->expire(now);
     if (m_ping->isDone()) {
-        // A node with a different name would have closed the connection. A timeout may be caused by
-        // packet loss instead, so retry once.
+        // Retry once after a timeout. A timeout does not show that the name is wrong, because a
+        // node with a different name closes the connection instead. The cause may be packet loss.
         const auto& refusal = m_ping->connectError();
         const bool silent =
             m_ping->timedOut() || (refusal && toFetchError(refusal->kind) == FetchError::TimedOut);

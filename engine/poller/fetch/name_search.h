@@ -8,9 +8,9 @@
 
 namespace swimscope::poller {
 
-/// Identifies the node that supplied a member list by pinging candidate names until one is acked.
-/// Repeats the ping if the match is uncertain, because only a second ping can reveal a load
-/// balancer with two nodes behind it.
+/// Identifies the node that sent a member list by pinging candidate names until one is acked. If
+/// the match is uncertain, the acked name is pinged again. The address may belong to a load
+/// balancer, which is revealed only when a second ping reaches a different node.
 class NameSearch {
 public:
     struct Params {
@@ -19,10 +19,10 @@ public:
         std::deque<std::string> names;
         /// Name of the node that acked a ping before the fetch. Empty if there was none.
         std::string nameBeforeFetch;
-        /// True if `before` comes from an earlier poll round. Such a name is discarded unless the
-        /// node acks a ping for it again.
+        /// True if `nameBeforeFetch` was acked in an earlier poll round instead of just before this
+        /// fetch. Such a name is discarded unless a ping for it is acked again.
         bool isFromEarlierRound = false;
-        /// Skips the confirming ping if the acked name equals `before`.
+        /// Skips the second, confirming ping if the acked name equals `nameBeforeFetch`.
         bool singleAckSuffices = false;
     };
 
@@ -34,9 +34,9 @@ public:
     base::Instant deadline() const { return m_ping->deadline(); }
     bool isDone() const { return !m_ping; }
 
-    /// before() and after() return the name of the node that acked a ping just before and just
-    /// after the fetch, or an empty string. If no name was known in advance, both pings were sent
-    /// after the fetch.
+    /// nameBeforeFetch() and nameAfterFetch() return the name of the node that acked a ping just
+    /// before and just after the fetch, or an empty string. If no name was known in advance, both
+    /// pings were sent after the fetch.
     const std::string& nameBeforeFetch() const { return m_params.nameBeforeFetch; }
     const std::string& nameAfterFetch() const { return m_nameAfterFetch; }
     /// Returns true if the peer does not support named pings and can only be identified from its

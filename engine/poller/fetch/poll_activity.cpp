@@ -150,8 +150,8 @@ void PollActivity::startRound(base::Instant now) {
         }
     }
     if (knownMembers.liveCount() == 0) {
-        // No node responded in the last round. Poll the former members that were last seen live,
-        // because no view has reported them as down.
+        // No node is known to be live, because none responded in the last round. Poll the nodes
+        // that were live when they were last listed, since they may still be running.
         for (const auto& [name, former] : m_former.all()) {
             if (former.wasLive) {
                 poll.round->addKnownNode({former.address, name});
@@ -367,9 +367,9 @@ void PollActivity::endRoundIfComplete(base::Instant now) {
     context().emitEvent(done);
     poll.hadResponse = poll.hadResponse || round->hasAnyResponse();
     if (!once) {
-        // If the round took longer than the interval, the next round starts after 1 ms. The
-        // interval has random jitter, because a fixed interval could always miss an event that
-        // recurs with the same period.
+        // Schedule the next round, at least 1 ms from now in case this round took longer than the
+        // interval. Add random jitter, because polls at a fixed interval could always miss a fault
+        // that recurs with the same period.
         const base::Duration pause =
             poll.interval * static_cast<std::int64_t>(80 + context().random.nextBelow(41)) / 100;
         poll.nextRound = std::max(now + std::chrono::milliseconds(1), poll.lastWork + pause);

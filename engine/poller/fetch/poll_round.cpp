@@ -109,7 +109,8 @@ bool PollRound::next(PollTarget& out) {
 void PollRound::recordResponse(const PollTarget& target, const MemberView& view,
                                std::vector<FetchFailed>& unusable) {
     countResponse(target);
-    // A node that responds at another node's address must still be polled at its own address.
+    // Mark the responding node as polled only if the address is its own. If it responded at an
+    // address that is listed for another node, its own address still has to be polled.
     if (!view.observer.empty() &&
         (view.expectedName.empty() || view.expectedName == view.observer)) {
         m_names[view.observer].responded = true;

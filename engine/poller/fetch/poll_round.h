@@ -68,7 +68,8 @@ public:
     bool hasAnyResponse() const { return m_progress.answered > 0; }
     bool hasResponseFrom(const base::Endpoint& address) const;
     /// Returns true if this round neither queued the address nor received a response from the node.
-    /// This happens when only the node's own view reports it as live.
+    /// A round queues the nodes that fetched member lists report as live, so it misses a node that
+    /// only reports itself as live.
     bool isNodeUnpolled(const std::string& name, const base::Endpoint& address) const;
     /// Returns a summary such as "3 of 3 members answered in 12 ms", followed by the failures.
     base::Phrase summary(base::Instant now) const;
@@ -81,9 +82,10 @@ private:
         std::vector<base::Endpoint> alternateAddresses;
     };
 
-    /// Handles a node that responded through a port forward or load balancer by also queuing its
-    /// advertised address. The address is queued only after at least one node has responded at its
-    /// own advertised address.
+    /// If a node responded at an address other than its advertised one, for example through a port
+    /// forward or load balancer, queues the advertised address too. Advertised addresses may be
+    /// unreachable from this host, so they are queued only after some node has responded at its
+    /// advertised address.
     void queueAdvertisedAddress(const MemberView& view);
     void queueListedNode(const ViewRow& row, const MemberView& view,
                          std::vector<FetchFailed>& unusable);

@@ -35,8 +35,8 @@ void PresenceCheck::startTcpPing(base::Instant now) {
 void PresenceCheck::finishUdpPing(PingCompleted result) {
     m_udpDone = true;
     if (m_context.knownMembers.isTcpOnly(m_address)) {
-        // The node turned out to be TCP-only after the ping was sent, so the UDP result is
-        // meaningless.
+        // After the ping was sent, the node turned out to use dskit's TCP-only transport. Such a
+        // node never acks over UDP, so do not report a result.
         return;
     }
     result.node = m_name;

@@ -54,7 +54,8 @@ PushPullRequest::PushPullRequest(base::Instant now, PollerContext& context,
       m_address(address),
       m_timeout(timeout),
       m_requestedAt(now),
-      // The driver enforces the connect timeout. This deadline is only a fallback.
+      // The I/O layer enforces the connect timeout and reports an error. This longer deadline
+      // applies only if that error never arrives.
       m_deadline(now + 2 * timeout) {}
 
 void PushPullRequest::sendRequest(base::Instant now) {

@@ -36,8 +36,8 @@ struct ResponderHistory {
         name = view.nameAfter;
     }
 
-    /// Returns true if the responder has been the same for long enough that one ping per round
-    /// suffices.
+    /// Returns true if the same node has responded in at least two consecutive rounds. The ping
+    /// that verifies its name before each fetch is then skipped.
     bool isStable() const { return matchCount >= 2; }
 };
 

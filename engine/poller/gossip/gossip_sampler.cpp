@@ -114,7 +114,8 @@ void GossipSampler::stop(base::Instant) {
     m_retryQueue.clear();
 }
 
-/// Returns the next member to ping. At most every second ping is a retry.
+/// Returns the next member to ping. Retries for members that missed an ack alternate with the
+/// regular round-robin order, so that retries cannot starve the other members.
 const KnownMember* GossipSampler::nextTarget() {
     while (!std::exchange(m_lastWasRetry, false) && !m_retryQueue.empty()) {
         const KnownMember* retry = context().knownMembers.find(m_retryQueue.front());

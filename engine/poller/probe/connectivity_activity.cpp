@@ -183,9 +183,9 @@ std::optional<base::Instant> ConnectivityActivity::readyAt(base::Instant now) co
     };
     for (const LinkTask& task : m_tasks) {
         consider(task.helper());
-        // No task can become ready before the global rate limit allows it, so there is no need to
-        // check the other tasks. The early return matters because this function runs after every
-        // event.
+        // No task can be ready earlier than the global rate limit allows, so the remaining tasks
+        // cannot give an earlier time. Skipping them matters for performance, because this function
+        // runs after every event.
         if (first <= context().probeLimiter.globalReadyAt()) {
             return first;
         }
@@ -230,7 +230,8 @@ void ConnectivityActivity::scheduleOneWayTests(std::size_t a, std::size_t b) {
     m_tasks.push_back({b, a, 1, /*oneWay=*/true});
 }
 
-/// Schedules one-way tests for pairs in which only one of the two probes failed.
+/// Schedules one-way tests for the failed pairs that have none yet. In these pairs, the probe from
+/// one node failed but the probe from the other node did not.
 void ConnectivityActivity::scheduleRemainingOneWayTests() {
     for (const auto& [pair, link] : m_failed) {
         scheduleOneWayTests(pair.first, pair.second);
@@ -308,7 +309,8 @@ void ConnectivityActivity::handleProbeNack(base::Instant now, const PendingProbe
         return;
     }
     if (probe.task.oneWay) {
-        // The one-way test is valid only if the helper's ping reached this host.
+        // Report the direction as broken only if the helper's ping reached this host. Without that
+        // ping, the poller never triggered the test packet, so the nack proves nothing.
         if (probe.pingReceived) {
             emitOneWayResult(probe, /*delivers=*/false);
         }

@@ -58,7 +58,7 @@ private:
     /// Emits the round's result, then completes the command or schedules the next round.
     void reportResult(base::Instant now, bool ok, base::Phrase text);
     void advance(base::Instant now);
-    /// takeReady() removes the first task that the rate limit allows now. readyAt() returns the
+    /// takeReadyTask() removes the first task that the rate limit allows now. readyAt() returns the
     /// time at which one will be allowed.
     std::optional<LinkTask> takeReadyTask(base::Instant now);
     std::optional<base::Instant> readyAt(base::Instant now) const;

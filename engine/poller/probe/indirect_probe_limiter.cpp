@@ -30,8 +30,8 @@ base::Instant IndirectProbeLimiter::readyAt(base::Instant now, const base::Endpo
 }
 
 void IndirectProbeLimiter::recordRequest(base::Instant now, const base::Endpoint& helper) {
-    // Clear the table instead of evicting the oldest entry. The table fills up only if the
-    // membership has changed completely.
+    // Clearing the whole table is simpler than evicting the oldest entry and is rarely needed. The
+    // table fills up only after the cluster's members have been replaced completely.
     if (m_helpers.size() >= kMaxHosts && !m_helpers.contains(helper)) {
         m_helpers.clear();
     }

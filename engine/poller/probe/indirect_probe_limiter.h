@@ -22,8 +22,8 @@ public:
     base::Instant readyAt(base::Instant now, const base::Endpoint& helper) const;
     /// Records that a request was sent to `helper`.
     void recordRequest(base::Instant now, const base::Endpoint& helper);
-    /// Returns the number of requests sent to `helper`. Each request causes one ping that is not
-    /// part of the helper's own probing.
+    /// Returns the number of requests sent to `helper`. The helper sends one extra ping per
+    /// request, so callers subtract this count to obtain the number of its regular probes.
     std::uint64_t requestCount(const base::Endpoint& helper) const;
 
 private:

@@ -129,9 +129,10 @@ void ReverseProbeActivity::compareWithPrevious(base::Instant now, std::uint32_t 
         if (!result.restarted && counted && now > last.time) {
             const std::uint64_t all = result.seqNo - last.seqNo;
             const std::uint64_t requested = pending.requests - last.requests;
-            // Each request uses one sequence number. If the number grew by less than the request
-            // count, the node has restarted and has already passed its old number, so the probe
-            // count is unknown.
+            // The member uses one sequence number for each of the poller's requests, and the rest
+            // for its regular probes. If the sequence number grew by less than the number of
+            // requests, the member must have restarted and counted past its old value. The probe
+            // count is then unknown.
             if (all >= requested) {
                 result.probeCount =
                     ProbeCount{static_cast<double>(all - requested), now - last.time};
@@ -150,7 +151,8 @@ bool ReverseProbeActivity::handleNack(base::Instant now, const base::Endpoint&,
         return false;
     }
     if (pending->pingedAt) {
-        // The ping and the nack take the same path, so the network latency cancels out.
+        // The member sends the nack one probe timeout after the ping. Both packets take the same
+        // path to this host, so the time between their arrivals equals that timeout.
         pending->result.probeTimeout = now - *pending->pingedAt;
     }
     finish(*pending);

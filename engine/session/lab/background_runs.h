@@ -44,7 +44,7 @@ private:
     std::shared_ptr<const sim::LabDissemination> m_disseminationSnapshot;
     std::unique_ptr<sim::TraceRecorder> m_recorder;
     std::shared_ptr<const sim::MessageTrace> m_traceSnapshot;
-    /// Position of the main run at the last call to work().
+    /// Position of the main run at the last call to runTimeSlice().
     sim::RunPosition m_position;
     base::Instant m_snapshotTime{};
     bool m_busy = false;

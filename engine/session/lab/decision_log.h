@@ -16,8 +16,9 @@
 
 namespace swimscope::session {
 
-/// Collects the protocol decisions made since the last frame. It generates explanations only for
-/// those that the next frame displays.
+/// Collects the protocol decisions that nodes make, such as suspecting a peer, and generates a
+/// textual explanation for each. Explanations are generated when a frame is built, and only for the
+/// decisions that the frame displays.
 class LabDecisionLog {
 public:
     /// Information about the deciding node at the time the explanation is generated.

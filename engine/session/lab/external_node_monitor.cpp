@@ -107,8 +107,8 @@ void ExternalNodeMonitor::fetchMemberLists() {
     }
 }
 
-/// Measures connectivity between the external nodes. Does nothing in a loopback lab, because
-/// programs on the same host can always reach each other.
+/// Measures connectivity between the external nodes. Does nothing if the lab listens only on
+/// loopback, because programs on the same host can always reach each other.
 void ExternalNodeMonitor::measureConnectivity() {
     std::set<std::string> present;
     for (const auto& [id, node] : m_pollStates) {
@@ -159,8 +159,8 @@ void ExternalNodeMonitor::onView(const poller::MemberViewRef& view) {
     }
 }
 
-/// Returns true if the two nodes and the lab run on three different hosts. Only such pairs test the
-/// network.
+/// Returns true if the two nodes run on different hosts and neither runs on the lab's host. Only
+/// such a pair can show whether the network blocks traffic between its clients.
 bool ExternalNodeMonitor::areOnSeparateHosts(const std::string& from, const std::string& to) const {
     const auto addressOf = [this](const std::string& name) {
         const sim::HostId id = m_world.truth().find(name);
@@ -171,9 +171,10 @@ bool ExternalNodeMonitor::areOnSeparateHosts(const std::string& from, const std:
     return a != b && a != m_address && b != m_address;
 }
 
-/// Detects client isolation, where the network blocks traffic between its hosts. A measurement
-/// round starts by probing one pair per external node, so its first results are already a
-/// representative sample.
+/// Detects client isolation, where a network such as guest Wi-Fi blocks traffic between its
+/// clients. The check does not wait for the whole measurement, only for as many results as there
+/// are external nodes. That sample is representative, because a measurement starts with one pair
+/// per node.
 void ExternalNodeMonitor::detectClientIsolation(sim::LabExternalNodes& snapshot) const {
     std::size_t pairs = 0;
     std::size_t unreachable = 0;

@@ -63,8 +63,8 @@ private:
     std::map<sim::HostId, PollState> m_pollStates;
     /// For each pair of nodes, whether the first can reach the second.
     std::map<NodePair, bool> m_links;
-    /// `m_measured` and `m_measuredAt` are the nodes and the start time of the last connectivity
-    /// measurement. The ID is that of the measurement in progress, or 0 if there is none.
+    /// Nodes covered by the last connectivity measurement, and the time at which it started. The
+    /// command ID below identifies the measurement in progress, or is 0 if there is none.
     std::set<std::string> m_measuredNodes;
     base::Instant m_measuredAt{};
     poller::PollerCommandId m_measuring = 0;

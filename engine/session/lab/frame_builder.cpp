@@ -52,10 +52,10 @@ std::optional<swim::Member> findMember(const sim::LabWorld& world, sim::HostId i
     return row;
 }
 
-/// Infers the actual state of an external node from the lab nodes' verdict, because no other
-/// information is available. A reaped node counts as dead. A node also counts as dead if some lab
-/// nodes mark it dead while others still suspect it, because the update has not reached all of them
-/// yet.
+/// Infers whether an external node is really running. The lab does not control that process, so the
+/// only evidence is the state that the lab's own nodes report for it. A reaped node counts as dead.
+/// A node also counts as dead if some lab nodes mark it dead and the rest still suspect it, because
+/// the dead message is still spreading.
 HostStatus inferExternalState(const LabNode& node) {
     constexpr auto kDead = static_cast<std::size_t>(swim::State::Dead);
     switch (node.verdict.verdict) {
@@ -72,8 +72,8 @@ HostStatus inferExternalState(const LabNode& node) {
     return node.truth;
 }
 
-/// Fills in the data for the viewpoint that combines all nodes. Each node gets its combined verdict
-/// and the suspicion against it that expires first.
+/// Fills in the frame for the all-nodes viewpoint. Each node gets the state combined from all
+/// member lists. If several peers suspect a node, the frame shows the suspicion that expires first.
 void fillCombinedView(const sim::LabWorld& world, const std::vector<LabReportedState>& states,
                       std::vector<LabNode>& nodes) {
     for (LabNode& node : nodes) {
@@ -166,8 +166,8 @@ std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world,
         return node != nullptr ? node->members() : std::vector<swim::Member>();
     }
     VerdictCalculator verdicts = makeVerdictCalculator(world, journal);
-    // Use the time of each host's latest timeline mark as an estimate of when most nodes learned
-    // its current state.
+    // A combined entry has no single state change time. Estimate that time from the host's latest
+    // event on the lab's timeline.
     std::vector<base::Instant> since(world.truth().size() + 1);
     for (const sim::TimelineMark& mark : journal.marks()) {
         if (mark.host < since.size()) {

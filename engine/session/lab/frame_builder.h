@@ -13,7 +13,8 @@ namespace swimscope::session {
 /// Builds frames from the state of a lab. Unchanged parts are cached and shared between frames.
 class LabFrameBuilder {
 public:
-    /// Builds a frame of the current state. The run fills in the playback fields afterward.
+    /// Builds a frame (a snapshot for display) of the current state. The playback fields are left
+    /// for LabRun::fillFrame() to fill in.
     std::shared_ptr<LabFrame> build(const sim::LabWorld& world, const sim::LabJournal& journal,
                                     sim::HostId viewpoint);
     /// Clears the cached state. Call this when the world is replaced, for example after a seek.
@@ -34,8 +35,8 @@ private:
     std::uint64_t m_stateChanges = 0;
     std::shared_ptr<const sim::LabLinks> m_links;
     std::shared_ptr<const LabOptions> m_options;
-    /// Display numbers of the gossip keys. Covers the keys that the run has recorded and the keys
-    /// that external nodes have introduced.
+    /// Assigns each gossip key the number under which it is displayed. Covers the keys recorded
+    /// during the run and the keys that external nodes have introduced.
     sim::KeyNumbers m_keys;
 };
 

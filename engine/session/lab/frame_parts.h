@@ -31,15 +31,15 @@ void fillReportedState(const swim::MemberTable& table, swim::Slot row, sim::LabN
 
 std::optional<sim::LabSuspicion> findSuspicion(const swim::MemberTable& table, swim::Slot row);
 
-/// Replaces the suspicion in `labNode` with `other` if `labNode` is empty or `other` expires
-/// earlier.
+/// Keeps whichever of two suspicions expires first. The result is stored in the first argument. An
+/// empty argument means that there is no suspicion.
 void keepEarlierSuspicion(std::optional<sim::LabSuspicion>& labNode,
                           const std::optional<sim::LabSuspicion>& other);
 
-/// Combines the member views of all running lab nodes into verdicts, using the same rule as the
-/// diagnosis (diagnosis::computeVerdict). Whether a node itself responds is ignored, because a lab
-/// can always read every view. A running node that all peers mark dead therefore gets the verdict
-/// dead, although its actual state is still running.
+/// Combines the member lists of all running lab nodes into one verdict (overall state) per node,
+/// using diagnosis::computeVerdict(). A live session also considers whether the node itself
+/// responds to polls. A lab ignores that input, because it can always read every node directly. A
+/// running node that all peers mark dead therefore gets the verdict dead.
 class VerdictCalculator {
 public:
     /// The arguments must outlive this object. `running` is the number of nodes that contribute a
@@ -52,14 +52,16 @@ public:
     diagnosis::NodeVerdict computeNodeVerdict(sim::HostId subject, bool isRunning);
 
 private:
-    /// Returns the latest timeline mark of a host, or null if there is none.
+    /// Returns the most recent event that the lab's timeline shows for `host`, or null if there is
+    /// none.
     const sim::TimelineMark* lastMark(sim::HostId host);
 
     const sim::StateTally& m_states;
     const std::vector<sim::TimelineMark>& m_marks;
     std::size_t m_running;
     base::Instant m_now;
-    /// Latest mark per host. Built on first use, which never happens in a healthy cluster.
+    /// Most recent timeline event of each host. The index is built lazily, because lastMark() is
+    /// never called while the cluster is healthy.
     std::vector<const sim::TimelineMark*> m_lastMarks;
 };
 /// Converts a verdict to a member state. Returns nullopt if the verdict is unknown.
@@ -72,8 +74,8 @@ struct ReportedStateList {
 /// Lists the non-alive states reported by the first `hosts` hosts.
 ReportedStateList listReportedStates(const sim::StateTally& tally, std::size_t hosts);
 
-/// Recomputes the link state. Replaces `cached` only if the state changed, so that frames can share
-/// it.
+/// Recomputes the state of the lab's network links. Replaces `cached` only if that state changed,
+/// so that consecutive frames can share one copy.
 void updateLinks(std::shared_ptr<const sim::LabLinks>& cached, const sim::Network& network,
                  const sim::Link& initialLink, std::size_t hosts);
 

@@ -32,8 +32,8 @@ private:
     void reportHealth();
 
     const sim::GroundTruth& truth() const { return m_run.world().truth(); }
-    /// Returns the viewpoint host. In the all-nodes viewpoint, fails the command and returns
-    /// kNoHost.
+    /// Returns the host from which the user views the lab. If the user views all nodes combined,
+    /// replies with an error and returns kNoHost.
     sim::HostId requireViewpoint();
     sim::HostId requireHost(const std::string& name);
     void reply(bool ok, base::LocalizedText text) { m_engine.reply(m_id, ok, std::move(text)); }

@@ -10,7 +10,8 @@ namespace swimscope::session {
 /// Lab settings after parsing and validation.
 struct LabConfig {
     LabSettings settings;
-    /// For a saved run, this also contains its actions and hash.
+    /// The run to start. If the lab was loaded from a saved run, this includes the recorded user
+    /// actions and the expected trace hash.
     sim::SavedRun run;
     std::shared_ptr<const sim::Script> script;
 };

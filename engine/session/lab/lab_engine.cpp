@@ -48,7 +48,8 @@ events::SessionStarted makeStartedEvent(const LabSettings& given, const sim::Lab
     started.app = given.live ? given.app : "plain";
     started.label = secrets.label;
     started.encrypted = !secrets.keys.empty();
-    // The limits are the same for all nodes. Live nodes report them once they are running.
+    // All nodes have the same payload limits, so use those of the first node. In a live lab that
+    // node may not be running yet, in which case the limits are reported later.
     if (const swim::Node* node = world.node(1)) {
         started.payloadLimits = nodePayloadLimits(*node);
     }
@@ -165,8 +166,8 @@ void LabEngine::refresh() {
     m_dirty = true;
     const bool changed = m_reported.stateChanges != m_run->journal().stateTally().changes() ||
                          m_reported.hosts != world().truth().size();
-    // In the all-nodes viewpoint, the member list cannot be derived from the events of a single
-    // node.
+    // With a single node as the viewpoint, that node's events keep the reported member list up to
+    // date. The combined list of all nodes has no such events, so report it again in full.
     if (m_viewpoint == sim::kNoHost && changed) {
         reportMemberList();
     }

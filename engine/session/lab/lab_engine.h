@@ -16,9 +16,9 @@
 
 namespace swimscope::session {
 
-/// Runs a simulated or live lab on the engine thread. It reports the viewpoint node's events and
-/// builds frames. The run advances in time slices, so that commands are handled within a few
-/// milliseconds.
+/// Runs a simulated or live lab on the engine thread. It builds frames (snapshots for display) and
+/// reports the events of the viewpoint node, from which the user views the lab. The run advances in
+/// time slices, so that commands are handled within a few milliseconds.
 class LabEngine final : private LabRunListener {
 public:
     using Sink = std::function<void(events::EventRecord)>;
@@ -45,10 +45,11 @@ private:
     friend class LabCommandHandler;
     /// State at the time of the last report, used to detect changes.
     struct LastReportedState {
-        /// Process generation of the viewpoint host. It increases each time the host's node is
-        /// started.
+        /// Number of times that the viewpoint node has been started. A different value indicates a
+        /// restart.
         std::uint32_t generation = 0;
-        /// Change counter of the reported states, and the number of hosts.
+        /// Number of member state changes across all nodes, and number of hosts. If either differs
+        /// now, the combined member list is out of date.
         std::uint64_t stateChanges = 0;
         std::size_t hosts = 0;
     };
@@ -63,7 +64,7 @@ private:
     /// Returns the viewpoint node. Null if it is not running or the all-nodes viewpoint is
     /// selected.
     const swim::Node* viewpointNode() const;
-    /// Returns the process generation of the viewpoint host, or 0 if no node is running there.
+    /// Returns how many times the viewpoint node has been started, or 0 if it is not running.
     std::uint32_t viewpointGeneration() const;
     /// Announces the viewpoint again if its node has restarted or stopped.
     void checkViewpointRestart();

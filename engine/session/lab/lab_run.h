@@ -45,7 +45,8 @@ public:
     virtual void start() = 0;
     virtual void close() = 0;
 
-    /// Returns the world. Valid after create(); a seek replaces the world.
+    /// Returns the world (the lab's nodes and network). Valid after createWorld(). A seek replaces
+    /// the world.
     virtual const sim::LabWorld& world() const = 0;
     virtual const sim::LabJournal& journal() const = 0;
     /// Returns the world's current time as a wall-clock time.
@@ -55,8 +56,8 @@ public:
     virtual base::Status applyAction(const sim::LabAction& action) = 0;
     /// Executes a playback command, such as pause, step or seek, and reports its result.
     virtual void executePlaybackCommand(swim::CommandId id, const LabCommand& command) = 0;
-    /// Returns true if sendToNode() supports the command. Commands that map to lab actions are
-    /// handled separately.
+    /// Returns true if sendToNode() supports the command. Does not cover commands that are
+    /// converted to lab actions, because those go through applyAction().
     virtual bool supports(const SessionCommand& command) const = 0;
     /// Passes a command to the node on `host`. The run or the node reports the result.
     virtual void sendToNode(swim::CommandId id, sim::HostId host,

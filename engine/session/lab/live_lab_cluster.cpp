@@ -138,7 +138,8 @@ void LiveCluster::onSwimEvent(sim::HostId id, base::Instant now, const swim::Eve
     }
     const auto* died = std::get_if<swim::Died>(&event);
     const sim::HostId dead = died == nullptr ? sim::kNoHost : m_truth.find(died->member.name());
-    // The actual state of an external node is unknown, so its death is left out of the statistics.
+    // Leave the death of an external node out of the statistics. The lab does not know whether that
+    // node really failed, so it cannot classify the detection as true or false.
     if (dead == sim::kNoHost || findLabHost(dead) != nullptr) {
         m_statistics.handleEvent(m_truth, id, now, event);
     }
@@ -202,7 +203,7 @@ void LiveCluster::onInitialJoin() {
     }
 }
 
-/// Stops the process once its leave messages have been sent, or at the deadline.
+/// Stops the node once its leave messages have been sent, or at the deadline.
 void LiveCluster::stopAfterLeave(sim::HostId id, std::uint32_t generation, base::Instant deadline) {
     const LiveHost& host = *findLabHost(id);
     if (!host.isRunning() || host.generation() != generation) {

@@ -22,8 +22,8 @@ base::Status LiveCluster::checkSupported(const sim::Fault& fault) const {
     return {};
 }
 
-/// If no port can be bound, the host stays in the list as never started, because its ID is already
-/// assigned.
+/// Adds a lab node. If no port can be bound, the host cannot be removed again, because its ID is
+/// already assigned. It stays in the list and is shown as not started.
 base::Result<sim::HostId> LiveCluster::addHost(const std::string& name, const std::string&) {
     const auto labNodes = std::count_if(m_peers.begin(), m_peers.end(),
                                         [](const Peer& peer) { return peer.host != nullptr; });

@@ -49,7 +49,7 @@ public:
 
     /// Binds the node's sockets to `endpoint`.
     base::Status bind(const base::Endpoint& endpoint);
-    /// Starts a new process generation on the bound sockets.
+    /// Starts a new instance of the node on the bound sockets and increments generation().
     void start();
     /// Closes the sockets immediately without sending anything, like kill -9. The port stays
     /// reserved for a restart.
@@ -62,7 +62,8 @@ public:
     const swim::Node& node() const;
     apps::AppNode& appNode();
     void submitCommand(swim::CommandId id, swim::Command command);
-    /// Makes the node pick up messages that were queued in its application protocol.
+    /// Wakes the node so that it sends the messages that its application protocol (such as Serf)
+    /// has queued.
     void wake();
     void setMeta(base::Bytes meta) { m_config.meta = std::move(meta); }
 

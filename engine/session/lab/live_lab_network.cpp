@@ -11,12 +11,11 @@ namespace swimscope::session {
 
 namespace {
 
-/// Special values for the remote end (party) of a connection. All other values are host IDs.
-/// kLabNodeParty is a lab node that opened the connection. That node applies the faults for both
-/// ends.
-/// kAnyExternalParty is an external node that could not be identified.
-/// kSharedAddressFlag is combined with a host ID. It stands for any external node that has the IP
-/// address of that host.
+/// A StreamPeerId identifies the remote end of a TCP connection. It is normally a host ID, but
+/// these values are special. kLabNodePeer means that a lab node opened the connection. That node
+/// applies the faults for both ends. kAnyExternalPeer means an external node that could not be
+/// identified. kSharedAddressFlag is combined with a host ID and means any external node that has
+/// the IP address of that host.
 constexpr net::StreamPeerId kLabNodePeer = UINT32_MAX;
 constexpr net::StreamPeerId kAnyExternalPeer = UINT32_MAX - 1;
 constexpr net::StreamPeerId kSharedAddressFlag = 1u << 31;
@@ -133,9 +132,9 @@ net::PacketDecision LiveNetwork::routePacket(base::Instant now, sim::HostId from
     return result;
 }
 
-/// Routes a packet for a peer whose address is unknown. No link settings apply to such a peer. The
-/// packet may still be dropped, because the address may be a second socket of an external node that
-/// is cut off.
+/// Decides whether to drop a packet to or from an address that no known node advertises. Link
+/// settings such as latency and loss do not apply. The packet is dropped only if the IP address may
+/// belong to an external node whose link is cut, because that node could be using a second socket.
 net::PacketDecision LiveNetwork::routeUnknownPacket(sim::HostId self, const base::IpAddress& peerIp,
                                                     base::BytesView bytes) {
     ++m_traffic.datagrams;
@@ -191,9 +190,9 @@ std::vector<sim::HostId> LiveNetwork::resolvePeerHosts(net::StreamPeerId peerId)
                             : findExternalHosts(m_addresses.at(peerId & ~kSharedAddressFlag).ip);
 }
 
-/// If `party` could be any of several external nodes, traffic passes only when it is allowed for
-/// all of them. This ensures that no traffic crosses a cut link. The nodes that are not cut off can
-/// still communicate through their advertised sockets.
+/// If `peerId` could be any of several external nodes, traffic passes only when it is allowed for
+/// all of them. This ensures that no traffic crosses a cut link. The other external nodes can still
+/// communicate through their advertised addresses, which identify them unambiguously.
 bool LiveNetwork::isReachable(sim::HostId self, net::StreamPeerId peerId) const {
     const std::vector<sim::HostId> hosts = resolvePeerHosts(peerId);
     return std::all_of(hosts.begin(), hosts.end(), [this, self](sim::HostId other) {

@@ -18,7 +18,7 @@ namespace swimscope::session {
 
 /// A UDP packet or TCP segment, recorded for display.
 struct LiveMessage {
-    /// 0 for a TCP segment.
+    /// Serial number that identifies a UDP packet. Always 0 for a TCP segment.
     std::uint64_t serial = 0;
     sim::MessageKind kind = sim::MessageKind::Opaque;
     sim::HostId from = sim::kNoHost;
@@ -34,10 +34,10 @@ struct LiveMessage {
 /// Applies injected link faults, cuts and partitions to the real traffic of a live lab, using the
 /// simulator's network model. Each node's net::TrafficGate asks this class what to do with a
 /// packet. A packet between two lab nodes is evaluated once, at the sender. Traffic between
-/// external nodes does not pass through this class.
-/// An external node may use more sockets than the one it advertises, so cutting it off also blocks
-/// unidentified traffic from its IP address. This host still accepts TCP connections from such a
-/// node but passes no data. To the external node, the lab nodes appear to hang.
+/// external nodes does not pass through this class. An external node may use more sockets than the
+/// one it advertises, so cutting it off also blocks unidentified traffic from its IP address. The
+/// operating system still accepts TCP connections from such a node, but no data passes, so the lab
+/// nodes appear to hang.
 class LiveNetwork {
 public:
     struct Listener {
@@ -94,7 +94,7 @@ private:
     std::set<sim::HostId> m_external;
     /// True if other hosts can reach the lab nodes.
     bool m_openToNetwork = false;
-    /// Mutable because inFlight() removes expired entries.
+    /// Mutable because messagesInFlight() removes expired entries.
     mutable std::deque<LiveMessage> m_inFlight;
     std::uint64_t m_serial = 0;
     sim::Traffic m_traffic;

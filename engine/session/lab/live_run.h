@@ -53,7 +53,7 @@ private:
     LiveCluster m_cluster;
     ExternalNodeMonitor m_externalMonitor;
     std::shared_ptr<const LabJoinInfo> m_joinInfo;
-    /// Shared between frames until the marks change.
+    /// Cached copy of the timeline markers. Frames share the copy until the markers change.
     std::shared_ptr<const std::vector<sim::TimelineMark>> m_marks;
     std::shared_ptr<const std::vector<LabBranch>> m_noBranches =
         std::make_shared<const std::vector<LabBranch>>();

@@ -4,8 +4,9 @@
 
 namespace swimscope::session {
 
-/// Maps wall-clock time to virtual time at a given speed. The caller supplies all times. Excess lag
-/// is dropped, so a run that falls behind does not speed up later.
+/// Maps wall-clock time to the virtual time of a simulation that runs at a given speed. The class
+/// never reads a clock itself. If the simulation falls more than kMaxLag behind, the pacer discards
+/// the lag, so that the simulation does not race to catch up later.
 class Pacer {
 public:
     static constexpr double kSlowest = 0.1;
@@ -22,7 +23,8 @@ public:
     base::Instant targetTime(base::Instant wall) const;
     /// Returns the wall-clock time for a virtual time; never earlier than the anchor.
     base::Instant toWallTime(base::Instant virtualAt) const;
-    /// Records that the run has reached `virtualNow`, and re-anchors if the lag exceeds kMaxLag.
+    /// Records that the run has reached `virtualNow`. If the run is more than kMaxLag behind its
+    /// target, moves the anchor to discard the lag.
     void limitLag(base::Instant wall, base::Instant virtualNow);
 
 private:

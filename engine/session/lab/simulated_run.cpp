@@ -24,7 +24,8 @@ void SimulatedRun::createWorld() {
     static_cast<void>(m_timeline->rename(1, m_config.run.name));
     m_timeline->setEventHandler([this](const events::EventRecord& report) {
         const auto* event = std::get_if<swim::Event>(&report.event);
-        // Results of commands issued by lab actions do not belong to any user command.
+        // Do not forward command results. They belong to commands that the simulator issued
+        // internally to apply lab actions, and no caller waits for them.
         if (event != nullptr && !std::holds_alternative<swim::CommandResult>(*event)) {
             m_listener.onNodeEvent(report.observer, report.event);
         }

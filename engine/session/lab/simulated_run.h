@@ -51,7 +51,8 @@ private:
         base::LocalizedText resultText;
         /// Branch on which the seek started.
         sim::BranchId from = sim::kNoBranch;
-        /// Expected trace hash at the target position.
+        /// Hash of the event trace that the run must have when it reaches the target. Used to
+        /// verify the replay of a saved run.
         std::optional<std::uint64_t> hash;
     };
     /// Measurement of the actual simulation speed.
@@ -74,8 +75,8 @@ private:
     void finishTask();
     void finishSeek(const Task& task);
     void measureSpeed();
-    /// Drops the cached marks and branches after the position, a branch name or the actions have
-    /// changed.
+    /// Discards the cached timeline markers and branch list. Call this when the playback position,
+    /// a branch name or the recorded actions change.
     void invalidateBranches();
 
     net::Loop& m_loop;

@@ -101,8 +101,8 @@ AddressChoice chooseAddress(const base::Endpoint& bound,
         choice.address.port = configured->port == 0 ? bound.port : configured->port;
     } else if (bound.ip.isUnspecified()) {
         const auto source = peer ? net::findSourceAddress(*peer) : std::nullopt;
-        // A link-local source address is useless to a peer beyond the link. A routable address may
-        // be assigned later.
+        // If the peer is not on the local link, it cannot reach a link-local source address. Ignore
+        // such an address, because the interface may get a routable one later.
         const bool usable =
             source && !source->isLoopback() && (!source->isLinkLocal() || peer->isLinkLocal());
         choice.address.ip =
@@ -125,8 +125,8 @@ std::vector<base::IpAddress> interfaceAddresses() {
     if (monitor.hasChanged() || stale) {
         errno = 0;
         const std::vector<InterfaceAddress> found = listInterfaceAddresses();
-        // getifaddrs() needs a file descriptor. Its failure does not mean that the addresses are
-        // gone.
+        // getifaddrs() also fails when the process is out of file descriptors or memory. The
+        // addresses still exist in that case, so keep the cached list.
         stale = found.empty() && (errno == EMFILE || errno == ENFILE || errno == ENOMEM);
         if (!stale) {
             ips.clear();

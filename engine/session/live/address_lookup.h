@@ -12,9 +12,10 @@
 
 namespace swimscope::session {
 
-/// Looks up the addresses of members that appear only in Serf's member lists. memberlist reaps an
-/// address within a minute, so a session that starts later sees only the names of nodes across a
-/// partition. Serf agents still store those addresses and return them on request.
+/// Looks up the addresses of failed members that Serf's push/pull state lists by name only.
+/// memberlist reaps a dead member's entry, including its address, within a minute. A session that
+/// starts later therefore cannot poll the nodes on the other side of a partition. Serf agents still
+/// store those addresses and return them on request.
 class AddressLookup {
 public:
     /// `seed` determines the query IDs.

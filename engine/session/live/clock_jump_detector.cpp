@@ -7,7 +7,8 @@ namespace swimscope::session {
 
 namespace {
 
-/// Smaller differences are noise, because the clocks are read sequentially and are slewed.
+/// Smallest difference between clocks that counts as a jump. Smaller differences are noise, because
+/// the clocks are read one after another and NTP adjusts their rate.
 constexpr base::Duration kMinJump = std::chrono::seconds(1);
 /// The clocks are read every second, so a gap this long means that the process or its virtual
 /// machine was stopped.

@@ -126,7 +126,8 @@ base::Endpoint ClusterMonitor::selectSelfAddress(base::Endpoint bound) const {
     }
     std::optional<base::Endpoint> advertise = m_settings.advertise;
     if (advertise && m_settings.settings.mode == AccessMode::Join) {
-        // The configured port belongs to the local node.
+        // The configured port belongs to the local node. Port 0 makes the poller advertise the port
+        // that it has bound.
         advertise->port = 0;
     }
     const bool autoSelect = bound.ip.isUnspecified() && !advertise;
@@ -141,7 +142,8 @@ std::optional<base::Endpoint> ClusterMonitor::secondarySelfAddress() const {
     if (m_settings.advertise || !m_bound.ip.isV6() || !m_bound.ip.isUnspecified()) {
         return std::nullopt;
     }
-    // These are documentation addresses (RFC 5737, RFC 3849), which match only the default route.
+    // Use a documentation address (RFC 5737, RFC 3849) as a dummy target. It matches only the
+    // default route, so the result is this host's source address for that route.
     const auto probeTarget = base::IpAddress::parse(m_self.ip.isV4() ? "2001:db8::1" : "192.0.2.1");
     const base::Endpoint other =
         chooseAddress(m_bound, std::nullopt, interfaceAddresses(), false, probeTarget).address;
@@ -174,7 +176,8 @@ void ClusterMonitor::setMode(AccessMode mode) {
     if (mode == AccessMode::Observe && m_hasResponse) {
         startSampling();
     } else if (!wasTcpOnly && mode != AccessMode::Observe) {
-        // Stop everything that sends additional traffic, then resume plain polling.
+        // The new mode does not sample gossip. StopPolling ends all poller activity, so restart the
+        // regular polling afterward.
         submitInternal(poller::StopPolling{});
         startPolling();
     }
@@ -349,7 +352,8 @@ void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand co
         m_measurementId = id;
         m_failedLinkNodes.clear();
     } else if (std::holds_alternative<poller::StopPolling>(command)) {
-        // Do not repeat a measurement that was stopped.
+        // Clear the failed links. Otherwise they would be measured again although the user has
+        // stopped the poller.
         m_failedLinkNodes.clear();
         m_idle = false;
         m_idleSuppressed = false;
@@ -435,9 +439,9 @@ void ClusterMonitor::onEvent(base::Instant now, poller::PollerEvent event) {
 void ClusterMonitor::onEndpointChecked(const poller::EndpointChecked& checked) {
     m_lastDiagnosis = {checked.id, diagnosis::diagnoseEndpoint(*checked.result)};
     const diagnosis::EndpointDiagnosis& finding = *m_lastDiagnosis.finding;
-    // A standalone endpoint check only reports its diagnosis and does not switch the primary key.
-    // Each key is tried at most once, so that members with different keys cannot cause endless
-    // switching.
+    // If another key works, decide whether to make it the primary key. A session that only runs an
+    // endpoint check reports the diagnosis and keeps its key. The number of switches is limited to
+    // one per key, because members with different keys could otherwise cause endless switching.
     const bool canSwitchKey = m_settings.settings.autoStart
                                   ? checked.id >= kInternalIds && m_localNodeAddress.empty()
                                   : m_poller->counters().failed > 0;
@@ -493,7 +497,8 @@ void ClusterMonitor::onResult(const poller::PollerResult& result) {
     m_analyzer.evaluate();
     reportTraffic();
     if (result.ok && result.id == m_fetchId && m_lastView) {
-        // A user who requested a fetch gets the member list itself, not just its size.
+        // If the user requested this fetch, report the full member list in addition to the result,
+        // which contains only the member count.
         events::MemberListing table;
         table.id = result.id;
         for (const poller::ViewRow& row : m_lastView->rows) {
@@ -541,7 +546,8 @@ void ClusterMonitor::onFetchSucceeded(const poller::MemberView& view) {
 
 /// Diagnoses an unresponsive seed once per outage, even if other nodes respond.
 void ClusterMonitor::onFetchFailed(const base::Endpoint& at) {
-    // The local node joins through the seeds and reports their failures itself.
+    // In Join mode, JoinController diagnoses and reports unresponsive seeds, so do not report them
+    // twice.
     if (!m_localNodeAddress.empty()) {
         return;
     }
@@ -554,9 +560,10 @@ void ClusterMonitor::onFetchFailed(const base::Endpoint& at) {
     }
 }
 
-/// Handles poll progress. When a round finishes, it is evaluated before its end is reported. Seeds
-/// given by host name are diagnosed only if no node responds. The monitor cannot match failures to
-/// such seeds, because only the poller knows their addresses.
+/// Handles poll progress. At the end of a round, the analyzer evaluates the responses before the
+/// progress is reported. If no node responded, the seeds given by host name are diagnosed. They
+/// cannot be diagnosed individually like other seeds, because only the poller knows which addresses
+/// they resolved to.
 void ClusterMonitor::onProgress(const poller::PollProgress& progress) {
     m_hasBacklog = !progress.done && progress.requested < progress.known;
     if (!progress.done) {
@@ -566,7 +573,8 @@ void ClusterMonitor::onProgress(const poller::PollProgress& progress) {
     m_analyzer.evaluateIfChanged();
     if (std::exchange(m_skippedCount, progress.skipped) != progress.skipped &&
         progress.skipped > 0) {
-        // The poller stops counting at its host limit.
+        // The poller tracks at most kMaxHosts hosts. In a larger cluster the count is a lower
+        // bound, so append "+".
         const std::string count =
             std::to_string(progress.skipped) +
             (m_analyzer.status().members.size() > poller::kMaxHosts ? "+" : "");

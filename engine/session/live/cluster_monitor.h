@@ -51,8 +51,8 @@ public:
     void reportConnectionState();
     /// Returns the number of members that are alive or suspect.
     std::size_t liveCount() const;
-    /// Adds the local node as an observer and as a poll seed. Gossip that the poller receives is
-    /// forwarded to it.
+    /// Adds the local node as a source of member views and as a poll seed. Gossip that the poller
+    /// receives is forwarded to the local node.
     void attachLocalNode(const std::string& name, const base::Endpoint& bound,
                          const base::Endpoint& advertised, GossipHandler onGossip,
                          LocalViewProvider localView);
@@ -81,8 +81,8 @@ public:
     }
     LiveAnalyzer& analyzer() { return m_analyzer; }
     const LiveAnalyzer& analyzer() const { return m_analyzer; }
-    /// Enables address lookup for failed members (see LocateFailedCommand) and returns the result
-    /// text.
+    /// Enables address lookup for failed members (see LookUpFailedNodesCommand) and returns the
+    /// result text.
     base::Phrase enableAddressLookup();
     /// Stops polling and closes the analyzer.
     void close();
@@ -142,7 +142,8 @@ private:
     base::Instant m_modeSince{};
     /// True if polling has backed off because nothing is changing.
     bool m_idle = false;
-    /// True if the idle backoff is suppressed because of a problem or an undecided verdict.
+    /// True while polling must stay at the full rate, because the cluster has a problem or the
+    /// state of a node is still unclear.
     bool m_idleSuppressed = false;
     /// True if the current poll round has not contacted every node yet.
     bool m_hasBacklog = false;
@@ -170,8 +171,8 @@ private:
     /// Unresponsive seeds that have already been diagnosed. The empty endpoint represents all seeds
     /// given by host name.
     std::set<base::Endpoint> m_diagnosed;
-    /// Diagnosis and command ID of the last endpoint check. The command's result follows
-    /// immediately.
+    /// Diagnosis and command ID of the last endpoint check. They are kept for the command's result,
+    /// which the poller emits right after the check.
     events::EndpointDiagnosed m_lastDiagnosis;
     /// The last member view received, and the ID of the last fetch requested by the user.
     poller::MemberViewRef m_lastView;

@@ -152,8 +152,8 @@ void CommandRunner::operator()(const BroadcastCommand& broadcast) {
     using apps::Application;
     const std::set<Application> applications = findApplications();
     std::vector<Application> recipients(applications.begin(), applications.end());
-    // The broadcast stays queued and may reach a node that joins later. Also check the payload
-    // against the application that such a node would be assumed to run.
+    // The broadcast stays queued and may reach a node that joins later. The payload must therefore
+    // also be valid for the cluster's default application, which such a node is assumed to run.
     recipients.push_back(apps::detectApplication({}, {}, userStateFormat()));
     for (const Application application : recipients) {
         if (auto status = apps::checkMessage(application, broadcast.payload, broadcast.envelope);
@@ -175,7 +175,8 @@ void CommandRunner::operator()(const BroadcastCommand& broadcast) {
 void CommandRunner::operator()(const UserEventCommand& event) {
     const std::set<apps::Application> applications = findApplications();
     if (applications.empty() && app().name() == "serf") {
-        // The encoding depends on the application of the peers.
+        // Consul and plain Serf encode user events differently. Without a known peer, the right
+        // encoding cannot be chosen.
         return reply(false, base::phrase("Cannot send: no other node is known."));
     }
     for (const apps::Application application : applications) {
@@ -248,7 +249,8 @@ void CommandRunner::operator()(const PingCommand& ping) {
         request.to = *to;
     } else if (std::as_const(controller()).host().appNode().node().table().find(ping.node) ==
                swim::MemberTable::kNone) {
-        // A local node that was not admitted has an empty member list, so use the polled address.
+        // The local node does not list the target, for example because its join was refused. Use
+        // the address that polling found instead.
         for (const diagnosis::MemberStatus& known :
              m_engine.m_monitor->analyzer().status().members) {
             if (known.name() == ping.node) {
@@ -274,8 +276,8 @@ std::optional<base::Phrase> CommandRunner::checkTags(const apps::Tags& tags) {
     if (valueOf("role") != "node") {
         return checkServerTags(m_engine.m_settings.settings, tags);
     }
-    // Consul's merge delegate also filters alive messages, so Consul would discard a tag update
-    // with the wrong datacenter (protocol.md 8.6).
+    // Consul's merge delegate rejects a node whose `dc` tag names another datacenter. The delegate
+    // also filters alive messages, so Consul would discard such a tag update (protocol.md 8.6).
     for (const swim::Member& peer : std::as_const(controller()).host().appNode().node().members()) {
         const apps::MemberRole role = apps::describeMember(peer.identity->meta());
         if (role.product == "Consul" && role.datacenter != valueOf("dc")) {
@@ -432,8 +434,9 @@ void CommandRunner::operator()(const ConnectivityCommand& measure) {
 }
 
 void CommandRunner::operator()(const poller::PollerCommand& command) {
-    // Starting or stopping gossip sampling manually changes the access mode, so that the change is
-    // visible.
+    // Gossip sampling is what distinguishes Observe mode from TCP-only Observe mode. Treat a
+    // command that starts or stops sampling as a mode change, so that the displayed mode stays
+    // correct.
     const auto* sample = std::get_if<poller::SampleGossip>(&command);
     if (sample != nullptr && !m_engine.m_controller && m_engine.m_settings.settings.autoStart) {
         return m_engine.setMode(

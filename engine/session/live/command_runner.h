@@ -53,7 +53,8 @@ private:
     /// of all peers that have not left.
     std::set<apps::Application> findApplications(
         const std::optional<std::string>& recipient = std::nullopt);
-    /// Returns the cluster's state format, for apps::detectApplication().
+    /// Returns the name of the format of the cluster's push/pull user state, such as "serf", for
+    /// apps::detectApplication().
     std::string_view userStateFormat();
     /// Returns why the local node must not announce `tags`, if there is a reason.
     std::optional<base::Phrase> checkTags(const apps::Tags& tags);

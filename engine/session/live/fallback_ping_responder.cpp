@@ -150,7 +150,8 @@ bool FallbackPingResponder::Impl::receivePacket() {
     const ssize_t size =
         ::recvfrom(socket, buffer.data(), buffer.size(), MSG_DONTWAIT, from.data(), &length);
     if (size < 0) {
-        // Other errors refer to an earlier packet, so keep reading.
+        // Errors other than EAGAIN and EBADF were caused by an earlier packet, for example through
+        // ICMP. More packets may be waiting, so keep reading.
         return errno != EAGAIN && errno != EBADF;
     }
     from.resize(length);

@@ -18,7 +18,8 @@ using events::SessionNotice;
 namespace {
 
 const swim::Leave kLeave{.pushPulls = swim::kAnnouncementPushPulls};
-/// Ping several peers, because a single peer's UDP might be blocked.
+/// Number of peers to ping when the local node has stopped receiving packets. One peer is not
+/// enough, because UDP to that peer might be blocked.
 constexpr std::uint32_t kSilencePingCount = 3;
 
 /// Returns the reason why the cluster in this view cannot be joined, or nullopt if it can.
@@ -150,8 +151,9 @@ void JoinController::start(std::vector<std::string> seeds) {
     }
 }
 
-/// An entry with the local node's name does not prove a name conflict. The entry may belong to an
-/// earlier local node that died.
+/// Checks a polled member list for name conflicts and detects the application protocol. An entry
+/// with the local node's name is not always a conflict, because it may be left over from an earlier
+/// local node that died.
 void JoinController::handleView(const poller::MemberView& view) {
     const std::string& name = m_settings.settings.name;
     m_lastPolled = view.observer == name ? m_lastPolled : m_loop.now();
@@ -209,7 +211,8 @@ void JoinController::handleView(const poller::MemberView& view) {
             m_hooks.fetch(entry->identity->address().toString());
         }
     }
-    // If the node is being restarted, the new node resumes the pending join.
+    // If detectApp() restarts the local node, the restart resumes the pending join. Otherwise
+    // resume it here.
     if (!detectApp(view) && canResume) {
         resumePendingJoin(std::nullopt);
     }
@@ -287,7 +290,8 @@ AddressChoice JoinController::selectAddress() const {
     return choice;
 }
 
-/// The local node listens on all interfaces, so no other program can respond at such an address.
+/// If the local node listens on all interfaces, any address of this host with the node's port
+/// belongs to the node. No other program can respond there.
 bool JoinController::isAlternateLocalAddress(const base::Endpoint& address) const {
     return !m_settings.advertise && m_bound.ip.isUnspecified() && address.port == m_bound.port &&
            address != m_address.address && !address.ip.isLoopback() &&
@@ -337,8 +341,9 @@ void JoinController::join() {
         if (*m_staleEntry != m_address.address) {
             return rejoinAtStaleAddress();
         }
-        // The stale entry has the same address as the new node. Peers treat the two as one member,
-        // so the leave does not have to be repeated.
+        // Peers still list an earlier local node as failed, but at the same address as the new
+        // node. The join replaces that entry, so the earlier node's leave does not have to be
+        // repeated.
         m_staleEntry.reset();
     }
     std::vector<std::string> all = m_seeds;
@@ -476,8 +481,8 @@ void JoinController::compareSeeds(const poller::MemberView& view) {
     }
 }
 
-/// Also returns true while a seed's member list has not arrived yet. The next tick then retries the
-/// join.
+/// Also returns true while a seed's member list is still missing, because a merge cannot be ruled
+/// out yet. The next tick retries the join.
 bool JoinController::checkMergeRisk() {
     if (m_inbound == InboundCheck::Overridden) {
         return false;
@@ -505,8 +510,8 @@ bool JoinController::leave(swim::CommandId id, const diagnosis::ClusterStatus& s
     // earlier leave, the intent would be a duplicate (protocol.md 8.5).
     leave.silent =
         livePeerCount() > 0 && m_state.state().kind == events::ConnectionState::Kind::Refused;
-    // Without seeds, m_announced is true from the start, even if every join was refused. The flag
-    // alone therefore does not show that peers may list the node.
+    // Determine whether any peer may list the local node. m_joinStarted is not sufficient: a node
+    // without seeds sets the flag at startup, even if it never joins a cluster.
     const bool hasSeeds =
         (!m_seeds.empty() || !m_lastKnownPeers.empty()) && !m_nameCheck.isBlockingJoin();
     const bool mayBeListed =
@@ -554,7 +559,8 @@ void JoinController::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent even
     m_leaveAcked = m_leaveAcked || (exchange && exchange->initiated && nodeHasLeft &&
                                     !(m_hadRemotePeers && isColocated(exchange->peer.ip)));
     if (result && result->final && m_leaving == result->id) {
-        // The result has no duration if there was no peer to notify.
+        // `elapsed` is unset if there was no peer to notify. In that case there is no
+        // acknowledgment to wait for.
         if (m_leaveAcked || !result->elapsed) {
             return finishLeave(*result);
         }
@@ -617,11 +623,13 @@ void JoinController::onSeedResult(bool failed, const base::LocalizedText& text) 
 
 /// Reports a seed failure once per reason, regardless of the number of retries.
 void JoinController::onSeedsDiagnosed(const diagnosis::EndpointDiagnoses& findings) {
-    // Peers may have contacted the local node while the seeds were being diagnosed.
+    // Ignore the diagnoses if the join has succeeded in the meantime, or if a peer has contacted
+    // the local node.
     if ((m_seedFailure.reason.empty() && m_joinStarted) || livePeerCount() > 0) {
         return;
     }
-    // The key index is valid here, because the poller has the same keys as the local node.
+    // A diagnosis identifies a working key by its index in the poller's keyring. The local node has
+    // the same keyring, so the index applies to it too.
     const auto& keys = std::as_const(*m_host).appNode().node().security().keyring.keys();
     for (const diagnosis::EndpointDiagnosis& finding : findings) {
         if (finding.key && *finding.key < keys.size()) {
@@ -814,8 +822,9 @@ void JoinController::tick(const diagnosis::ClusterStatus& status) {
     pollUntilListed();
     const bool hasLivePeers = inputs.livePeers > 0;
     if (hasLivePeers && !m_joinStarted) {
-        // A peer tried to reconnect to an earlier node at this address. As a result, the peer added
-        // the local node to the cluster before the local node started to join.
+        // The local node has peers although it has not started to join. This happens when a peer
+        // reconnects to the address of an earlier node. Check now whether peers can ping the local
+        // node.
         startInboundCheck();
     }
     if (m_inbound == InboundCheck::Pending && m_loop.now() >= m_inboundDeadline) {
@@ -856,8 +865,9 @@ std::uint64_t countReceived(const swim::Counters& counters) {
 
 }  // namespace
 
-/// Pings peers that are known to respond. If most members are down, all regular probes may go to
-/// those members. Missing acks for regular probes therefore do not prove a local network problem.
+/// Pings a few peers that respond to polls when the local node has received nothing for a while. If
+/// most members are down, all regular probes may go to dead members. Without these extra pings, the
+/// node would wrongly conclude that it is isolated.
 void JoinController::pingRespondingPeers(const diagnosis::ClusterStatus& status,
                                          const JoinStateInputs& inputs) {
     const swim::Node& node = std::as_const(*m_host).appNode().node();
@@ -921,9 +931,10 @@ void JoinController::restartIfIsolated(const JoinStateInputs& inputs) {
         refutation.pushPulls = swim::kAnnouncementPushPulls;
         m_host->submitCommand(/*id=*/0, refutation);
     }
+    // The restart keeps an isolated node from gossiping false dead messages when it reconnects.
     // Skip the restart in three cases. If only UDP is blocked, TCP probes still succeed, so the
-    // node suspects no peer. If the node has never received anything, it has a different problem.
-    // If there is only one peer, no third node exists that could receive false dead messages.
+    // node suspects no peer. If the node has never received anything, it has not lost a working
+    // connection. If there is only one peer, no third node could receive the false messages.
     if (m_inboundUdpBlocked || received == 0 || liveCount < 3) {
         return;
     }
@@ -971,9 +982,9 @@ void JoinController::rejoinAtStaleAddress() {
     restartNode(m_settings.listen);
 }
 
-/// The leave must follow the rejoin quickly, because the peers' probes to the old address fail.
-/// Live entries in the member list do not prove that the rejoin has completed, because the list is
-/// stale after a suspend.
+/// Leaves as soon as the rejoin under the old address has completed. Any delay would let the peers
+/// suspect the node again, because their probes to that address fail. Having live peers is not
+/// enough to detect completion, because the member list is stale after a suspend.
 void JoinController::leaveIfRejoined(bool hasLivePeers) {
     if (m_addressChangePhase == AddressChangePhase::Rejoining &&
         ((hasLivePeers && !m_host->isJoining()) ||

@@ -41,17 +41,17 @@ public:
         std::function<void(events::SessionEvent)> report;
         /// Requests an endpoint check of a seed. The diagnosis is passed to handleDiagnosis().
         std::function<void(const std::string&)> diagnoseSeed;
-        /// Asks each member to ping this host at the given interval; a negative interval stops
-        /// this. Received pings are passed to onReverseProbe().
+        /// Asks each member to ping this host at the given interval. A negative interval stops the
+        /// requests. Received pings are passed to onReverseProbe().
         std::function<void(base::Duration)> requestReverseProbes;
-        /// Called when the node could not bind its sockets during a restart. The controller must be
-        /// destroyed before any further call, and the hook itself may destroy it.
+        /// Called when the node cannot bind its sockets during a restart. The controller is
+        /// unusable afterward and must be destroyed. The hook itself may destroy it.
         std::function<void(const base::LocalizedText&)> onLost;
         /// Requests an immediate fetch of the member list at this address. An empty string polls
         /// all members.
         std::function<void(const std::string&)> fetch;
-        /// Called when another node responds under the local node's name before anything was
-        /// announced. The controller will not join and should be replaced.
+        /// Called if, before the join has started, another node responds under the local node's
+        /// name. The controller will not join and should be replaced.
         std::function<void(const base::Endpoint&)> onNameTaken;
         /// Returns true if a node with this name has ever been seen in the cluster.
         std::function<bool(const std::string&)> isKnown = {};
@@ -59,7 +59,7 @@ public:
         /// acknowledged its leave.
         std::function<bool(const base::Endpoint&)> hasUnackedLeave = {};
         /// Queries `agent` for the member with the local node's name. The response is passed to
-        /// handleLookup().
+        /// handleNameLookup().
         std::function<void(const base::Endpoint& agent, std::uint64_t queryLTime)> lookUpName = {};
     };
 
@@ -117,7 +117,7 @@ public:
     /// already leaving or has left.
     bool leave(swim::CommandId id, const diagnosis::ClusterStatus& status);
     bool hasLeft() const { return m_left; }
-    /// See JoinStateTracker::isOutside().
+    /// Returns true if the local node is still connecting or its join was refused.
     bool isAwaitingAdmission() const { return m_state.isAwaitingAdmission(); }
     bool isLeaving() const { return m_leaving.has_value(); }
 
@@ -130,10 +130,10 @@ public:
     void checkWarnings(const swim::Counters& counters);
 
 private:
-    /// State of the inbound UDP check. While it is Unreachable the node also avoids incoming joins,
-    /// because Serf agents retry a failed address for 24 hours and add any node they find there.
-    /// Barred means that no join is attempted, for example because the cluster admits only servers.
-    /// Overridden means that the user forced the join.
+    /// State of the check that peers can ping this host over UDP. In the Unreachable state the node
+    /// also moves to another port, because Serf agents retry a failed address for 24 hours and
+    /// would add any node they find there. Blocked means that no join is attempted, for example
+    /// because the cluster admits only servers. Overridden means that the user forced the join.
     enum class InboundCheck : std::uint8_t {
         Unknown,
         Pending,
@@ -142,8 +142,8 @@ private:
         Blocked,
         Overridden
     };
-    /// Phase of an address change. In Reviving, the node rejoins under its old address. In Leaving,
-    /// it leaves under that address.
+    /// Phase of an address change. In Rejoining, the node rejoins under its old address. In
+    /// Leaving, it leaves under that address.
     enum class AddressChangePhase : std::uint8_t { None, Rejoining, Leaving };
     /// Initial delay between a join and the poll that checks whether peers list the local node. The
     /// delay doubles until a peer lists the node.
@@ -224,9 +224,9 @@ private:
     Hooks m_hooks;
     base::Endpoint m_bound;
     AddressChoice m_address;
-    /// Address of this host at which peers list the local node. Peers reject any other address for
-    /// the name while the node responds at this one. The node therefore advertises this address for
-    /// as long as the host has it.
+    /// Address under which peers already list the local node, if that is another address of this
+    /// host. Peers reject a new address for a name as long as the old address responds. The node
+    /// therefore advertises this address for as long as the host has it.
     std::optional<base::Endpoint> m_listedAddress;
     /// Address of an earlier local node whose leave was not acknowledged. Cleared once the leave is
     /// repeated.
@@ -250,8 +250,8 @@ private:
     std::string m_detectedApp;
     /// The join is delayed until this time, so that a poll can detect the application protocol.
     base::Instant m_earliestJoin{};
-    /// Set after a key switch. The poller has the new key at the next tick and must then poll
-    /// again.
+    /// Set after the primary key has changed. The poller receives the new key only at the next
+    /// tick, so that tick must request another poll.
     bool m_needsPoll = false;
     /// If the cluster already lists a node with the local node's name, the join waits until this
     /// time for that node to respond. Empty if no such node is listed.
@@ -269,7 +269,8 @@ private:
         base::LocalizedText lastNotice;
     };
     SeedFailure m_seedFailure;
-    /// See JoinInputs::refusal. Derived from the last seed diagnosis or the first member view.
+    /// Reason why the local node cannot join, with advice for the user. Derived from the last seed
+    /// diagnosis or the first polled member list.
     std::optional<base::Phrase> m_refusal;
     JoinStateTracker m_state;
     /// Time of the next poll that checks whether peers list the local node, and the current
@@ -282,7 +283,8 @@ private:
     /// `m_nameTaken` is true if a node responds at that address.
     std::optional<base::Endpoint> m_nameOwner;
     bool m_nameTaken = false;
-    /// See JoinInputs::unrefutable.
+    /// True if the local node was suspected at the maximum incarnation number, so that it cannot
+    /// refute the suspicion.
     bool m_unrefutable = false;
     /// Number of UDP messages received from peers, the time of the last one, and the time of the
     /// last successful poll of a peer.

@@ -37,7 +37,8 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
         return Kind::Offline;
     }
     if (inputs.livePeers == 0 && (inputs.inboundBlocked || inputs.refusal)) {
-        // If peers list the local node, it has joined, even if it rejects those peers itself.
+        // The local node may have no live peers because its own settings reject them. If those
+        // peers list it as alive, it still counts as joined.
         return !inputs.inboundBlocked && inputs.listedBy > 0 ? Kind::Joined : Kind::Refused;
     }
     if (inputs.livePeers == 0) {
@@ -58,7 +59,8 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
         return Kind::Refused;
     }
     if (inputs.observers == 0) {
-        // Peers that cannot be polled may still list the local node.
+        // No peer could be polled, so there is no evidence that the local node was removed. A node
+        // that was listed before stays joined.
         return m_wasListed ? Kind::Joined : Kind::Joining;
     }
     m_unlistedSince = m_unlistedSince.value_or(now);

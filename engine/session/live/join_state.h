@@ -50,20 +50,22 @@ struct JoinStateInputs {
     std::string address;
 };
 
-/// Derives the local node's connection state and its start time from JoinInputs. Performs no I/O.
+/// Derives the local node's connection state, and the time at which that state began, from
+/// JoinStateInputs. Performs no I/O.
 class JoinStateTracker {
 public:
     /// The join counts as refused if no peer lists the local node for this long.
     static constexpr base::Duration kRefusalTimeout = std::chrono::seconds(15);
-    /// A dead member is reaped sooner than this, so a name that stays listed for longer belongs to
-    /// a live node.
+    /// How long the join waits while peers list an old entry with the local node's name. Peers reap
+    /// a dead entry sooner than this. An entry that remains must belong to a live node, so the join
+    /// then counts as refused.
     static constexpr base::Duration kNameConflictTimeout = std::chrono::seconds(120);
 
     /// Returns the new state if it or its text has changed, and nullopt otherwise.
     std::optional<events::ConnectionState> update(base::Instant now, const JoinStateInputs& inputs);
     const events::ConnectionState& state() const { return m_state; }
-    /// Returns true if the cluster has not admitted the local node. After a leave, returns the
-    /// value from the time of the leave.
+    /// Returns true if the local node is still connecting or its join was refused. The value no
+    /// longer changes once the node starts to leave.
     bool isAwaitingAdmission() const { return m_awaitingAdmission; }
 
 private:

@@ -80,8 +80,8 @@ void LiveAnalyzer::tick() {
     if (!m_status->headline.healthy) {
         scheduleEvaluation();
     } else if (m_loop.now() >= m_status->at + kHealthyInterval) {
-        // While the cluster is healthy, the status changes without an event only when a long
-        // response timeout expires. Less frequent evaluations are therefore sufficient.
+        // Events trigger their own evaluations. This periodic one only detects expired response
+        // timeouts, which are long in a healthy cluster, so it can run less often.
         evaluate();
     }
     if (m_loop.now() - m_lastSave >= kSaveInterval) {

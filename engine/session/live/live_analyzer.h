@@ -50,7 +50,8 @@ public:
     void setUnackedLeaves(std::vector<diagnosis::UnconfirmedLeave> nodes) {
         m_analyzer.setUnconfirmedLeaves(std::move(nodes));
     }
-    /// See Analyzer::acknowledge(). Reports the new status at once.
+    /// Marks a dead member as acknowledged by the user, or clears that mark; see
+    /// Analyzer::acknowledge(). Reports the new status at once.
     bool acknowledge(const std::string& member, bool acknowledged);
     /// Evaluates all events received so far and reports the results immediately.
     void evaluate();

@@ -178,7 +178,8 @@ void LiveEngine::attachToMonitor() {
 }
 
 poller::MemberViewRef LiveEngine::readLocalView(base::Instant now, const base::Endpoint& target) {
-    // Before the node has started, its member list does not even contain the node itself.
+    // A started node always lists at least itself, so a live count of zero means that the node has
+    // not started yet.
     const bool runs =
         m_controller && std::as_const(*m_controller).host().appNode().node().liveCount() > 0;
     return runs ? m_localView.makeView(now, m_controller->host().appNode(), target) : nullptr;
@@ -264,7 +265,8 @@ void LiveEngine::setMode(swim::CommandId id, AccessMode mode) {
 base::Status LiveEngine::enterJoinMode(const std::optional<base::Endpoint>& owner) {
     const AccessMode before = std::exchange(m_settings.settings.mode, AccessMode::Join);
     if (m_pendingLeave) {
-        // Reuse the port at which peers still expect the local node.
+        // Peers never received the earlier leave and still list the local node at its old port.
+        // Reuse that port.
         m_settings.listen.front().port = m_pendingLeave->address.port;
     } else if (before != AccessMode::Join && m_settings.bind.port != 0) {
         // The poller already uses the configured port.
@@ -288,8 +290,8 @@ base::Status LiveEngine::enterJoinMode(const std::optional<base::Endpoint>& owne
             m_monitor->submitInternal(poller::FetchMembers{seed});
         }
     }
-    // Publish the new node's view now, because peers may still list an earlier local node as dead
-    // or left.
+    // Pass the new node's own member list to the analyzer now. Peers may still list an earlier
+    // local node of that name as dead or left, and the analyzer would otherwise report that state.
     m_localView.publish(m_loop.now(), m_controller->host().appNode(), *m_monitor);
     return status;
 }
@@ -357,8 +359,8 @@ void LiveEngine::renameAfterConflict(const base::Endpoint& claimant) {
                      settings.name, claimant.toString(), free),
         /*persistent=*/true});
     settings.name = free;
-    // Peers keep gossiping to this address, so the new node must decode Serf messages from the
-    // start.
+    // Peers keep gossiping to this address, so the replacement node must decode Serf messages
+    // immediately instead of waiting for protocol detection.
     settings.app = "serf";
     settings.keys = std::as_const(*m_controller).host().appNode().node().security().keyring.keys();
     m_settings.hasDefaultName = true;
@@ -458,9 +460,9 @@ base::Status LiveEngine::saveUnackedLeave() {
     return m_unackedLeaves.add(std::move(entry));
 }
 
-/// Removes the stored unacknowledged leaves that no longer need to be repeated. Does nothing while
-/// a leave is waiting to be repeated, because the member lists may have been polled before that
-/// leave.
+/// Removes stored unacknowledged leaves whose node the cluster no longer lists as failed. Does
+/// nothing while this session has a leave to repeat. The polled member lists may be older than that
+/// leave and would wrongly show the node as alive.
 void LiveEngine::pruneAckedLeaves() {
     const bool viewsAreCurrent =
         !m_controller || m_connection.kind == events::ConnectionState::Kind::Joined;
@@ -567,7 +569,8 @@ void LiveEngine::onMonitorEvent(events::SessionEvent event) {
     }
     const auto* reverseProbe =
         pollerEvent == nullptr ? nullptr : std::get_if<poller::ReverseProbeReceived>(pollerEvent);
-    // A ping from the local node does not show that peers can reach this host.
+    // Ignore a reverse probe that the local node itself sent. It never left this host, so it does
+    // not show that peers can reach the host.
     if (m_controller && reverseProbe != nullptr && reverseProbe->node != m_settings.settings.name) {
         // Defer this, because it runs inside a callback of the poller.
         schedule({}, [](LiveEngine& self) {

@@ -67,8 +67,9 @@ private:
     void finishModeChange();
     void onLocalNodeLost(const base::LocalizedText& reason);
     void onNameTaken(const base::Endpoint& owner);
-    /// Rejoins under a free default name. Sends no leave, because a leave for the disputed name
-    /// would remove the other agent from the cluster and from Consul's catalog.
+    /// Rejoins under a free default name after a name conflict. Sends no leave for the old name,
+    /// because that would remove the other agent with that name from the cluster and from Consul's
+    /// catalog.
     void renameAfterConflict(const base::Endpoint& claimant);
     /// Returns the first of "swimscope-HOST", "swimscope-HOST-2", ... that is not in use.
     std::string findFreeName() const;
@@ -101,7 +102,8 @@ private:
     events::EventRecord makeRecord(events::SessionEvent event) const;
     void reply(swim::CommandId id, bool ok, base::LocalizedText text);
     events::NodeMetrics collectMetrics() const;
-    /// Returns true if only routine events have occurred recently; see LiveSettings::idleBackoff.
+    /// Returns true if polling has backed off and there has been no recent command or non-routine
+    /// node event; see LiveSettings::idleBackoff.
     bool isIdle() const;
     void tick();
     void refresh();
@@ -114,7 +116,8 @@ private:
     /// True if the session fell back to observing because the name was taken. It joins once the
     /// name is free.
     bool m_waitsForName = false;
-    /// An unacknowledged leave. Peers consider the former local node failed.
+    /// A leave that no peer acknowledged and that must be repeated. Until then, peers consider the
+    /// former local node failed.
     struct PendingLeave {
         base::Endpoint address;
         /// True if a member on another host has been polled since the leave.
@@ -122,8 +125,8 @@ private:
     };
     std::optional<PendingLeave> m_pendingLeave;
     UnackedLeaveStore m_unackedLeaves;
-    /// Set while the local node has joined only to repeat its leave. The session then returns to
-    /// this mode.
+    /// Mode to return to after the local node has briefly rejoined to repeat an unacknowledged
+    /// leave. Empty at all other times.
     std::optional<events::AccessMode> m_modeAfterRetry;
     Sink m_sink;
     std::function<std::uint64_t()> m_dropped = [] { return std::uint64_t{0}; };

@@ -32,9 +32,9 @@ struct SortedRow {
     swim::Slot row = 0;
 };
 
-/// Sorts rows by name. All names must have the same first `from` bytes. To limit cache misses, the
-/// rows are compared by an integer key that contains up to seven further bytes of the name and the
-/// number of those bytes.
+/// Sorts rows by name. All names must share their first `from` bytes. Comparing the strings
+/// directly would cause many cache misses, so each row gets an integer sort key instead. The key
+/// packs up to seven bytes of the name, starting at `from`, and the number of bytes packed.
 void sortByName(const swim::MemberTable& table, std::span<SortedRow> rows, std::size_t from) {
     constexpr std::size_t kBytes = 7;
     for (SortedRow& item : rows) {
@@ -70,14 +70,16 @@ void LocalMemberView::publish(base::Instant now, apps::AppNode& appNode, Cluster
         monitor.analyzer().handle(
             now, poller::PollerEvent(poller::FetchSucceeded{makeView(now, appNode, at)}));
         if (m_rows.size() > kSmallCluster) {
-            // Evaluate now. The update was already delayed, and the previous status keeps a second
-            // copy of the list in memory.
+            // In a large cluster, evaluate immediately. The update has already been delayed, and
+            // the analyzer's previous status keeps the old copy of the list in memory until the
+            // next evaluation.
             monitor.analyzer().evaluateIfChanged();
         }
     }
 }
 
-/// An unchanged list is republished at the poll interval, because only recent views count.
+/// Even an unchanged list is republished every kLocalViewInterval, because the analyzer ignores
+/// member views that are too old.
 bool LocalMemberView::isDue(base::Instant now, const swim::MemberTable& table) const {
     const base::Duration delay =
         std::min(kLocalViewDelayPerRow * std::ssize(table.probeOrder()), kLocalViewInterval);
@@ -95,7 +97,7 @@ poller::MemberViewRef LocalMemberView::makeView(base::Instant now, apps::AppNode
     view->observer = std::as_const(appNode).node().options().name;
     view->address = target;
     view->requestedAt = view->receivedAt = now;
-    // Report the encryption that peers would see when fetching the list.
+    // Set the view's encryption flag as if the list had been fetched over the network.
     const wire::Security& security = std::as_const(appNode).node().security();
     view->encrypted = security.encryptionEnabled() && security.verifyOutgoing;
     view->userState = appNode.protocol().localState(/*join=*/false);
@@ -127,7 +129,8 @@ poller::ViewRows LocalMemberView::makeRows(const swim::MemberTable& table) {
 }
 
 void LocalMemberView::updateOrder(const swim::MemberTable& table) {
-    // The slot of a reaped member may have been reused for another member.
+    // Keep only the slots that still contain the same member. The slot of a reaped member may have
+    // been reused for another member.
     std::size_t count = 0;
     for (std::size_t i = 0; i < m_order.size(); ++i) {
         const swim::Slot row = m_order[i];

@@ -11,8 +11,9 @@
 
 namespace swimscope::session {
 
-/// Converts the local node's member list into a member view, so that the node counts as an
-/// observer. Passes the view and the node's keys to the ClusterMonitor.
+/// Converts the local node's member list into the format of a polled member view, so that the
+/// analyzer can compare it with the lists of other nodes. Passes the view and the node's gossip
+/// keys to the ClusterMonitor.
 class LocalMemberView {
 public:
     /// Publishes the member list if it is due and synchronizes the keys. Called about once per

@@ -38,10 +38,11 @@ public:
     /// the keys may have changed. Returns an error the first time that the thread cannot start;
     /// later calls retry.
     base::Status startFallbackResponder();
-    /// Returns the delay until the next session tick. The tick is scheduled just before a probe to
-    /// save a wakeup. In a small cluster, this function also makes the fallback responder sleep
-    /// until the tick is overdue. The responder still wakes in time, because peers wait a full
-    /// probe interval for an ack.
+    /// Returns the delay until the next session tick. The tick is aligned with the node's next
+    /// probe, so that the thread wakes once for both. In a small cluster, this function also puts
+    /// the fallback ping responder to sleep until shortly after that tick is due. If the engine
+    /// thread stalls, the responder still wakes in time to ack, because peers wait a full probe
+    /// interval.
     base::Duration prepareNextTick();
     void joinSeeds(std::vector<std::string> seeds);
     void stopJoining();

@@ -35,7 +35,8 @@ std::optional<std::uint64_t> NameCheck::checkView(base::Instant now,
         m_owner = row->identity->address();
         return std::nullopt;
     }
-    // Swimscope nodes do not respond to lookups.
+    // Skip the lookup if Serf does not list the name, or if the last lookup is too recent. Also
+    // skip it if the list came from a Swimscope node, because those do not answer lookups.
     if (!serf->statusLTimes.contains(m_name) || isSwimscopeRow(view.find(view.observer)) ||
         now < m_nextLookup) {
         return std::nullopt;

@@ -34,7 +34,7 @@ public:
 
     /// True while the name belongs to another node or a lookup is unanswered.
     bool isBlockingJoin() const { return m_state == State::Unverified || m_state == State::Taken; }
-    /// Returns the reason why blocksJoin() is true. Returns nullopt while a lookup has been
+    /// Returns the reason why isBlockingJoin() is true. Returns nullopt while a lookup has been
     /// unanswered for less than kPreJoinPollTimeout.
     std::optional<base::Phrase> refusalReason(base::Instant now) const;
     /// Returns true if the name belongs to another node that was last seen at `address`.

@@ -28,7 +28,7 @@ public:
 
     void handleView(const poller::MemberView& view, const std::string& self);
     bool isWaiting(base::Instant now) const { return !m_pending.empty() && now < m_deadline; }
-    /// Returns true if two seeds have no member in common.
+    /// Returns true if the member lists of two seeds have no member in common.
     bool hasMultipleClusters() const { return !m_foreignSeeds.empty(); }
 
 private:

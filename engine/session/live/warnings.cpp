@@ -11,7 +11,8 @@ namespace swimscope::session {
 
 namespace {
 
-/// Maximum number of members reported with an unrefutable suspicion. More would only flood the log.
+/// Maximum number of members for which a warning about an unrefutable suspicion (one at the maximum
+/// incarnation number) is logged. More warnings would only flood the log.
 constexpr std::size_t kMaxUnrefutable = 64;
 
 }  // namespace

@@ -223,8 +223,8 @@ Fault ChaosRunner::randomMildFault(Cluster& cluster) {
         default:
             break;
     }
-    // Keep at least half of the hosts running. Otherwise gossip delivery is too unreliable to
-    // assert.
+    // Keep at least half of the hosts running. With fewer hosts, gossip may miss a host by chance,
+    // and the broadcast delivery check would fail without a bug.
     if (2 * runningHosts(cluster).size() <= cluster.size() + 2) {
         return randomHarmlessAction(cluster);
     }

@@ -66,14 +66,14 @@ private:
     ChaosResult m_result;
 };
 
-/// Returns the maximum time that the nodes of a healed cluster need to converge after a join. It is
-/// the sum of the slowest chain of timers: failure detection at the worst health score, an
-/// unconfirmed suspicion, reaping of entries that block a node with a new address, and enough
-/// push/pulls to reach every node.
+/// Returns the maximum time that the nodes of a healed cluster need to converge after a join. The
+/// result is the sum of four worst-case delays: failure detection at the worst health score, the
+/// timeout of an unconfirmed suspicion, the reaping of an old entry that keeps a node from
+/// rejoining at a new address, and enough push/pulls to reach every node.
 base::Duration convergenceBound(const swim::Options& node, std::size_t nodes);
 
-/// Considers the hosts that are running and not leaving. Returns true if each of them lists exactly
-/// these hosts as alive, with their current incarnations and metadata.
+/// Returns true if every active host lists exactly the active hosts as alive, with their current
+/// incarnations and metadata. A host is active if it is running and not leaving.
 bool isFullyConverged(const Cluster& cluster);
 
 }  // namespace swimscope::sim

@@ -64,7 +64,8 @@ struct RowChange {
     /// The entry before and after the event; nullopt if the member is not listed.
     std::optional<TrackedRow> before;
     std::optional<TrackedRow> after;
-    /// False if the entry's history started before the checker was attached.
+    /// False if the observer was already running when the checker was attached, so earlier events
+    /// for this entry may have been missed.
     bool hasFullHistory = true;
 };
 

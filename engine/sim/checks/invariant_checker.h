@@ -43,7 +43,8 @@ private:
 
     std::vector<std::unique_ptr<Invariant>> m_invariants;
     RowTracker m_rows;
-    /// For each host, the process generation whose events were all received, or 0 if there is none.
+    /// For each host, the generation (start count) of the process that the checker has observed
+    /// since it started. The value is 0 if there is no such process.
     std::vector<std::uint32_t> m_trackedGeneration;
     Violations m_violations;
 };

@@ -23,8 +23,9 @@ public:
     };
 
     Entry find(HostId observer, std::uint32_t generation, HostId subject) const;
-    /// Stores a row (nullopt removes it) and returns the previous entry. A new generation of the
-    /// observer discards all rows of the previous one.
+    /// Stores a row (nullopt removes it) and returns the previous entry. `generation` is the
+    /// observer's start count. When it changes, the observer has restarted, and all of its old rows
+    /// are discarded.
     Entry exchange(HostId observer, std::uint32_t generation, HostId subject,
                    std::optional<TrackedRow> row);
 

@@ -18,7 +18,8 @@ public:
                   Violations& violations) override;
 };
 
-/// After expire(), the next deadline is in the future. Otherwise a driver would busy-loop.
+/// Checks that a node's next deadline is in the future after the node has run its expired timers.
+/// Otherwise the event loop would spin.
 class DeadlinesInFuture : public Invariant {
 public:
     const char* name() const override { return "deadlines in the future"; }
@@ -26,11 +27,11 @@ public:
                   Violations& violations) override;
 };
 
-/// Without packet loss, a probe between two hosts that no fault has affected always succeeds. In
-/// addition, if the only faults were process stops and starts, an unaffected host never declares
-/// another unaffected host dead. (With other faults, a slow node can suspect a healthy one, and the
-/// gossiped suspicion can expire before the refutation arrives. That is inherent in the protocol
-/// and mitigated by Lifeguard. A failed direct probe, however, indicates a bug.)
+/// Checks two rules in runs without packet loss. First, a probe between two hosts that no fault has
+/// affected always succeeds. Second, an unaffected host never declares another unaffected host
+/// dead. The second rule applies only if all faults were process stops and starts. With other
+/// faults, a slow node can suspect a healthy one, and that suspicion can expire on any node before
+/// the refutation arrives. This is normal SWIM behavior, which Lifeguard only mitigates.
 class NoFalseDeath : public Invariant {
 public:
     const char* name() const override { return "no false positives"; }
@@ -56,8 +57,8 @@ public:
 private:
     struct PendingBroadcast {
         HostId from = kNoHost;
-        /// Generation of the sending process. If that process exits early, the broadcast may be
-        /// lost.
+        /// Generation (start count) of the sending process. It reveals whether the sender has
+        /// restarted since, in which case the broadcast may be lost.
         std::uint32_t generation = 0;
         base::Instant at{};
         /// Hosts that must still receive the broadcast, with their generation at the time it was

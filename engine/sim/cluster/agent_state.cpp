@@ -6,7 +6,8 @@ namespace swimscope::sim {
 
 namespace {
 
-/// Fixed Lamport times: each member joins once and may leave later.
+/// A simulated member joins once and leaves at most once, so constant Lamport times are enough to
+/// order the two events.
 constexpr std::uint64_t kJoinLTime = 1;
 constexpr std::uint64_t kLeaveLTime = 2;
 constexpr std::uint64_t kCurrentLTime = 3;

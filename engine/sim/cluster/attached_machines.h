@@ -9,7 +9,7 @@
 
 namespace swimscope::sim {
 
-/// State machines that observe a simulation without being cluster hosts. They share its clock and
+/// Runs state machines that are not cluster hosts, such as a poller, on the simulation's clock and
 /// network. Their IDs start at kFirstAttachedId.
 class AttachedMachines {
 public:

@@ -92,8 +92,9 @@ const Host* Cluster::targetHost(const ScheduledEvent& event) const {
 }
 
 void Cluster::prefetchUpcoming() const {
-    // The first step prefetches the host and the second prefetches its node. The node defines the
-    // remaining steps.
+    // Prefetching for an event is spread over several steps. The first step loads the Host object
+    // into the CPU cache, the second loads its Node, and the remaining steps load the node's
+    // internal data.
     constexpr std::size_t kSteps = 2 + swim::Node::kPrefetchSteps;
     static_assert(kSteps <= Scheduler::kLookahead);
     const auto upcoming = m_clock.scheduler().upcoming();

@@ -87,8 +87,8 @@ public:
                   std::function<void()> onOutput = {}) {
         return m_attached.add(machine, address, std::move(onOutput));
     }
-    /// Forwards TCP connections to `at` to the given host, like a port forward. UDP is not
-    /// forwarded.
+    /// Forwards TCP connections for the address `at` to the host `to`, like a port forward. UDP is
+    /// not forwarded.
     void forwardPort(const base::Endpoint& at, HostId to) { m_transport.network().attach(to, at); }
     /// Performs the pending actions of an attached machine. Call this after calling the machine
     /// directly.
@@ -102,8 +102,8 @@ public:
 private:
     void dispatch(const ScheduledEvent& event);
     void handleArrival(const ScheduledEvent& event);
-    /// Prefetches into the CPU cache the nodes that the upcoming events will access. Each call
-    /// performs one more prefetch step for each of these nodes.
+    /// Prefetches the nodes that the upcoming events will access into the CPU cache. A node's data
+    /// is loaded in several steps, and each call advances every such node by one step.
     void prefetchUpcoming() const;
     const Host* targetHost(const ScheduledEvent& event) const;
 

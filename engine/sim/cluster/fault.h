@@ -71,8 +71,9 @@ struct Disable {
     HostId host = kNoHost;
     Subsystem subsystem = Subsystem::None;
 };
-/// Repeatedly blocks all of a host's traffic for `blocked` and then lets it pass for `open`, as in
-/// the Lifeguard experiment. Timers keep running. A `blocked` of 0 ends the cycle.
+/// Blocks a host's traffic periodically, as in the Lifeguard paper's experiment. Traffic is blocked
+/// for the duration `blocked` and then passes for the duration `open`. The host's timers keep
+/// running. Setting `blocked` to 0 ends the cycle.
 struct Stutter {
     HostId host = kNoHost;
     base::Duration blocked{};
@@ -152,7 +153,8 @@ struct JoinHosts {
 struct BroadcastText {
     HostId host = kNoHost;
     base::Bytes bytes;
-    /// If true, the message is wrapped in the Swimscope envelope. Only live labs support this.
+    /// If true, the payload gets Swimscope's own message header (the envelope). Only live labs,
+    /// which use real sockets, support this.
     bool envelope = false;
 };
 /// Sends a user message to one node over TCP (`reliable`) or UDP.
@@ -161,7 +163,8 @@ struct SendText {
     HostId to = kNoHost;
     base::Bytes bytes;
     bool reliable = true;
-    /// If true, the message is wrapped in the Swimscope envelope. Only live labs support this.
+    /// If true, the payload gets Swimscope's own message header (the envelope). Only live labs,
+    /// which use real sockets, support this.
     bool envelope = false;
 };
 struct SetMeta {

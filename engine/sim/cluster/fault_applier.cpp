@@ -158,8 +158,8 @@ base::Status FaultApplier::operator()(const Stutter& fault) {
     return {};
 }
 
-/// Starts the next phase of a Stutter fault. Does nothing if a newer Stutter has replaced this one,
-/// or if the lab no longer supports the fault.
+/// Starts the next blocked or open phase of a Stutter fault. Does nothing if a newer fault of this
+/// kind has replaced it, or if the lab no longer supports the fault.
 void FaultApplier::advanceStutter(const Stutter& fault, std::uint64_t run, bool blocked) {
     if (m_stutterRuns[fault.host] != run || !m_hosts.checkSupported(fault)) {
         return;
@@ -328,7 +328,8 @@ base::Status FaultApplier::operator()(const AddHost& fault) {
         return base::Error{added.error()};
     }
     if (m_truth.degraded || !nodeName.empty()) {
-        // Existing link faults may also apply to the new host.
+        // Faults injected earlier may also apply to the new host's links, and a duplicate name is
+        // itself a fault. In both cases the new host does not count as healthy.
         markAffected(*added);
     }
     m_hosts.boot(*added);

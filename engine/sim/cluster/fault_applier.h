@@ -49,7 +49,8 @@ private:
     base::Status operator()(const RotateKey& fault);
 
     base::Status checkKnown(HostId id) const;
-    /// Fails for external nodes, which the lab cannot control.
+    /// Returns an error if the host is an external node (a user's own program), which the lab
+    /// cannot control.
     base::Status checkManaged(HostId id) const;
     base::Status checkRunning(HostId id) const;
     /// Like checkRunning(), but also fails if the process is paused, because a paused process
@@ -69,7 +70,8 @@ private:
     HostControl& m_hosts;
     Network& m_network;
     GroundTruth& m_truth;
-    /// ID of the latest Stutter of each host. Older cycles stop at their next timer.
+    /// ID of the latest Stutter fault of each host. A cycle with an older ID stops when its next
+    /// timer fires.
     std::map<HostId, std::uint64_t> m_stutterRuns;
 };
 

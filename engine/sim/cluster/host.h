@@ -115,8 +115,8 @@ public:
     /// `nodeName` leaves the name unchanged.
     void setIdentity(const std::string& nodeName, std::optional<base::Endpoint> address);
     void setLeaving() { m_leaving = true; }
-    /// Prefetches the memory needed for the next input. Step 0 covers the host, step 1 the node,
-    /// and later steps are delegated to the node.
+    /// Loads the memory needed for the next input into the CPU cache. Step 0 loads this object,
+    /// step 1 loads the node, and later steps load the node's internal data.
     void prefetch(std::size_t step, bool forTimeout) const;
 
     io::ExchangeId allocateInboundId() { return {m_nextInboundId += 2}; }
@@ -135,7 +135,8 @@ public:
     /// Actions deferred while the host is blocked.
     std::vector<io::Action>& outbox() { return m_outbox; }
 
-    /// Sequence number of the currently valid deadline event; 0 if there is none.
+    /// Sequence number of the scheduled event for the node's next deadline, or 0 if there is none.
+    /// Deadline events with any other number are stale.
     std::uint64_t armedSequence = 0;
     base::Instant armedAt{};
     /// The node's deadline after its most recent input.

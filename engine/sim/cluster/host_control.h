@@ -27,7 +27,8 @@ public:
     /// Notifies listeners that a fault was applied.
     virtual void onFaultApplied(const Fault& fault) = 0;
 
-    /// Adds a host without starting a process on it. `nodeName` is as in HostConfig.
+    /// Adds a host without starting a process on it. `nodeName` is empty unless the node's name
+    /// differs from the host name.
     virtual base::Result<HostId> addHost(const std::string& name, const std::string& nodeName) = 0;
     /// Configures the next process of a host that is not running.
     virtual base::Status prepareRestart(const Restart& restart) = 0;

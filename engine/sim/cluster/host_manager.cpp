@@ -251,9 +251,9 @@ void HostManager::schedule(base::Duration delay, std::function<void()> callback)
 void HostManager::onNodeEvent(Host& host, swim::Event& event) {
     if (auto& agent = host.application().agent) {
         agent->handleEvent(event);
-        // Serf broadcasts a leave intent before its memberlist layer leaves. An agent that is
-        // reachable from the leaving member therefore treats that member as left, even if
-        // memberlist declares it dead.
+        // Serf broadcasts a leave intent before its memberlist layer leaves. The simulation does
+        // not send that message. Instead, an agent that the leaving member can reach marks the
+        // member as left, even if memberlist declares it dead.
         if (const auto* died = std::get_if<swim::Died>(&event)) {
             const HostId deadHost = m_truth.find(died->member.name());
             if (deadHost != kNoHost && m_truth.host(deadHost).leaving &&

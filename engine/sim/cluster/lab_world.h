@@ -14,10 +14,9 @@
 
 namespace swimscope::sim {
 
-/// Read-only interface to a lab cluster of real nodes. The lab is either a simulation or a live
-/// lab, which uses real sockets and real time. The two differ in their clock, their transport and
-/// their HostControl. Faults, annotations and display frames are built on this interface and work
-/// with both.
+/// Read-only interface to a lab cluster that runs the real protocol implementation. A lab is either
+/// a simulation or a live lab, which uses real sockets and real time. Code that injects faults,
+/// records history or builds display snapshots uses this interface, so it works with both kinds.
 class LabWorld {
 public:
     virtual ~LabWorld() = default;
@@ -34,8 +33,9 @@ public:
     /// Returns the host's node, or null if it is not running or is external.
     virtual const swim::Node* node(HostId host) const = 0;
     virtual const base::Endpoint& addressOf(HostId host) const = 0;
-    /// Returns the host that sends from this address, or kNoHost if it is unknown. TCP connections
-    /// use ephemeral source ports.
+    /// Returns the host that sends from this address, or kNoHost if it is unknown. The address may
+    /// differ from the host's listening address, because TCP connections use ephemeral source
+    /// ports.
     virtual HostId findSender(const base::Endpoint& from) const = 0;
     /// Returns true if the host's input or output is delayed.
     virtual bool isDelayed(HostId host) const = 0;

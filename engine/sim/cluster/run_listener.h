@@ -23,7 +23,8 @@ struct MessageView {
     base::Instant sent{};
     base::Instant arrival{};
     std::size_t size = 0;
-    /// Empty if a member list is passed in memory (see ClusterOptions::exchangesTables).
+    /// The encoded message. Empty for a push/pull whose member list is passed in memory instead of
+    /// being encoded (see ClusterOptions::inMemoryPushPull).
     base::BytesView bytes;
 };
 

@@ -26,8 +26,8 @@ enum class ScheduledEventKind : std::uint8_t {
     Callback,
 };
 
-/// An event scheduled in virtual time. `detail` identifies stale events or carries kind-specific
-/// data.
+/// An event scheduled in virtual time. The meaning of `detail` depends on the kind. For example, a
+/// packet arrival stores the packet's serial number there, so that a stale event can be recognized.
 struct ScheduledEvent {
     base::Instant at{};
     std::uint64_t sequence = 0;

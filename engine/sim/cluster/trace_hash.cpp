@@ -41,8 +41,8 @@ std::uint64_t mixBytes(std::uint64_t state, const std::uint8_t* data, std::size_
     return mix(mix(state, readLittleEndian(data + i, size - i)), size);
 }
 
-/// Hashes the fields of events. Each event type has its own overload and a tag number that must
-/// never change.
+/// Hashes the fields of events. Each event type has its own overload, which also hashes a number
+/// that identifies the type. Changing these numbers would invalidate the hashes in saved runs.
 class EventHasher {
 public:
     explicit EventHasher(std::uint64_t state) : m_state(state) {}

@@ -25,7 +25,7 @@ struct CurvePoint {
     std::uint64_t refutations = 0;
     std::uint64_t datagrams = 0;
     std::uint64_t bytes = 0;
-    /// Number of running processes integrated over time, in seconds.
+    /// Total running time of all nodes, in seconds.
     double nodeSeconds = 0;
     /// Minimum and maximum of the mean health score since the previous point.
     double healthLow = 0;
@@ -71,7 +71,7 @@ struct OptionDifference {
 struct LabComparison {
     /// Increases with every change.
     std::uint64_t revision = 0;
-    /// The options as requested.
+    /// The option names and values that the user requested for the variant run.
     std::vector<std::pair<std::string, std::string>> options;
     /// The options whose values actually differ.
     std::vector<OptionDifference> differences;

@@ -58,7 +58,8 @@ struct LabDissemination {
 
     /// Progress from 0 to 1 while searching for the start of the update; nullopt afterward.
     std::optional<double> searchProgress;
-    /// True if the current branch has no trackable update that starts at `mark`.
+    /// True if no update that can be tracked starts at the timeline position `mark` on the current
+    /// branch.
     bool notFound = false;
     /// True once the tracking time has expired.
     bool finished = false;

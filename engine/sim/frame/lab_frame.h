@@ -42,14 +42,15 @@ struct LabNode {
     HostStatus truth = HostStatus::NotStarted;
     /// True for an external node, which the lab can observe and disconnect but not stop.
     bool external = false;
-    /// State of this node in the member list of the viewpoint node (the node whose view is
-    /// displayed), or nullopt if it is not listed there. In the combined view of all nodes, the
-    /// state is derived from `verdict`.
+    /// State of this node according to the viewpoint node, which is the node whose member list is
+    /// displayed. The value is nullopt if the viewpoint node does not list this node. If no
+    /// viewpoint is selected, the state is derived from `verdict`.
     std::optional<swim::State> reportedState;
-    /// Verdict over the member views of all running nodes, computed as for a real cluster.
+    /// Overall state of this node, combined from the member lists of all running nodes in the same
+    /// way as for a real cluster.
     diagnosis::NodeVerdict verdict;
-    /// This node's incarnation as known to the viewpoint node. In the combined view, it is the
-    /// node's own incarnation.
+    /// This node's incarnation according to the viewpoint node. If no viewpoint is selected, this
+    /// is the node's own incarnation.
     std::uint32_t incarnation = 0;
     /// The node's own health score and probe timers.
     std::uint32_t health = 0;
@@ -59,8 +60,8 @@ struct LabNode {
     HostId probeTarget = kNoHost;
     base::Instant probeDeadline{};
     LabKeys keys;
-    /// The viewpoint node's suspicion of this node. In the combined view, it is the suspicion of
-    /// this node that expires first.
+    /// The viewpoint node's suspicion timer for this node. If no viewpoint is selected, this is the
+    /// timer that expires first on any node.
     std::optional<LabSuspicion> suspicion;
     /// Number of nodes that report this node as suspect, dead or left, indexed by swim::State.
     std::array<std::uint32_t, 4> stateCounts{};
@@ -94,13 +95,13 @@ struct LabExternalNodes {
     /// Describes whether external nodes on different hosts can reach each other. Empty while
     /// unknown.
     base::Phrase reachability;
-    /// True if the lab can reach the external nodes but the network keeps them from reaching each
-    /// other.
+    /// True if the external nodes are reachable from the lab but cannot reach each other.
     bool separated = false;
 
     bool operator==(const LabExternalNodes&) const = default;
 };
-/// A protocol decision of a node, with its explanation.
+/// A protocol event of a node, such as a suspicion or refutation, with a text that explains why it
+/// happened.
 struct LabDecision {
     base::Instant at{};
     HostId observer = kNoHost;
@@ -158,7 +159,8 @@ struct LabFrame {
     /// All reported states other than alive. Shared between frames while unchanged.
     std::shared_ptr<const std::vector<LabReportedState>> reportedStates;
     bool statesTruncated = false;
-    /// Never null. Shared between frames while unchanged.
+    /// The current cuts, partitions and changed link settings. Never null. Frames share the object
+    /// until it changes.
     std::shared_ptr<const LabLinks> links = std::make_shared<const LabLinks>();
     MessageKindCounts counts;
     Traffic traffic;
@@ -177,7 +179,8 @@ struct LabFrame {
     bool taskDone = false;
     /// The default node options, as name-value pairs in script syntax.
     std::shared_ptr<const LabOptions> options;
-    /// Both are null in a simulation, and are shared between frames while unchanged.
+    /// Join instructions for external nodes, and the results of polling those nodes. Both pointers
+    /// are null in a simulation. Frames share the objects until they change.
     std::shared_ptr<const LabJoinInfo> joinInfo;
     std::shared_ptr<const LabExternalNodes> externalNodes;
     /// Each of these analyses is null unless it was requested.

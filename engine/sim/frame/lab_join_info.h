@@ -24,7 +24,7 @@ struct LabJoinInfo {
     /// True if other hosts on the same network as `address` can join. Otherwise only programs on
     /// this host can join.
     bool openToNetwork = false;
-    /// Empty if the lab requires an encryption key.
+    /// Example programs that join the lab. The list is empty if the lab requires an encryption key.
     std::vector<ExampleProgram> programs;
 };
 

@@ -10,7 +10,8 @@
 
 namespace swimscope::sim {
 
-/// Changes to the lab's network since the start of the run. A Heal action would undo them.
+/// Changes to the lab's network since the start of the run: cuts, partitions and link settings.
+/// Healing the cluster reverts all of them.
 struct LabLinks {
     struct Cut {
         HostId from = kNoHost;

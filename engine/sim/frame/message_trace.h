@@ -56,8 +56,8 @@ struct TraceMessage {
     bool operator==(const TraceMessage&) const = default;
 };
 
-/// The state that an observer reports for the subject from `at` on. Every host has an entry at the
-/// start of the window.
+/// A change in the state that one observer reports for the traced host. The new state applies from
+/// the time `at`. Every observer also has an entry at the start of the trace window.
 struct TraceStateChange {
     base::Instant at{};
     HostId observer = kNoHost;
@@ -68,7 +68,8 @@ struct TraceStateChange {
     bool operator==(const TraceStateChange&) const = default;
 };
 
-/// The actual status of a host from `at` on. Every host has an entry at the start of the window.
+/// A change in the actual status of a host. The new status applies from the time `at`. Every host
+/// also has an entry at the start of the trace window.
 struct TraceStatusChange {
     base::Instant at{};
     HostId host = kNoHost;

@@ -16,7 +16,8 @@ struct InFlightPacket {
     std::uint64_t serial = 0;
     HostId from = kNoHost;
     HostId to = kNoHost;
-    /// Destination address. The host may have moved by the time the packet arrives.
+    /// Destination address. The receiving host may have changed its address by the time the packet
+    /// arrives.
     base::Endpoint target;
     base::Endpoint source;
     base::Instant sent{};

@@ -116,7 +116,7 @@ private:
         HostId host = kNoHost;
         std::uint32_t generation = 0;
         io::ExchangeId id;
-        /// True while the node still receives events for this end.
+        /// True while this end of the connection still delivers events to its node.
         bool live = false;
         bool established = false;
         bool stalled = false;

@@ -7,14 +7,16 @@
 #include "engine/sim/ids.h"
 #include "engine/swim/member.h"
 
-/// Presentation cues in a script. They control the GUI and are ignored in runs without one.
+/// Cues are script commands that control the GUI, for example by selecting a node. They are ignored
+/// when a script runs without the GUI.
 namespace swimscope::sim {
 
 /// Selects a node.
 struct SelectNodeCue {
     HostId host = kNoHost;
 };
-/// Switches to this node's viewpoint, or to the combined view if `host` is kNoHost.
+/// Displays the cluster as this node reports it. If `host` is kNoHost, displays the combined view
+/// of all nodes.
 struct ViewpointCue {
     HostId host = kNoHost;
 };

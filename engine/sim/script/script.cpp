@@ -153,7 +153,8 @@ private:
         }
     }
 
-    /// Collects added hosts, which get their IDs in the order in which the run adds them.
+    /// Collects the hosts that the script adds during the run. Their IDs follow the order in which
+    /// they are added at run time.
     void readAddedHosts(const SourceLine&, TokenReader& reader) {
         if (!reader.tryConsume("at")) {
             return;
@@ -259,7 +260,8 @@ private:
                 "expected \"caption at TIME TEXT\" or \"caption when NODE STATE TEXT\""));
         }
         const std::string text = reader.readRest();
-        // A translation belongs to the preceding caption with the same time.
+        // A line with a language tag is a translation. Attach it to the preceding caption if both
+        // have the same time.
         if (!language.empty() && !m_script.entries.empty()) {
             ScriptEntry& last = m_script.entries.back();
             if (auto* caption = std::get_if<Caption>(&last.content);

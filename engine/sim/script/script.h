@@ -57,8 +57,8 @@ struct ScriptEntry {
 /// An exercise for the user after the scripted run has ended.
 struct Task {
     Translations text;
-    /// The task is complete when all of these hold. Assertions about the past cover only the time
-    /// since the task started.
+    /// The task is complete when all of these assertions hold. Assertions about past events ("was"
+    /// and "never") consider only events since the task started.
     std::vector<ScriptAssertion> conditions;
     /// A sample solution, with times relative to the end of the run.
     std::vector<ScriptEntry> solution;

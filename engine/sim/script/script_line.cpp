@@ -34,7 +34,7 @@ HostId HostNames::find(std::string_view name) const {
         return kNoHost;
     }
     const auto number = parseScriptNumber(name.substr(2));
-    // Accept only the zero padding that default host names use.
+    // Accept only the exact spelling of a default host name: "n-0003", but not "n-03" or "n-00003".
     const bool canonical = name.size() == 6 || name[2] != '0';
     return number && canonical && *number >= 1 && *number <= m_count ? static_cast<HostId>(*number)
                                                                      : kNoHost;

@@ -13,10 +13,11 @@ namespace {
 
 using diagnosis::CauseCode;
 
-/// Number of incidents that the study runs for each fault-free cluster.
+/// Ratio of incidents to fault-free runs in the study.
 constexpr std::size_t kIncidentsPerHealthyRun = 10;
 
-/// The cause codes after this one describe endpoint check results, not cluster incidents.
+/// Last cause code that describes a cluster incident. The later codes come from checks of a single
+/// address.
 constexpr CauseCode kLastClusterCause = CauseCode::Unreachable;
 
 std::vector<CauseCode> measurableCauses(const DiagnosisStudyOptions& options) {

@@ -19,7 +19,7 @@ struct DiagnosisStudyOptions {
     std::size_t incidentsPerCause = 0;
     /// Seed of the first incident of each cause. Later incidents use consecutive seeds.
     std::uint64_t seed = 1;
-    /// Restricts the study to one cause. `quietOnly` restricts it to fault-free clusters instead.
+    /// Restricts the study to one cause. `healthyOnly` restricts it to fault-free clusters instead.
     std::optional<diagnosis::CauseCode> cause;
     bool healthyOnly = false;
     AccessMode mode = AccessMode::ObserveTcp;
@@ -63,8 +63,8 @@ struct DiagnosisStudy {
     std::vector<Cause> byCause;
     /// Causes that cannot be detected in this mode or that the simulator cannot inject.
     std::vector<diagnosis::CauseCode> notMeasured;
-    /// Results for fault-free clusters: the number of false findings above info severity, and the
-    /// observation time in hours multiplied by the number of members.
+    /// Totals for the fault-free clusters. `falseFindings` counts false findings above info
+    /// severity. `nodeHours` is the observation time in hours, summed over all nodes.
     std::size_t falseFindings = 0;
     double nodeHours = 0;
     std::optional<Incident> healthyRunFailure;
@@ -86,8 +86,8 @@ struct SymptomCounts {
     std::array<std::uint32_t, diagnosis::kSymptomKindCount> occurrences{};
 };
 /// Runs diagnosis::kTrainingRuns training incidents for a cause and counts the symptoms. The
-/// simulator must be able to inject the cause. Uses Observe mode, which reveals the most without
-/// joining.
+/// simulator must be able to inject the cause. The incidents use Observe mode, which collects the
+/// most data without joining the cluster.
 SymptomCounts countSymptoms(diagnosis::CauseCode cause);
 
 }  // namespace swimscope::sim

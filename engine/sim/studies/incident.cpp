@@ -60,7 +60,8 @@ std::size_t drawClusterSize(const Scenario& scenario, base::Random& random) {
     return scenario.minNodes + random.nextBelow(most - scenario.minNodes + 1);
 }
 
-/// Makes half of the clusters Serf clusters, whose agents retain more state than memberlist.
+/// Makes the cluster a Serf cluster with a probability of 50%. Serf agents remember members that
+/// memberlist has already reaped.
 void drawApplication(ClusterOptions& options, base::Random& random) {
     options.simulateSerf = random.nextBelow(2) == 0;
     if (options.simulateSerf) {
@@ -165,7 +166,7 @@ private:
     void logLine(const std::string& text) {
         if (m_log != nullptr) {
             std::string line = formatTimestamp(now()) + text;
-            // Metadata may be binary.
+            // Replace unprintable characters, because the line may contain binary node metadata.
             std::replace_if(
                 line.begin(), line.end(), [](char c) { return c < ' ' || c > '~'; }, '.');
             m_log->push_back(std::move(line));
@@ -203,7 +204,8 @@ private:
 
     base::Instant m_injectAt{};
     base::Instant m_pollStart{};
-    /// The diagnosis must be correct from this time until the end.
+    /// Start of the scoring period. From this time until the incident ends, the diagnosis is
+    /// expected to be correct.
     base::Instant m_scoringStart{};
     base::Instant m_endAt{};
     HostId m_pollerId = kNoHost;
@@ -318,7 +320,8 @@ void IncidentRunner::join() {
     addSwimscopeNode(std::string(kLocalNodeName));
 }
 
-/// Adds a node that identifies itself in its tags, as every Swimscope node does.
+/// Adds a node that simulates a Swimscope instance. Like a real instance, it identifies itself in
+/// its tags.
 void IncidentRunner::addSwimscopeNode(const std::string& name) {
     if (m_env.cluster().find(name) != kNoHost) {
         return;

@@ -48,8 +48,8 @@ struct IncidentResult {
     std::size_t falseFindings = 0;
     /// Number of findings that advised removing a live member.
     std::size_t harmfulAdvice = 0;
-    /// Scored time in seconds, summed over all members, and the part of that time in which the
-    /// verdict was correct.
+    /// `seconds` is the duration of the scoring period, summed over all members. `correctSeconds`
+    /// is the part of that time in which the diagnosis reported the member's state correctly.
     double seconds = 0;
     double correctSeconds = 0;
     double affectedSeconds = 0;
@@ -58,7 +58,7 @@ struct IncidentResult {
     double nodeHours = 0;
     /// Symptoms seen on any member after the fault was injected.
     std::bitset<diagnosis::kSymptomKindCount> symptoms;
-    /// The finding ranked first for the longest time instead of the true cause.
+    /// The wrong finding that was ranked first for the longest time.
     std::string rankedFirstInstead;
 
     /// Returns true if the diagnosis advised removing a live member or reported a healthy cluster

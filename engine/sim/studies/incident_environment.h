@@ -65,7 +65,7 @@ public:
 
     /// True while the poller cannot reach any node, so its data is stale.
     bool connectionLost = false;
-    /// One group of a partition, or one of two separate clusters.
+    /// The hosts on one side of a partition, or in one of two separate clusters.
     std::vector<HostId> partitionGroup;
     /// Seed addresses for the poller. If empty, they are chosen at random.
     std::vector<std::string> seeds;

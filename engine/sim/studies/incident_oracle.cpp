@@ -236,7 +236,8 @@ bool IncidentOracle::isAccurate(const diagnosis::Finding& finding) const {
         return true;
     }
     const auto named = blamedNodes(finding);
-    // An occasional false suspicion by an unaffected node justifies only an info finding.
+    // A host that the incident does not affect may occasionally suspect a healthy peer. A finding
+    // that blames such a host counts as accurate only at info severity.
     const auto isAffected = [this](const std::string& name) {
         const HostId host = m_env.cluster().find(name);
         return host != kNoHost && m_env.isAffected(host);
@@ -266,8 +267,8 @@ bool IncidentOracle::isUnobservable() const {
         if (m_env.isAffected(host)) {
             affected.push_back(host);
         }
-        // Exclude the local node, because observing it reveals nothing about the other partition
-        // group.
+        // Do not count the local node as part of the other group. Seeing the local node in a member
+        // list is no evidence that a second group exists.
         if (std::find(side.begin(), side.end(), host) == side.end() &&
             m_env.name(host) != kLocalNodeName) {
             otherGroup.push_back(host);
@@ -294,7 +295,8 @@ IncidentOracle::Score IncidentOracle::scoreVerdict(
         !m_observedNames.contains(m_env.name(host))) {
         return Score::NotCounted;
     }
-    // A member that left and was reaped need not be listed.
+    // The diagnosis may omit a member that has left, because the cluster may already have reaped
+    // it.
     const bool right = reportedStatus == nullptr
                            ? history.state == ActualState::Left
                            : isVerdictCorrect(history, reportedStatus->nodeVerdict());

@@ -43,7 +43,8 @@ public:
 
 private:
     enum class ActualState : std::uint8_t {
-        /// The host never started, was renamed, or is still running after a leave.
+        /// The host is not scored, because it never started, was renamed, or is still running after
+        /// a leave.
         NotCounted,
         Alive,
         Unresponsive,
@@ -60,9 +61,9 @@ private:
         base::Instant lastUnreachable{};
         base::Instant lastDead{};
         base::Instant lastSuspected{};
-        /// These fields track periods in which the incident affects this host and a majority of the
-        /// nodes does not report it as alive. They store the last time at which that was true,
-        /// whether it is still true, and the number of such periods.
+        /// These three fields track periods in which the host is affected by the incident and most
+        /// nodes do not report it as alive. `lastMajorityDown` is the last time within such a
+        /// period, `isMajorityDown` is true during one, and `downCount` is the number of periods.
         base::Instant lastMajorityDown{};
         bool isMajorityDown = false;
         std::size_t downCount = 0;

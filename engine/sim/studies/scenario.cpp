@@ -55,7 +55,8 @@ void partitionCluster(IncidentEnvironment& env) {
     env.partitionGroup = hosts;
     env.applyFault(makeIsolatingPartition(hosts));
     env.beginCondition(CauseCode::Partition, {});
-    // Each host in the smaller group is also isolated from the majority.
+    // Also accept an "isolated" finding for the hosts in the smaller group, because they cannot
+    // reach the majority.
     const bool larger = 2 * hosts.size() > all.size();
     const auto rest = all.begin() + static_cast<std::ptrdiff_t>(hosts.size());
     env.beginCondition(CauseCode::Isolated, larger ? std::vector<HostId>(rest, all.end()) : hosts);
@@ -135,8 +136,8 @@ void addLinkLatency(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::SlowLink, {target});
 }
 
-/// Adds a second host that uses the name of a running node. The cluster ignores it, so it is
-/// detectable only by polling its address, as an operator investigating the missing node would.
+/// Adds a second host that uses the name of a running node. The cluster ignores the second host, so
+/// the conflict can be detected only by polling that host's address directly.
 void addDuplicateName(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
@@ -195,7 +196,8 @@ void skipNodeInRotation(IncidentEnvironment& env) {
             }
         }
     }
-    // No culprit is recorded, because any node that restarts also comes back with the old key.
+    // Do not restrict the finding to the target. Any node that restarts reverts to the old key and
+    // may then be blamed correctly too.
     env.beginCondition(CauseCode::KeyMismatch, {});
 }
 
@@ -240,8 +242,8 @@ void dropLeaveMessage(IncidentEnvironment& env) {
         env.beginCondition(CauseCode::StaleMember, {leaver});
     });
 }
-/// Makes one agent miss user events. No culprit is recorded, because restarted agents miss them
-/// too.
+/// Makes one Serf agent miss user events. The finding may blame any node, because an agent that
+/// restarts misses the events too.
 void dropUserEvents(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
@@ -291,7 +293,7 @@ void startCrashLoop(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
     crashRepeatedly(env, target, 1);
-    // No culprit is recorded, because a finding may use any of the node's names.
+    // Let the finding blame any name, because the node gets a new name with every restart.
     env.beginCondition(CauseCode::CrashLoop, {});
 }
 
@@ -340,8 +342,8 @@ void swapAddresses(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::SwappedAddresses, {host, other});
 }
 
-/// Traffic to the advertised address reaches the node, but its replies have a different source
-/// address.
+/// Simulates NAT. Traffic to the node's advertised address reaches the node, but the node's replies
+/// have a different source address.
 void hideBehindNat(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     const base::Endpoint outer{base::IpAddress::v4(198, 51, 100, 7), kSimPort};
@@ -390,8 +392,8 @@ void formTwoClusters(IncidentEnvironment& env) {
         second.push_back(id);
     }
     env.seeds = {env.cluster().host(1).address().toString()};
-    // Keep three nodes in each group, the minimum that counts as a cluster. A group of only two
-    // nodes could have been started manually.
+    // Protect three nodes in each group from other faults. The diagnosis needs at least three nodes
+    // to treat a group as a separate cluster, because two nodes could have been started manually.
     for (HostId nth = 0; nth < 3; ++nth) {
         env.reserve(1 + nth);
         env.reserve(second.back() - nth);
@@ -448,7 +450,8 @@ void enableLocalFirewall(IncidentEnvironment& env) {
 struct EquivalentCause {
     CauseCode actual;
     CauseCode diagnosed;
-    /// The most intrusive access mode in which the two causes are indistinguishable.
+    /// The two causes are indistinguishable in this access mode and in all modes that collect less
+    /// data.
     AccessMode maxMode;
 };
 /// Pairs of causes that cannot be distinguished from the available data.
@@ -510,7 +513,8 @@ const std::vector<Scenario>& scenarios() {
          .inject = causeFalseSuspicions,
          .minNodes = 6,
          .configure = turnOffTcpPings},
-        // Members are pinged in turn, so detection takes longer in larger clusters.
+        // The poller pings members one at a time, so detecting packet loss takes longer in larger
+        // clusters. Keep the cluster small and allow extra time.
         {.cause = CauseCode::PacketLoss,
          .minMode = AccessMode::Observe,
          .inject = addPacketLoss,

@@ -19,12 +19,13 @@ inline constexpr HostId kPreparedHost = 2;
 /// Describes how to inject one diagnosable cause into a simulated cluster.
 struct Scenario {
     diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
-    /// The least intrusive access mode in which the cause is detectable.
+    /// The cause is detectable in this access mode and in all modes that collect more data.
     AccessMode minMode = AccessMode::ObserveTcp;
     void (*inject)(IncidentEnvironment& env) = nullptr;
     /// Minimum cluster size.
     std::size_t minNodes = 3;
-    /// Maximum cluster size. Lower for causes that require measuring every pair, which is slow.
+    /// Maximum cluster size. It is lower for causes that are detected by probing every pair of
+    /// nodes, which is slow in large clusters.
     std::size_t maxNodes = 60;
     /// Adjusts the cluster options before the nodes start. May be null.
     void (*configure)(ClusterOptions& options, base::Random& random) = nullptr;

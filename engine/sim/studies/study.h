@@ -14,7 +14,8 @@ struct StudyTable {
     std::string title;
     std::vector<std::string> columns;
     std::vector<std::vector<double>> rows;
-    /// Row labels that replace the first column if it only holds row numbers. Empty otherwise.
+    /// Optional row labels. If present, they are displayed instead of the first column, which then
+    /// holds only row numbers.
     std::vector<std::string> labels = {};
 };
 

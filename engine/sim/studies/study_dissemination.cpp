@@ -47,8 +47,8 @@ struct DisseminationTrial {
     }
 };
 
-/// Several consecutive trials. A single trial is too noisy: 4,096 members can appear faster than
-/// 1,024.
+/// Results of several consecutive trials. A single trial varies too much: an update can appear to
+/// spread faster among 4,096 members than among 1,024.
 struct DisseminationTrials {
     std::vector<DisseminationTrial> all;
 

@@ -91,8 +91,8 @@ bool DisseminationRun::advance(std::uint64_t budget) {
         const bool reached = m_replayer.advance(RunGoal::at(m_replayer.knownEnd()), 1);
         updateTracking();
         if (reached) {
-            // The update may not have been found, because its mark can belong to another branch and
-            // lie beyond the end of this branch.
+            // The replay has reached the end of the branch, possibly without finding the update.
+            // This happens if the requested timeline mark belongs to another, longer branch.
             m_snapshot.notFound = !m_tracker->isUpdateFound();
             return true;
         }

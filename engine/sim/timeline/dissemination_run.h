@@ -33,7 +33,7 @@ private:
     base::Duration trackingDuration() const;
 
     TimelineMark m_mark;
-    /// Declared before m_follower so that the tracker outlives the run that it listens to.
+    /// Declared before m_replayer so that the tracker outlives the run that it listens to.
     std::unique_ptr<DisseminationTracker> m_tracker;
     BranchReplayer m_replayer;
     LabDissemination m_snapshot;

@@ -18,9 +18,9 @@
 
 namespace swimscope::sim {
 
-/// The point at which a run stops: a time or a step count, whichever is reached first. If the goal
-/// has a time, actions recorded exactly at the stopping position are applied before the run stops.
-/// If the goal has only a step count, actions recorded after the last step are not applied yet.
+/// The point at which a run stops: a time or a step count, whichever is reached first. A user
+/// action may be recorded exactly at the stopping position. Such an action is applied if the goal
+/// has a time, and stays pending if the goal has only a step count.
 struct RunGoal {
     base::Instant until = base::Instant::max();
     std::uint64_t steps = UINT64_MAX;

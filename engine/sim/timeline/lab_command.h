@@ -26,8 +26,8 @@ struct SetSpeed {
     double factor = 1;
 };
 /// Pauses playback and seeks forward or backward to a time on a branch (kNoBranch means the current
-/// one). Events before the target time are not emitted again. Instead, a resync reports the full
-/// state at that time.
+/// one). Events before the target time are not emitted again. Instead, the lab reports the complete
+/// cluster state at that time.
 struct SeekTime {
     base::Instant to{};
     BranchId branch = kNoBranch;
@@ -43,8 +43,8 @@ struct ApplyAction {
     LabAction action;
 };
 /// Selects the node whose events are emitted, as if it were the local node (observer 0). With
-/// kNoHost, all nodes' events are emitted under their own IDs. A resync then reports the full state
-/// from the new viewpoint.
+/// kNoHost, all nodes' events are emitted under their own IDs. After the switch, the lab reports
+/// the complete cluster state from the new viewpoint.
 struct SetViewpoint {
     HostId host = kNoHost;
 };
@@ -58,8 +58,8 @@ struct RenameBranch {
 };
 struct UndoAction {};
 struct RedoAction {};
-/// Includes the decoded content of a packet in each frame until another packet is selected. Serial
-/// number 0 clears the selection.
+/// Selects a packet whose decoded content is included in every following LabFrame (display
+/// snapshot). Serial number 0 clears the selection.
 struct InspectPacket {
     std::uint64_t serial = 0;
 };

@@ -39,7 +39,7 @@ private:
     RunGoal goal() const;
 
     TraceWindow m_window;
-    /// Declared before m_follower so that the collector outlives the run that it listens to.
+    /// Declared before m_replayer so that the collector outlives the run that it listens to.
     std::unique_ptr<TraceCollector> m_collector;
     BranchReplayer m_replayer;
     bool m_done = false;

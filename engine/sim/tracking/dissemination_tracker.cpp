@@ -161,7 +161,8 @@ void DisseminationTracker::detectStart(HostId observer, const swim::Event& event
     m_updateFound = m_tracking;
 }
 
-/// A refutation starts at the suspected node, before the first peer clears its suspicion.
+/// Finds the start of a refutation. The timeline mark records the first peer that cleared its
+/// suspicion, but the update started earlier, when the suspected node refuted.
 void DisseminationTracker::detectRefutationStart(HostId observer, const swim::Event& event) {
     const auto* answer = std::get_if<swim::SelfRefuted>(&event);
     if (answer != nullptr && observer == m_mark.host && m_cluster.now() <= m_mark.at) {
@@ -230,7 +231,9 @@ DisseminationTracker::UpdateStatus DisseminationTracker::classifyEntry(
         return UpdateStatus::Missing;
     }
     const bool newer = incarnation > m_incarnation;
-    // If the subject refuted with a higher incarnation, it must have received the update.
+    // A host with a higher incarnation has skipped the tracked update. The exception is the node
+    // that the update is about: it raises its incarnation to refute the update, so it must have
+    // received it.
     const UpdateStatus other =
         newer ? (host == m_mark.host ? UpdateStatus::Received : UpdateStatus::Superseded)
               : UpdateStatus::Missing;

@@ -11,10 +11,11 @@
 
 namespace swimscope::sim {
 
-/// Finds the update that starts at a timeline mark and tracks which nodes have received it. State
-/// updates are looked up in the member lists, because a node that never suspected the member emits
-/// no event for a refutation. User messages are tracked through events. Kept as one class because
-/// the set of informed nodes depends on every sent packet, every lost packet and every fault.
+/// Finds the update that starts at a timeline mark and tracks which nodes have received it. User
+/// messages are tracked through node events. State updates are looked up in the member lists
+/// instead, because events would miss some receivers: a node that never suspected a member emits no
+/// event for that member's refutation. Kept as one class because the set of informed nodes depends
+/// on every sent packet, every lost packet and every fault.
 class DisseminationTracker final : public RunListener {
 public:
     DisseminationTracker(const Cluster& cluster, const TimelineMark& mark);

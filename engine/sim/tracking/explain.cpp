@@ -126,8 +126,8 @@ struct Explainer {
         if (isSelf(event.member.name())) {
             return makeExplanation(ProtocolRule::Join, phrase("{0} started.", context.name));
         }
-        // Omit the initial incarnation. It adds no information, and beginners do not know the term
-        // yet.
+        // Omit the incarnation from the explanation while it has its initial value. It adds no
+        // information, and beginners do not know the term yet.
         if (event.member.incarnation <= 1) {
             return makeExplanation(ProtocolRule::Join, phrase("{0} added {1} to its member list.",
                                                               context.name, event.member.name()));

@@ -15,7 +15,8 @@ namespace swimscope::sim {
 
 class LabWorld;
 
-/// A protocol decision of a node, with the context needed to explain it.
+/// A protocol event of a node, such as a probe result or a suspicion, with the context needed to
+/// explain it to the user.
 struct Decision {
     /// Sequence number across the decisions of all nodes.
     std::uint64_t number = 0;
@@ -34,21 +35,24 @@ struct Decision {
 /// Creates a Decision from an event that a node has just emitted.
 Decision makeDecision(const LabWorld& world, HostId observer, const swim::Event& event);
 
-/// Derives Decision::helpers from the observer's previous decision. `before` is null if there is
-/// none.
+/// Returns the number of indirect probes that preceded the suspicion in `now`, or nullopt if the
+/// node's own probe did not cause it. `before` is the same node's previous decision, or null if
+/// there is none.
 std::optional<std::uint32_t> indirectProbeCount(const Decision* before, const Decision& now);
 
-/// Returns true for frequent events (answered probes and push/pulls). They are stored separately so
-/// that they do not evict rare ones.
+/// Returns true for frequent events (answered probes and push/pulls). RecentDecisions stores them
+/// separately so that they do not evict rare events.
 bool isRoutine(const swim::Event& event);
-/// Returns false for user messages, command results and rejections.
+/// Returns true if the event results from a protocol rule. User messages, command results and
+/// rejections do not.
 bool isDecision(const swim::Event& event);
 
-/// Stores the latest decisions of every node, so that they can be explained from any viewpoint and
-/// after a seek.
+/// Stores the latest protocol events of every node. The lab can then explain them when the user
+/// selects another node or seeks to another time.
 class RecentDecisions {
 public:
-    /// The more hosts there are, the fewer decisions are stored per node.
+    /// `hosts` is the cluster size. A larger cluster stores fewer decisions per node, to limit
+    /// memory use.
     explicit RecentDecisions(std::size_t hosts);
 
     /// Assigns a sequence number to a decision and stores it. Events that are not decisions are

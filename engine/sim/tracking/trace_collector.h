@@ -15,9 +15,10 @@
 
 namespace swimscope::sim {
 
-/// Records the messages and reported states concerning one host. States are looked up in the member
-/// lists, because a node that never suspected the host emits no event for a refutation. Kept as one
-/// class because each message can affect how the other messages are classified.
+/// Records the messages about one host and the states that other nodes report for it. States are
+/// looked up in the member lists, because events would miss some changes: a node that never
+/// suspected the host emits no event for its refutation. Kept as one class because each message can
+/// affect how the other messages are classified.
 class TraceCollector final : public RunListener {
 public:
     TraceCollector(const Cluster& cluster, HostId subject);
@@ -40,7 +41,8 @@ public:
     void onFaultApplied(base::Instant now, const Fault& fault) override;
 
 private:
-    /// A message queue whose entries keep their numbers when the oldest ones are discarded.
+    /// A message queue in which each entry has a fixed sequence number. References to entries
+    /// therefore stay valid when the oldest entries are discarded.
     struct MessageBuffer {
         std::deque<TraceMessage> messages;
         std::uint64_t discarded = 0;

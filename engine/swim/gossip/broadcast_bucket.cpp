@@ -50,8 +50,8 @@ void BroadcastBucket::addRun(std::size_t length, std::span<const Item> items) {
     }
     std::deque<Item>& bin = findOrCreateBin(length)->items;
     m_size += items.size();
-    // The fast paths below require strictly descending IDs, because items with equal IDs must be
-    // ordered by insertion.
+    // The fast paths below work only if the IDs are strictly descending. Otherwise the items are
+    // inserted one by one, which keeps items with equal IDs in insertion order.
     const auto notDescending = [](const Item& a, const Item& b) { return a.id <= b.id; };
     if (std::adjacent_find(items.begin(), items.end(), notDescending) == items.end()) {
         // Append the items that are newer than every item in the bin, oldest first.
@@ -63,8 +63,8 @@ void BroadcastBucket::addRun(std::size_t length, std::span<const Item> items) {
             bin.push_back(items[i - 1]);
         }
         items = items.subspan(above);
-        // The remaining items may all be older than every item in the bin, so that they belong at
-        // the front. This happens if newer items were requeued earlier in this round.
+        // If all remaining items are older than every item in the bin, prepend them. This happens
+        // when newer items were requeued earlier in this round.
         if (!items.empty() && items.front().id < bin.front().id) {
             for (const Item& item : items) {
                 bin.push_front(item);

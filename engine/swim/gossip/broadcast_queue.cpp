@@ -108,8 +108,8 @@ void BroadcastQueue::subtractTotals(std::size_t entries, std::size_t bytes) {
     m_bytes -= bytes;
     m_size -= entries;
     if (m_size == 0) {
-        // Restart the ID sequence whenever the queue is empty, even if it is only briefly empty
-        // inside takeForTransmit().
+        // Restart the entry IDs whenever the queue is empty. This also happens inside
+        // takeForTransmit() if all entries have been taken out and not yet requeued.
         m_lastId = 0;
     }
 }
@@ -224,8 +224,9 @@ void BroadcastQueue::takeForTransmit(std::size_t overhead, std::size_t limit,
     while (m_firstBucket < m_buckets.size() && m_buckets[m_firstBucket].empty()) {
         ++m_firstBucket;
     }
-    // Requeue entries only at the end, so that none is taken twice. The buffers are shared by all
-    // queues of a thread, so this function is not reentrant.
+    // Taken entries are collected here and requeued only at the end, so that no entry is selected
+    // twice for one packet. All queues on a thread share these buffers, so this function is not
+    // reentrant.
     thread_local std::vector<BroadcastBucket::Item> taken;
     thread_local std::vector<TakenRun> runs;
     taken.clear();

@@ -38,7 +38,8 @@ public:
     /// ID of the node that a broadcast is about. memberlist uses the node name for this purpose.
     /// The ID must be less than kNoSubject.
     using Subject = std::uint32_t;
-    /// Subject of a unique broadcast, which never replaces another and is never replaced.
+    /// Subject for a broadcast that is not about a node, like memberlist's UniqueBroadcast. Such a
+    /// broadcast never replaces another and is never replaced.
     static constexpr Subject kNoSubject = BroadcastBucket::kMaxSlots;
 
     /// Appends the message for a subject. It must have exactly the length that was passed to
@@ -58,9 +59,9 @@ public:
 
     /// Returns true if the new broadcast supersedes the `older` one.
     using InvalidationPredicate = std::function<bool(base::BytesView older)>;
-    /// Queues a plain broadcast, which has no subject and supersedes others through a predicate.
-    /// Drops the older plain broadcasts for which `invalidates` returns true. Broadcasts with a
-    /// subject and unique broadcasts are not affected. The predicate may be empty.
+    /// Queues a broadcast that has no subject. `invalidates` is called for each broadcast that was
+    /// queued earlier with this function, and those for which it returns true are dropped.
+    /// Broadcasts added with queue() or queueLazy() are not affected. The predicate may be empty.
     void queuePlain(SharedBytes bytes, const InvalidationPredicate& invalidates, Ticket ticket = 0);
 
     /// Appends up to `maxCount` messages that fit in `limit` bytes, counting `overhead` bytes for

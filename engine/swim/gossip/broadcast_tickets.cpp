@@ -33,8 +33,8 @@ base::Phrase describeCoverage(const BroadcastCoverage& coverage) {
                : base::phrase("Sent to {0} of {1} peers", coverage.sentTo, coverage.peers);
 }
 
-/// Returns the text `sent`, extended by a statement of whether the recipients relay the broadcast
-/// to the remaining members.
+/// Appends a clause to the result text `sent` that states whether the recipients will relay the
+/// broadcast to the remaining members.
 base::Phrase describeRelaying(const base::Phrase& sent, RelayedBy relayedBy) {
     switch (relayedBy) {
         case RelayedBy::None:

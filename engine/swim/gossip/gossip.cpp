@@ -55,9 +55,9 @@ SharedBytes Gossip::aliveMessage(Slot row) const {
 }
 
 void Gossip::broadcastAlive(Slot row, Ticket ticket) {
-    // Encode the message immediately in two cases. The local node's row changes on a refutation,
-    // which does not replace this broadcast, so the message cannot be encoded later. With shared
-    // pools, the encoded message is cached anyway.
+    // Normally the message is encoded from the row at transmit time. That is unsafe for the local
+    // node, because a refutation changes its row without replacing this broadcast. It also saves no
+    // memory if the alive message cache is enabled. In both cases, encode the message now.
     if (row == m_core.self || m_core.table.pools()->aliveCache.isEnabled()) {
         return broadcast(subjectForRow(row), aliveMessage(row), ticket);
     }
@@ -186,8 +186,9 @@ void Gossip::runRound() {
     const auto targets =
         m_core.table.pickRandomRows(m_core.options.gossipNodes, m_core.random, isEligible);
     const std::size_t capacity = packetCapacity();
-    // Drop oversized broadcasts, which would keep the gossip timer running forever. Push/pull
-    // propagates their content.
+    // Drop broadcasts that are too large for any packet, because they would stay queued and keep
+    // the gossip timer running forever. Peers still receive such membership updates through
+    // push/pull.
     m_queue.dropOversized(
         capacity > wire::kCompoundPartOverhead ? capacity - wire::kCompoundPartOverhead : 0);
     bool counted = false;

@@ -59,12 +59,14 @@ public:
     SharedBytes aliveMessage(Slot row) const;
     /// Reserves queue space for broadcasts about `members` members.
     void reserve(std::size_t members) { m_queue.reserve(members); }
-    /// Sends future gossip rounds only to these addresses, which relay the broadcasts. Used shortly
-    /// before leaving.
+    /// Sends all future gossip rounds to these addresses instead of to random members. Called
+    /// shortly before leaving, so that the last broadcasts reach the same peers as the leave
+    /// message.
     void restrictGossipTargets(std::vector<base::Endpoint> peers) {
         m_restrictedTargets = std::move(peers);
     }
-    /// Frees the subject of a reaped member for reuse.
+    /// Frees the broadcast queue's subject ID of a reaped member, so that a new member can reuse
+    /// the ID.
     void releaseSubject(Subject subject) { m_queue.releaseSubject(subject); }
 
     /// Returns the bytes available in a gossip packet for messages and their per-part overhead.
@@ -93,8 +95,8 @@ private:
     BroadcastQueue m_queue;
     base::Instant m_phase{};
     std::optional<base::Instant> m_next;
-    /// Targets set by restrictGossipTo() and the round-robin position among them. If empty, targets
-    /// are chosen at random.
+    /// Targets set by restrictGossipTargets() and the round-robin position among them. If empty,
+    /// targets are chosen at random.
     std::vector<base::Endpoint> m_restrictedTargets;
     std::size_t m_restrictedIndex = 0;
 };

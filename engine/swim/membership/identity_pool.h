@@ -32,8 +32,8 @@ public:
     /// Returns the ID of the first name with this hash, without comparing the text. Returns kNone
     /// if there is none.
     std::uint32_t findNameByHash(std::uint32_t hash) const;
-    /// prefetchHash() prefetches the memory that guessName() will read. prefetchName() does the
-    /// same for findName().
+    /// prefetchHash() prefetches the memory that findNameByHash() will read. prefetchName() does
+    /// the same for findName().
     void prefetchHash(std::uint32_t hash) const {
         if (!m_index.empty()) {
             base::prefetch(&m_index[hash & (m_index.size() - 1)]);
@@ -44,8 +44,8 @@ public:
             base::prefetch(m_names[name].latest.get());
         }
     }
-    /// Returns the ID of an identity, adding the identity if necessary. An existing ID is returned
-    /// only if the identity matches the latest one stored for its name.
+    /// Returns the ID of an identity, adding the identity if necessary. Only the latest identity
+    /// stored for the name is compared, so an identity that equals an older one gets a new ID.
     std::uint32_t intern(const IdentityView& view);
 
     /// Adds a reference. An ID stays valid from the first retain() until the last release().

@@ -118,8 +118,8 @@ public:
     /// Returns the size in bytes of the alive message for a row (protocol.md 1.2).
     std::size_t aliveMessageSize(Slot slot) const;
     const std::shared_ptr<SharedPools>& pools() const { return m_pools; }
-    /// Returns a version stamp. Tables that share pools and have equal stamps have identical
-    /// contents.
+    /// Returns a revision number that changes whenever a row changes. Two tables that use the same
+    /// SharedPools and have the same revision have identical contents.
     std::uint64_t revision() const { return m_revision; }
 
     /// Returns the next row to probe. Each round visits every row once in random order and ends
@@ -200,7 +200,7 @@ private:
     /// Returns the row for a name ID, or kNone if the name is not in this table.
     Slot findRowByNameId(Slot name) const { return contains(name) ? name : kNone; }
     static base::Instant toInstant(std::int64_t since);
-    /// Returns a row for writing and advances the version stamp.
+    /// Returns a row for writing and gives the table a new revision number.
     Entry& edit(Slot slot) {
         m_revision = ++m_pools->lastRevision;
         return m_rows.edit(slot);

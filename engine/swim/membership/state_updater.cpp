@@ -68,7 +68,9 @@ void StateUpdater::handleAlive(Slot row, const AliveUpdate& update, const base::
             endSuspicion(row);
             return refute(row, update.incarnation, {});
         case AliveAction::Insert:
-            // A new row starts at incarnation 0, so only a higher incarnation updates it.
+            // As in memberlist, an unknown node is first inserted as dead with incarnation 0. It
+            // becomes alive only if the message has a higher incarnation or is about the local
+            // node.
             if (const Slot inserted = insertRow(update, source);
                 inserted != MemberTable::kNone &&
                 (update.incarnation > 0 || m_core.isSelf(update.node))) {

@@ -35,8 +35,9 @@ public:
     /// Removes members that have been dead or left for longer than gossipToTheDeadTime.
     void reap();
 
-    /// Records the address at which a peer lists the local node's name. Any address other than the
-    /// advertised one is a name conflict. Emits NameTaken when a conflict starts or ends.
+    /// Takes the address at which a peer lists the local node's name. If it differs from the
+    /// advertised address, a name conflict is recorded. Otherwise any conflict is cleared. Emits
+    /// NameTaken when a conflict starts or ends.
     void updateNameConflict(const base::Endpoint& holder);
     /// Returns the address of another node that uses the local node's name, if any.
     const std::optional<base::Endpoint>& conflictingAddress() const { return m_conflictingAddress; }

@@ -62,8 +62,8 @@ DeadAction evaluateDead(const MemberRef* known, std::uint32_t incarnation, std::
 
 /// A node suspected at this incarnation cannot refute, because there is no higher one.
 inline constexpr std::uint32_t kMaxIncarnation = 0xffffffff;
-/// Returns the incarnation for a refutation, which exceeds both arguments. Wraps to 0, which peers
-/// ignore, after kMaxIncarnation.
+/// Returns the incarnation with which to refute an accusation. It is higher than both arguments,
+/// except that it wraps to 0 after kMaxIncarnation. Peers ignore a refutation with incarnation 0.
 std::uint32_t refutationIncarnation(std::uint32_t current, std::uint32_t accusedIncarnation);
 
 }  // namespace swimscope::swim

@@ -56,7 +56,7 @@ public:
     /// Returns the time at which data was last received.
     base::Instant lastDataAt() const { return m_lastDataAt; }
     void setLastDataAt(base::Instant when) { m_lastDataAt = when; }
-    /// Returns true for an inbound push/pull that counts against kMaxServedPushPulls.
+    /// Returns true for an inbound push/pull that counts against kMaxInboundPushPulls.
     bool isInboundPushPull() const { return m_isInboundPushPull; }
     void markInboundPushPull() { m_isInboundPushPull = true; }
 

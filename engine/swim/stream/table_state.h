@@ -8,7 +8,9 @@
 
 namespace swimscope::swim {
 
-/// A push/pull passed as a table instead of bytes, between nodes that share pools.
+/// The contents of a push/pull as a member table object instead of encoded bytes. Nodes in the same
+/// process that use the same SharedPools, as in a simulation, exchange it to skip encoding and
+/// decoding.
 struct TableState final : io::Payload {
     TableState(bool joining, const MemberTable& rows, base::Bytes state);
 

@@ -196,8 +196,8 @@ void ConnectionController::retry() {
         m_bridge.pollNow();
     } else if (const ConfirmationContext cluster = confirmationContext();
                cluster.refusal.isEmpty() || confirmJoin(cluster, &m_window)) {
-        // A new join attempt overrides an earlier refusal, so the confirmation above first shows
-        // the user the reason for that refusal.
+        // Joining again after a refusal overrides the check that caused the refusal. The
+        // confirmation dialog above therefore shows the user the reason first.
         m_bridge.setAccessMode(AccessMode::Join);
     }
 }
@@ -219,8 +219,8 @@ ConfirmationContext ConnectionController::confirmationContext() const {
     return context;
 }
 
-/// The session reports mode changes with a delay. A request to join is therefore skipped only if
-/// both the last requested mode and the reported mode are already Join.
+/// Ignores a request to join if the session has already joined. The reported mode alone cannot show
+/// this, because it lags behind the user's requests. The last requested mode must be Join as well.
 void ConnectionController::setAccessMode(AccessMode mode) {
     const events::ConnectionState& state = m_bridge.status().connectionState();
     const bool joined = m_requestedMode == AccessMode::Join && state.mode == AccessMode::Join &&
@@ -236,7 +236,9 @@ bool ConnectionController::confirmMeasurement() {
     const bool tcpOnlyMode =
         m_bridge.isRunning() && m_bridge.status().connectionState().mode == AccessMode::ObserveTcp;
     const ConfirmationContext cluster = confirmationContext();
-    // No confirmation is needed if no packets will be sent.
+    // Ask only in TCP-only Observe mode, and only once per session. Do not ask if the measurement
+    // would send nothing, which is the case with fewer than two peers or in a cluster that does not
+    // use UDP.
     if (!tcpOnlyMode || m_measurementConfirmed || cluster.livePeers < 2 ||
         m_bridge.status().isTcpOnly()) {
         return true;

@@ -40,9 +40,9 @@ public:
     /// requires confirmation. A failure opens the connection dialog.
     void startSavedProfile(const QString& id, const QVector<QByteArray>& keys = {});
     void startRecentCluster(const RecentCluster& recent);
-    /// These functions run the connection dialog until it is canceled or a session starts. In
-    /// order, they open the dialog with a new connection, the current connection, the saved
-    /// profiles, and the given profile.
+    /// Each of the next four functions runs the connection dialog until the user cancels it or a
+    /// session starts. They differ in what the dialog shows first: a new connection, the current
+    /// connection, the saved profiles, or the given profile.
     void openDialog();
     void editCurrentConnection();
     void manageProfiles();
@@ -55,7 +55,7 @@ public:
     /// Returns true if connectivity may be measured. Measuring sends UDP packets, so TCP-only
     /// Observe mode asks for confirmation once per session.
     bool confirmMeasurement();
-    /// Runs the connection doctor and stores its diagnosis in the session status.
+    /// Checks why the connection fails and stores the diagnosis in the session status.
     void diagnose();
 
     void restore();

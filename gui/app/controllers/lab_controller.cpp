@@ -28,8 +28,8 @@ namespace {
 /// Prefix that distinguishes a saved run from a script.
 constexpr QByteArrayView kSavedRunPrefix = "swimscope run ";
 
-/// Lists the IPv4 addresses of this host. IPv6 is omitted, because participants have to type an
-/// address that is read aloud to them.
+/// Lists the IPv4 addresses of this host on which a classroom lab can listen. IPv6 addresses are
+/// omitted, because they are too long for an instructor to dictate and for students to type.
 QList<LabNetwork> listLocalNetworks() {
     QList<LabNetwork> networks;
     for (const session::InterfaceAddress& address : session::listInterfaceAddresses()) {

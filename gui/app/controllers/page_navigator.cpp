@@ -102,7 +102,8 @@ void PageNavigator::connectSession() {
     });
     LabModel& lab = m_bridge.lab();
     connect(&lab, &LabModel::selectionChanged, this, [this, &lab] {
-        // Clear the selection if an undo removed the selected node.
+        // Follow the lab's selection. If the lab has no selection, keep the current node unless
+        // that node no longer exists, for example after an undo.
         const bool removed = lab.findHost(m_node) == sim::kNoHost;
         if (const QString name = lab.nodeName(lab.currentHost()); !name.isEmpty() || removed) {
             selectNode(name);

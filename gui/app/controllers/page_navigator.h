@@ -28,13 +28,15 @@ public:
     void selectNode(const QString& name);
     /// Shows the node's row on the Nodes page, even if a filter hides it.
     void showNode(const QString& name);
-    /// Shows the cell for `node` and `observer` on the Member views page.
+    /// Opens the Member views page at the cell that shows the state that `observer` reports for
+    /// `nodeName`.
     void showReportedState(const QString& nodeName, const QString& observer);
     void composeMessage(const QString& nodeName);
-    /// Opens the page that best explains the headline and selects the affected nodes.
+    /// Opens the page that best explains the headline (the one-line cluster status) and selects the
+    /// affected nodes.
     void showHeadlinePage();
-    /// Shows the finding with this findingKey(), or falls back to showHeadline() if it no longer
-    /// exists.
+    /// Shows the finding with this findingKey(). Falls back to showHeadlinePage() if the finding no
+    /// longer exists.
     void showFinding(const QString& key);
 
 Q_SIGNALS:

@@ -23,8 +23,9 @@ namespace {
 
 enum class Recipients { None, One, All };
 
-/// Uses the session's own parser, so quotes and tabs cannot bypass the checks. A line that fails to
-/// parse sends nothing.
+/// Parses a console line to determine whether it needs confirmation. Uses the session's own parser,
+/// so that unusual quoting or whitespace cannot bypass the confirmation. Returns nullopt for an
+/// invalid line, which is safe because the session rejects that line too.
 std::optional<session::SessionCommand> parseSessionCommand(const QString& line) {
     auto parsed = session::parseConsoleLine(line.toStdString());
     auto* command = parsed ? std::get_if<session::SessionCommand>(&*parsed) : nullptr;
@@ -96,7 +97,8 @@ void SendController::refresh() {
     const bool joined = status.phase() == SessionStatus::Phase::Joined;
     const QString noRecipients = noRecipientsReason();
     if (status.isObserving() && m_widgets.banner->isSendingAllowed()) {
-        // Lock sending, so that the user must allow it again after rejoining.
+        // The session is no longer joined. Revoke the permission to send, so that the user must
+        // grant it again after rejoining.
         m_widgets.banner->setSendingAllowed(false);
     }
     MessageComposer& composer = m_widgets.pages->messages().composer();

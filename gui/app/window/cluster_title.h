@@ -39,7 +39,7 @@ private:
     const ConnectionController& m_connections;
     const LabController& m_labs;
     QWidget& m_window;
-    /// Level currently shown in the window icon.
+    /// Cluster health level that the window icon currently shows.
     ClusterHeadline::Level m_level = ClusterHeadline::Level::Unknown;
 };
 

@@ -216,8 +216,8 @@ void ScreenshotTour::captureLab(const QString& theme) {
 
 void ScreenshotTour::captureTheme(const QString& theme) {
     ThemeNotifier::instance().apply(parseThemeChoice(theme));
-    // A pointer over the table would suspend sorting, and only an active window shows the selection
-    // in full color.
+    // Move the mouse pointer away, because the table stops sorting while the pointer is over it.
+    // Activate the window, because an inactive window shows the selection in a muted color.
     QCursor::setPos(0, 0);
     m_window.activateWindow();
     processEventsFor();

@@ -22,7 +22,8 @@
 namespace swimscope::gui {
 namespace {
 
-/// In pixels at normal zoom; narrower windows drop the details dock and long labels.
+/// Window width, in pixels at normal zoom, below which the layout hides the details dock and long
+/// labels.
 constexpr int kCompactWidth = 1100;
 constexpr int kProjectorZoom = 150;
 

@@ -18,7 +18,8 @@ class WindowMenus final : public QObject {
 public:
     explicit WindowMenus(QMainWindow& window);
     void retranslate();
-    /// Gives certain menu shortcuts priority over the editing keys of a focused line edit.
+    /// Gives the Connect and Export shortcuts priority over a focused line edit, which could
+    /// otherwise consume the same keys as editing commands.
     bool eventFilter(QObject* watched, QEvent* event) override;
     QMenu* helpMenu() const { return m_help; }
     /// All actions that have a shortcut, in menu order.

@@ -26,7 +26,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kQuestionWidth = 280;
-/// Wider than the question, because explanations are full sentences.
+/// The explanation is given more width than the question, because it consists of full sentences.
 constexpr int kExplanationWidth = 440;
 constexpr std::size_t kMaxProblems = 2;
 

@@ -58,7 +58,8 @@ void LessonCues::onFrame() {
     }
     const base::Instant before = m_lastTime;
     m_lastTime = frame.now;
-    // Cues are skipped during a seek, so apply the scripted speed once the seek ends.
+    // Script cues, including speed changes, are not applied during a seek. When the seek ends, set
+    // the speed that the script specifies for the new time.
     if (std::exchange(m_seeking, frame.seekProgress.has_value()) && !m_seeking) {
         playAt(scriptedSpeed());
     }

@@ -11,8 +11,8 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Applies the presentation cues of a lab script: selects nodes and changes the view, viewpoint and
-/// playback speed.
+/// Applies the cues of a lab script. A cue is a timed presentation command that selects a node or
+/// changes the view, the viewpoint node or the playback speed.
 class LessonCues final : public QObject {
     Q_OBJECT
 
@@ -34,7 +34,8 @@ private:
     void loadScript();
     void applyCue(const sim::Cue& cue);
     bool hasReachedTarget() const;
-    /// Applies the most recent cue of each kind, except speed and stop cues.
+    /// Applies the most recent cue of each kind, except cues that change the speed or pause the
+    /// run.
     void applyLatestCues();
     void playAt(double speed);
     /// Returns the playback speed that the script sets for the current time.

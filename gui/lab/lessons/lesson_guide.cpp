@@ -88,7 +88,8 @@ void LessonGuide::onFrame() {
     m_taskDone = isFinished() && (m_taskDone || frame.taskDone);
     if (m_pauseReason != PauseReason::None) {
         m_stopped = m_stopped || !frame.running;
-        // The pause ends if the user resumed or seeked with other controls.
+        // The lesson's pause is over if the user has resumed the run or moved to another time, for
+        // example with the playback bar.
         const bool left =
             m_stopped && (frame.running || (!frame.seekProgress && !isAtPausePoint()));
         m_pauseReason = left ? PauseReason::None : m_pauseReason;

@@ -95,7 +95,7 @@ private:
     base::Instant m_lastTime{base::Duration(-1)};
     PauseReason m_pauseReason = PauseReason::None;
     base::Instant m_pauseTime{};
-    /// True once the lab has actually stopped for the current pause.
+    /// True once a frame confirms that the requested pause has taken effect.
     bool m_stopped = false;
     bool m_autoPlay = false;
     bool m_taskDone = false;

@@ -170,8 +170,8 @@ void PredictionPanel::showResult(const QStringList& texts, int correct) {
             tr("The answer is revealed at %1.")
                 .arg(TimeText::formatDuration(m_guide.question()->answeredAt.time_since_epoch()));
     }
-    // Show the explanation until the user resumes the run. If the user did not answer, the run does
-    // not pause for the explanation, so the explanation stays visible.
+    // If the user answered, show the explanation only while the run is paused for it. If the user
+    // did not answer, there is no such pause, so keep the explanation visible.
     const bool showExplanation = isRevealed && (m_guide.isShowingExplanation() || !answer);
     const QString because = showExplanation ? explanation(correct) : QString();
     m_explanationLabel->setText(because);
@@ -206,7 +206,8 @@ void PredictionPanel::showChoices(const QStringList& texts, int correct) {
     }
 }
 
-/// A user who resumed without answering can still answer until the result is revealed.
+/// Records the user's choice. A user who resumed the run without answering can still answer until
+/// the result is revealed.
 void PredictionPanel::choose(int index) {
     m_resumeButton->setDefault(true);
     if (!m_guide.isAwaitingAnswer()) {

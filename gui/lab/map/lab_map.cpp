@@ -262,8 +262,9 @@ void LabMap::paintEvent(QPaintEvent*) {
     }
 }
 
-/// Paints ripples around nodes that changed state. Switching the viewpoint or the actual-state
-/// option does not count as a change.
+/// Paints a ripple (an expanding ring) around each node that changed state. Switching the viewpoint
+/// node or toggling the display of actual states also changes how nodes look, but must not cause
+/// ripples.
 void LabMap::paintRipples(QPainter& painter) {
     const bool sameView =
         m_ripples.setViewpoint(m_scene.showActualState, m_model.frame().viewpoint);

@@ -15,10 +15,10 @@
 
 namespace swimscope::gui {
 
-/// Widget that draws the cluster as a ring, zones or a matrix, with the messages in flight.
-/// MapPointer and MapKeys handle input. MapNodesLayer caches the nodes, and animations are painted
-/// on top. Node indexes are zero-based, as in the frame. Kept as one class because every change
-/// repaints from the same scene.
+/// Widget that draws the cluster's nodes in a ring, in groups (zones) or in a matrix, together with
+/// the messages in flight. MapPointer and MapKeys handle input. MapNodesLayer caches the painted
+/// nodes, and animations are painted on top. A node index is a position in the frame's node list.
+/// Kept as one class because every change triggers a repaint from the same MapScene.
 class LabMap final : public QWidget {
     Q_OBJECT
 
@@ -29,7 +29,8 @@ public:
     /// hold all nodes is ignored.
     void setShape(std::optional<MapShape> shape);
     MapShape shape() const { return m_scene.layout.shape(); }
-    /// Shows each node's actual state instead of the state reported by the viewpoint node.
+    /// If enabled, shows each node's actual state in the simulation. Otherwise shows the states in
+    /// the member list of the viewpoint node, which the user chooses.
     void setShowActualState(bool enabled);
     /// When enabled, the next drag draws a lasso that partitions the network.
     void setPartitioning(bool on);
@@ -41,7 +42,7 @@ public:
     void ensureVisible(int node);
     /// Sets the node under the mouse pointer, or -1 for none.
     void setHoveredNode(int node);
-    /// Sets the note shown at the bottom of the map.
+    /// Sets the text shown at the bottom of the map.
     void setFooterText(const QString& note);
 
     const MapScene& scene() const { return m_scene; }
@@ -91,7 +92,8 @@ private:
     std::optional<MapShape> m_requestedShape;
     QString m_footerText;
     QElapsedTimer m_wallClock;
-    /// Drives animation between frames when frames arrive slowly.
+    /// Repaints the animations between two lab frames, so that they stay smooth when frames arrive
+    /// slowly.
     QTimer m_animationTimer;
     qint64 m_paintedAt = 0;
     bool m_fitted = true;

@@ -78,8 +78,9 @@ void MapFlights::addNewMessages(const sim::LabFrame& frame, base::Instant since,
             taken.insert(message.serial);
         }
     }
-    // Add the messages that are missing from `frame.recent`: TCP segments, messages that were
-    // already in flight after a seek, and messages that did not fit in that list.
+    // `frame.recent` does not list every message to animate. It lacks TCP segments, messages that
+    // were already in flight after a seek, and messages beyond its size limit. Take those from
+    // `frame.messages`.
     for (const sim::LabMessage& message : frame.messages) {
         if (message.sent > since || (since == frame.now && message.arrival > since)) {
             if (message.serial == 0 || taken.count(message.serial) == 0) {

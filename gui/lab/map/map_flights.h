@@ -21,7 +21,8 @@ struct VisibleFlight {
 /// Selects and animates the messages drawn on the map. A flight is the animation of one message
 /// from sender to receiver. While the lab is paused, each message is at its exact position in
 /// virtual time. While the lab runs, flights that would be too fast to see are stretched to a
-/// minimum duration. If there are too many flights, messages of the preferred nodes have priority.
+/// minimum duration. If there are too many flights, those of the hosts passed to
+/// setPreferredHosts() have priority.
 class MapFlights {
 public:
     static constexpr std::size_t kMaxVisible = 300;
@@ -30,7 +31,7 @@ public:
     static constexpr double kMinFlightMs = 160;
     /// How long a message stays visible with reduced motion, in wall-clock milliseconds.
     static constexpr double kStaticFlightMs = 500;
-    /// Fraction of its path at which a lost message stops. Its cross then remains for
+    /// Fraction of the path at which a lost message stops. A cross then marks that point for
     /// kLostLingerMs.
     static constexpr double kLostAt = 0.55;
     static constexpr double kLostLingerMs = 600;
@@ -61,8 +62,8 @@ private:
     bool isPreferred(const sim::LabMessage& message) const;
     void addNewMessages(const sim::LabFrame& frame, base::Instant since, double wallMs);
     /// Returns the maximum number of flights that may be active once this frame is processed. Under
-    /// heavy traffic, each frame may fill only part of the total capacity. Otherwise all flights
-    /// would start and end in bursts.
+    /// heavy traffic, one frame may add only a share of the total capacity. Otherwise a single
+    /// frame would use up the capacity, and all flights would start and end together.
     std::size_t computeCapacity(const sim::LabFrame& frame, base::Instant since,
                                 double wallMs) const;
     void addFlight(const sim::LabMessage& message, double wallMs, bool lost = false);

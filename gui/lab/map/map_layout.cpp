@@ -72,7 +72,8 @@ ZoneGrid chooseZoneGrid(int zones, int largest, const QSizeF& area, double title
         const int columns = std::clamp(
             static_cast<int>(std::ceil(std::sqrt(largest * w / h * kRowStep))), 1, largest);
         const int rows = (largest + columns - 1) / columns;
-        // The extra column and row provide the gap between zones.
+        // Reserve space beyond the columns and rows of nodes, to leave a gap between adjacent
+        // zones.
         const double pitch = std::min(w / (columns + 1.5), h / ((rows + 1) * kRowStep));
         if (pitch > best.pitch) {
             best = {across, columns, rows, pitch};
@@ -138,7 +139,8 @@ void MapLayout::arrangeRing(int count, const QSizeF& area, double labelWidth) {
     m_ringRadius = std::max(40.0, std::min(widest, area.height() / 2 - scaled(kRingMargin)));
     const double preferredRadius = ringNodeRadius(count) * scaled(100) / 100.0;
     const double spacing = 2 * M_PI * m_ringRadius / std::max(count, 1);
-    // If the nodes do not fit side by side, stagger them across up to three concentric lanes.
+    // If the nodes do not fit side by side on one circle, stagger them across up to three
+    // concentric circles (lanes).
     const int lanes =
         labeled
             ? 1

@@ -87,8 +87,9 @@ private:
     QPointF m_center;
     double m_ringRadius = 0;
     std::vector<Title> m_titles;
-    /// Spatial index. m_extent bounds all nodes and is divided into square cells. m_cellStarts
-    /// holds each cell's first index into m_sorted, in row-major order.
+    /// Spatial index for hit testing. m_extent bounds all nodes and is divided into square cells,
+    /// numbered row by row. m_sorted lists the nodes by cell, and m_cellStarts gives the position
+    /// in m_sorted at which each cell's nodes begin.
     QRectF m_extent;
     double m_gridCellSize = 1;
     int m_columns = 1;

@@ -287,7 +287,8 @@ void MapPointer::openMenu(const QContextMenuEvent& event) {
     if (flight != nullptr) {
         openMessageMenu(flight->message.serial, event.globalPos());
     } else {
-        // A right-click on the background clears the selection, so link faults apply to all links.
+        // A right-click on the background clears the selection. With no node selected, the menu's
+        // link faults apply to all links.
         if (node < 0 && event.reason() == QContextMenuEvent::Mouse) {
             m_model.select({});
         }

@@ -28,8 +28,8 @@ NodeStyle::Shape shapeForActualState(sim::HostStatus actual) {
     return NodeStyle::Shape::Alive;
 }
 
-/// Returns the overlay for a node's actual state. Only nodes shown as alive get one, since other
-/// shapes already indicate a problem.
+/// Returns the overlay that shows a node's actual fault, such as being paused. Only nodes drawn as
+/// alive get an overlay, because every other shape already indicates a problem.
 NodeStyle::Mark markForActualState(sim::HostStatus actual, NodeStyle::Shape shape) {
     if (shape != NodeStyle::Shape::Alive) {
         return NodeStyle::Mark::None;

@@ -26,14 +26,14 @@ public:
     SuspicionDot suspicionDot = SuspicionDot::None;
     bool selected = false;
     bool isExternal = false;
-    /// Part of the style because the node's label shows the actual state even when no mark is
-    /// drawn.
+    /// The node's real state in the simulation. The label shows this state even when no fault mark
+    /// is drawn, so a change must make the styles compare unequal and trigger a repaint.
     sim::HostStatus actualState = sim::HostStatus::Running;
 
     bool operator==(const NodeStyle&) const = default;
     std::uint16_t key() const;
-    /// Returns true for an alive, unmarked and unselected node, whose label is dropped first on a
-    /// crowded map.
+    /// Returns true if the node is alive, has no fault mark and is not selected. The labels of such
+    /// nodes are dropped first on a crowded map.
     bool hasLowLabelPriority() const {
         return shape == Shape::Alive && mark == Mark::None && !selected;
     }
@@ -58,7 +58,7 @@ private:
     int m_deadCount = 0;
 };
 
-/// State shared by all map painting functions. Node indexes are zero-based, as in the frame.
+/// State shared by all map painting functions. A node index is a position in the frame's node list.
 struct MapScene {
     explicit MapScene(const LabModel& lab) : model(lab) {}
 
@@ -74,8 +74,8 @@ struct MapScene {
     SuspicionTally tally;
 
     bool isRing() const { return layout.shape() == MapShape::Ring; }
-    /// Returns the number of drawable nodes. A frame with fewer nodes may arrive before the layout
-    /// is updated.
+    /// Returns the number of nodes that are in both the layout and the current frame. The two
+    /// counts differ if a frame arrives before the layout is updated.
     int count() const {
         return std::min(layout.count(), static_cast<int>(model.frame().nodes.size()));
     }
@@ -95,7 +95,8 @@ struct MapScene {
     int indexOf(sim::HostId host) const;
     sim::HostId hostAt(int index) const { return static_cast<sim::HostId>(index + 1); }
     NodeStyle nodeStyle(int index) const;
-    /// Returns the tracked gossip message while it is still spreading, or null.
+    /// Returns the progress of the gossip message being tracked, or null if no tracked message is
+    /// still spreading.
     const sim::LabDissemination* trackedGossip() const;
     /// Returns the styles of all nodes, with the model's selection applied.
     std::vector<NodeStyle> nodeStyles() const;

@@ -19,8 +19,8 @@ public:
     /// Returns the suspicion countdown ("dead in 30.7 s"), or an empty string if the node is not
     /// suspected.
     static QString formatCountdown(const MapScene& scene, int index);
-    /// Returns the note under a node's name, such as "killed at 6.4 s" or "viewpoint". Empty for a
-    /// node that is running normally.
+    /// Returns the line shown under a node's name, such as "killed at 6.4 s" or "viewpoint". Empty
+    /// for a node that is running normally.
     static QString nodeSubtitle(const MapScene& scene, int index);
     /// Describes a node's keyring ("primary key 2, keys 1 and 2 installed"). Empty if the cluster
     /// has only its initial key or the node is not running.
@@ -30,8 +30,8 @@ public:
     static QString describeNode(const MapScene& scene, int index);
     /// Returns the tooltip for a message, including its content if the simulator has decoded it.
     static QString describeMessage(const MapScene& scene, const sim::LabMessage& message);
-    /// A legend line with a label and an "N of M" count. N is the number of nodes that have learned
-    /// of a suspicion, a death or the tracked gossip message.
+    /// A caption with a label and an "N of M" count. N is the number of nodes that have learned of
+    /// a suspicion, a death or the tracked gossip message.
     struct CounterCaption {
         QString label;
         QString count;

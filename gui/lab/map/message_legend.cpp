@@ -17,7 +17,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// The legend omits opaque messages, which appear only in encrypted clusters.
+/// Number of legend entries. The style for encrypted messages (Opaque) has no entry, because it
+/// appears only in encrypted clusters.
 constexpr int kEntryCount = static_cast<int>(MessageStyle::Opaque);
 constexpr int kGlyphWidth = 20;
 constexpr int kLegendGap = 10;

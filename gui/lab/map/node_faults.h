@@ -7,8 +7,8 @@
 
 namespace swimscope::gui {
 
-/// Applies the map's keyboard fault commands to the selected nodes. If a command applies to none of
-/// them, the model reports the reason.
+/// Injects faults into the selected nodes in response to the map's keyboard shortcuts. If a fault
+/// cannot be applied to any selected node, the reason is reported through the model.
 class NodeFaults {
     Q_DECLARE_TR_FUNCTIONS(NodeFaults)
 

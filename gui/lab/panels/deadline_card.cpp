@@ -15,7 +15,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Maximum number of bars. Confirmations beyond this number barely change the deadline.
+/// Maximum number of bars. Each bar shows the suspicion deadline for one number of confirmations,
+/// and further confirmations barely change the deadline.
 constexpr std::uint32_t kMaxBars = 4;
 constexpr int kBarThickness = 8;
 

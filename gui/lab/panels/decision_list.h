@@ -16,8 +16,9 @@ class RefreshThrottle;
 class LabModel;
 class RuleGlyph;
 
-/// Lists the viewpoint node's recent protocol decisions, filtered to the selected node if there is
-/// one. The newest is shown as a headline. Updates pause while the mouse is over the list.
+/// Lists the recent protocol decisions of the viewpoint node (the node whose member list is
+/// displayed). If a node is selected, only decisions that involve that node are listed. The newest
+/// is shown as a headline. Updates pause while the mouse is over the list.
 class DecisionList final : public QWidget {
     Q_OBJECT
 
@@ -43,7 +44,8 @@ private:
     QWidget* makeHeader();
     QWidget* makeDecisionRows();
     Row makeRow(int row);
-    /// Returns up to kRows + 1 matching decisions, newest first. The extra one is the headline.
+    /// Returns the matching decisions, newest first: one for the headline and up to kRows for the
+    /// list.
     std::vector<const sim::LabDecision*> recentDecisions() const;
     bool matchesSelection(const sim::LabDecision& step) const;
     void refresh();

@@ -37,8 +37,9 @@ private:
     QMenu& addSubmenu(const char* name, const QString& text, const QString& iconName = {});
     QAction* addFaultAction(QMenu& menu, const QString& name, const QString& text, Faults faults,
                             QString disabledReason);
-    /// Adds a menu item that injects the faults that `make` returns for each selected node. Nodes
-    /// to which the process fault `like` cannot be applied are skipped.
+    /// Adds a menu item that injects the faults that `make` returns for each selected node. The
+    /// item has the same preconditions as the process fault `like`, and nodes that do not meet them
+    /// are skipped.
     QAction* addPerNodeFaultAction(QMenu& menu, ProcessFault::Kind like, const QString& name,
                                    const QString& text,
                                    const std::function<Faults(sim::HostId)>& make);
@@ -58,10 +59,12 @@ private:
                            double sim::Link::*field,
                            const std::function<sim::Fault(sim::LinkSelector, double)>& make);
     Faults makeLinkFaults(const LinkFaultFactory& make) const;
-    /// Returns the settings of the affected links, or nullopt if several nodes are selected.
+    /// Returns the link settings of the selected node, or the default link settings if no node is
+    /// selected. Returns nullopt if several nodes are selected.
     std::optional<sim::Link> currentLink() const;
     static void setChecked(QAction& action, bool on);
-    /// Returns one fault between the viewpoint node and each other selected node.
+    /// Calls `make` with the viewpoint node and each other selected node, and returns the resulting
+    /// faults.
     Faults makeViewpointFaults(
         const std::function<sim::Fault(sim::HostId, sim::HostId)>& make) const;
     QString viewpointError() const;

@@ -13,8 +13,9 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Non-modal window with instructions for joining a live lab, in type large enough for a projector.
-/// Shows the address, the label, the number of external nodes and sample programs to copy.
+/// Non-modal window with instructions for joining a live lab, in a font large enough for a
+/// projector. Shows the address, the memberlist label, the number of external nodes and sample
+/// programs to copy.
 class InvitationWindow final : public QDialog {
     Q_OBJECT
 

@@ -255,7 +255,8 @@ void NodePanel::showHealth(const sim::LabNode* node) {
     }
     const QString name = m_model.nodeName(node->id);
     const QString health = QString::number(node->health);
-    // Incarnation 0 is never used, so it means that the viewpoint node does not list this node.
+    // Real incarnation numbers start at 1. A value of 0 means that this node is not in the
+    // viewpoint node's member list.
     QString text =
         node->incarnation == 0
             ? tr("%1 is running with health score %2, but is not in the viewpoint's member list.")

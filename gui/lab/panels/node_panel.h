@@ -18,9 +18,9 @@ class GlyphLabel;
 class LabModel;
 class DecisionList;
 
-/// Details of the selected node, or of the viewpoint node if none is selected: reported and actual
-/// state, fault buttons, recent protocol decisions and the suspicion deadline. Kept as one class
-/// because all parts describe one node in one frame.
+/// Shows details of the selected node, or of the viewpoint node if none is selected: reported and
+/// actual state, fault buttons, recent protocol decisions and the suspicion deadline. Kept as one
+/// class because all parts describe the same node at the same point in time.
 class NodePanel final : public QWidget {
     Q_OBJECT
 

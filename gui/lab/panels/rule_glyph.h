@@ -9,7 +9,8 @@ class QPainter;
 
 namespace swimscope::gui {
 
-/// Paints the icon of a protocol rule, based on the message or state that the rule concerns.
+/// Paints the icon of a protocol rule, such as "Indirect probe". The icon depicts the message or
+/// node state that the rule deals with.
 void paintRule(QPainter& painter, const QRectF& rect, sim::ProtocolRule rule);
 
 /// Widget that shows a protocol rule's icon, with the rule's name as its tooltip.

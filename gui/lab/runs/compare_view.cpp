@@ -166,8 +166,8 @@ void CompareView::arrangeCharts() {
     m_chartGrid->setColumnStretch(1, columns == 2 ? 1 : 0);
 }
 
-/// Starts the classic Lifeguard experiment: a few nodes stall periodically, and the other run has
-/// Lifeguard disabled.
+/// Starts the classic Lifeguard experiment. A few nodes stall periodically, and the current run is
+/// compared with a run that has Lifeguard disabled.
 void CompareView::startExample() {
     constexpr int kStallSeconds = 6;
     constexpr std::size_t kMaxStalledNodes = 4;

@@ -55,8 +55,8 @@ private:
     QLabel* m_headline;
     QLabel* m_differences;
     QLabel* m_caveat;
-    /// Table labels by row, with columns for name, this run, other run and difference. Row 0 is the
-    /// header.
+    /// Cells of the metrics table, indexed by row and then column. The columns are metric name,
+    /// current run, comparison run and difference. Row 0 is the header.
     QList<QList<QLabel*>> m_metricLabels;
     QGridLayout* m_chartGrid;
     QList<RunChart*> m_charts;

@@ -42,13 +42,15 @@ public:
         QString name;
         QString baseline;
         QString variant;
-        /// Text that describes how this run differs from the other run.
+        /// Text that describes how the metric differs between the current run and the comparison
+        /// run.
         QString difference;
     };
     static std::vector<MetricRow> metricRows(const sim::LabComparison& comparison);
     /// Returns a one-line summary, for example "12 false positives vs. 0 in the other run".
     static QString headline(const sim::LabComparison& comparison);
-    /// Returns a warning if the runs are currently not fully comparable, or an empty string.
+    /// Returns a warning if the comparison run lags behind the current run or could not repeat all
+    /// of its actions. Otherwise returns an empty string.
     static QString comparabilityWarning(const sim::LabComparison& comparison);
 
     /// Title, value format and data source of one chart.

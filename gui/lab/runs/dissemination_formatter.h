@@ -18,9 +18,9 @@ class DisseminationFormatter {
     Q_DECLARE_TR_FUNCTIONS(DisseminationFormatter)
 
 public:
-    /// Describes the gossip update that starts at the timeline mark `mark`. Returns an empty string
-    /// if the mark does not start an update. `payload` is the content of a broadcast or metadata
-    /// change.
+    /// Describes the gossip update caused by the timeline event `mark`, for example a suspicion.
+    /// Returns an empty string if the event causes no gossip. `payload` is the content of a
+    /// broadcast or metadata change.
     static QString describeUpdate(const LabModel& model, const sim::TimelineMark& mark,
                                   const QString& payload);
     static Glyph glyph(sim::TimelineMarkKind kind);

@@ -13,8 +13,8 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Lists the timeline marks on the current branch that start a gossip update, newest first, up to
-/// kMaxRows. Call refresh() to read the latest frame.
+/// Lists the timeline events (marks) of the current branch that caused a gossip update, newest
+/// first, up to kMaxRows. Call refresh() to read the latest frame.
 class DisseminationListModel final : public QAbstractListModel {
     Q_OBJECT
 
@@ -67,7 +67,8 @@ private:
 
     LabModel& m_model;
     DisseminationListModel* m_updates;
-    /// True during refresh(), when a change of the current row does not come from the user.
+    /// True during refresh(), so that a change of the current row is not mistaken for a selection
+    /// by the user.
     bool m_refreshing = false;
 };
 

@@ -193,7 +193,8 @@ void DisseminationView::updateBroadcastButton() {
     const sim::LabFrame& frame = m_model.frame();
     m_start->setText(tr("Broadcast from %1").arg(m_model.nodeName(broadcastOrigin())));
     m_start->setAccessibleName(m_start->text());
-    // A node must be running to broadcast. The simulator checks any other conditions.
+    // Like a graceful leave, a broadcast needs a running node, so reuse the check for Leave. The
+    // simulator checks any other conditions.
     const QString disabledReason =
         ProcessFault::unavailableReason(ProcessFault::Leave, m_model, broadcastOrigin());
     m_start->setEnabled(!frame.live && broadcastOrigin() != sim::kNoHost &&

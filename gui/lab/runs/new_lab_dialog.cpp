@@ -23,7 +23,8 @@ namespace {
 constexpr int kDialogWidth = 460;
 constexpr int kMaxLatencyMs = 5000;
 constexpr double kMaxPercent = 90;
-/// Number of characters that fit in a 255-byte label at three UTF-8 bytes each.
+/// Maximum number of characters in the memberlist label. A label is limited to 255 bytes, and a
+/// character may take three bytes in UTF-8.
 constexpr int kMaxLabelLength = 85;
 
 using Options = QMap<QString, QString>;

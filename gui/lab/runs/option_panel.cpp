@@ -20,7 +20,7 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Legend sample of the line style that a run has in the charts.
+/// Legend icon that shows the line style used for one run in the charts.
 class LineSample final : public QWidget {
 public:
     LineSample(int index, QWidget* parent) : QWidget(parent), m_index(index) {
@@ -97,7 +97,8 @@ OptionPanel::OptionPanel(LabModel& model, QWidget* parent) : QWidget(parent), m_
     onFrame();
 }
 
-/// Row 0 stops the comparison, and the last row enables custom options.
+/// Applies the selected preset. The first row is not a preset and stops the comparison. The last
+/// row lets the user type custom options.
 void OptionPanel::onPresetSelected(int row) {
     const auto presets = ComparisonFormatter::presets();
     const bool isCustom = row == m_presets->count() - 1;

@@ -37,8 +37,8 @@ QColor lineColor(int index) {
     return index == 0 ? theme().s1 : theme().s5;
 }
 
-/// Splits line segments into dashes. Drawing with a dashed QPen would be thirty times slower, and
-/// so would joining the segments.
+/// Splits line segments into dashes, which are then drawn as separate solid lines. Using a dashed
+/// QPen, or joining the segments into one line, would be thirty times slower.
 QList<QLineF> splitIntoDashes(const QList<QLineF>& lines) {
     QList<QLineF> pieces;
     double walked = 0;

@@ -38,7 +38,7 @@ public:
     SpaceTimeScale scale() const;
     int currentLane() const { return m_lane; }
     void setCurrentLane(int lane);
-    /// Returns the index into digest().arrows of the arrow near `point`, or -1.
+    /// Returns the index into traceLayout().arrows of the arrow near `point`, or -1.
     int arrowAt(const QPointF& point) const;
     int currentArrow() const { return m_arrow; }
     /// Highlights an arrow as if it were hovered. Pass -1 for none.

@@ -12,7 +12,8 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kFilterIcon = 16;
-/// There is no filter for opaque messages, which appear only in encrypted clusters.
+/// Number of filter buttons. The style for encrypted messages (Opaque) has no button, because it
+/// appears only in encrypted clusters.
 constexpr int kFilters = static_cast<int>(MessageStyle::Opaque);
 
 QPixmap makeFilterIcon(MessageStyle style, bool visible) {

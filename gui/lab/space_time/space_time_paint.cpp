@@ -20,7 +20,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr double kMinTickSpacing = 90;
-/// Opacity of messages that are not relevant to the subject node.
+/// Opacity of messages that do not concern the node being traced.
 constexpr double kFaintOpacity = 0.22;
 constexpr double kAxisText = 22;
 constexpr double kGlyphSize = 13;
@@ -290,8 +290,8 @@ bool SpaceTimePainter::tryReserveLabelRect(const QRectF& box) {
     return false;
 }
 
-/// Paints the text annotations. State changes are painted before lost probes, so that they take
-/// priority when space is short.
+/// Paints the text annotations. An annotation that would overlap an earlier one is omitted, so
+/// state changes are painted first, before the less important lost probes.
 void SpaceTimePainter::paintAnnotations() {
     int count = 0;
     for (const bool lost : {false, true}) {

@@ -15,7 +15,7 @@ base::Duration fromSeconds(double seconds) {
     return std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(seconds));
 }
 
-/// Fraction of its path that a lost message's arrow covers.
+/// The arrow of a lost message ends after this fraction of the way to the receiver.
 constexpr double kLostArrowFraction = 0.8;
 
 }  // namespace

@@ -101,8 +101,8 @@ std::vector<SpaceTimeSidePanel::EventRow> SpaceTimeSidePanel::collectEventRows()
     const TraceLayout& traceLayout = m_chart.traceLayout();
     std::vector<EventRow> result;
     for (const TraceAnnotation& note : traceLayout.annotations) {
-        // Skip annotations of a node's actual (simulated) state if that state was already in effect
-        // when the time window began.
+        // Do not list a change of a node's actual state, such as being cut off, if it happened
+        // before the time window began.
         const bool before =
             note.kind == TraceAnnotation::Kind::ActualState && note.at <= trace.window.from;
         if (note.kind != TraceAnnotation::Kind::LostProbe && !before) {

@@ -27,11 +27,11 @@ public:
     static constexpr int kMaxSteps = 100;
 
     SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, QWidget* parent = nullptr);
-    /// Updates the panel after the diagram's TraceLayout has changed.
+    /// Updates the panel after the diagram's lanes and arrows have been rebuilt.
     void onTraceLayoutChanged();
     void onFrame();
-    /// Returns when the subject node was last suspected in the simulated part of the run, or
-    /// nullopt.
+    /// Returns the time at which the traced node was last suspected, or nullopt if it has not been
+    /// suspected so far.
     std::optional<base::Instant> lastSuspicionTime() const;
 
 Q_SIGNALS:

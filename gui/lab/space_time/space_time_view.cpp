@@ -28,9 +28,11 @@ namespace {
 constexpr int kSpaceTimeBar = 40;
 /// Minimum time between trace requests.
 constexpr int kMinRequestIntervalMs = 500;
-/// Fraction of the window that lies before the current time.
+/// While the time window follows playback, this fraction of the window lies before the current
+/// time.
 constexpr double kPastFraction = 0.8;
-/// Fraction of the window width that the run must advance before a new trace is requested.
+/// A new trace is requested once the run has advanced by this fraction of the time window's
+/// duration.
 constexpr double kRefreshThreshold = 0.01;
 constexpr std::array kWindowSeconds = {0.5, 1.0, 3.0, 10.0, 30.0};
 constexpr int kDefaultWindowIndex = 2;
@@ -137,8 +139,8 @@ void SpaceTimeView::populateSubjects() {
     onFrame();
 }
 
-/// Makes the selected node the subject of the diagram. If no node is selected and there is no
-/// subject yet, uses the most recently suspected node.
+/// Traces the selected node in the diagram. If no node is selected and none is traced yet, traces
+/// the most recently suspected node.
 void SpaceTimeView::onSelectionChanged() {
     sim::HostId target = m_model.currentHost();
     if (target == sim::kNoHost && m_subject == sim::kNoHost && m_model.hasNodes()) {

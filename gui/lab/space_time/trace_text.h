@@ -19,8 +19,8 @@ public:
                                     const TraceAnnotation& note);
     /// Formats a message for the event list, for example "n-12 → n-07, ping 88 (lost)".
     static QString formatMessageRow(const LabModel& model, const sim::TraceMessage& message);
-    /// Describes the state that a message reports for `subject`. Returns an empty string if it
-    /// reports none.
+    /// Describes the gossip about `subject` that a message carries. Returns an empty string if it
+    /// carries none.
     static QString formatPayload(const LabModel& model, sim::HostId subject,
                                  const sim::TraceMessage& message);
     /// Returns the multi-line tooltip for a message.

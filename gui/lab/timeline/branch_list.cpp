@@ -121,8 +121,8 @@ QTreeWidgetItem* BranchList::findItem(sim::BranchId branch) const {
     return nullptr;
 }
 
-/// Returns the branch name, translated if it was generated from an action. Names set by the user
-/// are returned unchanged.
+/// Returns the branch name to display. Automatic names are stored in English and describe the
+/// action that created the branch, so they are translated here. Other names are returned unchanged.
 QString BranchList::displayName(const sim::LabBranch& branch) {
     static const QRegularExpression generatedName(
         QStringLiteral("^(without )?(.+) at ([0-9.]+) s$"));

@@ -286,7 +286,8 @@ void TimeBar::adaptToWidth() {
 
 void TimeBar::resizeEvent(QResizeEvent* event) {
     QFrame::resizeEvent(event);
-    // Defer the update, because a layout pass in progress ignores widgets that are shown or hidden.
+    // Adapting shows or hides widgets, and the layout pass that is in progress would ignore those
+    // changes. Defer it to the event loop.
     if (m_wide != (width() >= scaled(kMinWidthForLabels))) {
         QTimer::singleShot(0, this, &TimeBar::adaptToWidth);
     }

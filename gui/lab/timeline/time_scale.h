@@ -23,8 +23,9 @@ public:
     /// Returns round tick times starting at 0, at least `minSpacing` pixels apart.
     std::vector<base::Instant> ticks(double minSpacing) const;
 
-    /// Returns the span to display for a run of length `planned` that has been simulated up to
-    /// `known`. The span grows in steps so that the timeline does not rescale continuously.
+    /// Returns the duration that the timeline should cover. It is at least the planned run length
+    /// `planned`, and includes `known`, the latest time simulated so far. The duration grows in
+    /// steps so that the timeline does not rescale continuously.
     static base::Duration computeSpan(base::Duration planned, base::Instant known);
 
     bool operator==(const TimeScale&) const = default;

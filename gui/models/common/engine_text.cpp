@@ -11,7 +11,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Translation context under which the lint tooling extracts the engine's templates.
+/// Qt translation context for the engine's message templates. The lint tooling extracts the
+/// templates under this context name.
 constexpr char kContext[] = "Engine";
 
 /// Returns the phrase's template in the UI language. Qt returns the lookup key if there is no
@@ -29,9 +30,9 @@ bool isChineseCharacter(QChar letter) {
            (letter >= QChar(0x3000) && letter <= QChar(0x303f));
 }
 
-/// Appends `piece`, dropping a space that would end up between two Chinese characters. Chinese uses
-/// spaces only next to Latin letters and digits, and a template cannot know which script an
-/// argument uses.
+/// Appends `piece` to `text`, dropping a space that would end up between two Chinese characters.
+/// Chinese uses spaces only next to Latin letters and digits. The check runs here because a
+/// translator cannot know whether an argument will be Chinese or Latin text.
 void appendWithCjkSpacing(QString& text, const QString& piece) {
     if (!piece.isEmpty() && text.size() > 1 && text.back() == QLatin1Char(' ') &&
         isChineseCharacter(text.at(text.size() - 2)) && isChineseCharacter(piece.front())) {

@@ -8,15 +8,16 @@
 
 namespace swimscope::gui {
 
-/// Translates an engine phrase into the UI language. Models should store the phrase rather than the
-/// result, so that views can retranslate it after a language change.
+/// Translates a phrase (a message template with its arguments, produced by the engine) into the UI
+/// language. Models should store the phrase rather than the result, so that views can retranslate
+/// it after a language change.
 QString translatePhrase(const base::Phrase& phrase);
 inline QString translatePhrase(const base::LocalizedText& localized) {
     return translatePhrase(localized.phrase());
 }
 QStringList translatePhrase(const std::vector<base::Phrase>& lines);
-/// Like engineText(), but capitalizes the first letter unless it belongs to a name. Engine phrases
-/// start in lowercase so that they can follow a colon.
+/// Like translatePhrase(), but capitalizes the first letter unless it belongs to a name. Engine
+/// phrases start in lowercase so that they can follow a colon.
 QString translateCapitalized(const base::Phrase& phrase);
 /// Returns the English text regardless of the UI language, for the clipboard, JSON and files.
 QString englishText(const base::Phrase& phrase);

@@ -6,8 +6,8 @@
 
 namespace swimscope::gui {
 
-/// Returns `count + more`, at most INT_MAX. `count` is not negative. A counter that only the user
-/// resets would otherwise overflow after 25 days at 1,000 events per second.
+/// Returns `count + more`, limited to INT_MAX. `count` must not be negative. Without the limit, a
+/// counter that is never reset would overflow after 25 days at 1,000 events per second.
 constexpr int addSaturating(int count, std::size_t more) {
     const auto available = static_cast<std::size_t>(std::numeric_limits<int>::max() - count);
     return count + static_cast<int>(std::min(more, available));

@@ -34,7 +34,8 @@ QString formatOneDecimal(double value) {
 QString TextFormat::duration(qint64 milliseconds) {
     const qint64 age = std::max<qint64>(milliseconds, 0);
     if (age < kMinute) {
-        // Truncate, because rounding could yield "60.0 s".
+        // Truncate to tenths of a second. Rounding would show 59.96 s as "60.0 s" instead of as one
+        // minute.
         const qint64 tenths = age / 100;
         return tr("%1 s").arg(formatOneDecimal(static_cast<double>(tenths) / 10));
     }
@@ -141,7 +142,8 @@ QString TextFormat::preview(base::BytesView bytes, int maxChars) {
     if (!base::isPrintableUtf8(bytes)) {
         return hex(bytes, maxChars / 3);
     }
-    // A UTF-8 character has at most four bytes, so this prefix is long enough.
+    // A UTF-8 character has at most four bytes, so this many bytes always contain more than
+    // `maxChars` characters.
     const std::size_t prefixSize =
         std::min(bytes.size(), static_cast<std::size_t>(maxChars) * 4 + 4);
     QString line = QString::fromUtf8(toByteArray(bytes.first(prefixSize)));

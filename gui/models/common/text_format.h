@@ -44,11 +44,11 @@ public:
     /// Formats a time as "03:12" for today or "Thu 03:12" for another day.
     static QString shortTime(qint64 millisecondsSinceEpoch);
 
-    /// Returns shortTime(), or "before 03:12" if `isBound` is true because the actual start may be
-    /// earlier.
+    /// Returns shortTime(). If `isStartTimeEstimated` is true, the actual start may be earlier, so
+    /// the text has the form "before 03:12".
     static QString startTime(qint64 millisecondsSinceEpoch, bool isStartTimeEstimated);
-    /// Returns duration(), or "more than 3 min 08 s" if `isBound` is true because the actual start
-    /// may be earlier.
+    /// Returns duration(). If `isStartTimeEstimated` is true, the actual start may be earlier, so
+    /// the text has the form "more than 3 min 08 s".
     static QString age(qint64 milliseconds, bool isStartTimeEstimated);
 
     /// Formats bytes as "01 02 2a", with an ellipsis after `maxBytes`.
@@ -64,10 +64,12 @@ public:
     /// Converts untrusted text for display. Invalid UTF-8 and invisible characters are escaped, as
     /// in "\xff". Line breaks are preserved.
     static QString text(const std::string& raw);
-    /// This overload is deleted because engine text must be translated. Use engineText() instead.
+    /// Deleted to prevent translatable engine messages from being displayed untranslated. Use
+    /// translatePhrase() for them.
     static QString text(const base::LocalizedText& localized) = delete;
-    /// Returns the display name of a node, which the GUI also uses as its key. Distinct names
-    /// always yield distinct results. Unprintable bytes are escaped, as in "\xff".
+    /// Returns the display name of a node, with unprintable bytes escaped as in "\xff". Different
+    /// node names always have different display names, so the GUI also uses the display name as a
+    /// lookup key.
     static QString nodeName(std::string_view raw);
     /// Reverses nodeName(). Unescaped characters are encoded as UTF-8.
     static std::string unescapeNodeName(const QString& visible);

@@ -35,14 +35,15 @@ struct ConnectionSettings {
     /// "plain" and "serf", and treats "auto" as "plain".
     QString app = QStringLiteral("auto");
     QMap<QString, QString> tags;
-    /// True if the user confirmed tags that make the local node appear to be a server.
+    /// True if the user confirmed that the local node may advertise tags that identify it to peers
+    /// as a server.
     bool allowServerTags = false;
     QString meta;
     /// File that preserves the cluster's state between runs; empty for none. It is derived from the
     /// saved profile but not stored in it.
     QString stateFile;
-    /// Directory that records unacknowledged leaves; see session::LiveSettings. Not stored in a
-    /// profile.
+    /// Directory that records each leave that no peer has acknowledged yet; see
+    /// session::LiveSettings. The path is not stored in a profile.
     QString pendingLeaveDir;
     /// If positive, starts the embedded demo cluster with this many nodes.
     int demoNodes = 0;

@@ -28,7 +28,8 @@ SecretService::Status toStatus(QKeychain::Error error) {
         default:
             break;
     }
-    // A missing D-Bus session bus is reported as a generic error.
+    // QtKeychain has no specific error code for a missing D-Bus session bus, so treat all other
+    // errors as an unavailable keyring.
     return SecretService::Status::NoService;
 }
 
@@ -64,7 +65,8 @@ private:
         job->start();
     }
 
-    /// Connection context. Destroying it cancels the callbacks; the jobs delete themselves.
+    /// Context object for the signal connections. Destroying it disconnects the pending callbacks.
+    /// The keychain jobs delete themselves.
     QObject m_context;
 };
 
@@ -137,8 +139,8 @@ void KeyStore::removeRemainingKeys(const QString& profile, int index, quint64 re
     if (index >= kMaxKeys) {
         return;
     }
-    // Read before deleting, because keyrings differ in how they report the deletion of a missing
-    // entry.
+    // Read the entry first to find out whether it exists. The result of a deletion cannot show
+    // this, because keyrings report the deletion of a missing entry in different ways.
     m_service->read(entryName(profile, index), [this, profile, index, requestId](
                                                    Status status, const QByteArray&) {
         if (status != Status::Ok || m_latestRequests.value(profile) != requestId) {

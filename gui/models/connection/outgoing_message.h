@@ -19,7 +19,8 @@ struct OutgoingMessage {
     /// Serf's coalesce flag. If several events with this flag and the same name arrive in quick
     /// succession, handlers receive only the last one.
     bool coalesce = false;
-    /// Wraps the payload in the Swimscope envelope. Otherwise it is sent byte for byte.
+    /// True to wrap the payload in Swimscope's own message format (the envelope). If false, the
+    /// payload is sent unchanged.
     bool envelope = false;
 };
 

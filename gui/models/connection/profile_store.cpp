@@ -358,8 +358,8 @@ void migrateLastConnection(ProfileStore& store) {
     }
     ClusterProfile profile;
     ConnectionSettings& s = profile.settings;
-    // Start in Observe mode even if the old connection used Join mode, because joining must be an
-    // explicit choice.
+    // The migrated profile uses Observe mode even if the old connection used Join mode, because the
+    // user must choose explicitly to join a cluster.
     s.mode = AccessMode::Observe;
     s.seeds = seeds;
     s.name = settings.value(QStringLiteral("connection/name")).toString();

@@ -45,8 +45,8 @@ public:
     explicit ProfileStore(QString directory, QObject* parent = nullptr);
     /// Returns the profile directory next to the settings file.
     static QString defaultDirectory();
-    /// Returns the directory for records of unacknowledged leaves, which all profiles share. It is
-    /// also next to the settings file.
+    /// Returns the directory that records each leave that no peer has acknowledged yet. All
+    /// profiles share this directory, which is next to the settings file.
     static QString pendingLeaveDirectory();
 
     /// Returns the profiles, sorted by name.
@@ -81,8 +81,8 @@ private:
     QStringList m_loadErrors;
 };
 
-/// One-time migration that turns the last connection of a version without profiles into the first
-/// profile.
+/// Creates the first profile from the last connection settings saved by an older Swimscope version
+/// that had no profiles. Runs only once.
 void migrateLastConnection(ProfileStore& store);
 
 }  // namespace swimscope::gui

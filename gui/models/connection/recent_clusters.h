@@ -16,7 +16,7 @@ struct RecentCluster {
     /// keys) is available.
     QString profile;
     QString name;
-    /// See ClusterProfile.
+    /// The profile's accent color and production flag; see ClusterProfile.
     QString color;
     bool production = false;
     ConnectionSettings settings;

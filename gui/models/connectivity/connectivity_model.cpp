@@ -16,12 +16,13 @@ namespace {
 using Verdict = poller::LinkProbed::Verdict;
 
 constexpr int kHeatSteps = 5;
-/// Lower bounds for a color threshold and for the ratio between adjacent thresholds. Smaller
-/// differences are noise.
+/// Limits for the heat map's color scale: the smallest round-trip time threshold, and the smallest
+/// ratio between adjacent thresholds. Finer color steps would show only measurement noise.
 constexpr double kMinThresholdMs = 1;
 constexpr double kMinThresholdRatio = 1.25;
-/// Both directions of a link normally have the same round-trip time. Differences below these limits
-/// come from the helper node's processing delay.
+/// A link is asymmetric only if one direction is slower by both this factor and this many
+/// milliseconds. Smaller differences are caused by processing delay on the node that relays the
+/// indirect probe.
 constexpr double kAsymmetryFactor = 3;
 constexpr double kMinAsymmetryMs = 5;
 
@@ -310,8 +311,9 @@ void ConnectivityModel::updateAnomaly(std::uint32_t from, std::uint32_t to) {
     }
     const LinkMeasurement* reverse = findCurrent(to, from);
     const auto kind = classifyAnomaly(*forward, reverse);
-    // If the probes in both directions failed, report the pair only once. This also applies if
-    // packets are still delivered in one direction.
+    // If the probes failed in both directions, list the pair once instead of once per direction.
+    // For a one-way link, list the direction in which packets are lost. Otherwise, choose the
+    // direction by name order.
     const bool failsBothWays =
         kind && reverse != nullptr && reverse->verdict == Verdict::Unreachable;
     const bool isCanonical =

@@ -35,8 +35,8 @@ enum class LinkFreshness {
     /// One of the two nodes has since stopped responding, died or left, so the result is only
     /// historical.
     BeforeNodeDown,
-    /// The probe failed while one of the two nodes or this host was unreachable, so the current
-    /// state is unknown.
+    /// The probe failed while one of the two nodes, or this host, was unreachable. The failure
+    /// therefore does not show whether the link itself works.
     DuringOutage,
 };
 
@@ -125,8 +125,8 @@ private:
     std::optional<swim::CommandId> m_commandId;
     base::Phrase m_failure;
     /// Outage times of one node, in milliseconds since the epoch. `downSince` is when the node went
-    /// down. A failed probe that involves the node counts only if it was made after
-    /// `failuresValidFrom`.
+    /// down. Probes of the node that failed before `failuresValidFrom` are attributed to an outage
+    /// rather than to a broken link.
     struct Availability {
         std::optional<qint64> downSince;
         std::optional<qint64> failuresValidFrom;

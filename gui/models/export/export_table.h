@@ -73,8 +73,8 @@ QVariant makeTextCell(const QString& text);
 QVariant makeTimeCell(qint64 milliseconds);
 /// Returns `value` as a cell, rounded to three decimals.
 QVariant makeNumberCell(std::optional<double> value);
-/// exportPrintable() returns the bytes as text, or an invalid cell if any byte is unprintable.
-/// exportHex() returns the bytes as hex digits, or an invalid cell if all bytes are printable.
+/// makePrintableCell() returns the bytes as text, or an invalid cell if any byte is unprintable.
+/// makeHexCell() returns the bytes as hex digits, or an invalid cell if all bytes are printable.
 QVariant makePrintableCell(base::BytesView bytes);
 QVariant makeHexCell(base::BytesView bytes);
 

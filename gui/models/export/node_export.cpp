@@ -9,8 +9,9 @@ namespace swimscope::gui {
 
 namespace {
 
-/// The fields of a node that are cheap to copy, even for tens of thousands of nodes. Derived values
-/// are computed on the thread that writes the table.
+/// A copy of the node fields needed for export. It contains only fields that are cheap to copy,
+/// because there may be tens of thousands of nodes. Derived values are computed later, on the
+/// thread that writes the table.
 struct NodeExportRow {
     QString name;
     QString address;

@@ -14,7 +14,9 @@ bool isLetter(QChar c) {
     return c.isLetter() && c.unicode() < 128;
 }
 
-/// Field names consist of letters, so that 10.0.0.1:7946 and [::1] remain free text.
+/// Returns true if `text` is a valid field name. Apart from "tag.NAME", a field name contains only
+/// letters, so that the colon in an address such as 10.0.0.1:7946 or [::1] is not parsed as an
+/// operator.
 bool isFieldName(const QString& text) {
     if (text.startsWith(QLatin1String("tag."), Qt::CaseInsensitive)) {
         return text.size() > 4;

@@ -60,7 +60,8 @@ void LabHistory::recordSample() {
 
 void LabHistory::dropRewoundRows() {
     const sim::LabFrame& frame = m_model.frame();
-    // For each ancestor branch, the time up to which it shares its history with the current branch.
+    // Maps the current branch of the simulation and each of its ancestors to a cutoff time. Rows
+    // that a branch recorded after its cutoff are not part of the current timeline.
     std::map<sim::BranchId, base::Instant> limits;
     base::Instant limit = frame.now;
     limits[frame.branch] = limit;

@@ -8,9 +8,10 @@
 
 namespace swimscope::gui {
 
-/// Records a lab's counters over virtual time for CSV export. It samples lab frames about every 0.5
-/// virtual seconds, or less often if the run is faster. Rewinding or switching branches drops the
-/// rows that are no longer in the past, and a new cluster clears all rows. GUI thread only.
+/// Records a lab's counters over virtual time for CSV export. A sample is taken about every 0.5
+/// virtual seconds, or less often if the simulation runs fast. After a rewind or a switch to
+/// another timeline branch, rows that are not part of the current timeline are dropped. A new
+/// cluster clears all rows. GUI thread only.
 class LabHistory final : public QObject {
     Q_OBJECT
 
@@ -38,7 +39,8 @@ private:
     };
 
     void recordSample();
-    /// Removes rows that are not in the past of the current branch.
+    /// Removes rows that are no longer part of the timeline after a rewind or a switch to another
+    /// branch.
     void dropRewoundRows();
     void downsample();
 

@@ -10,13 +10,15 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Maximum number of suspecters named in the details. The matrix shows all of them.
+/// Maximum number of suspecting observers that the details panel names for one node. The matrix
+/// still shows every observer.
 constexpr std::size_t kMaxSuspecters = 16;
 
 using sim::HostId;
 using sim::HostStatus;
 
-/// Returns the frame's reported states, sorted by observer and then by subject.
+/// Returns the frame's reported states, sorted by the reporting observer and then by the node that
+/// the report is about.
 std::vector<sim::LabReportedState> sortStatesByObserver(const sim::LabFrame& frame) {
     std::vector<sim::LabReportedState> states = frame.reportedStates == nullptr
                                                     ? std::vector<sim::LabReportedState>()

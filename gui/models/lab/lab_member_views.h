@@ -11,11 +11,11 @@
 namespace swimscope::gui {
 
 /// Builds member view snapshots from lab frames, as if every running node had just been polled.
-/// Verdicts are taken from the frame, so they match the lab map. Building creates one entry per
-/// displayed pair of nodes, so it runs as a background task.
-/// In a very large lab, a node is shown only if some observer reports it as not alive. Observers
-/// that make such reports are selected first.
-/// A frame has no incarnation number per observer, so all views use each node's latest incarnation.
+/// Verdicts are copied from the frame, so that they match the lab's cluster map. Run the build as a
+/// background task, because it creates one entry per displayed pair of nodes. If the lab has more
+/// than kMaxNodes nodes, the snapshot includes only the nodes that some observer reports as not
+/// alive, and the observers that report this take priority. A frame stores only each node's latest
+/// incarnation number, so every view shows that number.
 class LabMemberViews {
 public:
     /// Maximum number of observers and of observed nodes. Labs up to this size are shown in full.
@@ -36,8 +36,8 @@ private:
     /// disappeared.
     void resetIfNeeded(const sim::LabFrame& frame, const Selection& selection);
     void updateViews(const sim::LabFrame& frame, const Selection& selection);
-    /// Caches one identity per host. The objects are reused until a node is added or changes, so
-    /// that member lists compare quickly.
+    /// Caches one identity object per host. The objects are reused until a node is added or
+    /// changes, because member lists that share these objects are faster to compare.
     void updateIdentities(const sim::LabFrame& frame);
     const wire::IdentityRef& hostIdentity(sim::HostId host) const {
         return m_records[sim::indexOf(host)];

@@ -12,8 +12,8 @@
 
 namespace swimscope::gui {
 
-/// Stores the latest lab frame and the node selection, and forwards requests from the lab views.
-/// Frames are pushed to the model. GUI thread only.
+/// Stores the latest lab frame (a snapshot of the lab's state) and the node selection, and forwards
+/// requests from the lab views. New frames are supplied through setFrame(). GUI thread only.
 class LabModel final : public QObject {
     Q_OBJECT
 
@@ -54,8 +54,8 @@ public:
     sim::HostId currentHost() const;
     void select(const QList<sim::HostId>& hosts);
 
-    /// Emits requested() to pass a view's command to the lab session. Does nothing after the lab
-    /// has ended.
+    /// Emits commandRequested() to pass a view's command to the lab session. Does nothing after the
+    /// lab has ended.
     void requestCommand(const sim::LabCommand& command) {
         if (!m_ended) {
             Q_EMIT commandRequested(command);

@@ -27,7 +27,8 @@ struct LabRequest {
     quint64 seed = 0;
     /// Timing preset: "lan", "wan" or "local". Not used with a script.
     QString timing = QStringLiteral("lan");
-    /// Options for all nodes, keyed by their names in scripts. Not used with a script.
+    /// Options for all nodes, keyed by the option names used in lab scripts. Ignored if `script` is
+    /// set.
     QMap<QString, QString> options;
     /// One-way latency of every link, with a jitter of one third. The default is high enough to see
     /// messages in flight.

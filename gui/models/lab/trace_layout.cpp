@@ -10,15 +10,16 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Number of lanes shown when fewer than two nodes participated in the time window.
+/// Number of lanes (one per node) to show if fewer than two nodes were involved in the trace's time
+/// window.
 constexpr std::size_t kFallbackLanes = 12;
 
 bool isNotAlive(std::optional<swim::State> state) {
     return state && *state != swim::State::Alive;
 }
 
-/// Returns true for the message kinds that make up a probe. This separates probes of the subject
-/// node from gossip about other nodes, which the subject also receives.
+/// Returns true for the message kinds that make up a probe. The traced node also receives gossip
+/// about other nodes, which must not be drawn as part of a probe.
 bool isProbeMessage(sim::MessageKind kind) {
     return kind == sim::MessageKind::Ping || kind == sim::MessageKind::IndirectPing ||
            kind == sim::MessageKind::Ack || kind == sim::MessageKind::Nack;
@@ -103,8 +104,9 @@ private:
                                          : m_delays[m_delays.size() / 2];
     }
 
-    /// Returns the sort key of a lane. The order is the first suspecter, its indirect probe
-    /// helpers, the subject, and then the other nodes by their first suspicion or message.
+    /// Returns the sort key of a host's lane. The node that first suspected the traced node comes
+    /// first, followed by the nodes that relayed its indirect probes, and then the traced node. The
+    /// remaining nodes are ordered by the time of their first suspicion or message.
     auto laneSortKey(sim::HostId host) const {
         const HostActivity& activity = m_activity.at(host);
         const auto helpers = m_helpers.find(m_firstSuspecter);
@@ -195,8 +197,8 @@ private:
         limitArrows();
     }
 
-    /// For each node and state update, finds the first message that delivers the update and marks
-    /// its arrow as primary. No arrow is marked if the node already had that state.
+    /// Marks an arrow as primary if its message is the first to deliver a given state update to its
+    /// recipient. Updates that the recipient already had at the start of the trace are skipped.
     void markFirstDeliveries() {
         using Delivery = std::tuple<sim::HostId, swim::State, std::uint32_t>;
         std::map<Delivery, TraceArrow*> first;
@@ -264,7 +266,8 @@ private:
             [](const TraceAnnotation& a, const TraceAnnotation& b) { return a.at < b.at; });
     }
 
-    /// Annotates the first suspect, dead and left report, and every refutation by the subject.
+    /// Adds an annotation for the first report of each of the states suspect, dead and left, and
+    /// for every refutation by the traced node.
     void annotateStateChanges() {
         std::set<swim::State> annotated;
         std::optional<std::uint32_t> ownIncarnation;
@@ -328,7 +331,8 @@ private:
         }
     }
 
-    /// Finds the last ping from the first suspecter to the subject before the suspicion began.
+    /// Finds the failed probe that caused the first suspicion. This is the last ping that the
+    /// suspecting node sent to the traced node before the suspicion began.
     void findFailedProbe() {
         const auto activity = m_activity.find(m_firstSuspecter);
         if (activity == m_activity.end() || *activity->second.firstSuspicionAt <= startTime()) {

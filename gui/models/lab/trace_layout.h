@@ -27,7 +27,7 @@ struct TraceLane {
     std::vector<ActualStateSpan> actualStates;
 };
 
-/// How a message relates to the trace subject.
+/// How a message relates to the subject (the node being traced).
 enum class ArrowRole : std::uint8_t {
     /// The message does not concern the subject.
     Unrelated,
@@ -48,8 +48,8 @@ struct TraceArrow {
     /// delay.
     base::Instant end{};
     ArrowRole role = ArrowRole::Unrelated;
-    /// True for a probe of the subject, or the first message that delivers a state update about it
-    /// to a node. False for redundant gossip.
+    /// True if the message is part of a probe of the traced node, or is the first to deliver a
+    /// state update about that node to its recipient. False for redundant gossip.
     bool isPrimary = false;
 };
 

@@ -74,7 +74,8 @@ void ConsoleModel::add(Kind kind, const QString& text) {
 }
 
 bool ConsoleModel::containsSecret(const QString& line) {
-    // Quotes may appear anywhere in a token, so strip them to detect a key however it is typed.
+    // The console accepts quotes and backslashes anywhere in a token. Strip them so that they
+    // cannot hide an encryption key from this check.
     QString unquoted = line;
     unquoted.remove(QLatin1Char('"')).remove(QLatin1Char('\\'));
     const QStringList tokens = unquoted.simplified().split(QLatin1Char(' '), Qt::SkipEmptyParts);

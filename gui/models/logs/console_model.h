@@ -25,12 +25,12 @@ public:
     int rowCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
 
-    /// Appends `text`. An input line that contains a key is replaced by a placeholder and omitted
-    /// from the history.
+    /// Appends `text`. An input line that contains an encryption key is replaced by a placeholder
+    /// and omitted from the history.
     void add(Kind kind, const QString& text);
-    /// Returns true if the line is a key command other than listing keys, or has a token that could
-    /// be a key (16, 24 or 32 bytes in base64 or hex). False positives are preferred to false
-    /// negatives.
+    /// Returns true if the line may contain an encryption key. This applies to every key management
+    /// command except listing keys, and to any token of 16, 24 or 32 bytes in base64 or hex. False
+    /// positives are preferred to false negatives.
     static bool containsSecret(const QString& line);
     void clear();
     /// Returns the input lines, oldest first, without consecutive duplicates.

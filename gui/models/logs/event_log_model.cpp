@@ -12,8 +12,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Repetitions are not merged into a line older than this, so the log still shows when they
-/// occurred.
+/// Maximum age of a line into which repeated events are merged. A later repetition starts a new
+/// line, so that the log shows roughly when the repetitions occurred.
 constexpr qint64 kMergeWindowMs = 60000;
 
 /// Upper bound on the time that gossip takes to spread. If a state change is reported again after
@@ -112,7 +112,8 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
                                        : m_simulated            ? formatTime(line)
                                                                 : TextFormat::dateAndTime(line.at));
         case FilterRole:
-            // Exclude the repeat count from the filter text.
+            // Use the detail text without its repeat count, so that the filter also matches lines
+            // with a different count.
             return index.column() == Detail ? line.detail
                    : index.column() == Node ? line.nodeNames().value(0)
                                             : index.data();
@@ -206,7 +207,8 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
         (line->instant < report.instant ? late : lines).push_back(std::move(*line));
     }
     m_log->append(std::move(lines));
-    // Changes that were detected late are inserted at the time when they happened.
+    // A change can be detected after later events were logged. Insert its line in chronological
+    // order instead of appending it.
     const auto isLater = [](const EventLine& a, const EventLine& b) {
         return a.instant > b.instant;
     };

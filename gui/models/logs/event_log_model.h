@@ -82,8 +82,8 @@ private:
 
     bool matches(const EventLine& line) const;
     void reapplyFilter();
-    /// Returns true if `line` is a state change that the local node has already logged in more
-    /// detail.
+    /// Returns true if `line` repeats a state change that was already logged, in more detail, from
+    /// an event of the local node.
     bool isDuplicate(const events::EventRecord& report, const EventLine& line);
     QString formatTime(const EventLine& line) const;
     /// Tries to merge `line` into an earlier line, either in the log or in `batch`. Returns true on

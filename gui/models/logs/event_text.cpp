@@ -262,7 +262,8 @@ private:
                                    .arg(TextFormat::number(event.score)));
     }
     bool handle(const swim::PushPullDone& event) {
-        // A push/pull with an empty remote state is only a poll, and can be arbitrarily frequent.
+        // Do not log an incoming push/pull that lists no nodes. It comes from a client that only
+        // polls the member list, and such polls could flood the log.
         if (!event.initiated && !event.join && event.nodes == 0) {
             return false;
         }
@@ -328,7 +329,8 @@ private:
     }
     bool handle(const events::EndpointDiagnosed& event) {
         if (event.autoFixed) {
-            // A separate notice reports the problem and the automatic correction.
+            // The problem was corrected automatically, and a separate notice already reports that.
+            // Do not log it twice.
             return false;
         }
         const diagnosis::EndpointDiagnosis& finding = *event.finding;

@@ -44,13 +44,15 @@ struct EventLine {
     QString detailWithCount() const;
     /// Rebuilds the text fields in the current UI language.
     void retranslate();
-    /// Turns this line into the catch-all line used when there are too many distinct rejections.
+    /// Turns this line into a generic "rejected" line. When packets are rejected from too many
+    /// different sources, the additional rejections are all counted in this one line.
     void convertToOverflowLine();
 };
 
-/// Converts an event to a log line. `reporter` is the reporting node's name, used to distinguish
-/// its own probes from gossip; `showReporter` adds it to the source column. Returns nullopt for
-/// events that are too frequent or shown elsewhere: successful probes, traffic and command replies.
+/// Converts an event to a log line. `reporter` is the name of the node that reported the event. It
+/// is used to distinguish that node's own probe results from gossip that it received. If
+/// `showReporter` is true, the name is added to the source column. Returns nullopt for events that
+/// are too frequent or shown elsewhere: successful probes, traffic and command replies.
 std::optional<EventLine> makeEventLine(const events::EventRecord& report, const QString& reporter,
                                        bool showReporter = false);
 

@@ -46,8 +46,8 @@ public:
         const auto index = static_cast<std::size_t>(row);
         return m_lines[m_filter ? lowerBound(m_matching[index]) : index].line;
     }
-    /// Returns the line with this number, or null if it was dropped. Size changes made through the
-    /// pointer are not tracked.
+    /// Returns the line with this number, or null if it was dropped. If the caller changes the
+    /// line's size through the pointer, the log's byte total is not updated.
     Line* find(std::uint64_t number) {
         const std::size_t index = lowerBound(number);
         return hasNumberAt(index, number) ? &m_lines[index].line : nullptr;
@@ -162,8 +162,9 @@ private:
     using LineIterator = typename std::vector<Line>::iterator;
     /// Gap between the numbers of consecutively appended lines.
     static constexpr std::uint64_t kStep = std::uint64_t(1) << 32;
-    /// Gap between the numbers of late lines. It is small so that further late lines fit after
-    /// them.
+    /// Gap between the numbers of lines that arrive late and are inserted between existing lines.
+    /// It is much smaller than kStep, which leaves numbers free for more insertions at the same
+    /// position.
     static constexpr std::uint64_t kLateStep = std::uint64_t(1) << 16;
 
     /// Returns the index of the first line whose number is at least `number`.
@@ -177,7 +178,8 @@ private:
         return index < m_lines.size() && m_lines[index].number == number;
     }
 
-    /// Inserts lines at `index`, or at the next position that has enough unused line numbers.
+    /// Inserts lines at `index`. If too few line numbers are free between the neighboring lines,
+    /// uses the next position that has enough.
     void insertIntoGap(std::size_t index, LineIterator begin, LineIterator end) {
         const auto parts = static_cast<std::uint64_t>(end - begin) + 1;
         for (; index < m_lines.size(); ++index) {

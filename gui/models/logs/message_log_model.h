@@ -15,8 +15,9 @@ namespace swimscope::gui {
 
 using ObserverNameResolver = std::function<QString(events::ObserverId)>;
 
-/// Table of sent and received messages, oldest first. The result column of a sent message shows
-/// only what is actually known, such as whether it was written, queued or not sent.
+/// Table of sent and received messages, oldest first. For a sent message, the Result column shows
+/// the last known status, such as written, queued or not sent. It does not assume that the message
+/// was delivered.
 class MessageLogModel final : public QAbstractTableModel {
     Q_OBJECT
 

@@ -13,8 +13,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Minimum interval between refreshes. After a slow refresh, the interval is kIdleToWorkRatio times
-/// the duration of that refresh.
+/// Minimum interval between refreshes. After a slow refresh, the model instead waits
+/// kIdleToWorkRatio times as long as that refresh took, which limits the CPU load.
 constexpr int kMinRefreshIntervalMs = 100;
 constexpr int kIdleToWorkRatio = 9;
 /// Minimum interval between refreshes in a lab, which produces many frames per second.
@@ -306,9 +306,10 @@ ViewCellDetails MemberViewsModel::cellDetails(int row, int column) const {
     return details;
 }
 
-/// Finds the earliest report that the node is suspect or dead. Gossip usually arrives before a poll
-/// shows the change. An observer's member list counts as a report only if the node's entry in it
-/// has changed. An unchanged entry may date from before monitoring began.
+/// Finds the earliest report that the node is suspect or dead. This is usually a gossip message,
+/// because gossip tends to arrive before the next poll. A polled member list counts only if the
+/// node's entry was seen to change, because the time of an unchanged entry is unknown and may
+/// precede the session.
 void MemberViewsModel::findFirstReport(std::size_t member, ViewCellDetails& details) const {
     std::optional<base::Instant> first;
     const auto consider = [&](const std::string& reporter, base::Instant at, bool viaGossip) {

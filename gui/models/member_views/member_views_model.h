@@ -98,8 +98,9 @@ public:
     }
     /// Returns the time of the observer's last response, in milliseconds since the epoch.
     qint64 responseTime(int column) const;
-    /// Returns the time from which ages are measured, which is normally `wall`. In a lab, all
-    /// member views are current, so the time of the latest view is returned instead.
+    /// Returns the time from which ages are measured, which is normally the wall-clock time `wall`.
+    /// A lab has its own clock, so in a lab this function returns the time of the latest member
+    /// view.
     qint64 referenceTime(qint64 wall) const;
     ViewCellDetails cellDetails(int row, int column) const;
     /// Returns the partition groups: two or more, or none if the cluster is not partitioned.
@@ -108,15 +109,16 @@ public:
     int disputedRowCount() const { return m_snapshot->disputedRowCount; }
     /// Returns the number of cells that differ from the majority state.
     qint64 disagreeingCellCount() const { return m_snapshot->disagreeingCellCount; }
-    /// Returns the observer response counts, as used in the cluster headline.
+    /// Returns how many observers responded. The cluster summary (ClusterHeadline) uses the same
+    /// counts.
     diagnosis::ResponseCount responseCounts() const {
         return diagnosis::countResponses(*m_snapshot->status);
     }
     /// Returns the progress of the latest poll round.
     const poller::PollProgress& pollProgress() const { return m_pollProgress; }
     bool hasCompletedPoll() const { return m_pollCompleted; }
-    /// Returns true once a poller event has arrived, which means that the session can poll on
-    /// request.
+    /// Returns true if the session polls the cluster and can therefore start a poll on request.
+    /// This is known once the first poller event has arrived.
     bool isPolling() const { return m_polling; }
 
     /// Exports the given rows, with one record per node and observer.

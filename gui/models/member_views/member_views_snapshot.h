@@ -11,8 +11,8 @@
 
 namespace swimscope::gui {
 
-/// The block of the member view matrix that belongs to one partition group: the columns of its
-/// observers and the rows about the same nodes.
+/// The rectangular part of the member view matrix that belongs to one partition group. Its columns
+/// are the group's nodes as observers, and its rows are the same nodes as observed nodes.
 struct PartitionBlock {
     int firstColumn = 0;
     int columns = 0;
@@ -26,9 +26,10 @@ struct PartitionBlock {
 struct MemberViewsSnapshot {
     /// Never null.
     diagnosis::ClusterStatusRef status = std::make_shared<const diagnosis::ClusterStatus>();
-    /// Indices into the view matrix of `status`. `rows` holds the node of each row, and `columns`
-    /// holds the observer of each column. `columnRows` holds the index that each column's observer
-    /// has as a node. The rows of one partition group are adjacent, and so are its columns.
+    /// Indices into the view matrix of `status`. `rows` contains the node index of each row, and
+    /// `columns` contains the observer index of each column. Every observer is also a node, and
+    /// `observerNodeIndices` contains its node index for each column. The rows of one partition
+    /// group are adjacent, and so are its columns.
     std::vector<std::size_t> rows;
     std::vector<std::size_t> columns;
     std::vector<std::optional<std::size_t>> observerNodeIndices;

@@ -106,8 +106,8 @@ int flapCount(const Node& node) {
     return node.memberStatus ? static_cast<int>(node.memberStatus->flapCount()) : 0;
 }
 
-/// Returns a field as the product's own member listing would show it, or an empty string if the
-/// metadata lacks it.
+/// Returns a field as a command such as `consul members` would show it, or an empty string if the
+/// node's metadata lacks the field.
 template <std::string apps::MemberRole::*Part>
 QString roleText(const Node& node, qint64) {
     return node.memberStatus ? TextFormat::text((*node.memberStatus->role()).*Part) : QString();
@@ -126,8 +126,8 @@ QString makeAtLeastTerm(const char* field, std::optional<double> value) {
                  : QString();
 }
 
-/// Builds the filter term for a role column, such as Type or Datacenter. These values are derived
-/// from tags and may be missing, so the term searches the tags.
+/// Builds the filter term for a product-specific column, such as Type or Datacenter. The column's
+/// value is derived from the node's tags, so the term searches all tags for that value.
 template <std::string apps::MemberRole::*Part>
 QString makeRoleFilterTerm(const Node& node, qint64 now) {
     return makeFilterTerm(QStringLiteral("tags"), QStringLiteral("~"), roleText<Part>(node, now));

@@ -20,7 +20,8 @@ struct NodeColumn {
     int width;
     /// Numeric columns are right-aligned; others are left-aligned.
     bool isNumber = false;
-    /// The NodeStore::Field bit whose change highlights this column, or 0 for none.
+    /// The NodeStore::Field flag for this column, or 0 for none. A cell is highlighted when that
+    /// field of its node changes.
     unsigned changeFlag = 0;
     Text text;
     /// Tool tip of a cell. Defaults to `text`.

@@ -56,7 +56,8 @@ int compareNatural(QStringView a, QStringView b) {
     }
     const qsizetype restA = a.size() - i;
     const qsizetype restB = b.size() - j;
-    // Break ties between names that differ only in case or leading zeros.
+    // The shorter name sorts first. If the names differ only in case or leading zeros, compare them
+    // exactly to get a deterministic order.
     return restA != restB ? (restA < restB ? -1 : 1) : a.compare(b);
 }
 
@@ -72,7 +73,7 @@ int stateRank(MemberState state) {
             return 3;
         case MemberState::Alive:
             return 4;
-        // A graceful leave needs no attention, so it sorts last.
+        // Nodes that left gracefully need no attention, so they sort last.
         case MemberState::Left:
             break;
     }

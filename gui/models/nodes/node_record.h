@@ -37,11 +37,13 @@ struct Suspecter {
         Direct,      ///< Reported by the suspecter itself.
         Gossip,      ///< Relayed by other nodes through gossip.
         MemberList,  ///< Found in the suspecter's member list; origin unknown.
-        SecondHand,  ///< The suspecter learned it from another node's member list.
+        /// The suspecter did not probe the node itself but adopted the suspicion from another
+        /// node's member list.
+        SecondHand,
     };
     QString name;
     Source source = Source::Gossip;
-    /// True if it declared the node dead rather than only suspecting it.
+    /// True if the suspecter declared the node dead rather than only suspecting it.
     bool declaredDead = false;
 
     bool operator==(const Suspecter&) const = default;
@@ -69,13 +71,14 @@ struct NodeRecord {
     bool demo = false;
     bool running = true;
     std::uint32_t incarnation = 0;
-    /// Start of the current state, in milliseconds since the epoch. It is only an upper bound if
-    /// the node was already in this state when first seen.
+    /// Start of the current state, in milliseconds since the epoch. If the node was already in this
+    /// state when first seen, the actual start may be earlier.
     qint64 since = 0;
     bool isStartTimeEstimated = false;
     qint64 firstSeen = 0;
     base::Bytes meta;
-    /// Tags parsed from `meta`, plus hash ring membership for products such as Loki.
+    /// Tags parsed from `meta`. For products such as Loki, the tags also describe the node's
+    /// membership in the product's hash rings.
     apps::Tags tags;
     swim::Versions versions;
     /// Nodes that suspect this node or declared it dead, most reliable source first. At most
@@ -125,11 +128,11 @@ struct NodeRecord {
     /// there are none.
     std::optional<double> agreementPercent() const;
     QStringList suspecterNames() const;
-    /// Returns true if only the application's member listing names the node, and no memberlist
-    /// entry exists for it.
+    /// Returns true if the node appears only in the application's own membership data and has no
+    /// memberlist entry.
     bool isListedOnlyByApp() const { return memberStatus && !memberStatus->wasEverListed(); }
-    /// Returns true if `memberStatus` describes the displayed state. It lags behind just after the
-    /// local node has left.
+    /// Returns true if `memberStatus` describes the displayed state. Just after the local node
+    /// leaves, `memberStatus` is out of date until a poll confirms the leave.
     bool hasCurrentVerdict() const {
         const bool justLeft = isLocal && state() == MemberState::Left;
         return memberStatus && !(justLeft && memberStatus->verdict() != diagnosis::Verdict::Left);
@@ -151,7 +154,8 @@ struct NodeRecord {
     void addStateSpan(StateSpan span);
     /// Discards everything recorded at or after `at` (milliseconds since the epoch).
     void rewindHistory(qint64 at);
-    /// Clears the data that is specific to the previous viewpoint.
+    /// Clears the data that came from the previous viewpoint (the lab node whose member list is
+    /// displayed).
     void clearViewpointData();
 };
 

@@ -71,7 +71,8 @@ const std::vector<int>& NodeStore::nameRanks() const {
         return m_nameRanks;
     }
     const auto before = [this](int a, int b) { return compareNatural(at(a).name, at(b).name) < 0; };
-    // Records are only appended, so those that already have a rank need no sorting.
+    // Records are only appended, so the existing records keep their relative order. Sort only the
+    // new records and merge them in.
     std::vector<int> order(m_records.size());
     const auto firstNew = order.begin() + static_cast<std::ptrdiff_t>(m_nameRanks.size());
     for (std::size_t i = 0; i < m_nameRanks.size(); ++i) {
@@ -160,7 +161,8 @@ void NodeStore::handle(const events::EventRecord& report, const events::SessionS
     }
     if (NodeRecord* record = findForUpdate(event.name);
         record && record->state() == MemberState::Left) {
-        // An earlier local node left under this name, but the new one is running.
+        // The record is marked as left because the local node left earlier under the same name. The
+        // local node is running again, so mark it as alive.
         setVerdict(*record, stateToVerdict(swim::State::Alive), wallTime(report));
     }
 }
@@ -223,8 +225,9 @@ void NodeStore::handle(const events::EventRecord& report, const events::MemberLi
             continue;
         }
         if (viewpointChanged) {
-            // The viewpoint has just changed. A node that the new viewpoint does not list is
-            // unknown to it, so remove the record instead of marking it as reaped.
+            // The table has just switched to another lab node's member list. A node missing from
+            // that list may never have been known to the new lab node, so remove its record instead
+            // of marking it as reaped.
             markForRemoval(i);
         } else if (!record.reapedAt) {
             record.reapedAt = wallTime(report);
@@ -424,7 +427,8 @@ void NodeStore::applyMemberState(const events::EventRecord& report, const swim::
     if (member.state != swim::State::Suspect) {
         record->suspicionDeadline.reset();
     }
-    // The cluster status takes precedence, except for the local node's own leave.
+    // If the engine supplies a cluster status, node states come from that status and this event is
+    // ignored. The exception is the local node's own leave, which is applied immediately.
     const bool localNodeLeft = record->isLocal && member.state == swim::State::Left;
     m_hasLeft = m_hasLeft || localNodeLeft;
     if (hasClusterStatus() && !localNodeLeft) {
@@ -436,8 +440,9 @@ void NodeStore::applyMemberState(const events::EventRecord& report, const swim::
     setVerdict(*record, stateToVerdict(member.state), wallTime(report));
 }
 
-/// Records a suspecter when there is no cluster status. The local node is a direct source; all
-/// others are known through gossip.
+/// Records that `from` suspects the node or declared it dead. Does nothing if the engine supplies a
+/// cluster status. The suspicion's source is Direct if `from` is the local node, and Gossip
+/// otherwise.
 void NodeStore::addSuspecter(NodeRecord& record, const std::string& from, bool dead) {
     if (!hasClusterStatus() && !from.empty()) {
         const QString suspecter = TextFormat::nodeName(from);
@@ -465,8 +470,9 @@ void NodeStore::handle(const events::EventRecord& report, const poller::PollerEv
     }
 }
 
-/// Merges the new status with the previous one in a single pass. Both member lists are sorted by
-/// name, and unchanged members share the same object, so they are skipped cheaply.
+/// Compares the new status with the previous one in a single pass, which is possible because both
+/// member lists are sorted by name. An unchanged member is the same object in both lists, so a
+/// pointer comparison is enough to skip it.
 void NodeStore::handle(const events::EventRecord&, const events::StatusUpdated& event) {
     const diagnosis::ClusterStatusRef before = std::exchange(m_status, event.status);
     const std::vector<int> recordIndices = std::exchange(m_recordIndices, {});
@@ -487,8 +493,9 @@ void NodeStore::handle(const events::EventRecord&, const events::StatusUpdated& 
         NodeRecord& record =
             findOrCreate(status.name(), status.nodeVerdict(), toWallTime(status.since()));
         m_recordIndices.push_back(static_cast<int>(&record - m_records.data()));
-        // Only the local node's own events determine whether it has left. Peers may still list an
-        // earlier instance of the local node as left.
+        // Do not let the cluster status change whether the local node is shown as left. Only the
+        // local node's own events decide that, because peers may still list it as left after it has
+        // rejoined.
         if (!record.isLocal || (!m_hasLeft && status.verdict() != diagnosis::Verdict::Left)) {
             applyStatus(record, status);
         }

@@ -53,9 +53,11 @@ public:
     /// Returns the changes since the last call and resets them.
     Changes takeChanges();
 
-    /// Returns the name of the local node or the lab viewpoint. Empty if there is neither.
+    /// Returns the name of the local node. In a lab, returns the name of the node whose member list
+    /// is displayed. Empty if there is no such node.
     const QString& localName() const { return m_localName; }
-    /// Always false without a local node (Observe mode), even for a node with an empty name.
+    /// Returns true if `name` is the local node's name. In Observe mode there is no local node, so
+    /// the result is false even for an empty name.
     bool isLocalName(const QString& name) const {
         return !m_localName.isEmpty() && name == m_localName;
     }
@@ -77,13 +79,13 @@ public:
     qint64 toWallTime(base::Instant instant) const;
     /// Returns the time since which no node has responded, in milliseconds since the epoch.
     std::optional<qint64> connectionLostSince() const { return m_connectionLostSince; }
-    /// Returns true if the engine supplies the cluster status. The engine then also limits the
-    /// number of nodes.
+    /// Returns true if the engine supplies the cluster status. In that case the engine limits the
+    /// number of nodes, so the GUI does not have to.
     bool hasClusterStatus() const { return m_status != nullptr; }
 
-    /// Returns a mask of the records that are marked for removal.
+    /// Returns one flag per record, which is set if the record is marked for removal.
     std::vector<bool> pendingRemovalMask() const;
-    /// Returns a mask of the `count` records that were reaped first.
+    /// Returns one flag per record, which is set for the `count` records that were reaped earliest.
     std::vector<bool> oldestReapedMask(int count) const;
     /// Removes the marked records. Returns the new index for each old index, or -1 for a removed
     /// record.
@@ -127,15 +129,17 @@ private:
     /// Returns the record with this name. `verdict` and `at` initialize it if it has to be created.
     NodeRecord& findOrCreate(std::string_view name, const diagnosis::NodeVerdict& verdict,
                              qint64 at);
-    /// Returns the record and marks it as touched, or returns null if the name is unknown.
+    /// Returns the record and adds it to the list of changed records. Returns null if the name is
+    /// unknown.
     NodeRecord* findForUpdate(std::string_view name);
-    /// Creates or updates the record from a viewpoint event. If the engine supplies the cluster
-    /// status, only looks up the record and may return null.
+    /// Creates or updates the record from a membership event. If the engine supplies the cluster
+    /// status, this function only looks up the record and may return null.
     NodeRecord* upsertMember(const swim::Member& member, qint64 at);
     void copyMemberFields(NodeRecord& record, const swim::Member& member);
     void setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict, qint64 at);
-    /// Applies the state reported by the viewpoint node. It takes effect only if the engine
-    /// supplies no cluster status, or if the local node has left.
+    /// Applies a member state reported by the local node or, in a lab, by the node whose member
+    /// list is displayed. If the engine supplies a cluster status, the state is ignored unless it
+    /// is the local node's own leave.
     void applyMemberState(const events::EventRecord& report, const swim::Member& member);
     void addSuspecter(NodeRecord& record, const std::string& from, bool dead);
     void applySuspicion(const events::EventRecord& report, const swim::Member& member,
@@ -153,7 +157,8 @@ private:
     bool m_isRefused = false;
     /// True after the local node has left gracefully.
     bool m_hasLeft = false;
-    /// True after a viewpoint change. The next member listing then replaces all records.
+    /// True after the lab has switched to another node's member list. The next full member list
+    /// then replaces all records.
     bool m_viewpointChanged = false;
     /// Running state of each demo node, including those that the local node has not discovered yet.
     QHash<QString, bool> m_demo;

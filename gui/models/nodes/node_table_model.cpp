@@ -233,7 +233,8 @@ void NodeTableModel::applyStoreChanges() {
     if (changes.connectionChanged && !m_order.empty()) {
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
     }
-    // Collect names rather than indexes, because a slot may modify the records.
+    // Collect the names for nodeChanged() now. Record indexes could become invalid, because a slot
+    // connected to the signals below may modify the records.
     QStringList names;
     for (const int record : changes.touched) {
         names.append(m_store.at(record).name);

@@ -28,14 +28,15 @@ public:
         StateColumn,
         Name,
         Address,
-        Type,  ///< This column and the next three match `consul members`.
+        /// This column and the next three correspond to columns in the output of `consul members`.
+        Type,
         Build,
         Datacenter,
         Segment,
         Rtt,
         Loss,
-        Agreement,    ///< Observers that report the displayed state.
-        SuspectedBy,  ///< Nodes that suspect it or declared it dead.
+        Agreement,    ///< Number of observers that report the displayed state.
+        SuspectedBy,  ///< Nodes that suspect this node or declared it dead.
         TimeInState,
         LastSeen,
         Flaps,
@@ -87,8 +88,8 @@ public:
     /// Returns the time from which ages are measured, in milliseconds since the epoch: the lab
     /// time, or else the time of the last tick.
     qint64 referenceTime() const;
-    /// Returns the name of the lab viewpoint if its member list is empty because the node is not
-    /// running. Otherwise returns an empty string.
+    /// In a lab, the table shows the member list of one selected node. Returns that node's name if
+    /// its list is empty because the node is not running. Otherwise returns an empty string.
     QString stoppedViewpointName() const;
     /// Advances the fading of highlighted cells. Call at a fixed interval while hasHighlights() is
     /// true.
@@ -98,7 +99,7 @@ public:
     void setOrderFrozen(bool frozen);
 
     /// Returns the time since which no node has responded, in milliseconds since the epoch. The
-    /// displayed data dates from then.
+    /// table has not been updated since that time.
     std::optional<qint64> connectionLostSince() const { return m_store.connectionLostSince(); }
     /// Returns true if a Consul or Nomad node supplies data for `column`, which is Type, Build,
     /// Datacenter or Segment.

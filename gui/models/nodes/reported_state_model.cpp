@@ -26,8 +26,8 @@ bool isDown(const StateKey& key) {
            key.second == poller::ReportedState::Left;
 }
 
-/// Returns the majority state, counted as in MemberStatus::agreeing: an observer that does not list
-/// the node agrees with those that report it dead or left.
+/// Returns the state that most observers report. An observer that does not list the node is counted
+/// together with those that report it as dead or left, as in MemberStatus::agreeing().
 StateKey findMajority(const std::map<StateKey, int>& groups) {
     const auto unlisted = groups.find(StateKey{});
     const auto size = [&](const auto& group) {
@@ -191,7 +191,8 @@ QVariant ReportedStateModel::data(const QModelIndex& index, int role) const {
         case RemarkRole:
             return remarkText(entry);
         case AgeRole:
-            // The time at which an observer stopped listing the node is unknown.
+            // Show no age if the observer does not list the node, because the time at which it
+            // removed the node is unknown.
             return entry.listed
                        ? (entry.isStartTimeEstimated ? QStringLiteral("> ") : QString()) +
                              TextFormat::shortDuration(std::max<qint64>(0, m_now - entry.since))

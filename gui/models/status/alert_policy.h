@@ -22,11 +22,10 @@ struct Alert {
 };
 
 /// Decides which desktop notifications to show and when. Only serious conditions that begin while
-/// the window is inactive cause an alert. Conditions that begin within a few seconds are batched,
-/// and each is reported once while it lasts. A condition seen in the active window counts as
-/// reported.
-/// The class does not read a clock. The caller passes the time in milliseconds from any monotonic
-/// clock.
+/// the window is inactive cause an alert. Conditions that begin within a few seconds of each other
+/// share one alert, and each condition is reported only once. A condition that was present while
+/// the window was active causes no alert, because the user has already seen it. The class does not
+/// read a clock. The caller passes the time in milliseconds from any monotonic clock.
 class AlertPolicy {
     Q_DECLARE_TR_FUNCTIONS(AlertPolicy)
 
@@ -36,7 +35,8 @@ public:
     static constexpr qint64 kBatchDelayMs = 3000;
     /// Minimum time between two alerts.
     static constexpr qint64 kMinIntervalMs = 10000;
-    /// A condition that reappears within this time with the same start time is not reported again.
+    /// If a condition disappears and then returns within this interval with an unchanged start
+    /// time, it is not reported again.
     static constexpr qint64 kDedupWindowMs = 5 * 60 * 1000;
 
     /// Returns an alert if one is due. Call on every status update and about once per second.
@@ -56,7 +56,8 @@ private:
         QString key;
         diagnosis::Severity severity = diagnosis::Severity::Warning;
         QString text;
-        /// Start time, if known. A different start time means a new outage.
+        /// Start time of the condition, if known. If the start time changes, the condition counts
+        /// as a new occurrence.
         std::optional<base::Instant> since;
     };
     struct Occurrence {

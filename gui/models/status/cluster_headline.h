@@ -13,7 +13,8 @@ namespace swimscope::gui {
 struct DeadNodes {
     /// Display names.
     QStringList names;
-    /// True if all of them are acknowledged, so that the button undoes the acknowledgment.
+    /// True if all of these nodes are already acknowledged. The button then undoes the
+    /// acknowledgment.
     bool acknowledged = false;
 };
 /// Returns the nodes among `nodes` whose verdict is dead.

@@ -17,7 +17,7 @@ namespace {
 /// Time window over which traffic rates are averaged.
 constexpr base::Duration kRateWindow = std::chrono::seconds(5);
 
-/// Maximum expected delay between a response and its event.
+/// Maximum expected delay between the arrival of a poll response and the event that reports it.
 constexpr qint64 kMaxEventDelayMs = 500;
 
 }  // namespace
@@ -80,7 +80,8 @@ bool SessionStatus::isErrorNotice() const {
 }
 
 const diagnosis::EndpointDiagnosis* SessionStatus::failure() const {
-    // Once peers list the local node, failures to reach a seed are no longer reported.
+    // Do not report an unreachable seed once the local node has joined, because the seed is no
+    // longer needed.
     const bool joined = m_connectionState.kind == events::ConnectionState::Kind::Joined;
     return m_failures.empty() || joined ? nullptr : &m_failures.begin()->second;
 }
@@ -169,7 +170,8 @@ bool SessionStatus::handle(const events::EventRecord&, const events::SessionStar
     advancePhase(isObserving() ? Phase::Starting : Phase::Joined);
     m_name = TextFormat::nodeName(event.name);
     m_address = TextFormat::text(event.address.toString());
-    // Keep the application detected in Join mode when switching back to Observe mode.
+    // Switching from Join mode back to Observe mode reports the application as "auto". Do not let
+    // that overwrite the application that is already known.
     if (event.app != "auto" || m_app.isEmpty()) {
         m_app = TextFormat::text(event.app);
     }
@@ -207,8 +209,8 @@ bool SessionStatus::handle(const events::EventRecord&, const events::SessionNoti
     if (event.persistent) {
         m_notice.persistent = event.text;
     } else if (event.severity == events::SessionNotice::Severity::Info) {
-        // An info notice clears a warning. An error remains until the node joins or a new session
-        // starts.
+        // An informational notice clears the displayed warning. It does not clear an error, which
+        // remains until the local node joins or a new session starts.
         if (!m_notice.isError) {
             setNotice();
         }
@@ -282,8 +284,8 @@ bool SessionStatus::handle(const events::EventRecord&, const swim::NameTaken& ev
 }
 
 bool SessionStatus::handle(const events::EventRecord& report, const poller::FetchSucceeded& event) {
-    // The cluster is also polled after a refused join. In that case the session phase does not
-    // change.
+    // Only in Observe mode does a successful poll mean that the session is connected. Polls also
+    // run after a refused join, and must not change the phase then.
     advancePhase(isObserving() ? Phase::Observing : m_phase);
     m_encrypted = event.view->encrypted;
     m_tcpOnly = event.view->tcpOnly;

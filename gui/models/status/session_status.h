@@ -18,8 +18,8 @@
 namespace swimscope::gui {
 
 /// Summary of the session's state for the connection banner, status bar and window title. Kept as
-/// one class because each event type needs its own overload and each displayed value its own
-/// accessor.
+/// one class because it consists only of one handler per event type and one accessor per displayed
+/// value.
 class SessionStatus final : public QObject {
     Q_OBJECT
 
@@ -70,7 +70,8 @@ public:
     /// Returns the number of events dropped before they reached the GUI.
     std::uint64_t droppedEventCount() const;
     std::uint64_t rejectedPacketCount() const;
-    /// Payload limits for an outgoing message, without and with the Swimscope envelope.
+    /// Payload size limits for an outgoing message, without and with the envelope (Swimscope's
+    /// optional message wrapper).
     MessageSizeLimits rawPayloadLimits() const { return toMessageSizeLimits(m_payloadLimits.raw); }
     MessageSizeLimits envelopePayloadLimits() const {
         return toMessageSizeLimits(m_payloadLimits.envelope);
@@ -81,7 +82,8 @@ public:
 
     /// Returns the diagnosis of a seed that cannot be reached, or null if there is none.
     const diagnosis::EndpointDiagnosis* failure() const;
-    /// Sets the endpoint diagnosis for a session that cannot run the check itself.
+    /// Sets the result of a connection diagnosis that was run outside the session. failure() then
+    /// returns it.
     void setFailure(const diagnosis::EndpointDiagnosis& finding);
     void clearFailures();
 
@@ -126,8 +128,8 @@ private:
     bool handle(const events::EventRecord& report, const events::EndpointDiagnosed& event);
     bool handle(const events::EventRecord& report, const poller::PollProgress& event);
     bool handle(const events::EventRecord& report, const events::PollerMetrics& event);
-    /// Sets the phase unless the session is leaving or has ended, so that late events cannot revive
-    /// it.
+    /// Sets the phase unless the session is leaving or has ended. Otherwise a late event could make
+    /// an ended session appear active again.
     void advancePhase(Phase phase);
     MessageSizeLimits toMessageSizeLimits(const swim::PayloadLimits& limits) const;
     /// Sets the notice. An empty function clears it.
@@ -161,7 +163,8 @@ private:
         /// Evaluated on each use, so that the text follows language changes.
         std::function<QString()> text;
         bool isError = false;
-        /// The last persistent warning, shown while `text` is empty.
+        /// The most recent warning that was flagged as persistent. It is shown whenever `text` is
+        /// empty.
         base::LocalizedText persistent;
     } m_notice;
 };

@@ -50,7 +50,8 @@ void ConnectionCheck::showProgress(int done, int total) {
     m_stopButton->show();
     m_statusLabel->clear();
     m_panel->show();
-    // Disabling the focused test button would move the focus to the button that closes the dialog.
+    // Move the focus to the stop button before the test button is disabled. Otherwise Qt would move
+    // the focus to the button that closes the dialog.
     if (m_testButton->window()->focusWidget() == m_testButton) {
         m_stopButton->setFocus();
     }
@@ -64,8 +65,8 @@ void ConnectionCheck::showDiagnoses(const diagnosis::EndpointDiagnoses& findings
     }
     const diagnosis::EndpointDiagnosis& worst = diagnosis::worstDiagnosis(findings);
     m_cause = worst.cause;
-    // One healthy seed is enough to connect, so it determines the result. Failed seeds are listed
-    // below the result.
+    // One healthy seed is enough to connect. If there is one, show a healthy seed's diagnosis as
+    // the result and list the failed seeds below it.
     diagnosis::EndpointDiagnoses good;
     std::copy_if(findings.begin(), findings.end(), std::back_inserter(good),
                  [](const auto& finding) { return finding.isHealthy(); });
@@ -126,8 +127,8 @@ void ConnectionCheck::updateButton() {
                            : !m_form.validationError().isEmpty() ? m_form.validationError()
                            : m_form.settings().seeds.isEmpty() ? tr("Enter a seed address to test")
                                                                : QString();
-    // The note shows why the test button is disabled. Update it if there is a reason now, or if it
-    // still shows an earlier reason.
+    // The status label shows either test results or the reason why the test button is disabled.
+    // Overwrite it only to show a new reason or to clear an old one.
     const bool updateNote = !reason.isEmpty() || m_statusLabel->text() == m_testButton->toolTip();
     m_testButton->setEnabled(reason.isEmpty());
     m_testButton->setToolTip(reason.isEmpty() ? tr("Test each seed without joining the cluster")

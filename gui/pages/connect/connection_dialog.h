@@ -36,7 +36,7 @@ public:
     /// Shows a connection error above the buttons until the next edit.
     void showConnectionError(const QString& message);
 
-    /// Shows the progress of the test started by testRequested().
+    /// Shows the progress of the connection test that was started in response to testRequested().
     void showProgress(int done, int total);
     void showDiagnoses(const diagnosis::EndpointDiagnoses& findings);
     void showTestError(const QString& message);

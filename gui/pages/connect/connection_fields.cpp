@@ -14,7 +14,8 @@ namespace {
 constexpr int kMaxLabelBytes = 255;
 constexpr int kMaxNameBytes = 255;
 constexpr int kMaxMetaBytes = 512;
-/// Used only for validation. The session chooses the actual default port.
+/// Default port that is used only to validate addresses without a port. The session chooses the
+/// actual default port.
 constexpr std::uint16_t kPlaceholderPort = 1;
 
 struct ConnectionFields {

@@ -328,8 +328,8 @@ void ConnectionForm::validate() {
                           : joins
                               ? tr("Leave empty to start a new cluster that other nodes can join")
                               : tr("Enter the address of any node in the cluster");
-    // Outside Join mode, an empty seeds field prevents connecting, but the field is not marked as
-    // invalid.
+    // In Observe mode, at least one seed is required. An empty field then blocks connecting, but
+    // shows a hint instead of being marked as invalid.
     if (setFieldStatus(Field::Seeds, seeds.error, empty) && !joins) {
         m_validationError = empty;
     }

@@ -86,7 +86,8 @@ private:
     KeyStore& m_keyStore;
     struct Keys {
         bool edited = false;
-        /// The profile had keys and the user has not removed them.
+        /// True if the cluster needs encryption keys, because the loaded profile was encrypted and
+        /// the user has not removed its keys.
         bool required = false;
     };
     Keys m_keys;
@@ -100,7 +101,8 @@ private:
     std::array<Row, 8> m_fields;
     QLabel* m_keyringWarning;
     Choice m_app;
-    /// The application selected last. It is remembered while the current mode does not support it.
+    /// The application protocol that the user selected last. It is stored so that the choice
+    /// survives a switch to a mode that does not support it.
     QString m_requestedApp;
     QPushButton* m_advanced;
     bool m_advancedVisible = true;

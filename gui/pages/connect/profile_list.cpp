@@ -115,8 +115,8 @@ QWidget* ProfileList::makeButtonBar() {
 }
 
 void ProfileList::setSelectedId(const QString& id) {
-    // Skip the rebuild if nothing changed, because this may be called from the list's own selection
-    // signal.
+    // Rebuild only if the selection changed. This function may be called from the list's own
+    // selection signal, and a rebuild would delete the items while that signal is being handled.
     if (m_selectedId != id) {
         m_selectedId = id;
         rebuild();

@@ -31,8 +31,8 @@ constexpr int kMinRecentRows = 2;
 constexpr std::array kDemoSizes = {3, 5, 20};
 constexpr std::array kLabSizes = {3, 20, 200};
 
-/// Creates a card's icon. The icon is a non-interactive button, because a button keeps its icon in
-/// the theme's color. A label would need a custom class for that.
+/// Creates a card's icon as a non-interactive button. Button icons follow the theme's color
+/// automatically, whereas a QLabel would need a subclass for that.
 QPushButton* makeCardIcon(QWidget* parent, const QString& name) {
     auto* button = makeButton(parent, name + QStringLiteral("CardIcon"), "flat");
     button->setIcon(icon(name, IconTone::Accent));
@@ -74,7 +74,8 @@ protected:
     }
 };
 
-/// A label for secondary text that is drawn in full or not at all.
+/// A label for secondary text. If the text does not fit, the label draws nothing instead of
+/// clipping it.
 class AutoHideLabel final : public QLabel {
 public:
     using QLabel::QLabel;
@@ -288,7 +289,8 @@ void WelcomePage::populateRecentList() {
 
 void WelcomePage::openRecentCluster(int row) {
     if (row >= 0 && row < m_recents.size()) {
-        // Emit a copy, because handling the request may rebuild the list.
+        // Pass a copy to the signal, because a connected slot may rebuild m_recents and invalidate
+        // a reference.
         const RecentCluster selected = m_recents[row];
         Q_EMIT recentClusterRequested(selected);
     }

@@ -24,7 +24,8 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kConnectivityBarHeight = 40;
-/// Maximum width of a node name, chosen so that two names and the description fit on two lines.
+/// Maximum width of a node name in the anomaly list, chosen so that an entry's two names and its
+/// description fit on two lines.
 constexpr int kAnomalyNameWidth = 100;
 constexpr int kSideWidth = 292;
 constexpr int kLegendHeight = 40;
@@ -244,7 +245,8 @@ TablePage::RowContext ConnectivityPage::rowContext() const {
 
 void ConnectivityPage::tick(qint64 now) {
     if (!isVisible()) {
-        // The selection may be stale while the page is hidden. showEvent() refreshes the page.
+        // Skip the update while the page is hidden, because the matrix selection may be out of
+        // date. showEvent() refreshes the page.
         return;
     }
     m_now = now;

@@ -97,7 +97,8 @@ QWidget* FindingCard::makeFooter() {
     row->addWidget(m_mute);
     connect(m_show, &QPushButton::clicked, this, [this] {
         if (!m_nodes.isEmpty()) {
-            // Emit a copy, because showing the node may replace m_nodes.
+            // Pass a copy to the signal, because a connected slot may replace m_nodes and
+            // invalidate a reference.
             Q_EMIT nodeRequested(QString(m_nodes.first()));
         }
     });

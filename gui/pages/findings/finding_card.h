@@ -32,8 +32,8 @@ public:
 Q_SIGNALS:
     void nodeRequested(const QString& name);
     void pollRequested();
-    /// Emitted instead of pollRequested() for a finding about links, which member lists cannot
-    /// confirm.
+    /// Emitted to request a new connectivity measurement. A finding about links emits this instead
+    /// of pollRequested(), because polling member lists cannot verify links.
     void measureRequested();
     /// Emitted when the user asks to query Serf agents for the addresses of the finding's nodes.
     void addressLookupRequested();

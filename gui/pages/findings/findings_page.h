@@ -31,7 +31,7 @@ public:
     QString selectedText() const override;
     void tick(qint64 now);
     void setPollEnabled(bool enabled);
-    /// See FindingCard::setManualLookup().
+    /// See FindingCard::setManualAddressLookup().
     void setManualAddressLookup(bool manual);
     /// Sets the function that returns whether a finding's alerts are muted. Null means that alerts
     /// are disabled.

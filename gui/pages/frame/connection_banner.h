@@ -21,7 +21,8 @@ public:
     explicit ConnectionBanner(const SessionStatus& status, QWidget* parent = nullptr);
     bool isSendingAllowed() const;
     void setSendingAllowed(bool allowed);
-    /// Sets the profile's color, in its stored form, and its production flag.
+    /// Sets the cluster's accent color, as stored in ClusterProfile::color, and whether it is a
+    /// production cluster.
     void setClusterStyle(const QString& color, bool production);
     /// Sets a short description of the running lab.
     void setLabDescription(const QString& note);

@@ -114,7 +114,8 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
         makeLabel(this, QStringLiteral("sideBarActivity"), FontRole::TinyStrong, "secondary");
     m_learnTitle =
         makeLabel(this, QStringLiteral("sideBarLearn"), FontRole::TinyStrong, "secondary");
-    // Use an indent, because a hidden label loses its margins when the style sheet changes.
+    // Use setIndent() instead of contents margins, because a hidden label loses its margins when
+    // the style sheet changes.
     for (QLabel* title : {m_clusterTitle, m_activityTitle, m_learnTitle}) {
         title->setIndent(16);
         title->setMinimumHeight(scaled(kSectionTitleHeight));

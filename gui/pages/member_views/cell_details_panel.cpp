@@ -121,7 +121,8 @@ QWidget* CellDetailsPanel::makeCellSection() {
     m_showNode = makeButton(cell, QStringLiteral("viewShowNode"), nullptr, QStringLiteral("nodes"));
     connect(m_showNode, &QPushButton::clicked, this, [this] {
         if (m_details) {
-            // Emit a copy, because showing the node may replace m_facts.
+            // Pass a copy to the signal, because a connected slot may replace m_details and
+            // invalidate a reference.
             Q_EMIT nodeRequested(QString(m_details->node));
         }
     });

@@ -64,7 +64,8 @@ void MemberViewsMatrix::syncWithModel() {
     std::vector<int> columnBreaks;
     for (const PartitionBlock& group : m_model.groups()) {
         if (group.rows > 0) {
-            // The first row needs a gap too, because the group's title is drawn in the gap.
+            // Insert a gap above every partition group, including the first, because the group's
+            // title is drawn in that gap.
             rowBreaks.push_back(group.firstRow);
             rowBreaks.push_back(group.firstRow + group.rows);
         }
@@ -182,8 +183,8 @@ void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row
     if (reported == nullptr) {
         painter.setPen(theme().text3);
         if (m_model.isPartial(column)) {
-            // A node that is absent from a partial response may still be in the observer's member
-            // list.
+            // Draw a question mark. The observer's response was incomplete, so the node may be in
+            // its member list even though the response omitted it.
             painter.setFont(fontForRole(FontRole::Tiny));
             return painter.drawText(cell, Qt::AlignCenter, QStringLiteral("?"));
         }

@@ -145,7 +145,8 @@ TablePage::RowContext MemberViewsPage::rowContext() const {
 
 void MemberViewsPage::tick(qint64 now) {
     if (!isVisible()) {
-        // The selection may be stale while the page is hidden. showEvent() refreshes the page.
+        // Skip the update while the page is hidden, because the matrix selection may be out of
+        // date. showEvent() refreshes the page.
         return;
     }
     m_now = m_model.referenceTime(now);

@@ -211,7 +211,8 @@ void MessageComposer::setTarget(const QString& node, const QString& event) {
 void MessageComposer::setContent(const QByteArray& bytes) {
     m_format[0]->setChecked(true);
     m_text->setPlainText(QString::fromUtf8(bytes));
-    // The editor normalizes line endings, so some valid text can only be resent as hex.
+    // Switch to hex if the bytes are not printable or the editor altered them. The editor
+    // normalizes line endings, which would change the payload.
     if (!base::isPrintableUtf8(toBytesView(bytes)) || payload() != bytes) {
         m_format[1]->setChecked(true);
         m_text->setPlainText(QString::fromLatin1(bytes.toHex(' ')));
@@ -276,8 +277,8 @@ QString MessageComposer::recipientError() const {
                              : std::set{m_applications.value(m_nodes->currentText())};
     const QByteArray bytes = payload().value_or(QByteArray());
     for (const Application application : recipients) {
-        // Skip an empty message if the recipient accepts text. An empty message is not an input
-        // error, so validationError() reports it separately.
+        // Do not report an empty message as a recipient error if the recipient accepts text.
+        // validationError() has a separate message for an empty payload.
         const bool acceptsText = application == Application::Unknown ||
                                  application == Application::Swimscope ||
                                  application == Application::SwimscopeOnSerf;
@@ -306,7 +307,7 @@ bool MessageComposer::isHex() const {
 }
 
 std::optional<QByteArray> MessageComposer::payload() const {
-    // toPlainText() would replace non-breaking spaces.
+    // Use toRawText(), because toPlainText() would replace non-breaking spaces with ordinary ones.
     QString text = m_text->document()->toRawText();
     text.replace(QChar::ParagraphSeparator, u'\n').replace(QChar::LineSeparator, u'\n');
     return isHex() ? parseHex(text) : std::optional(text.toUtf8());
@@ -318,7 +319,8 @@ int MessageComposer::encodedSize(const QByteArray& payload) const {
     }
     apps::SerfSlotEvent event{m_event->name().toStdString(), base::toBytes(toBytesView(payload))};
     if (isConsulEvent()) {
-        // A fixed seed is enough to compute the size, because every event ID has the same length.
+        // The event is encoded only to measure its size. Every event ID has the same length, so any
+        // random seed will do.
         base::Random random(1);
         event = apps::encodeConsulEvent(apps::makeConsulEventId(random), event.name, event.payload);
     }

@@ -27,14 +27,16 @@ class UserEventFields;
 /// input.
 std::optional<QByteArray> parseHex(const QString& text);
 
-/// Form for composing a message: recipient, delivery mode and payload. It explains in advance why a
-/// message cannot be sent. In a Serf cluster, a broadcast is sent as a user event. Kept as one
-/// class because each choice constrains the other choices.
+/// Form for composing a message: recipient, delivery mode and payload. If the message cannot be
+/// sent, the form shows the reason before the user tries. In a Serf cluster, a broadcast is sent as
+/// a user event. Kept as one class because the recipient, delivery mode and payload are validated
+/// against each other.
 class MessageComposer final : public QFrame {
     Q_OBJECT
 
 public:
-    /// Application by node name. A missing node counts as Application::Unknown.
+    /// The application protocol of each node, by node name. A missing node counts as
+    /// Application::Unknown.
     using Applications = QHash<QString, apps::Application>;
 
     explicit MessageComposer(QWidget* parent = nullptr);
@@ -48,7 +50,8 @@ public:
     /// in the connection banner, or there is no session. `unlockLabel` is the text of the button
     /// that enables sending. An empty label hides the button.
     void setSendingAllowed(bool allowed, const QString& reason, const QString& unlockLabel = {});
-    /// Sets the size limits without and with the Swimscope envelope.
+    /// Sets the payload size limits without and with the envelope (Swimscope's optional message
+    /// wrapper).
     void setPayloadLimits(const MessageSizeLimits& raw, const MessageSizeLimits& envelope);
     void focusPayload();
     /// Adapts the layout to the page height so that the message history keeps enough space.
@@ -82,7 +85,7 @@ private:
     bool isConsulEvent() const;
     const MessageSizeLimits& limits() const;
     std::optional<QByteArray> payload() const;
-    /// Returns the number of bytes that count against limit().
+    /// Returns the encoded size of the message in bytes, for comparison with sizeLimit().
     int encodedSize(const QByteArray& payload) const;
     /// Returns the size limit of the selected delivery mode, in bytes.
     int sizeLimit() const;

@@ -91,7 +91,7 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     for (const int width : {86, 62, 118, 96, 62, 400}) {
         m_table->setColumnWidth(column++, width);
     }
-    // The history shrinks first when space is short.
+    // In a short window, let the message history table shrink before the composer does.
     m_table->setMinimumHeight(1);
     m_empty = makePlaceholderLabel(*m_table, QStringLiteral("messagesEmpty"));
     auto* layout = makeColumn(this);

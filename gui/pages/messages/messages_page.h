@@ -14,8 +14,8 @@ namespace swimscope::gui {
 class MessageComposer;
 class MessageLogModel;
 
-/// The Messages page: the composer above the message history. The history reports a delivery only
-/// if it was confirmed.
+/// The Messages page, with the composer above the message history. The history shows a message as
+/// delivered only if the delivery was confirmed.
 class MessagesPage final : public QWidget, public TablePage {
     Q_OBJECT
 

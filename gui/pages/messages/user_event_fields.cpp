@@ -31,7 +31,8 @@ UserEventFields::UserEventFields(QWidget* parent) : QWidget(parent) {
 }
 
 QString UserEventFields::name() const {
-    // Handlers match the exact name, and a trailing space would be invisible.
+    // Trim the name. Serf event handlers match the exact name, and the user would not notice a
+    // stray space.
     return m_name->text().trimmed();
 }
 

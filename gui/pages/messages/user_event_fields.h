@@ -18,7 +18,8 @@ public:
     QString name() const;
     void setName(const QString& name);
     bool isCoalesceEnabled() const;
-    /// Selects the hint for a Consul cluster, where events are sent in Consul's envelope.
+    /// Sets whether to show the hint for Consul clusters, where user events are wrapped in Consul's
+    /// own event format.
     void setConsulMode(bool consul);
     void setHintVisible(bool visible);
 

@@ -26,7 +26,7 @@ constexpr int kChipPadding = 4;
 constexpr int kChipGap = 4;
 constexpr int kNodeBarWidth = 26;
 constexpr int kBarHeight = 4;
-/// A shorter bar would be unreadable.
+/// Minimum width of the agreement bar in pixels. A shorter bar would be unreadable.
 constexpr int kMinBarWidth = 10;
 constexpr double kStaleRowOpacity = 0.75;
 
@@ -145,8 +145,8 @@ void paintAgreement(QPainter& painter, const QRect& content, Record record, cons
                QSizeF(bar.width() * record.agreeingCount() / record.observerCount(), kBarHeight)));
 }
 
-/// Paints as many suspecters' names as fit, followed by the count of the rest. Suspecters whose
-/// suspicion was received firsthand are bold.
+/// Paints the names of the nodes that suspect this node, as many as fit, followed by the count of
+/// the rest. A name is bold if the suspicion was received directly from that node.
 void paintSuspectedBy(QPainter& painter, const QRect& content, Record record) {
     QVector<TextRun> runs;
     int left = content.width();

@@ -197,8 +197,8 @@ void NodeDetailsView::showRecord(const NodeRecord& record) {
     showBanner(record);
     m_roundTrip->showNode(record, m_now);
     m_historyBar->setHistory(record.history, m_now);
-    // Count only the suspicions in the state history. The history does not include a suspicion that
-    // only one of many observers reported.
+    // Count only the suspect periods shown in the history bar. A suspicion reported by only one of
+    // many observers does not change the node's state, so it is not counted.
     const int suspicions = m_historyBar->suspicionCount();
     m_historyNumbers->setText(suspicions > 0 ? tr("%n suspicion(s)", nullptr, suspicions)
                                              : QString());

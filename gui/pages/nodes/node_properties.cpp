@@ -10,7 +10,8 @@
 namespace swimscope::gui {
 namespace {
 
-/// With more suspecters than this, they appear only in the list of observers.
+/// Maximum number of suspecting nodes to name in this section. If there are more, they appear only
+/// in the list of observers.
 constexpr int kMaxSuspectersListed = 5;
 
 QString metadataText(const NodeRecord& record) {

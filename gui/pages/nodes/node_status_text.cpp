@@ -56,7 +56,8 @@ QString describeDisputed(const NodeRecord& record, qint64 now) {
 }
 
 QString describeDead(const NodeRecord& record, qint64 now) {
-    // A lab uses simulated time, so show an age instead of a time of day.
+    // A record without `memberStatus` comes from a lab, which uses simulated time. Show a duration
+    // for it instead of a time of day.
     const QString since =
         bold(record.memberStatus
                  ? NodeStatusText::tr("Dead since %1.")

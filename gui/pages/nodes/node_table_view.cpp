@@ -12,8 +12,9 @@
 namespace swimscope::gui {
 namespace {
 
-/// Returns the columns that are hidden by default: those that the mode never fills and those that
-/// do not fit. For Consul and Nomad, the product's own columns replace the tags.
+/// Returns the columns that are hidden by default, either because they have no data in this access
+/// mode or to save space. For Consul and Nomad clusters, the product-specific columns are shown
+/// instead of the Tags column.
 QList<int> defaultHiddenColumns(AccessMode mode, const NodeTableModel& model) {
     using Model = NodeTableModel;
     QList<int> hidden{Model::Flaps};
@@ -38,7 +39,8 @@ QList<int> defaultHiddenColumns(AccessMode mode, const NodeTableModel& model) {
 
 /// The row order is unfrozen after the pointer has been idle this long.
 constexpr int kUnfreezeDelayMs = 4000;
-/// A changed value stays highlighted for one to two of these intervals.
+/// Interval of the highlight timer. A changed value stays highlighted for between one and two
+/// intervals.
 constexpr int kHighlightIntervalMs = 250;
 
 }  // namespace
@@ -256,7 +258,8 @@ void NodeTableView::showColumnMenu(const QPoint& globalPos) {
         QAction* action = menu.addAction(model()->headerData(column, Qt::Horizontal).toString());
         action->setCheckable(true);
         action->setChecked(!isColumnHidden(column));
-        // Keep one column visible; without a header, this menu could not be opened again.
+        // Do not allow hiding the last visible column. The header would disappear, and this menu
+        // could not be opened again.
         setDisabledReason(*action, visible > 1 || isColumnHidden(column)
                                        ? QString()
                                        : tr("At least one column must be visible"));

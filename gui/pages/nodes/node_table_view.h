@@ -19,8 +19,8 @@ public:
     explicit NodeTableView(QWidget* parent = nullptr);
     void setNodeModel(NodeTableModel* model);
 
-    /// Sets the access mode. Column visibility, widths and order are stored per mode, because no
-    /// mode fills all columns.
+    /// Sets the access mode. Column visibility, widths and order are stored per mode, because each
+    /// mode provides data for different columns.
     void setMode(AccessMode mode);
     /// Returns the column layout for saving in the settings: one header state per mode, plus the
     /// user's manual adjustments.
@@ -51,9 +51,9 @@ private:
     void setOrderFrozen(bool frozen);
     void resetColumns();
     int defaultWidth(int column) const;
-    /// Distributes the spare width. The column of suspecters holds several long names, so it gets
-    /// half unless the user has resized it. The last column gets the rest, and shrinks before the
-    /// table starts to scroll.
+    /// Distributes the unused width. The Suspected by column gets half of it unless the user has
+    /// resized that column, because it may contain several long names. The last column gets the
+    /// rest. If space is short, the last column shrinks before the table starts to scroll.
     void fitColumns();
     /// Switches to or from the extra columns of Consul and Nomad clusters, whose layout is stored
     /// separately.
@@ -70,7 +70,8 @@ private:
         bool product = false;
 
         QString key() const;
-        /// Returns the settings key that records that the user resized the column of suspecters.
+        /// Returns the settings key of the flag that records whether the user resized the Suspected
+        /// by column.
         QString userResizedKey() const;
     };
     ColumnLayoutId m_columnLayoutId;

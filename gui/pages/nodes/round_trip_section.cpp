@@ -36,7 +36,8 @@ RoundTripSection::RoundTripSection(QWidget* parent) : QWidget(parent) {
 void RoundTripSection::showNode(const NodeRecord& record, qint64 now) {
     m_chart->setSamples(record.rtt, now);
     m_chart->setVisible(!record.isLocal);
-    // Hide the section for a node that has left, and for a polled node without RTT samples.
+    // Hide the section if the node has left. In Observe mode, also hide it while there are no RTT
+    // samples.
     setVisible(record.state() != MemberState::Left && (!record.isPolled || !record.rtt.empty()));
     m_statistics->setText(formatStatistics(record));
 }

@@ -8,8 +8,8 @@
 namespace swimscope::gui {
 namespace {
 
-/// Colors available for profiles, with the default first. Each color also has a shade that is
-/// readable in the dark theme.
+/// Colors that the user can assign to a connection profile, with the default first. They are theme
+/// members, so each also has a shade for the dark theme.
 constexpr std::array kChoices{&Theme::suspF, &Theme::aliveF, &Theme::s1,
                               &Theme::s2,    &Theme::s3,     &Theme::s5};
 

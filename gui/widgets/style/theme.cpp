@@ -123,8 +123,8 @@ Theme buildTheme(bool isDark) {
 
 const Theme* g_current = nullptr;
 
-/// Returns whether the desktop's palette is dark. The application's palette is reset briefly to
-/// reveal it.
+/// Returns whether the desktop's palette is dark. The application's own palette hides the
+/// desktop's, so this function resets the application's palette temporarily.
 bool isDesktopDark() {
     QApplication::setPalette(QPalette());
     const bool dark = QApplication::palette().color(QPalette::Window).lightness() < 128;
@@ -233,7 +233,7 @@ ThemeNotifier& ThemeNotifier::instance() {
 ThemeNotifier::ThemeNotifier() : m_probe(&isDesktopDark) {
     m_desktopIsDark = QApplication::palette().color(QPalette::Window).lightness() < 128;
     connect(&Zoom::instance(), &Zoom::changed, this, [this] {
-        // The style sheet contains sizes that depend on the zoom.
+        // Reapply the theme, because its style sheet contains sizes that depend on the zoom.
         if (g_current != nullptr) {
             apply(m_choice);
         }

@@ -17,7 +17,8 @@ constexpr int kTightLetters = 16;
 constexpr int kNameLetters = 12;
 constexpr int kMinNameLetters = 4;
 /// First code point of the scripts that are written without spaces, such as Chinese. In such text,
-/// a run of characters below this code point is a separate word and may be a name.
+/// a sequence of lower code points (Latin letters, for example) is treated as a separate word,
+/// because it may be a node name.
 constexpr char16_t kFirstIdeograph = 0x2E80;
 
 /// Returns whether a token is probably a name, address or key. Such a token is long and contains a
@@ -105,7 +106,8 @@ QString elideMiddle(const QString& text, const QFont& font, int width) {
     if (!hasDomain || metrics.horizontalAdvance(text) <= width) {
         return metrics.elidedText(text, Qt::ElideMiddle, width);
     }
-    // Similar hosts differ in their trailing number, so keep the end when space is tight.
+    // Host names such as web-01 and web-02 differ only at the end, so keep the end when space is
+    // tight.
     const bool isTight = width < kTightLetters * metrics.averageCharWidth();
     const QString host = text.left(dot) + QChar(0x2026);
     return metrics.horizontalAdvance(host) <= width

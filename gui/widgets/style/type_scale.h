@@ -22,8 +22,8 @@ enum class FontRole {
 };
 
 QFont fontForRole(FontRole role);
-/// Raises the application font to at least 10 pt. Bare X servers default to less than the layout
-/// needs.
+/// Raises the application font to at least 10 pt. Without a desktop environment, the default font
+/// on X11 is too small for the layout.
 void applyBodyFont();
 /// Elides a name in the middle to fit `width` pixels. The domain of a hostname is removed first,
 /// because it does not distinguish one node from another.

@@ -76,7 +76,8 @@ protected:
         const double y = rect.center().y() + 0.5;
         const double tip = sortIndicatorOrder() == Qt::AscendingOrder ? -2.5 : 2.5;
         painter->save();
-        // Style sheet drawing leaves an empty clip region behind.
+        // Reset the clip region. Drawing the section with a style sheet leaves it empty, which
+        // would hide the sort indicator.
         painter->setClipRect(rect);
         painter->setRenderHint(QPainter::Antialiasing);
         painter->setPen(Qt::NoPen);
@@ -150,7 +151,8 @@ void paintRuns(QPainter& painter, const QRect& rect, const QVector<TextRun>& run
 }
 
 void paintRunsRightAligned(QPainter& painter, const QRect& rect, const QVector<TextRun>& runs) {
-    // Add a little slack: text advances are rounded, and a number must never be elided.
+    // Add a few pixels, because measured text widths are rounded. Otherwise a number that just fits
+    // could be elided.
     const int width = qMin(totalWidth(runs) + kSlack, rect.width());
     paintRuns(painter, QRect(rect.right() + 1 - width, rect.top(), width, rect.height()), runs);
 }

@@ -117,7 +117,7 @@ QAccessibleInterface* MatrixAccessible::child(int index) const {
 }
 
 int MatrixAccessible::indexOfChild(const QAccessibleInterface* child) const {
-    // tableCellInterface() is not const but does not modify the object.
+    // The const_cast is safe, because tableCellInterface() does not modify the object.
     auto* cell = const_cast<QAccessibleInterface*>(child)->tableCellInterface();
     const QRect visible = view().visibleCells();
     if (cell == nullptr || !visible.contains(cell->columnIndex(), cell->rowIndex())) {

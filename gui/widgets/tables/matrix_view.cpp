@@ -28,7 +28,7 @@ constexpr int kNoteHeight = 17;
 constexpr int kNoteWidth = 64;
 constexpr double kHeaderAngle = 60;
 constexpr int kHeaderMargin = 14;
-/// Only this many names are measured to determine the margins.
+/// Maximum number of row or column names whose width is measured to size the margins.
 constexpr int kMeasuredNames = 400;
 
 }  // namespace

@@ -25,8 +25,8 @@ void startWorkload(gui::LabModel& model) {
     model.requestFault(sim::Kill{3});
 }
 
-/// Measures each lab view while a comparison, a broadcast and a node failure are in progress, then
-/// measures a rewind.
+/// Measures each lab view under load, and then measures a rewind. The load consists of a second
+/// simulation that runs with other options for comparison, a broadcast and a node failure.
 bool measureViews(ProfilingApplication& application, int nodes, int seconds) {
     gui::SessionBridge bridge;
     gui::ConnectionSettings settings;
@@ -39,7 +39,8 @@ bool measureViews(ProfilingApplication& application, int nodes, int seconds) {
     application.runFor(100);
     application.trackPaints(&page);
     application.resetSamples();
-    // Start from the event loop, as a click would, so that the cost is measured.
+    // Start the lab from the event loop, as a click would, so that the startup time is recorded in
+    // the event timings.
     QTimer::singleShot(0, &page, [&] { bridge.start(settings); });
     gui::LabModel& model = bridge.lab();
     if (!application.runUntil([&] { return model.hasNodes(); }, kViewTimeoutMs)) {

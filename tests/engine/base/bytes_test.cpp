@@ -134,7 +134,8 @@ TEST(Bytes, TruncatesAtCharacterBoundary) {
     EXPECT_EQ(truncateText("short", 5), "short");
     EXPECT_EQ(truncateText("longer", 4), "long...");
     EXPECT_EQ(truncateText("ab\xe4\xb8\xad", 4), "ab...");
-    // Invalid UTF-8 is truncated within a few bytes of the limit.
+    // Invalid UTF-8 has no character boundary to cut at. The search for one must give up after a
+    // few bytes instead of discarding the whole text.
     EXPECT_EQ(truncateText(std::string(20, '\x80'), 10).size(), 10u);
 }
 

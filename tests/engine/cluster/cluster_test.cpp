@@ -382,8 +382,9 @@ TEST(Cluster, NoticeEscapesControlCharacters) {
     EXPECT_EQ(a.notices[0].find_first_of("\n\x1b"), std::string::npos) << a.notices[0];
 }
 
-/// Exercises the failure path in advance, because the sanitizer needs file descriptors the first
-/// time it checks a type.
+/// Runs the failure path of Cluster::create() once while file descriptors are still available. The
+/// sanitizer needs descriptors the first time it checks a type, so it would fail after a test has
+/// exhausted them.
 void warmUpSanitizer() {
     TestNode first("first");
     // Call members() twice to ensure that the background thread has completed one loop iteration.

@@ -73,7 +73,8 @@ TEST(AnalyzerScale, FindsAllFaultsAmongThousandMembers) {
     }
     polled.simulation.cluster.runFor(5s);
     polled.simulation.command(poller::PollCluster{{polled.simulation.addressOf(500)}, 5s});
-    // Poll for long enough that no failure can be mistaken for a restart.
+    // Poll for several rounds, because a node that has only just stopped is first diagnosed as
+    // restarting.
     ASSERT_TRUE(polled.pollUntilRound(6));
 
     EXPECT_EQ(polled.status().matrix.members().size(), 1000u);

@@ -150,7 +150,8 @@ TEST(Analyzer, ReapedMemberStaysDead) {
             .feedNoResponse("a-04", poller::FetchError::Refused)
             .pollRound(rest, [&](ViewBuilder& view) { i < 8 ? view.dead("a-04") : view; });
         ASSERT_EQ(scenario.findings().size(), 1u) << i << "\n" << scenario.dump();
-        // In the first rounds, the outage may still be a restart.
+        // For the first three rounds, the node has been down so briefly that it is diagnosed as
+        // restarting.
         EXPECT_EQ(scenario.findings()[0].cause, i < 3 ? CauseCode::Restarting : CauseCode::Dead)
             << i;
         EXPECT_EQ(scenario.status().counts.dead, 1u) << i;
@@ -432,7 +433,8 @@ TEST(Analyzer, FailureAfterEarlierRestartIsReportedAsDead) {
     }
 }
 
-/// All nodes repeatedly stop responding at the same time.
+/// All nodes repeatedly stop responding at the same time. This indicates a network problem on this
+/// host, so no node may be blamed.
 TEST(Analyzer, FlappingLocalNetworkBlamesNoNode) {
     const std::vector<std::string> all = memberNames("db", 3);
     const auto isUp = [](int second) { return second < 0 || second > 80 || second / 4 % 2 == 0; };
@@ -487,7 +489,8 @@ TEST(Analyzer, RepeatedDowntimeIsNotPacketLoss) {
     EXPECT_TRUE(scenario.status().headline.healthy);
 }
 
-/// The local node joins under a name that is already in use and shuts down immediately.
+/// The local node joins under a name that is already in use and shuts down immediately. The
+/// existing node with that name must stay alive and cause no finding.
 TEST(Analyzer, NameConflictDoesNotAffectExistingNode) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 3);
@@ -736,7 +739,7 @@ TEST(Analyzer, PacketLossExpiresWithoutPings) {
 }
 
 /// A node is not considered down while its member list can be fetched, even if all pings to it are
-/// lost. Its connectivity results therefore stay valid.
+/// lost. The results of probes between that node and its peers must therefore not be discarded.
 TEST(Analyzer, LostPingsAreNotDowntime) {
     AnalyzerFixture scenario;
     for (int i = 0; i < 10; ++i) {
@@ -749,7 +752,8 @@ TEST(Analyzer, LostPingsAreNotDowntime) {
     EXPECT_FALSE(scenario.status().find("c")->linkFailureCutoff());
 }
 
-/// A joining node briefly has no peers in its member list.
+/// While the local node is joining, its member list briefly has no peers. That list must not count
+/// as evidence that the peers are gone.
 TEST(Analyzer, EmptyLocalViewDisputesNoMember) {
     AnalyzerFixture scenario;
     scenario.pollRound({"a"});
@@ -1144,7 +1148,8 @@ TEST(Analyzer, DeadNodesSupersedeFlapping) {
     }
 }
 
-/// Alertmanager takes a new name on every start.
+/// Alertmanager takes a new name on every start. A new name at a dead node's address must therefore
+/// be reported as a restart of that node.
 TEST(Analyzer, NewNameAtDeadNodesAddressIsSuccessor) {
     AnalyzerFixture scenario;
     const auto peers = memberNames("a", 3);
@@ -1167,7 +1172,8 @@ TEST(Analyzer, NewNameAtDeadNodesAddressIsSuccessor) {
     EXPECT_EQ(scenario.dump().find("(was b-new)"), std::string::npos) << scenario.dump();
 }
 
-/// One host joins repeatedly under alternating names.
+/// One host joins and leaves repeatedly under alternating names. Only one name is running at a
+/// time, so this must not be reported as a duplicate address.
 TEST(Analyzer, LeftNodeDoesNotCauseDuplicateAddress) {
     const auto peers = memberNames("a", 3);
     const std::string address = "10.9.0.9:7946";
@@ -1417,7 +1423,8 @@ TEST(Analyzer, StaleLeaveIntentPersistsAfterPushPull) {
     EXPECT_EQ(rounds(), 1u) << scenario.dump();
     atN2 = 7;
     EXPECT_EQ(rounds(), 1u) << scenario.dump();
-    // The node has rejoined.
+    // The node rejoins, which gives it a newer Lamport time on both agents and resolves the
+    // finding.
     atN1 = atN2 = 9;
     EXPECT_EQ(rounds(), 0u) << scenario.dump();
 }

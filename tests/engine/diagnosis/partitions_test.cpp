@@ -73,7 +73,8 @@ TEST(Partitions, DeadMemberIsNotAGroup) {
     AnalyzerFixture scenario;
     auto all = memberNames("a", 4);
     scenario.pollAll(all);
-    // The node no longer responds, but its last view still lists all peers as alive.
+    // Node a-04 stops responding, but its last member list still shows all peers as alive. That
+    // stale list must not be counted as one side of a partition.
     const auto rest = memberNames("a", 3);
     scenario.wait(5s).feedNoResponse("a-04", poller::FetchError::TimedOut);
     scenario.pollAll(rest, [](ViewBuilder& view) { view.dead("a-04"); });

@@ -124,7 +124,8 @@ TEST_F(TcpChannelTest, PeerCanWriteAfterHalfClose) {
     server.close(serverInbox.last);
     ASSERT_TRUE(runUntil(loop, [&] { return atClient().ended; }));
     EXPECT_EQ(base::asText(atClient().bytes), "bye");
-    // The server discards late bytes instead of resetting the connection.
+    // The server has closed its side. It must discard bytes that arrive afterward instead of
+    // resetting the connection.
     client.send(kFirst, base::toBytes("late"));
     client.close(kFirst);
     EXPECT_TRUE(runUntil(loop, [&] { return client.isIdle() && server.isIdle(); }));
@@ -134,7 +135,8 @@ TEST_F(TcpChannelTest, PeerCanWriteAfterHalfClose) {
 TEST_F(TcpChannelTest, LingerTimesOut) {
     connect();
     client.close(kFirst);
-    // The server never closes its side.
+    // The server never closes its side, so the client becomes idle only when its linger timeout
+    // expires.
     EXPECT_TRUE(runUntil(loop, [&] { return client.isIdle(); }));
 }
 
@@ -151,7 +153,8 @@ TEST_F(TcpChannelTest, ReportsDialFailure) {
 }
 
 TEST_F(TcpChannelTest, DialTimesOut) {
-    // A listener with a full backlog leaves further connection attempts pending.
+    // Use a listener with a full backlog, so that further connection attempts neither succeed nor
+    // fail.
     tcp::acceptor stalled(loop.context(), tcp::v4());
     stalled.bind({asio::ip::address_v4::loopback(), 0});
     stalled.listen(0);

@@ -192,7 +192,8 @@ TEST(Hostile, TruncatesEndlessNodeList) {
 TEST(Hostile, BoundsMemoryForTinyNodes) {
     HostilePeer peer;
     peer.feed(header(1048576, 0));
-    // An empty msgpack map decodes as a node without a name.
+    // Each 0x80 byte is an empty msgpack map, which decodes as a node without a name. This packs
+    // the most nodes into the fewest bytes.
     peer.feed(base::Bytes(1048576, 0x80));
     peer.runUntilDone();
     ASSERT_TRUE(peer.isDone());

@@ -216,8 +216,9 @@ TEST(OutgoingTraffic, PollingDoesNotAffectMemberEvents) {
             cluster = without.get();
         }
         cluster->addListener(&members);
-        // Do not inject hangs. A hung node would ack the poller's pings after resuming, and those
-        // acks would use up gossip retransmissions.
+        // Do not inject hangs. The poller would ping a hung node, and the node would ack after
+        // resuming. Gossip piggybacked on those acks would use up retransmissions, so the runs with
+        // and without the poller would differ.
         planFaults(*cluster, /*hangs=*/false);
         if (polled) {
             with->command(PollCluster{{with->addressOf(1)}, 5s});

@@ -113,7 +113,8 @@ TEST(BroadcastQueue, EncodesLazyEntriesOnTransmit) {
     queue.queue(1, filled('N', 3));
     queue.releaseSubject(2);
     fills = "???";
-    // B was replaced by the newer broadcast, and C was encoded when its subject was released.
+    // Broadcast B was replaced by N. Broadcast C is unaffected by the change to `fills`, because
+    // releasing its subject made the queue encode and store it.
     EXPECT_EQ(transmit(queue, 0, 10, 4), (std::vector<std::string>{"Nx3", "Cx7"}));
     EXPECT_EQ(transmit(queue, 0, 100, 2), (std::vector<std::string>{"?x5", "Nx3", "Cx7"}));
     EXPECT_TRUE(queue.empty());

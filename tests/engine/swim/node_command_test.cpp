@@ -180,7 +180,8 @@ TEST(Broadcasting, RejectsOversizedPayloadWithLimit) {
     config.keys = {base::Bytes(16, 1)};
     config.label = "blue";
     Host& a = network.add(config);
-    // 1400 - 2 (compound) - 6 (label) - 29 (encryption) - 2 (part) - 1 (type).
+    // The largest payload is 1360 bytes: 1400 - 2 (compound header) - 6 (label) - 29 (encryption) -
+    // 2 (part length) - 1 (type).
     const auto fits = network.submit(a, Broadcast{base::Bytes(1360, 1)});
     EXPECT_FALSE(a.result(fits));
     const auto over = network.submit(a, Broadcast{base::Bytes(1361, 1)});

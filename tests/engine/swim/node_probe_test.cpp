@@ -27,7 +27,8 @@ TEST(Probing, DetectsFailureWithinBound) {
     group.network.kill(group.b());
     ASSERT_TRUE(group.runUntil([&] { return group.network.converged(3); }, 60s));
     const auto elapsed = group.network.now() - killed;
-    // Upper bound: one probe round, the probe itself and the maximum suspicion timeout.
+    // Detection takes at most one probe round (4 s), plus the failing probe (2 s), plus the maximum
+    // suspicion timeout (18 s).
     EXPECT_LT(elapsed, 4s + 2s + 18s);
     EXPECT_GE(elapsed, 3s);
     for (Host* host : {group.hosts[0], group.hosts[2], group.hosts[3]}) {
@@ -99,8 +100,8 @@ TEST(Probing, BlockedUdpIsFatalWithoutTcpFallback) {
     EXPECT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<Died>(); }, 60s));
 }
 
-/// Returns true if a node that initiates no traffic learns of a suspicion against it from the
-/// suspecting node's ping.
+/// Returns true if a suspected node refutes the suspicion when pings from the suspecting node are
+/// its only way to learn of it.
 bool pingTriggersRefutation(bool buddySystem) {
     VirtualNetwork network;
     HostConfig config = namedConfig("a");
@@ -134,7 +135,8 @@ TEST(Probing, TcpFallbackCanBeDisabledPerNode) {
     TestCluster pair(2, config);
     pair.network.cutDatagrams(pair.a(), pair.b());
     EXPECT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<Died>(); }, 60s));
-    // Node "b" can still probe node "a" through the TCP fallback.
+    // The TCP fallback is disabled only for pings to node "b". Node "b" therefore still reaches
+    // node "a" over TCP and does not declare it dead.
     EXPECT_TRUE(pair.b().hasEvent<UdpBlocked>());
     EXPECT_FALSE(pair.b().hasEvent<Died>());
 }

@@ -55,7 +55,7 @@ TEST(Gossip, IsIdleWhileQueueIsEmpty) {
     ASSERT_EQ(pair.a().node->counters().queued, 0u);
     const auto before = pair.a().node->counters().packetsOut;
     pair.network.run(10s);
-    // Expect only about ten pings and ten acks.
+    // With nothing to gossip, ten seconds produce only about ten pings and ten acks.
     EXPECT_LE(pair.a().node->counters().packetsOut - before, 22u);
 }
 
@@ -103,7 +103,8 @@ TEST(Packets, RespectsUdpBufferSize) {
     }
     group.network.run(20s);
     EXPECT_GT(largest, 100u);
-    // The five checksum bytes are not counted against the buffer size.
+    // A packet may exceed the 1400-byte UDP buffer size by the 5-byte checksum header, as in
+    // memberlist.
     EXPECT_LE(largest, 1405u);
 }
 

@@ -154,7 +154,8 @@ TEST(StateUpdates, CountsAppliedUpdates) {
     passive.receive(alive("x", 1)).receive(alive("x", 1)).receive(suspect("x", 1, "y"));
     passive.receive(suspect("x", 0, "z")).receive(dead("x", 1, "y")).receive(dead("x", 1, "y"));
     const Counters counters = self.node->counters();
-    EXPECT_EQ(counters.aliveApplied, 2u);  // Includes the local node's own alive message.
+    // One update is for "x", and one is the local node's own alive message at startup.
+    EXPECT_EQ(counters.aliveApplied, 2u);
     EXPECT_EQ(counters.suspectApplied, 1u);
     EXPECT_EQ(counters.deadApplied, 1u);
 }
@@ -308,7 +309,7 @@ TEST(StateUpdates, DropsBroadcastTooLargeForPacket) {
     EXPECT_EQ(pair.a().node->counters().queued, 1u);
     pair.network.run(1s);
     EXPECT_EQ(pair.a().node->counters().queued, 0u);
-    // The peer still learns about the node through push/pull.
+    // The oversized broadcast was dropped, but node "b" still learns about "x" through push/pull.
     EXPECT_TRUE(pair.runUntil([&] { return pair.b().node->find("x").has_value(); }, 60s));
 }
 

@@ -87,8 +87,8 @@ TEST(NodeTables, MergeVetoRejectsTable) {
     TwoNodes two(namedConfig("a"), namedConfig("b"));
     two.b->delegate.mergeVeto = "merge vetoed";
     two.network.join(*two.a, *two.b);
-    // Stop at the rejection. Node "a" accepted the response, so node "b" would later learn about
-    // "a" through gossip.
+    // Run only until node "b" rejects the merge. Node "a" has accepted the response and starts to
+    // gossip, so a longer run would add "a" to the member list of "b" anyway.
     two.network.runUntil([&] { return two.b->hasEvent<Rejected>(); }, 30s);
     EXPECT_EQ(two.b->delegate.mergeCheckCount, 1);
     EXPECT_FALSE(two.b->node->find("a"));

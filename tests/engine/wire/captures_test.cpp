@@ -90,8 +90,8 @@ void expectCaptures(const Json& file, const std::vector<base::Bytes>& keys) {
     for (const Json& capture : file.at("captures")) {
         SCOPED_TRACE(capture.dump());
         if (!capture.contains("hex")) {
-            // This capture is a query that the capture tool sent. Only the inner message was
-            // recorded, not the raw packet.
+            // A capture without raw bytes is a query that the capture tool itself sent. Only its
+            // inner message was recorded, so just check that the message decodes.
             for (const base::Bytes& message : innerMessages(capture.at("peeled_hex"))) {
                 EXPECT_TRUE(decodes(message));
             }

@@ -20,7 +20,8 @@ base::Bytes compressed(base::BytesView input) {
     return out;
 }
 
-/// Returns a vector's input, which is either listed or produced by the named generator.
+/// Returns the input of a test vector. The vector either contains the input as hex or names the
+/// generator that produces it.
 base::Bytes loadVectorInput(const Json& vector) {
     if (vector.contains("input_hex")) {
         return hexBytes(vector.at("input_hex"));

@@ -49,7 +49,8 @@ base::Bytes encodeMessage(const std::string& type, const MessageFields& fields) 
     return type == "userMsgHeader" ? encoded(fields.userMsgHeader()) : base::Bytes{};
 }
 
-/// Peers encode an empty byte string as a0 or c0. This encoder always writes c0.
+/// Returns true if the test vector has an empty Meta field. Go encodes that field as an empty
+/// string (a0) or as nil (c0), but this encoder always writes nil, so the bytes may differ.
 bool hasEmptyMeta(const Json& fields) {
     return fields.contains("Meta") && fields.at("Meta") == "";
 }
@@ -76,8 +77,9 @@ TEST(MessageCodec, MatchesVectorsOfBothVersions) {
         for (const Json& vector : test::loadCases(generation + "/messages.json")) {
             const Json& fields = vector.at("fields");
             if (generation == "head" && hasLargeSignedNumber(fields)) {
-                // Newer memberlist versions encode integers above 127 with signed msgpack types
-                // here. The encoder follows the older version.
+                // Skip this vector. Newer memberlist versions encode signed fields above 127 with
+                // signed msgpack types. This encoder uses unsigned types like the older version, so
+                // the bytes differ.
                 continue;
             }
             SCOPED_TRACE(generation + " " + vector.at("name").get<std::string>());

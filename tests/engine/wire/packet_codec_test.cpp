@@ -336,7 +336,8 @@ TEST(PacketCodec, CorruptPartsCountAgainstLimit) {
     const base::Bytes damaged = encoded(Compress{0, stream});
     const auto seen = decodePacket(
         compound({damaged, damaged, damaged, damaged, damaged, damaged, {kUser, 'x'}}), Security{});
-    // Four parts almost reach the limit and the fifth exceeds it, so the rest is skipped.
+    // The first four corrupt parts almost use up the decompression limit, and the fifth exceeds it.
+    // The remaining parts are skipped, so there are five faults and no message.
     EXPECT_EQ(seen.faults.size(), 5u);
     EXPECT_TRUE(seen.messages.empty());
 }

@@ -217,7 +217,8 @@ TEST(StreamCodec, OnlyAcceptorReadsLabel) {
     EXPECT_EQ(decodeFault(Role::Acceptor, hexBytes("f400"), lab), StreamFault::BadLabel);
     const base::Bytes answer = encodeStream(encoded(Ack{3, {}}), lab, true, {});
     EXPECT_TRUE(isDone(*decodeStream(Role::Dialer, answer, lab)));
-    // The label is authenticated even though the response does not carry it.
+    // A response has no label header, but the label is part of the authenticated data. Decryption
+    // with a different label therefore fails.
     EXPECT_EQ(decodeFault(Role::Dialer, answer, other), StreamFault::Undecryptable);
     Security proxied = test::makeSecurity({testKey('A')}, "lab");
     proxied.skipInboundLabelCheck = true;

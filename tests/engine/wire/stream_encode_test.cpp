@@ -23,7 +23,8 @@ bool isPlainStream(const Json& vector) {
            vector.at("label") == "";
 }
 
-/// Returns the vector with the same content but no label, compression or encryption.
+/// Returns the stream bytes of the test vector that has the same content as `vector` but no label,
+/// compression or encryption.
 base::Bytes findPlainStream(const Json& vector, const Json& vectors) {
     for (const Json& other : vectors) {
         if (isPlainStream(other) && other.at("kind") == vector.at("kind") &&

@@ -49,9 +49,9 @@ class LabBridgeTest : public QObject {
     QVariant entry(int row, int column, int role = Qt::DisplayRole) {
         return m_bridge->events().index(row, column).data(role);
     }
-    /// Waits until all queued events have been delivered. A new frame does not prove this, because
-    /// frames can overtake events. Instead, the function submits an invalid action and waits for
-    /// its error, which is queued behind the events.
+    /// Waits until all queued events have been delivered. Waiting for the next rendered frame is
+    /// not enough, because frames can overtake events. Instead, the function submits an invalid
+    /// action and waits for its error, which is queued behind the events.
     void waitForEvents() {
         QSignalSpy refused(&lab(), &LabModel::requestFailed);
         lab().requestFault(sim::Kill{77});
@@ -120,7 +120,8 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(views.columnCount(), 10, kLabTimeoutMs);
         QVERIFY(views.isFromLab());
         QVERIFY(views.groups().empty());
-        // While the lab is paused, its clock stops, so the views do not age.
+        // The age of a member view is measured against the lab's simulated clock, so the reference
+        // time must not follow the wall-clock time passed in.
         const qint64 present = views.referenceTime(std::numeric_limits<qint64>::max());
         QVERIFY(present < std::numeric_limits<qint64>::max());
         QVERIFY(views.responseTime(0) <= present);

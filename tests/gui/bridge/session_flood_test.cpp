@@ -86,8 +86,8 @@ private Q_SLOTS:
         QSignalSpy memberInserts(&m_bridge->nodes(), &QAbstractItemModel::rowsInserted);
         int turns = 0;
         connect(m_bridge.get(), &SessionBridge::updated, this, [&] {
-            // A call that is queued now must run before the bridge applies the next slice of
-            // events.
+            // A call that is queued now must run before the bridge applies the next batch of
+            // events. This shows that the event loop stays responsive.
             QMetaObject::invokeMethod(
                 this, [&, slices = updated.count()] { turns += updated.count() == slices ? 1 : 0; },
                 Qt::QueuedConnection);

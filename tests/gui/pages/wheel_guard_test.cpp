@@ -59,7 +59,8 @@ private Q_SLOTS:
             QCOMPARE(choice.currentIndex(), before);
             QVERIFY2(scroll.verticalScrollBar()->value() > 0, name);
             QCOMPARE(dialog.focusWidget(), focused);
-            // A combo box that was just used still has the focus when the user continues scrolling.
+            // The wheel must not change the value even if the combo box has the focus. This happens
+            // when the user picks a value and then continues scrolling.
             choice.setFocus();
             turnWheelOver(choice);
             QCOMPARE(choice.currentIndex(), before);

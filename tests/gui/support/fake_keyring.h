@@ -15,7 +15,8 @@ struct FakeKeyringStore {
     int calls = 0;
 };
 
-/// In-memory keyring. Like a real keyring, its store outlives the KeyStore.
+/// In-memory replacement for the desktop keyring. The entries are kept in a separate
+/// FakeKeyringStore, so that they survive a simulated application restart.
 class FakeKeyring final : public SecretService {
 public:
     explicit FakeKeyring(FakeKeyringStore& store) : m_store(store) {}

@@ -11,7 +11,8 @@ inline base::Instant labSecond(double seconds) {
         std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(seconds))};
 }
 
-/// Builds one side of a comparison: a run of `seconds` with evenly spaced false deaths.
+/// Builds the results of one of two compared runs. The run lasts `seconds`, and its false deaths
+/// (running nodes declared dead) are evenly spaced.
 inline sim::ComparisonSide labSide(int seconds, std::uint64_t falseDeaths) {
     auto curve = std::make_shared<sim::Curve>();
     for (int i = 0; i <= seconds; ++i) {

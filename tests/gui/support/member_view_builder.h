@@ -86,8 +86,8 @@ inline diagnosis::MemberStatus memberStatus(const diagnosis::ClusterStatus& befo
     return {identity, std::move(member)};
 }
 
-/// Groups the observers, separating those that report each other as dead. Returns an empty list if
-/// there is only one group.
+/// Groups the polled nodes into partitions. Nodes that report each other as dead go into different
+/// groups. Returns an empty list if there is only one group.
 inline std::vector<std::vector<std::string>> findPartitionGroups(
     const diagnosis::ViewMatrix& matrix) {
     const auto reportsDead = [&](const std::string& a, const std::string& b) {

@@ -76,8 +76,8 @@ public:
     }
 
 private:
-    /// Appends a text fragment, merging it into the previous line if adjacent. Qt splits a line
-    /// wherever the script or font changes.
+    /// Appends a text fragment, merging it into the previous line if the two are adjacent. Qt draws
+    /// a line in several fragments if the font or writing system changes within it.
     void add(const PaintedText& piece) {
         if (!texts.isEmpty()) {
             PaintedText& last = texts.last();

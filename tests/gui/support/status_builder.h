@@ -49,8 +49,8 @@ public:
         m_status.findings.back().nodes.push_back("a");
         return *this;
     }
-    /// Marks every node added so far as acknowledged, and counts these nodes as the cause of the
-    /// last finding.
+    /// Marks every node added so far as acknowledged by the user. Also sets the last finding's
+    /// culprit count to the number of these nodes.
     StatusBuilder& acknowledged() {
         for (std::size_t row = 0; row < m_status.members.size(); ++row) {
             diagnosis::NodeEvaluation member = *m_status.members[row].evaluation();
@@ -60,7 +60,8 @@ public:
         m_status.findings.back().culpritCount = m_status.members.size();
         return *this;
     }
-    /// Adds a node that is alive again. Its link failures before `linksFrom` are considered stale.
+    /// Adds a node that is alive again. Connectivity failures recorded for it before `linksFrom`
+    /// are considered stale.
     StatusBuilder& recovered(const std::string& name, base::Instant linksFrom) {
         diagnosis::NodeEvaluation member;
         member.nodeVerdict.verdict = diagnosis::Verdict::Alive;

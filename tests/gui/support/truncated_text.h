@@ -114,8 +114,9 @@ inline bool matchesElided(QString whole, QString text) {
     return !whole.isEmpty();
 }
 
-/// Whether elided text is acceptable if a tooltip shows it in full. Use Allowed for arbitrarily
-/// long names. With NotAllowed, tables must also fit without horizontal scrolling.
+/// Specifies whether elided text is acceptable when a tooltip shows it in full. Use Allowed if the
+/// test displays names of arbitrary length. NotAllowed also requires tables to fit without
+/// horizontal scrolling.
 enum class Tooltips { Allowed, NotAllowed };
 
 /// Returns true if the line is in a stretch column. Such a column contains free text or a list and
@@ -133,10 +134,10 @@ inline bool isInStretchColumn(const QWidget& widget, const PaintedText& line) {
         .contains(table->columnAt(static_cast<int>(line.bounds.center().x())));
 }
 
-/// Returns one description per unreadable text under `root`. Text is unreadable if it is clipped or
-/// elided and no tooltip shows it in full, or if its column can be reached only by scrolling. The
-/// widgets must not show strings that end in a literal ellipsis. Non-empty line edits are skipped
-/// because they scroll.
+/// Returns a description of each unreadable text under `root`. Text is unreadable if it is clipped
+/// or elided and no tooltip shows it in full. With Tooltips::NotAllowed, tables that scroll
+/// horizontally are also reported. Any ellipsis character counts as elision, so the widgets' own
+/// strings must not contain one. Non-empty line edits are skipped because they scroll.
 inline QStringList findTruncatedText(QWidget& root, Tooltips tooltips = Tooltips::Allowed) {
     // QPointer is needed because tooltips are child widgets and are deleted during the loop.
     QList<QPointer<QWidget>> widgets{&root};
@@ -165,8 +166,8 @@ inline QStringList findTruncatedText(QWidget& root, Tooltips tooltips = Tooltips
                 continue;
             }
             const QString tip = tooltipAt(*widget, visible.center().toPoint());
-            // Text elided in the middle is a name. Two different names must not elide to the same
-            // string.
+            // Text that is elided in the middle is assumed to be a name. Two different names must
+            // not be elided to the same string, because the user could not distinguish them.
             const bool isName = line.text.indexOf(QChar(0x2026)) < line.text.size() - 1 &&
                                 tip.endsWith(line.text.section(QChar(0x2026), -1));
             const bool isUnique = !isName || names.value(line.text, tip) == tip;

@@ -86,7 +86,8 @@ void addAdvice(const ClusterSnapshot& snapshot, const MemberStatus& status,
     }
 }
 
-/// Adds an info finding for an earlier local node that the cluster reports as failed.
+/// Adds an info finding for the local node of an earlier Swimscope run. The cluster reports that
+/// node as failed because its leave message was lost.
 void reportStaleSelfEntry(const ClusterSnapshot& snapshot, const MemberStatus& status,
                           const StaleSelfEntryTracker::Entry& entry, Hypotheses& out) {
     const SavedMember& node = entry.leave.node;
@@ -137,8 +138,9 @@ void detectDeadNodes(const RuleContext& context, Hypotheses& out) {
                            !firewalled && tally.liveCount() == 0 &&
                            (snapshot.isOneShot() ||
                             snapshot.now() > *reach->failedSince + kLeavePropagationTime));
-        // A refusal by this host means that several hosts use the node's address. Peers may then
-        // also connect to their own hosts instead of the node, and mark a running node as dead.
+        // The node's IP address may exist on several hosts, including this one, as Docker's bridge
+        // address does. Connections from this host and from peers then never reach the node. The
+        // node may therefore be running although it is reported dead.
         const bool ambiguous = reach && reach->isFetchFailing() && reach->refusedByThisHost;
         if (!dead || ambiguous || status.isSwimscopeNode() || isHung(reach) ||
             isPossiblyPartitioned(context, member) ||

@@ -15,9 +15,9 @@ constexpr std::ptrdiff_t kManyBadLinks = 2;
 /// A node with this many false suspicions is reported even after they have been refuted.
 constexpr std::size_t kRepeatThreshold = 2;
 
-/// Returns true if one node among the suspecter and the nodes that it suspected has recovered more
-/// often than all the others. Such a node is flapping. It raises suspicions while it is
-/// unreachable, and its peers then repeat them.
+/// Returns true if the suspecting node or one of its targets is flapping, that is, has recovered
+/// more often than any other of these nodes. Flapping also causes false suspicions: the node
+/// suspects its peers while it is unreachable, and gossip spreads those suspicions afterward.
 bool involvesFlappingNode(const ClusterSnapshot& snapshot, const FalseSuspecter& suspecter) {
     std::vector<std::int64_t> recoveries;
     const auto add = [&](const std::string& name) {
@@ -30,8 +30,9 @@ bool involvesFlappingNode(const ClusterSnapshot& snapshot, const FalseSuspecter&
     return recoveries[0] > 1 && recoveries[0] > recoveries[1];
 }
 
-/// Returns true if a suspected node has a broken link, so the suspecter was right to relay the
-/// suspicion. Returns false if the suspecter itself has many broken links.
+/// Returns true if one of the suspected nodes has a broken link, which explains the suspicion
+/// without any fault of the suspecting node. Returns false if the suspecting node itself has many
+/// broken links.
 bool isCausedByBrokenLink(const RuleContext& context, const FalseSuspecter& suspecter) {
     const auto pairs = [&](const auto& matches) {
         return std::count_if(context.badLinks.begin(), context.badLinks.end(),
@@ -69,7 +70,8 @@ bool detectMutualSuspicions(const RuleContext& context, Hypotheses& out) {
     for (const std::string& target : targets) {
         finding.culprit(target);
     }
-    // The same cause explains any other responding node that becomes suspected.
+    // Broken links also explain future suspicions of other responding nodes, so let the hypothesis
+    // cover all responding nodes.
     std::vector<std::string> live;
     for (const std::size_t member : snapshot.nontrivialRows()) {
         if (snapshot.isResponding(member)) {
@@ -97,7 +99,7 @@ void detectFalseSuspicions(const RuleContext& context, Hypotheses& out) {
             continue;
         }
         const std::vector<std::string> targets(suspecter.targets.begin(), suspecter.targets.end());
-        // A single false suspicion is normal. A node that raises many is the cause.
+        // Do not blame the suspecting node if a flapping node explains its suspicions.
         const bool flaps = involvesFlappingNode(context.snapshot, suspecter);
         // A node with packet loss suspects its peers because of that loss.
         const Reachability* reach = context.snapshot.reachability().find(name);

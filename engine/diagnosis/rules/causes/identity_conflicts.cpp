@@ -21,17 +21,19 @@ using namespace std::chrono_literals;
 constexpr base::Duration kNamesWindow = 10min;
 /// A duplicate name is reported for this long after both processes responded.
 constexpr base::Duration kDuplicateNameWindow = 30s;
-/// This many departed names at one address indicate a crash loop.
+/// If this many different node names have gone down at one address, the process there is in a crash
+/// loop.
 constexpr std::size_t kCrashLoopNames = 3;
 /// Nodes that join within kMergeWindow of each other count as one batch. The batch is reported for
 /// kMergeReportTime.
 constexpr base::Duration kMergeWindow = 20s;
 constexpr base::Duration kMergeReportTime = 1h;
 constexpr std::size_t kMinMassJoin = 3;
-/// A process may keep running briefly after it has left.
+/// Grace period after a leave. A process may keep responding this long before it is reported as
+/// still running.
 constexpr base::Duration kLeaveGrace = 10s;
-/// Maximum age of a response that shows a left node is still running. Left nodes are polled in
-/// every round.
+/// A node that has left counts as still running only if it has responded within this time. Such
+/// nodes are still polled in every round.
 constexpr base::Duration kMaxResponseAge = 30s;
 
 bool isLivePeer(const MemberStatus& status) {
@@ -93,8 +95,8 @@ void reportSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory::
     out.addConfirmed(finding.build());
 }
 
-/// Reports two processes that respond under one name at different addresses. A finding based on
-/// member lists takes precedence.
+/// Reports two processes that respond under one name at different addresses. If the member lists
+/// reveal the same duplicate name, the finding from that check replaces this one.
 void detectDuplicateNames(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     for (const auto& [name, addresses] :
@@ -147,9 +149,9 @@ void detectForwardedAddresses(const ClusterSnapshot& snapshot, std::set<base::En
     }
 }
 
-/// Given `members` that share one address, returns the name of the member that currently runs
-/// there, or an empty string if unknown. `last` is the name that last responded at the address. It
-/// is preferred unless that member has gone down, in which case its successor may not have been
+/// Returns the name of the member that currently runs at the address that `members` share, or an
+/// empty string if unknown. `last` is the name that last responded there. The result is `last`
+/// unless that member is down and another one is alive, because the new process may not have been
 /// polled yet.
 std::string findCurrentName(const std::string& last,
                             const std::vector<const MemberStatus*>& members) {
@@ -281,11 +283,12 @@ void detectSwappedAddresses(const RuleContext& context, std::set<base::Endpoint>
     }
 }
 
-/// Divides the members into recent joiners, whatever their current state, and earlier members.
+/// Divides the members into those that joined recently and those that were already there. Recently
+/// joined members are included even if they are down now.
 struct RecentJoins {
     std::vector<const MemberStatus*> newcomers;
     std::vector<const MemberStatus*> existing;
-    /// Members from both lists that are down or have left, grouped by address.
+    /// The members of `newcomers` and `existing` that are down or have left, grouped by address.
     std::map<base::Endpoint, std::vector<const MemberStatus*>> departedByAddress;
 
     explicit RecentJoins(const ClusterSnapshot& snapshot) {
@@ -402,8 +405,8 @@ bool detectClusterMerge(const ClusterSnapshot& snapshot, Hypotheses& out) {
 constexpr std::string_view kInvisibleChars[] = {"\u00a0", "\u00ad", "\u200b", "\u200c", "\u200d",
                                                 "\u200e", "\u200f", "\u2060", "\u3000", "\ufeff"};
 
-/// Normalizes a name the way DNS and Consul compare names: ignoring case, spaces and invisible
-/// characters.
+/// Normalizes a name for comparison. Converts it to lowercase, because DNS and Consul ignore case,
+/// and removes spaces and invisible characters.
 std::string normalizeName(std::string name) {
     for (const std::string_view invisible : kInvisibleChars) {
         for (std::size_t at = name.find(invisible); at != std::string::npos;
@@ -426,8 +429,8 @@ std::string normalizeName(std::string name) {
 void detectRunningAfterLeave(const ClusterSnapshot& snapshot, Hypotheses& out) {
     for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
-        // Trust the node's own state: a peer that has reaped the leave may re-add the node from a
-        // stale member list.
+        // Check the node's own member list as well as the verdict. After a peer has reaped the left
+        // node, a stale member list can add the node again as alive.
         const bool reportsLeft = reportsSelfAsLeft(snapshot.matrix(), member);
         if (status.isSwimscopeNode() || (status.verdict() != Verdict::Left && !reportsLeft)) {
             continue;
@@ -452,7 +455,8 @@ void detectRunningAfterLeave(const ClusterSnapshot& snapshot, Hypotheses& out) {
         if (answers && last <= since + kLeaveGrace) {
             snapshot.requestRecheck(since + kLeaveGrace);
         }
-        // Ignore member lists that may predate a restart of the node.
+        // The node may have restarted and rejoined since its leave. Require that a member list
+        // fetched after the grace period still reports it as left.
         const bool current =
             leftReporters.empty() ||
             std::any_of(leftReporters.begin(), leftReporters.end(), [&](std::size_t responder) {
@@ -479,8 +483,8 @@ void detectMassJoin(const ClusterSnapshot& snapshot, Hypotheses& out) {
     }
     struct JoinBatch {
         std::size_t count = 0;
-        /// The first kMaxFindingNodes names of the batch, plus the names of any further nodes that
-        /// may have symptoms to explain.
+        /// The first kMaxFindingNodes names of the batch. Further nodes are included only if they
+        /// may have symptoms, so that the finding can explain those symptoms.
         std::vector<std::string> names;
     };
     std::map<base::Instant, JoinBatch> arrivals;
@@ -536,8 +540,8 @@ void detectMassJoin(const ClusterSnapshot& snapshot, Hypotheses& out) {
 void detectSimilarIdentities(const ClusterSnapshot& snapshot, Hypotheses& out) {
     std::map<std::string, std::vector<std::string>> names;
     std::map<std::string, std::vector<std::string>> ids;
-    // Check only the members that have a node ID or a name that is not normalized. Member names are
-    // unique, so two normalized names cannot collide.
+    // Check only the members that have a node ID or whose name changes when it is normalized. Two
+    // names that are already normalized cannot collide, because member names are unique.
     for (const std::size_t member : snapshot.memberIndex().ambiguousIdentities) {
         const MemberStatus& status = snapshot.status(member);
         if (!snapshot.traits(member).hasNormalizedName) {
@@ -564,7 +568,8 @@ void detectSimilarIdentities(const ClusterSnapshot& snapshot, Hypotheses& out) {
         out.addConfirmed(finding.build());
     }
     for (const auto& [id, reporters] : ids) {
-        // A Consul server is NAME in the LAN pool and NAME.DATACENTER in the WAN pool.
+        // A Consul server is NAME in the LAN pool and NAME.DATACENTER in the WAN pool. Both entries
+        // have the same node ID, which is not a conflict.
         std::vector<std::string> all = reporters;
         for (const std::string& name : reporters) {
             const apps::MemberRole& role = *findStatus(snapshot, name)->role();

@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 
 /// Nodes that die within this window may have a common cause.
 constexpr base::Duration kCommonCauseWindow = 60s;
-/// An isolated node soon loses at least this many peers.
+/// Minimum number of peers that a node must stop reporting as alive before it counts as isolated.
 constexpr std::size_t kMinLostPeers = 2;
 
 class StateCounter {
@@ -98,8 +98,9 @@ Groups findPeerGroups(const RuleContext& context) {
     return groups;
 }
 
-/// Returns true if peers have disputed `member` for longer than a refutation takes. A quickly
-/// refuted suspicion or a recent restart is not isolation.
+/// Returns true if `member` responds to polls, but its peers have reported it as not alive for
+/// longer than a refutation takes. The delay keeps a brief suspicion or a recent restart from being
+/// diagnosed as isolation.
 bool isPersistentlyDisputed(const ClusterSnapshot& snapshot, std::size_t member) {
     const auto& since = snapshot.status(member).history()->disputedSince;
     return since &&
@@ -292,7 +293,8 @@ void detectOneSidedPartition(const RuleContext& context, Hypotheses& out) {
         first = std::min(first, status.since());
         last = std::max(last, status.since());
     }
-    // Count addresses, because several names at one address were successive processes.
+    // Require at least two nodes that died at about the same time. Count addresses instead of
+    // names, because a node that restarted under new names would otherwise count several times.
     if (addresses.size() + withoutAddress < 2 || last - first > kCommonCauseWindow ||
         snapshot.responderCount() == 0) {
         return;

@@ -13,8 +13,9 @@ using namespace std::chrono_literals;
 
 /// Restarts within this window belong to one rolling restart.
 constexpr base::Duration kRestartWindow = 10min;
-/// Longer downtime does not count as a restart. If earlier restarts took longer, the limit is the
-/// longest one times kRestartTimeFactor.
+/// A node that is down for longer than kMaxRestartTime counts as failed, not as restarting. If
+/// earlier restarts were slow, the limit rises to the longest of them multiplied by
+/// kRestartTimeFactor.
 constexpr base::Duration kMaxRestartTime = 15s;
 constexpr int kRestartTimeFactor = 2;
 constexpr std::int64_t kCrashLoopRestarts = 3;
@@ -35,8 +36,9 @@ struct RestartSummary {
     bool slow = false;
 };
 
-/// Returns false if two absences overlap for longer than a restart takes. Such absences have a
-/// common cause, so their duration does not show how long a restart takes in this cluster.
+/// Returns true if the nodes were down one after another, as in a rolling restart. Overlaps of up
+/// to kMaxRestartTime are allowed. A longer overlap indicates a shared outage, whose duration must
+/// not be taken as the cluster's restart time.
 bool areAbsencesSequential(std::vector<Absence> absences) {
     std::sort(absences.begin(), absences.end(),
               [](const Absence& a, const Absence& b) { return a.from < b.from; });
@@ -79,7 +81,8 @@ RestartSummary collectRestarts(const ClusterSnapshot& snapshot) {
                                        : kMaxRestartTime;
     for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
-        // A node that is already reaped has been down since before it was observed.
+        // Skip a node that is already reaped, because it has been down for longer than a restart
+        // takes.
         if (!status.history()->currentAbsence || status.isSwimscopeNode() ||
             status.verdict() == Verdict::Left || status.reapedSince() ||
             snapshot.now() >= status.history()->currentAbsence->from + timeout) {
@@ -165,8 +168,9 @@ void detectRollingRestart(const RuleContext& context, Hypotheses& out) {
                          "{0} nodes restarted: {1}", restarts.restarted.size(),
                          formatList(restarts.restarted)))
             .nodes(next);
-        // A node that has just gone down may have no symptoms yet, but the completed restarts must
-        // still be reported.
+        // If a node is still down, the solver may not choose the hypothesis added below, because
+        // that node may have no symptoms yet. Add a standalone finding, so that the completed
+        // restarts are reported in any case.
         over ? out.addConfirmed(finding.build()) : out.addStandalone(finding.build());
     }
     if (over) {
@@ -195,7 +199,8 @@ void detectCrashLoops(const RuleContext& context, Hypotheses& out) {
                               return absence.refused && !absence.graceful &&
                                      snapshot.now() < absence.until + kRestartWindow;
                           });
-        // Two processes at one address would be mistaken for one process that keeps restarting.
+        // Skip a shared address, because two processes at one address would be mistaken for one
+        // process that keeps restarting.
         if (recentCount < kCrashLoopRestarts || status.isSwimscopeNode() ||
             hasSharedAddress(snapshot, context.names, member)) {
             continue;
@@ -235,7 +240,8 @@ void detectFlapping(const RuleContext& context, Hypotheses& out) {
             second = std::max(second, recoveries);
         }
     }
-    // If the only suspecter also suspects other nodes about as often, the suspecter is at fault.
+    // If a single peer raised all suspicions and another node is flapping about as often, that peer
+    // is probably at fault instead of the suspected node.
     const bool isFalselySuspected =
         worst &&
         context.suspicions.refutedSuspicionOrigins(snapshot.memberName(*worst)).size() == 1 &&

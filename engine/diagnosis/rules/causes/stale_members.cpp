@@ -182,8 +182,8 @@ void detectStaleEntry(const ClusterSnapshot& snapshot, std::size_t member,
     }
 }
 
-/// Reports a live node that peers mark dead at an incarnation higher than its own. The node never
-/// received the suspicion, so it does not refute it.
+/// Reports a live node that peers mark dead at an incarnation higher than its own. The node has not
+/// received the suspicion, so it never raises its incarnation to refute it.
 void detectStaleIncarnation(const ClusterSnapshot& snapshot, std::size_t member,
                             const ObserversByState& sides, Hypotheses& out) {
     std::vector<std::size_t> reporters;

@@ -42,8 +42,8 @@ Phrase formatUnreachableAdvice(const ClusterSnapshot& snapshot,
         "views of these nodes.");
 }
 
-/// Builds one finding for all unreachable nodes. Through a port forward, nearly every node is
-/// unreachable.
+/// Builds a single finding for all unreachable nodes. If the cluster is reached through a port
+/// forward, nearly every node is unreachable, and one finding per node would flood the list.
 Finding makeUnreachableFinding(const ClusterSnapshot& snapshot,
                                const std::vector<Symptom>& symptoms) {
     std::vector<std::string> names;
@@ -189,7 +189,8 @@ bool detectPartitionFromProbes(const RuleContext& context, Hypotheses& out) {
 
 void runAllRules(const RuleContext& context, Hypotheses& out) {
     detectLocalHostProblems(context, out);
-    // A partition already explains widespread suspicions, so the rules for those are skipped.
+    // A partition already explains widespread suspicions, so skip the rules for mutual and false
+    // suspicions if there is one.
     const bool measured = detectPartitionFromProbes(context, out);
     const bool partition = measured || context.partitions.isPartitioned();
     const bool mutual = !partition && detectMutualSuspicions(context, out);

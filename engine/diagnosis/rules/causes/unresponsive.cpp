@@ -9,7 +9,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Time that covers two failed polls.
+/// Approximate time in which two consecutive polls of a node fail.
 constexpr base::Duration kTwoPollsTime = std::chrono::seconds(5);
 
 /// Returns true if TCP connections to the node stay silent or are closed without data.

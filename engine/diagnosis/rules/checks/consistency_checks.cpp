@@ -11,7 +11,8 @@ void ConsistencyChecks::handleView(const poller::MemberView& view, const apps::U
     if (view.partial || view.observer.empty()) {
         return;
     }
-    // Skip Swimscope nodes, whose Lamport clocks are independent while they have no peers.
+    // Skip Swimscope nodes. Until such a node has peers, its Lamport clocks are unrelated to the
+    // cluster's, so comparing them would produce false findings.
     const poller::ViewRow* selfRow = view.find(view.observer);
     if (selfRow != nullptr && apps::isSwimscope(selfRow->identity->meta())) {
         return;

@@ -15,8 +15,8 @@
 namespace swimscope::diagnosis {
 
 /// Runs the checks that compare nodes: settings, versions, addresses, round-trip times and
-/// application state. Their findings count as proven, because they use data that the nodes report
-/// themselves.
+/// application state. The findings of these checks are always reported, because they use data that
+/// the nodes report themselves.
 class ConsistencyChecks {
 public:
     void handleView(const poller::MemberView& view, const apps::UserState& state);

@@ -19,7 +19,7 @@ void detectMixedProducts(const ClusterSnapshot& snapshot, std::vector<Finding>& 
             continue;
         }
         const std::string& product = snapshot.status(member).role()->product;
-        // Swimscope nodes can be part of any cluster.
+        // Ignore Swimscope nodes, because they can join a cluster of any product.
         if (!product.empty() && product != "Swimscope") {
             products[product].emplace_back(names[member]);
         }

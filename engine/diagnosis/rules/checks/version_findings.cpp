@@ -211,8 +211,9 @@ VersionGroups groupByVersions(const ClusterSnapshot& snapshot) {
 }
 
 void detectVersionConflicts(const ClusterSnapshot& snapshot, std::vector<Finding>& out) {
-    // One sample per set of versions is enough to check compatibility. Only alive nodes narrow the
-    // range.
+    // Nodes with identical version bytes are interchangeable, so check just one node of each kind
+    // first. That node is an alive one if possible, because only alive nodes restrict the accepted
+    // version range.
     std::vector<NodeVersions> kinds;
     for (const std::size_t member : snapshot.memberIndex().versionSamples) {
         kinds.push_back(readVersions(snapshot, member));

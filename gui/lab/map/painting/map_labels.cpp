@@ -17,7 +17,8 @@ namespace {
 constexpr int kMaxLabels = 400;
 constexpr double kMaxNameWidth = 150;
 constexpr double kGap = 9;
-/// Label offset that places the label outside the disc around a selected node.
+/// Distance between a node and its label, large enough to clear the disc drawn around a selected
+/// node.
 constexpr double kRingedGap = 19;
 
 struct NodeLabelText {

@@ -33,7 +33,8 @@ private:
     void paintLabel(QPainter& painter, const MapScene& scene, const PlacedLabel& placed) const;
 
     std::vector<PlacedLabel> m_placed;
-    /// True if the name and note share one line because the nodes are too close for two.
+    /// True if a node's name and subtitle share one line, because the nodes are too close together
+    /// for two-line labels.
     bool m_inOneLine = false;
 };
 

@@ -17,7 +17,8 @@ namespace {
 /// count is shown in the corner.
 constexpr std::size_t kMaxDrawnCuts = 120;
 constexpr double kCrossPosition = 0.5;
-/// A one-way cut is marked close to the node that no longer receives.
+/// Position of the marker on a link that is blocked in one direction, as a fraction of the path.
+/// The marker is close to the node that no longer receives packets.
 constexpr double kOneWayPosition = 0.8;
 constexpr double kArm = 4;
 

@@ -15,10 +15,12 @@ namespace {
 constexpr double kBend = 0.38;
 constexpr double kTail = 0.28;
 constexpr double kHitRadius = 10;
-/// Maximum number of messages for which full paths are drawn. More paths would be unreadable, and
-/// one path takes as long to paint as fifty glyphs.
+/// The full path from sender to receiver is drawn only while at most this many messages are
+/// visible. More paths would be unreadable, and one path takes as long to paint as fifty message
+/// glyphs.
 constexpr std::size_t kMaxFullPaths = 24;
-/// With more messages than this, tails are drawn as plain lines.
+/// If more than this many messages are visible, the trail behind each message is drawn as a thin
+/// line without antialiasing.
 constexpr std::size_t kMaxSmoothTails = 120;
 constexpr int kPathSegments = 12;
 constexpr int kTailSegments = 4;
@@ -61,8 +63,8 @@ MessagePath makeMessagePath(const MapScene& scene, int from, int to) {
     const QPointF middle = (chord.from + chord.to) / 2;
     chord.control = middle;
     if (scene.isRing()) {
-        // A quadratic Bezier curve bends only half as far from the straight line as its control
-        // point does.
+        // Bend the path toward the center of the ring. A quadratic Bezier curve moves only half as
+        // far as its control point, so the visible bend is half of kBend.
         chord.control += (scene.view.toView(scene.layout.center()) - middle) * kBend;
     }
     const double gap = scene.radius() + 2;

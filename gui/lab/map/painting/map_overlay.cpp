@@ -31,7 +31,8 @@ double remainingFraction(base::Instant from, base::Instant to, base::Instant now
     return total <= 0 ? 0 : std::clamp(base::toMilliseconds(to - now) / total, 0.0, 1.0);
 }
 
-/// Returns the time used for timers, rounded down to whole seconds with reduced motion.
+/// Returns the time from which timers are drawn. If the reduced-motion setting is on, the time is
+/// rounded down to whole seconds so that timers do not move continuously.
 base::Instant timerDisplayTime(const MapScene& scene) {
     const base::Instant now = scene.model.frame().now;
     return isMotionReduced() ? std::chrono::floor<std::chrono::seconds>(now) : now;

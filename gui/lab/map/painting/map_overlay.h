@@ -14,8 +14,8 @@ void paintTimers(QPainter& painter, const MapScene& scene, MapSprites& sprites);
 /// Highlights the nodes that have received the tracked gossip message.
 void paintGossipRecipients(QPainter& painter, const MapScene& scene);
 void paintSelection(QPainter& painter, const MapScene& scene, const MapLabels& labels);
-/// Paints the corner captions: suspicion counts, active link faults, the number of undrawn messages
-/// and the layout note.
+/// Paints the captions in the map's corners: suspicion counts, active link faults, the number of
+/// messages not drawn, and the footer text `note`.
 void paintCornerCaptions(QPainter& painter, const MapScene& scene, std::size_t omittedMessages,
                          const QString& note);
 /// Paints the selection rectangle during a drag.

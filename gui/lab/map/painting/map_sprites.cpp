@@ -274,7 +274,8 @@ void MapSprites::paintArc(QPainter& painter, const QPointF& center, double fract
     painter.setPen(QPen(theme().grid, 1.6));
     painter.drawEllipse(center, reach, reach);
     painter.setPen(QPen(theme().control, 1.6, Qt::SolidLine, Qt::FlatCap));
-    // The remaining arc ends at 12 o'clock, and its start advances clockwise.
+    // The arc shows the remaining time. One end stays at 12 o'clock, and the other end moves
+    // clockwise toward it as time runs out.
     painter.drawArc(QRectF(center - QPointF(reach, reach), QSizeF(2 * reach, 2 * reach)), 16 * 90,
                     qRound(16 * 360 * fraction));
 }

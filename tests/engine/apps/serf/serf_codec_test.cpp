@@ -25,9 +25,9 @@ SerfQuery uptimeQuery() {
 class SerfCodec : public ::testing::TestWithParam<const char*> {
 protected:
     base::Bytes vector(const std::string& name) { return serfVectors(GetParam())[name]; }
-    /// Returns true if Swimscope's encoding matches the vectors of the library version under test.
-    /// The two versions differ only in how they encode signed integers above 127, and Swimscope
-    /// follows the older version.
+    /// Returns true if Swimscope's encoder should reproduce the test vectors of the library version
+    /// under test byte for byte. The two tested versions differ only in how they encode signed
+    /// integers above 127, and Swimscope follows the older one.
     bool hasSameEncoding() const { return GetParam() == std::string("v0.2.2"); }
 };
 INSTANTIATE_TEST_SUITE_P(BothGenerations, SerfCodec, ::testing::Values("head", "v0.2.2"),

@@ -42,7 +42,8 @@ TEST(SerfMemberList, ForceLeftMemberIsLeft) {
 TEST(SerfMemberList, DetectsStaleLeaveIntent) {
     const SerfPushPull agent = makeSerfState({{"n1", 0}, {"n2", 3}, {"n3", 2}});
     EXPECT_TRUE(hasStaleLeaveIntent(agent, makeSerfState({{"n1", 0}, {"n2", 1}, {"n3", 2}}), "n2"));
-    // The member received the leave intent and refuted it.
+    // The member's own Lamport time (5) is newer than the agent's (3), so the member has refuted
+    // the leave intent.
     EXPECT_FALSE(
         hasStaleLeaveIntent(agent, makeSerfState({{"n1", 0}, {"n2", 5}, {"n3", 2}}), "n2"));
     EXPECT_FALSE(hasStaleLeaveIntent(agent, makeSerfState({{"n1", 0}}), "n2"));

@@ -77,7 +77,8 @@ TEST(SerfProtocol, EnforcesUserEventLimit) {
         --maxPayload;
     }
     EXPECT_TRUE(agent.serf.wrapEvent("big", base::Bytes(maxPayload, 'x'), false));
-    // userEventSize() reserves a few bytes for larger Lamport times.
+    // userEventSize() assumes the largest Lamport time, which takes up to 8 more bytes than the
+    // actual one. The payload must therefore grow by 9 bytes to exceed the limit.
     EXPECT_FALSE(agent.serf.wrapEvent("big", base::Bytes(maxPayload + 9, 'x'), false));
     EXPECT_FALSE(agent.serf.wrapEvent("", {}, false));
 }

@@ -75,7 +75,8 @@ TEST(SimulateProgram, ColdStartWithoutDurationEndsAtConvergence) {
     const RunOutput run = simulate(options);
     EXPECT_EQ(run.code, 0);
     EXPECT_NE(run.output.find("\"converged\":true"), std::string::npos) << run.output;
-    // The cluster converges within a second of joining, long before the default 60 seconds.
+    // The run must end at convergence, within a second of joining, instead of lasting for the
+    // default 60 seconds.
     EXPECT_EQ(run.output.find("\"virtualSeconds\":60.000"), std::string::npos) << run.output;
 }
 

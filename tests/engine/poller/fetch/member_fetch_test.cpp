@@ -169,7 +169,7 @@ TEST(MemberFetch, HungNodeIsReportedWithoutDelayingPeers) {
     }
     EXPECT_EQ(responses, 3u);
     EXPECT_EQ(polled.all<FetchFailed>().size(), 1u);
-    // One ping over UDP and one over TCP.
+    // The unresponsive node is pinged once over UDP and once over TCP.
     EXPECT_EQ(polled.all<PingCompleted>().size(), 2u);
     EXPECT_LE(polled.cluster.now() - began, 3500ms);
     EXPECT_EQ(polled.all<PollProgress>().back().answered, 3u);
@@ -238,7 +238,8 @@ TEST(MemberFetch, TriesDskitTransportOnlyOnce) {
     }
     EXPECT_EQ(dskits, 1u);
     EXPECT_EQ(eventsOfType<FetchFailed>(peer).back().error, FetchError::Closed);
-    // The standard transport still works afterward.
+    // After both transports have failed, a regular memberlist node that starts at the address must
+    // still be reachable.
     FakeMember member;
     configureMember(member, "a");
     member.attachTo(peer);

@@ -64,7 +64,8 @@ TEST(PollActivity, ReadsLocalNodeWithoutTcp) {
     EXPECT_EQ(dialed, 0u);
     EXPECT_EQ(observers(polled).size(), 5u);
     EXPECT_EQ(polled.all<PollProgress>().back().answered, 5u);
-    // An explicit fetch always connects, so that it also tests reachability.
+    // Unlike a poll round, FetchMembers must connect even to the local node, so that it also tests
+    // reachability.
     ASSERT_TRUE(polled.run(FetchMembers{polled.addressOf(1)}));
     EXPECT_GT(dialed, 0u);
 }
@@ -110,7 +111,8 @@ TEST(PollActivity, CountsUnreachableButNotDeadNodes) {
     polled.cluster.runFor(5s);
     ASSERT_TRUE(polled.cluster.apply(sim::Kill{3}));
     polled.cluster.runFor(100ms);
-    // The peers still report the killed node as alive.
+    // The peers still report the killed node as alive, so the round must poll it and count the
+    // failure.
     const auto early = polled.run(PollCluster{{polled.addressOf(1)}, {}});
     ASSERT_TRUE(early);
     EXPECT_TRUE(early->ok);
@@ -134,7 +136,8 @@ TEST(PollActivity, CountsUnreachableButNotDeadNodes) {
 TEST(PollActivity, LimitsHostsOutsideSeedSubnets) {
     PollerOptions options;
     options.maxOutsideHosts = 10;
-    // The nodes have addresses 10.0.0.1 to 10.0.1.44.
+    // The 300 nodes have addresses 10.0.0.1 to 10.0.1.44, so more than 10 of them are outside the
+    // seed's /24 subnet.
     PolledCluster polled(convergedCluster(300), options);
     const auto result = polled.run(PollCluster{{polled.addressOf(7)}, {}});
     ASSERT_TRUE(result);

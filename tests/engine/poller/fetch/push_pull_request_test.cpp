@@ -77,9 +77,9 @@ TEST(PushPullRequest, IdentifiesObserverBehindPortForward) {
     EXPECT_EQ(responses[0].view->observer, "n-0006");
     EXPECT_EQ(responses[0].view->address, forwardedAddress);
 
-    // Until the responder at an address is confirmed, it is pinged twice per fetch. Once its name
-    // is known, it is also pinged before the fetch. After the same node has responded in two
-    // rounds, one ping per fetch suffices.
+    // The counter is cumulative. The first fetch took 7 pings: 6 to find the name n-0006 and one to
+    // confirm it. The second fetch takes 3: one before the fetch and two after it. The same node
+    // has then responded twice, so the third fetch takes only one.
     for (const std::uint64_t pings : {7u, 7u + 3u, 7u + 3u + 1u}) {
         EXPECT_EQ(polled.poller().counters().pings, pings);
         polled.run(FetchMembers{forwardedAddress.toString()});

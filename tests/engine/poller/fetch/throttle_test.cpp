@@ -42,7 +42,7 @@ TEST(Throttle, LimitsRate) {
         throttle.acquire(now);
         ++begun;
     }
-    // The initial burst plus ten per second.
+    // Three seconds at ten fetches per second allow 30 fetches, plus the initial burst.
     EXPECT_GE(begun, 30);
     EXPECT_LE(begun, 41);
 }

@@ -117,7 +117,7 @@ TEST(LabFrameBuilderTest, AllNodesViewpointShowsMajority) {
     const auto members = scene.members(sim::kNoHost);
     ASSERT_EQ(members.size(), 8u);
     EXPECT_EQ(members[2].state, swim::State::Dead);
-    // A killed node has no member list.
+    // Host 3 was killed, so its viewpoint must show an empty member list and no reported states.
     EXPECT_TRUE(scene.members(3).empty());
     EXPECT_EQ(scene.frame(3)->nodes[0].reportedState, std::nullopt);
 }

@@ -32,7 +32,8 @@ TEST(LabEvents, SeekReportsStartOfUndoneEvents) {
     EXPECT_EQ(awaitSeekEvent()->undoneFrom, atSecond(7) + std::chrono::nanoseconds(1));
     EXPECT_EQ(awaitSeekEvent()->name, "n-0001");
     lab.reports.clear();
-    // Undoing the kill changes the run from that point on.
+    // Undoing the kill rewrites the run's history from the time of the kill, so the lab must report
+    // a seek.
     ASSERT_TRUE(lab.control(UndoAction{}).ok);
     ASSERT_NE(awaitSeekEvent(), nullptr);
     EXPECT_EQ(awaitSeekEvent()->undoneFrom, atSecond(4));
@@ -57,7 +58,8 @@ TEST(LabEvents, ReportsViewpointChanges) {
     EXPECT_TRUE(awaitViewpoint("n-0009"));
     ASSERT_TRUE(lab.control(UndoAction{}).ok);
     EXPECT_TRUE(awaitViewpoint("n-0009"));
-    // This undo removes the added node, so the viewpoint falls back to all nodes.
+    // The second undo removes the added node, which is the current viewpoint. The viewpoint must
+    // fall back to all nodes, reported as an empty name.
     ASSERT_TRUE(lab.control(UndoAction{}).ok);
     EXPECT_TRUE(awaitViewpoint(""));
 }

@@ -74,7 +74,8 @@ TEST_F(LiveLabFaults, PartitionFormsTwoGroupsAndHeals) {
                LiveLabHarness::reportsState(frame, 3, 4, swim::State::Alive);
     }));
     ASSERT_TRUE(lab.apply(sim::Heal{}).ok);
-    // Dead nodes are not probed again, so an explicit join must reconnect the groups.
+    // Healing the network is not enough, because memberlist does not probe dead nodes. An explicit
+    // join is needed to reconnect the two groups.
     ASSERT_TRUE(lab.apply(sim::JoinHosts{1, {3}}).ok);
     EXPECT_TRUE(awaitAllAlive());
 }

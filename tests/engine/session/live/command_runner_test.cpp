@@ -190,8 +190,9 @@ TEST_F(Commands, BroadcastLimitMatchesReportedLimit) {
          {std::pair{limits.broadcast, true}, std::pair{raw, false}}) {
         EXPECT_FALSE(
             session.execute(BroadcastCommand{base::Bytes(limit + 1, 'x'), type, envelope}).ok);
-        // Without peers the broadcast stays queued, so the command reports an intermediate result
-        // but no final one.
+        // A payload of exactly the limit must be accepted. Without peers the broadcast stays queued
+        // and never gets a final result, so wait for the intermediate result instead of calling
+        // execute().
         const swim::CommandId id =
             session->submit(BroadcastCommand{base::Bytes(limit, 'x'), type, envelope});
         const auto* queued = session.awaitEvent<swim::CommandResult>(

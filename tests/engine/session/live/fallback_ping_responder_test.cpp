@@ -84,7 +84,8 @@ TEST(FallbackPingResponder, AcksQueuedPingsAfterSleep) {
         node.responder->sleepFor(2 * kEngineStallThreshold);
         EXPECT_EQ(node.ackedSeqNo(), seqNo);
     }
-    // The destructor must not block while the responder is sleeping.
+    // Leave the responder in a long sleep. The test would hang if the destructor waited for the
+    // sleep to end.
     node.responder->sleepFor(std::chrono::hours(1));
 }
 

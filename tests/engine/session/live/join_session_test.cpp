@@ -53,8 +53,8 @@ TEST(JoinSession, BacksOffOnlyWhileHealthy) {
     LiveSettings settings = memberSettings("one");
     settings.pollInterval = 100ms;
     settings.idleBackoff = true;
-    // Swimscope nodes never cause findings, so use custom metadata to disguise the peers as
-    // ordinary nodes.
+    // The test needs a peer to cause a finding, but the diagnosis ignores Swimscope nodes. Give the
+    // peers custom metadata so that they appear as ordinary nodes.
     const auto other = [](const std::string& name) {
         LiveSettings result = memberSettings(name);
         result.meta = base::toBytes("other");
@@ -65,8 +65,8 @@ TEST(JoinSession, BacksOffOnlyWhileHealthy) {
         return round.interval == 600ms;
     };
     ASSERT_TRUE(pair.a.awaitEvent<poller::PollProgress>(isBackedOff));
-    // The similar name "Two" causes a warning. The node keeps responding, and the member lists do
-    // not change after it has joined.
+    // Add a node "Two", which causes a warning about similar names. The cluster is stable
+    // afterward, so only that warning can keep polling at the full rate.
     SessionHarness similar(withSeed(other("Two"), pair.a));
     ASSERT_TRUE(pair.a.awaitEvent<events::StatusUpdated>([](const events::StatusUpdated& update) {
         return update.status->headline.severity == diagnosis::Severity::Warning;
@@ -103,7 +103,8 @@ TEST(JoinSession, ReportsEveryProbeInOrderWhileIdle) {
     settings.pollInterval = std::chrono::milliseconds(500);
     settings.idleBackoff = true;
     Pair pair(settings);
-    // Most of these probes occur while the session is idle.
+    // Wait for enough probes that the session becomes idle and defers their events. The checks
+    // below verify that no deferred event is lost or reordered.
     std::size_t probes = 0;
     ASSERT_TRUE(
         pair.a.awaitEvent<swim::ProbeAnswered>([&](const auto&) { return ++probes == 12; }));
@@ -113,13 +114,14 @@ TEST(JoinSession, ReportsEveryProbeInOrderWhileIdle) {
     ASSERT_TRUE(metrics);
     const std::uint64_t begun = metrics->counters->probes;
     auto& reports = pair.a.reports;
-    // A new status replaces a queued one, so status events can be out of order.
+    // Exclude status events from the order check. They can be out of order, because a new status
+    // replaces one that is still queued.
     std::erase_if(reports, SessionHarness::find<events::StatusUpdated>);
     const auto ended = std::count_if(reports.begin(), reports.end(), [](const auto& report) {
         return SessionHarness::find<swim::ProbeAnswered>(report) ||
                SessionHarness::find<swim::ProbeFailed>(report);
     });
-    // One probe may still be in progress.
+    // Every started probe must have been reported, except one that may still be in progress.
     EXPECT_GE(static_cast<std::uint64_t>(ended) + 1, begun);
     EXPECT_TRUE(std::ranges::is_sorted(reports, {}, &events::EventRecord::instant));
 }

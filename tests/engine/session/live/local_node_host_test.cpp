@@ -72,7 +72,7 @@ TEST(LocalNodeHost, FallbackAnswersPingsWhenEngineStalls) {
     Host b(loop, "b");
     ASSERT_TRUE(a.host->startFallbackResponder());
     EXPECT_LE(a.host->prepareNextTick(), 1100ms);
-    // The loop of node "a" never runs.
+    // The event loop of node "a" never runs, so any ack must come from its fallback responder.
     int answered = 0;
     b.onResult = [&](const swim::CommandResult& result) {
         answered += result.ok ? 1 : 0;

@@ -76,7 +76,8 @@ TEST(SimulatedMessages, ReachTheirRecipients) {
     ClusterOptions options;
     options.nodes = 8;
     options.node = ClusterOptions::defaultNodeOptions(swim::Timing::Local);
-    // Gossip is probabilistic. This many retransmissions make delivery practically certain.
+    // Raise the retransmit multiplier so that the broadcast is practically certain to reach every
+    // node. Otherwise the test could fail by chance.
     options.node.retransmitMult = 20;
     options.converged = true;
     Cluster cluster(options);

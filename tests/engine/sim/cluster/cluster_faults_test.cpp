@@ -160,8 +160,9 @@ TEST_F(ClusterFaults, PartlyDisabledProcessStaysAlive) {
     m_cluster.runFor(60s);
     EXPECT_EQ(reportedState(1, 3), swim::State::Alive);
     apply(Disable{3});
-    // Host 3 must be re-enabled before gossip is disabled on host 4. Without TCP, host 3 would
-    // suspect host 4, and host 4 could not refute the suspicion.
+    // Host 3 had to be restored first. With TCP still disabled, its fallback ping to host 4 would
+    // fail and it would suspect host 4. With gossip disabled, host 4 could not refute the
+    // suspicion.
     apply(Disable{4, Disable::Subsystem::Gossip});
     m_cluster.runFor(60s);
     EXPECT_EQ(reportedState(1, 4), swim::State::Alive);

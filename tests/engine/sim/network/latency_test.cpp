@@ -37,7 +37,8 @@ TEST(Latency, UniformStaysWithinBounds) {
 TEST(Latency, LognormalMatchesMedianAndSigma) {
     const auto all = sortedSamples(Latency::lognormal(10ms, 50), 20'000);
     EXPECT_NEAR(base::toMilliseconds(all[10'000]), 10, 0.3);
-    // One standard deviation above the median is at the 84.1% quantile.
+    // In a lognormal distribution, the 84.1% quantile is median * exp(sigma). Checking that
+    // quantile therefore verifies sigma.
     EXPECT_NEAR(base::toMilliseconds(all[16'826]), 10 * std::exp(0.5), 0.6);
 }
 

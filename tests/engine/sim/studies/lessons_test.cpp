@@ -65,8 +65,8 @@ protected:
         }
         return found;
     }
-    /// Returns the entries in playback order. Triggered entries get the time of their trigger
-    /// event.
+    /// Returns the script entries in playback order. An entry that waits for an event gets the time
+    /// at which that event occurred.
     std::vector<ScriptEntry> playedEntries() const {
         auto shared = std::make_shared<Script>(script);
         Execution run(shared, {});
@@ -145,8 +145,8 @@ TEST_P(Lesson, AssertionsHold) {
 TEST_P(Lesson, CorrectChoicesHaveAssertions) {
     for (const auto& [at, question] : entriesOfType<Prediction>()) {
         for (const Prediction::Choice& choice : question.choices) {
-            // This choice describes a larger cluster, so the lesson cannot assert it. The test
-            // AThousandNodesTakeTwiceAsLong checks it instead.
+            // This answer is about a larger cluster than the lesson simulates, so it has no
+            // assertion. The test AThousandNodesTakeTwiceAsLong checks it instead.
             const bool elsewhere = choice.text.at("") == "About twice as long";
             EXPECT_TRUE(!choice.correct || choice.assertion || elsewhere) << choice.text.at("");
         }

@@ -16,8 +16,8 @@ TEST(StudySwim, DetectionAndLoadMatchPaper) {
     ASSERT_EQ(result.tables.size(), 1u);
     for (const auto& row : result.tables[0].rows) {
         ASSERT_EQ(row.size(), result.tables[0].columns.size());
-        // This is the mean of 20 trials from a distribution with a mean of about 1.6 and a standard
-        // deviation of about 1.
+        // The value is the mean of only 20 trials, each with an expected value of about 1.6 periods
+        // and a standard deviation of about 1. The bounds are wide to allow for this variation.
         EXPECT_GT(row[1], 1.0);
         EXPECT_LT(row[1], 2.4);
         EXPECT_LE(row[4], row[5]) << "later than round-robin probing allows";

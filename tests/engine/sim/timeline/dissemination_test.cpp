@@ -50,7 +50,8 @@ TEST(DisseminationRun, BroadcastReachesAllCloseToFormula) {
     EXPECT_EQ(snapshot->startedAt, atSecond(5));
     EXPECT_EQ(snapshot->members, 40u);
     EXPECT_EQ(snapshot->informed, 40u);
-    // The list stays valid after the replayed cluster has been destroyed.
+    // The list of informed hosts must still be available, although the cluster that was used for
+    // the replay has been destroyed.
     EXPECT_EQ(snapshot->informedHosts->size(), 40u);
     ASSERT_TRUE(snapshot->timeToHalf && snapshot->timeTo99Percent && snapshot->timeToAll);
     EXPECT_LE(*snapshot->timeToHalf, *snapshot->timeTo99Percent);

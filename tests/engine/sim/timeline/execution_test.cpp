@@ -40,7 +40,8 @@ TEST(Execution, ChecksFinalAssertionsOnceAtScriptEnd) {
     }
     run.advance({atSecond(60)}, kNoLimit);
     EXPECT_EQ(run.player().checkedCount(), 1u);
-    // The death was not yet detected when the script ended. Later detection does not count.
+    // The script's final assertion must fail, because the death had not been detected when the
+    // script ended. Detecting it later in the run does not change the result.
     ASSERT_EQ(run.player().failures().size(), 1u);
     EXPECT_TRUE(run.player().failures()[0].english().starts_with("line 5: "));
     EXPECT_EQ(run.cluster().now(), atSecond(60));

@@ -189,7 +189,8 @@ private Q_SLOTS:
             for (const gui::VisibleFlight& candidate : map().flights().visible()) {
                 const int from = int(candidate.message.from) - 1;
                 const int to = int(candidate.message.to) - 1;
-                // Mouse positions are whole pixels.
+                // Round the position before the hit test, because the mouse can click only on whole
+                // pixels.
                 const QPointF at =
                     gui::makeMessagePath(map().scene(), from, to).at(candidate.progress).toPoint();
                 if (candidate.message.serial != 0 && map().nodeAt(at) < 0 &&

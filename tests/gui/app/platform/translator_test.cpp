@@ -31,7 +31,8 @@ private Q_SLOTS:
         QFETCH(QString, language);
         const QString text = translations(qPrintable(language));
         QVERIFY(text.size() > 1000);
-        // English needs only the plural forms, because untranslated text is shown unchanged.
+        // English needs only the plural forms translated. All other source strings are already
+        // English and are shown unchanged.
         static const QRegularExpression open(
             "<message[^>]*>(?:(?!</message>).)*type=\"unfinished\"",
             QRegularExpression::DotMatchesEverythingOption);

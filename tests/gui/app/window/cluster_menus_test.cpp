@@ -71,7 +71,7 @@ private Q_SLOTS:
         save("prod-eu", AccessMode::Join, true);
         const QStringList both{"blue: Observe (TCP only)", "prod-eu (production): Join"};
         QCOMPARE(menuEntries("savedMenu").mid(0, 2), both);
-        // Saving a profile does not make it recent.
+        // A profile that was saved but never used must not appear in the menu of recent clusters.
         QVERIFY(!m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled());
         choose("savedMenu", 0);
         QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->isRunning(), kTimeoutMs);

@@ -58,8 +58,8 @@ private Q_SLOTS:
         header->hideSection(NodeTableModel::Loss);
         m_fixture->action("actionDetails").trigger();
         m_fixture->action("actionThemeDark").trigger();
-        // A restored size is limited to the screen, and the smallest test screen is 800 pixels
-        // wide.
+        // Use a width that fits the smallest test screen (800 pixels). A larger window would be
+        // shrunk when its geometry is restored.
         m_fixture->window->resize(780, 600);
         m_fixture->bridge->stop();
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().phase(), SessionStatus::Phase::Ended,
@@ -103,7 +103,8 @@ private Q_SLOTS:
         auto* leaveTicker = m_fixture->window->findChild<QTimer*>("leaveTicker");
         QVERIFY(leaveTicker != nullptr);
         m_fixture->window->close();
-        // Simulate one tick of the leave timer.
+        // Simulate one second of the leave. A second close request must still keep the window open
+        // until the leave completes.
         QMetaObject::invokeMethod(leaveTicker, "timeout");
         m_fixture->window->close();
         QVERIFY(m_fixture->window->isVisible());

@@ -59,8 +59,8 @@ class TextClippingTest : public QObject {
 
     MainWindow& window() { return *m_fixture->window; }
 
-    /// Returns a node name of almost 70 characters with the number in the middle. Returns a short
-    /// name if the text must fit without tool tips.
+    /// Returns a node name for the test. Normally the name has almost 70 characters, with `number`
+    /// in the middle. If the test requires all text to fit without tool tips, the name is short.
     std::string nodeName(int number) const {
         return m_tooltips == Tooltips::NotAllowed
                    ? "web-" + std::to_string(number)

@@ -41,8 +41,8 @@ private Q_SLOTS:
                  QStringLiteral(
                      "The node will be declared dead in 31.0 s unless it refutes the suspicion."));
         QCOMPARE(text(card, "deadlineLeft0"), QStringLiteral("31.0 s"));
-        // One confirmation reduces the timeout to 36 s - log(2)/log(3) * 30 s = 17.1 s, of which 5
-        // s have elapsed.
+        // Lifeguard shortens the suspicion timeout logarithmically. With one confirmation it is 36
+        // s - 30 s * log(2)/log(3) = 17.1 s. Since 5 s have elapsed, 12.1 s remain.
         QCOMPARE(text(card, "deadlineLeft1"), QStringLiteral("12.1 s"));
         QCOMPARE(text(card, "deadlineLeft2"), QStringLiteral("1.0 s"));
         QCOMPARE(text(card, "deadlineWho0"), QStringLiteral("0 confirmations"));

@@ -21,7 +21,8 @@ namespace base = swimscope::base;
 namespace sim = swimscope::sim;
 using std::chrono::milliseconds;
 
-/// Builds a frame that inspects a ping from node 1 to node 2, 20 ms before it arrives.
+/// Builds a frame in which the message selected for inspection is a ping from node 1 to node 2 that
+/// arrives in 20 ms.
 std::shared_ptr<sim::LabFrame> frameWithInspection(bool inFlight) {
     auto frame = labFrame(3);
     auto inspection = std::make_shared<sim::LabInspection>();

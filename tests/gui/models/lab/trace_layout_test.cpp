@@ -77,7 +77,7 @@ private Q_SLOTS:
         *again.arrival += std::chrono::milliseconds(1);
         trace.messages.push_back(again);
         // Add a gossip message that is sent to the traced node but carries no update about that
-        // node.
+        // node. It must not be drawn as a primary arrow.
         again.update.reset();
         again.aboutSubject = true;
         again.kind = sim::MessageKind::Gossip;

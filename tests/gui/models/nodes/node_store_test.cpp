@@ -85,8 +85,8 @@ private Q_SLOTS:
         QCOMPARE(node("me").state(), MemberState::Alive);
     }
 
-    /// After switching to Observe mode and joining again, peers briefly still report the local node
-    /// as left.
+    /// When the user leaves and then rejoins, peers briefly still report the local node as left.
+    /// The store must ignore these stale reports.
     void rejoinedLocalNodeIgnoresStaleLeftVerdict() {
         EventBuilder events;
         const auto reportByPeer = [&events](poller::ReportedState state) -> EventBuilder& {

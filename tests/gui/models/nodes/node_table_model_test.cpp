@@ -55,7 +55,7 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.joined("a").joined("b").joined("c").suspected("a", "b").reaped("c"));
         QCOMPARE(counts.count(), 1);
-        // The reaped node still has a row and is counted.
+        // The reaped node keeps its row, so the counts still include it.
         QCOMPARE(m_model->countByState(MemberState::Alive), 2);
         QCOMPARE(m_model->countByState(MemberState::Suspect), 1);
         QCOMPARE(m_model->totalCount(), 3);
@@ -295,8 +295,8 @@ private Q_SLOTS:
         m_model->setFilter({});
         QSignalSpy changed(m_model.get(), &QAbstractItemModel::dataChanged);
         applyEvents(addPollRound(events, {MemberViewBuilder("e").add("y")}));
-        // The observer agreement changed in all three rows. The model must report this with a
-        // single signal.
+        // The new poll changes the Agreement column in all three rows. The model must report this
+        // with a single dataChanged() signal.
         QCOMPARE(changed.count(), 1);
         QCOMPARE(changed[0].at(0).toModelIndex().row(), 0);
         QCOMPARE(changed[0].at(1).toModelIndex().row(), 2);

@@ -96,7 +96,8 @@ private Q_SLOTS:
         QVERIFY(!empty->isHidden());
     }
 
-    /// Alertmanager nodes that start at the same time have names with a common prefix.
+    /// Alertmanager nodes that start at the same time have long names with a common prefix. The
+    /// names must still differ after they are elided.
     void keepsLongNamesDistinguishable() {
         const QList<QByteArray> names{"01MAMXSVC4CB6J1Q2VHN8RQGN6", "01MAMXSVC9ZK3T5W7Y0E2DFP1A",
                                       "01MAMXSVCX8H6M4R2S0V9BJT7K"};

@@ -38,7 +38,7 @@ class ConnectionBannerTest : public QObject {
         state.kind = events::ConnectionState::Kind::Joined;
         state.listedBy = listedBy;
         state.observerCount = of;
-        // Use the current time so that the text contains no date.
+        // Set the join time to now, because the banner would add a date to a time on another day.
         EventBuilder builder;
         state.since = builder.instant() +
                       std::chrono::milliseconds(QDateTime::currentMSecsSinceEpoch() - kStart);
@@ -188,7 +188,7 @@ private Q_SLOTS:
         const QString text = description().remove("<b>").remove("</b>");
         QVERIFY2(text.startsWith("Cluster member laptop-7f3a since "), qPrintable(text));
         QVERIFY2(text.endsWith("listed by 3 of 4 nodes"), qPrintable(text));
-        // The count is omitted if no member list could be fetched.
+        // If no member list could be fetched, the banner must omit the "listed by" count.
         becomeMember(0, 0);
         QVERIFY2(!description().contains("listed"), qPrintable(description()));
     }

@@ -35,7 +35,8 @@ private Q_SLOTS:
         QCOMPARE(labels.count(), std::size_t(20));
     }
 
-    /// Chinese glyphs are taller than those of the UI font.
+    /// Chinese glyphs are taller than those of the UI font, so a label sized by the font height
+    /// would clip them.
     void chineseLabelsAreNotClipped() {
         LabModel model;
         auto frame = labFrame(3);
