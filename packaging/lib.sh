@@ -28,7 +28,7 @@ test_packages=(
 )
 developer_packages=(clang clang-tidy clang-format libclang-rt-dev libbenchmark-dev)
 
-say() { printf '== %s\n' "$*"; }
+log_step() { printf '== %s\n' "$*"; }
 
 fail() {
     printf '%s: %s\n' "$(basename "$0")" "$*" >&2
@@ -93,7 +93,7 @@ need_packages() {
     fi
     as_root apt-get update -qq
     find_missing "$@"
-    say "Installing ${#missing[@]} packages: ${missing[*]}"
+    log_step "Installing ${#missing[@]} packages: ${missing[*]}"
     forbid_service_starts
     as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends \
         -o Dpkg::Use-Pty=0 "${missing[@]}" </dev/null |
@@ -136,7 +136,7 @@ keep_services_off() {
 configure() {
     local output
     command -v cmake >/dev/null || fail "Cannot configure: cmake is not installed"
-    say "Configuring build/$1"
+    log_step "Configuring build/$1"
     if ! output="$(cmake --preset "$@" 2>&1)"; then
         printf '%s\n' "$output" >&2
         fail "Cannot configure build/$1: see CMake's output above"
@@ -154,9 +154,9 @@ compilers() {
 build() {
     local preset="$1" started=$SECONDS
     shift
-    say "Building build/$preset ${*:-}"
+    log_step "Building build/$preset ${*:-}"
     NINJA_STATUS='[%f/%t %es] ' ninja -C "build/$preset" -j "$(compilers)" "$@"
-    say "Built build/$preset in $((SECONDS - started)) s"
+    log_step "Built build/$preset in $((SECONDS - started)) s"
 }
 
 # Prints the code name of this system's Debian release, or "stable" on another distribution.

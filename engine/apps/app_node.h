@@ -34,8 +34,9 @@ public:
     AppProtocol& protocol();
     const AppProtocol& protocol() const;
 
-    /// Passes the node a gossip message that did not arrive on the node's own socket, such as
-    /// gossip piggybacked on an ack to the poller.
+    /// Passes the local node a gossip message that did not arrive on its own socket. For example,
+    /// Swimscope's poller pings members separately from the node, and their acks can carry
+    /// piggybacked gossip.
     void injectGossip(base::Instant now, const base::Endpoint& from, wire::MessageType type,
                       base::BytesView body);
     void datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) override;

@@ -23,9 +23,9 @@ struct AppOutput {
     std::vector<AppEvent> events;
 };
 
-/// Application protocol on top of memberlist: plain (the Swimscope envelope) or Serf. Implements
-/// the node's delegate and processes its events. Like the node, it has no clock or thread of its
-/// own.
+/// Application layer on top of memberlist. It is either Serf or "plain", which works with any
+/// memberlist program and adds only Swimscope's own message wrapper. Implements the node's delegate
+/// and processes its events. The caller supplies the time and the thread.
 class AppProtocol : public swim::Delegate {
 public:
     /// Returns "plain" or "serf".
@@ -67,10 +67,11 @@ public:
     /// keyring must stay valid while in use. Not called if there is no local node.
     virtual void setKeyring(const wire::Keyring&) {}
 
-    /// Starts a graceful leave. The Serf protocol first broadcasts a leave intent and waits for it
-    /// to spread. Returns true if the node may leave immediately. Otherwise the caller must wait
-    /// until isReadyToLeave() returns true. Set `hasReachablePeers` if a peer is known to be
-    /// reachable, even if the member list shows none.
+    /// Starts a graceful leave. Returns true if the node may leave immediately. Otherwise the
+    /// caller must wait until isReadyToLeave() returns true. The Serf protocol first broadcasts a
+    /// leave intent and waits for it to spread, unless no peer is alive. Set `hasReachablePeers` to
+    /// force that broadcast if a peer is known to be reachable although the member list shows no
+    /// live peer.
     virtual bool beginLeave(base::Instant now, bool hasReachablePeers) = 0;
     virtual bool isReadyToLeave() const = 0;
     virtual std::optional<base::Instant> deadline() const = 0;
@@ -97,9 +98,10 @@ struct AppOptions {
     std::uint32_t retransmitMult = 4;
     /// Seed for generating message IDs.
     std::uint64_t seed = 0;
-    /// Swimscope version that the node advertises in the kSwimscopeTag tag. Leave it empty for a
-    /// node that emulates another program. The tag is not added if `tags` already contains it, if
-    /// raw metadata is set, or if the metadata would become too large.
+    /// Swimscope version that the node advertises in the kSwimscopeTag tag, which identifies it as
+    /// a Swimscope node. Leave it empty for a node that emulates another program. The tag is not
+    /// added if `tags` already contains it, if raw metadata is set, or if the metadata would become
+    /// too large.
     std::string swimscopeVersion;
 };
 

@@ -47,14 +47,14 @@ base::Status checkMessage(Application application, base::BytesView payload, bool
     switch (application) {
         case Application::Serf:
         case Application::Consul:
-            return base::Error{base::phrase(
-                "Cannot send: Serf and Consul agents parse every message as Serf protocol. Send a "
-                "user event instead (event NAME [PAYLOAD]).")};
+            return base::Error{
+                base::phrase("Cannot send: Serf and Consul agents parse every message as a Serf "
+                             "message. Send a user event instead (event NAME [PAYLOAD]).")};
         case Application::ConsulWan:
         case Application::Nomad:
             return base::Error{
-                base::phrase("Cannot send: Nomad servers and Consul's WAN pool parse every "
-                             "message as Serf protocol.")};
+                base::phrase("Cannot send: Nomad servers and Consul's WAN pool parse every message "
+                             "as a Serf message.")};
         case Application::Alertmanager:
             return errorUnless(!envelope && apps::decodePart(payload),
                                base::phrase("Cannot send: Alertmanager discards every message "

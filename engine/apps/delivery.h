@@ -35,7 +35,8 @@ Application detectApplication(std::string_view name, const MemberRole& role,
                               std::string_view stateName);
 
 /// Returns an error if `application` would discard or misread a user message with this payload.
-/// `envelope` is true if the payload is to be wrapped in the Swimscope envelope.
+/// `envelope` is true if the payload will be sent in Swimscope's wrapper, which adds the sender,
+/// timestamp and content type.
 base::Status checkMessage(Application application, base::BytesView payload, bool envelope);
 
 /// Returns an error if `application` ignores Serf user events.

@@ -21,8 +21,8 @@ using Tags = std::map<std::string, std::string>;
 struct AppMessage {
     base::Endpoint from;
     swim::Via via = swim::Via::Packet;
-    /// If false, `bytes` is the complete raw message, and the ID, sender, timestamp and content
-    /// type are empty.
+    /// True if the message came in Swimscope's own wrapper format. If false, `bytes` is the
+    /// complete raw message, and the ID, sender, timestamp and content type are empty.
     bool hasEnvelope = false;
     /// Unique message ID, used for deduplication.
     std::string id;

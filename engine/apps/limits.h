@@ -8,15 +8,17 @@ namespace swimscope::apps {
 
 /// Number of message IDs stored for deduplication. The oldest are evicted first.
 inline constexpr std::size_t kMaxSeenIds = 4096;
-/// Maximum message ID length. Longer IDs do not come from Swimscope and are not deduplicated.
+/// Maximum length of the ID in a Swimscope user message. Swimscope never generates a longer ID, so
+/// a message with one is not deduplicated.
 inline constexpr std::size_t kMaxIdBytes = 64;
 /// Maximum length of peer-supplied names and content types in events. Longer text is truncated.
 inline constexpr std::size_t kMaxDisplayedText = 255;
 /// Maximum size of a received Serf user event. Serf itself limits name and payload to 9 KiB.
 inline constexpr std::size_t kMaxUserEventBytes = 10 * 1024;
-/// Maximum size of an envelope that is passed to the node for rebroadcast, equal to the largest UDP
-/// payload. The effective limit is the node's size check, which also applies to its own broadcasts.
-/// Any message that one node can broadcast is therefore relayed by all other nodes.
+/// Maximum size of a received Swimscope broadcast that is handed to the local node for rebroadcast,
+/// equal to the largest UDP payload. This is only an upper bound. The node then applies the same
+/// size check as for its own broadcasts, so any message that one node can broadcast is relayed by
+/// all other nodes.
 inline constexpr std::size_t kMaxRebroadcastBytes = 65507;
 /// Maximum size of a Serf message that is rebroadcast. It equals Serf's limit for queries and
 /// responses. A message of this size fits in one packet, even with a label and encryption.
@@ -37,7 +39,8 @@ inline constexpr std::size_t kMaxQueuedRebroadcasts = 4096;
 /// Maximum numbers of tracked members and of buffered intents for unknown nodes.
 inline constexpr std::size_t kMaxSerfMembers = 200'000;
 inline constexpr std::size_t kMaxRecentIntents = 4096;
-/// Maximum number of members that receive the leave intent directly. The rest receive it by gossip.
+/// Maximum number of members to which the local node sends its Serf leave intent directly, so that
+/// the intent arrives before their next push/pull. The rest receive it by gossip.
 inline constexpr std::size_t kMaxDirectLeaveIntents = 512;
 /// Number of members that also receive the leave intent over TCP, so that it spreads even if
 /// outbound UDP is blocked.

@@ -90,8 +90,9 @@ bool containsKeys(base::BytesView bytes) {
         }
         case SerfType::Relay: {
             const auto relay = decodeSerfRelay(bytes.subspan(1));
-            // Inspect the relayed message only if it is a query response. Nested relay messages
-            // therefore cannot cause deep recursion.
+            // A Serf relay message wraps another message, which could be a relay message again.
+            // Search the wrapped message for keys only if it is a query response, so that nesting
+            // cannot cause deep recursion.
             return relay && !relay->inner.empty() &&
                    relay->inner[0] == static_cast<std::uint8_t>(SerfType::QueryResponse) &&
                    containsKeys(relay->inner);

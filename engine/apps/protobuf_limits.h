@@ -7,7 +7,8 @@ namespace swimscope::apps {
 
 /// Maximum protobuf message size, equal to memberlist's limit for user messages.
 inline constexpr std::size_t kMaxProtobuf = 20u << 20;
-/// Maximum number of parts in one state. Grafana uses three per organization.
+/// Maximum number of keyed parts (silences, notification log and so on) in one Alertmanager
+/// push/pull state. Grafana uses three per organization.
 inline constexpr std::size_t kMaxAlertmanagerParts = 10'000;
 /// Maximum number of records of one kind decoded from one state.
 inline constexpr std::size_t kMaxAlertmanagerRecords = 10000;

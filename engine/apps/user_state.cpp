@@ -65,7 +65,8 @@ std::optional<AlertmanagerState> readAlertmanagerState(base::BytesView bytes) {
             state.undecoded.push_back({part.key, part.data.size()});
         }
     }
-    // Require a known key, because unrelated protobuf messages can also parse as parts.
+    // Accept the data as Alertmanager state only if at least one part has a known key, because
+    // unrelated protobuf messages can also parse successfully.
     return known ? std::optional(std::move(state)) : std::nullopt;
 }
 

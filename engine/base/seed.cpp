@@ -79,7 +79,7 @@ Result<Seed> parseSeed(std::string_view text, std::uint16_t defaultPort) {
     }
     const HostPort parts = splitHostPort(host);
     if (text.find("://") != std::string_view::npos) {
-        return Error{base::phrase("a URL is not supported (remove the scheme)")};
+        return Error{base::phrase("URLs are not supported (remove the scheme)")};
     }
     if (parts.port) {
         const auto port = parsePort(*parts.port);

@@ -70,8 +70,9 @@ struct Cluster::Impl {
                               : change.kind == Kind::Leave ? handlers.onLeave
                                                            : handlers.onUpdate;
         if (handler) {
-            // Take ownership of the reusable Member object while the handler runs. The handler may
-            // call dispatch() recursively, which would otherwise overwrite the object.
+            // One Member object is reused for all handler calls to avoid allocations. Take
+            // ownership of it while the handler runs, because the handler may call dispatch()
+            // recursively, which would otherwise overwrite the object.
             auto reported = spareMember ? std::move(spareMember) : std::make_unique<Member>();
             fillMember(*change.identity, change.state, *reported);
             handler(*reported);

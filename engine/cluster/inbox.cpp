@@ -18,7 +18,7 @@ namespace swimscope::cluster {
 namespace {
 
 /// Merges two undelivered changes of one member, where `last` is the newer. Returns nullopt if they
-/// cancel out.
+/// cancel out, which is the case for a join followed by a leave.
 std::optional<MemberChange::Kind> mergeChangeKinds(MemberChange::Kind first,
                                                    MemberChange::Kind last) {
     using Kind = MemberChange::Kind;

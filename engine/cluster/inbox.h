@@ -83,8 +83,8 @@ private:
 
     const int m_fd;
     mutable std::mutex m_mutex;
-    /// A batch of joins that arrived while the queue was empty, in reverse order. Delivered before
-    /// all other items.
+    /// A batch of joins that arrived while the queue was empty, so they are delivered before all
+    /// other items. Stored in reverse order so that they can be popped from the back.
     std::vector<swim::Member> m_batchedJoins;
     // Membership changes have their own queue with a compact element type, because up to 100,000 of
     // them may be pending.

@@ -166,8 +166,8 @@ void MemberThread::runPeriodically(base::Duration interval, std::function<void()
     });
 }
 
-/// The next interval starts only when the application runs the work, so invocations never
-/// accumulate.
+/// Queues `work` for the application after `interval`. The next interval starts only when the
+/// application runs the work, so invocations never accumulate.
 void MemberThread::scheduleRepeating(base::Duration interval,
                                      const std::shared_ptr<std::function<void()>>& work) {
     m_loop.after(interval, [this, interval, work] {
@@ -205,20 +205,20 @@ void MemberThread::enqueue(Inbox::Item item) {
 
 void MemberThread::handleEvent(swim::Event& event) {
     using Kind = MemberChange::Kind;
-    if (auto* joined = std::get_if<swim::Joined>(&event)) {
+    if (auto* joined = std::get_if<swim::NodeJoined>(&event)) {
         enqueue(Kind::Join, m_config.onJoin, joined->member);
     } else if (auto* arrived = std::get_if<swim::JoinedBatch>(&event)) {
         if (m_config.onJoin) {
             m_inbox.put(m_batch);
             m_inbox.put(std::move(*arrived));
         }
-    } else if (auto* died = std::get_if<swim::Died>(&event)) {
+    } else if (auto* died = std::get_if<swim::NodeDied>(&event)) {
         enqueue(Kind::Leave, m_config.onLeave, died->member);
         joinSeedsIfIsolated();
-    } else if (auto* left = std::get_if<swim::Left>(&event)) {
+    } else if (auto* left = std::get_if<swim::NodeLeft>(&event)) {
         enqueue(Kind::Leave, m_config.onLeave, left->member);
         joinSeedsIfIsolated();
-    } else if (auto* updated = std::get_if<swim::Updated>(&event)) {
+    } else if (auto* updated = std::get_if<swim::NodeUpdated>(&event)) {
         enqueue(Kind::Update, m_config.onUpdate, updated->member);
     } else if (auto* message = std::get_if<swim::MessageReceived>(&event)) {
         if (m_config.onMessage) {

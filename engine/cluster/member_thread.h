@@ -66,7 +66,8 @@ private:
     void joinSeedsIfIsolated();
     void handleSeedResult(const swim::CommandResult& result);
     void handleEvent(swim::Event& event);
-    /// Adds an item to the batch, which is flushed to the inbox before drain() returns.
+    /// Adds an event to the current batch, which is passed to the application's queue before
+    /// drain() returns.
     void enqueue(Inbox::Item item);
     void completeCommand(const swim::CommandResult& result);
     void enqueue(MemberChange::Kind kind, const std::function<void(const Member&)>& handler,

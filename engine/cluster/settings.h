@@ -19,7 +19,8 @@ struct Settings {
     base::Endpoint bind;
     /// Advertised address, if configured. Port 0 means the bound port.
     std::optional<base::Endpoint> advertise;
-    /// The first seed that is an IP literal, used to choose the local address to advertise.
+    /// The first seed that is an IP literal. The source address of the route to it is the preferred
+    /// address to advertise.
     std::optional<base::IpAddress> routeHint;
 };
 

@@ -49,8 +49,8 @@ struct Analyzer::Impl {
     ViewMatrix matrix;
     ReachabilityTracker reachability;
     SerfStatusTracker serf;
-    /// The hash rings from the most recently decoded member view. One copy is enough, because the
-    /// rings converge quickly on all nodes.
+    /// The hash rings that Loki and similar products send in a push/pull, as last decoded. One copy
+    /// is enough, because the rings converge quickly on all nodes.
     RingMembership rings;
     std::optional<base::Instant> ringsReadAt;
     std::vector<apps::UndecodedPart> undecodedRingParts;
@@ -187,18 +187,20 @@ void Analyzer::Impl::handle(base::Instant, const poller::FetchSucceeded& event) 
     }
 }
 
-/// Closes any open suspicion of the nodes that joined. Otherwise a join does not trigger an
-/// evaluation, because thousands of nodes may join at once. The new nodes are evaluated together
-/// when the next local member list arrives.
+/// Handles nodes that have joined. A join shows that the node is alive, so it ends a suspicion of
+/// that node and then triggers an evaluation. Other joins trigger none, because thousands of nodes
+/// may join at once. Those nodes are evaluated together when the local node next delivers its
+/// member list.
 void Analyzer::Impl::handleJoins(std::span<const swim::Member> members) {
     for (const swim::Member& member : members) {
         dirty = suspicions.handleAlive(member.name(), member.incarnation) || dirty;
     }
 }
 
-/// Records an ack to a probe by the local node in the same way as the result of a poller ping. An
-/// ack that arrived indirectly or over TCP counts as a lost UDP ping. A direct ack triggers an
-/// evaluation only if the probed node is new or has lost pings before.
+/// Records an ack to one of the local node's SWIM probes in the ping statistics. An ack that
+/// arrived indirectly or over TCP counts as a lost UDP ping, because the direct ping timed out. A
+/// direct ack is routine, so it triggers an evaluation only if the probed node is new or has lost
+/// pings before.
 void Analyzer::Impl::handleProbeAck(base::Instant now, const swim::ProbeAnswered& answered) {
     if (answered.node == self) {
         // A node never probes itself, so this ack comes from another node with the same name.
@@ -277,8 +279,9 @@ void Analyzer::Impl::updateResponders(base::Instant now) {
     }
 }
 
-/// Drops a member list from an unidentified node if an identified node responds at the same
-/// address. Both lists come from one node, which would otherwise be counted twice.
+/// Drops a member list whose sender is unknown if a known node responds at the same address. A
+/// push/pull response does not name its sender, so one node's list can be stored under both its
+/// address and its name, and would then count twice.
 void Analyzer::Impl::dropDuplicateViews() {
     std::set<base::Endpoint> named;
     std::vector<base::Endpoint> unnamed;
@@ -324,8 +327,8 @@ void Analyzer::Impl::pruneStaleState(base::Instant now) {
     if (!expired.empty()) {
         matrix.removeMembers(expired);
         for (const std::string& name : expired) {
-            // Keep the node's data if the last member list of another observer still includes the
-            // node.
+            // Keep the expired node's data if its matrix row was not removed. The row stays while
+            // any stored member list still includes the node.
             if (!matrix.findMember(name)) {
                 reachability.remove(name);
                 tracker.remove(name);
@@ -522,15 +525,15 @@ bool Analyzer::handle(base::Instant now, const swim::Event& event) {
     };
     if (const auto* arrived = std::get_if<swim::JoinedBatch>(&event)) {
         m_impl->handleJoins(arrived->members);
-    } else if (const auto* joined = std::get_if<swim::Joined>(&event)) {
+    } else if (const auto* joined = std::get_if<swim::NodeJoined>(&event)) {
         m_impl->handleJoins({&joined->member, 1});
-    } else if (const auto* suspected = std::get_if<swim::Suspected>(&event)) {
+    } else if (const auto* suspected = std::get_if<swim::NodeSuspected>(&event)) {
         recordGossip(suspected->member, suspected->from, poller::GossipKind::Suspect);
     } else if (const auto* confirmed = std::get_if<swim::SuspicionConfirmed>(&event)) {
         recordGossip(confirmed->member, confirmed->from, poller::GossipKind::Suspect);
-    } else if (const auto* died = std::get_if<swim::Died>(&event)) {
+    } else if (const auto* died = std::get_if<swim::NodeDied>(&event)) {
         recordGossip(died->member, died->from, poller::GossipKind::Dead);
-    } else if (const auto* refuted = std::get_if<swim::Refuted>(&event)) {
+    } else if (const auto* refuted = std::get_if<swim::NodeRefuted>(&event)) {
         recordGossip(refuted->member, {}, poller::GossipKind::Alive);
     } else if (const auto* taken = std::get_if<swim::NameTaken>(&event)) {
         m_impl->nameConflictAddress = taken->holder;
@@ -563,7 +566,7 @@ void Analyzer::handleLocalLeave(std::string_view address) {
         m_impl->tracker.remove(name);
     }
     if (row && !reported) {
-        // No peer ever listed the local node.
+        // No stored member list includes the local node, so its row is no longer needed.
         m_impl->matrix.removeMembers({name});
     }
     setLocalName({});

@@ -58,8 +58,9 @@ public:
     /// Processes a poller event. Returns true if this or an earlier event requires a new
     /// evaluation.
     bool handle(base::Instant now, const poller::PollerEvent& event);
-    /// Processes an event of the local node in Join mode. The local member list arrives separately,
-    /// as a poller event under the local node's name.
+    /// Processes an event of the local node, which Swimscope runs when it joins the cluster. That
+    /// node's member list is not among these events. The list arrives as a poller event, like the
+    /// list of any other node.
     bool handle(base::Instant now, const swim::Event& event);
     /// Sets the name of the local node, or an empty string if not joined. No finding ever blames
     /// the local node.
@@ -100,8 +101,9 @@ public:
     /// with those suspicions. A node that is no longer suspected has an empty list.
     std::vector<SuspectedNode> takeSuspectedNodes();
 
-    /// Returns the members to save for the next run. Swimscope nodes are omitted. A dead node is
-    /// also omitted if the user has acknowledged it and all observers have reaped it.
+    /// Returns the members to save for the next run. Omits the nodes that Swimscope itself runs.
+    /// Also omits a dead node if the user has acknowledged its failure and no member list includes
+    /// it any longer.
     std::vector<SavedMember> saveMembers() const;
     /// Restores the members saved by an earlier run. Call it after syncWallClock() and before the
     /// first event.

@@ -38,21 +38,23 @@ enum class CauseCode : std::uint8_t {
     DuplicateId,          ///< Two nodes have the same node ID in their tags.
     Merged,               ///< Two clusters have merged.
     StaleMember,          ///< A minority of nodes still lists a node that is gone.
-    /// Peers still list the local node of an earlier run, whose leave message was lost.
+    /// Peers still list the node that an earlier Swimscope run added to the cluster, because its
+    /// leave message was lost.
     StaleSelfEntry,
     StaleLeaveIntent,  ///< Serf treats a live node as leaving.
     LeftButRunning,    ///< A node reports itself as left but still responds.
     StaleIncarnation,  ///< Peers mark a live node dead at an incarnation higher than its own.
     KeyMismatch,       ///< A node uses a key that its peers have replaced.
-    KeyOrder,          ///< The local keys are in the wrong order.
-    PartlyEncrypted,   ///< Only some nodes encrypt.
-    Label,             ///< The label is missing or does not match.
-    SettingDiffers,    ///< A node's timing or other setting differs from its peers'.
-    VersionDiffers,    ///< A node's protocol version or build differs from its peers'.
-    StateDiverged,     ///< A node's application state lacks data that peers have.
-    StateNearLimit,    ///< A member list or list of left nodes nears the protocol limit.
-    Unreachable,       ///< Member lists could not be fetched from some nodes.
-    Suspected,         ///< A node is suspected or disputed for no known reason.
+    /// The node accepts one of the keys configured in Swimscope, but not the first (primary) one.
+    KeyOrder,
+    PartlyEncrypted,  ///< Only some nodes encrypt.
+    Label,            ///< The label is missing or does not match.
+    SettingDiffers,   ///< A node's timing or other setting differs from its peers'.
+    VersionDiffers,   ///< A node's protocol version or build differs from its peers'.
+    StateDiverged,    ///< A node's application state lacks data that peers have.
+    StateNearLimit,   ///< A member list or list of left nodes nears the protocol limit.
+    Unreachable,      ///< Member lists could not be fetched from some nodes.
+    Suspected,        ///< A node is suspected or disputed for no known reason.
     SlowLink,  ///< A link's round-trip time is much higher than is typical for the two nodes.
     MetadataDiffers,  ///< One incarnation has two different sets of tags.
     NameUnknown,      ///< The host name does not resolve.

@@ -72,8 +72,9 @@ Headline summarizeDeadNodes(const std::vector<Finding>& findings) {
     return headline;
 }
 
-/// Builds the headline for `findings`. `total` is the number of all warnings and critical findings,
-/// including those that are not in `findings`.
+/// Builds the one-sentence cluster summary from `findings`, which are sorted most severe first.
+/// `total` is the number of all warnings and critical findings, including those that are not in
+/// `findings`.
 Headline summarizeFindings(const std::vector<Finding>& findings, std::size_t total) {
     const Finding& worst = findings.front();
     std::size_t dead = 0;
@@ -119,7 +120,8 @@ const Finding* findHeadlineInfoFinding(const ClusterStatus& status) {
     return explanation == status.findings.end() ? nullptr : &*explanation;
 }
 
-/// Returns true if the node is expected to respond. Left nodes and dead Swimscope nodes are not.
+/// Returns true if the node is expected to respond. That excludes nodes that have left, and dead
+/// nodes that were run by a Swimscope instance and so are not part of the monitored service.
 bool isExpectedToRespond(const MemberStatus& member) {
     return member.verdict() != Verdict::Left &&
            !(member.isSwimscopeNode() && member.verdict() == Verdict::Dead);
@@ -133,8 +135,9 @@ Headline summarizeNormalState(const ClusterStatus& status) {
     std::vector<std::string> departed;
     for (const MemberStatus& member : status.members) {
         if (isExpectedToRespond(member)) {
-            // List a node as not responding only if it is known to be down. Any other node without
-            // a response either was not polled or is covered by a separate finding.
+            // List a node as not responding only if an ongoing outage is recorded for it. A missing
+            // response alone is not enough, because the node may not have been polled, or a
+            // separate finding may already report it.
             if (member.history()->currentAbsence) {
                 silent.emplace_back(member.name());
             }
@@ -207,7 +210,7 @@ Headline makeHeadline(const ClusterStatus& status) {
         Headline headline = summarizeFindings(allAcknowledged ? status.findings : open, total);
         if (allAcknowledged) {
             headline.severity = Severity::Info;
-            headline.text = phrase("Acknowledged: {0}", headline.text);
+            headline.text = phrase("[Acknowledged] {0}", headline.text);
         }
         const bool lost = std::any_of(
             headline.nodes.begin(), headline.nodes.end(), [&status](const std::string& name) {

@@ -4,8 +4,8 @@
 
 namespace swimscope::diagnosis {
 
-/// Number of nodes that respond and number that are expected to. Nodes that have left and dead
-/// Swimscope nodes are not expected.
+/// Number of nodes that respond and number that are expected to. The expected count excludes nodes
+/// that have left and dead nodes that were run by a Swimscope instance.
 struct ResponseCount {
     std::size_t responding = 0;
     std::size_t expected = 0;

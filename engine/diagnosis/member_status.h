@@ -59,8 +59,9 @@ struct NodeEvaluation {
     /// first observed, and it may have begun earlier.
     base::Instant since{};
     bool isStartTimeEstimated = false;
-    /// Number of responding observers, including the member itself, that agree with the verdict. An
-    /// observer that does not list the member agrees with a dead or left verdict.
+    /// Number of recently fetched member lists, including the member's own, that agree with the
+    /// verdict. A list that omits the member agrees with a dead or left verdict, because such
+    /// entries are reaped.
     std::uint32_t agreeingObserverCount = 0;
     /// Number of observers whose member list is recent enough to count toward the verdict.
     std::uint32_t observerCount = 0;
@@ -99,8 +100,8 @@ struct NodeEvaluation {
     std::optional<double> lossRate;
     /// Number of times that the member has recovered from suspect or dead since monitoring began.
     std::uint32_t flapCount = 0;
-    /// Failed probes between this member and its peers are ignored up to this time, because the
-    /// member or this host was down.
+    /// Failed probes between this member and its peers up to this time are not reported as broken
+    /// links, because the member or this host was down.
     std::optional<base::Instant> linkFailureCutoff;
 
     Verdict verdict() const { return nodeVerdict.verdict; }

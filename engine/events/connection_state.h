@@ -27,13 +27,16 @@ struct ConnectionState {
         Connecting,  ///< No member has responded yet.
         Joining,     ///< A member has responded, but none lists the local node yet.
         Joined,      ///< Peers list the local node as alive.
-        Refused,     ///< Peers respond but still do not list the local node.
-        Alone,       ///< The local node is the only live member.
-        Offline,     ///< This host has no network connection.
+        /// Peers respond, but their member lists still do not include the local node, so the join
+        /// has not taken effect.
+        Refused,
+        Alone,    ///< The local node is the only live member.
+        Offline,  ///< This host has no network connection.
         Leaving,
         Left,
     };
-    /// The mode in effect. Observe mode falls back to ObserveTcp while no node acks UDP pings.
+    /// The mode in effect, which can differ from the requested one. Observe mode, which pings all
+    /// nodes over UDP, falls back to ObserveTcp while no node acks those pings.
     AccessMode mode = AccessMode::ObserveTcp;
     Kind kind = Kind::Observing;
     base::Instant since{};
@@ -41,7 +44,8 @@ struct ConnectionState {
     /// Both are 0 if none was polled.
     std::uint32_t listedBy = 0;
     std::uint32_t observerCount = 0;
-    /// In the Observe modes, the number of nodes whose connectivity is currently being measured.
+    /// Number of nodes that Swimscope is currently asking to probe each other in order to measure
+    /// connectivity. Applies to the modes in which Swimscope has not joined the cluster.
     std::uint32_t measuredNodes = 0;
     /// One or two sentences that explain the state and what happens next.
     base::Phrase text;

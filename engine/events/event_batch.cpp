@@ -32,7 +32,7 @@ void expandBulkJoins(std::vector<EventRecord>& records) {
         };
         if (const swim::JoinedBatch* arrived = asBulkJoin(record)) {
             for (const swim::Member& member : arrived->members) {
-                append(swim::Event(swim::Joined{member}));
+                append(swim::Event(swim::NodeJoined{member}));
             }
         } else if (const diagnosis::Change* change = asBulkJoinChange(record)) {
             for (const wire::IdentityRef& newcomer : change->newcomers) {

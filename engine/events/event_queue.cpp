@@ -158,9 +158,9 @@ void EventQueue::store(EventRecord record) {
     truncatePayload(record);
     if (isFull(estimateSize(record))) {
         dropNonessentialEvents();
-        // Treat the queue as overflowed unless at least an eighth of it is now free. With less free
-        // space, the queue would soon be full again, and nearly every put() would scan it for
-        // events to drop.
+        // If dropping nonessential events freed less than an eighth of the queue, treat it as an
+        // overflow, which replaces the queued events with a member list snapshot. Otherwise the
+        // queue would soon be full again, and nearly every put() would scan it for events to drop.
         if (isFull(estimateSize(record) + m_maxBytes / 8) ||
             m_pending.records.size() + m_capacity / 8 > m_capacity) {
             handleOverflow(record);

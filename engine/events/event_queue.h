@@ -24,9 +24,10 @@ public:
     /// Size in bytes to which payloads are truncated when the queue runs out of space.
     static constexpr std::size_t kTruncatedPayloadSize = 512;
 
-    /// Creates a queue for up to `capacity` events and `maxBytes` bytes. `snapshot` builds the
-    /// resync listing on the engine thread and must not call into the queue. `onWake` runs on the
-    /// producer thread at most once per batch and must only wake an event loop.
+    /// Creates a queue for up to `capacity` events and `maxBytes` bytes. After an overflow,
+    /// `snapshot` builds the member list that replaces the lost events. It runs on the engine
+    /// thread and must not call into the queue. `onWake` runs on the producer thread at most once
+    /// per batch and must only wake an event loop.
     EventQueue(std::size_t capacity, std::size_t maxBytes, Snapshot snapshot,
                std::function<void()> onWake);
 

@@ -23,16 +23,16 @@
 
 namespace swimscope::events {
 
-/// Identifies the node that an event comes from. 0 is the local node; demo nodes are numbered from
-/// 1.
+/// Identifies the node that an event comes from. 0 is the local node. The nodes of the built-in
+/// demo cluster are numbered from 1.
 using ObserverId = std::uint32_t;
 
 /// Maximum payload sizes in bytes per delivery method, after the overhead of the application
 /// protocol, label and encryption.
 struct PayloadLimitsByKind {
     swim::PayloadLimits raw;
-    /// Limits for a payload that is wrapped in the Swimscope envelope. They assume the longest
-    /// content type that Swimscope sends.
+    /// Limits for a payload in Swimscope's message wrapper, which adds the sender, timestamp and
+    /// content type. They assume the longest content type that Swimscope sends.
     swim::PayloadLimits envelope;
 
     bool operator==(const PayloadLimitsByKind&) const = default;
@@ -81,22 +81,22 @@ struct MemberListing {
     /// True if the resync is caused by dropped events.
     bool lost = false;
 };
-/// The lab switched to the view of another node or jumped to another point in time. A complete
-/// member list follows.
+/// The lab (Swimscope's practice cluster) now shows the cluster as another node sees it, or has
+/// jumped to another point in time. A complete member list follows.
 struct ViewpointChanged {
     enum class Reason : std::uint8_t { OtherView, Jump };
     Reason reason = Reason::OtherView;
-    /// Name of the node that subsequent events come from. Empty if all nodes emit events under
-    /// their own observer IDs.
+    /// Name of the node whose events follow. Empty if the events of all nodes follow, each marked
+    /// with its node's ObserverId.
     std::string name;
     base::Endpoint address;
-    /// After a rewind of the lab, the events that were emitted for this time or later are no longer
-    /// valid.
+    /// If the simulation was rewound, the time to which it returned. Events already emitted for
+    /// this time or later are no longer valid.
     base::Instant undoneFrom = base::Instant::max();
     /// True if times are simulated and count from the start of the lab.
     bool simulated = false;
 };
-/// A node of the embedded demo started or stopped.
+/// A node of the demo cluster that runs inside Swimscope has started or stopped.
 struct DemoNode {
     std::string name;
     base::Endpoint address;
@@ -115,7 +115,8 @@ struct StatusUpdated {
 struct EndpointDiagnosed {
     poller::PollerCommandId id = 0;
     base::Shared<diagnosis::EndpointDiagnosis> finding;
-    /// True if the session worked around the problem and continues.
+    /// True if the session works around the diagnosed problem by switching to another configured
+    /// encryption key, and continues.
     bool autoFixed = false;
 };
 /// Cumulative traffic counters of the poller. Emitted about once per second while they change.
@@ -137,8 +138,8 @@ using SessionEvent =
                  diagnosis::Change, diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics,
                  ViewpointChanged, ConnectionState>;
 
-/// An event with its observer and timestamp. Thousands may be queued, so large, rare payloads are
-/// stored out of line (base::Shared).
+/// An event with its timestamp and the ID of the node that it comes from. Thousands may be queued,
+/// so large, rare payloads are stored out of line (base::Shared).
 struct EventRecord {
     ObserverId observer = 0;
     base::Instant instant{};

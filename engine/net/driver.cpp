@@ -48,8 +48,9 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
     void onStreamEnded(io::ExchangeId id) override;
     void onStreamFailed(io::ExchangeId id, const io::NetworkError& error) override;
 
-    /// Adds a scope ID to a link-local IPv6 address that lacks one. Peers do not advertise scope
-    /// IDs, so the most recently seen scope ID is used.
+    /// Adds a scope ID (interface index) to a link-local IPv6 address that lacks one. memberlist
+    /// messages carry no scope IDs, so the one from the most recent link-local address that had one
+    /// is used.
     base::Endpoint withScopeId(base::Endpoint at);
     void drainAndArmTimer(base::Instant now);
     void drain(base::Instant now);
@@ -128,8 +129,8 @@ void Driver::Impl::drainAndArmTimer(base::Instant now) {
     armTimer();
 }
 
-/// Performs actions and calls `onDrained` until no actions remain. The callback may submit new
-/// work.
+/// Performs the state machine's pending I/O actions and calls `onDrained`. Repeats until no actions
+/// remain, because the callback may submit new work.
 void Driver::Impl::drain(base::Instant now) {
     if (draining) {
         return;

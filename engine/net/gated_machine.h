@@ -23,7 +23,7 @@ public:
     /// `inner` and `gate` must outlive this object.
     GatedMachine(io::StateMachine& inner, TrafficGate& gate);
 
-    /// Advances the current time. Call before using the inner machine directly.
+    /// Advances the current time. Call before using the wrapped state machine directly.
     void setCurrentTime(base::Instant now) { m_now = std::max(m_now, now); }
     /// Simulates a stopped process. Inputs are queued and timers do not fire.
     void setPaused(base::Instant now, bool paused);
@@ -32,7 +32,8 @@ public:
     /// keep firing.
     void setBlocked(base::Instant now, bool blocked);
     bool blocked() const { return m_blocked; }
-    /// Makes all delayed inputs ready immediately.
+    /// Ends the simulated processing delay of all queued inputs, so that they are handled
+    /// immediately.
     void clearInputDelay(base::Instant now);
     /// drop() discards the delayed packet that `ticket` identifies, and delay() postpones it
     /// further. Both return false if there is no such packet.
@@ -86,14 +87,15 @@ private:
     bool m_blocked = false;
     DelayQueue m_outgoing;
     DelayQueue m_incoming;
-    /// Inputs that have passed the gate but that the inner machine has not handled yet.
+    /// Inputs that fault injection has let through but that the wrapped state machine has not
+    /// handled yet.
     std::deque<Input> m_inbox;
     std::size_t m_inboxBytes = 0;
     base::Instant m_lastReady{};
     std::uint64_t m_overflowCount = 0;
     std::vector<io::Action> m_innerActions;
     std::vector<io::Action> m_passed;
-    /// Actions queued while blocked.
+    /// Outgoing actions that are queued while setBlocked() simulates a stalled network interface.
     std::vector<io::Action> m_outbox;
 };
 

@@ -94,7 +94,8 @@ void GatedStreams::enqueueSegment(base::Instant now, ExchangeId id, bool isOutgo
     advance(now, id);
 }
 
-/// Asks the gate for the delay of each unscheduled segment, in order.
+/// Asks the fault injection policy (TrafficGate) for the delay of each segment that has no delivery
+/// time yet, in order.
 void GatedStreams::scheduleSegments(base::Instant now, StreamPeerId peerId, Direction& direction,
                                     bool isOutgoing) {
     for (Segment& segment : direction.segments) {
@@ -135,8 +136,8 @@ void GatedStreams::flushOutgoing(base::Instant now, ExchangeId id, Stream& strea
     if (!stream.closed) {
         return;
     }
-    // The state machine has closed the stream. If the gate is still blocking the next segment,
-    // discard the remaining segments so that the socket can be closed.
+    // The state machine has closed the stream. If an injected fault is still blocking the next
+    // segment, discard the remaining segments so that the socket can be closed.
     if (!segments.empty() && !segments.front().readyAt) {
         segments.clear();
     }

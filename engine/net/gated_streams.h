@@ -12,12 +12,13 @@
 
 namespace swimscope::net {
 
-/// Applies a TrafficGate to streams. Segments stay in order and are delayed as the gate decides. A
-/// blocked segment is retried, like a TCP retransmission, until the stream is closed or times out.
+/// Injects faults into TCP streams. Segments stay in order and are delayed as a TrafficGate
+/// decides. A blocked segment is retried, like a TCP retransmission, until the stream is closed or
+/// times out.
 class GatedStreams {
 public:
     using DeliveryCallback = std::function<void(base::Instant now)>;
-    /// Destinations for traffic that has passed the gate.
+    /// Destinations for traffic that fault injection has let through.
     struct Callbacks {
         std::function<void(io::Action action)> toSockets;
         /// Queues an input of `bytes` bytes for the state machine.
@@ -47,14 +48,14 @@ public:
 
     /// Delivers all segments that are due.
     void deliverDueSegments(base::Instant now);
-    /// Returns when pump() must be called next, or nullopt if nothing is pending.
+    /// Returns when deliverDueSegments() must be called next, or nullopt if nothing is pending.
     std::optional<base::Instant> nextDeadline() const;
     std::size_t size() const { return m_streams.size(); }
 
 private:
     struct Segment {
         std::size_t bytes = 0;
-        /// Delivery time, or nullopt while the gate blocks the segment.
+        /// Delivery time, or nullopt while an injected fault blocks the segment.
         std::optional<base::Instant> readyAt;
         DeliveryCallback deliver;
     };
@@ -67,8 +68,8 @@ private:
         StreamPeerId peerId = 0;
         Direction outgoing;
         Direction incoming;
-        /// Time at which the connection attempt times out if the gate is still delaying or blocking
-        /// it. Cleared when the gate lets the attempt through.
+        /// Time at which the connection attempt times out if an injected fault is still delaying or
+        /// blocking it. Cleared when the attempt is let through.
         std::optional<base::Instant> dialDeadline;
         /// Incoming bytes that are waiting for delivery.
         std::size_t bufferedBytes = 0;

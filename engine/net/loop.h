@@ -22,8 +22,8 @@ public:
 
     /// Runs the loop until stop() is called.
     void run();
-    /// Runs on the calling thread until `done` returns true or `timeout` has passed. Call it only
-    /// before run().
+    /// Runs the loop on the calling thread until `done` returns true or `timeout` has passed. Call
+    /// it only before run(), while no other thread runs the loop.
     void runUntil(const std::function<bool()>& done, base::Duration timeout);
     void stop();
     void post(std::function<void()> work);

@@ -28,7 +28,8 @@ public:
         /// `bytes` is never empty and is valid only during the call.
         virtual void streamData(TcpStream& stream, base::BytesView bytes) = 0;
         virtual void streamEnded(TcpStream& stream) = 0;
-        /// Called after streamClosed(), unless the stream was already closing.
+        /// Reports an error, after streamClosed() has been called. Not called if the owner had
+        /// already requested close().
         virtual void streamFailed(TcpStream& stream, const io::NetworkError& error) = 0;
         /// Called exactly once, when the socket is closed.
         virtual void streamClosed(TcpStream& stream) = 0;

@@ -10,7 +10,7 @@
 
 namespace swimscope::net {
 
-/// A TrafficGate's decision about one packet.
+/// The fault injection decision for one packet: whether it is lost, delayed or duplicated.
 struct PacketDecision {
     bool lost = false;
     base::Duration delay{};
@@ -21,7 +21,8 @@ struct PacketDecision {
     std::uint64_t ticket = 0;
 };
 
-/// Opaque, gate-defined ID of a stream's peer.
+/// Opaque ID that a TrafficGate assigns to the remote end of a stream. The ID is passed back to the
+/// gate with each segment.
 using StreamPeerId = std::uint32_t;
 
 /// Fault injection policy that decides the loss and delay of traffic between a state machine and
@@ -31,10 +32,11 @@ class TrafficGate {
 public:
     virtual ~TrafficGate() = default;
 
-    /// Decides about an outgoing packet. `bytes` is valid only during the call.
+    /// Decides whether an outgoing packet is lost, delayed or duplicated. `bytes` is valid only
+    /// during the call.
     virtual PacketDecision filterOutgoing(base::Instant now, const base::Endpoint& to,
                                           base::BytesView bytes) = 0;
-    /// Decides about an incoming packet.
+    /// Decides whether an incoming packet is lost, delayed or duplicated.
     virtual PacketDecision filterIncoming(base::Instant now, const base::Endpoint& from,
                                           base::BytesView bytes) = 0;
 

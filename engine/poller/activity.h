@@ -28,7 +28,8 @@ struct LocalNodeSource {
     std::function<MemberViewRef(base::Instant)> read = {};
 };
 
-/// State shared by all activities of a poller. Outlives the activities.
+/// State shared by the poller's activities, such as polling, gossip sampling and connectivity
+/// measurement. Outlives the activities.
 struct PollerContext {
     PollerContext(PollerOptions initialOptions, wire::Security initialSecurity, std::uint64_t seed)
         : options(initialOptions),
@@ -47,7 +48,8 @@ struct PollerContext {
         emitEvent(PollerResult{id, /*final=*/true, ok, std::move(text)});
     }
 
-    /// The options passed at construction. Only `self` changes afterward.
+    /// The options passed at construction. Only the address at which members can ping this host
+    /// (`self`) changes afterward.
     PollerOptions options;
     /// Label and encryption keys. The keys may change while polling.
     wire::Security security;

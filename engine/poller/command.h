@@ -19,18 +19,20 @@ struct FetchMembers {
     std::string address;
 };
 /// Fetches the member lists of the seeds and of every node reported alive or suspect. Then tries
-/// dead, left and former members with a short timeout. If `interval` > 0, a new round starts that
-/// long after the previous round's responses arrived, until another PollCluster or StopPolling.
+/// dead, left and reaped nodes with a short timeout, in case they are still running. If `interval`
+/// > 0, a new round starts that long after the previous round's responses arrived, until another
+/// PollCluster or StopPolling.
 struct PollCluster {
     std::vector<std::string> seeds;
     base::Duration interval{};
-    /// Ignores the limit on polling hosts outside the seeds' subnets.
+    /// Lifts the limit on the number of polled hosts outside the seeds' subnets. The limit keeps a
+    /// forged member list from making the poller scan other networks.
     bool anySubnet = false;
-    /// Slows polling while the cluster is idle. After one round without changes, the interval is
-    /// three times the original. After two such rounds, it is six times the original, so 5 seconds
-    /// become memberlist's push/pull interval of 30 seconds. The backoff applies only while a local
-    /// node receives gossip. Changes are then not noticed late, because the session starts a new
-    /// poll whenever gossip reports one.
+    /// Slows polling while the cluster is idle. The interval is three times the original after one
+    /// round without changes, and six times after two, so 5 seconds become memberlist's push/pull
+    /// interval of 30 seconds. The backoff applies only while Swimscope has joined the cluster. Its
+    /// own node then receives changes by gossip and triggers a new poll at once, so the longer
+    /// interval does not delay them.
     bool idleBackoff = false;
 };
 /// Pings the known members in turn to collect piggybacked gossip, at a total rate of `perSecond` (0
@@ -61,18 +63,18 @@ struct CheckEndpoint {
     /// The six version bytes that the local node would advertise. Empty if no join is planned.
     base::Bytes versions = {};
 };
-/// Sends an application-level query to one member. The response is emitted as GossipReceived. A
-/// user message counts as the response if it comes from that member, starts with `responseType` and
-/// arrives within kAppQueryTimeout. This is the only non-memberlist request that the poller sends,
-/// so it must not be used in read-only sessions.
+/// Sends an application-level query, such as a Serf query, to one member. A user message counts as
+/// the response if it comes from that member, starts with `responseType` and arrives within
+/// kAppQueryTimeout. The response is emitted as GossipReceived. Unlike the poller's other requests,
+/// this one is passed to the member's application, so it must not be used in read-only sessions.
 struct SendAppQuery {
     base::Endpoint address;
     /// A user message without memberlist's type byte.
     base::Bytes payload;
     std::uint8_t responseType = 0;
 };
-/// Registers the last known address of a node that is no longer in any member list. Poll rounds
-/// then try that address, as they do for recently reaped members.
+/// Registers the last known address of a node that is no longer in any member list. Each poll round
+/// then tries that address, in case the node is still running or has recovered.
 struct AddFormerMember {
     std::string name;
     base::Endpoint address;

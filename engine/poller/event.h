@@ -54,8 +54,9 @@ struct FetchFailed {
     /// One-sentence description of the failure.
     base::LocalizedText reason;
     FetchError error = FetchError::Other;
-    /// True if no member view reports the node as live. The fetch only checked that the node is
-    /// really down, so its failure is not counted in the poll round.
+    /// True if no fetched member list reports the node as alive or suspect. The fetch only checked
+    /// that the node is really down, so the failure is expected and is not counted in the poll
+    /// round.
     bool presumedDown = false;
 };
 /// Progress of a poll round. Exactly one event per round has `done` set.
@@ -67,8 +68,8 @@ struct PollProgress {
     std::size_t requested = 0;
     std::size_t answered = 0;
     std::size_t failed = 0;
-    /// Nodes not polled because too many hosts are outside the seeds' subnets. Not included in the
-    /// counts above.
+    /// Nodes not polled because the limit on hosts outside the seeds' subnets was exceeded. The
+    /// limit guards against forged member lists. These nodes are not included in the other counts.
     std::size_t skipped = 0;
     bool done = false;
     base::Duration elapsed{};
@@ -104,8 +105,9 @@ struct GossipMessage {
     wire::MessageType type = wire::MessageType::Alive;
     base::Bytes body;
 };
-/// Result of a named ping, sent for gossip sampling or to a node whose member list could not be
-/// fetched.
+/// Result of a ping addressed to a node by name. The poller sends such pings to collect the gossip
+/// piggybacked on the acks, and to test whether a node whose member list could not be fetched is
+/// still running.
 struct PingCompleted {
     std::string node;
     base::Endpoint address;
@@ -141,15 +143,17 @@ struct LinkProbed {
     /// failed.
     std::optional<bool> oneWayDelivered;
 };
-/// Number of regular failure detector probes that a member sent between two of the poller's reverse
-/// probes. It is derived from the member's ping sequence numbers.
+/// Number of regular failure detector probes that a member sent during an interval. The poller asks
+/// the member to ping this host at the start and at the end of the interval, and derives the count
+/// from the sequence numbers of those two pings.
 struct ProbeCount {
     double probes = 0;
     base::Duration period{};
 
     double perSecond() const { return probes / base::toSeconds(period); }
 };
-/// A member pinged this host in response to a reverse probe request.
+/// A member pinged this host because the poller asked it to with an indirect ping request (a
+/// reverse probe).
 struct ReverseProbeReceived {
     std::string node;
     /// The source name and address contained in the ping.
@@ -158,7 +162,8 @@ struct ReverseProbeReceived {
     /// Source address of the UDP packet.
     base::Endpoint source;
     std::uint32_t seqNo = 0;
-    /// Probes sent since the previous reverse probe. Nullopt for the first reverse probe.
+    /// Number of regular probes that the member has sent since it last pinged this host at the
+    /// poller's request. Nullopt for the first such ping.
     std::optional<ProbeCount> probeCount;
     /// True if the sequence number decreased, which indicates a process restart.
     bool restarted = false;

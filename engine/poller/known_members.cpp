@@ -10,7 +10,9 @@ namespace swimscope::poller {
 
 namespace {
 
-/// Key prefix for views with an unknown observer. Real node names do not start with a NUL byte.
+/// Member lists are keyed by the name of the node that sent them. If that name is unknown, the key
+/// is this prefix plus the polled address. Real node names do not start with a NUL byte, so the
+/// keys cannot collide.
 const std::string kUnknownObserverPrefix("\0", 1);
 
 bool isNameLess(const KnownMember& member, std::string_view name) {
@@ -69,9 +71,10 @@ void KnownMembers::replaceView(const std::string& key, const MemberViewRef& view
         known->second.view = view;
         return;
     }
-    // An incomplete old view contains nodes that were omitted at the kMaxHosts limit and were never
-    // counted. Subtract its counts before the merge. The merge may add those nodes, and subtracting
-    // afterward would make their counts too low.
+    // Each member has a count of the member lists that contain it. If the previous list was cut off
+    // at the kMaxHosts limit, its omitted nodes were never counted. Subtract that list before the
+    // merge, because the merge may add those nodes, and subtracting afterward would make their
+    // counts too low.
     if (!previous.complete) {
         updateCounts(*previous.view, /*added=*/false);
     }
@@ -204,8 +207,9 @@ bool KnownMembers::mergeMembers(const MemberView& view) {
     return complete;
 }
 
-/// Adds or subtracts a view's contribution to the per-member counts. Counts are clamped at zero,
-/// because members that were omitted at the kMaxHosts limit were never counted.
+/// For each member in `view`, increments or decrements the number of member lists that contain it
+/// and the number that report it as live. Counts are clamped at zero, because members that were
+/// omitted at the kMaxHosts limit were never counted.
 void KnownMembers::updateCounts(const MemberView& view, bool added) {
     auto next = m_all.begin();
     for (const ViewRow& row : view.rows) {

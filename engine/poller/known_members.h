@@ -22,7 +22,8 @@ struct KnownMember {
     /// The most recent identity reported for the node.
     wire::IdentityRef identity;
     std::uint32_t incarnation = 0;
-    /// Number of current views that list the node, and number that report it alive or suspect.
+    /// Number of polled nodes whose latest member list contains this node, and number whose list
+    /// reports it alive or suspect.
     std::uint32_t listedCount = 0;
     std::uint32_t liveCount = 0;
     /// Whether the last view that listed the node reported it alive or suspect.
@@ -37,18 +38,18 @@ struct KnownMember {
     bool isLive() const { return liveCount > 0; }
 };
 
-/// Union of the nodes in all current member views, sorted by name and limited to kMaxHosts. Each
-/// polled node (observer) has one current view: the one added last, unless removeView() has removed
-/// it. References stay valid until the next addView() or removeView().
+/// Union of the nodes in the fetched member lists, sorted by name and limited to kMaxHosts. Only
+/// the latest list of each polled node (observer) counts, until removeView() removes it. References
+/// stay valid until the next addView() or removeView().
 class KnownMembers {
 public:
     /// `defaultPort` is used for rows without a port, as in memberlist.
     explicit KnownMembers(std::uint16_t defaultPort) : m_defaultPort(defaultPort) {}
 
-    /// Stores `view` in place of its observer's previous view. Also removes any view that came from
-    /// the same address and has an unknown observer.
+    /// Stores a fetched member list in place of the previous list from the same node. Also removes
+    /// any list that was fetched from the same address before its sender was identified.
     void addView(const MemberViewRef& view);
-    /// Removes the view of an observer that has become unreachable.
+    /// Removes the stored member list of the node `observer`, which has become unreachable.
     void removeView(std::string_view observer);
 
     /// Allows polling of all hosts in the seed's subnet. Hosts outside the seeds' subnets are
@@ -60,7 +61,8 @@ public:
         return m_outsideCount <= m_maxOutsideHosts || !member.outsideSubnets;
     }
     bool isOutsideSubnets(const base::Endpoint& address) const;
-    /// Returns the number of live members that are not polled because of the outside host limit.
+    /// Returns the number of live members that are not polled because they are outside the seeds'
+    /// subnets and the limit on such hosts is exceeded.
     std::size_t skippedCount() const {
         return m_outsideCount <= m_maxOutsideHosts ? 0 : m_liveOutsideCount;
     }
@@ -92,7 +94,7 @@ public:
     /// or liveness.
     std::uint64_t version() const { return m_version; }
 
-    /// Returns the observer's current view, or null.
+    /// Returns the latest member list fetched from the node `observer`, or null if none is stored.
     MemberViewRef findView(std::string_view observer) const;
 
 private:
@@ -112,7 +114,8 @@ private:
     std::uint16_t m_defaultPort;
     std::vector<KnownMember> m_all;
     std::vector<KnownMember> m_reaped;
-    /// Keyed by observer name, or by the polled address if the observer is unknown.
+    /// The latest member list of each polled node. Keyed by the node's name, or by the polled
+    /// address if the node could not be identified.
     std::map<std::string, StoredView, std::less<>> m_views;
     std::size_t m_liveCount = 0;
     bool m_hasUnlisted = false;
@@ -121,8 +124,8 @@ private:
     std::vector<base::Cidr> m_networks;
     std::size_t m_outsideCount = 0;
     std::size_t m_liveOutsideCount = 0;
-    /// Value of m_version when the outside hosts were last counted. Avoids recounting an unchanged
-    /// member set.
+    /// Value of m_version when the hosts outside the seeds' subnets were last counted. Avoids
+    /// recounting an unchanged member set.
     std::optional<std::uint64_t> m_outsideCountVersion;
     std::size_t m_maxOutsideHosts = kMaxHosts;
 };

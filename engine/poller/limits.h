@@ -21,8 +21,9 @@ inline constexpr std::size_t kMaxHosts = 16384;
 inline constexpr std::size_t kMaxGossip = 8192;
 /// Maximum number of distinct senders tracked per gossip message.
 inline constexpr std::size_t kMaxGossipSenders = 256;
-/// Maximum number of failed links that are stored per round, and maximum number of node pairs that
-/// are tested in each direction separately.
+/// Limits for one round of connectivity measurement. They apply to the number of failed
+/// node-to-node probes that are stored, and to the number of node pairs that are retested to find
+/// out which direction fails.
 inline constexpr std::size_t kMaxFailedLinks = 8192;
 inline constexpr std::size_t kMaxOneWayTestPairs = 512;
 /// Maximum number of concurrent endpoint checks, and of addresses tried per host name.
@@ -51,10 +52,11 @@ inline constexpr std::size_t kMaxStalledFetches = 256;
 /// Maximum number of former members tracked, and their retention time.
 inline constexpr std::size_t kMaxFormerMembers = 1024;
 inline constexpr base::Duration kFormerRetention = std::chrono::hours(6);
-/// Maximum number of names tried by TCP ping to identify the node at an unlisted address.
+/// Maximum number of candidate names that are pinged over TCP to identify the node at an address. A
+/// push/pull response does not name its sender, and a node acks only pings for its own name.
 inline constexpr std::size_t kMaxNameGuesses = 64;
-/// Maximum number of consecutive times that the gossip sampler pings an unresponsive member again
-/// ahead of its turn.
+/// Members are pinged in round-robin order to collect piggybacked gossip, and a member that does
+/// not ack is retried ahead of its turn. This is the maximum number of such retries in a row.
 inline constexpr std::uint32_t kMaxSampleRetries = 8;
 /// Maximum number of pending application queries, and their timeout.
 inline constexpr std::size_t kMaxAppQueries = 256;

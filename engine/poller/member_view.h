@@ -66,18 +66,18 @@ private:
 
 /// One node's member list, complete or partial. Immutable and shared between threads.
 struct MemberView {
-    /// Name of the responding node. Empty if it could not be identified or if `nameBefore` and
-    /// `nameAfter` differ.
+    /// Name of the node that sent this member list. Empty if it could not be identified, or if
+    /// different nodes acked the pings before and after the fetch.
     std::string observer;
     /// The address that was polled.
     base::Endpoint address;
     /// Name of the node that the member lists show at `address`. Empty if none.
     std::string expectedName;
-    /// Names of the nodes that acked a ping at the address just before and just after the fetch.
-    /// Different names mean that the address routes to several nodes. A name is empty if the node
-    /// could not be identified. If the same node has responded for several rounds, `nameBefore`
-    /// comes from the previous round. If no name was known in advance, both pings were sent after
-    /// the fetch.
+    /// A push/pull response does not name its sender, so two pings identify it, normally one just
+    /// before and one just after the fetch. These are the names that were acked, or empty if none
+    /// was. Different names mean that the address routes to several nodes. If the same node has
+    /// responded for several rounds, `nameBefore` comes from the previous round. If no name was
+    /// known in advance, both pings follow the fetch.
     std::string nameBefore;
     std::string nameAfter;
     /// Sorted bytewise by name, without duplicates. As in memberlist, the last duplicate wins.

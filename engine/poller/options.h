@@ -13,7 +13,8 @@ namespace swimscope::poller {
 /// bounds.
 struct PollerOptions {
     std::uint16_t defaultPort = 7946;
-    /// Address at which members can ping this host. If unset, reverse probe commands fail.
+    /// Address at which members can ping this host. If unset, commands that ask members to do so
+    /// (reverse probes) fail.
     std::optional<base::Endpoint> self;
     /// Address of this host in the other IP family, on a dual-stack host.
     std::optional<base::Endpoint> otherSelf;

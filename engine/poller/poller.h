@@ -15,10 +15,9 @@ namespace swimscope::poller {
 
 /// Observes a cluster without joining it. The poller sends empty push/pulls, pings and indirect
 /// probes but never changes membership state; Sender enforces this. Like the node, it is a state
-/// machine without a clock, sockets or threads.
-///
-/// Inbound TCP connections are closed unread, since the poller is not a member. Inbound pings are
-/// recorded (see ReverseProbeReceived) but not acked.
+/// machine without a clock, sockets or threads. Inbound TCP connections are closed unread, since
+/// the poller is not a member. Inbound pings that the poller requested are recorded (see
+/// ReverseProbeReceived) but not acked, so that the member's nack reveals its probe timeout.
 class Poller final : public io::StateMachine {
 public:
     struct Counters {

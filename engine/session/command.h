@@ -16,10 +16,10 @@ namespace swimscope::session {
 
 using events::AccessMode;
 
-/// Changes the access mode of a running session. Switching to Join mode makes the local node join
-/// through the seeds. Switching away from Join mode leaves the cluster first. If `mode` is unset,
-/// nothing changes, and the result describes the current connection state, when that state began
-/// and what happens next.
+/// Changes the mode of a running session between Observe (not a member) and Join. Switching to Join
+/// mode makes the local node join through the seeds. Switching away from Join mode leaves the
+/// cluster first. If `mode` is unset, nothing changes, and the result describes the current
+/// connection state, when that state began and what happens next.
 struct SetModeCommand {
     std::optional<AccessMode> mode = std::nullopt;
 };
@@ -100,8 +100,9 @@ struct AcknowledgeCommand {
     bool acknowledged = true;
 };
 /// Allows the session to query Serf agents for the addresses of failed nodes. Serf's push/pull
-/// state lists such nodes by name only, so they cannot be polled otherwise. Observe mode and Join
-/// mode send these queries automatically. TCP-only Observe mode sends them only after this command.
+/// state lists such nodes by name only, so they cannot be polled otherwise. The queries use UDP, so
+/// TCP-only Observe mode sends them only after this command. The other modes send them
+/// automatically.
 struct LookUpFailedNodesCommand {};
 /// Asks every node to ping every other node. The measurement sends UDP packets, which TCP-only
 /// Observe mode normally never does. In that mode the user must therefore set `confirmed` once per

@@ -4,7 +4,8 @@
 #include "engine/poller/command.h"
 #include "engine/session/console_tokenizer.h"
 
-/// Parsers for the console commands that the poller executes. An error states what was expected.
+/// Parsers for the console commands that are executed by the poller, which inspects a cluster
+/// without joining it. An error states what was expected.
 namespace swimscope::session {
 
 base::Result<poller::PollerCommand> parseFetch(Arguments& arguments);

@@ -59,7 +59,8 @@ private:
 /// neither is repeated.
 struct SessionHistory {
     UserEventDeduplicator userEvents;
-    /// True once the user has confirmed connectivity measurements in TCP-only Observe mode.
+    /// True once the user has allowed connectivity measurements in TCP-only Observe mode. They need
+    /// confirmation because they send UDP packets.
     bool measurementConfirmed = false;
 };
 

@@ -32,7 +32,8 @@ inline constexpr std::size_t kMinJoinBatch = 16;
 /// Warn when the push/pull state exceeds this percentage of the size limit for encrypted streams.
 inline constexpr std::size_t kStateWarnPercent = 60;
 
-/// Delay before an evaluation, so that poller events that arrive together are evaluated together.
+/// Delay before the analyzer recomputes the cluster status, so that poll results that arrive
+/// together are processed together.
 inline constexpr base::Duration kEvaluateDelay = std::chrono::milliseconds(50);
 /// The analyzer waits this multiple of the last evaluation's duration before it evaluates again, up
 /// to kMaxEvaluateDelay. Evaluations are slow in a large cluster and share a thread with the local
@@ -43,12 +44,13 @@ inline constexpr base::Duration kTickInterval = std::chrono::seconds(1);
 /// The session's periodic tick runs this long before the local node sends a probe. If the tick ran
 /// while the ack was in flight, it would inflate the measured round-trip time.
 inline constexpr base::Duration kTickBeforeProbe = std::chrono::microseconds(20);
-/// Interval between analyzer evaluations while the cluster is healthy and unchanged. An idle
+/// Interval at which the analyzer recomputes the status of a healthy and unchanged cluster. An idle
 /// session also does its periodic work at this interval. In between, it buffers up to
 /// kMaxDeferredEvents routine events, such as successful probes.
 inline constexpr base::Duration kHealthyInterval = std::chrono::seconds(5);
 inline constexpr std::size_t kMaxDeferredEvents = 64;
-/// Interval at which the local node passes its unchanged member list to the analyzer.
+/// Interval at which the local node passes its member list to the analyzer even if the list is
+/// unchanged, because the analyzer ignores lists that are too old.
 inline constexpr base::Duration kLocalViewInterval = std::chrono::seconds(5);
 /// A changed member list is passed to the analyzer after a delay that grows with the list. This is
 /// the delay per member. The total is capped at kLocalViewInterval.
@@ -56,10 +58,11 @@ inline constexpr base::Duration kLocalViewDelayPerRow = std::chrono::microsecond
 /// Interval between writes of the state file, and the maximum file size that is read.
 inline constexpr base::Duration kSaveInterval = std::chrono::seconds(30);
 inline constexpr std::size_t kMaxStateFile = 8u << 20;
-/// Maximum number of members restored from the state file that are polled as additional seeds.
+/// The state file stores the members known from earlier sessions. At most this many of them are
+/// polled as additional seeds.
 inline constexpr std::size_t kMaxRestoredSeeds = 64;
-/// Maximum number of members whose address is looked up through Serf agents, and the retry interval
-/// per member.
+/// Serf's push/pull state lists failed members by name only, so their addresses are requested from
+/// Serf agents. These are the maximum number of such members and the retry interval per member.
 inline constexpr std::size_t kMaxLookups = 64;
 inline constexpr base::Duration kLookupRetry = std::chrono::seconds(10);
 /// Minimum interval between automatic connectivity measurements, and size of the largest cluster
@@ -72,41 +75,45 @@ inline constexpr std::size_t kMaxOutOfSubnetHosts = 256;
 /// Initial retry delay for an unresponsive seed. It doubles up to kSeedBackoffMax.
 inline constexpr base::Duration kSeedBackoffMin = std::chrono::seconds(1);
 inline constexpr base::Duration kSeedBackoffMax = std::chrono::seconds(4);
-/// Maximum time that the local node waits for a poll to detect the application protocol before
-/// joining.
+/// Before joining, the session fetches a member list to detect which application (such as Serf) the
+/// cluster runs. This is the maximum time that the join waits for that list.
 inline constexpr base::Duration kPreJoinPollTimeout = std::chrono::seconds(2);
 /// The local node counts as isolated if it has several peers and receives nothing from them for
 /// this long.
 inline constexpr base::Duration kIsolationTimeout = std::chrono::seconds(8);
-/// kInboundCheckTimeout is how long the local node waits for a reverse probe to reach this host
-/// before a join. kReverseProbeInterval is the interval at which each member is asked to send a
-/// reverse probe.
+/// A reverse probe is a ping that a member sends to this host at Swimscope's request, to test
+/// inbound UDP. kInboundCheckTimeout is how long the local node waits for one before a join.
+/// kReverseProbeInterval is the interval at which each member is asked to send one.
 inline constexpr base::Duration kInboundCheckTimeout = std::chrono::seconds(5);
 inline constexpr base::Duration kReverseProbeInterval = std::chrono::seconds(1);
 /// Maximum number of last known live peers. They serve as additional seeds when the local node is
 /// alone.
 inline constexpr std::size_t kMaxLastKnownPeers = 16;
-/// Maximum number of unacknowledged leaves that are stored across restarts.
+/// Maximum number of leaves that no peer acknowledged and that are stored on disk, so that a later
+/// start can repeat them.
 inline constexpr std::size_t kMaxUnackedLeaves = 64;
-/// Assumed maximum number of nodes on one host. A larger group must include remote nodes.
+/// Assumed maximum number of nodes on one host. If the local node has more live peers than this,
+/// some must be remote, so their addresses need not be checked.
 inline constexpr std::size_t kMaxColocatedNodes = 8;
-/// After an address change, the local node rejoins under its old address so that it can leave
-/// gracefully. If the rejoin has not completed after this time, the node sends the leave anyway.
+/// After this host's address changes, peers still bind the local node's name to the old address.
+/// The node therefore rejoins under the old address and leaves gracefully to free the name. If the
+/// rejoin has not completed after this time, the node sends the leave anyway.
 inline constexpr base::Duration kRejoinTimeout = std::chrono::seconds(10);
 /// Maximum number of seeds that are diagnosed when no seed responds. Diagnosing more seeds would
 /// add no information.
 inline constexpr std::size_t kMaxSeedsChecked = 8;
-/// If the engine thread has not read a UDP packet within this time, the fallback ping responder
-/// reads the packet instead.
+/// If the engine thread has not read a UDP packet within this time, a helper thread
+/// (FallbackPingResponder) reads the packet and acks pings, so that peers do not suspect the busy
+/// node.
 inline constexpr std::chrono::milliseconds kEngineStallThreshold{50};
 /// Largest cluster that counts as small. The engine thread can process a member list of this size
 /// in less than kEngineStallThreshold.
 inline constexpr std::size_t kSmallCluster = 256;
-/// An engine thread that stalls for longer is considered hung, and the fallback responder stops
-/// answering for it.
+/// A helper thread acks pings while the engine thread is busy. If the engine thread stalls for
+/// longer than this, it is considered hung and the helper stops answering.
 inline constexpr base::Duration kMaxFallbackTime = std::chrono::seconds(30);
-/// Maximum bytes of UDP packets that the fallback responder queues for the engine thread. Further
-/// packets are dropped.
+/// While the engine thread is busy, a helper thread reads UDP packets and queues them for it. This
+/// is the maximum size of that queue in bytes. Further packets are dropped.
 inline constexpr std::size_t kMaxFallbackBytes = 4u << 20;
 /// Maximum duration of a graceful shutdown, regardless of the peers. The engine thread never
 /// blocks, because DNS lookups run on detached threads.
@@ -117,22 +124,26 @@ inline constexpr base::Duration kExitPoll = std::chrono::milliseconds(10);
 
 /// Time slice of a lab run. The engine thread handles commands between slices.
 inline constexpr base::Duration kLabSlice = std::chrono::milliseconds(8);
-/// Time slice that a background run gets after each slice of the main run.
+/// Time slice that an auxiliary simulation, such as a comparison run, gets after each slice of the
+/// lab's main simulation.
 inline constexpr base::Duration kBackgroundSlice = std::chrono::milliseconds(4);
-/// Number of events that a background run processes before it checks whether its time slice has
-/// ended. Each event may decode several packets.
+/// Number of events that an auxiliary simulation, such as a comparison run, processes before it
+/// checks whether its time slice has ended. Each event may decode several packets.
 inline constexpr std::uint64_t kBackgroundBudget = 16;
-/// Minimum interval between snapshots of a background run.
+/// Minimum interval between updates of the displayed results of an auxiliary simulation, such as a
+/// comparison run.
 inline constexpr base::Duration kBackgroundInterval = std::chrono::milliseconds(100);
 /// Number of events that the main run processes before it checks whether its time slice has ended.
 inline constexpr std::uint64_t kLabBudget = 64;
-/// Minimum interval between lab frames, including progress frames during a seek.
+/// Minimum interval between lab frames (snapshots for display), including those that show the
+/// progress of a seek.
 inline constexpr base::Duration kFrameInterval = std::chrono::milliseconds(16);
 /// The next frame is delayed by at least this multiple of the last frame's build time.
 inline constexpr int kFrameDelayFactor = 4;
 /// Maximum number of steps in one step command.
 inline constexpr std::uint32_t kMaxSteps = 1'000'000;
-/// Maximum numbers of in-flight messages and reported states in one frame.
+/// Maximum numbers of in-flight messages and of non-alive member list entries in one lab frame
+/// (snapshot for display).
 inline constexpr std::size_t kMaxFrameMessages = 20'000;
 inline constexpr std::size_t kMaxFrameStates = 200'000;
 /// Time allowed for gossip to propagate in a lab. Member views that disagree for longer are
@@ -155,9 +166,9 @@ inline constexpr std::uint16_t kLivePort = 17946;
 inline constexpr int kLivePortTries = 2000;
 /// Maximum number of external nodes that a live lab displays.
 inline constexpr std::size_t kMaxExternalNodes = 200;
-/// External nodes are polled every kExternalPollInterval. If a node does not respond for
-/// kExternalTimeout, its last member list is discarded. The node is then polled only once per
-/// kExternalTimeout.
+/// External nodes (user programs that joined the lab) are polled for their member lists every
+/// kExternalPollInterval. If a node does not respond for kExternalTimeout, its last member list is
+/// discarded. The node is then polled only once per kExternalTimeout.
 inline constexpr base::Duration kExternalPollInterval = std::chrono::seconds(2);
 inline constexpr base::Duration kExternalTimeout = std::chrono::seconds(10);
 /// Interval between connectivity measurements among external nodes. A new node also triggers one.

@@ -73,8 +73,8 @@ struct LiveSettings {
     /// reported in batches. A batch is reported within five seconds, and always before the next
     /// event of another kind.
     bool idleBackoff = false;
-    /// Starts polling (and gossip sampling) automatically. If false, the session only executes
-    /// commands.
+    /// If true, the session starts fetching member lists automatically and, in Observe mode, pings
+    /// nodes to collect their piggybacked gossip. If false, the session only executes commands.
     bool autoStart = true;
     /// If true, all listed members are polled. Otherwise only a limited number of hosts outside the
     /// seeds' networks is polled. The local node contacts all members regardless of this setting.
@@ -90,7 +90,8 @@ struct LiveSettings {
 
     /// Name of the local node (default: "swimscope-HOST").
     std::string name;
-    /// Joins even if a Serf cluster lists `name` for a failed or left agent.
+    /// Joins even if a Serf cluster lists `name` for a failed or left agent. This is refused by
+    /// default, because an agent that restarts and finds its name in use shuts its gossip down.
     bool allowNameReuse = false;
     /// Allows the join even if the seeds belong to different clusters, which merges them.
     bool allowMerge = false;
@@ -102,7 +103,8 @@ struct LiveSettings {
     bool verifyOutgoing = true;
     apps::Tags tags;
     /// Raw metadata of the local node, at most 512 bytes. If set, it is sent unchanged, even if it
-    /// is empty, and the `swimscope` tag is not added.
+    /// is empty. The `swimscope` tag, which normally identifies the node as a Swimscope instance,
+    /// is then not added.
     std::optional<base::Bytes> meta;
     /// Allows tags that make Consul or Nomad agents treat the local node as one of their servers.
     bool allowServerTags = false;

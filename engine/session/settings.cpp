@@ -58,7 +58,8 @@ base::Status checkMetadata(const LiveSettings& settings) {
             settings, settings.meta ? apps::readTagsAsSerf(*settings.meta) : settings.tags)) {
         return base::Error{*std::move(reason)};
     }
-    // With "auto" the tags must fit either encoding, because the application is not known yet.
+    // With the application "auto", the tags may end up in the plain or the Serf encoding, so they
+    // must fit the metadata size limit in both.
     for (const char* detected : {"plain", "serf"}) {
         const auto trial = apps::makeAppProtocol(effectiveApp(settings, detected), {});
         if (base::Status status = trial->setTags(settings.tags); !status) {
@@ -138,11 +139,11 @@ base::Status checkAddresses(SessionConfig& config) {
         config.listen.push_back(*bind);
         next = {{}, config.listen.front().port};
     }
-    // The poller uses its own port but the local node's IP address, so that the same access rules
-    // apply to both.
+    // The poller has its own socket on an ephemeral port. It uses the local node's IP address, so
+    // that the same access rules apply to both.
     config.bind = {config.listen.front().ip, 0};
-    // In Observe mode, members ping the poller, so the poller binds to the configured port. In the
-    // other modes that port stays reserved for the local node.
+    // In Observe mode, members are asked to ping the poller to test inbound UDP, so the poller
+    // binds to the configured port. In the other modes that port stays reserved for the local node.
     if (settings.mode == AccessMode::Observe) {
         const std::string first = base::splitAddresses({&settings.bind, 1}).front();
         config.bind = *base::parseIpPort(first, {base::IpAddress::v4(0, 0, 0, 0), 0});
@@ -214,7 +215,7 @@ std::optional<base::Phrase> checkServerTags(const LiveSettings& settings, const 
     }
     return base::phrase(
         "The tag role={0} makes agents treat the local node as a server. They may count it as a "
-        "voter and direct clients to it. Use --allow-server-tags to allow this.",
+        "voter and direct clients to it. Use --allow-server-tags to set it anyway.",
         role->second);
 }
 
@@ -225,9 +226,9 @@ std::optional<base::Phrase> consulCatalogWarning(const LiveSettings& settings) {
         return std::nullopt;
     }
     return base::phrase(
-        "Consul registers a node with the tag role=node in its catalog. If Swimscope crashes, the "
-        "entry stays there with a critical serfHealth check. Without a matching dc tag, Consul "
-        "rejects the node and its tag updates. Joining Consul does not require the role tag.");
+        "Consul adds any node tagged role=node to its catalog. If Swimscope crashes, the entry "
+        "stays there with a critical serfHealth check. Without a matching dc tag, Consul rejects "
+        "the node and its tag updates. Joining Consul does not require the role tag.");
 }
 
 std::string effectiveApp(const LiveSettings& settings, const std::string& detected) {

@@ -52,7 +52,8 @@ base::Result<wire::Security> makeSecurity(const LiveSettings& settings);
 base::Result<swim::Options> makeOptions(const LiveSettings& settings);
 
 /// Returns the six version bytes of the local node's alive message: the minimum, maximum and
-/// current versions of the protocol and of the delegate. Empty if the application is "auto".
+/// current versions of the protocol and of the delegate. Empty if the application is "auto",
+/// because the delegate version depends on the application.
 base::Bytes announcedVersions(const LiveSettings& settings);
 
 /// Returns an error message if the tags would make the local node appear as a Consul or Nomad

@@ -24,7 +24,8 @@ inline constexpr base::Duration kJoinRetry = std::chrono::seconds(1);
 inline constexpr std::size_t kMaxScriptBytes = 1u << 20;
 inline constexpr std::size_t kMaxScriptLines = 20'000;
 
-/// Maximum number of actions, branches and timeline marks in a lab. Further ones are not stored.
+/// Maximum number of user actions, timeline branches (alternative histories created by acting after
+/// a rewind) and timeline marks in a lab. Further ones are not stored.
 inline constexpr std::size_t kMaxLabActions = 10'000;
 inline constexpr std::size_t kMaxBranches = 500;
 inline constexpr std::size_t kMaxMarks = 20'000;
@@ -41,8 +42,8 @@ inline constexpr std::size_t kMaxTrackedKills = 200;
 inline constexpr base::Duration kCurveInterval = std::chrono::milliseconds(100);
 /// Maximum number of samples shown in an update's dissemination curve.
 inline constexpr std::size_t kMaxCoverageSamples = 600;
-/// Extra gossip intervals for which the dissemination of an update is tracked. The tracking time is
-/// (2 * retransmit limit + this value) gossip intervals, clamped to the limits below.
+/// Safety margin, in gossip intervals, for how long the lab follows the spread of an update. The
+/// total time is (2 * retransmit limit + this value) gossip intervals, clamped to the limits below.
 inline constexpr std::uint32_t kExtraTrackedIntervals = 20;
 inline constexpr base::Duration kMinTrackingTime = std::chrono::seconds(5);
 inline constexpr base::Duration kMaxTrackingTime = std::chrono::seconds(60);
@@ -53,10 +54,12 @@ inline constexpr base::Duration kCoverageInterval = std::chrono::milliseconds(20
 /// message limit is reserved for messages about the traced host.
 inline constexpr std::size_t kMaxTraceMessages = 20'000;
 inline constexpr std::size_t kMaxTraceChanges = 200'000;
-/// Recording starts this long before a trace's window, to capture messages already in flight.
+/// A message trace covers a time window. Recording starts this long before the window, to capture
+/// messages that are already in flight when it begins.
 inline constexpr base::Duration kTraceLead = std::chrono::milliseconds(500);
-/// Limits on the protocol events that are stored for the lab's explanations. The first is the
-/// approximate total across all nodes, and the second is the maximum per node.
+/// Limits on the recent protocol events (probe results, suspicions and so on) that are stored so
+/// that the lab can explain them to the user. The first is the approximate total across all nodes,
+/// and the second is the maximum per node.
 inline constexpr std::size_t kMaxDecisions = 20'000;
 inline constexpr std::size_t kMaxDecisionsPerNode = 100;
 /// Maximum size of a saved run.

@@ -25,8 +25,8 @@ struct Leave {
     base::Duration timeout = std::chrono::seconds(5);
     /// Number of peers that are also notified by push/pull, in case UDP is blocked.
     std::size_t pushPulls = 0;
-    /// If not empty, the leave message is sent to these addresses, even if they are not in the
-    /// member list.
+    /// If not empty, the leave message is sent to these addresses instead of to random members,
+    /// even if they are not in the member list.
     std::vector<base::Endpoint> priorityPeers{};
     /// If true, the command completes at once and sends no leave message. Use this if the cluster
     /// never added this node to its member list.
@@ -51,10 +51,10 @@ struct SendReliable {
     /// Destination address. Defaults to the member's advertised address.
     std::optional<base::Endpoint> to = std::nullopt;
 };
-/// Gossips a user message until the retransmit limit is reached. In a large cluster, the message
-/// therefore reaches only a few members. memberlist does not relay user messages, but applications
-/// may. The command emits a progress result when the message is queued, and at most one more for
-/// each transmission. The final result contains the number of recipients.
+/// Gossips a user message until the retransmit limit is reached. memberlist does not relay user
+/// messages, so in a large cluster the message reaches only a few members unless the application
+/// relays it. The command emits a progress result when the message is queued, and at most one more
+/// for each transmission. The final result contains the number of recipients.
 struct Broadcast {
     enum class RelayedBy : std::uint8_t { None, Swimscope, All };
     base::Bytes bytes;
@@ -72,9 +72,9 @@ struct UpdateNode {
     /// Number of peers that also receive the update by push/pull, in case UDP is blocked.
     std::size_t pushPulls = 0;
 };
-// Keyring operations on a running node. Adding the first key enables encryption, which could
-// isolate the node. It is therefore allowed only if no peer is alive, or if SetVerify has disabled
-// both incoming and outgoing verification (protocol.md 3.4).
+// Keyring operations on a running node. Adding the first key enables encryption, which would cut
+// the node off from peers that have no key. It is therefore allowed only if no peer is alive, or if
+// SetVerify has disabled both incoming and outgoing verification (protocol.md 3.4).
 struct KeyAdd {
     base::Bytes key;
 };

@@ -7,7 +7,8 @@
 
 namespace swimscope::swim {
 
-/// Count and duration statistics of an operation, measured on the driver's clock.
+/// Count and duration statistics of an operation, measured with the timestamps that are passed to
+/// the node with each input.
 struct DurationStats {
     std::uint64_t count = 0;
     base::Duration total{};
@@ -58,8 +59,8 @@ struct Counters {
     std::uint64_t timeoutsDegraded = 0;
     /// Inbound push/pulls rejected because too many were in progress.
     std::uint64_t pushPullsRefused = 0;
-    /// Gossip rounds that sent at least one packet. They are not timed, because they take no time
-    /// on the driver's clock.
+    /// Gossip rounds that sent at least one packet. They are not timed, because a round runs within
+    /// one input, during which the node's clock does not advance.
     std::uint64_t gossipRounds = 0;
     /// A probe is timed from the ping until the ack or the deadline. A push/pull is timed from the
     /// start of the connection attempt until the end of the merge.

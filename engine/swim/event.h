@@ -19,18 +19,18 @@ namespace swimscope::swim {
 using CommandId = std::uint64_t;
 
 /// A member joined, or rejoined after it died or left. Also emitted for the local node at startup.
-struct Joined {
+struct NodeJoined {
     Member member;
 };
-/// Consecutive joins combined into one event. Replaces Joined for peers if Options::bulkEvents is
-/// set.
+/// Consecutive joins combined into one event. Replaces NodeJoined for peers if Options::bulkEvents
+/// is set.
 struct JoinedBatch {
     std::vector<Member> members;
 };
 /// An alive member became suspect. `from` is the node that raised the suspicion, as named in the
 /// suspect message. If a push/pull caused the suspicion, `from` is the local node (protocol.md
 /// 6.4).
-struct Suspected {
+struct NodeSuspected {
     Member member;
     std::string from;
     /// Time at which the member is declared dead, unless the suspicion is confirmed or refuted
@@ -45,19 +45,19 @@ struct SuspicionConfirmed {
     base::Instant deadline{};
 };
 /// A suspect member refuted the suspicion and is alive again.
-struct Refuted {
+struct NodeRefuted {
     Member member;
 };
-struct Died {
+struct NodeDied {
     Member member;
     std::string from;
 };
-struct Left {
+struct NodeLeft {
     Member member;
 };
 /// A member's metadata changed. Not emitted if only its versions or address changed (protocol.md
 /// 4.3).
-struct Updated {
+struct NodeUpdated {
     Member member;
     IdentityRef before;
 };
@@ -67,11 +67,12 @@ struct Conflict {
     base::Endpoint other;
 };
 /// A member that was dead or had left was removed from the table.
-struct Reaped {
+struct NodeReaped {
     std::string name;
     base::Endpoint address{};
 };
-/// The local node raised its incarnation to refute a report about itself.
+/// The local node raised its incarnation to refute a suspect, dead or outdated alive message about
+/// itself.
 struct SelfRefuted {
     std::uint32_t incarnation = 0;
     /// Name of the node that suspected the local node. Empty if the cause was a stale record
@@ -97,7 +98,8 @@ enum class ProbeKind : std::uint8_t { Direct, Indirect, Stream, Application };
 struct ProbeAnswered {
     std::string node;
     ProbeKind kind = ProbeKind::Direct;
-    /// Round-trip time. Set only for direct and application pings.
+    /// Round-trip time. Set only for the direct ping of a probe and for a ping requested with the
+    /// SendPing command.
     std::optional<base::Duration> rtt;
     base::Bytes payload;
 };
@@ -148,9 +150,9 @@ struct CommandResult {
     std::optional<BroadcastCoverage> coverage = std::nullopt;
 };
 
-using Event =
-    std::variant<Joined, Suspected, SuspicionConfirmed, Refuted, Died, Left, Updated, Conflict,
-                 Reaped, SelfRefuted, NameTaken, MessageReceived, ProbeAnswered, ProbeFailed,
-                 UdpBlocked, HealthChanged, PushPullDone, Rejected, CommandResult, JoinedBatch>;
+using Event = std::variant<NodeJoined, NodeSuspected, SuspicionConfirmed, NodeRefuted, NodeDied,
+                           NodeLeft, NodeUpdated, Conflict, NodeReaped, SelfRefuted, NameTaken,
+                           MessageReceived, ProbeAnswered, ProbeFailed, UdpBlocked, HealthChanged,
+                           PushPullDone, Rejected, CommandResult, JoinedBatch>;
 
 }  // namespace swimscope::swim

@@ -97,7 +97,7 @@ void Node::Impl::start(base::Instant now, const MemberTable& table) {
     core.table = MemberTable(table);
     core.self = core.table.find(core.options.name);
     core.incarnation = core.table.incarnation(core.self);
-    core.emit(Joined{core.table.member(core.self)});
+    core.emit(NodeJoined{core.table.member(core.self)});
     startTimers();
 }
 

@@ -47,16 +47,17 @@ struct TimerSnapshot {
 class Node final : public io::StateMachine {
 public:
     /// `options` must have passed validate(), and `delegate` must outlive the node. `seed`
-    /// determines all random choices and cipher nonces. Nodes on the same thread may share `pools`;
-    /// if it is null, the node creates its own.
+    /// determines all random choices and cipher nonces. Nodes on the same thread may share `pools`,
+    /// which stores member data and scratch buffers, to save memory. If it is null, the node
+    /// creates its own.
     Node(Options options, wire::Security security, Delegate& delegate, std::uint64_t seed,
          std::shared_ptr<SharedPools> pools = nullptr);
     ~Node() override;
 
-    /// Marks the local node alive, emits its Joined event and starts the timers.
+    /// Marks the local node alive, emits its NodeJoined event and starts the timers.
     void start(base::Instant now);
-    /// Starts with an existing member table, without announcing the node. `table` must use the
-    /// node's pools and list the node as alive.
+    /// Starts as an established member with an existing member table, so no alive message is
+    /// broadcast. `table` must use the node's SharedPools and list the node as alive.
     void start(base::Instant now, const MemberTable& table);
     /// Submits a command. Progress and completion are reported as CommandResult events with `id`.
     void command(base::Instant now, CommandId id, Command command);
@@ -83,8 +84,8 @@ public:
     TimerSnapshot timerSnapshot() const;
     PayloadLimits payloadLimits() const;
 
-    /// Handles an alive, suspect, dead or user message that arrived outside this node's socket.
-    /// `body` excludes the type byte, and `from` is the original sender.
+    /// Handles an alive, suspect, dead or user message that arrived on another socket, such as that
+    /// of Swimscope's poller. `body` excludes the type byte, and `from` is the original sender.
     void injectGossip(base::Instant now, const base::Endpoint& from, wire::MessageType type,
                       base::BytesView body);
 

@@ -16,7 +16,8 @@ NodeCore::NodeCore(Options nodeOptions, wire::Security nodeSecurity, Delegate& n
       random(seed),
       awareness(options.awarenessMaxMultiplier),
       buffers(table.pools()->buffers) {
-    // Peers compare raw address bytes, so always advertise the unmapped form.
+    // Peers compare raw address bytes, so always advertise an IPv4 address in its 4-byte form, not
+    // as IPv4-mapped IPv6.
     options.advertise.ip = options.advertise.ip.unmapped();
     security.protocolVersion = options.versions.pCur;
 }

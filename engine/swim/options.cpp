@@ -85,7 +85,7 @@ base::Status checkCounts(const Options& options) {
     }
     if (options.indirectChecks > kMaxFanOut || options.gossipNodes > kMaxFanOut) {
         return base::Error{base::phrase(
-            "the number of indirect checks and of gossip nodes must not exceed {0}", kMaxFanOut)};
+            "the indirect check count and the gossip node count must not exceed {0}", kMaxFanOut)};
     }
     if (options.udpBufferSize < 256 || options.udpBufferSize > kMaxUdpPayload) {
         return base::Error{base::phrase("the UDP buffer size must be 256 to 65507 bytes")};

@@ -96,8 +96,8 @@ void PacketHandler::onPing(base::BytesView body) {
         return;
     }
     if (m_updater.conflictingAddress() && !ping->node.empty() && !ping->sourceNode.empty()) {
-        // A peer sent a ping for the local node's name to this address, so that peer now lists the
-        // name at the correct address. Clear the name conflict.
+        // A peer sent a ping for the local node's name to this address, so that peer no longer
+        // lists the name at another node's address. Clear the recorded name conflict.
         m_updater.updateNameConflict(m_core.options.advertise);
     }
     const std::optional<base::Bytes> payload = m_core.delegate.ackPayload();
@@ -161,8 +161,9 @@ void PacketHandler::onDead(base::BytesView body) {
 }
 
 void PacketHandler::prefetchMessages(std::span<const base::BytesView> messages) {
-    // Reuse the existing entries instead of clearing the vector. Entries from predecodedEnd onward
-    // are stale.
+    // The alive messages of a compound packet are decoded in advance, so that their table rows can
+    // be prefetched. Reuse the existing entries instead of clearing the vector. Entries from
+    // predecodedEnd onward are stale.
     if (m_core.buffers.predecoded.size() < messages.size()) {
         m_core.buffers.predecoded.resize(messages.size());
     }

@@ -36,7 +36,8 @@ private:
     void onDead(base::BytesView body);
     /// Emits a rejection and returns false if node names are required and the sender gave none.
     bool checkSourceName(std::string_view sourceName);
-    /// Returns the predecoded form of this message, or null if there is none.
+    /// Returns the decoded alive message if prefetchMessages() has already decoded `body`, and null
+    /// otherwise.
     const PredecodedAlive* takePredecoded(base::BytesView body);
     void processAlive(const wire::Alive& alive, Slot row);
     /// Fast path for the common case: a stale alive message about a peer at its known address.

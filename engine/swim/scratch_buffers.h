@@ -13,12 +13,13 @@
 
 namespace swimscope::swim {
 
-/// An alive message of the current compound, decoded in advance for prefetching.
+/// An alive message of the current compound packet. It is decoded in advance so that its member
+/// table row can be prefetched into the CPU cache.
 struct PredecodedAlive {
     /// Start of the message body, used to match the entry to its message.
     const std::uint8_t* body = nullptr;
     wire::Alive alive;
-    /// Identity pool hash of the node name.
+    /// Hash of the node name, as used for lookups in IdentityPool.
     std::uint32_t hash = 0;
 };
 
@@ -67,7 +68,8 @@ struct ScratchBuffers {
     BufferPool spare;
     EncodedState state;
     std::vector<BroadcastQueue::TicketUpdate> ticketUpdates;
-    /// Entries from predecodedNext up to predecodedEnd are waiting to be handled, in order.
+    /// Alive messages of the current packet that were decoded in advance. Entries from
+    /// predecodedNext up to predecodedEnd are waiting to be handled, in order.
     std::vector<PredecodedAlive> predecoded;
     std::size_t predecodedNext = 0;
     std::size_t predecodedEnd = 0;

@@ -9,8 +9,9 @@
 
 namespace swimscope::swim {
 
-/// Caches the latest encoded alive message for each identity, so that thousands of simulated nodes
-/// can share one copy. Enabled only if the identity pool never removes identities.
+/// Caches the latest encoded alive message for each member record in the IdentityPool, so that
+/// thousands of simulated nodes can share one copy. Enabled only if the pool never removes records,
+/// because their IDs could otherwise be reused.
 class AliveMessageCache {
 public:
     explicit AliveMessageCache(bool enabled) : m_enabled(enabled) {}
@@ -41,8 +42,8 @@ private:
 };
 
 /// Storage that several nodes on the same thread can share. A standalone node has its own instance.
-/// All nodes of a simulation share one instance, so that each identity is stored once instead of
-/// once per node.
+/// All nodes of a simulation share one instance, so that each member's name, address and metadata
+/// are stored once instead of once per node.
 struct SharedPools {
     explicit SharedPools(IdentityPool::Retention keep = IdentityPool::Retention::WhileUsed)
         : identities(keep), aliveCache(keep == IdentityPool::Retention::Always) {}

@@ -33,7 +33,8 @@ constexpr int kPageHeaderHeight = 40;
 constexpr int kSideWidth = 320;
 /// Minimum page width at which the side panel is always visible.
 constexpr int kMinWidthForSide = 930;
-/// Minimum page height at which the lesson card fits below the views.
+/// Minimum page height at which the lesson card (the panel with the tutorial text) fits below the
+/// lab's views.
 constexpr int kMinHeightForLesson = 560;
 
 }  // namespace
@@ -100,14 +101,16 @@ void LabPage::makeSidePanel() {
         updateLayout();
     });
     connect(&m_model, &LabModel::selectionChanged, this, &LabPage::onSelectionChanged);
-    // When the lesson advances, show the lesson card again in place of the node details.
+    // On a short page, the lesson text and the selected node's details share the side panel. When
+    // the lesson advances, show the lesson again.
     connect(m_lesson, &LessonCard::stepChanged, this, [this] {
         m_nodePanelReplacesLesson = false;
         updateLayout();
     });
     connect(&m_lesson->cues(), &LessonCues::viewRequested, this,
             [this](sim::ShowViewCue::View view) {
-                // Member views are shown on a separate page, not in this stack.
+                // A lesson script can request any view. The comparison of member lists is a
+                // separate page of the window, so this page ignores that request.
                 if (view != sim::ShowViewCue::View::MemberViews) {
                     setView(static_cast<View>(view));
                 }

@@ -60,7 +60,7 @@ private:
     QLabel* m_viewpointLabel;
     QComboBox* m_viewpoint;
     QLabel* m_errorLabel;
-    /// Notice that the lab has ended and the page shows its last frame.
+    /// Notice that the lab has ended and the page shows its final state.
     QLabel* m_endedLabel;
     QStackedWidget* m_stack;
     /// Side panel with details of the selected node or message.

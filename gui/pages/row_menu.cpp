@@ -222,7 +222,7 @@ QString RowMenu::pingDisabledReason(const NodeRecord& node) const {
 }
 
 QString RowMenu::messageDisabledReason(const NodeRecord& node) const {
-    return node.isPolled  ? tr("Join the cluster to ping or send messages")
+    return node.isPolled  ? tr("Join the cluster to send pings or messages")
            : node.isLocal ? tr("Not available for the local node")
                           : noSessionReason();
 }

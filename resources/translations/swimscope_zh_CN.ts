@@ -28,11 +28,11 @@
             <translation>本地节点正在离开集群</translation>
         </message>
         <message>
-            <source>Cannot send: Serf and Consul agents parse every message as Serf protocol. Send a user event instead (event NAME [PAYLOAD]).</source>
+            <source>Cannot send: Serf and Consul agents parse every message as a Serf message. Send a user event instead (event NAME [PAYLOAD]).</source>
             <translation>无法发送：Serf 和 Consul agent 会把每条消息按 Serf 协议解析。请改发用户事件（event NAME [PAYLOAD]）。</translation>
         </message>
         <message>
-            <source>Cannot send: Nomad servers and Consul&apos;s WAN pool parse every message as Serf protocol.</source>
+            <source>Cannot send: Nomad servers and Consul&apos;s WAN pool parse every message as a Serf message.</source>
             <translation>无法发送：Nomad 服务器和 Consul 的 WAN 池会把每条消息按 Serf 协议解析。</translation>
         </message>
         <message>
@@ -112,7 +112,7 @@
             <translation>无法发送：用户事件没有名称。</translation>
         </message>
         <message>
-            <source>Cannot send: the user event is {0} bytes, and Serf&apos;s limit is {1}.</source>
+            <source>Cannot send: the user event is too large ({0} bytes, Serf&apos;s limit is {1}).</source>
             <translation>无法发送：用户事件为 {0} 字节，超过 Serf 的上限 {1} 字节。</translation>
         </message>
         <message>
@@ -188,7 +188,7 @@
             <translation>应为单个节点的地址，而不是 CIDR 地址块</translation>
         </message>
         <message>
-            <source>a URL is not supported (remove the scheme)</source>
+            <source>URLs are not supported (remove the scheme)</source>
             <translation>不支持 URL（请去掉协议前缀）</translation>
         </message>
         <message>
@@ -332,7 +332,7 @@
             <translation>无法解析主机名 {0}。</translation>
         </message>
         <message>
-            <source>Check the spelling and the DNS settings of this host, or use an IP address.</source>
+            <source>Check the spelling and this host&apos;s DNS settings, or use an IP address.</source>
             <translation>请检查拼写和本机的 DNS 设置，或改用 IP 地址。</translation>
         </message>
         <message>
@@ -380,7 +380,7 @@
             <translation>本机没有到 {0} 的路由：{1}。</translation>
         </message>
         <message>
-            <source>Check the network connection, VPN and routes of this host.</source>
+            <source>Check this host&apos;s network connection, VPN and routes.</source>
             <translation>请检查本机的网络连接、VPN 和路由。</translation>
         </message>
         <message>
@@ -392,11 +392,11 @@
             <translation>请检查地址、路由和防火墙。如果只是端口未开放，连接会立即被拒绝。</translation>
         </message>
         <message>
-            <source>The node at {0} responds to UDP pings but does not serve TCP connections. It may be out of file descriptors.</source>
+            <source>The node at {0} responds to UDP pings but not to TCP requests. It may be out of file descriptors.</source>
             <translation>{0} 上的节点响应 UDP ping，但不处理 TCP 连接，其文件描述符可能已耗尽。</translation>
         </message>
         <message>
-            <source>Check the node&apos;s open files and their limit (ls /proc/PID/fd, ulimit -n), and identify the clients that keep connections open.</source>
+            <source>Compare the node&apos;s open file count with its limit (ls /proc/PID/fd, ulimit -n), and identify the clients that keep connections open.</source>
             <translation>请检查该节点打开的文件及其上限（ls /proc/PID/fd、ulimit -n），并找出占用连接的客户端。</translation>
         </message>
         <message>
@@ -412,7 +412,7 @@
             <translation>{0} 似乎是 {1} 的 RPC 端口，而非 Gossip 端口。</translation>
         </message>
         <message>
-            <source>{0} appears to be a {1} port other than the gossip port.</source>
+            <source>{0} appears to be a {1} port, but not the gossip port.</source>
             <translation>{0} 似乎是 {1} 的其他端口，而非 Gossip 端口。</translation>
         </message>
         <message>
@@ -472,7 +472,7 @@
             <translation>请设置集群节点启动时使用的标签（label）。</translation>
         </message>
         <message>
-            <source>The label {1} does not match the label of the node at {0}.</source>
+            <source>The label {1} does not match the one used by the node at {0}.</source>
             <translation>标签（label）{1} 与 {0} 上节点的标签不一致。</translation>
         </message>
         <message>
@@ -556,7 +556,7 @@
             <translation>{0} 上的服务不是 memberlist 节点。</translation>
         </message>
         <message>
-            <source>{0} closes every TCP connection without a response. It may be a proxy with no backend or a different service.</source>
+            <source>{0} closes every TCP connection without a response. It may be a proxy with no backend, or a different service.</source>
             <translation>{0} 不作响应就关闭所有 TCP 连接。可能是没有后端的代理服务器，或是其他服务。</translation>
         </message>
         <message>
@@ -588,7 +588,7 @@
             <translation>请查明 {0} 当前的地址。此地址已被重新分配，或该节点已改名。</translation>
         </message>
         <message>
-            <source>{0} and {1} share the address {2} and respond alternately.</source>
+            <source>{0} and {1} share the address {2}. Responses alternate between them.</source>
             <translation>{0} 与 {1} 共用地址 {2}，并交替响应。</translation>
         </message>
         <message>
@@ -632,7 +632,7 @@
             <translation>{0} 上的节点通过 TCP 响应，但 UDP 无响应（{1}）。</translation>
         </message>
         <message>
-            <source>Allow UDP on the same port in both directions. This result is expected with a TCP port forward, where polling works but pings do not.</source>
+            <source>Allow UDP on the same port in both directions. This is expected with a TCP port forward, where polling works but pings do not.</source>
             <translation>请在同一端口双向放行 UDP。使用 TCP 端口转发时这属于正常现象：轮询可用，但 ping 不可用。</translation>
         </message>
         <message>
@@ -752,7 +752,7 @@
             <translation>{0}内收到应答</translation>
         </message>
         <message>
-            <source>no ack, {0} sent</source>
+            <source>no ack ({0} sent)</source>
             <translation>无应答，已发送 {0} 次</translation>
         </message>
         <message>
@@ -776,7 +776,7 @@
             <translation>到 {0} 的 UDP 反向探测：{1}内收到 ping</translation>
         </message>
         <message>
-            <source>UDP reverse probe to {0}: no ping received, {1} requested</source>
+            <source>UDP reverse probe to {0}: no ping received ({1} requested)</source>
             <translation>到 {0} 的 UDP 反向探测：未收到 ping，已请求 {1} 次</translation>
         </message>
         <message>
@@ -860,8 +860,8 @@
             <translation>健康：{0} 个节点全部存活</translation>
         </message>
         <message>
-            <source>Acknowledged: {0}</source>
-            <translation>已确认：{0}</translation>
+            <source>[Acknowledged] {0}</source>
+            <translation>[已确认] {0}</translation>
         </message>
         <message>
             <source>Connection lost: no node is responding, showing stale data</source>
@@ -930,7 +930,7 @@
             <translation>如果 {0} 尚未开始启动，请将其重启。仍有节点将其列为存活或可疑，暂时不要移除。</translation>
         </message>
         <message>
-            <source>Check that the host of {0} is up and reachable. A missing response does not prove that the node is down.</source>
+            <source>Check that {0}&apos;s host is up and reachable. A lack of response does not prove that the node is down.</source>
             <translation>请检查 {0} 所在主机是否正在运行且可访问。仅凭没有响应不能证明节点已宕机。</translation>
         </message>
         <message>
@@ -946,7 +946,7 @@
             <translation>先前 Swimscope 会话遗留的条目：{0}</translation>
         </message>
         <message>
-            <source>The node ran on this host at {0} and exited when no peer could receive its leave message, so peers report it as failed</source>
+            <source>The node ran on this host at {0} and exited while no peer could receive its leave message, so peers report it as failed</source>
             <translation>该节点曾在本机的 {0} 上运行，退出时没有节点能收到其离开消息，因此被报告为故障</translation>
         </message>
         <message>
@@ -1002,7 +1002,7 @@
             </translation>
         </message>
         <message>
-            <source>These nodes responded alternately at the same address</source>
+            <source>Responses from this address alternate between these nodes</source>
             <translation>这些节点在同一地址交替响应</translation>
         </message>
         <message>
@@ -1018,7 +1018,7 @@
             <translation>节点名称重复：{0} 位于 {1}</translation>
         </message>
         <message>
-            <source>A separate process responds with this name at each address and advertises that address</source>
+            <source>Each address has a separate process that uses this name and advertises that address</source>
             <translation>每个地址上都有一个独立进程以此名称响应，并通告该地址</translation>
         </message>
         <message>
@@ -1046,7 +1046,7 @@
             <translation>此地址上已不再响应的旧名称：{0}</translation>
         </message>
         <message>
-            <source>Check the log of the process at {0}, and set a stable node name.</source>
+            <source>Check the logs of the process at {0}, and set a stable node name.</source>
             <translation>请检查 {0} 上该进程的日志，并设置固定的节点名称。</translation>
         </message>
         <message>
@@ -1146,7 +1146,7 @@
             <translation>操作系统拒绝了出站流量：{0}</translation>
         </message>
         <message>
-            <source>Allow outbound TCP and UDP to the gossip port in the firewall on this host. This is not a problem in the cluster.</source>
+            <source>Allow outbound TCP and UDP to the gossip port in this host&apos;s firewall. This is not a cluster problem.</source>
             <translation>请在本机防火墙中放行发往 Gossip 端口的出站 TCP 和 UDP 流量。这不是集群的问题。</translation>
         </message>
         <message>
@@ -1154,7 +1154,7 @@
             <translation>Gossip 密钥错误：无法解密集群的响应</translation>
         </message>
         <message>
-            <source>Enter the current gossip key, because the cluster&apos;s key has changed. The data shown is from the last response that could be decrypted.</source>
+            <source>Enter the cluster&apos;s new gossip key. The data shown is from the last response that could be decrypted.</source>
             <translation>集群的密钥已更换，请输入当前的 Gossip 密钥。显示的数据来自最后一次成功解密的响应。</translation>
         </message>
         <message>
@@ -1166,7 +1166,7 @@
             <translation>连接中断：本机可能已与集群断开</translation>
         </message>
         <message>
-            <source>Check the network, VPN and firewall of this host first. The data shown is from the last response.</source>
+            <source>Check this host&apos;s network, VPN and firewall first. The data shown is from the last response.</source>
             <translation>请先检查本机的网络、VPN 和防火墙。显示的数据来自最后一次响应。</translation>
         </message>
         <message>
@@ -1192,7 +1192,7 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>Polled {0} nodes with no response</source>
+            <source>No response from {0} polled nodes</source>
             <translation>
                 <numerusform>已轮询 {0} 个节点，均无响应</numerusform>
             </translation>
@@ -1206,11 +1206,11 @@
             <translation>仍存活</translation>
         </message>
         <message>
-            <source>Check the network between the groups. If they belong in one cluster and stay apart after the repair, join one node of each group to another group. Do not join separate clusters or Consul&apos;s LAN and WAN pools.</source>
+            <source>Check the network between the groups. If they belong in one cluster but do not merge once the network is fixed, join one node from each group to another group. Do not join separate clusters or Consul&apos;s LAN and WAN pools.</source>
             <translation>请检查各组之间的网络。如果它们属于同一个集群且修复后仍未合并，请让每组的一个节点加入另一组。不要让不同的集群或 Consul 的 LAN 池与 WAN 池互相加入。</translation>
         </message>
         <message>
-            <source>Separate clusters: {0} clusters with no nodes in common</source>
+            <source>Separate clusters: {0} groups with no nodes in common</source>
             <translation>相互独立的集群：{0} 个集群没有共同节点</translation>
         </message>
         <message>
@@ -1246,11 +1246,11 @@
             <translation>被怀疑的节点仍能响应 Swimscope</translation>
         </message>
         <message>
-            <source>Partition or outage: {0} became unreachable together</source>
+            <source>Partition or outage: {0} became unreachable at the same time</source>
             <translation>网络分区或宕机：{0} 同时变得不可达</translation>
         </message>
         <message>
-            <source>Partition or outage: {0} were marked dead together</source>
+            <source>Partition or outage: {0} were marked dead at the same time</source>
             <translation>网络分区或宕机：{0} 同时被标记为失效</translation>
         </message>
         <message>
@@ -1262,7 +1262,7 @@
             <translation>尚未直接轮询这些节点（可轮询集群进行确认）</translation>
         </message>
         <message>
-            <source>These nodes were not polled because their addresses are unknown (agents may still have the last addresses)</source>
+            <source>These nodes were not polled because their addresses are unknown (agents may still have their last known addresses)</source>
             <translation>这些节点的地址未知，因此未被轮询（agent 可能仍保存着其最后的地址）</translation>
         </message>
         <message>
@@ -1282,11 +1282,11 @@
             </translation>
         </message>
         <message>
-            <source>Check the node&apos;s host and log now, unless this is a planned restart. The node will be reported as dead if it does not return within seconds.</source>
+            <source>Check the node&apos;s host and logs now, unless this is a planned restart. The node will be reported as dead if it does not return within seconds.</source>
             <translation>如果这不是计划内的重启，请立即检查该节点的主机和日志。若数秒内未恢复，该节点将被报告为失效。</translation>
         </message>
         <message>
-            <source>Check the host and log of {0}, unless this is a planned restart. A node is reported as dead if it stays down twice as long as the earlier restarts took.</source>
+            <source>Check the host and logs for {0}, unless this is a planned restart. A node is reported as dead once its downtime is twice that of the earlier restarts.</source>
             <translation>如果这不是计划内的重启，请检查 {0} 的主机和日志。节点停机时间达到先前重启耗时的两倍时，将被报告为失效。</translation>
         </message>
         <message>
@@ -1306,7 +1306,7 @@
             <translation>该节点的端口在 10 分钟内关闭并重新打开了 {0} 次</translation>
         </message>
         <message>
-            <source>Check the log of {0} for errors before each exit.</source>
+            <source>Check {0}&apos;s logs for errors before each exit.</source>
             <translation>请检查 {0} 每次退出前的日志。</translation>
         </message>
         <message>
@@ -1356,7 +1356,7 @@
             <translation>过期条目：{0} 仍被 {1} 列为存活</translation>
         </message>
         <message>
-            <source>Check why {0} does not receive gossip. Removing {1} on other nodes has no lasting effect while any node lists it as alive.</source>
+            <source>Check why {0} is not receiving gossip. Removing {1} on other nodes has no lasting effect while any node lists it as alive.</source>
             <translation>请检查 {0} 为何收不到 Gossip。只要还有节点将 {1} 列为存活，在其他节点上移除它就不会持久生效。</translation>
         </message>
         <message>
@@ -1368,7 +1368,7 @@
             <translation>其他节点不会采纳失效条目，因此该条目不会扩散</translation>
         </message>
         <message>
-            <source>No action is needed. A probe round that never completes may be delaying the reaping.</source>
+            <source>No action is needed. Reaping may be delayed by a probe round that never completes.</source>
             <translation>无需处理。可能是某轮探测一直未完成，导致清除被推迟。</translation>
         </message>
         <message>
@@ -1384,7 +1384,7 @@
             <translation>请在其他节点清除 {0} 之后（约一分钟）将其重启。incarnation 已达最大值，该节点无法反驳。</translation>
         </message>
         <message>
-            <source>Join {0} to {1}. The node will then receive its dead state and refute it.</source>
+            <source>Join {0} to {1}. The node will then learn that it is marked dead and refute the claim.</source>
             <translation>请让 {0} 加入 {1}。该节点随后会收到自己的失效状态并予以反驳。</translation>
         </message>
         <message>
@@ -1404,7 +1404,7 @@
             <translation>请添加这些节点使用的 Gossip 密钥。已配置的密钥均无法解密其响应。</translation>
         </message>
         <message>
-            <source>Check whether the processes are still running or a firewall rejects this host. Connections are now refused by {0} of these nodes, which responded earlier. Peers need some time to detect a failure.</source>
+            <source>Check that the processes are still running and that no firewall is blocking this host. Connections to {0} of these nodes succeeded earlier but are now refused. Peers take some time to detect a failure.</source>
             <translation>请检查这些进程是否仍在运行，或是否有防火墙拒绝本机。其中 {0} 个节点此前有响应，现在拒绝连接。其他节点需要一段时间才能检测到故障。</translation>
         </message>
         <message>
@@ -1424,7 +1424,7 @@
             <translation>请检查 {0} 是否正在运行且未过载。如果它不反驳怀疑，数秒内就会被判定失效。</translation>
         </message>
         <message>
-            <source>Wait for a push/pull with a node that lists {0}. If the entry stays missing, check for failing push/pull syncs or an allowlist that rejects its address.</source>
+            <source>Wait for a push/pull with a node that lists {0}. If the entry is still missing, check for failing push/pull syncs or an allowlist that rejects its address.</source>
             <translation>请等待与列出 {0} 的节点进行推拉同步。如果该条目仍然缺失，请检查推拉同步是否失败，或允许列表是否拒绝了其地址。</translation>
         </message>
         <message>
@@ -1440,7 +1440,7 @@
             <translation>成员表不完整：{0} 未列出 {1}</translation>
         </message>
         <message>
-            <source>Rejoin {0} to the cluster, and check whether its push/pull syncs fail. Other nodes report the missing nodes as alive.</source>
+            <source>Rejoin {0} to the cluster, and check whether its push/pull syncs are failing. Other nodes report the missing nodes as alive.</source>
             <translation>请让 {0} 重新加入集群，并检查其推拉同步是否失败。其他节点报告这些缺失的节点为存活。</translation>
         </message>
         <message>
@@ -1452,7 +1452,7 @@
             <translation>该节点响应 UDP ping，但在 TCP 连接上不发送任何数据</translation>
         </message>
         <message>
-            <source>Check the open files of {0} and their limit (ls /proc/PID/fd, /proc/PID/limits). If the limit is reached, look for a leak or raise the limit.</source>
+            <source>Compare {0}&apos;s open file count with its limit (ls /proc/PID/fd, /proc/PID/limits). If the limit is reached, look for a leak or raise the limit.</source>
             <translation>请检查 {0} 打开的文件及其上限（ls /proc/PID/fd、/proc/PID/limits）。如果已达上限，请排查泄漏或提高上限。</translation>
         </message>
         <message>
@@ -1464,7 +1464,7 @@
             <translation>该节点响应 UDP ping，但无法与其建立 TCP 连接</translation>
         </message>
         <message>
-            <source>Allow TCP on the gossip port of {0}. Without TCP, peers cannot push/pull with the node, so missed gossip is never repaired.</source>
+            <source>Allow TCP on {0}&apos;s gossip port. Without TCP, peers cannot push/pull with the node, so missed gossip is never repaired.</source>
             <translation>请放行 {0} 的 Gossip 端口的 TCP。否则其他节点无法与其推拉同步，遗漏的 Gossip 永远无法补齐。</translation>
         </message>
         <message>
@@ -1472,7 +1472,7 @@
             <translation>UDP 丢包率偏高：{0}</translation>
         </message>
         <message>
-            <source>Check the network interface, link and load of {0}. Packet loss causes peers to suspect the node intermittently.</source>
+            <source>Check {0}&apos;s network interface, link and load. Packet loss causes peers to suspect the node intermittently.</source>
             <translation>请检查 {0} 的网卡、链路和负载。丢包会导致其他节点间歇性地怀疑该节点。</translation>
         </message>
         <message>
@@ -1488,7 +1488,7 @@
             <translation>TCP 连接已被接受，但未收到任何数据</translation>
         </message>
         <message>
-            <source>Check whether the process of {0} is stopped, swapped out or blocked, or whether a proxy accepts its connections. Do not remove the node: it may still be running.</source>
+            <source>Check whether {0}&apos;s process is stopped, swapped out or blocked, or whether a proxy is accepting connections on its behalf. Do not remove the node: it may still be running.</source>
             <translation>请检查 {0} 的进程是否已暂停、被换出或阻塞，或者是否由代理接受了它的连接。不要移除该节点：它可能仍在运行。</translation>
         </message>
         <message>
@@ -1500,7 +1500,7 @@
             <translation>该节点响应 TCP ping，但不响应其他 TCP 请求</translation>
         </message>
         <message>
-            <source>Check the log and a thread dump of {0} for a blocked event handler or delegate. A restart is needed only if the handler stays blocked.</source>
+            <source>Check {0}&apos;s logs and a thread dump for a blocked event handler or delegate. A restart is needed only if the handler stays blocked.</source>
             <translation>请检查 {0} 的日志和线程转储，确认是否有事件处理函数或委托被阻塞。只有在其持续阻塞时才需要重启。</translation>
         </message>
         <message numerus="yes">
@@ -1522,7 +1522,7 @@
             <translation>存在 NAT 或通告地址错误：{0}</translation>
         </message>
         <message>
-            <source>Check the advertise address of {0} and any NAT in front of it. New peers will try to reach the node at {1}.</source>
+            <source>Check {0}&apos;s advertise address and any NAT in front of it. New peers will try to reach the node at {1}.</source>
             <translation>请检查 {0} 的通告地址及其前方的 NAT。新的节点会尝试通过 {1} 访问它。</translation>
         </message>
         <message>
@@ -1538,7 +1538,7 @@
             <translation>其他节点使用可路由的地址，无法访问此地址</translation>
         </message>
         <message>
-            <source>Set the advertise address of {0} to an address that its peers can reach.</source>
+            <source>Set {0}&apos;s advertise address to one that its peers can reach.</source>
             <translation>请将 {0} 的通告地址设为其他节点可以访问的地址。</translation>
         </message>
         <message>
@@ -1570,7 +1570,7 @@
             <translation>来自 {0} 的 Gossip</translation>
         </message>
         <message>
-            <source>These agents store a later Lamport time for {0} than the node itself does</source>
+            <source>These agents have a later Lamport time for {0} than the node&apos;s own</source>
             <translation>这些 agent 记录的 {0} 的 Lamport 时间晚于该节点自身的记录</translation>
         </message>
         <message>
@@ -1588,7 +1588,7 @@
             <translation>已探测所有节点对，组间的 ping 全部失败</translation>
         </message>
         <message>
-            <source>A node that reaches several groups relays gossip between them, which causes repeated mutual suspicions</source>
+            <source>A node that can reach several groups relays gossip between them, which causes repeated mutual suspicions</source>
             <translation>能访问多个组的节点会在组间转发 Gossip，导致各组反复互相怀疑</translation>
         </message>
         <message>
@@ -1600,7 +1600,7 @@
             <translation>第 {0} 组：{1}</translation>
         </message>
         <message>
-            <source>Pings between this node and {0} peers fail, while its other links work</source>
+            <source>Pings between this node and {0} peers fail, but its other links work</source>
             <translation>该节点与 {0} 个节点之间的 ping 失败，其余链路正常</translation>
         </message>
         <message>
@@ -1620,7 +1620,7 @@
             <translation>该节点与其他节点之间的间接探测全部失败</translation>
         </message>
         <message>
-            <source>Check the network of {0}, starting with UDP.</source>
+            <source>Check {0}&apos;s network, starting with UDP.</source>
             <translation>请检查 {0} 的网络，先从 UDP 查起。</translation>
         </message>
         <message>
@@ -1724,7 +1724,7 @@
             <translation>副本状态不一致：{1} 缺少 {0} 条静默规则</translation>
         </message>
         <message>
-            <source>Set the silence again on a replica that has the correct version. Replicas with missing records probably do not receive gossip or dropped a large message.</source>
+            <source>Set the silence again on a replica that has the correct version. Replicas with missing records are probably not receiving gossip, or they dropped a large message.</source>
             <translation>请在版本正确的副本上重新设置该静默规则。缺少记录的副本可能收不到 Gossip，或丢弃了过大的消息。</translation>
         </message>
         <message>
@@ -1732,7 +1732,7 @@
             <translation>副本状态不一致：{1} 缺少 {0} 条通知记录</translation>
         </message>
         <message>
-            <source>Check that the replica receives gossip. Expect duplicate notifications until it does.</source>
+            <source>Check that the replica is receiving gossip. Expect duplicate notifications until it does.</source>
             <translation>请检查该副本能否收到 Gossip。在此之前会出现重复通知。</translation>
         </message>
         <message>
@@ -1824,23 +1824,23 @@
             </translation>
         </message>
         <message>
-            <source>Missed joins and leaves: {0} (member clock {1} behind {2})</source>
+            <source>Missed joins and leaves: {0} (member clock is {1} behind {2})</source>
             <translation>遗漏加入和离开事件：{0}（成员时钟比 {2} 落后 {1}）</translation>
         </message>
         <message>
-            <source>Missed user events: {0} (event clock {1} behind {2})</source>
+            <source>Missed user events: {0} (event clock is {1} behind {2})</source>
             <translation>遗漏用户事件：{0}（事件时钟比 {2} 落后 {1}）</translation>
         </message>
         <message>
-            <source>Missed queries: {0} (query clock {1} behind {2})</source>
+            <source>Missed queries: {0} (query clock is {1} behind {2})</source>
             <translation>遗漏查询：{0}（查询时钟比 {2} 落后 {1}）</translation>
         </message>
         <message>
-            <source>The agent&apos;s Lamport clock is at {0} and lagged in the last two polls</source>
+            <source>The agent&apos;s Lamport clock is at {0} and was behind in the last two polls</source>
             <translation>该 agent 的 Lamport 时钟为 {0}，在最近两次轮询中均落后</translation>
         </message>
         <message>
-            <source>Check that {0} receives gossip. Push/pull alone updates it only occasionally.</source>
+            <source>Check that {0} is receiving gossip. Push/pull alone updates it only occasionally.</source>
             <translation>请检查 {0} 能否收到 Gossip。仅靠推拉同步只能偶尔更新。</translation>
         </message>
         <message>
@@ -2036,7 +2036,7 @@
             <translation>UDP 被阻断：{0}（仅通过 TCP 响应）</translation>
         </message>
         <message>
-            <source>Allow UDP on the gossip port of {0} in both directions. Blocked UDP causes flapping.</source>
+            <source>Allow UDP on {0}&apos;s gossip port in both directions. Blocked UDP causes flapping.</source>
             <translation>请双向放行 {0} 的 Gossip 端口的 UDP。UDP 被阻断会导致状态抖动。</translation>
         </message>
         <message>
@@ -2402,7 +2402,7 @@
             <translation>{0}（不完整：{1}）</translation>
         </message>
         <message>
-            <source>Polling {0} at its last address, {1}</source>
+            <source>Polling {0} at its last known address, {1}</source>
             <translation>正在轮询 {0} 的最后已知地址 {1}</translation>
         </message>
         <message>
@@ -2582,7 +2582,7 @@
             <translation>无法测量连通性：没有节点响应 ping。本机与集群之间的 UDP 被阻断。</translation>
         </message>
         <message>
-            <source>Cannot run reverse probes: set an advertise address and port at which nodes can reach this host</source>
+            <source>Cannot run reverse probes: set an advertise address and port that nodes can reach</source>
             <translation>无法进行反向探测：请设置其他节点可以访问本机的通告地址和端口</translation>
         </message>
         <message>
@@ -2722,7 +2722,7 @@
             <translation>这些选项与当前运行的选项相同</translation>
         </message>
         <message>
-            <source>This network blocks traffic between its hosts (client isolation), so running external nodes may suspect each other. Use a wired network, a phone hotspot or this host as the access point.</source>
+            <source>This network blocks traffic between its hosts (client isolation), so healthy external nodes may suspect each other. Use a wired network or a phone hotspot, or make this host the access point.</source>
             <translation>此网络阻断了主机之间的通信（客户端隔离），正常运行的外部节点可能会互相怀疑。请改用有线网络、手机热点，或将本机用作接入点。</translation>
         </message>
         <message>
@@ -2826,7 +2826,7 @@
             <translation>数据包已送达；如需在实时实验室中拦截数据包，请增加链路延迟</translation>
         </message>
         <message>
-            <source>Live lab started. Any host on this network can join at {0} and send messages, and is visible to all nodes. Example: {1}</source>
+            <source>Live lab started. Any host on this network can join at {0}, send messages and be seen by all nodes. Example: {1}</source>
             <translation>实时实验室已启动。此网络中的任何主机都可以通过 {0} 加入并发送消息，且对所有节点可见。示例：{1}</translation>
         </message>
         <message>
@@ -3064,8 +3064,8 @@
             <translation>模式：{0}。状态：{1}，已持续 {2}。{3}</translation>
         </message>
         <message>
-            <source>Nothing to leave: Swimscope has not joined the cluster</source>
-            <translation>无需离开：Swimscope 未加入集群</translation>
+            <source>Cannot leave: Swimscope has not joined the cluster</source>
+            <translation>无法离开：Swimscope 尚未加入集群</translation>
         </message>
         <message>
             <source>The local node has already left</source>
@@ -3088,7 +3088,7 @@
             <translation>本机与集群之间的 UDP 被阻断。正在通过 TCP 发送给 {0}，由其转发该广播。</translation>
         </message>
         <message>
-            <source>Cannot set the tags: Consul discards role=node without dc={0}.</source>
+            <source>Cannot set tags: Consul discards role=node without dc={0}.</source>
             <translation>无法设置标签：缺少 dc={0} 时，Consul 会丢弃 role=node。</translation>
         </message>
         <message>
@@ -3128,7 +3128,7 @@
             <translation>无法确认 {0}：没有使用此名称的失效节点</translation>
         </message>
         <message>
-            <source>Removed the acknowledgment of {0}</source>
+            <source>Removed the acknowledgment for {0}</source>
             <translation>已撤销对 {0} 的确认</translation>
         </message>
         <message>
@@ -3196,7 +3196,7 @@
             <translation>无法发送离开消息：本机没有网络连接。其他节点会将本地节点标记为失效。</translation>
         </message>
         <message>
-            <source>No peer acknowledged the leave. Peers may mark the local node as dead.</source>
+            <source>No peer acknowledged the leave message. Peers may mark the local node as dead.</source>
             <translation>没有节点确认离开消息，其他节点可能会将本地节点标记为失效。</translation>
         </message>
         <message>
@@ -3216,11 +3216,11 @@
             <translation>未收到任何节点的消息。正在重启本地节点，以免其重新加入时传播错误的怀疑。</translation>
         </message>
         <message>
-            <source>The leave of the previous local node at {0} was not acknowledged. Resending it before joining.</source>
+            <source>The leave message from the previous local node at {0} was not acknowledged. Resending it before joining.</source>
             <translation>位于 {0} 的上一个本地节点的离开消息未得到确认，将在加入前重新发送。</translation>
         </message>
         <message>
-            <source>The address of this host changed from {0} to {1}. Leaving with the old address and rejoining with the new one.</source>
+            <source>This host&apos;s address changed from {0} to {1}. Leaving with the old address and rejoining with the new one.</source>
             <translation>本机地址已从 {0} 变为 {1}。正在以旧地址离开，并以新地址重新加入。</translation>
         </message>
         <message>
@@ -3252,7 +3252,7 @@
             <translation>{1} 个节点中有 {0} 个将本地节点列为存活，但本地节点拒绝了所有这些节点。{2}</translation>
         </message>
         <message>
-            <source>The local node has joined. No peer&apos;s member list is available to confirm this.</source>
+            <source>The local node has joined. This could not be confirmed because no peer&apos;s member list is available.</source>
             <translation>本地节点已加入，但没有其他节点的成员表可供确认。</translation>
         </message>
         <message>
@@ -3346,11 +3346,11 @@
             <translation>名称 {0} 已被位于 {1} 的节点使用，改用名称 {2} 加入。</translation>
         </message>
         <message>
-            <source>Name conflict: the agent at {1} also uses the name {0}. The local node rejoins as {2}. Check that agent: if it has stopped gossiping, restart it about a minute after {0} is listed as failed.</source>
+            <source>Name conflict: the agent at {1} also uses the name {0}. The local node is rejoining as {2}. Check that agent: if it has stopped gossiping, restart it about a minute after {0} is listed as failed.</source>
             <translation>名称冲突：位于 {1} 的 agent 也在使用名称 {0}。本地节点将以 {2} 的名称重新加入。请检查该 agent：如果它已停止 Gossip，请在 {0} 被列为失效约一分钟后将其重启。</translation>
         </message>
         <message>
-            <source>Peers did not receive the leave and still list the local node. Rejoining briefly to resend it.</source>
+            <source>Peers did not receive the leave message and still list the local node. Rejoining briefly to resend it.</source>
             <translation>其他节点未收到离开消息，仍列有本地节点。正在短暂重新加入以重发该消息。</translation>
         </message>
         <message>
@@ -3402,7 +3402,7 @@
             <translation>本地节点在最大 incarnation（{0}）上被怀疑，无法反驳。收到该怀疑的节点会将其列为失效，直到将其清除。使用其他名称可立即重新加入。</translation>
         </message>
         <message>
-            <source>{0} is suspected at the maximum incarnation ({1}), which cannot be refuted. It will remain dead until all nodes reap it. With a different name it can rejoin immediately.</source>
+            <source>{0} is suspected at the maximum incarnation ({1}), which cannot be refuted. It will remain dead until all nodes reap it. It can rejoin immediately under a different name.</source>
             <translation>{0} 在最大 incarnation（{1}）上被怀疑，无法反驳。在所有节点将其清除之前，它会一直处于失效状态。使用其他名称则可立即重新加入。</translation>
         </message>
         <message>
@@ -3466,11 +3466,11 @@
             <translation>Gossip 密钥无效：应为 16、24 或 32 字节，实际为 {0} 字节</translation>
         </message>
         <message>
-            <source>The tag role={0} makes agents treat the local node as a server. They may count it as a voter and direct clients to it. Use --allow-server-tags to allow this.</source>
+            <source>The tag role={0} makes agents treat the local node as a server. They may count it as a voter and direct clients to it. Use --allow-server-tags to set it anyway.</source>
             <translation>标签 role={0} 会使 agent 将本地节点视为服务器，可能将其计为投票者，并将客户端请求发给它。如确有需要，请使用 --allow-server-tags。</translation>
         </message>
         <message>
-            <source>Consul registers a node with the tag role=node in its catalog. If Swimscope crashes, the entry stays there with a critical serfHealth check. Without a matching dc tag, Consul rejects the node and its tag updates. Joining Consul does not require the role tag.</source>
+            <source>Consul adds any node tagged role=node to its catalog. If Swimscope crashes, the entry stays there with a critical serfHealth check. Without a matching dc tag, Consul rejects the node and its tag updates. Joining Consul does not require the role tag.</source>
             <translation>Consul 会把带有 role=node 标签的节点注册到服务目录中。如果 Swimscope 崩溃，该条目会保留，其 serfHealth 检查为 critical。如果没有匹配的 dc 标签，Consul 会拒绝该节点及其标签更新。加入 Consul 不需要 role 标签。</translation>
         </message>
         <message>
@@ -3826,7 +3826,7 @@
             <translation>脚本语法无法准确表示该操作</translation>
         </message>
         <message>
-            <source>cannot replay &quot;{0}&quot;: its recorded position does not occur in this run</source>
+            <source>cannot replay &quot;{0}&quot;: its recorded position does not exist in this run</source>
             <translation>无法重放“{0}”：本次运行中不存在所记录的位置</translation>
         </message>
         <message>
@@ -4284,7 +4284,7 @@
             <translation>健康感知倍数必须为 1 到 1000</translation>
         </message>
         <message>
-            <source>the number of indirect checks and of gossip nodes must not exceed {0}</source>
+            <source>the indirect check count and the gossip node count must not exceed {0}</source>
             <translation>间接探测数和 Gossip 节点数不能超过 {0}</translation>
         </message>
         <message>
@@ -4472,8 +4472,8 @@
             <translation>无法加入：未指定种子节点</translation>
         </message>
         <message>
-            <source>Joined through {0} ({1} listed)</source>
-            <translation>已通过 {0} 加入（列有 {1}）</translation>
+            <source>Joined through {0} (member list has {1})</source>
+            <translation>已通过 {0} 加入（成员列表中有 {1}）</translation>
         </message>
         <message>
             <source>{0}. Failed seeds: {1}</source>
@@ -4691,7 +4691,7 @@
             <translation>通过此种子加入集群；可重复指定。</translation>
         </message>
         <message>
-            <source>Join even if the seeds belong to separate clusters, which merges them.</source>
+            <source>Join even if the seeds belong to separate clusters. This merges the clusters.</source>
             <translation>即使种子属于不同集群也加入，这会合并这些集群。</translation>
         </message>
         <message>
@@ -4711,7 +4711,7 @@
             <translation>使用 N 个模拟节点、脚本或已保存的运行打开实验室（默认：20）。</translation>
         </message>
         <message>
-            <source>Run the lab on loopback sockets, so that external nodes can join.</source>
+            <source>Run the lab on loopback sockets so that external nodes can join.</source>
             <translation>在回环套接字上运行实验室，以便外部节点加入。</translation>
         </message>
         <message>
@@ -4739,7 +4739,7 @@
             <translation>使用此 Gossip 密钥（base64 或十六进制）；可重复指定，主密钥在前。本机的其他用户可在进程列表中看到密钥。如需保密，请使用 --key-file 或 SWIMSCOPE_KEYS。</translation>
         </message>
         <message>
-            <source>Read gossip keys from a file, primary key first: one per line, a Serf or Consul keyring, or a configuration file.</source>
+            <source>Read gossip keys from a text file (one per line, primary key first), a Serf or Consul keyring, or a configuration file.</source>
             <translation>从文件读取 Gossip 密钥，主密钥在前：可以是每行一个密钥的文件、Serf 或 Consul 的密钥环，或配置文件。</translation>
         </message>
         <message>
@@ -4747,7 +4747,7 @@
             <translation>设置集群的应用；alertmanager 需与 --observe 一起使用（默认：auto）。</translation>
         </message>
         <message>
-            <source>Set the timing preset, which should match the cluster&apos;s (default: lan).</source>
+            <source>Set the timing preset to match the cluster (default: lan).</source>
             <translation>设置时间参数预设，应与集群一致（默认：lan）。</translation>
         </message>
         <message>
@@ -5121,7 +5121,7 @@
             <translation>被怀疑</translation>
         </message>
         <message>
-            <source>Cannot refute an entry for the local node at the maximum incarnation; peers will ignore the local node&apos;s updates</source>
+            <source>Cannot refute: an entry for the local node has the maximum incarnation, so peers will ignore the local node&apos;s updates</source>
             <translation>本地节点的一条记录已达到 incarnation 最大值，无法反驳；其他节点将忽略本地节点的更新</translation>
         </message>
         <message>
@@ -5129,11 +5129,11 @@
             <translation>无法反驳：%1 以 incarnation 最大值怀疑本地节点</translation>
         </message>
         <message>
-            <source>The local node refuted an incorrect report of its state with incarnation %1</source>
+            <source>The local node refuted an incorrect report of its state (new incarnation: %1)</source>
             <translation>本地节点以 incarnation %1 反驳了关于自身状态的错误报告</translation>
         </message>
         <message>
-            <source>The local node refuted a suspicion from %1 with incarnation %2</source>
+            <source>The local node refuted a suspicion raised by %1 (new incarnation: %2)</source>
             <translation>本地节点以 incarnation %2 反驳了 %1 的怀疑</translation>
         </message>
         <message>
@@ -5161,7 +5161,7 @@
             <translation>本地探测</translation>
         </message>
         <message>
-            <source>Responded to the TCP fallback ping only; UDP may be blocked</source>
+            <source>Responded only to the TCP fallback ping; UDP may be blocked</source>
             <translation>仅响应了 TCP 后备 ping；UDP 可能被阻断</translation>
         </message>
         <message>
@@ -5173,7 +5173,7 @@
             <translation>本地健康分为 0（健康）</translation>
         </message>
         <message>
-            <source>Local health score is %1 (degraded); probing is slowed</source>
+            <source>Local health score is %1 (degraded); probing is less frequent</source>
             <translation>本地健康分为 %1（已降级）；探测已放缓</translation>
         </message>
         <message numerus="yes">
@@ -5506,7 +5506,7 @@
             <translation>打开所选行的上下文菜单</translation>
         </message>
         <message>
-            <source>Clear the filter, or return to the table if it is empty</source>
+            <source>Clear the filter or, if already empty, return to the table</source>
             <translation>清除过滤条件；若已为空则返回表格</translation>
         </message>
         <message>
@@ -5610,7 +5610,7 @@
             <translation>消息过大，无法放入一个 UDP 数据包。请缩短消息，或改用可靠发送。</translation>
         </message>
         <message>
-            <source>The message exceeds the TCP message size limit. Shorten it.</source>
+            <source>The message is too large to send over TCP. Shorten it.</source>
             <translation>消息超出 TCP 消息的大小限制。请缩短消息。</translation>
         </message>
         <message>
@@ -5913,7 +5913,7 @@
             <translation>不适用于本地节点</translation>
         </message>
         <message>
-            <source>Join the cluster to ping or send messages</source>
+            <source>Join the cluster to send pings or messages</source>
             <translation>加入集群后才能 ping 或发送消息</translation>
         </message>
         <message>
@@ -6318,7 +6318,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>使用本机的真实套接字。加入地址：%1</translation>
         </message>
         <message>
-            <source>Not a cluster member. Each ping consumes gossip retransmissions.</source>
+            <source>Not a cluster member. Pings use up a few gossip retransmissions.</source>
             <translation>未加入集群。每次 ping 都会消耗 Gossip 重传次数。</translation>
         </message>
         <message>
@@ -6338,7 +6338,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1 正在离开集群。</translation>
         </message>
         <message>
-            <source>Showing data from %1.</source>
+            <source>Showing data as of %1.</source>
             <translation>当前显示的是 %1 的数据。</translation>
         </message>
         <message>
@@ -6346,11 +6346,11 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>未连接到集群。</translation>
         </message>
         <message>
-            <source>Cluster member %1 since %2</source>
+            <source>Joined as %1 at %2</source>
             <translation>集群成员 %1，加入于 %2</translation>
         </message>
         <message>
-            <source>Cluster member %1 since %2, listed by %3 of %4 nodes</source>
+            <source>Joined as %1 at %2, listed by %3 of %4 nodes</source>
             <translation>集群成员 %1，加入于 %2，已被 %3/%4 个节点列出</translation>
         </message>
         <message>
@@ -6358,11 +6358,11 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>健康分：%1</translation>
         </message>
         <message>
-            <source>Number of responding nodes and the age of the least recently updated member list</source>
+            <source>Number of responding nodes and time since the stalest member list was updated</source>
             <translation>有响应的节点数，以及最久未更新的成员表距今的时间</translation>
         </message>
         <message>
-            <source>Health score of the local node. 0 is healthy. Higher values mean that its probes were acknowledged late or not at all.</source>
+            <source>Health score of the local node (0 is healthy). Higher values mean that its probes were acknowledged late or not at all.</source>
             <translation>本地节点的健康分。0 表示健康，数值越高表示其探测的应答越迟或没有应答。</translation>
         </message>
         <message>
@@ -6386,11 +6386,11 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>允许发送</translation>
         </message>
         <message>
-            <source>Sending is allowed. Click to lock it.</source>
+            <source>Sending is unlocked. Click to lock it.</source>
             <translation>已允许发送。点击可锁定。</translation>
         </message>
         <message>
-            <source>Sending is locked. Click to allow it for this session.</source>
+            <source>Sending is locked. Click to unlock it for this session.</source>
             <translation>发送已锁定。点击可在本次会话中允许发送。</translation>
         </message>
     </context>
@@ -6412,7 +6412,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>SessionBridge</name>
         <message>
-            <source>Invalid command. Run “help” for the syntax of the keys command.</source>
+            <source>Invalid command. Run “help” to see the syntax of the “keys” command.</source>
             <translation>命令无效。运行“help”可查看 keys 命令的语法。</translation>
         </message>
         <message>
@@ -6453,7 +6453,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>状态历史</translation>
         </message>
         <message>
-            <source>%1 from %2 for %3, incarnation %4</source>
+            <source>%1 for %3 starting at %2, incarnation %4</source>
             <translation>%1，始于 %2，持续 %3，incarnation %4</translation>
         </message>
         <message numerus="yes">
@@ -6590,7 +6590,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>丢弃 %1、拒绝 %2</translation>
         </message>
         <message>
-            <source>Events dropped before they could be displayed, and incoming packets that were rejected</source>
+            <source>Number of events dropped before they could be displayed and number of incoming packets rejected</source>
             <translation>显示前被丢弃的事件数，以及被拒绝的入站数据包数</translation>
         </message>
         <message>
@@ -6822,8 +6822,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>启动演示集群</translation>
         </message>
         <message>
-            <source>Real nodes on this host that any memberlist program can join</source>
-            <translation>在本机运行真实节点，任何 memberlist 程序均可加入</translation>
+            <source>Run real nodes on this host. Any memberlist program can join.</source>
+            <translation>在本机运行真实节点，任何 memberlist 程序均可加入。</translation>
         </message>
         <message numerus="yes">
             <source>Start a demo cluster with %n node(s)</source>
@@ -7150,15 +7150,15 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>未列出</translation>
         </message>
         <message>
-            <source>%2 is not in the member list of %1. It was either never added or has been reaped.</source>
+            <source>%2 is not in %1&apos;s member list. It either was never added or has been reaped.</source>
             <translation>%2 不在 %1 的成员表中：从未添加，或已被清除。</translation>
         </message>
         <message>
-            <source>%1 reports itself alive at incarnation %2, which will override this entry (%3 at incarnation %4) when the two nodes sync.</source>
+            <source>%1 reports itself as alive at incarnation %2. That state will override this entry (%3 at incarnation %4) when the two nodes sync.</source>
             <translation>%1 报告自身存活（incarnation %2）。两个节点同步时，该状态将覆盖此记录（%3，incarnation %4）。</translation>
         </message>
         <message>
-            <source>%1 reports itself alive. It will refute this state with a higher incarnation once it receives the update.</source>
+            <source>%1 reports itself as alive. It will refute this state with a higher incarnation once it receives the update.</source>
             <translation>%1 报告自身存活。收到此状态后，它会以更高的 incarnation 反驳。</translation>
         </message>
         <message>
@@ -7475,7 +7475,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>已解决（%1）</translation>
         </message>
         <message>
-            <source>Findings will appear here after the first nodes respond.</source>
+            <source>Findings will appear here once nodes start responding.</source>
             <translation>收到节点响应后，诊断将显示在此处。</translation>
         </message>
         <message>
@@ -7779,15 +7779,15 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>允许发送</translation>
         </message>
         <message>
-            <source>Allow sending messages to the production cluster %1?</source>
+            <source>Allow sending messages to production cluster %1?</source>
             <translation>是否允许向生产集群 %1 发送消息？</translation>
         </message>
         <message>
-            <source>Sent messages cannot be recalled. Sending stays allowed until you disconnect.</source>
+            <source>Sent messages cannot be recalled. Sending stays unlocked until you disconnect.</source>
             <translation>消息发出后无法撤回。断开连接前将一直允许发送。</translation>
         </message>
         <message>
-            <source>All nodes will add this host to their member lists, probe it and detect when it leaves. Data collected so far is kept.</source>
+            <source>All nodes will add this host to their member lists, probe it and detect when it leaves. The data collected so far will be kept.</source>
             <translation>所有节点都会将本机加入成员表、对其进行探测，并在其离开时检测到。已收集的数据会保留。</translation>
         </message>
         <message>
@@ -7861,7 +7861,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>agent 会通过 gossip 将消息传播到整个集群。消息无法撤回。</translation>
         </message>
         <message>
-            <source>Gossip may reach only some of the nodes, because memberlist does not forward user messages. The message cannot be recalled.</source>
+            <source>The message may not reach all nodes because memberlist does not relay user messages. It cannot be recalled.</source>
             <translation>memberlist 不会转发用户消息，因此 gossip 可能只到达部分节点。消息无法撤回。</translation>
         </message>
         <message>
@@ -8316,7 +8316,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>部分故障</translation>
         </message>
         <message>
-            <source>Stall repeatedly for 4 s</source>
+            <source>Stall for 4 s at a time</source>
             <translation>反复停顿，每次 4 秒</translation>
         </message>
         <message>
@@ -8368,7 +8368,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>请先选择一个节点。</translation>
         </message>
         <message>
-            <source>Choose a node in &quot;View from&quot; first.</source>
+            <source>Choose a node in “View from” first.</source>
             <translation>请先在“视角”中选择一个节点。</translation>
         </message>
         <message>
@@ -8543,7 +8543,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>实际 %2，目标 %1</translation>
         </message>
         <message>
-            <source>This host can run the simulation at only %2 (requested: %1).</source>
+            <source>This host can only run the simulation at %2 (%1 requested).</source>
             <translation>本机只能以 %2 的速度运行模拟（目标为 %1）。</translation>
         </message>
         <message numerus="yes">
@@ -8589,7 +8589,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>没有可撤销的操作（Ctrl+Z）</translation>
         </message>
         <message>
-            <source>Undo &quot;%1&quot; (Ctrl+Z)</source>
+            <source>Undo “%1” (Ctrl+Z)</source>
             <translation>撤销“%1”（Ctrl+Z）</translation>
         </message>
         <message>
@@ -8685,7 +8685,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1 被终止</translation>
         </message>
         <message>
-            <source>graceful leave of %1</source>
+            <source>%1 left gracefully</source>
             <translation>%1 正常离开</translation>
         </message>
         <message>
@@ -8874,7 +8874,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>显示各节点的实际状态，而不是成员表中记录的状态。</translation>
         </message>
         <message>
-            <source>Draw around nodes to partition them from the rest of the cluster (Shift+drag).</source>
+            <source>Draw a loop around nodes to partition them from the rest of the cluster (Shift+drag).</source>
             <translation>圈选节点，使其与集群其余节点形成分区（Shift+拖动）。</translation>
         </message>
         <message>
@@ -8983,7 +8983,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>请先选择一个节点。</translation>
         </message>
         <message>
-            <source>To cut a link, choose a node in &quot;View from&quot;, then select a different node.</source>
+            <source>To cut a link, choose a node in “View from”, then select a different node.</source>
             <translation>要切断链路，请先在“视角”中选择一个节点，再选中另一个节点。</translation>
         </message>
     </context>
@@ -9025,11 +9025,11 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>对比两次运行</translation>
         </message>
         <message>
-            <source>Comparison is available only in a simulation, because a live lab cannot be replayed.</source>
+            <source>Comparison is available only in a simulation because a live lab cannot be replayed.</source>
             <translation>实时实验室无法重放，因此对比仅在模拟中可用。</translation>
         </message>
         <message>
-            <source>A second simulation runs in parallel with the same nodes, random seed and script. Faults that you apply to a node affect both runs at the same time. Choose the options for the other run above, or start with an example in which a few nodes repeatedly stall for 6 s and the other run has Lifeguard disabled. You can undo the example&apos;s faults.</source>
+            <source>A second simulation runs alongside this one, using the same nodes, random seed and script. Faults that you apply to a node affect both runs. Choose options for the other run above, or try the example, which stalls a few nodes for 6 s at a time and disables Lifeguard in the other run. You can undo the example&apos;s faults.</source>
             <translation>第二个模拟使用相同的节点、随机种子和脚本并行运行。对节点注入的故障会同时作用于两次运行。请在上方选择另一次运行的选项，或从示例开始：少数节点反复停顿，每次 6 秒，另一次运行则禁用 Lifeguard。示例注入的故障可以撤销。</translation>
         </message>
         <message>
@@ -9108,7 +9108,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>timing 的值无效：应为 lan、wan 或 local。</translation>
         </message>
         <message>
-            <source>Unknown option &quot;%1&quot;.</source>
+            <source>Unknown option “%1”.</source>
             <translation>未知选项“%1”。</translation>
         </message>
         <message>
@@ -9202,7 +9202,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             </translation>
         </message>
         <message>
-            <source>Killed nodes declared dead after %1 s vs. %2 s in the other run</source>
+            <source>Mean time to first detection: %1 s vs. %2 s in the other run</source>
             <translation>被终止的节点在 %1 秒后被判定失效，另一次运行为 %2 秒</translation>
         </message>
         <message numerus="yes">
@@ -9339,7 +9339,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>从 %1 广播</translation>
         </message>
         <message>
-            <source>Update tracking is available only in a simulation, because it needs the internal state of every node.</source>
+            <source>Update tracking is available only in a simulation because it requires access to every node&apos;s internal state.</source>
             <translation>跟踪更新需要读取每个节点的内部状态，因此仅在模拟中可用。</translation>
         </message>
         <message>
@@ -9375,7 +9375,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>未选择更新</translation>
         </message>
         <message>
-            <source>Gossip spreads like an epidemic. Each node that has an update repeatedly sends it to a few random peers until it reaches the retransmit limit. Select an update from the list or start a broadcast to compare the measured spread with the prediction.</source>
+            <source>Gossip spreads like an epidemic. Each node that receives an update keeps sending it to a few random peers until the retransmit limit is reached. To compare the measured spread with the prediction, select an update from the list or start a broadcast.</source>
             <translation>Gossip 像流行病一样传播。收到更新的节点会反复将其发送给少数随机节点，直到达到重传上限。请从列表中选择一条更新或发起一次广播，对比实测传播过程与理论值。</translation>
         </message>
         <message>
@@ -9460,7 +9460,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>公式：1 / (1 + %1 e^(-%2 t / %3 s))。已收到更新的节点每 %3 秒将其发送给随机选择的节点（扇出 %4，丢包率 %5%）。</translation>
         </message>
         <message>
-            <source>The measured transmissions exceed the limit because a node resets its retransmit count when other nodes confirm the update.</source>
+            <source>The number of transmissions exceeds the limit because a node resets its retransmit count when other nodes confirm the update.</source>
             <translation>实测发送次数超过上限，因为其他节点确认该更新时，节点会重置重传计数。</translation>
         </message>
         <message>
@@ -9527,7 +9527,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>memberlist（例如 Go 程序）</translation>
         </message>
         <message>
-            <source>Application of external nodes</source>
+            <source>External node application</source>
             <translation>外部节点的应用</translation>
         </message>
         <message>
@@ -9736,7 +9736,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>恢复</translation>
         </message>
         <message>
-            <source>Clear all link cuts, partitions, slowdowns and pauses</source>
+            <source>Restore all links and clear all partitions, slowdowns and pauses</source>
             <translation>清除所有链路切断、网络分区、减速和暂停</translation>
         </message>
         <message>
@@ -9752,7 +9752,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>链路：%1</translation>
         </message>
         <message>
-            <source>%1 is running with health score %2, but is not in the viewpoint&apos;s member list.</source>
+            <source>%1 is running (health score %2) but is not in the viewpoint&apos;s member list.</source>
             <translation>%1 正在运行，健康分为 %2，但不在视角节点的成员表中。</translation>
         </message>
         <message>
@@ -10131,7 +10131,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>跟踪事件</translation>
         </message>
         <message>
-            <source>Double-click an event or press Enter to go to its time.</source>
+            <source>Double-click an event or press Enter to jump to that point in time.</source>
             <translation>双击事件或按 Enter 可跳转到对应时刻。</translation>
         </message>
         <message>
@@ -10150,7 +10150,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>SpaceTimeView</name>
         <message>
-            <source>The space-time diagram is available only in a simulation, because a live lab cannot be replayed. Use the map to see current activity.</source>
+            <source>The space-time diagram is available only in a simulation because a live lab cannot be replayed. Use the map to see current activity.</source>
             <translation>实时实验室无法重放，因此时空图仅在模拟中可用。请在节点图中查看当前活动。</translation>
         </message>
         <message>
@@ -10278,7 +10278,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1 重启</translation>
         </message>
         <message>
-            <source>graceful leave of %1</source>
+            <source>%1 left gracefully</source>
             <translation>%1 正常离开</translation>
         </message>
         <message>
@@ -10334,7 +10334,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1 停止周期性停顿</translation>
         </message>
         <message>
-            <source>one-way link cut from %1 to %2</source>
+            <source>link cut from %1 to %2 (one-way)</source>
             <translation>从 %1 到 %2 的链路被单向切断</translation>
         </message>
         <message>
@@ -10430,7 +10430,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>所有链路：%1</translation>
         </message>
         <message>
-            <source>links of %1: %2</source>
+            <source>%1&apos;s links: %2</source>
             <translation>%1 的链路：%2</translation>
         </message>
         <message>
@@ -10503,7 +10503,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>实时实验室按真实时间运行，无法暂停、单步执行或回退。</translation>
         </message>
         <message>
-            <source>The lab has stopped.</source>
+            <source>The lab has ended.</source>
             <translation>实验室已停止。</translation>
         </message>
         <message>
@@ -10765,7 +10765,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>查询最后已知地址</translation>
         </message>
         <message>
-            <source>Query Serf agents for the last known address of these nodes. This sends one message per node, although Observe (TCP only) is otherwise read-only.</source>
+            <source>Query Serf agents for the last known addresses of these nodes. This sends one message per node, even in Observe (TCP only) mode, which is otherwise read-only.</source>
             <translation>向 Serf agent 查询这些节点的最后已知地址。此操作会为每个节点发送一条消息；除此之外，观察（仅 TCP）模式是只读的。</translation>
         </message>
         <message>
@@ -11058,7 +11058,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>模拟中无法手动 ping</translation>
         </message>
         <message>
-            <source>Join the cluster to ping or send messages</source>
+            <source>Join the cluster to send pings or messages</source>
             <translation>加入集群后才能 ping 或发送消息</translation>
         </message>
         <message>
@@ -11131,7 +11131,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>未连接</translation>
         </message>
         <message>
-            <source>Only a running simulated lab can be saved</source>
+            <source>Only a running simulation can be saved</source>
             <translation>只能保存正在运行的模拟实验室</translation>
         </message>
         <message>
@@ -11179,7 +11179,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>加入集群后才能发送 ping 或消息</translation>
         </message>
         <message>
-            <source>Manual pings are not available in a simulated lab.</source>
+            <source>Manual pings are not available in a simulation.</source>
             <translation>模拟实验室不支持手动 ping。</translation>
         </message>
         <message>
@@ -11199,7 +11199,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>节点已在运行</translation>
         </message>
         <message>
-            <source>The lab has stopped</source>
+            <source>The lab has ended</source>
             <translation>实验室已停止</translation>
         </message>
         <message>
@@ -11393,7 +11393,7 @@ Samples: %4 (latest %5 ago)</source>
             <translation>丢包 %</translation>
         </message>
         <message>
-            <source>Percentage of pings from this host that received no ack</source>
+            <source>Percentage of this host&apos;s pings that were not acknowledged</source>
             <translation>本机发出的 ping 中未收到应答的百分比</translation>
         </message>
         <message>
@@ -11401,7 +11401,7 @@ Samples: %4 (latest %5 ago)</source>
             <translation>一致度</translation>
         </message>
         <message>
-            <source>Nodes that report the displayed state, out of all responding nodes</source>
+            <source>How many of the responding nodes report this state</source>
             <translation>报告所示状态的节点数／有响应的节点总数</translation>
         </message>
         <message>
@@ -11409,7 +11409,7 @@ Samples: %4 (latest %5 ago)</source>
             <translation>怀疑方</translation>
         </message>
         <message>
-            <source>Nodes that suspect this node or declared it dead, with direct reports first</source>
+            <source>Nodes that suspect this node or have declared it dead (firsthand reports are listed first)</source>
             <translation>怀疑此节点或将其判定失效的节点，直接报告的排在前面</translation>
         </message>
         <message>
@@ -11434,7 +11434,7 @@ Samples: %4 (latest %5 ago)</source>
             <translation>抖动</translation>
         </message>
         <message>
-            <source>Number of recoveries from suspect or dead in this session</source>
+            <source>Number of times the node has recovered from the suspect or dead state in this session</source>
             <translation>本次会话中从可疑或失效恢复的次数</translation>
         </message>
         <message>
@@ -11493,7 +11493,7 @@ Samples: %4 (latest %5 ago)</source>
             <translation>回答错误。答案：%1</translation>
         </message>
         <message>
-            <source>The answer is revealed at %1.</source>
+            <source>The answer will be revealed at %1.</source>
             <translation>答案将在 %1时揭晓。</translation>
         </message>
         <message>
@@ -11559,7 +11559,7 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>ConnectionForm</name>
         <message>
-            <source>1 key (will be tried as both hex and Base64)</source>
+            <source>1 key (will be tried as both hex and base64)</source>
             <translation>1 个密钥（将分别按十六进制和 Base64 尝试）</translation>
         </message>
         <message numerus="yes">
@@ -11760,7 +11760,7 @@ Samples: %4 (latest %5 ago)</source>
             <translation>分区：%1 | %2</translation>
         </message>
         <message>
-            <source>Not available for TCP segments, because TCP would retransmit them.</source>
+            <source>Not available for TCP segments because TCP would retransmit them.</source>
             <translation>不适用于 TCP 报文段，因为 TCP 会重传。</translation>
         </message>
         <message>
@@ -11913,11 +11913,11 @@ Samples: %4 (latest %5 ago)</source>
             <translation>已被本地节点清除。</translation>
         </message>
         <message>
-            <source>Reaped from all member lists since %1.</source>
+            <source>Reaped from all member lists as of %1.</source>
             <translation>已从所有成员表中清除（时间：%1）。</translation>
         </message>
         <message>
-            <source>Reaped from all member lists since %1, but &apos;serf members&apos; still lists the node as %2.</source>
+            <source>Reaped from all member lists as of %1, but &apos;serf members&apos; still lists the node as %2.</source>
             <translation>已从所有成员表中清除（时间：%1），但“serf members”仍将该节点列为 %2。</translation>
         </message>
     </context>

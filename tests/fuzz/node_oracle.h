@@ -100,29 +100,29 @@ private:
         m_rows[std::string(member.name())] = Row{to, member.incarnation};
         require(member.name() != m_self || to == State::Alive || m_leaving);
     }
-    void checkEvent(const swim::Joined& event) {
+    void checkEvent(const swim::NodeJoined& event) {
         checkTransition(event.member, {State::Dead, State::Left}, State::Alive);
     }
-    void checkEvent(const swim::Suspected& event) {
+    void checkEvent(const swim::NodeSuspected& event) {
         checkTransition(event.member, {State::Alive}, State::Suspect);
     }
-    void checkEvent(const swim::Refuted& event) {
+    void checkEvent(const swim::NodeRefuted& event) {
         checkTransition(event.member, {State::Suspect}, State::Alive);
     }
-    void checkEvent(const swim::Died& event) {
+    void checkEvent(const swim::NodeDied& event) {
         checkTransition(event.member, {State::Alive, State::Suspect}, State::Dead);
     }
-    void checkEvent(const swim::Left& event) {
+    void checkEvent(const swim::NodeLeft& event) {
         checkTransition(event.member, {State::Alive, State::Suspect}, State::Left);
     }
     void checkEvent(const swim::SuspicionConfirmed& event) {
         require(m_rows.at(std::string(event.member.name())).state == State::Suspect);
     }
-    void checkEvent(const swim::Updated& event) {
+    void checkEvent(const swim::NodeUpdated& event) {
         require(m_rows.at(std::string(event.member.name())).state == State::Alive);
         require(!base::equal(event.before->meta(), event.member.identity->meta()));
     }
-    void checkEvent(const swim::Reaped& event) {
+    void checkEvent(const swim::NodeReaped& event) {
         const auto known = m_rows.find(event.name);
         require(known == m_rows.end() || known->second.state == State::Dead ||
                 known->second.state == State::Left);

@@ -18,7 +18,7 @@ namespace swimscope::apps {
 struct SerfMemberAddress {
     std::string name;
     base::Endpoint address;
-    /// Whether the member's last tags included kSwimscopeTag.
+    /// True if the member is a Swimscope node, according to its last known tags.
     bool isSwimscope = false;
 
     bool operator==(const SerfMemberAddress&) const = default;

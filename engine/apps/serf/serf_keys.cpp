@@ -34,7 +34,8 @@ KeyQueryResult listKeys(const wire::Keyring& ring) {
     for (const base::Bytes& key : ring.keys()) {
         result.response.keys.push_back(base::toBase64(key));
     }
-    // Reserve space for the enclosing query response, which counts toward the same limit.
+    // Serf's size limit applies to the whole query response, so reserve 200 bytes for the fields
+    // that surround the key list.
     constexpr std::size_t kMaxResponseBytes = kQueryResponseLimit - 200;
     const std::size_t all = result.response.keys.size();
     while (result.response.keys.size() > 1 && encode(result.response).size() > kMaxResponseBytes) {

@@ -18,10 +18,11 @@ struct KeyQueryResult {
     std::optional<swim::Command> command;
 };
 
-/// Returns the response to a key query and the keyring change to apply (protocol.md 8.5). Key
-/// queries cannot be ignored: the next key rotation would isolate the node, and the operator's
-/// command would fail without a response. A null or empty `ring` is never modified, because adding
-/// a first key would enable encryption on this node only.
+/// Returns the response to a Serf key query (install, use, remove or list keys) and the keyring
+/// change to apply (protocol.md 8.5). The local node must handle these queries. Otherwise a key
+/// rotation would isolate it, and the operator's command would fail for lack of a response. A null
+/// or empty `ring` means that encryption is off. The query then fails, because adding a first key
+/// would enable encryption on this node only.
 KeyQueryResult answerKeyQuery(std::string_view name, base::BytesView payload,
                               const wire::Keyring* ring);
 

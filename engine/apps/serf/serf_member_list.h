@@ -36,15 +36,14 @@ struct SerfListEntry {
 std::vector<SerfListEntry> buildSerfMemberList(
     const SerfPushPull& state, const std::function<bool(std::string_view name)>& isLive);
 
-/// Returns true if an agent accepted a leave intent for the live node `member`, but `member` itself
-/// never received the intent. Such an agent shows the member as "leaving" indefinitely. `state` is
-/// the agent's state. `memberState` is the member's own state and must not be older than `state`.
-/// The function compares status times, which are the Lamport times of the member's latest intent.
-/// The agent's status time can exceed the member's own only if another node sent a leave intent for
-/// the member. A member that receives such an intent refutes it. An isolated member misses the
-/// intent, and at its next push/pull it adopts the newer time without refuting. From then on the
-/// two states match and the problem cannot be detected, although the agent shows "leaving" until
-/// the status time increases again.
+/// Returns true if a Serf agent accepted a leave intent that another node sent on behalf of the
+/// live node `member`, and `member` never received the intent and so never refuted it. The agent
+/// then shows the member as "leaving" indefinitely. `state` is the agent's push/pull state.
+/// `memberState` is the member's own state and must not be older than `state`. Both record the
+/// Lamport time of the latest intent about the member, and only such a missed intent makes the
+/// agent's time the higher one. Detection works only until the member's next push/pull, in which
+/// the member adopts the higher time without refuting. The two states then match, although the
+/// agent shows "leaving" until it receives a newer intent.
 bool hasStaleLeaveIntent(const SerfPushPull& state, const SerfPushPull& memberState,
                          const std::string& member);
 

@@ -72,29 +72,29 @@ void SerfProtocol::flush(AppOutput& out) {
     m_deferred.commands.clear();
 }
 
-void SerfProtocol::handle(const swim::Joined& event) {
+void SerfProtocol::handle(const swim::NodeJoined& event) {
     m_members.handleJoined(m_now, std::string(event.member.name()));
 }
 
 void SerfProtocol::handle(const swim::JoinedBatch& event) {
     for (const swim::Member& member : event.members) {
-        handle(swim::Joined{member});
+        handle(swim::NodeJoined{member});
     }
 }
 
-void SerfProtocol::handle(const swim::Died& event) {
+void SerfProtocol::handle(const swim::NodeDied& event) {
     const std::string name(event.member.name());
     m_members.handleDeadOrLeft(name);
     m_coordinates.forgetNode(name);
 }
 
-void SerfProtocol::handle(const swim::Left& event) {
+void SerfProtocol::handle(const swim::NodeLeft& event) {
     const std::string name(event.member.name());
     m_members.handleDeadOrLeft(name);
     m_coordinates.forgetNode(name);
 }
 
-void SerfProtocol::handle(const swim::Reaped& event) {
+void SerfProtocol::handle(const swim::NodeReaped& event) {
     m_members.handleReaped(m_now, event.name);
 }
 
@@ -139,8 +139,9 @@ bool SerfProtocol::handleSerfMessage(base::BytesView bytes) {
         case SerfType::KeyRequest:
         case SerfType::KeyResponse:
         case SerfType::PushPull:
-            // These types are ignored. Responses are not expected, because the local node sends no
-            // queries. The other types occur only inside other messages.
+            // These are valid Serf types, but they need no handling. The Serf protocol of the local
+            // node sends no queries and so expects no responses. The other types normally occur
+            // only inside a query, a response or a push/pull.
             return true;
     }
     return false;
@@ -262,9 +263,9 @@ bool SerfProtocol::handleRelay(base::BytesView bytes) {
 }
 
 void SerfProtocol::broadcastJoinIntent() {
-    // Do not send a join intent while leaving or during a name conflict. In a conflict, peers would
-    // apply the intent to the other node with this name, which would cancel that node's graceful
-    // leave.
+    // Do not send a join intent while leaving or while another node uses the same name. Intents
+    // identify a node only by name, so peers would apply the intent to that other node and cancel
+    // any graceful leave that it has started.
     if (m_leave != LeaveState::NotLeaving) {
         return;
     }
@@ -289,9 +290,9 @@ base::Result<swim::Broadcast> SerfProtocol::wrapEvent(std::string_view name,
                               coalesce};
     base::Bytes bytes = encode(event);
     if (bytes.size() > kUserEventLimit) {
-        return base::Error{
-            base::phrase("Cannot send: the user event is {0} bytes, and Serf's limit is {1}.",
-                         bytes.size(), kUserEventLimit)};
+        return base::Error{base::phrase(
+            "Cannot send: the user event is too large ({0} bytes, Serf's limit is {1}).",
+            bytes.size(), kUserEventLimit)};
     }
     // Record the event so that copies gossiped back to the local node are ignored.
     recordUserEvent(event);

@@ -24,7 +24,8 @@ public:
     std::string_view name() const override { return "serf"; }
     std::uint8_t delegateVersion() const override { return 4; }
     void handleEvent(base::Instant now, const swim::Event& event, AppOutput& out) override;
-    /// Wraps the payload in the Swimscope envelope. Serf agents log it as an unknown message type.
+    /// Wraps the payload in Swimscope's own message format, which only Swimscope nodes decode. A
+    /// Serf agent logs it as an unknown message type.
     base::Result<base::Bytes> wrapMessage(base::BytesView payload, std::string_view contentType,
                                           std::chrono::system_clock::time_point wallClock) override;
     /// Always an error, because a Serf cluster gossips application data only as user events.
@@ -62,16 +63,17 @@ private:
     /// Queues the leave intent for gossip and sends the same bytes directly to live members.
     void sendLeaveIntent();
 
-    /// In NameConflict, another node owns the local name. No intents are sent, because peers would
-    /// apply them to that node.
+    /// Progress of a graceful leave. NameConflict means that another node already uses the local
+    /// node's name. No join or leave intents are sent in that state, because peers would apply them
+    /// to the other node.
     enum class LeaveState { NotLeaving, NameConflict, Broadcasting, Pausing, Ready };
 
     void handle(const swim::Event&) {}
-    void handle(const swim::Joined& event);
+    void handle(const swim::NodeJoined& event);
     void handle(const swim::JoinedBatch& event);
-    void handle(const swim::Died& event);
-    void handle(const swim::Left& event);
-    void handle(const swim::Reaped& event);
+    void handle(const swim::NodeDied& event);
+    void handle(const swim::NodeLeft& event);
+    void handle(const swim::NodeReaped& event);
     void handle(const swim::PushPullDone& event);
     void handle(const swim::ProbeAnswered& event);
     void handle(const swim::MessageReceived& event);

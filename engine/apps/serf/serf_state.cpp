@@ -47,9 +47,10 @@ void SerfProtocol::mergeRemoteState(base::BytesView bytes, bool join) {
             continue;
         }
         m_clock.witness(intent.ltime);
-        // This leave intent was created locally from the push/pull state, so do not rebroadcast it.
-        // Peers would store its Lamport time, and the next push/pull would create an intent with a
-        // higher time, without end.
+        // Serf's push/pull state lists the members that left, and the receiver derives a leave
+        // intent for each with the listed Lamport time plus 1. Do not rebroadcast such a derived
+        // intent. Peers would store its time, and every following push/pull would derive a still
+        // newer intent, without end.
         if (m_members.handleLeaveIntent(m_now, intent) == SerfMembers::IntentAction::Refute) {
             broadcastJoinIntent();
         }

@@ -34,8 +34,9 @@ std::optional<sim::HostId> findHost(const std::string& name, const session::LabF
                               : std::optional(static_cast<sim::HostId>(found - all.begin() + 1));
 }
 
-/// Joins the tokens into a script line, replacing each node name with the numbered host name that
-/// scripts use. This is needed because external nodes can have arbitrary names.
+/// Joins the tokens into a line of a simulator script, replacing each node name with the numbered
+/// host name that scripts use. This is needed because user programs that join the lab can have
+/// arbitrary names.
 std::string toScriptLine(const Tokens& tokens, const session::LabFrame& frame) {
     std::string text;
     for (const std::string& token : tokens) {
@@ -114,9 +115,9 @@ std::optional<session::LabCommand> parsePlayback(const Tokens& tokens) {
     return std::nullopt;
 }
 
-/// Returns true if the line should be parsed as a simulation script action. Some commands exist
-/// both in scripts and in the node console. These are treated as console commands, except for
-/// `leave NODE`.
+/// Returns true if the line should be parsed as a simulator script action, such as a fault. Some
+/// command names exist both in scripts and in the interactive console of a node. These are treated
+/// as console commands, except for `leave NODE`.
 bool isScriptCommand(const Tokens& tokens) {
     constexpr std::array kSharedCommands{"leave", "join", "broadcast", "send", "key"};
     const bool isShared = std::find(kSharedCommands.begin(), kSharedCommands.end(),

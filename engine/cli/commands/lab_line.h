@@ -20,7 +20,8 @@ struct ShowProgram {
 using LabLine = std::variant<session::LabCommand, session::SessionCommand, ShowNodes, ShowProgram,
                              session::HelpRequest, session::QuitRequest>;
 
-/// Parses one line of lab input. Node names are resolved against `frame`.
+/// Parses one line of lab input. Node names are resolved against `frame`, the current snapshot of
+/// the lab.
 base::Result<LabLine> parseLabLine(const std::string& line, const session::LabFrame& frame);
 
 }  // namespace swimscope::cli

@@ -29,7 +29,7 @@ namespace {
 
 /// Amount of pending output, in bytes, at which input and events are paused for a slow reader.
 constexpr std::size_t kLabHighWater = 1u << 20;
-/// Interval between checks for a new frame.
+/// Interval between checks for a new frame (a snapshot of the lab's state).
 constexpr int kFramePollMs = 100;
 /// On exit, remaining output is discarded if the reader accepts nothing for this long.
 constexpr std::chrono::seconds kLabFlushTimeout{1};

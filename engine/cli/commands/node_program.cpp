@@ -47,8 +47,8 @@ constexpr std::chrono::milliseconds kBatchDelay{10};
 /// accepted the node. The ConnectionState event reports whether they have.
 bool isLocalNodeEvent(const events::EventRecord& report, const std::string& name) {
     const auto* event = std::get_if<swim::Event>(&report.event);
-    const auto* joined = event == nullptr ? nullptr : std::get_if<swim::Joined>(event);
-    const auto* left = event == nullptr ? nullptr : std::get_if<swim::Left>(event);
+    const auto* joined = event == nullptr ? nullptr : std::get_if<swim::NodeJoined>(event);
+    const auto* left = event == nullptr ? nullptr : std::get_if<swim::NodeLeft>(event);
     return (joined != nullptr && joined->member.name() == name) ||
            (left != nullptr && left->member.name() == name);
 }

@@ -33,11 +33,13 @@ constexpr int kExitUnreachable = 3;
 constexpr std::size_t kPollHighWater = 1u << 20;
 /// After a signal, remaining output is discarded if the reader accepts nothing for this long.
 constexpr std::chrono::seconds kPollFlushTimeout{1};
-/// Time allowed to look up a failed member's address and poll it there.
+/// Time allowed to ask a Serf agent for the address of a failed member, which Serf's push/pull
+/// state lists by name only, and to poll the member at that address.
 constexpr base::Duration kLookupWait = std::chrono::seconds(3);
 /// Maximum time that `status` delays its first table to wait for ping results.
 constexpr base::Duration kPingWait = std::chrono::seconds(2);
-/// Time that the analyzer needs after the second poll to conclude that UDP is blocked.
+/// Time that the analyzer needs to conclude that UDP is blocked, counted from the second poll. A
+/// one-shot `status` makes that extra poll when all of its pings were lost.
 constexpr base::Duration kBlockedUdpWait = std::chrono::seconds(5);
 /// Default ping rate of a one-shot `status`, per node and second.
 constexpr double kOneShotPingRate = 4;
@@ -116,13 +118,16 @@ private:
     std::size_t m_members = 0;
     bool m_firstPollDone = false;
 
-    /// Reasons to repeat a round.
+    /// Reasons to poll the cluster again.
     struct Retry {
         /// The session switched to a key that the nodes accept.
         bool keySwitched = false;
-        /// A one-shot poll was inconclusive, and its only retry has already been scheduled.
+        /// True once a one-shot command has scheduled a second poll because the first was
+        /// inconclusive, for example because gossip was still spreading. Only one such retry is
+        /// made.
         bool undecided = false;
-        /// All pings of a one-shot poll were lost, and its only retry has already been scheduled.
+        /// True once a one-shot command has scheduled a second poll to check whether UDP is
+        /// blocked, because all pings were lost. Only one such retry is made.
         bool udpSilent = false;
     };
     Retry m_retry;
@@ -138,7 +143,7 @@ private:
     /// Whether any node responded in the current round and in the last finished round.
     bool m_answeredThisRound = false;
     bool m_answered = false;
-    /// Addresses whose current outage has already been diagnosed.
+    /// Unresponsive addresses that have already been checked for the cause of their current outage.
     std::set<std::string> m_diagnosed;
     /// Endpoint diagnoses of the current round.
     diagnosis::EndpointDiagnoses m_diagnoses;
@@ -286,7 +291,8 @@ void PollProgram::onEvent(const poller::PollerEvent& event) {
     if (std::holds_alternative<poller::FetchSucceeded>(event)) {
         m_answeredThisRound = true;
     } else if (const auto* silent = std::get_if<poller::FetchFailed>(&event)) {
-        // Start the diagnosis now, although the response may still arrive late.
+        // The member list request got no response. Start checking the address for the cause now,
+        // although the response may still arrive late.
         if (const auto fetch = findFetch(m_fetches, silent->address); fetch != m_fetches.end()) {
             diagnose(fetch->second);
         }
@@ -385,7 +391,7 @@ void PollProgram::afterFirstPoll() {
     }
 }
 
-/// Starts an endpoint check of the address, once per outage.
+/// Starts a check that determines why the address does not respond. Runs only once per outage.
 void PollProgram::diagnose(const std::string& address) {
     if (m_diagnosed.insert(address).second) {
         m_checks.insert(submit(poller::CheckEndpoint{address, {}}));
@@ -442,7 +448,8 @@ bool PollProgram::beginPingWait() {
     }
     base::Duration limit = kPingWait;
     if (m_options.interval) {
-        // Pings are already running. Finish before the next round starts.
+        // With --watch, pings are sent continuously and need not be started. Limit the wait for
+        // their results so that it ends before the next poll round.
         limit = std::min(limit, *m_options.interval / 2);
     } else {
         const double rate = std::min(kOneShotPingRate * double(targets), kMaxRequestRate);
@@ -455,7 +462,8 @@ bool PollProgram::beginPingWait() {
 void PollProgram::finishRound() {
     if (std::exchange(m_pingDeadline, std::nullopt) && !m_options.interval &&
         m_printer.areAllPingsLost() && !std::exchange(m_retry.udpSilent, true)) {
-        // The analyzer reports blocked UDP only if pings are lost both before and after a poll.
+        // Poll again. The analyzer reports blocked UDP only if pings are lost both before and after
+        // a successful TCP poll, which rules out that the nodes were simply down.
         writeText(m_stdio.errors,
                   "No node responded to a ping. Polling again to check whether UDP is blocked\n");
         m_printer.beginRecheck();
@@ -486,7 +494,8 @@ int PollProgram::exitCode() const {
         }
         const bool anyResponds = std::any_of(m_diagnoses.begin(), m_diagnoses.end(),
                                              [](const auto& result) { return result.responds; });
-        // A dskit node cannot be joined, but that is not a fault.
+        // A dskit node uses its own transport, so Swimscope cannot join it. The node is not faulty,
+        // so count it as healthy if it responds.
         const bool healthy =
             std::all_of(m_diagnoses.begin(), m_diagnoses.end(), [](const auto& result) {
                 return result.isHealthy() ||

@@ -55,10 +55,10 @@ public:
 
     // Node events.
 
-    std::string operator()(const swim::Joined& e) {
+    std::string operator()(const swim::NodeJoined& e) {
         return memberLine("joined", e.member).finish();
     }
-    std::string operator()(const swim::Suspected& e) {
+    std::string operator()(const swim::NodeSuspected& e) {
         return memberLine("suspected", e.member).add("from", e.from).finish();
     }
     std::string operator()(const swim::SuspicionConfirmed& e) {
@@ -67,25 +67,27 @@ public:
             .add("confirmations", e.confirmations)
             .finish();
     }
-    std::string operator()(const swim::Refuted& e) {
+    std::string operator()(const swim::NodeRefuted& e) {
         return memberLine("refuted", e.member).finish();
     }
-    std::string operator()(const swim::Died& e) {
+    std::string operator()(const swim::NodeDied& e) {
         return memberLine("died", e.member).add("from", e.from).finish();
     }
-    std::string operator()(const swim::Left& e) { return memberLine("left", e.member).finish(); }
-    std::string operator()(const swim::Updated& e) {
+    std::string operator()(const swim::NodeLeft& e) {
+        return memberLine("left", e.member).finish();
+    }
+    std::string operator()(const swim::NodeUpdated& e) {
         return memberLine("updated", e.member).finish();
     }
     std::string operator()(const swim::Conflict& e) {
         return memberLine("conflict", e.existing).add("other", e.other.toString()).finish();
     }
-    std::string operator()(const swim::Reaped& e) {
+    std::string operator()(const swim::NodeReaped& e) {
         return beginLine("reaped").add("node", e.name).finish();
     }
     std::string operator()(const swim::SelfRefuted& e) {
-        // An incarnation of 0 means that the local node could not refute the suspicion, because the
-        // suspicion had the maximum incarnation.
+        // An incarnation of 0 means that the local node could not refute the suspicion. The
+        // suspicion had the maximum incarnation, so the next one wrapped around to 0.
         JsonLine line = beginLine(e.incarnation == 0 ? "refuteFailed" : "refuted");
         line.add("node", m_self).add("self", true).add("incarnation", e.incarnation);
         if (!e.suspectedBy.empty()) {

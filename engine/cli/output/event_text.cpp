@@ -45,32 +45,36 @@ struct TextWriter {
     std::string operator()(const swim::Event& event) { return std::visit(*this, event); }
     std::string operator()(const apps::AppEvent& event) { return std::visit(*this, event); }
 
-    std::string operator()(const swim::Joined& e) {
+    std::string operator()(const swim::NodeJoined& e) {
         return "joined     " + formatMember(e.member) + tagsText(e.member);
     }
-    std::string operator()(const swim::Suspected& e) {
+    std::string operator()(const swim::NodeSuspected& e) {
         return "suspected  " + formatMember(e.member) + " by " + printableName(e.from);
     }
     std::string operator()(const swim::SuspicionConfirmed& e) {
         return "confirmed  " + printableName(e.member.name()) + " also suspected by " +
                printableName(e.from);
     }
-    std::string operator()(const swim::Refuted& e) {
+    std::string operator()(const swim::NodeRefuted& e) {
         return "refuted    " + formatMember(e.member) + " is alive, incarnation " +
                std::to_string(e.member.incarnation);
     }
-    std::string operator()(const swim::Died& e) {
+    std::string operator()(const swim::NodeDied& e) {
         return "died       " + formatMember(e.member) + ", reported by " + printableName(e.from);
     }
-    std::string operator()(const swim::Left& e) { return "left       " + formatMember(e.member); }
-    std::string operator()(const swim::Updated& e) {
+    std::string operator()(const swim::NodeLeft& e) {
+        return "left       " + formatMember(e.member);
+    }
+    std::string operator()(const swim::NodeUpdated& e) {
         return "updated    " + formatMember(e.member) + tagsText(e.member);
     }
     std::string operator()(const swim::Conflict& e) {
         return "conflict   " + formatMember(e.existing) + " is also claimed by " +
                e.other.toString();
     }
-    std::string operator()(const swim::Reaped& e) { return "reaped     " + printableName(e.name); }
+    std::string operator()(const swim::NodeReaped& e) {
+        return "reaped     " + printableName(e.name);
+    }
     std::string operator()(const swim::SelfRefuted& e) {
         if (e.incarnation == 0) {
             return e.suspectedBy.empty()
@@ -161,7 +165,7 @@ struct TextWriter {
     std::string operator()(const swim::JoinedBatch& e) {
         std::string text;
         for (const swim::Member& member : e.members) {
-            text += (text.empty() ? "" : "\n") + (*this)(swim::Joined{member});
+            text += (text.empty() ? "" : "\n") + (*this)(swim::NodeJoined{member});
         }
         return text;
     }

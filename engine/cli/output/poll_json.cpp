@@ -159,8 +159,8 @@ const char* gossipName(poller::GossipKind kind) {
     return "user";
 }
 
-/// Returns the "verdict" of a diagnosis line. Causes without a verdict of their own use the cause
-/// name.
+/// Returns the value of the "verdict" key in the JSON line for an address diagnosis. Some causes
+/// have a special name there. The others use the name of the cause.
 std::string_view diagnosisVerdictName(const diagnosis::EndpointDiagnosis& finding) {
     if (finding.isHealthy()) {
         return "healthy";

@@ -53,7 +53,8 @@ std::string PollPrinter::handle(const events::EventRecord& report) {
         return m_json && m_repeats ? changeJson(*change, now) : "";
     }
     if (const auto* diagnosed = std::get_if<events::EndpointDiagnosed>(&report.event)) {
-        // The diagnosis replaces the plain "failed" line for this address.
+        // Record that this address has a diagnosis, so that no separate "failed" line is printed
+        // for it.
         m_explained.insert(diagnosed->finding->address);
         return {};
     }
@@ -121,8 +122,9 @@ std::string PollPrinter::tableText(const PingResults& pings) const {
     } else if (m_subcommand == PollSubcommand::Connectivity && !m_links.empty()) {
         text = connectivityText(m_links);
     }
-    // List the addresses that did not respond, unless a diagnosis or a finding already covers them.
-    // A poll of the whole cluster produces a finding for each unreachable member.
+    // List the addresses that did not respond, unless their failure is explained elsewhere in the
+    // output. That is the case if the address was diagnosed, and for the named members in `status`,
+    // which reports each unreachable member as a finding.
     for (const auto& [address, silent] : m_unanswered) {
         const bool explained = (m_subcommand == PollSubcommand::Status && !silent.name.empty()) ||
                                m_explained.count(address) > 0;
@@ -205,9 +207,10 @@ bool PollPrinter::isComplete() const {
                 return entry.second.verdict == poller::LinkProbed::Verdict::Reachable;
             });
         case PollSubcommand::Status:
-            // A known member that does not respond is reported in its verdict, so the result is
-            // still complete. An address without a node name was given by the user and has no
-            // verdict. If such an address does not respond, the result is incomplete.
+            // A known member that does not respond is still listed with the state that its peers
+            // report, so the result is complete. An unresponsive address without a node name was
+            // given by the user, and nothing is known about it. Such an address makes the result
+            // incomplete.
             return m_skippedCount == 0 &&
                    std::none_of(m_unanswered.begin(), m_unanswered.end(),
                                 [](const auto& entry) { return entry.second.name.empty(); });

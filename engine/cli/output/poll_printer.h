@@ -38,10 +38,12 @@ public:
     RepeatFilter& repeatFilter() { return m_repeatFilter; }
     const RepeatFilter& repeatFilter() const { return m_repeatFilter; }
 
-    /// Returns the time at which another poll can settle the undecided verdicts, or nullopt if
-    /// there are none.
+    /// If member lists disagree about a change that gossip may still be spreading, returns the time
+    /// after which another poll can show whether the disagreement persists. Otherwise returns
+    /// nullopt.
     const std::optional<base::Instant>& undecidedUntil() const { return m_status->undecidedUntil; }
-    /// Returns true if there is a failed member whose address is in no member list.
+    /// Returns true if a failed member is known by name only, so that its address must be looked up
+    /// before it can be polled.
     bool hasMemberWithoutAddress() const;
     /// Starts the second round of a one-shot poll. Member rows are not printed again, so further
     /// events only update the verdicts and findings.

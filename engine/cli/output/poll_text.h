@@ -19,7 +19,8 @@ std::string trafficText(const events::PollerMetrics& cost);
 /// Returns a line for received gossip, a failed poll or rejected input. Empty for other events.
 std::string gossipText(const poller::PollerEvent& event);
 
-/// Formats a member's tags and ring memberships, or its raw metadata if it has neither.
+/// Formats a member's tags and the dskit hash rings that it belongs to, or its raw metadata if it
+/// has neither.
 std::string metadataText(base::BytesView meta, const apps::Tags& ring = {});
 /// Formats a round-trip time, such as "0.4 ms".
 std::string formatRtt(base::Duration duration);

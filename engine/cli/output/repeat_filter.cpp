@@ -10,8 +10,8 @@ namespace swimscope::cli {
 
 namespace {
 
-/// Maximum number of series (groups of similar lines, see SeriesKey) that are tracked per source.
-/// Above this limit, lines from all new sources share one series per topic.
+/// Maximum number of series (groups of similar lines with the same topic and source) that are
+/// tracked separately. Above this limit, lines from all new sources share one series per topic.
 constexpr std::size_t kMaxSeries = 256;
 
 /// Returns the template of a phrase, without the names and numbers in its arguments.
@@ -56,7 +56,8 @@ struct SeriesKeyVisitor {
     SeriesKey operator()(const swim::Conflict& e) const {
         return {"conflict", std::string(e.existing.name())};
     }
-    /// Suppresses only empty or identical messages, so that no distinct message is lost.
+    /// Groups user messages for rate limiting. Only empty or identical messages count as repeats,
+    /// so that no distinct message is suppressed.
     SeriesKey operator()(const apps::AppMessage& e) const {
         if (e.bytes.empty() && e.omitted == 0) {
             return {"empty message", e.from.ip.toString()};
@@ -114,8 +115,9 @@ int RepeatFilter::timeout(Clock::time_point now) const {
     return static_cast<int>(m_next ? std::max<long long>(left.count(), 0) : -1);
 }
 
-/// Returns a summary for each series with suppressed lines. A series without suppressed lines is
-/// removed, so its next line is printed immediately.
+/// Returns a summary for each series (group of similar lines) in which lines were suppressed. A
+/// series without suppressed lines has stopped repeating and is removed, so its next line is
+/// printed immediately.
 std::string RepeatFilter::takeAll() {
     std::string text;
     for (auto series = m_series.begin(); series != m_series.end();) {

@@ -37,7 +37,7 @@ private:
     struct Series {
         std::string last;
         std::uint64_t suppressed = 0;
-        /// Number of lines in the series after the first.
+        /// Number of similar lines received after the first, whether printed or suppressed.
         std::uint64_t printed = 0;
     };
     std::string formatSummary(Series& series) const;

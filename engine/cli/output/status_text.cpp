@@ -79,7 +79,7 @@ std::vector<std::string> makeRow(const diagnosis::MemberStatus& member, const Wa
 }
 
 /// Returns text such as "c: suspect according to a, b; alive according to d", or an empty string if
-/// all responding observers agree.
+/// the member lists of all responding nodes agree about the member.
 std::string disagreementText(const diagnosis::ViewMatrix& views, std::size_t member) {
     std::map<std::string, std::vector<std::string>> sides;
     for (std::size_t i = 0; i < views.observers().size(); ++i) {
@@ -124,8 +124,8 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     std::stable_sort(members.begin(), members.end(), [](const auto* a, const auto* b) {
         return sortRank(a->nodeVerdict()) < sortRank(b->nodeVerdict());
     });
-    // Leave the SINCE column empty if the time of no state change is known. This is the case after
-    // a single poll.
+    // The SINCE column shows when each member entered its state. Leave it empty if that time is
+    // unknown for all members, as is the case after a single poll.
     const bool anyOnsetKnown = std::any_of(members.begin(), members.end(), [](const auto* member) {
         return !member->isStartTimeEstimated();
     });

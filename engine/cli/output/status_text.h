@@ -14,7 +14,8 @@ namespace swimscope::cli {
 /// RTT of the latest UDP ping by node name, or nullopt if that ping got no ack.
 using PingResults = std::map<std::string, std::optional<base::Duration>, std::less<>>;
 
-/// Returns "since 03:12:07", or "since before 03:12:07" if the time is an upper bound.
+/// Returns "since 03:12:07", or "since before 03:12:07" if the condition may have begun earlier
+/// than `since`.
 std::string formatSinceTime(base::Instant since, bool isUpperBound, const WallAnchor& now);
 
 /// Formats the member counts by verdict, a table of members with the most severe first, and the

@@ -7,14 +7,17 @@
 
 namespace swimscope::cli {
 
-/// Formats a diagnosis study: a table of scores by cause, worst first, with their goals, and
-/// commands that reproduce the failures.
+/// Formats the results of a diagnosis study, which tests the diagnosis engine on simulated faults.
+/// Prints a table of scores and their goals for each fault cause, worst first, and commands that
+/// reproduce the wrong diagnoses.
 std::string diagnosisText(const sim::DiagnosisStudy& study);
 /// Formats a diagnosis study as one JSON line. Ratios range from 0 to 1.
 std::string diagnosisJson(const sim::DiagnosisStudy& study);
-/// Generates the content of engine/diagnosis/learned_likelihood.inc.
+/// Generates the content of engine/diagnosis/learned_likelihood.inc, the table of how often each
+/// fault cause produced each symptom in simulations.
 std::string likelihoodTable(const std::vector<sim::SymptomCounts>& counts);
-/// Formats the transcript of one incident, followed by its diagnosis score.
+/// Formats the transcript of one simulated fault (an incident), followed by the score that the
+/// diagnosis engine got for it.
 std::string incidentText(const sim::IncidentResult& result,
                          const std::vector<std::string>& transcript);
 

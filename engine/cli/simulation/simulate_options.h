@@ -17,7 +17,8 @@ struct SimulateOptions {
     std::optional<std::uint64_t> seed;
     std::optional<base::Duration> duration;
     std::string script;
-    /// Path of a saved run to replay instead of a script. The replay must reproduce the saved hash.
+    /// Path of a saved run to replay instead of a script. The replay must reproduce the saved hash
+    /// of the event trace, which shows that both runs are identical.
     std::string run;
     bool converged = false;
     bool json = false;

@@ -125,7 +125,8 @@ base::Result<sim::SavedRun> loadSavedRun(const std::string& path) {
     return run;
 }
 
-/// Replays a saved run and verifies its hash.
+/// Replays a saved run and compares the hash of its event trace with the saved one, to verify that
+/// both runs are identical.
 int replay(const SimulateOptions& options, int output, int errors) {
     const auto saved = loadSavedRun(options.run);
     const auto script = saved ? sim::parseSavedScript(*saved) : base::Error{saved.error()};

@@ -31,7 +31,7 @@ struct SimulationResult {
 /// Collects the results from the cluster. The caller fills in CPU time, memory and problems.
 SimulationResult collectResult(const sim::Cluster& cluster);
 
-/// Formats the result as a human-readable table that ends with the hash.
+/// Formats the result as a human-readable table that ends with the hash of the run's event trace.
 std::string resultText(const SimulationResult& result);
 /// Formats the result as one JSON line. Durations with the suffix "Ms" are in milliseconds, and
 /// missing values are null.

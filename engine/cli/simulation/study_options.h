@@ -20,10 +20,11 @@ struct StudyCommand {
     sim::StudyOptions options;
     /// Options of the "diagnosis" study. Its seed is copied from `options`.
     sim::DiagnosisStudyOptions diagnosis;
-    /// Prints the transcript of each incident instead of aggregate scores.
+    /// Prints the transcript of each simulated fault (incident) instead of the aggregate diagnosis
+    /// scores.
     bool explain = false;
-    /// Counts the symptoms that each cause produces, to generate the likelihood table of the
-    /// diagnosis.
+    /// Counts the symptoms that each simulated fault cause produces. The counts form the likelihood
+    /// table from which the diagnosis engine infers causes.
     bool learn = false;
 };
 

@@ -174,7 +174,8 @@ private:
         return text;
     }
 
-    /// A theoretical series uses the color of the measured series that precedes it.
+    /// A series of theoretical values is drawn in the same color as the measured series that
+    /// precedes it, so that the two appear as a pair.
     std::string drawSeries(const sim::StudyChart::Line& line, std::size_t number) const {
         std::size_t color = 0;
         for (std::size_t i = 1; i <= number; ++i) {

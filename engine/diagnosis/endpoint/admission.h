@@ -8,8 +8,8 @@
 
 namespace swimscope::diagnosis {
 
-/// Returns an explanation if a cluster with these members admits only its own servers, or nullopt
-/// if other nodes may join.
+/// Returns an explanation if these members form a Nomad server cluster or a Consul WAN pool, which
+/// only servers of that product can join. Returns nullopt for any other cluster.
 std::optional<base::Phrase> describeJoinRestriction(const std::vector<poller::ViewRow>& members);
 
 }  // namespace swimscope::diagnosis

@@ -15,9 +15,9 @@ int severityRank(const EndpointDiagnosis& finding) {
                                 : static_cast<int>(finding.inbound == InboundStatus::Closed);
 }
 
-/// Returns whether the endpoint can ping this host. If the requested ping did not arrive, inbound
-/// UDP counts as blocked only if the node returned its member list. Otherwise the node may simply
-/// be down.
+/// Returns whether UDP from the checked node reaches this host. The check asks the node to ping
+/// this host. If that ping did not arrive, inbound UDP counts as blocked only if the node returned
+/// its member list. Otherwise the node may simply be down.
 InboundStatus inboundStatus(const poller::EndpointCheckResult& check) {
     if (!check.reversePingRequested) {
         return InboundStatus::NotRequested;

@@ -100,7 +100,7 @@ void appendPingEvidence(const PingResult& pings, const Phrase& target, std::vect
         return;
     }
     Phrase result = pings.rtt ? phrase("ack received in {0}", base::formatMilliseconds(*pings.rtt))
-                              : appendDetail(phrase("no ack, {0} sent", pings.sent),
+                              : appendDetail(phrase("no ack ({0} sent)", pings.sent),
                                              pings.sendError ? pings.sendError->reason.text() : "");
     out.push_back(phrase("UDP ping for {0}: {1}", target, result));
 }
@@ -135,7 +135,7 @@ std::vector<Phrase> formatEvidence(const EndpointCheckResult& check) {
                           ? phrase("UDP reverse probe to {0}: ping received in {1}",
                                    check.self.toString(),
                                    base::formatMilliseconds(*check.reversePing.rtt))
-                          : phrase("UDP reverse probe to {0}: no ping received, {1} requested",
+                          : phrase("UDP reverse probe to {0}: no ping received ({1} requested)",
                                    check.self.toString(), check.reversePing.sent));
     }
     if (check.rows > 0) {

@@ -71,7 +71,8 @@ bool isMemberlistReply(CheckReply reply) {
            reply == CheckReply::WrongKey || reply == CheckReply::Plaintext;
 }
 
-/// Adds the signs shown by a follow-up request.
+/// Adds the observations from a follow-up request, that is, a request sent after the initial
+/// push/pull to narrow down the cause of a problem.
 void addFollowUpObservations(const CheckResponse& response, EndpointObservations& signs) {
     const CheckReply reply = response.reply;
     const bool web = reply == CheckReply::Http || reply == CheckReply::Http2;
@@ -106,8 +107,8 @@ void addFollowUpObservations(const CheckResponse& response, EndpointObservations
     }
 }
 
-/// Returns true if the responding node has neither the expected name nor the name that the member
-/// list has for this address.
+/// Returns true if the responding node is not the expected node, or if the member list has only
+/// other names for this address.
 bool hasUnexpectedName(const EndpointCheckResult& check, const poller::NameLookup& naming) {
     const bool known = !naming.name.empty();
     const bool denied =

@@ -10,7 +10,7 @@ namespace swimscope::diagnosis {
 
 /// A single fact observed during an endpoint check.
 enum class EndpointObservation : std::uint8_t {
-    // Symptoms. A healthy endpoint has none of these.
+    // Observations that indicate a fault. A healthy endpoint has none of these.
     NameUnknown,     ///< The host name does not resolve.
     Refused,         ///< The connection is refused.
     NoRoute,         ///< The connection times out or the host is unreachable.
@@ -33,7 +33,8 @@ enum class EndpointObservation : std::uint8_t {
     NameVaries,            ///< A different node responds each time.
     LocalVersionRejected,  ///< The cluster rejects the local node's protocol versions.
     VersionConflict,
-    // Signs that only distinguish between causes.
+    // Observations that are not faults in themselves. They only help to distinguish between
+    // possible causes.
     MemberList,        ///< Returned its member list in some attempt.
     UdpAck,            ///< Answers UDP pings.
     TcpAck,            ///< Answers TCP pings.
@@ -41,15 +42,17 @@ enum class EndpointObservation : std::uint8_t {
     LabelNotExpected,  ///< Responds when the label is omitted.
     LabelMismatch,     ///< Supports labels but expects a different one.
     LabelUnsupported,  ///< Does not support labels.
-    Dskit,             ///< Uses memberlist over the dskit transport.
-    /// The node listed at the checked address responds at another address, which is listed for the
-    /// node that responded here.
+    /// Runs memberlist over the TCP-only transport of Grafana's dskit library, as Loki and Mimir
+    /// do.
+    Dskit,
+    /// Two nodes have swapped addresses: each responds at the address that the member list has for
+    /// the other.
     Swapped,
     SharedAddress,  ///< The member list has several live nodes at this address.
     OtherPort,      ///< The port is a known product port that is not used for gossip.
 };
 
-/// A set of EndpointSign values.
+/// A set of EndpointObservation values.
 class EndpointObservations {
 public:
     constexpr EndpointObservations() = default;
@@ -80,7 +83,7 @@ private:
     std::uint64_t m_bits = 0;
 };
 
-/// Returns the subset of `signs` that are symptoms and so need a cause.
+/// Returns the observations in `signs` that indicate a fault, which the diagnosis must explain.
 EndpointObservations filterSymptoms(EndpointObservations signs);
 EndpointObservations collectObservations(const poller::EndpointCheckResult& check);
 

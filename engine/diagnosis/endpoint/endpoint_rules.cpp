@@ -53,7 +53,7 @@ Phrase formatGossipPortAdvice(const EndpointCheckResult& check) {
 
 EndpointMessage describeUnknownHost(const EndpointCheckResult& check) {
     return {phrase("Cannot resolve host name {0}.", quoteUntrusted(check.target)),
-            phrase("Check the spelling and the DNS settings of this host, or use an IP address.")};
+            phrase("Check the spelling and this host's DNS settings, or use an IP address.")};
 }
 
 EndpointMessage describeLocalFirewall(const EndpointCheckResult& check) {
@@ -94,7 +94,7 @@ EndpointMessage describeNoRoute(const EndpointCheckResult& check) {
     if (first.failure == io::Failure::NoNetwork ||
         first.failure == io::Failure::AddressUnavailable) {
         return {phrase("No route from this host to {0}: {1}.", formatAddress(check), first.detail),
-                phrase("Check the network connection, VPN and routes of this host."), &first};
+                phrase("Check this host's network connection, VPN and routes."), &first};
     }
     return {phrase("Cannot connect to {0}: {1}.", formatAddress(check), first.detail),
             phrase("Check the address, routing and firewalls. A closed port would have refused the "
@@ -103,11 +103,11 @@ EndpointMessage describeNoRoute(const EndpointCheckResult& check) {
 }
 
 EndpointMessage describeFdExhaustion(const EndpointCheckResult& check) {
-    return {phrase("The node at {0} responds to UDP pings but does not serve TCP connections. It "
-                   "may be out of file descriptors.",
+    return {phrase("The node at {0} responds to UDP pings but not to TCP requests. It may be out "
+                   "of file descriptors.",
                    formatAddress(check)),
-            phrase("Check the node's open files and their limit (ls /proc/PID/fd, ulimit -n), and "
-                   "identify the clients that keep connections open."),
+            phrase("Compare the node's open file count with its limit (ls /proc/PID/fd, ulimit "
+                   "-n), and identify the clients that keep connections open."),
             &firstResponse(check)};
 }
 
@@ -126,7 +126,7 @@ EndpointMessage describeNonGossipPort(const EndpointCheckResult& check) {
     return {port && port->use == apps::PortUse::Commands
                 ? phrase("{0} appears to be the {1} RPC port, not the gossip port.",
                          formatAddress(check), product)
-                : phrase("{0} appears to be a {1} port other than the gossip port.",
+                : phrase("{0} appears to be a {1} port, but not the gossip port.",
                          formatAddress(check), product),
             formatGossipPortAdvice(check), &firstResponse(check)};
 }
@@ -184,7 +184,7 @@ EndpointMessage describeLabelMismatch(const EndpointCheckResult& check) {
                 phrase("Set the label that the cluster's nodes were started with."),
                 &firstResponse(check)};
     }
-    return {phrase("The label {1} does not match the label of the node at {0}.",
+    return {phrase("The label {1} does not match the one used by the node at {0}.",
                    formatAddress(check), quoteUntrusted(check.label)),
             phrase("Check the label. It must match exactly."), &firstResponse(check)};
 }
@@ -273,7 +273,7 @@ EndpointMessage describeUnknownProtocol(const EndpointCheckResult& check) {
 
 EndpointMessage describeClosed(const EndpointCheckResult& check) {
     return {phrase("{0} closes every TCP connection without a response. It may be a proxy with no "
-                   "backend or a different service.",
+                   "backend, or a different service.",
                    formatAddress(check)),
             formatGossipPortAdvice(check), &firstResponse(check)};
 }
@@ -312,8 +312,8 @@ EndpointMessage describeUnexpectedName(const EndpointCheckResult& check) {
 EndpointMessage describeDuplicateAddress(const EndpointCheckResult& check) {
     const std::string firstName = quoteUntrusted(check.namesAtAddress.front());
     const std::string other = quoteUntrusted(check.namesAtAddress.back());
-    return {phrase("{0} and {1} share the address {2} and respond alternately.", firstName, other,
-                   formatAddress(check)),
+    return {phrase("{0} and {1} share the address {2}. Responses alternate between them.",
+                   firstName, other, formatAddress(check)),
             phrase("Assign different addresses to {0} and {1}.", firstName, other),
             &firstResponse(check)};
 }
@@ -367,8 +367,8 @@ EndpointMessage describeUdpBlocked(const EndpointCheckResult& check) {
                              formatAddress(check))
                     : phrase("The node at {0} responds over TCP but not over UDP ({1}).",
                              formatAddress(check), failed->reason),
-            phrase("Allow UDP on the same port in both directions. This result is expected with a "
-                   "TCP port forward, where polling works but pings do not."),
+            phrase("Allow UDP on the same port in both directions. This is expected with a TCP "
+                   "port forward, where polling works but pings do not."),
             &firstResponse(check)};
 }
 

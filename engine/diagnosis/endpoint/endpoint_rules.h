@@ -17,16 +17,17 @@ struct EndpointMessage {
     const poller::CheckResponse* decisiveResponse = nullptr;
 };
 
-/// A rule that maps the signs observed at an endpoint to a cause.
+/// A rule that maps the observations from an endpoint check, such as a refused connection, to a
+/// cause.
 struct EndpointRule {
     CauseCode code;
-    /// Signs that must all be present.
+    /// Observations that must all be present for the rule to match.
     EndpointObservations requiresAll;
-    /// Signs of which at least one must be present. Ignored if empty.
+    /// Observations of which at least one must be present for the rule to match. Ignored if empty.
     EndpointObservations requiresAny;
-    /// Signs that this cause explains.
+    /// Observations that this cause explains.
     EndpointObservations explains;
-    /// Signs that rule out this cause.
+    /// Observations that rule out this cause.
     EndpointObservations excludedBy;
     EndpointMessage (*describe)(const poller::EndpointCheckResult& check);
 

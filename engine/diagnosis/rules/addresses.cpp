@@ -19,7 +19,8 @@ std::vector<ReportedAddress> reportedAddresses(const ClusterSnapshot& snapshot,
     std::vector<ReportedAddress> all;
     for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
         const poller::ViewRow* row = snapshot.row(member, responder);
-        // Skip observers whose name is unknown, because such an observer may be the member itself.
+        // Skip a member list whose sender could not be identified. Only the reports of peers count
+        // here, and that list may be the member's own.
         if (!row || row->state == poller::ReportedState::Dead ||
             row->state == poller::ReportedState::Left ||
             snapshot.view(responder).observer.empty()) {
@@ -89,9 +90,9 @@ bool detectAddressCollision(const ClusterSnapshot& snapshot, std::size_t member,
                 first ? *advertised : *otherAdvertised, first ? *otherAdvertised : *advertised));
             return true;
         }
-        // Report nothing yet if the other node was last polled before this member's own entry
-        // changed. That poll result may be outdated, and the other node may advertise a different
-        // address by now.
+        // The member advertises the address at which the other node responded. Do not report a
+        // duplicate address yet if that response predates the last change of the member's own
+        // entry, because the other node may have moved since.
         const ViewMatrix& matrix = snapshot.matrix();
         const auto column = matrix.findObserver(otherName);
         if (!snapshot.isOneShot() && column &&

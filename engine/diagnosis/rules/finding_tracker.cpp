@@ -15,8 +15,8 @@ namespace {
 /// A finding that recurs within this time is reopened instead of reported as new.
 constexpr base::Duration kReopenWindow = std::chrono::seconds(30);
 
-/// Keeps a finding active when a single evaluation does not detect its symptom. This happens, for
-/// example, while a node is flapping or when it misses a poll round.
+/// Time for which a finding stays active after it was last detected. This bridges a single
+/// evaluation that misses the problem, for example while a node is flapping or misses a poll round.
 constexpr base::Duration kShortGracePeriod = std::chrono::milliseconds(1500);
 
 /// Time until all nodes have been polled again: the five-second interval plus the duration of a
@@ -55,9 +55,9 @@ bool hasCulprit(const Finding& finding, const std::string& name) {
     return std::find(finding.nodes.begin(), culprits, name) != culprits;
 }
 
-/// Returns how long a finding stays visible with info severity after it is no longer detected. Only
-/// three kinds of finding stay visible: false suspicions, recurring problems other than restarts,
-/// and unexplained suspicions. The period is zero for all other findings.
+/// Returns how long a finding stays visible with info severity after it is no longer detected, so
+/// that the cluster is not reported as healthy between two occurrences. The period is nonzero only
+/// for false suspicions, recurring problems other than restarts, and unexplained suspicions.
 base::Duration cooldownPeriod(const Finding& finding, bool isRecurring) {
     return finding.cause == CauseCode::FalseSuspicions             ? 4 * kReopenWindow
            : isRecurring && finding.cause != CauseCode::Restarting ? kReopenWindow
@@ -178,7 +178,8 @@ bool FindingTracker::shouldStayActive(base::Instant now, const DetectionState& t
 
 bool FindingTracker::isSuperseded(const Finding& finding) const {
     return std::any_of(m_findings.begin(), m_findings.end(), [&finding](const Finding& other) {
-        // A partition explains why a node suspects the nodes in the other groups.
+        // A partition finding supersedes a finding about any node in that partition, because the
+        // partition explains why the node suspects the nodes in the other groups.
         if (other.cause == CauseCode::Partition && other.severity == Severity::Critical) {
             return std::find(other.nodes.begin(), other.nodes.end(), finding.subject) !=
                    other.nodes.end();
@@ -322,7 +323,7 @@ FindingBuilder makeUdpBlockedFinding(std::string_view name) {
     FindingBuilder finding(CauseCode::UdpBlocked, Severity::Warning, name);
     finding.text(phrase("UDP blocked: {0} (responds over TCP only)", name))
         .advice(phrase(
-            "Allow UDP on the gossip port of {0} in both directions. Blocked UDP causes flapping.",
+            "Allow UDP on {0}'s gossip port in both directions. Blocked UDP causes flapping.",
             name))
         .culprit(name);
     return finding;

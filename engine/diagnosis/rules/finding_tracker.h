@@ -36,8 +36,8 @@ private:
     struct DetectionState {
         /// When the finding was last detected.
         base::Instant lastSeen{};
-        /// The original finding. Set only during the cooldown, while a copy with info severity is
-        /// shown in its place.
+        /// The original finding, saved during the cooldown. The cooldown is a short period after a
+        /// problem is last detected, in which a copy with info severity is shown instead.
         std::optional<Finding> findingBeforeCooldown;
     };
 
@@ -58,7 +58,8 @@ private:
 };
 
 /// Builds a Finding and enforces the limit on evidence lines. The node list is not limited here,
-/// because the solver needs all of it. FindingTracker truncates it.
+/// because matching symptoms to findings needs the complete list. FindingTracker truncates it
+/// afterward.
 class FindingBuilder {
 public:
     FindingBuilder(CauseCode cause, Severity severity, std::string_view subject);

@@ -36,10 +36,10 @@ struct Prior {
     std::initializer_list<SymptomKind> symptoms;
 };
 
-/// Hand-written priors. Each entry gives the cost of a cause and the symptoms that it produces in
-/// real clusters. The symptoms are listed by hand because the simulator may not reproduce all of
-/// them. Symptoms learned from simulation are added to the lists. A cause without listed symptoms
-/// is detected from direct evidence instead.
+/// Hand-written priors. Each entry gives the cost of a cause, which is higher for rarer causes, and
+/// the symptoms that the cause produces in real clusters. These symptoms supplement those learned
+/// from simulation, because the simulator may not reproduce all of them. A cause without listed
+/// symptoms is detected from direct evidence instead.
 const Prior kPriors[] = {
     {CauseCode::Dead,
      1.0,
@@ -152,13 +152,15 @@ std::optional<double> likelihood(CauseCode cause, SymptomKind symptom) {
 }
 
 double symptomCost(CauseCode cause, SymptomKind symptom) {
-    // The solver prefers causes with low cost. A symptom seen in at least half of the simulated
-    // incidents adds no cost, because the counts are too imprecise to rank common symptoms.
+    // The diagnosis prefers the explanation with the lowest cost, and a symptom costs more the
+    // rarer it is for a cause. A symptom seen in at least half of the cause's simulated incidents
+    // costs nothing, because the counts are too imprecise to rank common symptoms.
     constexpr double kCommonShare = 0.5;
     // A symptom that was never observed still gets a nonzero probability.
     constexpr double kMinShare = 1.0 / (kTrainingRuns + 1);
-    // This weight keeps a symptom's cost smaller than the difference between two prior costs.
-    // Symptoms therefore only break ties between equally common causes.
+    // Causes are ranked by a base cost for their rarity plus a cost per symptom. This weight keeps
+    // a symptom's cost below the difference between two base costs, so symptoms only break ties
+    // between equally common causes.
     constexpr double kWeight = 0.03;
     const double share = std::max(likelihood(cause, symptom).value_or(1), kMinShare);
     return share >= kCommonShare ? 0 : kWeight * std::log(kCommonShare / share);

@@ -83,8 +83,8 @@ private:
         }
     }
 
-    /// Returns true if all observers that do not report the member alive are Swimscope nodes.
-    /// Swimscope nodes join and leave often, so their views may be incomplete.
+    /// Returns true if the only nodes that do not report the member alive are run by Swimscope
+    /// instances. Such nodes join and leave often, so their member lists may be incomplete.
     bool isDisputedOnlyBySwimscope(const Tally& tally) const {
         const std::size_t dissenters = tally.total() - tally.alive;
         if (m_swimscopeObservers == 0 || dissenters > m_swimscopeObservers || tally.alive == 0) {
@@ -107,7 +107,8 @@ private:
         if (sides.left.empty() || !sides.dead.empty() || !m_snapshot.isResponding(m_member)) {
             return;
         }
-        // Ignore member lists that were fetched before the node returned.
+        // The node may have rejoined after its leave. Ignore member lists that were fetched before
+        // gossip could spread the rejoin, because they are expected to show the node as left.
         const auto selfIndex = m_snapshot.findResponder(status.name());
         base::Instant back =
             selfIndex ? m_snapshot.reportedSince(m_member, *selfIndex) : base::Instant{};
@@ -178,8 +179,9 @@ private:
             !sides.left.empty()) {
             return;
         }
-        // With periodic polling, wait until push/pull has had time to add the missing entry. A
-        // one-shot poll cannot wait that long, so it waits only for gossip.
+        // Choose how long a node may be missing from a member list before that is reported. With
+        // periodic polling, allow time for push/pull to add the entry. A one-time poll cannot wait
+        // that long, so it allows time only for gossip.
         const base::Duration timeout = m_snapshot.isOneShot() ? m_snapshot.gossipPropagationTime()
                                                               : m_snapshot.antiEntropyTime();
         std::vector<std::size_t> without;
@@ -188,8 +190,9 @@ private:
                 without.push_back(responder);
             }
         }
-        // If the verdict is still dead but some observers have started to list the node as alive,
-        // report the missing entries without waiting for the timeout.
+        // The node's overall state is still dead, but no member list marks it dead any longer, and
+        // some list it as alive again. Report the lists that omit the node without waiting for the
+        // timeout.
         if (without.empty() && status.verdict() == Verdict::Dead && sides.dead.empty()) {
             without = sides.absent;
         }
@@ -209,7 +212,8 @@ private:
         if (!reach || status.verdict() == Verdict::Left) {
             return;
         }
-        // Ignore failures from before the node returned.
+        // With periodic polling, ignore fetch failures that predate the node's current state, such
+        // as those from an outage that has ended.
         if (reach->isFetchFailing() &&
             (m_snapshot.isOneShot() || reach->lastFailureAt >= status.since())) {
             const bool isConfirmed = m_snapshot.isOneShot() ||

@@ -27,7 +27,8 @@ struct RuleContext {
     const StaleSelfEntryTracker& staleSelfEntries;
 };
 
-/// Returns the current symptoms in member order. Swimscope nodes never have symptoms.
+/// Returns the current symptoms in member order. Nodes that are run by a Swimscope instance are
+/// skipped, because they only monitor the cluster.
 std::vector<Symptom> collectSymptoms(const RuleContext& context);
 
 }  // namespace swimscope::diagnosis

@@ -18,8 +18,8 @@ public:
     SetCoverSolver(const std::vector<Symptom>& symptoms, const std::vector<Hypothesis>& hypotheses)
         : m_symptoms(symptoms), m_hypotheses(hypotheses), m_explainedBy(symptoms.size(), 0) {
         std::unordered_map<std::string_view, std::vector<std::size_t>> bySubject;
-        // Indexes the suspicions by the node that started them, because a faulty node also suspects
-        // its peers.
+        // Also index each suspicion by the node that raised it. A faulty node suspects healthy
+        // peers, so a fault of that node can explain those suspicions.
         std::unordered_map<std::string_view, std::vector<std::size_t>> bySuspecter;
         for (std::size_t i = 0; i < symptoms.size(); ++i) {
             bySubject[symptoms[i].node].push_back(i);
@@ -72,8 +72,9 @@ public:
             selectHypothesis(*best);
         }
         dropRedundant();
-        // Add the standalone findings last. Of two findings with the same cause and subject, only
-        // the first is kept, and the one that explains symptoms should win.
+        // Add the findings that are proven but explain no symptom last. Of two findings with the
+        // same cause and subject, only the first is kept, and the one that explains symptoms should
+        // win.
         chooseProven(/*explaining=*/false);
         return m_chosen;
     }

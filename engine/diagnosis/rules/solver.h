@@ -13,8 +13,8 @@ namespace swimscope::diagnosis {
 struct Hypothesis {
     /// The finding to report if the hypothesis is chosen.
     Finding finding;
-    /// The members whose symptoms the hypothesis explains, as far as its cause can produce those
-    /// symptoms. The hypothesis also explains broken links to or from these members, and suspicions
+    /// The members affected by this cause. The hypothesis explains each of their symptoms that the
+    /// cause can produce, including broken links to or from them. It also explains suspicions
     /// raised by the nodes that the finding blames.
     std::vector<std::string> members;
     /// True if the evidence is conclusive, so the finding is always reported.
@@ -31,10 +31,11 @@ public:
     /// its nodes.
     void addConfirmed(Finding finding);
     void addConfirmed(Finding finding, std::vector<std::string> members);
-    /// Adds a finding with conclusive evidence that explains no symptoms. It is reported unless the
-    /// solver chooses another finding with the same cause and subject.
+    /// Adds a finding that is proven but is not used to explain any symptom. It is reported unless
+    /// a finding with the same cause and subject is chosen to explain symptoms.
     void addStandalone(Finding finding);
-    /// Adds a candidate that is reported only if the solver chooses it.
+    /// Adds a possible cause. It is reported only if explainSymptoms() selects it as the best
+    /// explanation of some symptoms.
     void addCandidate(Finding finding, double penalty = 0);
     void addCandidate(Finding finding, std::vector<std::string> members, double penalty = 0);
 

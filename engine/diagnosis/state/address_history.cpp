@@ -8,7 +8,8 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// A process cannot exit and restart at another address within this time.
+/// Minimum time that a process needs to exit and restart at another address. If one name responds
+/// at two addresses within this time, two processes are using that name.
 constexpr base::Duration kMinRestartTime = std::chrono::seconds(1);
 
 }  // namespace
@@ -29,8 +30,9 @@ void AddressHistory::handleView(const poller::MemberView& view) {
     if (!view.observer.empty()) {
         return recordName(view, view.observer);
     }
-    // The node that sent the member list could not be identified. Record any names that were
-    // confirmed by a ping before or after the fetch.
+    // A push/pull response does not name its sender, so the poller identifies the sender by pinging
+    // the address before and after the fetch. That was inconclusive here, so record each name that
+    // acked one of those pings.
     for (const std::string& name : {view.nameBefore, view.nameAfter}) {
         if (!name.empty()) {
             recordName(view, name);

@@ -12,7 +12,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Longest delay that a one-shot poll waits for a recheck.
+/// When member lists disagree, another poll is requested to check whether the disagreement
+/// persists. No such request is made if the change needs longer than this to spread, so that a
+/// one-time poll does not wait too long.
 constexpr base::Duration kMaxRecheckDelay = 10s;
 /// memberlist's default retransmit multiplier and push/pull interval for a LAN, and its slower
 /// default gossip interval for a WAN.
@@ -101,7 +103,8 @@ std::int64_t ClusterSnapshot::recoveryCount(std::size_t member) const {
     for (const Absence& dispute : status.history()->disputes) {
         times.push_back(dispute.until);
     }
-    // Ignore recoveries from before the last restart.
+    // Count only the recoveries from suspicion since the node's last restart. A restart is an
+    // outage in which connections were refused.
     const auto& absences = status.history()->absences;
     const auto ended = std::find_if(absences.rbegin(), absences.rend(),
                                     [](const Absence& absence) { return absence.refused; });

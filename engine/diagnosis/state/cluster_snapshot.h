@@ -16,8 +16,9 @@ namespace swimscope::diagnosis {
 
 class MemberTracker;
 
-/// The responding observers grouped by the state that they report for one member, as sorted
-/// responder indexes. The member's own view is kept separately.
+/// The recently polled nodes, grouped by the state that their member lists show for one member.
+/// Each group is a sorted list of indexes into the snapshot's responders. The member's entry in its
+/// own list is kept separately.
 struct ObserversByState {
     std::vector<std::size_t> alive;
     std::vector<std::size_t> suspect;
@@ -81,8 +82,8 @@ public:
     std::size_t responderCount() const { return m_responders.size(); }
     const std::string& responderName(std::size_t responder) const;
     const poller::MemberView& view(std::size_t responder) const;
-    /// Returns the responder index for `name`, or nullopt if that node is not a responding
-    /// observer.
+    /// Returns the index of `name` among the responders, which are the nodes with a recently
+    /// fetched member list. Returns nullopt if the node is not one of them.
     std::optional<std::size_t> findResponder(std::string_view name) const;
     const poller::ViewRow* row(std::size_t member, std::size_t responder) const;
     /// Returns the state that `responder` reports for `member`, or nullopt if it does not list the
@@ -129,16 +130,18 @@ private:
     const MemberIndex& m_memberIndex;
     const ReachabilityTracker& m_reachability;
     PollCadence m_cadence;
-    /// The matrix column of each responder, in ascending order.
+    /// The matrix column of each node whose member list was fetched recently (a responder), in
+    /// ascending order.
     std::vector<std::size_t> m_responders;
-    /// For each responder, whether its view is partial.
+    /// For each responding node, whether its member list was received incompletely.
     std::vector<char> m_partial;
     /// Index of the key that most responders use. Empty if all respond in plaintext.
     std::optional<std::size_t> m_majorityKey;
     bool m_hasAnyPacketLoss = false;
     base::Duration m_gossipPropagationTime;
     base::Duration m_antiEntropyTime;
-    /// Mutable because the rules, which have only const access, request rechecks.
+    /// The time after which another poll is needed. Mutable because the diagnosis rules request
+    /// that poll through a const snapshot.
     mutable std::optional<base::Instant> m_recheckTime;
 };
 

@@ -9,9 +9,9 @@
 
 namespace swimscope::diagnosis {
 
-/// Precomputed results of a scan over all members, for rules that compare members. It stays valid
-/// until their traits change, so an idle cluster is not rescanned. All lists hold row indexes in
-/// ascending order.
+/// Precomputed results of a scan over all members, for rules that compare members. The index is
+/// rebuilt only when a member's summary (MemberTraits) changes, so an idle cluster is not
+/// rescanned. All lists hold row indexes in ascending order.
 struct MemberIndex {
     explicit MemberIndex(std::span<const MemberTraits> members);
 
@@ -21,9 +21,9 @@ struct MemberIndex {
     /// Live peers that must be checked for duplicate IDs or similar names, because they have a node
     /// ID or a name that is not normalized.
     std::vector<std::size_t> ambiguousIdentities;
-    /// `undialableOrAbsent` lists the members that have no usable address or are not live peers
-    /// (see MemberTraits::isDialable()). `loopbackCount` is the number of remaining members that
-    /// have a loopback address.
+    /// `undialableOrAbsent` lists the members that have no usable address, are dead or left, never
+    /// appeared in a member list, or are run by Swimscope (see MemberTraits::isDialable()).
+    /// `loopbackCount` is the number of other members that have a loopback address.
     std::vector<std::size_t> undialableOrAbsent;
     std::size_t loopbackCount = 0;
     /// One representative member for each distinct set of protocol versions. It is the first alive

@@ -18,7 +18,8 @@ using namespace std::chrono_literals;
 /// A member that has left, or a failed member that Serf has removed, stays visible for this long
 /// after all observers have reaped it.
 constexpr base::Duration kLeftRetention = 60s;
-/// Time that it takes to detect a link failure.
+/// Time that it takes to detect a link failure. Failures reported within this time after a node
+/// returns may stem from its downtime and are ignored.
 constexpr base::Duration kLinkFailureDelay = 3s;
 /// If at most one in this many rows needs evaluation, only those rows are visited instead of the
 /// whole table.
@@ -237,8 +238,9 @@ void MemberTracker::setStatus(std::size_t row, MemberStatus status) {
 }
 
 base::Ref<NodeEvaluation> MemberTracker::internEvaluation(NodeEvaluation evaluation) {
-    // Hash only the incarnation and the role. In a healthy cluster, members differ only in these
-    // fields.
+    // The hash only selects a cache slot, and the full comparison follows. The incarnation and the
+    // role (such as server or client) are enough, because members of a healthy cluster differ only
+    // in these fields.
     const std::size_t hash =
         evaluation.incarnation + std::hash<std::string>()(evaluation.role->role);
     base::Ref<NodeEvaluation>& last = m_evaluationCache[hash % m_evaluationCache.size()];
@@ -279,8 +281,9 @@ void MemberTracker::evaluate(const Inputs& inputs, std::size_t row) {
     TrackingState& tracking = update.tracking;
     const bool unknown = m_members[row].verdict() == Verdict::Unknown;
     tracking.lastKnown = unknown ? update.lastKnown : nullptr;
-    // A member is stable only if this evaluation changed nothing. A new member also qualifies,
-    // because evaluating it again would give the same result.
+    // Later evaluations can skip a member that is marked stable. Mark the member only if this
+    // evaluation changed nothing. A new member also qualifies, because evaluating it again would
+    // give the same result.
     tracking.stable = (same || isNew) && isStable(inputs, row, m_members[row]);
     if (!tracking.stable) {
         m_unstableRows.push_back(row);
@@ -477,7 +480,8 @@ VerdictInputs MemberTracker::collectVerdictInputs(const Inputs& inputs, RowUpdat
                         (!newest || newest->incarnation <= update.lastKnown->incarnation);
     }
     if (!name.empty() && name == inputs.self) {
-        // An earlier local node may have left under this name, but the current one is running.
+        // This member is the running local node. Any leave recorded under its name belongs to an
+        // earlier local node, so ignore that leave.
         votes.hasLeft = false;
         votes.reportsSelfAsLeft = false;
     }
@@ -514,7 +518,8 @@ void MemberTracker::computeEvaluation(const Inputs& inputs, RowUpdate& update) {
             now.role.modify([&product](apps::MemberRole& role) { role.product = product; });
         }
     }
-    // During the first round, defer the verdict until the member itself has been polled.
+    // During the first poll round, few member lists are available. Leave the member's state unknown
+    // until the member itself has been polled.
     const bool early =
         inputs.isPolling && !inputs.hasCompletedRound && !votes.responds && !update.reach;
     now.nodeVerdict = early ? NodeVerdict() : diagnosis::computeVerdict(votes);
@@ -586,8 +591,9 @@ void MemberTracker::updateAbsence(const Inputs& inputs, const RowUpdate& update,
                       kMaxAbsences);
         return;
     }
-    // If a member responded at an address that it does not advertise, later polls are expected to
-    // fail. Such failures do not mean that the member is absent.
+    // Failed polls count as downtime only for a member that has responded before. Exclude a member
+    // that responded at an address that it does not advertise, because its later polls are expected
+    // to fail even while it runs.
     const bool silent =
         reach && reach->lastResponse() && reach->isUnresponsive() && !reach->unadvertisedAddress;
     const bool isUnknown = now.verdict() == Verdict::Unknown;
@@ -623,10 +629,10 @@ void MemberTracker::updateAbsence(const Inputs& inputs, const RowUpdate& update,
     }
 }
 
-/// Sets the time up to which failed probes to or from the member are ignored, so that downtime is
-/// not reported as broken links. The cutoff is shortly after the member last came back. For a
-/// Swimscope node, it is measured from the start of the current verdict, because such nodes often
-/// rejoin from a different address.
+/// Sets the time up to which failed probes to or from the member are ignored, so that its downtime
+/// is not reported as broken links. The cutoff is shortly after the member's last outage ended. For
+/// a node run by Swimscope, it is shortly after the node's last state change instead, because such
+/// nodes often rejoin from a different address.
 void MemberTracker::updateLinkFailureCutoff(RowUpdate& update) {
     const Reachability* reach = update.reach;
     NodeEvaluation& now = update.evaluation;
@@ -641,7 +647,8 @@ void MemberTracker::updateLinkFailureCutoff(RowUpdate& update) {
 void MemberTracker::updateDispute(const Inputs& inputs, const Tally& tally, const RowUpdate& update,
                                   MemberHistory& history) const {
     const NodeEvaluation& now = update.evaluation;
-    // Peers need time to learn about a member that has just joined or returned.
+    // Peers need time to learn about a member that has just joined or returned. Until then, a
+    // member list that omits the member does not count as disagreement.
     const base::Duration propagationTime =
         ClusterSnapshot::estimateAntiEntropyTime(inputs.matrix.members().size());
     const bool isNew =
@@ -679,9 +686,10 @@ void MemberTracker::updateIdentity(const poller::ViewRow* newest, RowUpdate& upd
         }
         return;
     }
-    // Reuse the decoded role if the member's identity is unchanged. Do not reuse a role that
-    // includes hash ring data, which may have changed. Do not reuse the role of a Swimscope node
-    // either, because another node may have taken its name.
+    // The role (such as server or client) is decoded from the member's metadata, so reuse it if the
+    // identity is unchanged. Decode it again if it includes hash ring data, which can change
+    // independently. Also decode it again for a node run by Swimscope, because another node may
+    // have taken that name.
     if (before && before->identity() == update.identity && before->ringTags()->empty() &&
         !before->isSwimscopeNode()) {
         now.role = before->role();

@@ -63,8 +63,8 @@ public:
     };
 
     MemberTracker() = default;
-    /// Creates a tracker from statuses that were evaluated elsewhere, one per matrix row.
-    /// nontrivialRows() then returns all rows.
+    /// Creates a tracker from statuses that were evaluated elsewhere, one per matrix row. No member
+    /// is then known to be healthy, so nontrivialRows() returns all rows.
     explicit MemberTracker(MemberStatuses evaluated);
 
     /// Updates the members and returns one status per matrix row, in row order.
@@ -121,7 +121,8 @@ private:
         /// it.
         bool reportedGone = false;
         bool acknowledged = false;
-        /// Result of isStable() at the last evaluation.
+        /// True if reevaluating the member would give the same result, so it can be skipped. Set
+        /// from isStable() at the last evaluation.
         bool stable = false;
         /// The time since which the member has been monitored without interruption. The exact time
         /// of a verdict change is known only if the change happened after this time.
@@ -129,8 +130,9 @@ private:
 
         bool operator==(const TrackingState&) const = default;
     };
-    /// The most recently evaluated stable member, whose result can be copied to similar members.
-    /// `before` is its tracking state before that evaluation, or null if the member is new.
+    /// The most recently evaluated member that is healthy and unchanged. Its result is copied to
+    /// members with the same inputs, which avoids evaluating each of them. `before` is its tracking
+    /// state before that evaluation, or null if the member is new.
     struct CachedResult {
         std::size_t row = 0;
         base::Ref<TrackingState> before;
@@ -154,13 +156,15 @@ private:
     /// large cluster.
     bool isStable(const Inputs& inputs, std::size_t row, const MemberStatus& status) const;
     static bool checkSerfReap(const Inputs& inputs, bool unlisted, RowUpdate& update);
-    /// Returns the rows with data from sources other than the member views. May contain duplicates.
+    /// Returns the rows of the members about which something is known from a source other than the
+    /// member lists. May contain duplicates.
     static std::vector<std::size_t> rowsWithExtraData(const Inputs& inputs);
     void syncRows(const MemberNames& names);
     void insertRestoredMembers(const ViewMatrix& matrix);
     std::optional<std::size_t> findRow(std::string_view member) const;
     bool isNontrivialRow(std::size_t row) const;
-    /// Updates m_nontrivialRows for the `evaluated` rows. No other row can have changed.
+    /// Updates m_nontrivialRows, the members that the diagnosis rules must examine. Only the
+    /// `evaluated` rows are checked, because no other row can have changed.
     void updateNontrivialRows(const std::vector<std::size_t>& evaluated);
     void evaluateAll(const Inputs& inputs, bool sameMode);
     void evaluate(const Inputs& inputs, std::size_t row);
@@ -201,8 +205,8 @@ private:
     /// one object.
     std::array<base::Ref<NodeEvaluation>, 64> m_evaluationCache;
     base::Ref<TrackingState> m_lastTracking;
-    /// The rows that were not stable at the last evaluation, and ViewMatrix::revision() at that
-    /// time.
+    /// The rows that must be reevaluated even if the matrix is unchanged, and
+    /// ViewMatrix::revision() at the last evaluation.
     std::vector<std::size_t> m_unstableRows;
     std::optional<std::uint64_t> m_matrixRevision;
     std::vector<std::size_t> m_nontrivialRows;
@@ -215,7 +219,8 @@ private:
     base::Shared<apps::MemberRole> m_role;
     /// The name and column reader of each responding observer. Valid during evaluate().
     std::vector<std::pair<const std::string*, ViewMatrix::ColumnReader>> m_columnReaders;
-    /// One flag per row for rowsWithExtraData(). Valid during evaluate().
+    /// For each row, whether something is known about the member from a source other than the
+    /// member lists (see rowsWithExtraData()). Valid during evaluate().
     std::vector<bool> m_hasExtraData;
     EvaluationSettings m_settings;
     std::vector<Change> m_changes;

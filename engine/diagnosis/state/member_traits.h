@@ -23,7 +23,7 @@ struct MemberTraits {
     NodeVerdict nodeVerdict;
     /// True if a member list has included the member.
     bool wasEverListed : 1 = false;
-    /// True for a Swimscope node.
+    /// True if the member is the embedded node of this or another Swimscope instance.
     bool isSwimscopeNode : 1 = false;
     /// True if the member joined after monitoring began.
     bool isNew : 1 = false;

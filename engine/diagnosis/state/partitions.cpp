@@ -7,8 +7,8 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Two groups still count as partitioned if at most one in this many of their entries for each
-/// other is alive. The tolerance is needed because nodes detect a partition at different times.
+/// Two groups still count as partitioned if at most one in this many cross-group member list
+/// entries is alive. The tolerance is needed because nodes detect a partition at different times.
 constexpr std::size_t kAliveToleranceRatio = 10;
 
 bool isAlive(std::optional<poller::ReportedState> reported) {
@@ -33,8 +33,8 @@ Partitions::Partitions(const ClusterSnapshot& snapshot)
     mergeOverlappingGroups();
 }
 
-/// Returns true if every observer reports every responder alive. This is the common case and needs
-/// only the tallies.
+/// Returns true if all responding nodes report each other alive. This is the common case and can be
+/// decided from the per-member state counts, without comparing pairs of nodes.
 bool Partitions::isFullyConnected() const {
     return std::all_of(m_rows.begin(), m_rows.end(), [this](const auto& row) {
         if (!row) {
@@ -45,8 +45,9 @@ bool Partitions::isFullyConnected() const {
     });
 }
 
-/// Adds each unidentified observer to the group of the first responder that it reports alive. Peers
-/// cannot list it, because it has no name.
+/// Assigns a group to each node that returned a member list but whose name is unknown. Such a node
+/// cannot be looked up in its peers' lists, so it joins the group of the first responding node that
+/// it reports alive.
 void Partitions::groupUnidentifiedNodes() {
     for (std::size_t a = 0; a < m_parents.size(); ++a) {
         for (std::size_t b = 0; b < m_parents.size() && !m_rows[a]; ++b) {

@@ -74,7 +74,8 @@ std::uint64_t clearDowntimeRuns(std::uint64_t lost) {
 }  // namespace
 
 std::optional<base::Instant> Reachability::lastResponse() const {
-    // An empty optional compares less than any time.
+    // Take the latest of the three response times. std::max ignores unset ones, because an empty
+    // optional compares less than any time.
     const auto last = std::max({fetchedAt, udpAckAt, tcpAckAt});
     return replacedAt && last <= replacedAt ? std::nullopt : last;
 }
@@ -259,7 +260,8 @@ bool ReachabilityTracker::wasLocalOutage(base::Instant from, base::Instant until
 
 void ReachabilityTracker::handleView(const poller::MemberView& view) {
     if (!view.observer.empty()) {
-        // Until the node was identified, it was tracked under its address.
+        // A push/pull response does not name its sender, so the node was tracked under its address
+        // until its name was found. Remove that placeholder entry.
         remove(view.address.toString());
         std::string& resident = m_lastNameByAddress[view.address];
         const auto before = m_members.find(resident);
@@ -293,8 +295,8 @@ void ReachabilityTracker::handleView(const poller::MemberView& view) {
                 kPingStatsTtl) {
             reach->resetPingStats();
         }
-        // Update `returnedAt` only if earlier fetches had failed. If only pings were lost, the next
-        // ack updates it.
+        // A successful fetch marks the end of an outage only if earlier fetches had failed. If only
+        // UDP pings were lost, the next ack sets `returnedAt` instead.
         if (std::exchange(reach->failures, 0) > 0) {
             reach->returnedAt = view.receivedAt;
             // Pings lost while the node was down are no longer relevant.
@@ -335,10 +337,10 @@ void ReachabilityTracker::handleFetchFailure(base::Instant now,
     reach->failedSince = reach->failedSince.value_or(now);
     reach->lastFailureAt = now;
     ++reach->failures;
-    // Keep the earlier failure reason after a timeout in two cases. First, a firewall on this host
-    // rejected a ping. That firewall also drops TCP silently, so it explains the timeout. Second,
-    // the host was accepting connections until now, and one or two timeouts do not prove that it is
-    // gone.
+    // A timeout is the least informative error, so keep the earlier failure reason in two cases.
+    // First, a firewall on this host rejected a ping. That firewall also drops TCP silently, so it
+    // explains the timeout. Second, the node's host was accepting connections until now, and one or
+    // two timeouts do not prove that it is gone.
     const bool timedOut = failure.error == poller::FetchError::TimedOut;
     reach->timeouts = timedOut ? reach->timeouts + 1 : 0;
     const bool keepReason = reach->failures > 1 && timedOut &&
@@ -404,8 +406,9 @@ void ReachabilityTracker::handlePing(base::Instant now, const poller::PingComple
         reach->lostSince = reach->lostSince.value_or(now);
         reach->lastLossAt = now;
         ++reach->consecutiveLosses;
-        // Do not count a ping that was already in flight during the fetch, because it may have been
-        // lost before the fetch succeeded.
+        // Only a ping that is sent and lost after a successful TCP fetch shows that UDP alone is
+        // blocked. Do not count a ping that was already in flight, because the whole node may have
+        // been unreachable when it was sent.
         const bool after = reach->tcpOnlySince && now > *reach->tcpOnlySince + kPingTimeout;
         reach->lossesSinceTcpOnly += after ? 1 : 0;
     }

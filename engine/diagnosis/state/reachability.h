@@ -44,9 +44,9 @@ struct Reachability {
     /// Number of consecutive connection attempts that timed out.
     std::uint32_t timeouts = 0;
     poller::FetchError failureKind = poller::FetchError::Other;
-    /// True if this host itself refused the last connection. This happens if the node's address is
-    /// also an address of this host, although the node is not known to run here. `failureKind` is
-    /// then Other.
+    /// True if this host, not the node's host, refused the last connection. This happens if the
+    /// node advertises an address that this host also has, such as Docker's bridge address. The
+    /// refusal is no evidence about the node, so `failureKind` is Other instead of Refused.
     bool refusedByThisHost = false;
     base::LocalizedText failureReason;
     /// Time of the last ack to a UDP ping.
@@ -76,8 +76,8 @@ struct Reachability {
     /// When the node's ping sequence numbers were last reset, which indicates a new process.
     std::optional<base::Instant> restartedAt;
 
-    /// Returns the time of the last response of any kind, or nullopt if there is none or the node
-    /// was replaced since.
+    /// Returns the time of the last response of any kind. Returns nullopt if there is none, or if
+    /// another node has since responded at this node's address.
     std::optional<base::Instant> lastResponse() const;
     /// Returns true if the last member list fetch failed.
     bool isFetchFailing() const { return failures > 0; }
@@ -112,7 +112,8 @@ struct Reachability {
     bool isTcpOnly() const;
     /// Clears the ping statistics, which are stale once the node is no longer pinged.
     void resetPingStats();
-    /// Returns true if recent pings were lost, not counting the longest run of losses.
+    /// Returns true if recent pings were lost. The longest run of consecutive losses is not
+    /// counted, because a single run indicates downtime rather than packet loss.
     bool hasRecentLoss() const;
     /// Returns the fraction of recent pings that were lost, or nullopt if there are too few.
     /// Returns 1 while the node acks none.
@@ -160,7 +161,8 @@ public:
     /// host.
     bool wasLocalOutage(base::Instant from, base::Instant until) const;
     /// Returns true if no node acks UDP pings although nodes respond over TCP. Two such nodes are
-    /// required, unless only one responds at all, as through a port-forward.
+    /// required, because a single one may itself be at fault. One is enough if it is the only node
+    /// that responds at all, as through a port forward.
     bool isUdpUnavailable() const;
 
     const Reachability* find(std::string_view member) const;

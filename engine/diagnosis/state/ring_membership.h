@@ -16,9 +16,10 @@ namespace swimscope::diagnosis {
 class RingMembership {
 public:
     RingMembership() = default;
-    /// Matches each ring instance to a member by name, ignoring dskit's eight-digit random suffix,
-    /// or else to the first member at its address. `state` is the application state of `view`. Only
-    /// dskit state has rings.
+    /// Matches each hash ring instance to a member by name, or else to the first member at the
+    /// instance's address. The name comparison ignores the eight-digit random suffix that Grafana's
+    /// dskit library appends to node names. `state` is the application state of `view`. It has
+    /// rings only for dskit products such as Loki.
     RingMembership(const poller::MemberView& view, const apps::UserState& state);
 
     bool empty() const { return m_tags.empty(); }

@@ -8,16 +8,18 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Returns true if the cluster lists the node. If the node appears only in an application's list,
-/// such as Serf's, its address is unknown. In that case, the function checks whether the cluster
-/// contains one of the node's former peers.
+/// Returns true if the monitored cluster still lists `node`, which an earlier Swimscope run added
+/// to some cluster. If only Serf or another application lists the name, there is no address to
+/// compare. The cluster must then contain one of the node's former peers, to rule out an unrelated
+/// node with the same name.
 bool isListed(const UnconfirmedLeave& node, const ViewMatrix& matrix) {
     const auto row = matrix.findMember(node.node.name);
     const poller::ViewRow* reported = row ? matrix.newestEntry(*row) : nullptr;
     if (!reported) {
         return row && isSameCluster(node, matrix);
     }
-    // Another program may have taken over the name and address.
+    // Require the saved address and Swimscope's metadata (or none), because another program may
+    // have taken over the name.
     return reported->identity->address() == node.node.address &&
            (reported->identity->meta().empty() || apps::isSwimscope(reported->identity->meta()));
 }

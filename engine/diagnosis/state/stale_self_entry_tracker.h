@@ -14,13 +14,14 @@ namespace swimscope::diagnosis {
 /// the node was in.
 bool isSameCluster(const UnconfirmedLeave& node, const ViewMatrix& matrix);
 
-/// Tracks earlier local nodes that exited without a confirmed leave and that the observed cluster
-/// still lists.
+/// Tracks nodes that earlier Swimscope runs added to the cluster and shut down without a confirmed
+/// leave, so that the cluster still lists them.
 class StaleSelfEntryTracker {
 public:
     struct Entry {
         UnconfirmedLeave leave;
-        /// May precede the start of this run's clock.
+        /// When the node exited. The time comes from an earlier run, so it may be earlier than the
+        /// start of the program.
         base::Instant exitedAt{};
     };
 
@@ -28,9 +29,11 @@ public:
         m_listed.clear();
         m_all = std::move(all);
     }
-    /// Determines which entries the cluster lists. Call it after the matrix has changed.
+    /// Determines which of the nodes from earlier Swimscope runs the cluster still lists. Call it
+    /// after the matrix has changed.
     void update(const ViewMatrix& matrix);
-    /// Returns the entry for `member`, or null if it is not an earlier local node.
+    /// Returns the entry for `member`, or null if `member` is not a node left behind by an earlier
+    /// Swimscope run.
     const Entry* find(std::string_view member) const;
 
 private:

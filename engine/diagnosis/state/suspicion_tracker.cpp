@@ -18,16 +18,18 @@ using namespace std::chrono_literals;
 /// A suspicion that is no longer gossiped expires after this time. It is the longest suspicion
 /// timeout in a LAN cluster of 10,000 nodes.
 constexpr base::Duration kMaxSuspicionAge = 96s;
-/// Two events observed within this interval may have happened in either order.
+/// Tolerance for matching a suspicion to a node's outage. Two events observed within this interval
+/// may have happened in either order.
 constexpr base::Duration kOrderingTolerance = 20s;
 constexpr base::Duration kRefuteTimeout = 15s;
 constexpr base::Duration kGossipDelay = 4s;
-/// Suspicions older than this do not count against the suspecter.
+/// Suspicions older than this are ignored when deciding whether a node raises false suspicions.
 constexpr base::Duration kSuspecterWindow = 10min;
-/// Minimum numbers of false suspicions and of suspected nodes before the nodes count as suspecting
-/// each other. Fewer suspicions can occur by chance. In addition, no single node may dominate: in
-/// simulations, a faulty node is involved in at least 60% of the suspicions, while a node that only
-/// bridges a partition is involved in fewer.
+/// Minimum numbers of false suspicions and of suspected nodes for a report of cluster-wide mutual
+/// suspicion, which indicates broken links. Fewer suspicions can occur by chance. The report also
+/// requires that no single node is involved in most suspicions. In simulations, a faulty node is
+/// involved in at least 60% of them, while a healthy node that connects two partitioned groups is
+/// involved in fewer.
 constexpr std::size_t kMinMutualSuspicions = 8;
 constexpr std::size_t kMinMutualTargets = 3;
 constexpr base::Duration kMutualWindow = 2min;
@@ -245,8 +247,8 @@ void SuspicionTracker::handleView(const ViewMatrix& matrix, const poller::Member
                 withdrawSuspicions(matrix, target, entry, view.observer, view.requestedAt);
             }
         } else if (entry.listed) {
-            // All observers have reaped the node. The next node with this name starts at
-            // incarnation 1.
+            // All nodes have reaped the suspected node. Reset the recorded incarnation, because the
+            // next node with this name starts at incarnation 1.
             entry.listed = false;
             closeSuspicion(target, entry);
             entry.incarnation = 0;
@@ -435,13 +437,14 @@ void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot) {
             targets.push_back(known->first);
         }
     }
-    // Hysteresis: once detected, mutual suspicion persists until one node is involved in a clear
-    // majority of the suspicions.
+    // Nodes count as suspecting each other if there are many false suspicions and no single node is
+    // involved in most of them. Once that is detected, looser thresholds apply (hysteresis).
     const bool mutual =
         m_mutuallySuspectedNodes.empty()
             ? suspicionCount >= kMinMutualSuspicions && 9 * maxInvolved <= 5 * suspicionCount
             : 2 * suspicionCount >= kMinMutualSuspicions && 3 * maxInvolved <= 2 * suspicionCount;
-    // A rolling restart causes one suspicion per node, so require repeated suspicions.
+    // A rolling restart also causes many suspicions, but only one per node. To exclude that case,
+    // require an average of at least 1.5 suspicions per suspected node.
     const bool isRepeated = 2 * suspicionCount >= 3 * targets.size();
     if (!mutual || !isRepeated || targets.size() < kMinMutualTargets) {
         targets.clear();

@@ -146,9 +146,9 @@ public:
 
     ViewMatrix();
 
-    /// Replaces the observer's previous view and adds rows for new members. Returns false and
-    /// ignores the view if it is partial and smaller than the previous one, or if kMaxObservers
-    /// would be exceeded.
+    /// Stores a node's member list in place of its previous one and adds rows for new members.
+    /// Returns false and ignores the list if it was received incompletely and is shorter than the
+    /// previous one, or if kMaxObservers would be exceeded.
     bool updateView(poller::MemberViewRef view);
     /// Sets whether the observer counts in tallies. updateView() marks an observer as responding.
     void setResponding(std::size_t observer, bool responding);
@@ -163,7 +163,8 @@ public:
     const std::vector<std::string>& observers() const { return m_observers; }
     std::optional<std::size_t> findMember(std::string_view name) const;
     std::optional<std::size_t> findObserver(std::string_view name) const;
-    /// Returns the member's own column if the member is also an observer.
+    /// Returns the column that holds the member's own member list, or nullopt if that list is not
+    /// stored.
     std::optional<std::size_t> selfColumn(std::size_t member) const {
         const ColumnIndex column = summary(member).selfColumn;
         return column == kNoColumn ? std::nullopt : std::optional<std::size_t>(column);
@@ -248,8 +249,8 @@ private:
         ColumnIndex suspect = 0;
         ColumnIndex dead = 0;
         ColumnIndex left = 0;
-        /// Number of responding observers with a complete view that list the member, excluding the
-        /// member itself.
+        /// Number of responding nodes, other than the member itself, whose member list was received
+        /// in full and includes the member.
         ColumnIndex completeViews = 0;
     };
     /// Per-member results of a scan over all columns, cached until an entry for the member changes.
@@ -274,8 +275,8 @@ private:
     void sortNames();
     std::size_t findOrAddColumn(const std::string& observer, base::Instant first);
     void fillColumn(Column& column, const std::string& observer, const poller::MemberView& view);
-    /// Adds (`by` is 1) or subtracts (`by` is -1) an entry in the member's counts. `isComplete` is
-    /// false for a partial view.
+    /// Adds (`by` is 1) or subtracts (`by` is -1) an entry in the member's per-state counts.
+    /// `isComplete` is false if the entry's member list was received incompletely.
     void adjustCounts(const std::string& observer, Id id, const poller::ViewRow& row,
                       bool isComplete, int by);
     std::uint64_t toTimestamp(base::Instant instant) const;
@@ -308,8 +309,8 @@ private:
 /// Returns true if the metadata is identical or has the same tags in a different order. Go encodes
 /// maps in random order.
 bool isSameMetadata(base::BytesView a, base::BytesView b);
-/// Returns the column name for a view: the observer's name, or the polled address if the observer
-/// is unidentified.
+/// Returns the column name for a member list: the name of the node that sent it. A push/pull
+/// response does not name its sender, so the polled address is used if the name is unknown.
 std::string observerKey(const poller::MemberView& view);
 
 /// Returns true if the member's own latest member list shows it as left or omits it. An omission

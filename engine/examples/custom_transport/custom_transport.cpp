@@ -49,7 +49,7 @@ private:
     void printEvents(base::Instant now) {
         m_node.takeEvents(m_events);
         for (const swim::Event& event : m_events) {
-            if (const auto* died = std::get_if<swim::Died>(&event)) {
+            if (const auto* died = std::get_if<swim::NodeDied>(&event)) {
                 std::cout << base::toSeconds(now - m_startTime) << " s: " << m_node.options().name
                           << " marked " << died->member.name() << " dead" << std::endl;
             }

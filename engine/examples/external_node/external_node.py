@@ -128,12 +128,12 @@ def decompress(data):  # LZW, GIF variant
     while bits and (code := bits & (1 << size) - 1) != 257:
         bits >>= size
         if code == 256:
-            words, last = [bytes([byte]) for byte in range(256)] + [b"", b""], b""
+            table, last = [bytes([byte]) for byte in range(256)] + [b"", b""], b""
         else:
-            word = words[code] if code < len(words) else last + last[:1]
-            words += [last + word[:1]] if last else []
-            last, out = word, out + word
-        size = len(words).bit_length()
+            entry = table[code] if code < len(table) else last + last[:1]
+            table += [last + entry[:1]] if last else []
+            last, out = entry, out + entry
+        size = len(table).bit_length()
     return io.BytesIO(out)
 
 

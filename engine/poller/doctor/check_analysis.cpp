@@ -167,7 +167,8 @@ bool needsPingResults(const EndpointCheckResult& result) {
         case CheckReply::NotConnected:
         case CheckReply::Closed:
             // The TCP connection failed, so only a UDP ping can show whether a node runs at the
-            // address. Wait for the first ping, but not for its retries.
+            // address. Wait for the result of the first UDP ping only. Once a retry has been sent,
+            // stop waiting.
             return result.unnamedPing.sent < 2;
         case CheckReply::Unresponsive:
         case CheckReply::MemberList:
@@ -228,8 +229,9 @@ CheckRequest makeNamedPing(const std::string& name) {
     return {CheckKind::NamedPing, name};
 }
 
-/// Returns the number of TCP pings sent for `name`, whatever their response. Callers use the count
-/// to limit retries, and a server of another protocol may send neither an ack nor a rejection.
+/// Returns the number of TCP pings sent for `name`, which callers use to limit retries. Pings that
+/// were neither acked nor rejected also count. Otherwise a server that does not run memberlist
+/// could be pinged endlessly.
 std::size_t namedPingCount(const EndpointCheckResult& result, const std::string& name) {
     return static_cast<std::size_t>(std::count_if(
         result.responses.begin(), result.responses.end(), [&name](const CheckResponse& response) {
@@ -257,9 +259,10 @@ std::optional<CheckRequest> makeAddressSwapRequest(const EndpointCheckResult& re
     return request;
 }
 
-/// Returns a ping for the next name that the endpoint might have. The expected name is tried first.
-/// After that, all node names are tried in a small cluster. In a larger cluster, only the names
-/// listed at the checked address are tried.
+/// Returns the next ping for identifying the node at the checked address. A node acks a named ping
+/// only for its own name, so candidates are tried one by one. The expected name comes first. Then
+/// all names from the member list are tried or, in a large cluster, only those listed at the
+/// checked address.
 std::optional<CheckRequest> nextNameGuess(const EndpointCheckResult& result) {
     if (!result.expectedName.empty() && namedPingCount(result, result.expectedName) == 0) {
         return makeNamedPing(result.expectedName);
@@ -271,7 +274,8 @@ std::optional<CheckRequest> nextNameGuess(const EndpointCheckResult& result) {
             return makeNamedPing(entry.name);
         }
     }
-    // No name matched. An unnamed ping shows whether the endpoint acks pings at all.
+    // The node acked none of the candidate names. A ping without a target name shows whether it
+    // acks pings at all.
     return tryAllNames && result.find(CheckKind::Ping) == nullptr
                ? std::optional(CheckRequest{CheckKind::Ping})
                : std::nullopt;

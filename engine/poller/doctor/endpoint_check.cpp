@@ -11,7 +11,8 @@ namespace swimscope::poller {
 namespace {
 
 constexpr std::size_t kPingTries = 3;
-/// Prefix of the target name in reverse probes. The request's sequence number is appended.
+/// When the checked node is asked to ping this host, the target name is this prefix plus the
+/// request's sequence number. The name matches the incoming ping to its request.
 constexpr const char* kReverseProbePrefix = "swimscope-back-";
 /// How long to keep reading from a non-memberlist peer in order to capture its response.
 constexpr base::Duration kDrainTime = std::chrono::milliseconds(200);
@@ -120,7 +121,8 @@ void EndpointCheck::startPings(base::Instant now) {
     m_named = {};
     m_reverse = {};
     sendPing(now, m_unnamed, m_result.unnamedPing);
-    // A reverse probe across address families would always fail, so it is skipped.
+    // Ask the checked node to ping this host only if both addresses are IPv4 or both are IPv6.
+    // Across address families, that ping would always fail.
     const PollerOptions& options = m_context.options;
     if (m_result.reversePingRequested && options.self &&
         options.localAddressFor(m_result.address).ip.isV4() == m_result.address.ip.isV4()) {
@@ -361,8 +363,8 @@ void EndpointCheck::finishRequest(base::Instant now, RawCheckResponse::End end) 
         open(now, CheckRequest{});
         return;
     }
-    // Some nodes only ack named pings, so also ping the name that the member list shows at this
-    // address.
+    // Some nodes ignore a ping without a target name, so also send a ping with the name that the
+    // member list shows at this address.
     if (!m_result.namesAtAddress.empty() && m_result.expectedName.empty() &&
         m_named.seqNos.empty()) {
         m_result.pingedName = m_result.namesAtAddress.front();
@@ -401,9 +403,9 @@ void EndpointCheck::readMemberList(const wire::PushPull& table) {
     m_result.memberList = std::move(rows);
 }
 
-/// Records a live node as a candidate for the name of the endpoint. The expected node and the nodes
-/// listed at the checked address are the most likely candidates, so they go first and are exempt
-/// from the kMaxNameGuesses limit.
+/// Records a live node from the member list as a candidate name. The candidates are later pinged to
+/// identify the node at the checked address. The expected node and the nodes listed at that address
+/// are the most likely, so they go first and are exempt from the kMaxNameGuesses limit.
 void EndpointCheck::addLiveMember(ListedMember member) {
     ++m_result.liveCount;
     const bool atAddress = member.address.isSameAddress(m_result.address);

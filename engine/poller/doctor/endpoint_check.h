@@ -59,7 +59,7 @@ private:
         std::vector<std::uint32_t> seqNos;
         std::vector<base::Instant> sentAt;
         std::string name;
-        /// Sends reverse probe requests instead of direct pings.
+        /// If true, asks the checked node to ping this host instead of pinging the node.
         bool reverse = false;
         base::Instant due{};
         bool done = true;
@@ -75,8 +75,9 @@ private:
                      std::uint32_t seqNo);
     void open(base::Instant now, CheckRequest request);
     void sendRequest(const CheckRequest& request);
-    /// Sends more bytes to a peer that has not responded, in case the peer is waiting for the end
-    /// of its input.
+    /// Sends more bytes to a peer that has not responded and may be waiting for more input. These
+    /// are the rest of a partly sent label header, or otherwise line terminators for a text-based
+    /// server.
     void sendFollowUp(base::Instant now);
     void finishRequest(base::Instant now, RawCheckResponse::End end);
     void readMemberList(const wire::PushPull& table);
@@ -87,8 +88,9 @@ private:
 
     PollerContext& m_context;
     EndpointCheckResult m_result;
-    /// `m_versions` holds the version bytes of the local node. `m_unlabeled` is a copy of the
-    /// security settings without the label. `m_otherKey` is a copy with a different primary key.
+    /// `m_versions` holds the version bytes of the local node. `m_unlabeled` and `m_otherKey` are
+    /// copies of the security settings, one without the label and one with a different primary key.
+    /// They are used to test whether the peer expects those settings instead.
     const base::Bytes m_versions;
     wire::Security m_unlabeled;
     wire::Security m_otherKey;

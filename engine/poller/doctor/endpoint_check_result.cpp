@@ -25,8 +25,9 @@ NamedPingCounts EndpointCheckResult::countNamedPings(const std::string& name) co
 
 namespace {
 
-/// Returns true if the endpoint rejected a named ping for every live node in its member list. This
-/// is unexpected, because one of those names should be its own.
+/// Returns true if the checked node was pinged with the name of every live node in its own member
+/// list and rejected them all. A node accepts pings for its own name, so one of them should have
+/// been acked.
 bool areAllNamesRejected(const EndpointCheckResult& result) {
     return result.liveCount > 1 && result.liveCount == result.members.size() &&
            std::all_of(result.members.begin(), result.members.end(),

@@ -20,8 +20,12 @@ enum class CheckKind : std::uint8_t {
     AsConfigured,  ///< Label and empty push/pull, encrypted if a key is configured.
     OtherKey,      ///< Like AsConfigured, but encrypted with a secondary key.
     Unlabeled,     ///< Like AsConfigured, but without the label.
-    PartialLabel,  ///< The first byte of a label header, then the rest after a delay.
-    Dskit,         ///< Like AsConfigured, preceded by dskit's stream type byte.
+    /// Sends the first byte of a label header, then the rest after a delay. Only a peer that parses
+    /// labels keeps the connection open during the delay.
+    PartialLabel,
+    /// The regular empty push/pull, preceded by the type byte that dskit's transport (Loki, Mimir,
+    /// Tempo, Cortex) expects at the start of a stream.
+    Dskit,
     TlsHello,
     Ping,       ///< A ping without a target name.
     NamedPing,  ///< A ping addressed to a specific node name.
@@ -51,8 +55,8 @@ enum class CheckReply : std::uint8_t {
     MemberList,
     Ack,
     Err,  ///< A readable memberlist error message.
-    /// A memberlist error message that is encrypted with one of the configured keys, but not with
-    /// the key that the request used.
+    /// The peer rejected the request's key, but another configured key decrypts its error message.
+    /// The peer therefore uses that other key.
     KeyRefused,
     Encrypted,  ///< The response is encrypted, but no key is configured.
     WrongKey,   ///< The response cannot be decrypted with any configured key.
@@ -151,11 +155,13 @@ struct EndpointCheckResult {
     bool hasUdpAck() const { return unnamedPing.rtt || namedPing.rtt; }
 };
 
-/// Identity of the node at an address, as determined by named pings.
+/// Identity of the node at an address. It is determined by pinging candidate names, because a node
+/// acks a named ping only for its own name.
 struct NameLookup {
     /// Name of the responding node. Empty if no named ping was acked.
     std::string name;
-    /// A second name that was also acked at the address.
+    /// A second name that was also acked at the address, which shows that more than one node
+    /// responds there.
     std::string otherName;
     /// True if identical pings get different results, which means that the address routes to
     /// several nodes.

@@ -17,8 +17,8 @@ struct VersionConflict {
     /// kMaxIncompatibleNodes. Empty if no single group causes it.
     std::vector<std::string> incompatibleNodes;
     std::size_t incompatibleCount = 0;
-    /// Description without a subject, such as "uses protocol version 1 and supports 1, but the
-    /// other nodes support 2 to 5".
+    /// Description of the conflict, to be appended to a node name. For example, "uses protocol
+    /// version 1 and supports 1, but the other nodes support 2 to 5".
     base::Phrase description;
 };
 

@@ -153,8 +153,9 @@ void FetchScheduler::startQueuedFetches(base::Instant now) {
         m_deferred.erase(m_deferred.begin());
     }
     m_nextSlot.reset();
-    // Fetches from nodes that are presumed down start only while fewer than half of the slots are
-    // in use. This leaves capacity for the next round.
+    // Nodes that no member list reports as live are polled only to confirm that they are down.
+    // Start those fetches only while fewer than half of the concurrency slots are in use, which
+    // leaves capacity for the live nodes in the next round.
     while (!m_ready.empty() || (!m_presumedDown.empty() &&
                                 2 * m_throttle.active() < m_context.options.maxConcurrentFetches)) {
         const auto slot = m_throttle.nextSlotTime(now);
@@ -185,8 +186,8 @@ void FetchScheduler::schedule(base::Instant now, Request request) {
     if (running != m_running.end()) {
         ActiveFetch& busy = running->second;
         if (!request.commandId && !request.presumedDown && busy.fetch->isWaiting()) {
-            // Do not fetch twice from one node at the same time. The new round shares the pending
-            // fetch.
+            // A fetch from this node is still pending. Let the new poll round wait for its result
+            // instead of starting a second fetch.
             busy.inRound = true;
             busy.fetch->rearmFailureReport(now);
             dispatchUpdates(now, busy);

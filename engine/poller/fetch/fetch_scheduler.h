@@ -20,7 +20,7 @@ public:
     struct Request {
         PollTarget target;
         std::optional<PollerCommandId> commandId;
-        /// True if the node is dead or reaped in all views.
+        /// True if every fetched member list shows the node as dead or no longer lists it.
         bool presumedDown = false;
     };
     /// Receives fetch results. The callbacks must not call into FetchScheduler, except for add().
@@ -29,14 +29,16 @@ public:
         virtual ~Listener() = default;
         /// Returns the name of the node listed at `address`, or an empty string.
         virtual std::string nameAtAddress(const base::Endpoint& address) const = 0;
-        /// Called with a fetched member view. If the name of the responding node is determined only
-        /// later, it is called a second time with that name set.
+        /// Called with a fetched member list. A push/pull response does not name its sender, so the
+        /// sender is identified by pings. If that finishes after the first call, this function is
+        /// called again with the name set.
         virtual void onFetchSucceeded(base::Instant now, const Request& request,
                                       const MemberViewRef& view) = 0;
         /// Called when a fetch fails or stalls. A response may still follow.
         virtual void onFetchFailed(base::Instant now, const Request& request,
                                    const MemberFetch::FailureInfo& failure) = 0;
-        /// Called when the poll round should stop waiting for a failed fetch.
+        /// Called when a fetch that belongs to the poll round has failed and the follow-up pings to
+        /// the node are done. The round then stops waiting for the node.
         virtual void onRoundFetchFailed(base::Instant now, const Request& request,
                                         const MemberFetch::FailureInfo& failure) = 0;
         /// Called when the fetch for a FetchMembers command has finally failed.
@@ -50,8 +52,8 @@ public:
     void add(Request request);
     /// Cancels all fetches that do not belong to a FetchMembers command.
     void cancelRound();
-    /// Returns true while a fetch from a node that is presumed down is still queued or has no
-    /// result yet.
+    /// Returns true while a fetch that rechecks a dead, left or reaped node is still queued or has
+    /// no result yet.
     bool hasDownNodeFetches() const;
 
     /// Returns the name of the node that last responded at `address`, or an empty string.
@@ -94,7 +96,8 @@ private:
     Throttle m_throttle;
     std::map<base::Endpoint, ActiveFetch> m_running;
     std::map<base::Endpoint, ResponderHistory> m_responders;
-    /// Fetches waiting for a free slot. Nodes presumed down have the lowest priority.
+    /// Fetches waiting for a free concurrency slot. Fetches that only recheck dead, left or reaped
+    /// nodes have the lowest priority.
     std::deque<Request> m_ready;
     std::deque<Request> m_presumedDown;
     std::multimap<base::Instant, Request> m_deferred;

@@ -22,7 +22,8 @@ public:
     };
 
     void add(base::Instant now, std::span<const KnownMember> reaped);
-    /// Adds a node that has not appeared in any member list since polling began.
+    /// Adds a node that is known from another source, because it has not appeared in any member
+    /// list since polling began.
     void add(base::Instant now, const std::string& name, const base::Endpoint& address);
     /// Removes nodes that are listed again or have expired.
     void prune(base::Instant now, const KnownMembers& knownMembers);

@@ -11,9 +11,9 @@ namespace {
 constexpr std::size_t kSlots = std::size_t{1} << 16;
 /// Number of adjacent slots in which an identity may be stored.
 constexpr std::size_t kWays = 8;
-/// Number of slots that each insertion scans in order to evict unused identities. The whole table
-/// is thus scanned once every kSlots / kSlotsPerEviction insertions, which limits the number of
-/// unused identities.
+/// Number of cache slots that each insertion scans in order to evict node identities that no member
+/// list references anymore. The whole table is thus scanned once every kSlots / kSlotsPerEviction
+/// insertions, so unused entries cannot accumulate.
 constexpr std::size_t kSlotsPerEviction = 16;
 
 /// FNV-1a hash, which gives the same result on all platforms.

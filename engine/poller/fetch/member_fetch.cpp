@@ -30,20 +30,21 @@ constexpr Timeouts kDefaultTimeouts{1s, 2, 1s, 3s, base::Duration::max()};
 constexpr Timeouts kShortTimeouts{500ms, 1, 500ms, 1s, 4s};
 /// A fetch without activity for this long releases its concurrency slot.
 constexpr base::Duration kIdleTimeout = 500ms;
-/// Maximum time that a fetched view is withheld while the node that supplied it is being
-/// identified.
+/// Maximum time that a fetched member list is withheld while pings identify its sender, which a
+/// push/pull response does not name. After that, the list is reported without a name.
 constexpr base::Duration kNameSearchWait = 1s;
 
 const Timeouts& selectTimeouts(const MemberFetch::Task& task) {
     return task.presumedDown ? kShortTimeouts : kDefaultTimeouts;
 }
 
-/// Returns the names to ping in order to identify the node that sent `view`, most likely first. The
-/// list starts with `first`, the node that responded previously. The alive nodes listed at the
-/// polled address follow, and then the other alive nodes. If this yields no name, the nodes that
-/// left are used. Suspect nodes are excluded, because a node never reports itself as suspect. Nodes
-/// at other addresses are included only if their name sorts after `after`, because earlier rounds
-/// already tried the preceding names.
+/// Returns the names to ping in order to identify the node that sent `view`, because a push/pull
+/// response does not name its sender. The most likely name comes first. That is `first`, the node
+/// that responded previously. The alive nodes listed at the polled address follow, and then the
+/// other alive nodes. If this yields no name, the nodes that left are used. Suspect nodes are
+/// excluded, because a node never reports itself as suspect. Nodes at other addresses are included
+/// only if their name sorts after `after`, because earlier rounds already tried the preceding
+/// names.
 std::deque<std::string> candidateNames(const MemberView& view, const std::string& first,
                                        const std::string& after) {
     std::deque<std::string> atAddress;
@@ -174,8 +175,9 @@ bool MemberFetch::handleAck(base::Instant now, const wire::Ack& ack) {
     if (!m_check || !m_check->handleAck(now, ack)) {
         return false;
     }
-    // The ack shows that the host is up, so the SYN was probably lost. Reconnect instead of waiting
-    // for the kernel's exponential backoff.
+    // The node acked a UDP ping while the TCP connection is still not established. The host is up,
+    // so the SYN was probably lost. Reconnect instead of waiting for the kernel's exponential
+    // backoff.
     if (isWaiting() && !pendingRequest().isAccepted()) {
         dial(now);
     }
@@ -267,9 +269,9 @@ void MemberFetch::handleFetchDone(base::Instant now) {
     startNameSearch(now);
 }
 
-/// If the peer closed the connection without sending data, retries once with the other transport
-/// (dskit or standard). The retry is skipped if an earlier fetch found that the peer closes the
-/// connection on both transports.
+/// If the peer closed the connection without sending data, it may expect the other TCP framing,
+/// either memberlist's standard one or that of dskit (Loki, Mimir). Retries once with that framing,
+/// unless an earlier fetch found that the peer rejects both.
 bool MemberFetch::tryOtherTransport(base::Instant now, const PushPullRequest& request) {
     const bool closed = request.isAccepted() && request.errorKind() == FetchError::Closed;
     if (!m_firstFailure && (!closed || m_task.responder.closesOnBothTransports)) {
@@ -295,7 +297,8 @@ void MemberFetch::startNameSearch(base::Instant now) {
     params.names = candidateNames(*m_view, params.nameBeforeFetch,
                                   begun ? responder.triedUpTo : std::string());
     if (params.names.empty()) {
-        // All names have been tried. Start over, because the node at the address may have changed.
+        // Earlier rounds have pinged every candidate name without identifying the node at this
+        // address. Start over, because the node may have changed.
         params.names = candidateNames(*m_view, params.nameBeforeFetch, {});
     }
     params.singleAckSuffices =
@@ -303,8 +306,8 @@ void MemberFetch::startNameSearch(base::Instant now) {
     m_search = std::make_unique<NameSearch>(now, m_context, std::move(params));
 }
 
-/// Stores the responding node's name in the view, if the name search found it, and reports the
-/// view.
+/// Called when the pings that identify the sender of the fetched member list have finished. Stores
+/// the sender's name in the list, if it was found, and reports the list.
 void MemberFetch::handleNameSearchDone() {
     const std::unique_ptr<NameSearch> search = std::move(m_search);
     MemberView& view = *m_view;
@@ -415,13 +418,14 @@ void MemberFetch::reportFailure(FailureInfo failure) {
 
 void MemberFetch::fail(base::Instant now, FailureInfo failure, bool accepted) {
     m_step = Step::Done;
-    // Any failure other than a closed connection suggests that the program at this address has
-    // stopped or changed. In that case, let the next fetch try both the standard and the dskit
-    // transport again.
+    // The flag records that the peer closed the connection with both the standard and the dskit
+    // framing, so that later fetches try only one. Any other failure suggests that the program at
+    // this address has stopped or changed. In that case, clear the flag so that both are tried
+    // again.
     bool& closesOnBothTransports = m_task.responder.closesOnBothTransports;
     closesOnBothTransports = closesOnBothTransports && failure.kind == FetchError::Closed;
-    // Skip the presence check on a key mismatch, because the node could not decrypt the pings
-    // either.
+    // After a failed fetch, ping the node to test whether it is still running. Skip this on a key
+    // mismatch, because the node could not decrypt the pings either.
     if (failure.kind != FetchError::KeyMismatch) {
         if (!m_check) {
             startPresenceCheck(now);

@@ -16,20 +16,22 @@ namespace swimscope::poller {
 
 /// Fetches one node's member list. The response does not name its sender, and an address may route
 /// to any node. The sender is therefore identified by pings before and after the fetch, which only
-/// the node with the pinged name acks. If no list arrives, a PresenceCheck tests whether the node
-/// is running. A failure is reported after three seconds without data, but a response within the
-/// stream timeout is still accepted. The owner calls takeUpdates() after every input. The
-/// destructor closes all connections. Kept as one class because the fetch and the presence check
-/// each depend on the other's results.
+/// the node with the pinged name acks. If no list arrives, a PresenceCheck pings the node to test
+/// whether it is running. A failure is reported early, after three seconds without data, but the
+/// connection stays open and a response within the stream timeout is still accepted. The owner
+/// calls takeUpdates() after every input. The destructor closes all connections. Kept as one class
+/// because the fetch and the presence check each depend on the other's results.
 class MemberFetch {
 public:
     struct Task {
         base::Endpoint address;
         /// Name of the node that the member views list at the address. Empty if none.
         std::string expectedName;
-        /// Records which node responded at this address earlier. That node is pinged by name.
+        /// Records which node responded at this address earlier. A ping with that node's name
+        /// verifies that the same node still responds.
         ResponderHistory responder;
-        /// True if the node is dead or reaped in all views. Selects shorter timeouts.
+        /// True if every fetched member list shows the node as dead or no longer lists it. No
+        /// response is expected, so shorter timeouts apply.
         bool presumedDown = false;
     };
     struct FailureInfo {
@@ -37,12 +39,14 @@ public:
         base::LocalizedText reason;
     };
     struct Updates {
-        /// The fetched view. If the name of the responding node is determined only after the view
-        /// was reported, the view is reported again with that name.
+        /// The fetched member list. A push/pull response does not name its sender, so the sender is
+        /// identified by pings. If that finishes after the list was reported, the list is reported
+        /// again with the name.
         MemberViewRef view;
         /// The fetch failure. Reported as soon as it is known, and again if its kind changes.
         std::optional<FailureInfo> failure;
-        /// Results of the presence check. Never reported before the related failure.
+        /// Results of the pings that test whether a node is still running after its fetch stalled
+        /// or failed. They are never reported before that failure.
         std::vector<PingCompleted> pings;
     };
 
@@ -55,8 +59,8 @@ public:
     bool handleSendError(const base::Endpoint& to, const io::NetworkError& error);
     void expire(base::Instant now);
     base::Instant deadline() const;
-    /// Allows the failure of a stalled fetch to be reported again. Called when a new poll round
-    /// starts to wait for this fetch.
+    /// A stalled fetch reports its failure once and keeps waiting. This function allows the failure
+    /// to be reported again, so that a new poll round that reuses the fetch also gets a result.
     void rearmFailureReport(base::Instant now);
 
     /// Returns the number of bytes buffered for an incomplete response.
@@ -65,12 +69,13 @@ public:
     void truncate(base::Instant now, const base::LocalizedText& reason);
 
     Updates takeUpdates();
-    /// Returns true if a view was reported, or if a failure was reported and the presence check is
-    /// done.
+    /// Returns true if a member list was reported, or if a failure was reported and the pings that
+    /// test whether the node is still running are done.
     bool hasResult() const {
         return m_viewEmitted || (m_failure && (!m_check || m_check->isDone()));
     }
-    /// Returns the time from which the fetch counts as idle, unless more data arrives.
+    /// Returns the time at which the fetch counts as idle and gives up its concurrency slot, unless
+    /// more data arrives.
     base::Instant idleStartTime() const;
     /// Returns true while the member list is still expected.
     bool isWaiting() const { return m_step == Step::VerifyingName || m_step == Step::Fetching; }
@@ -106,15 +111,18 @@ private:
     Step m_step = Step::VerifyingName;
     /// Start time of the pending request.
     base::Instant m_requestedAt;
-    /// Name of the node that acked a ping before the fetch.
+    /// Name of the node that acked a ping just before the fetch. It is compared with the name acked
+    /// afterward to establish which node sent the member list.
     std::string m_nameBefore;
     std::unique_ptr<StreamPing> m_ping;
     std::unique_ptr<PushPullRequest> m_request;
-    /// Failure of the first attempt, stored while the other transport is tried.
+    /// Failure of the first attempt, stored while the fetch is retried with the other TCP framing
+    /// (standard memberlist or dskit).
     std::optional<FailureInfo> m_firstFailure;
     std::unique_ptr<NameSearch> m_search;
     std::unique_ptr<PresenceCheck> m_check;
-    /// The fetched view, stored while the name search identifies the node that sent it.
+    /// The fetched member list. A push/pull response does not name its sender, so the list is
+    /// stored here while candidate names are pinged to identify the sender.
     std::optional<MemberView> m_view;
     bool m_viewEmitted = false;
     Updates m_updates;

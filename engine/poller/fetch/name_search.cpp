@@ -50,8 +50,9 @@ void NameSearch::expire(base::Instant now) {
 void NameSearch::handlePingResult(base::Instant now, bool acked) {
     std::string& before = m_params.nameBeforeFetch;
     if (!m_nameAfterFetch.empty()) {
-        // A name was already acked, so this result belongs to the second ping, which confirms that
-        // name.
+        // A candidate name was already acked, so this result belongs to a repeated ping for that
+        // name. The repetition checks that the address reaches the same node each time and is not a
+        // load balancer.
         if (before.empty()) {
             before = m_nameAfterFetch;
         }

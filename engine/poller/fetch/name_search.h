@@ -8,9 +8,10 @@
 
 namespace swimscope::poller {
 
-/// Identifies the node that sent a member list by pinging candidate names until one is acked. If
-/// the match is uncertain, the acked name is pinged again. The address may belong to a load
-/// balancer, which is revealed only when a second ping reaches a different node.
+/// Identifies the node that sent a member list, because a push/pull response does not name its
+/// sender. Pings candidate names until one is acked; a node acks only its own name. If the match is
+/// uncertain, the acked name is pinged again. The address may belong to a load balancer, which is
+/// revealed only when a second ping reaches a different node.
 class NameSearch {
 public:
     struct Params {
@@ -22,7 +23,8 @@ public:
         /// True if `nameBeforeFetch` was acked in an earlier poll round instead of just before this
         /// fetch. Such a name is discarded unless a ping for it is acked again.
         bool isFromEarlierRound = false;
-        /// Skips the second, confirming ping if the acked name equals `nameBeforeFetch`.
+        /// An acked name is normally pinged a second time to rule out a load balancer. If true,
+        /// that ping is skipped when the name equals the one acked before the fetch.
         bool singleAckSuffices = false;
     };
 
@@ -34,13 +36,15 @@ public:
     base::Instant deadline() const { return m_ping->deadline(); }
     bool isDone() const { return !m_ping; }
 
-    /// nameBeforeFetch() and nameAfterFetch() return the name of the node that acked a ping just
-    /// before and just after the fetch, or an empty string. If no name was known in advance, both
-    /// pings were sent after the fetch.
+    /// nameBeforeFetch() and nameAfterFetch() return the names acked by the two pings that identify
+    /// the sender of a member list, or an empty string. Normally one ping precedes the fetch and
+    /// one follows it. If no name was known in advance, the candidates come from the fetched list,
+    /// so both pings follow the fetch.
     const std::string& nameBeforeFetch() const { return m_params.nameBeforeFetch; }
     const std::string& nameAfterFetch() const { return m_nameAfterFetch; }
-    /// Returns true if the peer does not support named pings and can only be identified from its
-    /// member list.
+    /// Returns true if the peer replied to a TCP ping with a push/pull instead of an ack. Pings
+    /// cannot identify such a peer, so its name must be taken from the member list entry for its
+    /// address.
     bool ignoresNames() const { return m_ignoresNames; }
     /// Returns the last name that was pinged.
     const std::string& lastTriedName() const { return m_lastTriedName; }

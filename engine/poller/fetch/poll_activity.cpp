@@ -50,8 +50,8 @@ bool PollActivity::handleCommand(base::Instant now, PollerCommandId id,
         m_former.add(now, seek->name, seek->address);
         queueDownNode(seek->name, seek->address);
         context().completeCommand(id, /*ok=*/true,
-                                  base::phrase("Polling {0} at its last address, {1}", seek->name,
-                                               seek->address.toString()));
+                                  base::phrase("Polling {0} at its last known address, {1}",
+                                               seek->name, seek->address.toString()));
     } else {
         return false;
     }
@@ -307,7 +307,8 @@ bool PollActivity::queueRoundTargets() {
     return any;
 }
 
-/// Queues a short-timeout fetch from a node presumed down. Returns false if the address is skipped.
+/// Queues a short-timeout fetch that checks whether a dead, left or reaped node is still running.
+/// Returns false if the address cannot be polled or has already responded in this round.
 bool PollActivity::queueDownNode(const std::string& name, const base::Endpoint& address) {
     const base::IpAddress ip = address.ip.unmapped();
     const bool dialable =
@@ -320,7 +321,8 @@ bool PollActivity::queueDownNode(const std::string& name, const base::Endpoint& 
     return true;
 }
 
-/// Queues the dead, left and former members once per round. Returns true if any was queued.
+/// Once per round, after the live nodes, queues fetches that check whether dead, left and reaped
+/// nodes are still running. Returns true if any was queued.
 bool PollActivity::queueDownNodes() {
     if (!isRoundComplete() || m_poll->downNodesQueued) {
         return false;
@@ -347,8 +349,9 @@ bool PollActivity::isRoundComplete() const {
     return m_poll && m_poll->round && m_poll->lookups == 0 && m_poll->round->isComplete();
 }
 
-/// Ends the round if it is complete. A one-shot poll also waits for the nodes presumed down,
-/// because no later round would report them.
+/// Ends the round if it is complete. Repeated polling does not wait for the fetches that recheck
+/// dead, left and reaped nodes. A one-shot poll does wait for them, because no later round would
+/// report their results.
 void PollActivity::endRoundIfComplete(base::Instant now) {
     const bool once = m_poll && m_poll->command.interval <= base::Duration{};
     if (!isRoundComplete() || (once && m_scheduler.hasDownNodeFetches())) {

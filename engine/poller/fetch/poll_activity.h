@@ -15,8 +15,9 @@
 namespace swimscope::poller {
 
 /// Handles FetchMembers and PollCluster: selects the nodes to fetch and emits the results. Each
-/// poll round fetches from every node that any view reports as live. Dead, left and former members
-/// are then tried outside the round with a short timeout, in case they are still running.
+/// poll round fetches from every node that any member list reports as alive or suspect. Dead, left
+/// and reaped nodes are then tried with a short timeout, in case they are still running. Those
+/// fetches do not count toward the round's progress.
 class PollActivity final : public Activity, private FetchScheduler::Listener {
 public:
     explicit PollActivity(PollerContext& context)
@@ -57,16 +58,18 @@ private:
         std::size_t lookups = 0;
         /// Number of hosts outside the seeds' subnets polled in this round.
         std::size_t outsideHostsPolled = 0;
-        /// True once the fetches from live nodes have finished and the nodes that are presumed down
-        /// have been queued.
+        /// True once this round's fetches from live nodes have finished and the fetches that
+        /// recheck dead, left and reaped nodes have been queued.
         bool downNodesQueued = false;
-        /// KnownMembers::version() after the last round.
+        /// Change counter of the known members at the end of the last round. An equal value after
+        /// the next round means that membership has not changed.
         std::optional<std::uint64_t> membersVersion;
         std::size_t quietRounds = 0;
         /// Current interval between rounds, including backoff.
         base::Duration interval{};
-        /// Time at which the round last did any work. Waiting for unresponsive nodes does not count
-        /// as work.
+        /// Time of the round's last response or failure, from which the interval until the next
+        /// round is measured. Timeouts do not update it, so that unresponsive nodes do not lengthen
+        /// the interval.
         base::Instant lastWork{};
         std::optional<base::Instant> nextRound;
         bool hadResponse = false;
@@ -109,7 +112,8 @@ private:
     std::map<io::ResolveId, Lookup> m_lookups;
     std::map<PollerCommandId, Request> m_requests;
     std::optional<ActivePoll> m_poll;
-    /// True if a node responded at a loopback address, so the cluster runs on this host.
+    /// True if a node responded at a loopback address, so the cluster runs on this host. Only then
+    /// are dead nodes with loopback addresses polled.
     bool m_clusterIsLocal = false;
 };
 

@@ -135,8 +135,9 @@ void PollRound::recordResponse(const PollTarget& target, const MemberView& view,
     queueAdvertisedAddress(view);
 }
 
-/// Returns true if the filter excludes the row. Unusable addresses are never filtered, so that they
-/// are still reported.
+/// Returns true if the round's address filter excludes this member from polling. An unusable
+/// address (missing, wildcard or remote loopback) bypasses the filter, so that it is later reported
+/// as an error instead of being skipped silently.
 bool PollRound::isFiltered(const ViewRow& row, const MemberView& view) const {
     const base::Endpoint address = row.identity->address();
     return m_filter && !m_filter(address) && isUsable(address.ip, view.address);

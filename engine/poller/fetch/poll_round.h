@@ -68,8 +68,8 @@ public:
     bool hasAnyResponse() const { return m_progress.answered > 0; }
     bool hasResponseFrom(const base::Endpoint& address) const;
     /// Returns true if this round neither queued the address nor received a response from the node.
-    /// A round queues the nodes that fetched member lists report as live, so it misses a node that
-    /// only reports itself as live.
+    /// This can happen to a live node. A round finds its targets in the member lists that it
+    /// fetches, so it can miss a node that is listed as live only in the node's own list.
     bool isNodeUnpolled(const std::string& name, const base::Endpoint& address) const;
     /// Returns a summary such as "3 of 3 members answered in 12 ms", followed by the failures.
     base::Phrase summary(base::Instant now) const;
@@ -99,7 +99,9 @@ private:
     std::deque<PollTarget> m_waiting;
     std::unordered_map<base::Endpoint, AddressState, base::EndpointHash> m_addresses;
     std::unordered_map<std::string, NodeProgress> m_names;
-    /// Identities already processed. Most rows in a round repeat those of earlier responses.
+    /// Member entries (by shared identity object) that this round has already considered for
+    /// polling. Most entries recur in every node's member list and are skipped after the first
+    /// time.
     std::unordered_map<const wire::Identity*, wire::IdentityRef> m_processedIdentities;
     /// True if any node responded at its advertised address.
     bool m_advertisedAddressReached = false;

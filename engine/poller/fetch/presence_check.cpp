@@ -35,8 +35,9 @@ void PresenceCheck::startTcpPing(base::Instant now) {
 void PresenceCheck::finishUdpPing(PingCompleted result) {
     m_udpDone = true;
     if (m_context.knownMembers.isTcpOnly(m_address)) {
-        // After the ping was sent, the node turned out to use dskit's TCP-only transport. Such a
-        // node never acks over UDP, so do not report a result.
+        // After the UDP ping was sent, the node turned out to use the TCP-only transport of dskit
+        // (Loki, Mimir). Such a node never acks over UDP, so the missing ack means nothing and is
+        // not reported.
         return;
     }
     result.node = m_name;

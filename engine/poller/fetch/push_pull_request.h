@@ -34,8 +34,9 @@ public:
     /// Ends the request and returns the data received so far as a partial view.
     void truncate(base::Instant now, const base::LocalizedText& reason);
 
-    /// Returns the view, without an observer name, once the request is done. On failure, returns
-    /// nullopt; see reason().
+    /// Returns the fetched member list once the request is done. Its `observer` field is empty,
+    /// because a push/pull response does not name its sender. On failure, returns nullopt; see
+    /// reason().
     std::optional<MemberView>& view() { return m_view; }
     const base::LocalizedText& reason() const { return m_reason; }
     FetchError errorKind() const { return m_errorKind; }

@@ -8,21 +8,24 @@
 
 namespace swimscope::poller {
 
-/// Tracks which node responds at an address, based on named pings.
+/// Tracks which node responds at an address across poll rounds. A push/pull response does not name
+/// its sender, so the node is identified by pinging candidate names.
 struct ResponderHistory {
     /// Name of the last responder. Empty if it could not be identified.
     std::string name;
     /// Number of consecutive rounds with the same responder.
     unsigned matchCount = 0;
-    /// Progress of an unsuccessful name search: the last name tried and the size of the member list
-    /// at that time.
+    /// If pinging candidate names did not identify the node at the address, these store the last
+    /// name tried and the size of the member list at that time. The next round resumes after that
+    /// name if the size is unchanged.
     std::string triedUpTo;
     std::size_t triedRowCount = 0;
-    /// True if the peer closed the connection without data on both the standard and the dskit
-    /// transport.
+    /// True if the peer closed the connection without data with both memberlist's standard TCP
+    /// framing and that of dskit. Later fetches then do not retry with the other framing.
     bool closesOnBothTransports = false;
 
-    /// Updates the history from a fetched view and the last name tried by the name search.
+    /// Updates the history after a fetch. `lastTried` is the last candidate name that was pinged to
+    /// identify the sender of `view`.
     void update(const MemberView& view, const std::string& lastTried) {
         if (!view.observer.empty()) {
             matchCount = name == view.observer ? matchCount + 1 : 1;

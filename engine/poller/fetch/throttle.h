@@ -27,8 +27,10 @@ public:
     void acquire(base::Instant now);
     /// Releases a slot when a fetch has finished or become idle.
     void release() { m_active -= m_active > 0 ? 1 : 0; }
-    /// recordSuccess() records a response. recordFailure() records a failed fetch from a node that
-    /// has no current view. The rate is reduced after many consecutive failures.
+    /// recordSuccess() records a response. recordFailure() records a failed fetch, and is called
+    /// only for a node whose member list the poller does not have, because the node never responded
+    /// or its previous fetch failed too. The fetch rate is reduced after many such failures in a
+    /// row.
     void recordSuccess() { m_consecutiveFailures = 0; }
     void recordFailure() { ++m_consecutiveFailures; }
     /// Blocks further fetches from `host` for PollerOptions::minInterval.

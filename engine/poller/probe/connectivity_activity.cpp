@@ -230,8 +230,9 @@ void ConnectivityActivity::scheduleOneWayTests(std::size_t a, std::size_t b) {
     m_tasks.push_back({b, a, 1, /*oneWay=*/true});
 }
 
-/// Schedules one-way tests for the failed pairs that have none yet. In these pairs, the probe from
-/// one node failed but the probe from the other node did not.
+/// Schedules a separate test of each direction for the remaining failed node pairs. Pairs in which
+/// both nodes failed to probe each other were scheduled earlier, so this covers the pairs in which
+/// only one probe failed.
 void ConnectivityActivity::scheduleRemainingOneWayTests() {
     for (const auto& [pair, link] : m_failed) {
         scheduleOneWayTests(pair.first, pair.second);
@@ -309,8 +310,10 @@ void ConnectivityActivity::handleProbeNack(base::Instant now, const PendingProbe
         return;
     }
     if (probe.task.oneWay) {
-        // Report the direction as broken only if the helper's ping reached this host. Without that
-        // ping, the poller never triggered the test packet, so the nack proves nothing.
+        // In a one-way test, the destination node first pings this host, and the poller then makes
+        // the source node send it the matching ack. If that ping never arrived, no ack was
+        // triggered and the nack proves nothing. Report the direction as broken only if the ping
+        // arrived.
         if (probe.pingReceived) {
             emitOneWayResult(probe, /*delivers=*/false);
         }

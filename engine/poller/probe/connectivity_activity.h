@@ -41,8 +41,9 @@ private:
     struct PendingProbe {
         LinkTask task;
         base::Instant sentAt{};
-        /// Used only for one-way tests. `token` is the target name that identifies the helper's
-        /// ping to this host. `pingReceived` is true once that ping has arrived.
+        /// Used only when a single direction is tested, which starts by asking the destination node
+        /// to ping this host. `token` is the target name that identifies that ping. `pingReceived`
+        /// is true once the ping has arrived.
         std::string token;
         bool pingReceived = false;
     };
@@ -89,7 +90,8 @@ private:
     using Pair = std::pair<std::size_t, std::size_t>;
     /// Failed links of this round, at most kMaxFailedLinks.
     std::map<Pair, LinkProbed> m_failed;
-    /// Pairs with scheduled one-way tests, lower index first.
+    /// Node pairs whose two directions are already scheduled to be tested separately. The lower
+    /// node index comes first.
     std::set<Pair> m_planned;
     Counts m_counts;
 };

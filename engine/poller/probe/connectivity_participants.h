@@ -39,7 +39,8 @@ public:
         return std::any_of(m_members.begin(), m_members.end(),
                            [](const Member& member) { return member.rtt.has_value(); });
     }
-    /// Returns true if the ack matches a pending baseline ping.
+    /// Returns true if the ack matches one of the pending pings that measure the round-trip time
+    /// from this host to each node.
     bool handleAck(base::Instant now, const wire::Ack& ack);
     void expire(base::Instant now);
     std::optional<base::Instant> deadline() const;

@@ -30,8 +30,9 @@ base::Instant IndirectProbeLimiter::readyAt(base::Instant now, const base::Endpo
 }
 
 void IndirectProbeLimiter::recordRequest(base::Instant now, const base::Endpoint& helper) {
-    // Clearing the whole table is simpler than evicting the oldest entry and is rarely needed. The
-    // table fills up only after the cluster's members have been replaced completely.
+    // Clearing the whole table is simpler than evicting the oldest entry. It is rarely needed,
+    // because the table has room for as many nodes as the poller tracks and so fills up only
+    // through member turnover.
     if (m_helpers.size() >= kMaxHosts && !m_helpers.contains(helper)) {
         m_helpers.clear();
     }

@@ -13,8 +13,8 @@ struct LinkTask {
     /// If true, tests only whether packets from `from` arrive at `to`, not the full round trip.
     bool oneWay = false;
 
-    /// Returns the node that receives the indirect probe request. For a one-way test, this is the
-    /// destination.
+    /// Returns the node that receives the indirect probe request, normally `from`. A one-way test
+    /// asks `to` instead, because it checks whether `to` receives an ack sent by `from`.
     std::size_t helper() const { return oneWay ? to : from; }
     LinkTask retry() const { return {from, to, attempt + 1, oneWay}; }
 };

@@ -15,7 +15,8 @@ constexpr base::Duration kNackTimeout = std::chrono::seconds(5);
 /// Retry interval while no pingable member is known.
 constexpr base::Duration kEmptyRetryInterval = std::chrono::seconds(1);
 constexpr const char* kReverseProbeToken = "swimscope-pulse-";
-/// A warning is emitted if the first kMissesBeforeWarning requests all fail to produce a ping.
+/// A warning that inbound pings are blocked is emitted if no ping arrives for the first
+/// kMissesBeforeWarning requests that ask members to ping this host.
 constexpr std::size_t kMissesBeforeWarning = 3;
 
 }  // namespace
@@ -27,10 +28,9 @@ bool ReverseProbeActivity::handleCommand(base::Instant now, PollerCommandId id,
         return false;
     }
     if (!context().options.self) {
-        context().completeCommand(
-            id, /*ok=*/false,
-            base::phrase("Cannot run reverse probes: set an advertise address and port at which "
-                         "nodes can reach this host"));
+        context().completeCommand(id, /*ok=*/false,
+                                  base::phrase("Cannot run reverse probes: set an advertise "
+                                               "address and port that nodes can reach"));
         return true;
     }
     if (m_id) {
@@ -111,8 +111,8 @@ bool ReverseProbeActivity::handlePing(base::Instant now, const base::Endpoint& f
     return true;
 }
 
-/// Derives the probe rate and detects restarts by comparison with the member's previous reverse
-/// probe.
+/// Compares the sequence number of the member's ping with that of its previous ping to this host.
+/// The increase gives the member's probe rate, and a decrease indicates a restart.
 void ReverseProbeActivity::compareWithPrevious(base::Instant now, std::uint32_t number,
                                                PendingProbe& pending) {
     ReverseProbeReceived& result = pending.result;
@@ -129,10 +129,10 @@ void ReverseProbeActivity::compareWithPrevious(base::Instant now, std::uint32_t 
         if (!result.restarted && counted && now > last.time) {
             const std::uint64_t all = result.seqNo - last.seqNo;
             const std::uint64_t requested = pending.requests - last.requests;
-            // The member uses one sequence number for each of the poller's requests, and the rest
-            // for its regular probes. If the sequence number grew by less than the number of
-            // requests, the member must have restarted and counted past its old value. The probe
-            // count is then unknown.
+            // The member's sequence number grows by one for each ping that the poller requested and
+            // for each regular probe, so the difference is the number of regular probes. If the
+            // number grew by less than the requests alone, the member must have restarted and
+            // counted past its old value. The probe count is then unknown.
             if (all >= requested) {
                 result.probeCount =
                     ProbeCount{static_cast<double>(all - requested), now - last.time};
@@ -151,8 +151,9 @@ bool ReverseProbeActivity::handleNack(base::Instant now, const base::Endpoint&,
         return false;
     }
     if (pending->pingedAt) {
-        // The member sends the nack one probe timeout after the ping. Both packets take the same
-        // path to this host, so the time between their arrivals equals that timeout.
+        // The poller leaves the member's ping unacked, so the member sends a nack one probe timeout
+        // later. Both packets take the same path to this host, so the time between their arrivals
+        // equals that timeout.
         pending->result.probeTimeout = now - *pending->pingedAt;
     }
     finish(*pending);

@@ -17,13 +17,15 @@ namespace swimscope::session {
 /// records a message trace. These simulations may fall behind the main run but never block it.
 class BackgroundRuns {
 public:
-    /// Starts a comparison run with different options. On error the state is unchanged.
+    /// Starts a second simulation that repeats `run` with different node options, for comparison.
+    /// On error the state is unchanged.
     base::Status startComparison(const sim::SavedRun& run, const sim::OptionMap& options,
                                  const sim::Timeline& timeline);
     void stopComparison();
     void startDisseminationRun(const sim::TimelineMark& mark, const sim::Timeline& timeline);
     void stopDisseminationRun();
-    /// Starts or updates the message trace. The host named by `window` must exist.
+    /// Starts or updates the background simulation that records the messages about one host within
+    /// a time window. The host named by `window` must exist.
     void startTrace(const sim::TraceWindow& window, const sim::Timeline& timeline);
     void stopTrace();
 
@@ -31,10 +33,11 @@ public:
     void runTimeSlice(const sim::Timeline& timeline, net::Loop& loop);
     /// Returns true if a background run has work left.
     bool isBusy() const { return m_busy; }
-    /// Returns true if the published snapshots are out of date.
+    /// Returns true if the results of the background simulations have changed since they were last
+    /// copied for display.
     bool isStale() const { return m_stale; }
-    /// Copies the snapshots into `frame`. Stale snapshots are rebuilt periodically and when all
-    /// work has finished.
+    /// Copies the results of the background simulations into `frame`, the lab's snapshot for
+    /// display. Outdated results are rebuilt periodically and when all work has finished.
     void fillFrame(const sim::Timeline& timeline, base::Instant wall, sim::LabFrame& frame);
 
 private:

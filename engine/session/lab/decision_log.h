@@ -36,7 +36,8 @@ public:
     /// Stores the entry if its event is a protocol decision, and ignores it otherwise.
     void add(sim::Decision decision);
     void clear();
-    /// Replaces the log with earlier decisions, after a viewpoint change or a seek.
+    /// Replaces the log with earlier decisions, after the user has chosen another node to view the
+    /// lab from or has jumped to another time.
     void assign(std::vector<sim::Decision> decisions);
     /// Generates explanations for the decisions that have none yet. Returns the most recent
     /// explained decisions, oldest first.

@@ -27,7 +27,8 @@ std::optional<swim::State> toMemberState(poller::ReportedState state) {
     return std::nullopt;
 }
 
-/// Appends an entry for each host that the observer's member view does not report as alive.
+/// Appends an entry for each host that is not alive according to `view`, the member list fetched
+/// from the node `observer`.
 void addReportedStates(const sim::GroundTruth& truth, sim::HostId observer,
                        const poller::MemberView& view, std::vector<sim::LabReportedState>& states) {
     for (std::size_t i = 0; i < truth.size(); ++i) {
@@ -107,8 +108,9 @@ void ExternalNodeMonitor::fetchMemberLists() {
     }
 }
 
-/// Measures connectivity between the external nodes. Does nothing if the lab listens only on
-/// loopback, because programs on the same host can always reach each other.
+/// Measures connectivity between the external nodes (user programs that joined the lab). Does
+/// nothing if the lab listens only on loopback, because programs on the same host can always reach
+/// each other.
 void ExternalNodeMonitor::measureConnectivity() {
     std::set<std::string> present;
     for (const auto& [id, node] : m_pollStates) {
@@ -172,9 +174,9 @@ bool ExternalNodeMonitor::areOnSeparateHosts(const std::string& from, const std:
 }
 
 /// Detects client isolation, where a network such as guest Wi-Fi blocks traffic between its
-/// clients. The check does not wait for the whole measurement, only for as many results as there
-/// are external nodes. That sample is representative, because a measurement starts with one pair
-/// per node.
+/// clients. The evidence is a connectivity measurement in which the external nodes ping each other.
+/// The check needs only as many results as there are external nodes. That sample is representative,
+/// because a measurement starts with one pair per node.
 void ExternalNodeMonitor::detectClientIsolation(sim::LabExternalNodes& snapshot) const {
     std::size_t pairs = 0;
     std::size_t unreachable = 0;
@@ -195,9 +197,9 @@ void ExternalNodeMonitor::detectClientIsolation(sim::LabExternalNodes& snapshot)
     snapshot.separated = unreachable * 10 >= pairs * 9;
     if (snapshot.separated) {
         snapshot.reachability = base::phrase(
-            "This network blocks traffic between its hosts (client isolation), so running external "
-            "nodes may suspect each other. Use a wired network, a phone hotspot or this host as "
-            "the access point.");
+            "This network blocks traffic between its hosts (client isolation), so healthy external "
+            "nodes may suspect each other. Use a wired network or a phone hotspot, or make this "
+            "host the access point.");
     } else if (unreachable == 0) {
         snapshot.reachability = base::phrase("The external nodes can reach each other.");
     } else {

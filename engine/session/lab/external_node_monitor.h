@@ -16,12 +16,14 @@
 
 namespace swimscope::session {
 
-/// Monitors the external nodes of a live lab. It fetches their member lists and, if the lab is open
-/// to a network, measures the connectivity between them. It uses its own sockets, bypasses injected
-/// faults and never joins. Runs on the loop thread.
+/// Monitors the external nodes of a live lab, that is, user programs that joined the lab over real
+/// sockets. It fetches their member lists and, if the lab is open to a network, measures the
+/// connectivity between them. It uses its own sockets, bypasses injected faults and never joins.
+/// Runs on the loop thread.
 class ExternalNodeMonitor {
 public:
-    /// Called with a message when client isolation between the external nodes is detected or ends.
+    /// Called with a message when the network is found to block traffic between the external nodes
+    /// (client isolation, as on guest Wi-Fi), and when that condition ends.
     using IsolationHandler = std::function<void(bool isolated, base::Phrase text)>;
 
     /// `world` must outlive the monitor.

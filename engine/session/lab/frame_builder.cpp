@@ -52,10 +52,10 @@ std::optional<swim::Member> findMember(const sim::LabWorld& world, sim::HostId i
     return row;
 }
 
-/// Infers whether an external node is really running. The lab does not control that process, so the
-/// only evidence is the state that the lab's own nodes report for it. A reaped node counts as dead.
-/// A node also counts as dead if some lab nodes mark it dead and the rest still suspect it, because
-/// the dead message is still spreading.
+/// Infers whether an external node (a user program that joined the lab) is really running. The lab
+/// does not control that process, so the only evidence is the state that the lab's own nodes report
+/// for it. A reaped node counts as dead. A node also counts as dead if some lab nodes mark it dead
+/// and the rest still suspect it, because the dead message is still spreading.
 HostStatus inferExternalState(const LabNode& node) {
     constexpr auto kDead = static_cast<std::size_t>(swim::State::Dead);
     switch (node.verdict.verdict) {
@@ -72,8 +72,9 @@ HostStatus inferExternalState(const LabNode& node) {
     return node.truth;
 }
 
-/// Fills in the frame for the all-nodes viewpoint. Each node gets the state combined from all
-/// member lists. If several peers suspect a node, the frame shows the suspicion that expires first.
+/// Fills in the display state when the user views the whole cluster instead of one node's member
+/// list. Each node gets the state combined from all member lists. If several peers suspect a node,
+/// the suspicion that expires first is shown.
 void fillCombinedView(const sim::LabWorld& world, const std::vector<LabReportedState>& states,
                       std::vector<LabNode>& nodes) {
     for (LabNode& node : nodes) {
@@ -166,8 +167,9 @@ std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world,
         return node != nullptr ? node->members() : std::vector<swim::Member>();
     }
     VerdictCalculator verdicts = makeVerdictCalculator(world, journal);
-    // A combined entry has no single state change time. Estimate that time from the host's latest
-    // event on the lab's timeline.
+    // An entry that is combined from all member lists has no single state change time, because each
+    // node learns of the change at a different time. Estimate the time from the host's latest event
+    // on the lab's timeline.
     std::vector<base::Instant> since(world.truth().size() + 1);
     for (const sim::TimelineMark& mark : journal.marks()) {
         if (mark.host < since.size()) {

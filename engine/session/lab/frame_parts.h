@@ -37,13 +37,13 @@ void keepEarlierSuspicion(std::optional<sim::LabSuspicion>& labNode,
                           const std::optional<sim::LabSuspicion>& other);
 
 /// Combines the member lists of all running lab nodes into one verdict (overall state) per node,
-/// using diagnosis::computeVerdict(). A live session also considers whether the node itself
-/// responds to polls. A lab ignores that input, because it can always read every node directly. A
-/// running node that all peers mark dead therefore gets the verdict dead.
+/// using diagnosis::computeVerdict(). For a real cluster, the verdict also depends on whether the
+/// node itself responds to polls. A lab does not poll its nodes and omits that input. A running
+/// node that all peers mark dead therefore gets the verdict dead.
 class VerdictCalculator {
 public:
-    /// The arguments must outlive this object. `running` is the number of nodes that contribute a
-    /// view.
+    /// The arguments must outlive this object. `running` is the number of running nodes, whose
+    /// member lists are combined.
     VerdictCalculator(const sim::StateTally& states, const std::vector<sim::TimelineMark>& marks,
                       std::size_t running, base::Instant now);
 
@@ -71,7 +71,7 @@ struct ReportedStateList {
     std::shared_ptr<const std::vector<sim::LabReportedState>> states;
     bool truncated = false;
 };
-/// Lists the non-alive states reported by the first `hosts` hosts.
+/// Lists the entries that are not alive in the member lists of the first `hosts` hosts.
 ReportedStateList listReportedStates(const sim::StateTally& tally, std::size_t hosts);
 
 /// Recomputes the state of the lab's network links. Replaces `cached` only if that state changed,

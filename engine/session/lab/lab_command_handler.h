@@ -22,7 +22,7 @@ private:
     void setViewpoint(sim::HostId host);
     void inspectMessage(std::uint64_t serial);
     void applyAction(const sim::LabAction& action);
-    /// Applies the fault that `makeFault` creates for the viewpoint host.
+    /// Applies the fault that `makeFault` creates for the host from which the user views the lab.
     template <typename MakeFault>
     void applyFaultToViewpoint(MakeFault makeFault);
     /// Applies the fault that `makeFault` creates for the named host.

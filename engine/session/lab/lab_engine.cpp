@@ -22,8 +22,8 @@ std::string hostNameForAddress(const sim::LabWorld& world, const base::Endpoint&
     return host == sim::kNoHost ? std::string() : world.truth().host(host).name;
 }
 
-/// Converts a raw user message into the application event that the views expect. Other events are
-/// returned unchanged.
+/// Converts a raw user message into the decoded application event that the GUI and CLI display.
+/// Other events are returned unchanged.
 events::SessionEvent toAppEvent(const events::SessionEvent& event, const sim::LabWorld& world) {
     const auto* swimEvent = std::get_if<swim::Event>(&event);
     const auto* received =
@@ -48,8 +48,8 @@ events::SessionStarted makeStartedEvent(const LabSettings& given, const sim::Lab
     started.app = given.live ? given.app : "plain";
     started.label = secrets.label;
     started.encrypted = !secrets.keys.empty();
-    // All nodes have the same payload limits, so use those of the first node. In a live lab that
-    // node may not be running yet, in which case the limits are reported later.
+    // All nodes have the same message size limits, so use those of the first node. In a lab on real
+    // sockets, that node may not be running yet, in which case the limits are reported later.
     if (const swim::Node* node = world.node(1)) {
         started.payloadLimits = nodePayloadLimits(*node);
     }
@@ -71,8 +71,8 @@ LabEngine::LabEngine(net::Loop& loop, LabConfig settings, Sink sink)
 LabEngine::~LabEngine() = default;
 
 base::Status LabEngine::bind() {
-    // Creating a large cluster is slow, so the engine thread does it. Publish an empty frame until
-    // then.
+    // Creating a large cluster is slow, so the engine thread does it later. Until then, publish a
+    // frame (display snapshot) without nodes.
     auto empty = std::make_shared<LabFrame>();
     empty->identities = std::make_shared<const std::vector<LabIdentity>>();
     empty->reportedStates = std::make_shared<const std::vector<LabReportedState>>();
@@ -142,7 +142,8 @@ void LabEngine::report(events::SessionEvent event) {
 void LabEngine::reply(swim::CommandId id, bool ok, base::LocalizedText text) {
     m_dirty = true;
     if (m_run->isLive()) {
-        // Publish the frame first, so that a caller who receives the result also sees its effect.
+        // Publish the new frame (display snapshot) before the command's result, so that a caller
+        // who receives the result also sees its effect.
         checkViewpointRestart();
         publishFrame();
     }
@@ -166,8 +167,8 @@ void LabEngine::refresh() {
     m_dirty = true;
     const bool changed = m_reported.stateChanges != m_run->journal().stateTally().changes() ||
                          m_reported.hosts != world().truth().size();
-    // With a single node as the viewpoint, that node's events keep the reported member list up to
-    // date. The combined list of all nodes has no such events, so report it again in full.
+    // When the user views the lab from one node, that node's events keep the displayed member list
+    // up to date. The list combined from all nodes has no such events, so report it again in full.
     if (m_viewpoint == sim::kNoHost && changed) {
         reportMemberList();
     }

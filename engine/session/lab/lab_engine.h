@@ -45,8 +45,8 @@ private:
     friend class LabCommandHandler;
     /// State at the time of the last report, used to detect changes.
     struct LastReportedState {
-        /// Number of times that the viewpoint node has been started. A different value indicates a
-        /// restart.
+        /// Number of times that the viewpoint node (the node from which the user views the lab) has
+        /// been started. A different value indicates a restart.
         std::uint32_t generation = 0;
         /// Number of member state changes across all nodes, and number of hosts. If either differs
         /// now, the combined member list is out of date.
@@ -61,14 +61,17 @@ private:
     void refresh() override;
 
     const sim::LabWorld& world() const { return m_run->world(); }
-    /// Returns the viewpoint node. Null if it is not running or the all-nodes viewpoint is
-    /// selected.
+    /// Returns the node from which the user views the lab. Null if that node is not running or if
+    /// the user views all nodes combined.
     const swim::Node* viewpointNode() const;
-    /// Returns how many times the viewpoint node has been started, or 0 if it is not running.
+    /// Returns how many times the node from which the user views the lab has been started, or 0 if
+    /// it is not running.
     std::uint32_t viewpointGeneration() const;
-    /// Announces the viewpoint again if its node has restarted or stopped.
+    /// If the node from which the user views the lab has restarted or stopped, reports that node
+    /// and its member list again.
     void checkViewpointRestart();
-    /// Reports a viewpoint change, followed by the full member list and the metrics.
+    /// Reports from which node the user now views the lab, followed by the full member list and the
+    /// metrics.
     void announceViewpoint(events::ViewpointChanged change);
     void reportMemberList();
     void reportMetrics(swim::CommandId id = 0);

@@ -23,8 +23,8 @@ public:
         reply(id, static_cast<bool>(status),
               status ? std::move(successText) : base::LocalizedText(status.error()));
     }
-    /// Called after a seek has replaced the world. Events already reported with a time at or after
-    /// `undoneFrom` are no longer valid.
+    /// Called after a seek (a jump to another simulation time) has replaced the lab's nodes and
+    /// network. Events already reported with a time at or after `undoneFrom` are no longer valid.
     virtual void onSeek(base::Instant undoneFrom) = 0;
     /// Called when the last reported metrics and member list are out of date.
     virtual void refresh() = 0;
@@ -40,7 +40,7 @@ public:
     virtual bool isLive() const = 0;
     /// Binds the sockets of a live lab. Call this before the engine thread starts.
     virtual base::Status bind() = 0;
-    /// Creates the world. This can be slow for a large cluster.
+    /// Creates the lab's nodes and network. This can be slow for a large cluster.
     virtual void createWorld() = 0;
     virtual void start() = 0;
     virtual void close() = 0;
@@ -49,15 +49,16 @@ public:
     /// the world.
     virtual const sim::LabWorld& world() const = 0;
     virtual const sim::LabJournal& journal() const = 0;
-    /// Returns the world's current time as a wall-clock time.
+    /// Returns the lab's current time, which may be virtual, as a wall-clock time.
     virtual std::chrono::system_clock::time_point wallClockTime() const = 0;
 
-    /// Applies a lab action. On error the world is unchanged.
+    /// Applies a lab action, such as killing a node or cutting a link. On error the lab is
+    /// unchanged.
     virtual base::Status applyAction(const sim::LabAction& action) = 0;
     /// Executes a playback command, such as pause, step or seek, and reports its result.
     virtual void executePlaybackCommand(swim::CommandId id, const LabCommand& command) = 0;
     /// Returns true if sendToNode() supports the command. Does not cover commands that are
-    /// converted to lab actions, because those go through applyAction().
+    /// converted to lab actions, such as killing a node, because those go through applyAction().
     virtual bool supports(const SessionCommand& command) const = 0;
     /// Passes a command to the node on `host`. The run or the node reports the result.
     virtual void sendToNode(swim::CommandId id, sim::HostId host,
@@ -71,8 +72,8 @@ public:
     virtual bool needsNewFrame() const = 0;
     /// Returns true if there is work that should not wait for the next frame.
     virtual bool isBusy() const = 0;
-    /// Adds the run's own state to `frame`: playback state, timeline marks, branches and background
-    /// runs.
+    /// Adds the run's own state to `frame`, the snapshot for display: playback state, timeline
+    /// events, alternative histories (branches) and the results of auxiliary simulations.
     virtual void fillFrame(LabFrame& frame) = 0;
 };
 

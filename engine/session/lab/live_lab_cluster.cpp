@@ -136,17 +136,19 @@ void LiveCluster::onSwimEvent(sim::HostId id, base::Instant now, const swim::Eve
     if (const swim::Member* member = eventMember(event)) {
         trackMember(*member);
     }
-    const auto* died = std::get_if<swim::Died>(&event);
+    const auto* died = std::get_if<swim::NodeDied>(&event);
     const sim::HostId dead = died == nullptr ? sim::kNoHost : m_truth.find(died->member.name());
-    // Leave the death of an external node out of the statistics. The lab does not know whether that
-    // node really failed, so it cannot classify the detection as true or false.
+    // Leave the death of an external node (a user program that joined the lab) out of the
+    // statistics. The lab does not know whether that node really failed, so it cannot classify the
+    // detection as true or false.
     if (dead == sim::kNoHost || findLabHost(dead) != nullptr) {
         m_statistics.handleEvent(m_truth, id, now, event);
     }
     m_journal.handleEvent(id, event);
 }
 
-/// Registers a member that is not a lab node as an external node, and tracks its address.
+/// Registers a member that the lab did not start as an external node (a user program that joined
+/// the lab), and tracks its address.
 void LiveCluster::trackMember(const swim::Member& member) {
     sim::HostId id = m_truth.find(member.name());
     if (id == sim::kNoHost) {

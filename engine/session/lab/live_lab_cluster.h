@@ -71,7 +71,8 @@ public:
     const sim::Statistics& statistics() const override { return m_statistics; }
 
     const sim::LabJournal& journal() const { return m_journal; }
-    /// Returns the host of a lab node, or null for an external node.
+    /// Returns the host of a node that the lab runs itself, or null for an external program that
+    /// joined the lab.
     LiveHost* findLabHost(sim::HostId id) { return m_peers[sim::indexOf(id)].host.get(); }
     const LiveHost* findLabHost(sim::HostId id) const {
         return m_peers[sim::indexOf(id)].host.get();
@@ -79,15 +80,16 @@ public:
 
     /// Applies a lab action. On error the cluster is unchanged.
     base::Status applyAction(const sim::LabAction& action) { return m_faults.applyAction(action); }
-    /// Sends a command to a running lab node. Results carry `id`, which must be below the
-    /// simulator's range of internal command IDs.
+    /// Sends a command to a running lab node. Results carry `id`, which must be below the IDs that
+    /// the simulator reserves for its own commands, because the results of those are not forwarded.
     void sendCommand(sim::HostId host, swim::Command command, swim::CommandId id) override;
 
 private:
     struct Peer {
-        /// Null for an external node.
+        /// Null for an external node, which is a program that joined the lab and is not run by it.
         std::unique_ptr<LiveHost> host;
-        /// Set only for an external node.
+        /// Set only for an external node, which is a program that joined the lab and is not run by
+        /// it.
         base::Endpoint address;
     };
 

@@ -70,7 +70,8 @@ void LiveCluster::terminate(sim::HostId id) {
     m_truth.host(id).markStopped(m_loop.now());
 }
 
-/// Joins through a random running lab node. External nodes are used only if there is none.
+/// Joins through a random running node of the lab. External programs that joined the lab are used
+/// as seeds only if there is no such node.
 void LiveCluster::joinAnyPeer(sim::HostId id) {
     swim::Join join;
     std::vector<std::string> outside;

@@ -11,11 +11,12 @@ namespace swimscope::session {
 
 namespace {
 
-/// A StreamPeerId identifies the remote end of a TCP connection. It is normally a host ID, but
-/// these values are special. kLabNodePeer means that a lab node opened the connection. That node
-/// applies the faults for both ends. kAnyExternalPeer means an external node that could not be
-/// identified. kSharedAddressFlag is combined with a host ID and means any external node that has
-/// the IP address of that host.
+/// A StreamPeerId identifies the remote end of a TCP connection for fault injection. It is normally
+/// a host ID, but these values are special. kLabNodePeer means that one of the lab's own nodes
+/// opened the connection. That node applies the faults for both ends. kAnyExternalPeer means an
+/// external node (a user program that joined the lab) that could not be identified.
+/// kSharedAddressFlag is combined with a host ID and means any external node that has the IP
+/// address of that host.
 constexpr net::StreamPeerId kLabNodePeer = UINT32_MAX;
 constexpr net::StreamPeerId kAnyExternalPeer = UINT32_MAX - 1;
 constexpr net::StreamPeerId kSharedAddressFlag = 1u << 31;
@@ -26,7 +27,8 @@ bool isHostId(net::StreamPeerId peerId) {
 
 }  // namespace
 
-/// Traffic gate of one node. It delegates to LiveNetwork with the node's host ID.
+/// Decides the injected loss and delay of one node's traffic. It delegates to LiveNetwork with the
+/// node's host ID.
 class LiveTrafficGate final : public net::TrafficGate {
 public:
     LiveTrafficGate(LiveNetwork& network, sim::HostId self, const sim::Latency& processingDelay)
@@ -132,9 +134,10 @@ net::PacketDecision LiveNetwork::routePacket(base::Instant now, sim::HostId from
     return result;
 }
 
-/// Decides whether to drop a packet to or from an address that no known node advertises. Link
-/// settings such as latency and loss do not apply. The packet is dropped only if the IP address may
-/// belong to an external node whose link is cut, because that node could be using a second socket.
+/// Decides whether to drop a packet to or from an address that no known node advertises. Injected
+/// latency and loss do not apply, because the link is unknown. The packet is dropped only if the IP
+/// address may belong to an external program whose link the user has cut, because that program
+/// could be using a second socket.
 net::PacketDecision LiveNetwork::routeUnknownPacket(sim::HostId self, const base::IpAddress& peerIp,
                                                     base::BytesView bytes) {
     ++m_traffic.datagrams;
@@ -190,9 +193,10 @@ std::vector<sim::HostId> LiveNetwork::resolvePeerHosts(net::StreamPeerId peerId)
                             : findExternalHosts(m_addresses.at(peerId & ~kSharedAddressFlag).ip);
 }
 
-/// If `peerId` could be any of several external nodes, traffic passes only when it is allowed for
-/// all of them. This ensures that no traffic crosses a cut link. The other external nodes can still
-/// communicate through their advertised addresses, which identify them unambiguously.
+/// An inbound TCP connection is identified by its IP address alone, so `peerId` may stand for
+/// several external nodes. Traffic then passes only if it is allowed for all of them, so that
+/// nothing crosses a link that the user has cut. The other external nodes can still communicate
+/// through their advertised addresses, which identify them unambiguously.
 bool LiveNetwork::isReachable(sim::HostId self, net::StreamPeerId peerId) const {
     const std::vector<sim::HostId> hosts = resolvePeerHosts(peerId);
     return std::all_of(hosts.begin(), hosts.end(), [this, self](sim::HostId other) {

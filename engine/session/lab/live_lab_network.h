@@ -34,10 +34,10 @@ struct LiveMessage {
 /// Applies injected link faults, cuts and partitions to the real traffic of a live lab, using the
 /// simulator's network model. Each node's net::TrafficGate asks this class what to do with a
 /// packet. A packet between two lab nodes is evaluated once, at the sender. Traffic between
-/// external nodes does not pass through this class. An external node may use more sockets than the
-/// one it advertises, so cutting it off also blocks unidentified traffic from its IP address. The
-/// operating system still accepts TCP connections from such a node, but no data passes, so the lab
-/// nodes appear to hang.
+/// external nodes (user programs that joined the lab) does not pass through this class. An external
+/// node may use more sockets than the one it advertises, so cutting it off also blocks unidentified
+/// traffic from its IP address. The operating system still accepts TCP connections from such a
+/// node, but no data passes. To that node, the lab nodes therefore appear to hang.
 class LiveNetwork {
 public:
     struct Listener {

@@ -28,8 +28,8 @@ base::Phrase formatJoinInstructions(const LabJoinInfo& joinInfo, const std::stri
                                     : "swimscope-node " + bind + "--join " + address + label;
     if (joinInfo.openToNetwork) {
         return base::phrase(
-            "Live lab started. Any host on this network can join at {0} and send messages, and is "
-            "visible to all nodes. Example: {1}",
+            "Live lab started. Any host on this network can join at {0}, send messages and be seen "
+            "by all nodes. Example: {1}",
             address, example);
     }
     return base::phrase("Live lab started. External nodes can join at {0}. Example: {1}", address,
@@ -82,8 +82,8 @@ void LiveRun::close() {
 void LiveRun::onNodeEvent(sim::HostId host, apps::AppNode::AnyEvent event) {
     const auto* swimEvent = std::get_if<swim::Event>(&event);
     if (swimEvent != nullptr && std::holds_alternative<swim::CommandResult>(*swimEvent)) {
-        // The cluster does not forward the results of its internal commands, so this result belongs
-        // to a user command.
+        // The cluster does not forward the results of commands that it issues itself. This result
+        // therefore belongs to a user command and must be reported.
         return m_listener.report(*swimEvent);
     }
     // Skip raw user messages, because the application protocol reports them in decoded form.

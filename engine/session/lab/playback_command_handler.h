@@ -4,8 +4,9 @@
 
 namespace swimscope::session {
 
-/// Executes one playback command on a simulation: run, pause, seek, branch or control a background
-/// run. Each command gets exactly one result, immediately or when the operation finishes.
+/// Executes one playback command on a simulation: run, pause, seek, manage alternative histories
+/// (branches) or control an auxiliary simulation such as a comparison run. Each command gets
+/// exactly one result, immediately or when the operation finishes.
 class PlaybackCommandHandler {
 public:
     PlaybackCommandHandler(SimulatedRun& run, swim::CommandId id) : m_run(run), m_id(id) {}

@@ -20,7 +20,8 @@ base::Status SimulatedRun::bind() {
 
 void SimulatedRun::createWorld() {
     m_timeline = std::make_unique<sim::Timeline>(m_config.script, m_config.run.actions);
-    // If the saved run has no name, the rename fails and the branch keeps its default name.
+    // Name the first branch of the timeline after the saved run. If the saved run has no name, the
+    // rename fails and the branch keeps its default name.
     static_cast<void>(m_timeline->rename(1, m_config.run.name));
     m_timeline->setEventHandler([this](const events::EventRecord& report) {
         const auto* event = std::get_if<swim::Event>(&report.event);

@@ -49,7 +49,7 @@ private:
         sim::RunGoal goal;
         bool isSeek = false;
         base::LocalizedText resultText;
-        /// Branch on which the seek started.
+        /// Branch (alternative history of the simulation) on which the seek started.
         sim::BranchId from = sim::kNoBranch;
         /// Hash of the event trace that the run must have when it reaches the target. Used to
         /// verify the replay of a saved run.
@@ -89,7 +89,7 @@ private:
     std::optional<Task> m_task;
     bool m_running = false;
     SpeedSample m_speedSample;
-    /// Shared between frames until invalidated.
+    /// Cached copy that successive display snapshots share until invalidateBranches() discards it.
     std::shared_ptr<const std::vector<sim::TimelineMark>> m_marks;
     std::shared_ptr<const std::vector<LabBranch>> m_branches;
 };

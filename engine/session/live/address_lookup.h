@@ -21,16 +21,19 @@ public:
     /// `seed` determines the query IDs.
     explicit AddressLookup(std::uint64_t seed) : m_lastId(static_cast<std::uint32_t>(seed)) {}
 
-    /// Updates the set of failed members that have no address. Returns true if there are any.
+    /// Updates the set of failed members that are known by name only. Returns true if there are
+    /// any.
     bool update(const diagnosis::ClusterStatus& status);
     std::size_t count() const { return m_nextQuery.size(); }
-    /// Sets the agent to query, which is the one that responded most recently.
+    /// Sets the Serf agent to ask for the addresses of failed members. `view` is the most recently
+    /// fetched member list, and its sender is asked.
     void setQueryTarget(const poller::MemberViewRef& view) { m_view = view; }
     /// Returns the queries that are due, addressed to the most recent responder. `replyTo` is the
     /// poller's address.
     std::vector<poller::SendAppQuery> takeDueQueries(base::Instant now,
                                                      const base::Endpoint& replyTo);
-    /// Returns a command to poll the member if `gossip` is the response to a pending lookup.
+    /// If `gossip` is a Serf agent's response to a pending address query, returns a command to poll
+    /// the failed member at that address.
     std::optional<poller::AddFormerMember> handleResponse(const poller::GossipReceived& gossip);
 
 private:

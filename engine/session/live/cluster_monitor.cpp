@@ -14,10 +14,12 @@ namespace swimscope::session {
 
 namespace {
 
-/// Minimum rate, in pings per second, at which UDP is retried during the TCP fallback.
+/// When no node acks UDP pings, the session falls back to TCP but keeps pinging to detect a
+/// recovery. This is the minimum rate of those pings per second.
 constexpr double kMinUdpRetryRate = 0.2;
-/// Time in which the retries cover every node. It is well below the lifetime of the analyzer's ping
-/// statistics, so a udp-blocked finding stays active during the fallback.
+/// Time in which every node is pinged once while the session has fallen back to TCP because UDP is
+/// blocked. The analyzer keeps ping results for much longer than this, so the udp-blocked finding
+/// stays active.
 constexpr double kUdpRetryCycleSeconds = 200;
 
 /// Returns the address at which this host can reach the local node. The advertise address may be
@@ -55,8 +57,8 @@ bool isLinkRelated(diagnosis::CauseCode cause) {
     }
 }
 
-/// Returns true if there is a problem or an undecided verdict, which may require polling to
-/// resolve.
+/// Returns true if the cluster has a problem or the state of a node is still unclear. Further
+/// polling may be needed in either case.
 bool needsAttention(const diagnosis::ClusterStatus& status) {
     return status.headline.severity != diagnosis::Severity::Info || status.undecidedUntil;
 }
@@ -126,8 +128,8 @@ base::Endpoint ClusterMonitor::selectSelfAddress(base::Endpoint bound) const {
     }
     std::optional<base::Endpoint> advertise = m_settings.advertise;
     if (advertise && m_settings.settings.mode == AccessMode::Join) {
-        // The configured port belongs to the local node. Port 0 makes the poller advertise the port
-        // that it has bound.
+        // In Join mode, the configured port belongs to the local node, and the poller has a
+        // separate socket. Port 0 makes the poller advertise the port of that socket.
         advertise->port = 0;
     }
     const bool autoSelect = bound.ip.isUnspecified() && !advertise;
@@ -176,8 +178,9 @@ void ClusterMonitor::setMode(AccessMode mode) {
     if (mode == AccessMode::Observe && m_hasResponse) {
         startSampling();
     } else if (!wasTcpOnly && mode != AccessMode::Observe) {
-        // The new mode does not sample gossip. StopPolling ends all poller activity, so restart the
-        // regular polling afterward.
+        // Only Observe mode pings nodes to collect their piggybacked gossip, so stop those pings.
+        // StopPolling ends all poller activity, so restart the regular member list polling
+        // afterward.
         submitInternal(poller::StopPolling{});
         startPolling();
     }
@@ -220,7 +223,8 @@ void ClusterMonitor::startSampling() {
     submitInternal(poller::RunReverseProbes{});
 }
 
-/// Stops the reverse probes and reduces the pings to occasional retries.
+/// Called when no node acks UDP pings. Stops asking members to ping this host, and sends only
+/// occasional pings to detect when UDP works again.
 void ClusterMonitor::fallBackToTcp() {
     m_tcpFallback = true;
     m_modeSince = m_loop.now();
@@ -311,14 +315,14 @@ void ClusterMonitor::detachLocalNode() {
     m_poller->setGossipCapture(false);
     m_analyzer.removeLocalNode(m_localNodeAddress);
     setLocalNodeAddress({});
-    // Removing the local node from the analyzer also removes any other node with the same name.
-    // Poll again to restore that node.
+    // The analyzer identifies nodes by name, so removing the local node also removes another node
+    // that uses the same name. Poll again to restore that node.
     m_analyzer.evaluate();
     restartPolling();
 }
 
-/// Adds restored members as seeds, because a member that the seeds have reaped may be alive across
-/// a partition.
+/// Adds the members saved by an earlier session as seeds, because a member that the configured
+/// seeds have reaped may be alive across a partition.
 void ClusterMonitor::addRestoredSeeds() {
     std::size_t remaining = kMaxRestoredSeeds;
     for (const diagnosis::MemberStatus& member : m_analyzer.status().members) {
@@ -352,8 +356,8 @@ void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand co
         m_measurementId = id;
         m_failedLinkNodes.clear();
     } else if (std::holds_alternative<poller::StopPolling>(command)) {
-        // Clear the failed links. Otherwise they would be measured again although the user has
-        // stopped the poller.
+        // Links that fail a connectivity measurement are automatically measured again. Clear them
+        // so that this does not happen after the user has stopped the poller.
         m_failedLinkNodes.clear();
         m_idle = false;
         m_idleSuppressed = false;
@@ -435,13 +439,15 @@ void ClusterMonitor::onEvent(base::Instant now, poller::PollerEvent event) {
     m_report(std::move(event));
 }
 
-/// Turns the raw result of an endpoint check into a diagnosis before reporting it.
+/// Derives a diagnosis from the raw result of an endpoint check (a series of tests on one address)
+/// and reports it.
 void ClusterMonitor::onEndpointChecked(const poller::EndpointChecked& checked) {
     m_lastDiagnosis = {checked.id, diagnosis::diagnoseEndpoint(*checked.result)};
     const diagnosis::EndpointDiagnosis& finding = *m_lastDiagnosis.finding;
-    // If another key works, decide whether to make it the primary key. A session that only runs an
-    // endpoint check reports the diagnosis and keeps its key. The number of switches is limited to
-    // one per key, because members with different keys could otherwise cause endless switching.
+    // If the check found that the node accepts one of the secondary gossip keys, decide whether to
+    // make that key primary. A session that was started only to check an address reports the
+    // diagnosis and keeps its key. The number of switches is limited to one per key, because
+    // members with different keys could otherwise cause endless switching.
     const bool canSwitchKey = m_settings.settings.autoStart
                                   ? checked.id >= kInternalIds && m_localNodeAddress.empty()
                                   : m_poller->counters().failed > 0;
@@ -516,8 +522,8 @@ void ClusterMonitor::onResult(const poller::PollerResult& result) {
                                         {}}));
 }
 
-/// Returns true if the view comes from a different cluster that the user fetched manually. It is
-/// displayed but not analyzed.
+/// Returns true if the user fetched this member list from a node outside the monitored cluster,
+/// that is, from a non-seed that lists no known member. Such a list is displayed but not analyzed.
 bool ClusterMonitor::isForeignCluster(const poller::MemberView& view) const {
     const diagnosis::ClusterStatus& status = m_analyzer.status();
     const auto isSeed = [&view](const auto& seed) { return seed.first == view.address; };
@@ -561,9 +567,9 @@ void ClusterMonitor::onFetchFailed(const base::Endpoint& at) {
 }
 
 /// Handles poll progress. At the end of a round, the analyzer evaluates the responses before the
-/// progress is reported. If no node responded, the seeds given by host name are diagnosed. They
-/// cannot be diagnosed individually like other seeds, because only the poller knows which addresses
-/// they resolved to.
+/// progress is reported. If no node responded, the seeds given by host name are checked for the
+/// cause. A seed given by IP address is checked as soon as its own request fails, but a failure
+/// carries only the resolved address and cannot be matched to a host name.
 void ClusterMonitor::onProgress(const poller::PollProgress& progress) {
     m_hasBacklog = !progress.done && progress.requested < progress.known;
     if (!progress.done) {

@@ -17,10 +17,10 @@
 
 namespace swimscope::session {
 
-/// Polls the cluster of a live session. It owns a poller with separate sockets and the analyzer
-/// that receives the poller's events. It runs on the engine thread in every mode, so Join mode has
-/// the same information as Observe mode. Kept as one class because the next request depends on both
-/// the responses and the analyzer's results.
+/// Polls the member lists of a real cluster. It owns a poller with separate sockets and the
+/// analyzer that receives the poller's events. It runs on the engine thread even when Swimscope has
+/// joined the cluster, so Join mode has the same information as Observe mode. Kept as one class
+/// because the next request depends on both the responses and the analyzer's results.
 class ClusterMonitor {
 public:
     using EventHandler = LiveAnalyzer::EventHandler;
@@ -60,14 +60,16 @@ public:
     void onLocalNodeMoved(const std::string& name, const base::Endpoint& bound,
                           const base::Endpoint& advertised);
     void detachLocalNode();
-    /// Detaches a local node that is still running but was not admitted to the cluster. Its
-    /// responses are ignored.
+    /// Stops using the member list of a local node that is still running but whose join was
+    /// refused. Its responses to polls are ignored.
     void excludeLocalNode(const std::string& name);
     bool hasLocalNode() const { return !m_localNodeAddress.empty(); }
-    /// Starts a poll round now, unless the current round still has nodes queued.
+    /// Starts fetching the member lists of all nodes now, unless the current round still has nodes
+    /// to contact.
     void requestPoll();
-    /// Ends the idle backoff. Called when the local node reports a membership change that the
-    /// poller may not have seen yet.
+    /// Returns to the full polling rate, which is reduced while the cluster is healthy and
+    /// unchanged. Called when the local node reports a membership change that the poller may not
+    /// have seen yet.
     void cancelIdleBackoff();
     /// Submits a poller command. Its result is reported like that of any other session command.
     void submit(poller::PollerCommandId id, poller::PollerCommand command);
@@ -111,8 +113,8 @@ private:
     void onFetchFailed(const base::Endpoint& at);
     void onProgress(const poller::PollProgress& progress);
     void reportTraffic();
-    /// Measures connectivity when a finding suggests link problems, to determine which member views
-    /// are reliable.
+    /// Asks the nodes to ping each other when a finding suggests link problems. The results show
+    /// which nodes' member lists are reliable.
     void autoMeasureConnectivity();
     void lookUpAddresses();
     void schedule(base::Duration delay, std::function<void(ClusterMonitor&)> work);
@@ -132,7 +134,7 @@ private:
     bool m_lookupEnabled = false;
     /// Address at which the local node is polled. Empty if there is no local node.
     std::string m_localNodeAddress;
-    /// Name of the local node while it is not admitted to the cluster.
+    /// Name of the local node while its join is refused. Poll responses from that node are ignored.
     std::string m_excludedName;
     GossipHandler m_onGossip;
     LocalViewProvider m_localView;
@@ -148,10 +150,12 @@ private:
     /// True if the current poll round has not contacted every node yet.
     bool m_hasBacklog = false;
     bool m_hasResponse = false;
-    /// Last reported number of members skipped because they are outside the seeds' networks.
+    /// Last reported number of members that were not polled. By default, only a limited number of
+    /// hosts outside the seeds' networks is contacted.
     std::size_t m_skippedCount = 0;
     bool m_tcpOnly = false;
-    /// The requested gossip sampling, if any. During the TCP fallback, the actual rate is lower.
+    /// The requested rate of pings that collect piggybacked gossip, if any. While the session has
+    /// fallen back to TCP because UDP is blocked, the actual rate is lower.
     std::optional<poller::SampleGossip> m_sampling;
     /// True while Observe mode has fallen back to TCP only because no node acks UDP pings.
     bool m_tcpFallback = false;

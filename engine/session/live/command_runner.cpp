@@ -83,7 +83,7 @@ void CommandRunner::operator()(const JoinCommand& join) {
 
 void CommandRunner::operator()(const LeaveCommand&) {
     if (!m_engine.m_controller) {
-        reply(true, base::phrase("Nothing to leave: Swimscope has not joined the cluster"));
+        reply(true, base::phrase("Cannot leave: Swimscope has not joined the cluster"));
     } else if (controller().hasLeft()) {
         reply(false, base::phrase("The local node has already left"));
     } else if (controller().isLeaving()) {
@@ -152,8 +152,9 @@ void CommandRunner::operator()(const BroadcastCommand& broadcast) {
     using apps::Application;
     const std::set<Application> applications = findApplications();
     std::vector<Application> recipients(applications.begin(), applications.end());
-    // The broadcast stays queued and may reach a node that joins later. The payload must therefore
-    // also be valid for the cluster's default application, which such a node is assumed to run.
+    // The payload must be valid for the application (such as Serf) of every recipient. The
+    // broadcast stays queued and may also reach a node that joins later. Assume that such a node
+    // runs the application that the cluster's push/pull state indicates.
     recipients.push_back(apps::detectApplication({}, {}, userStateFormat()));
     for (const Application application : recipients) {
         if (auto status = apps::checkMessage(application, broadcast.payload, broadcast.envelope);
@@ -281,7 +282,7 @@ std::optional<base::Phrase> CommandRunner::checkTags(const apps::Tags& tags) {
     for (const swim::Member& peer : std::as_const(controller()).host().appNode().node().members()) {
         const apps::MemberRole role = apps::describeMember(peer.identity->meta());
         if (role.product == "Consul" && role.datacenter != valueOf("dc")) {
-            return base::phrase("Cannot set the tags: Consul discards role=node without dc={0}.",
+            return base::phrase("Cannot set tags: Consul discards role=node without dc={0}.",
                                 role.datacenter);
         }
     }
@@ -408,7 +409,7 @@ void CommandRunner::operator()(const AcknowledgeCommand& command) {
         reply(ok, ok ? base::phrase("Acknowledged that {0} is dead", name)
                      : base::phrase("Cannot acknowledge {0}: no dead node has this name", name));
     } else {
-        reply(ok, ok ? base::phrase("Removed the acknowledgment of {0}", name)
+        reply(ok, ok ? base::phrase("Removed the acknowledgment for {0}", name)
                      : base::phrase("Cannot undo: {0} is not acknowledged", name));
     }
 }
@@ -434,9 +435,9 @@ void CommandRunner::operator()(const ConnectivityCommand& measure) {
 }
 
 void CommandRunner::operator()(const poller::PollerCommand& command) {
-    // Gossip sampling is what distinguishes Observe mode from TCP-only Observe mode. Treat a
-    // command that starts or stops sampling as a mode change, so that the displayed mode stays
-    // correct.
+    // Observe mode pings nodes to collect (sample) their piggybacked gossip, and TCP-only Observe
+    // mode does not. Treat a command that starts or stops these pings as a mode change, so that the
+    // displayed mode stays correct.
     const auto* sample = std::get_if<poller::SampleGossip>(&command);
     if (sample != nullptr && !m_engine.m_controller && m_engine.m_settings.settings.autoStart) {
         return m_engine.setMode(

@@ -44,8 +44,9 @@ private:
     JoinController& controller() { return *m_engine.m_controller; }
     void sendToNode(swim::Command command);
     void sendBroadcast(base::Result<swim::Broadcast> broadcast);
-    /// Sends a broadcast to one member over TCP when UDP is blocked. That member then gossips it.
-    /// Fails unless the broadcast is of a kind that every member retransmits.
+    /// Sends a broadcast to one member over TCP when UDP is blocked, relying on that member to
+    /// gossip it further. memberlist itself does not relay user messages, so this fails unless the
+    /// application on every member relays this kind of broadcast.
     void sendBroadcastOverTcp(swim::Broadcast broadcast, const std::vector<swim::Member>& members);
     /// Announces the local node's updated metadata to the cluster.
     void announceMetadata();

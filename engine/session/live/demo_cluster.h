@@ -10,8 +10,8 @@
 
 namespace swimscope::session {
 
-/// Loopback cluster for users who have no cluster of their own. It is a live lab that the local
-/// node joins as an external node. Runs on the loop thread.
+/// Loopback cluster for users who have no cluster of their own. It reuses the lab's real-time nodes
+/// (LiveCluster), which the local node joins like any other cluster. Runs on the loop thread.
 class DemoCluster {
 public:
     using ChangeHandler = std::function<void(const events::DemoNode&)>;

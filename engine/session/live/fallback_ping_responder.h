@@ -20,7 +20,8 @@ class FallbackPingResponder {
 public:
     struct Node {
         std::string name;
-        /// If true, pings without a source node name are ignored.
+        /// If true, pings without a source node name are ignored, as with memberlist's
+        /// RequireNodeNames.
         bool namesRequired = false;
     };
     /// Called on the engine thread for each packet that the responder has read.

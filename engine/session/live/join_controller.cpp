@@ -73,9 +73,9 @@ base::Status JoinController::makeHost(std::vector<base::Endpoint> listen) {
     }
     m_bound = (*sockets)->local();
     AddressChoice address = selectAddress();
-    // Keep the old address, which the peers know, in two cases. The first is while the network is
-    // down. The second is after an address change, until the leave for the old address has been
-    // sent.
+    // Keep advertising the old address, which the peers know, in two cases. The first is while the
+    // network is down. The second is after an address change, because the node must leave under the
+    // old address before peers accept its name at the new one.
     const bool offline = address.address.ip.isLoopback() && !m_address.address.ip.isLoopback();
     const bool keepAddress = m_addressChangePhase == AddressChangePhase::Rejoining || offline;
     if (m_host != nullptr || !m_joinStarted || !keepAddress) {
@@ -134,8 +134,9 @@ void JoinController::start(std::vector<std::string> seeds) {
     m_seeds = std::move(seeds);
     reportIdentity();
     m_host->start();
-    // Poll before joining, so that the node uses the right application protocol and a free name
-    // from its first message.
+    // Fetch a member list before joining. The list shows which application (such as Serf) the
+    // cluster runs and whether the node's name is in use, and both must be right from the first
+    // message.
     if (!m_settings.settings.autoStart || m_seeds.empty()) {
         join();
     } else {
@@ -144,7 +145,8 @@ void JoinController::start(std::vector<std::string> seeds) {
         }
         m_earliestJoin = m_loop.now() + kPreJoinPollTimeout;
         if (m_settings.settings.keys.size() > 1) {
-            // The primary key may be wrong, in which case polls fail until the right key is found.
+            // With several gossip keys, the primary key may be the wrong one, and polls then fail.
+            // Check which key the seeds accept, and delay the join to allow for that.
             m_earliestJoin += kPreJoinPollTimeout;
             m_seedDiagnoser.diagnose(m_seeds, m_hooks.diagnoseSeed);
         }
@@ -205,14 +207,15 @@ void JoinController::handleView(const poller::MemberView& view) {
             return m_hooks.onNameTaken(entry->identity->address());
         }
         if (!m_nameWaitDeadline) {
-            // Fetch from that address explicitly. A poll round contacts each name only once, so it
-            // might contact only the local node, which has the same name.
+            // Fetch from that address explicitly to find out whether another node is running there.
+            // A regular poll round contacts each name only once, so it might contact only the local
+            // node, which has the same name.
             m_nameWaitDeadline = m_loop.now() + kPreJoinPollTimeout;
             m_hooks.fetch(entry->identity->address().toString());
         }
     }
-    // If detectApp() restarts the local node, the restart resumes the pending join. Otherwise
-    // resume it here.
+    // detectApp() restarts the local node if the cluster runs a different application, and the
+    // restart resumes the waiting join request. Otherwise resume the request here.
     if (!detectApp(view) && canResume) {
         resumePendingJoin(std::nullopt);
     }
@@ -299,8 +302,9 @@ bool JoinController::isAlternateLocalAddress(const base::Endpoint& address) cons
 }
 
 void JoinController::restartNode(std::vector<base::Endpoint> listen) {
-    // Keep the port so that peers find the restarted node. If the inbound UDP check failed, use an
-    // ephemeral port instead, so that peers cannot reconnect and add the node.
+    // Keep the port so that peers find the restarted node. If peers cannot reach this host over
+    // UDP, the node must stay out of the cluster. Use an ephemeral port in that case, so that Serf
+    // agents cannot reconnect to the old address and add the node.
     listen.front().port = m_inbound == InboundCheck::Unreachable ? 0 : m_bound.port;
     m_loop.after({}, [weak = std::weak_ptr<JoinController*>(m_alive), listen = std::move(listen)] {
         const auto alive = weak.lock();
@@ -341,9 +345,9 @@ void JoinController::join() {
         if (*m_staleEntry != m_address.address) {
             return rejoinAtStaleAddress();
         }
-        // Peers still list an earlier local node as failed, but at the same address as the new
-        // node. The join replaces that entry, so the earlier node's leave does not have to be
-        // repeated.
+        // An earlier local node exited without an acknowledged leave, and peers list it as failed.
+        // It had the same address as the new node, so the join replaces that entry and the leave
+        // does not have to be repeated.
         m_staleEntry.reset();
     }
     std::vector<std::string> all = m_seeds;
@@ -377,8 +381,8 @@ void JoinController::onReverseProbe() {
 }
 
 void JoinController::forceJoin() {
-    // If the join was refused because of the name, override only the name check. The other checks
-    // still apply.
+    // The user is forcing the join. If it was refused because another node has the local node's
+    // name, override only that check. The other checks before a join still apply.
     if (!isUnreachable() && m_nameCheck.refusalReason(m_loop.now())) {
         m_nameCheck.allowName();
         if (!m_joinStarted) {
@@ -458,9 +462,9 @@ bool JoinController::isForeignCluster(const poller::MemberView& view) const {
     const swim::MemberTable& table = std::as_const(*m_host).appNode().node().table();
     return livePeerCount() > 0 &&
            isDisjointCluster(view, m_settings.settings.name, [&](const std::string& name) {
-               // After a partition, each group reaps the nodes of the other group. Nodes seen
-               // earlier therefore count as known, so that rejoining them is not treated as a
-               // merge.
+               // A join counts as a merge of two clusters if the seed lists no known node. After a
+               // partition, each group reaps the nodes of the other group. Nodes seen earlier
+               // therefore also count as known, so that rejoining them is allowed.
                return table.find(name) != swim::MemberTable::kNone ||
                       (m_hooks.isKnown && m_hooks.isKnown(name));
            });
@@ -481,8 +485,8 @@ void JoinController::compareSeeds(const poller::MemberView& view) {
     }
 }
 
-/// Also returns true while a seed's member list is still missing, because a merge cannot be ruled
-/// out yet. The next tick retries the join.
+/// Returns true if the join must wait because it could merge two separate clusters. This includes
+/// the time while a seed's member list is still missing. The next tick retries the join.
 bool JoinController::checkMergeRisk() {
     if (m_inbound == InboundCheck::Overridden) {
         return false;
@@ -516,8 +520,9 @@ bool JoinController::leave(swim::CommandId id, const diagnosis::ClusterStatus& s
         (!m_seeds.empty() || !m_lastKnownPeers.empty()) && !m_nameCheck.isBlockingJoin();
     const bool mayBeListed =
         !m_state.isAwaitingAdmission() && ((m_joinStarted && hasSeeds) || livePeerCount() > 0);
-    // Notify peers that are known to respond first, because the member list may contain thousands
-    // of bogus entries. Skip this if the node was never admitted.
+    // Send the leave to peers that are known to respond, because randomly chosen members may not
+    // exist if the member list contains thousands of bogus entries. Skip this if no peer ever
+    // listed the local node.
     for (const diagnosis::MemberStatus& member : status.members) {
         if (mayBeListed && leave.priorityPeers.size() < kMaxLastKnownPeers &&
             isRespondingPeer(member)) {
@@ -525,7 +530,7 @@ bool JoinController::leave(swim::CommandId id, const diagnosis::ClusterStatus& s
         }
     }
     // Notify remote peers first. A peer on this host acknowledges the leave even when the network
-    // is down.
+    // is down, so its acknowledgment does not show that the leave reached the cluster.
     std::stable_partition(leave.priorityPeers.begin(), leave.priorityPeers.end(),
                           [this](const base::Endpoint& at) { return !isColocated(at.ip); });
     m_host->submitCommand(id, std::move(leave));
@@ -588,8 +593,8 @@ void JoinController::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent even
     m_hooks.onEvent(now, std::move(event));
 }
 
-/// Completes the leave. The node's result only shows that the leave was sent, so it becomes a
-/// failure if no peer acknowledged it.
+/// Completes the leave. The node's result only shows that the leave message was sent. The result
+/// becomes a failure if no peer acknowledged the leave by completing a push/pull afterward.
 void JoinController::finishLeave(swim::CommandResult result) {
     m_leaving.reset();
     m_left = true;
@@ -605,7 +610,8 @@ void JoinController::finishLeave(swim::CommandResult result) {
                       "Cannot send the leave message: this host has no network connection. Peers "
                       "will mark the local node as dead.")
                 : base::phrase(
-                      "No peer acknowledged the leave. Peers may mark the local node as dead.");
+                      "No peer acknowledged the leave message. Peers may mark the local node as "
+                      "dead.");
     }
     m_hooks.onEvent(m_loop.now(), swim::Event(std::move(result)));
 }
@@ -628,12 +634,13 @@ void JoinController::onSeedsDiagnosed(const diagnosis::EndpointDiagnoses& findin
     if ((m_seedFailure.reason.empty() && m_joinStarted) || livePeerCount() > 0) {
         return;
     }
-    // A diagnosis identifies a working key by its index in the poller's keyring. The local node has
-    // the same keyring, so the index applies to it too.
+    // If a seed accepts one of the secondary gossip keys, its diagnosis gives the index of that key
+    // in the poller's keyring. The local node has the same keyring, so the index applies to it too.
     const auto& keys = std::as_const(*m_host).appNode().node().security().keyring.keys();
     for (const diagnosis::EndpointDiagnosis& finding : findings) {
         if (finding.key && *finding.key < keys.size()) {
-            // The next attempt to join the seeds uses this key.
+            // Make the key that the seed accepts the primary key, so that the next join attempt
+            // uses it.
             m_host->submitCommand(kSwitchKey, swim::KeyUse{keys[*finding.key]});
             if (!m_joinStarted) {
                 m_earliestJoin = m_loop.now() + kPreJoinPollTimeout;
@@ -812,8 +819,9 @@ void JoinController::tick(const diagnosis::ClusterStatus& status) {
         return restartNode(m_settings.listen);
     }
     if (!m_joinStarted && m_nameCheck.isOwnerAddress({m_address.address.ip, m_bound.port})) {
-        // Move to another port. Serf agents try to reconnect to a failed member's address, and they
-        // would add the local node to the cluster if it listened there.
+        // Peers cannot reach this host over UDP, so the local node must stay out of the cluster.
+        // Move to another port, because Serf agents try to reconnect to a failed member's address
+        // and would add the local node if it listened there.
         m_bound.port = 0;
         return restartNode(m_settings.listen);
     }
@@ -829,7 +837,8 @@ void JoinController::tick(const diagnosis::ClusterStatus& status) {
     }
     if (m_inbound == InboundCheck::Pending && m_loop.now() >= m_inboundDeadline) {
         m_inbound = InboundCheck::Unreachable;
-        // Keep requesting reverse probes, from one member per second, until one arrives.
+        // Keep asking members to ping this host, one member per second, to detect when inbound UDP
+        // starts to work.
         m_hooks.requestReverseProbes(status.members.size() * kReverseProbeInterval);
         hasLivePeers ? leaveAndRejoin() : restartNode(m_settings.listen);
     }
@@ -865,9 +874,9 @@ std::uint64_t countReceived(const swim::Counters& counters) {
 
 }  // namespace
 
-/// Pings a few peers that respond to polls when the local node has received nothing for a while. If
-/// most members are down, all regular probes may go to dead members. Without these extra pings, the
-/// node would wrongly conclude that it is isolated.
+/// When the local node has received nothing for a while, pings a few peers that are known to be
+/// running because they respond to TCP polls. If most members are down, all regular probes may go
+/// to dead members. Without these extra pings, the node would wrongly conclude that it is isolated.
 void JoinController::pingRespondingPeers(const diagnosis::ClusterStatus& status,
                                          const JoinStateInputs& inputs) {
     const swim::Node& node = std::as_const(*m_host).appNode().node();
@@ -895,7 +904,8 @@ void JoinController::pingRespondingPeers(const diagnosis::ClusterStatus& status,
 void JoinController::restartIfIsolated(const JoinStateInputs& inputs) {
     const swim::Node& node = std::as_const(*m_host).appNode().node();
     const std::uint64_t received = countReceived(node.counters());
-    // No traffic is expected while no peer lists the local node.
+    // Restart the timer that detects isolation if a packet has arrived. Also restart it while no
+    // peer lists the local node, because no traffic is expected then.
     if (received != m_receivedCount || (received == 0 && inputs.listedBy == 0)) {
         m_receivedCount = received;
         m_lastReceived = m_loop.now();
@@ -907,8 +917,9 @@ void JoinController::restartIfIsolated(const JoinStateInputs& inputs) {
                                     census[static_cast<std::size_t>(swim::State::Suspect)];
     const base::Duration timeout =
         std::max<base::Duration>(kIsolationTimeout, 3 * node.options().probeInterval);
-    // Poll now to distinguish blocked UDP from a full outage. The next regular round may come too
-    // late.
+    // The local node has received no UDP packets for a while. Poll over TCP now to distinguish
+    // blocked UDP from a full outage, because the next regular poll may come after the isolation
+    // timeout.
     const base::Instant halfway = m_lastReceived + timeout / 2;
     if (inputs.livePeers > 0 && m_loop.now() > halfway &&
         std::max(m_lastPolled, m_lastSilencePoll) <= halfway) {
@@ -931,15 +942,17 @@ void JoinController::restartIfIsolated(const JoinStateInputs& inputs) {
         refutation.pushPulls = swim::kAnnouncementPushPulls;
         m_host->submitCommand(/*id=*/0, refutation);
     }
-    // The restart keeps an isolated node from gossiping false dead messages when it reconnects.
-    // Skip the restart in three cases. If only UDP is blocked, TCP probes still succeed, so the
-    // node suspects no peer. If the node has never received anything, it has not lost a working
-    // connection. If there is only one peer, no third node could receive the false messages.
+    // An isolated node marks all peers dead and would gossip that when it reconnects, so it is
+    // restarted with an empty member list. Skip the restart in three cases. If only UDP is blocked,
+    // TCP probes still succeed, so the node suspects no peer. If the node has never received
+    // anything, it has not lost a working connection. If there is only one peer, no third node
+    // could receive the false messages.
     if (m_inboundUdpBlocked || received == 0 || liveCount < 3) {
         return;
     }
     if (m_inbound != InboundCheck::Overridden) {
-        // If TCP still works, repeat the inbound UDP check before rejoining.
+        // If TCP still works, the silence may mean that UDP is blocked. In that case, check again
+        // that peers can ping this host before rejoining.
         m_inbound = pollsSucceed ? InboundCheck::Unknown : InboundCheck::Passed;
     }
     m_lastReceived = m_loop.now();
@@ -976,15 +989,17 @@ void JoinController::rejoinAtStaleAddress() {
     m_addressChangeStart = m_loop.now();
     m_address.address = *m_staleEntry;
     reportNotice(SessionNotice::Severity::Info,
-                 base::phrase("The leave of the previous local node at {0} was not acknowledged. "
-                              "Resending it before joining.",
+                 base::phrase("The leave message from the previous local node at {0} was not "
+                              "acknowledged. Resending it before joining.",
                               m_staleEntry->toString()));
     restartNode(m_settings.listen);
 }
 
-/// Leaves as soon as the rejoin under the old address has completed. Any delay would let the peers
-/// suspect the node again, because their probes to that address fail. Having live peers is not
-/// enough to detect completion, because the member list is stale after a suspend.
+/// After this host's address changes, the node rejoins under its old address only to leave
+/// gracefully and free its name. This function sends that leave as soon as the rejoin has
+/// completed. Any delay would let the peers suspect the node again, because their probes to the old
+/// address fail. Having live peers is not enough to detect completion, because the member list is
+/// stale after a suspend.
 void JoinController::leaveIfRejoined(bool hasLivePeers) {
     if (m_addressChangePhase == AddressChangePhase::Rejoining &&
         ((hasLivePeers && !m_host->isJoining()) ||
@@ -1012,8 +1027,8 @@ void JoinController::handleAddressChange(bool hasLivePeers) {
         m_addressChangePhase = AddressChangePhase::Rejoining;
         m_addressChangeStart = m_loop.now();
         reportNotice(SessionNotice::Severity::Info,
-                     base::phrase("The address of this host changed from {0} to {1}. Leaving with "
-                                  "the old address and rejoining with the new one.",
+                     base::phrase("This host's address changed from {0} to {1}. Leaving with the "
+                                  "old address and rejoining with the new one.",
                                   m_address.address.toString(), now.address.toString()));
         join();
     } else {

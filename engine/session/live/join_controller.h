@@ -39,7 +39,8 @@ public:
         /// Called for each event of the local node, except the results of internal commands.
         std::function<void(base::Instant, apps::AppNode::AnyEvent)> onEvent;
         std::function<void(events::SessionEvent)> report;
-        /// Requests an endpoint check of a seed. The diagnosis is passed to handleDiagnosis().
+        /// Requests a check that determines why a seed cannot be joined. The diagnosis is passed to
+        /// handleDiagnosis().
         std::function<void(const std::string&)> diagnoseSeed;
         /// Asks each member to ping this host at the given interval. A negative interval stops the
         /// requests. Received pings are passed to onReverseProbe().
@@ -58,8 +59,9 @@ public:
         /// Returns true if an earlier local node with the same name ran at this address and no peer
         /// acknowledged its leave.
         std::function<bool(const base::Endpoint&)> hasUnackedLeave = {};
-        /// Queries `agent` for the member with the local node's name. The response is passed to
-        /// handleNameLookup().
+        /// Asks the Serf agent at `agent` for its record of the member that has the local node's
+        /// name, to find out whether that member was an earlier Swimscope node. The response is
+        /// passed to handleNameLookup().
         std::function<void(const base::Endpoint& agent, std::uint64_t queryLTime)> lookUpName = {};
     };
 
@@ -68,9 +70,9 @@ public:
 
     /// Creates the local node and binds its sockets.
     base::Status bind();
-    /// Adds the responding members of the polled cluster as join targets, so that this cluster is
-    /// joined even if its seeds are dead. Call this before start(), because later polls may reach a
-    /// different cluster.
+    /// Adds the responding members of the cluster observed so far as join targets, so that this
+    /// cluster is joined even if its seeds are dead. Call this before start(), because later polls
+    /// may reach a different cluster.
     void addKnownPeers(const diagnosis::ClusterStatus& status);
     /// Starts the local node and retries `seeds` until one responds.
     void start(std::vector<std::string> seeds);
@@ -94,8 +96,8 @@ public:
     /// are fetched first, for two reasons. First, a name conflict can make a Serf agent shut itself
     /// down (protocol.md 8.2, _serf_conflict). Second, two clusters must be merged only on request.
     void joinViaSeeds(swim::CommandId id, std::vector<std::string> seeds, bool allowsMerge);
-    /// Returns true if the node has not joined because members can be polled but cannot ping this
-    /// host.
+    /// Returns true if the node has not joined because members respond over TCP but their UDP pings
+    /// do not reach this host. Peers would constantly suspect such a node.
     bool isUnreachable() const { return m_inbound == InboundCheck::Unreachable; }
     /// Returns true if the node has left or is leaving and no peer on another host has acknowledged
     /// the leave.
@@ -130,10 +132,11 @@ public:
     void checkWarnings(const swim::Counters& counters);
 
 private:
-    /// State of the check that peers can ping this host over UDP. In the Unreachable state the node
-    /// also moves to another port, because Serf agents retry a failed address for 24 hours and
-    /// would add any node they find there. Blocked means that no join is attempted, for example
-    /// because the cluster admits only servers. Overridden means that the user forced the join.
+    /// State of the check that peers can ping this host over UDP, which must pass before a join. In
+    /// the Unreachable state the node must stay out of the cluster. It therefore moves to another
+    /// port, because Serf agents retry a failed address for 24 hours and would add any node they
+    /// find there. Blocked means that no join is attempted, for example because the cluster admits
+    /// only servers. Overridden means that the user forced the join.
     enum class InboundCheck : std::uint8_t {
         Unknown,
         Pending,
@@ -142,8 +145,9 @@ private:
         Blocked,
         Overridden
     };
-    /// Phase of an address change. In Rejoining, the node rejoins under its old address. In
-    /// Leaving, it leaves under that address.
+    /// Progress of moving the local node to a new address. Peers bind its name to the old address
+    /// until it leaves, so the node first rejoins under the old address (Rejoining) and then leaves
+    /// under that address (Leaving).
     enum class AddressChangePhase : std::uint8_t { None, Rejoining, Leaving };
     /// Initial delay between a join and the poll that checks whether peers list the local node. The
     /// delay doubles until a peer lists the node.
@@ -165,10 +169,11 @@ private:
     void join();
     void joinIfReachable();
     void startInboundCheck();
-    /// Records the result of the inbound check and joins. A node that had moved to an ephemeral
-    /// port is restarted on its configured port.
+    /// Records the result of the check that peers can ping this host, and joins. A node that had
+    /// moved to an ephemeral port to stay out of the cluster is restarted on its configured port.
     void finishInboundCheck(InboundCheck result);
-    /// Continues the pending join, or fails it if `owner` already uses the local node's name.
+    /// Continues a join request that was waiting for a seed's member list. Fails the request if
+    /// `owner` is set, which is the address of another node that uses the local node's name.
     void resumePendingJoin(const std::optional<base::Endpoint>& owner);
     void failPendingJoin(base::LocalizedText reason);
     /// Returns true if the view has no member in common with the local node's cluster.
@@ -177,8 +182,8 @@ private:
     /// the user has not confirmed a merge.
     bool checkMergeRisk();
     void compareSeeds(const poller::MemberView& view);
-    /// Detects the cluster's application protocol from a view. Returns true if the local node is
-    /// restarted as a result.
+    /// Detects the application that the cluster runs, such as Serf, from a fetched member list.
+    /// Returns true if the local node is restarted to switch to that application's protocol.
     bool detectApp(const poller::MemberView& view);
     /// Switches to the IP family of `member`. A seed's host name may resolve to a family that the
     /// node does not listen on or advertise.
@@ -201,10 +206,12 @@ private:
     void handleAddressChange(bool hasLivePeers);
     /// Leaves the cluster and restarts the local node afterward.
     void leaveAndRejoin();
-    /// Restarts the node under the address of an earlier local node that peers still list as
-    /// failed. The node can then send the missing leave for that entry.
+    /// Restarts the node under the address of an earlier local node whose leave never reached the
+    /// peers, so that they still list it as failed. The node can then send the missing leave for
+    /// that entry.
     void rejoinAtStaleAddress();
-    /// Leaves once peers have seen the node alive at its old address.
+    /// During an address change, leaves under the old address once peers have seen the node alive
+    /// there. The leave frees the name for the new address.
     void leaveIfRejoined(bool hasLivePeers);
     /// If peers list the local node's name at a different address, pings that address to check
     /// whether a node responds there.
@@ -228,8 +235,8 @@ private:
     /// host. Peers reject a new address for a name as long as the old address responds. The node
     /// therefore advertises this address for as long as the host has it.
     std::optional<base::Endpoint> m_listedAddress;
-    /// Address of an earlier local node whose leave was not acknowledged. Cleared once the leave is
-    /// repeated.
+    /// Address of an earlier local node that peers still list as failed because its leave never
+    /// reached them. Cleared once the node has rejoined under that address and left again.
     std::optional<base::Endpoint> m_staleEntry;
     SetupWarnings m_warnings{{}};
     std::unique_ptr<LocalNodeHost> m_host;
@@ -292,15 +299,18 @@ private:
     base::Instant m_lastReceived{};
     base::Instant m_lastPolled{};
     bool m_inboundUdpBlocked = false;
-    /// Time of the last poll requested because the local node received nothing.
+    /// Time of the last extra TCP poll. Such a poll is requested when the local node receives no
+    /// UDP packets, to distinguish blocked UDP from a full outage.
     base::Instant m_lastSilencePoll{};
     AddressChangePhase m_addressChangePhase = AddressChangePhase::None;
     std::optional<base::Instant> m_addressChangeStart;
     std::optional<swim::CommandId> m_leaving;
     bool m_left = false;
-    /// True if a peer has completed a push/pull with the current node since it left.
+    /// True if a peer has completed a push/pull with the local node since it left. This counts as
+    /// an acknowledgment, because memberlist does not acknowledge the leave message itself.
     bool m_leaveAcked = false;
-    /// Result of the leave, withheld until a peer acknowledges it or kLeaveAckTimeout expires.
+    /// Result of the leave, withheld until a peer acknowledges the leave by completing a push/pull
+    /// or kLeaveAckTimeout expires.
     std::optional<swim::CommandResult> m_leaveResult;
     bool m_leaveUnacked = false;
     /// Lifetime guard for timers that fire after the controller is destroyed.

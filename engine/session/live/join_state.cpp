@@ -37,8 +37,8 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
         return Kind::Offline;
     }
     if (inputs.livePeers == 0 && (inputs.inboundBlocked || inputs.refusal)) {
-        // The local node may have no live peers because its own settings reject them. If those
-        // peers list it as alive, it still counts as joined.
+        // The local node may have no live peers because its own settings reject them. If the polled
+        // member lists of those peers show the local node as alive, it still counts as joined.
         return !inputs.inboundBlocked && inputs.listedBy > 0 ? Kind::Joined : Kind::Refused;
     }
     if (inputs.livePeers == 0) {
@@ -48,7 +48,8 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
                : inputs.observers > 0            ? Kind::Joining
                                                  : Kind::Connecting;
     }
-    // A suspected node is still a member.
+    // The local node is joined if a peer lists it as alive. It also stays joined while it is only
+    // suspected and can still refute.
     if (inputs.listedBy > 0 || (m_wasListed && inputs.suspectedBy > 0 && !inputs.unrefutable &&
                                 inputs.markedDeadBy == 0)) {
         m_wasListed = true;
@@ -106,8 +107,8 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs
             }
             return inputs.observers == 0
                        ? base::phrase(
-                             "The local node has joined. No peer's member list is available to "
-                             "confirm this.")
+                             "The local node has joined. This could not be confirmed because no "
+                             "peer's member list is available.")
                        : base::phrase("The local node is listed as alive by {0} of {1}.",
                                       inputs.listedBy,
                                       base::counted(inputs.observers, "{0} polled node",
@@ -166,8 +167,8 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs
                              "No leave message was needed because the local node had not joined.")
                    : inputs.leaveUnacked
                        ? base::phrase(
-                             "No peer acknowledged the leave. Peers may mark the local node as "
-                             "dead.")
+                             "No peer acknowledged the leave message. Peers may mark the local "
+                             "node as dead.")
                        : base::phrase("The local node left the cluster gracefully.");
         case Kind::Observing:
             break;

@@ -25,14 +25,15 @@ struct JoinStateInputs {
     /// Number of recently polled members, and how many of them list the local node as alive.
     std::uint32_t observers = 0;
     std::uint32_t listedBy = 0;
-    /// Number of observers that suspect the local node, and the highest suspected incarnation.
+    /// Number of polled nodes that suspect the local node, and the highest suspected incarnation.
     std::uint32_t suspectedBy = 0;
     std::uint32_t suspectedIncarnation = 0;
-    /// Number of observers that mark the local node dead.
+    /// Number of polled nodes that mark the local node dead.
     std::uint32_t markedDeadBy = 0;
     /// True if the local node was suspected at the maximum incarnation, which cannot be refuted.
     bool unrefutable = false;
-    /// Whether the inbound UDP check is in progress, and whether it has failed.
+    /// Whether the check that peers can ping this host over UDP is in progress, and whether it has
+    /// failed.
     bool checkingInbound = false;
     bool inboundBlocked = false;
     /// Reason why the local node cannot join with its current configuration, with advice.
@@ -43,8 +44,8 @@ struct JoinStateInputs {
     std::optional<base::Endpoint> conflictAddress;
     bool nameTaken = false;
     std::string name;
-    /// Product that the peers run, such as "Consul". Empty if unknown or if a peer lists the local
-    /// node.
+    /// Product that the peers run, such as "Consul". Set only while no peer lists the local node,
+    /// and empty if unknown.
     std::string product;
     /// The local node's advertise address, displayed so that other nodes can join.
     std::string address;

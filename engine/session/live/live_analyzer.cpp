@@ -17,7 +17,8 @@ LiveAnalyzer::LiveAnalyzer(net::Loop& loop, const std::string& file, EventHandle
 void LiveAnalyzer::start() {
     m_analyzer.syncWallClock(m_loop.now(), std::chrono::system_clock::now());
     restore();
-    // Evaluate now, because the first poll round uses the restored members.
+    // Compute the cluster status now, so that the members loaded from the state file are available
+    // as targets for the first poll round.
     evaluate();
 }
 
@@ -80,8 +81,9 @@ void LiveAnalyzer::tick() {
     if (!m_status->headline.healthy) {
         scheduleEvaluation();
     } else if (m_loop.now() >= m_status->at + kHealthyInterval) {
-        // Events trigger their own evaluations. This periodic one only detects expired response
-        // timeouts, which are long in a healthy cluster, so it can run less often.
+        // Each event already causes the cluster status to be recomputed. This periodic evaluation
+        // only detects nodes that have stopped responding. Those timeouts are long in a healthy
+        // cluster, so it can run less often.
         evaluate();
     }
     if (m_loop.now() - m_lastSave >= kSaveInterval) {

@@ -46,7 +46,8 @@ public:
     void setLocalAddresses(const std::vector<base::IpAddress>& addresses) {
         m_analyzer.addLocalAddresses(addresses);
     }
-    /// Passes the stored unacknowledged leaves to the analyzer. Call this after start().
+    /// Passes the analyzer the stored records of earlier local nodes whose leave no peer
+    /// acknowledged. Call this after start().
     void setUnackedLeaves(std::vector<diagnosis::UnconfirmedLeave> nodes) {
         m_analyzer.setUnconfirmedLeaves(std::move(nodes));
     }

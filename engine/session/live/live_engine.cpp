@@ -16,7 +16,8 @@ using events::AccessMode;
 
 namespace {
 
-/// Returns the address of a responding node with this name. Earlier Swimscope nodes do not count.
+/// Returns the address of a responding node that already uses this name. A Swimscope node does not
+/// count, because it is assumed to be an earlier instance of the local node.
 std::optional<base::Endpoint> findNameOwner(const std::string& name,
                                             const diagnosis::ClusterStatus& status) {
     const diagnosis::MemberStatus* member = status.find(name);
@@ -57,7 +58,8 @@ LiveEngine::LiveEngine(net::Loop& loop, SessionConfig settings, Sink sink)
 
 LiveEngine::~LiveEngine() {
     if (m_controller && m_afterLeave) {
-        // The shutdown timed out before a peer acknowledged the leave.
+        // The shutdown timed out before a peer acknowledged the leave. Store the leave so that the
+        // next start can repeat it.
         (void)saveUnackedLeave();
     }
 }
@@ -185,8 +187,8 @@ poller::MemberViewRef LiveEngine::readLocalView(base::Instant now, const base::E
     return runs ? m_localView.makeView(now, m_controller->host().appNode(), target) : nullptr;
 }
 
-/// Forwards a JoinController event. While the cluster refuses the local node, its member list is
-/// excluded and the cluster is displayed as in Observe mode.
+/// Forwards a JoinController event. While the local node's join is refused, its own member list is
+/// left out of the analysis, and the cluster is displayed from the polled lists only.
 void LiveEngine::onControllerEvent(events::SessionEvent event) {
     if (std::holds_alternative<events::SessionStarted>(event) && isAdmitted()) {
         m_monitor->onLocalNodeMoved(m_settings.settings.name, m_controller->boundAddress(),
@@ -266,10 +268,11 @@ base::Status LiveEngine::enterJoinMode(const std::optional<base::Endpoint>& owne
     const AccessMode before = std::exchange(m_settings.settings.mode, AccessMode::Join);
     if (m_pendingLeave) {
         // Peers never received the earlier leave and still list the local node at its old port.
-        // Reuse that port.
+        // Reuse that port, because peers reject a known name at a different address.
         m_settings.listen.front().port = m_pendingLeave->address.port;
     } else if (before != AccessMode::Join && m_settings.bind.port != 0) {
-        // The poller already uses the configured port.
+        // The poller bound the configured port while the session was observing, so the local node
+        // takes an ephemeral port.
         m_settings.listen.front().port = 0;
     }
     base::Status status = owner ? pickFreeName(*owner) : base::Status();
@@ -285,7 +288,8 @@ base::Status LiveEngine::enterJoinMode(const std::optional<base::Endpoint>& owne
     m_monitor->setMode(AccessMode::Join);
     startLocalNode();
     if (m_settings.settings.seeds.size() > 1) {
-        // A newly added seed may belong to a different cluster than the one polled so far.
+        // Fetch each seed's member list so that the join does not merge clusters by accident. A
+        // newly added seed may belong to a different cluster than the one polled so far.
         for (const std::string& seed : m_settings.settings.seeds) {
             m_monitor->submitInternal(poller::FetchMembers{seed});
         }
@@ -336,7 +340,8 @@ bool LiveEngine::replaceLocalNode(const std::optional<base::Endpoint>& owner) {
     return false;
 }
 
-/// Defers the replacement, because this runs inside a callback of the poller.
+/// Replaces the local node because the node at `owner` uses its name. The replacement is deferred,
+/// because this runs inside a callback of the poller.
 void LiveEngine::onNameTaken(const base::Endpoint& owner) {
     schedule({}, [owner](LiveEngine& self) {
         if (self.m_controller && !self.m_controller->isLeaving() && !self.m_controller->hasLeft()) {
@@ -353,14 +358,14 @@ void LiveEngine::renameAfterConflict(const base::Endpoint& claimant) {
     const std::string free = findFreeName();
     report(events::SessionNotice{
         events::SessionNotice::Severity::Warning,
-        base::phrase("Name conflict: the agent at {1} also uses the name {0}. The local node "
-                     "rejoins as {2}. Check that agent: if it has stopped gossiping, restart it "
+        base::phrase("Name conflict: the agent at {1} also uses the name {0}. The local node is "
+                     "rejoining as {2}. Check that agent: if it has stopped gossiping, restart it "
                      "about a minute after {0} is listed as failed.",
                      settings.name, claimant.toString(), free),
         /*persistent=*/true});
     settings.name = free;
-    // Peers keep gossiping to this address, so the replacement node must decode Serf messages
-    // immediately instead of waiting for protocol detection.
+    // Serf peers keep gossiping to this address, so the renamed node must decode Serf messages from
+    // the start instead of waiting for a poll to detect the application.
     settings.app = "serf";
     settings.keys = std::as_const(*m_controller).host().appNode().node().security().keyring.keys();
     m_settings.hasDefaultName = true;
@@ -370,8 +375,8 @@ void LiveEngine::renameAfterConflict(const base::Endpoint& claimant) {
     }
 }
 
-/// Joins once the name's owner has left, if the owner was an earlier Swimscope instance. The name
-/// of any other node is never taken over.
+/// If the join was postponed because another Swimscope instance used the local node's name, joins
+/// once that instance has left. The name of any other node is never taken over.
 void LiveEngine::joinIfNameFree() {
     const auto* owner =
         m_waitsForName ? m_monitor->analyzer().status().find(m_settings.settings.name) : nullptr;
@@ -404,9 +409,10 @@ void LiveEngine::retryUnackedLeave() {
         m_pendingLeave.reset();
         return;
     }
-    report(events::SessionNotice{events::SessionNotice::Severity::Info,
-                                 base::phrase("Peers did not receive the leave and still list the "
-                                              "local node. Rejoining briefly to resend it.")});
+    report(
+        events::SessionNotice{events::SessionNotice::Severity::Info,
+                              base::phrase("Peers did not receive the leave message and still list "
+                                           "the local node. Rejoining briefly to resend it.")});
     const AccessMode mode = m_settings.settings.mode;
     if (enterJoinMode(std::nullopt)) {
         m_modeAfterRetry = mode;
@@ -460,9 +466,9 @@ base::Status LiveEngine::saveUnackedLeave() {
     return m_unackedLeaves.add(std::move(entry));
 }
 
-/// Removes stored unacknowledged leaves whose node the cluster no longer lists as failed. Does
-/// nothing while this session has a leave to repeat. The polled member lists may be older than that
-/// leave and would wrongly show the node as alive.
+/// Deletes the stored records of leaves that no peer acknowledged, once the cluster no longer lists
+/// their node as failed. Does nothing while this session has such a leave to repeat, because the
+/// polled member lists may be older than that leave and would wrongly show the node as alive.
 void LiveEngine::pruneAckedLeaves() {
     const bool viewsAreCurrent =
         !m_controller || m_connection.kind == events::ConnectionState::Kind::Joined;
@@ -544,8 +550,9 @@ events::MemberListing LiveEngine::memberListing() const {
     return listing;
 }
 
-/// Handles an event from the monitor. In Join mode, polled member lists are reported only as
-/// verdicts, so that they are not mistaken for the local node's list.
+/// Handles an event from the monitor. In Join mode, the member lists polled from peers are not
+/// forwarded, so that they are not mistaken for the local node's list. Only the states combined
+/// from them are reported.
 void LiveEngine::onMonitorEvent(events::SessionEvent event) {
     const auto* examined = std::get_if<events::EndpointDiagnosed>(&event);
     if (m_controller && examined != nullptr && examined->id >= ClusterMonitor::kInternalIds) {
@@ -569,8 +576,8 @@ void LiveEngine::onMonitorEvent(events::SessionEvent event) {
     }
     const auto* reverseProbe =
         pollerEvent == nullptr ? nullptr : std::get_if<poller::ReverseProbeReceived>(pollerEvent);
-    // Ignore a reverse probe that the local node itself sent. It never left this host, so it does
-    // not show that peers can reach the host.
+    // Members are asked to ping this host to test inbound UDP. Ignore such a ping if the local node
+    // itself sent it, because it never left this host.
     if (m_controller && reverseProbe != nullptr && reverseProbe->node != m_settings.settings.name) {
         // Defer this, because it runs inside a callback of the poller.
         schedule({}, [](LiveEngine& self) {
@@ -593,8 +600,9 @@ void LiveEngine::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event) {
     if (auto* appEvent = std::get_if<apps::AppEvent>(&event)) {
         const auto* query = std::get_if<apps::QueryReceived>(appEvent);
         if (query != nullptr && query->conflictsWith) {
-            // Defer the rename, because the node cannot be destroyed in its own callback. Several
-            // conflict queries may be queued, so rename only if the name has not changed yet.
+            // A Serf query reports that another node has the local node's name. Defer the rename,
+            // because the node cannot be destroyed in its own callback. Several such queries may be
+            // queued, so rename only if the name has not changed yet.
             schedule({}, [name = m_settings.settings.name,
                           at = *query->conflictsWith](LiveEngine& self) {
                 if (self.m_settings.settings.name == name) {
@@ -612,7 +620,7 @@ void LiveEngine::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event) {
     if (isAdmitted()) {
         m_monitor->analyzer().handle(now, swimEvent);
     }
-    if (auto* joined = std::get_if<swim::Joined>(&swimEvent)) {
+    if (auto* joined = std::get_if<swim::NodeJoined>(&swimEvent)) {
         return batchJoins({std::move(joined->member)});
     }
     if (auto* arrived = std::get_if<swim::JoinedBatch>(&swimEvent)) {
@@ -682,7 +690,7 @@ void LiveEngine::flushJoins() {
         return m_sink(makeRecord(swim::Event(swim::JoinedBatch{std::move(members)})));
     }
     for (swim::Member& member : members) {
-        m_sink(makeRecord(swim::Event(swim::Joined{std::move(member)})));
+        m_sink(makeRecord(swim::Event(swim::NodeJoined{std::move(member)})));
     }
 }
 

@@ -55,12 +55,13 @@ private:
     base::Status createDemo();
     void startLocalNode();
     void warnAboutTags();
-    /// Registers the local node with the monitor as an additional observer.
+    /// Registers the local node with the monitor, so that its member list is analyzed along with
+    /// those polled from peers.
     void attachToMonitor();
     /// Implements ClusterMonitor::LocalViewProvider.
     poller::MemberViewRef readLocalView(base::Instant now, const base::Endpoint& target);
     void onControllerEvent(events::SessionEvent event);
-    /// Returns true if the local node is running and has not been refused.
+    /// Returns true if the local node is running and its join has not been refused.
     bool isAdmitted() const;
     void setMode(swim::CommandId id, events::AccessMode mode);
     void addSeeds(const std::vector<std::string>& seeds);
@@ -73,14 +74,16 @@ private:
     void renameAfterConflict(const base::Endpoint& claimant);
     /// Returns the first of "swimscope-HOST", "swimscope-HOST-2", ... that is not in use.
     std::string findFreeName() const;
-    /// Replaces the local node without a leave. Falls back to observing if that fails.
+    /// Replaces the local node with a new one, without sending a leave. If that fails, the session
+    /// switches to observing the cluster without being a member.
     bool replaceLocalNode(const std::optional<base::Endpoint>& owner);
     void joinIfNameFree();
-    /// Repeats an unacknowledged leave after a switch to Observe mode. Waits until peers are
-    /// reachable again. If they still list the local node in a state other than left, the node
-    /// joins briefly and leaves again.
+    /// Repeats a leave that no peer acknowledged when the user switched from Join mode to Observe
+    /// mode. Waits until peers are reachable again. If they still list the local node in a state
+    /// other than left, the node joins briefly and leaves again.
     void retryUnackedLeave();
-    /// Stores the local node's leave for the next start if no peer acknowledged it.
+    /// If no peer acknowledged the local node's leave, stores a record on disk so that the next
+    /// start can repeat the leave.
     base::Status saveUnackedLeave();
     void pruneAckedLeaves();
     /// Resolves a name conflict by picking a free default name. Fails if the user chose the name.
@@ -113,8 +116,8 @@ private:
 
     net::Loop& m_loop;
     SessionConfig m_settings;
-    /// True if the session fell back to observing because the name was taken. It joins once the
-    /// name is free.
+    /// True if the session is observing instead of joining because another node uses the local
+    /// node's name. It joins once the name is free.
     bool m_waitsForName = false;
     /// A leave that no peer acknowledged and that must be repeated. Until then, peers consider the
     /// former local node failed.

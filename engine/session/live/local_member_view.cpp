@@ -70,9 +70,9 @@ void LocalMemberView::publish(base::Instant now, apps::AppNode& appNode, Cluster
         monitor.analyzer().handle(
             now, poller::PollerEvent(poller::FetchSucceeded{makeView(now, appNode, at)}));
         if (m_rows.size() > kSmallCluster) {
-            // In a large cluster, evaluate immediately. The update has already been delayed, and
-            // the analyzer's previous status keeps the old copy of the list in memory until the
-            // next evaluation.
+            // In a large cluster, recompute the cluster status immediately instead of after the
+            // usual delay. This list has already been delayed because of its size, and the previous
+            // status keeps the old copy of the list in memory until it is replaced.
             monitor.analyzer().evaluateIfChanged();
         }
     }

@@ -19,7 +19,8 @@ public:
     /// Publishes the member list if it is due and synchronizes the keys. Called about once per
     /// second. Large lists are published less often.
     void publish(base::Instant now, apps::AppNode& appNode, ClusterMonitor& monitor);
-    /// Returns the member list as if fetched from `target`. The caller must publish the view.
+    /// Returns the local node's member list in the form of a poll response from `target`. The
+    /// caller must pass the view on to the analyzer.
     poller::MemberViewRef makeView(base::Instant now, apps::AppNode& appNode,
                                    const base::Endpoint& target);
 

@@ -85,8 +85,9 @@ void LocalNodeHost::submitCommand(swim::CommandId id, swim::Command command) {
     m_driver.flush();
 }
 
-/// Ignores gossip from dead or unknown nodes. The poller contacts those too, and their gossip could
-/// merge two clusters by accident.
+/// Passes gossip that the poller received to the local node, unless the sender is dead or unknown
+/// to the local node. The poller contacts such nodes too, and their gossip could merge two clusters
+/// by accident.
 void LocalNodeHost::injectGossip(const poller::GossipMessage& message) {
     const swim::MemberTable& table = std::as_const(m_appNode).node().table();
     const bool isLive =

@@ -38,11 +38,11 @@ public:
     /// the keys may have changed. Returns an error the first time that the thread cannot start;
     /// later calls retry.
     base::Status startFallbackResponder();
-    /// Returns the delay until the next session tick. The tick is aligned with the node's next
-    /// probe, so that the thread wakes once for both. In a small cluster, this function also puts
-    /// the fallback ping responder to sleep until shortly after that tick is due. If the engine
-    /// thread stalls, the responder still wakes in time to ack, because peers wait a full probe
-    /// interval.
+    /// Returns the delay until the session's next periodic tick. The tick is aligned with the
+    /// node's next probe, so that the thread wakes once for both. In a small cluster, this function
+    /// also puts the helper thread that acks pings during stalls to sleep until shortly after that
+    /// tick is due. If the engine thread stalls, the helper still wakes in time to ack, because
+    /// peers wait a full probe interval.
     base::Duration prepareNextTick();
     void joinSeeds(std::vector<std::string> seeds);
     void stopJoining();
@@ -62,7 +62,7 @@ private:
 
     void drainEvents(base::Instant now);
     void handleSeedResult(const swim::CommandResult& result);
-    /// Returns true if the seeds led only to the local node itself.
+    /// Returns true if the only seed that responded was the local node itself.
     bool hasJoinedOnlySelf() const;
     void contactSeeds();
 

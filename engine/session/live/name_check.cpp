@@ -28,15 +28,18 @@ std::optional<std::uint64_t> NameCheck::checkView(base::Instant now,
     if (serf == nullptr) {
         return std::nullopt;
     }
-    // The name is taken regardless of the entry's state. Even an alive entry may belong to a
-    // crashed agent, which stays listed as alive until a probe fails.
+    // Another node is listed under the local node's name. Treat the name as taken in any state,
+    // because a Serf agent that restarts and finds its name in use shuts its gossip down. Even an
+    // alive entry may belong to a crashed agent, which stays listed as alive until a probe fails.
     if (row != nullptr) {
         m_state = State::Taken;
         m_owner = row->identity->address();
         return std::nullopt;
     }
-    // Skip the lookup if Serf does not list the name, or if the last lookup is too recent. Also
-    // skip it if the list came from a Swimscope node, because those do not answer lookups.
+    // A lookup asks a Serf agent for the tags of the former member with this name, to find out
+    // whether it was a Swimscope node. Skip the lookup if Serf does not list the name, or if the
+    // last lookup is too recent. Also skip it if the list came from a Swimscope node, because those
+    // do not answer lookups.
     if (!serf->statusLTimes.contains(m_name) || isSwimscopeRow(view.find(view.observer)) ||
         now < m_nextLookup) {
         return std::nullopt;

@@ -22,20 +22,24 @@ public:
     NameCheck(std::string name, bool isConfirmed)
         : m_name(std::move(name)), m_state(isConfirmed ? State::Allowed : State::Unlisted) {}
 
-    /// Checks one member list. If the caller must send a tag lookup to the agent that supplied the
-    /// list, returns the Lamport time for that query. Requests at most one lookup per second.
+    /// Checks whether one member list contains the local node's name. If Serf lists the name
+    /// without details, the caller must ask the agent that supplied the list for that member's
+    /// tags. Returns the Lamport time for that query, at most once per second.
     std::optional<std::uint64_t> checkView(base::Instant now, const poller::MemberView& view);
-    /// Handles the response to a tag lookup. Ignores responses for other names.
+    /// Handles a Serf agent's record of the member that has the local node's name. Its tags show
+    /// whether that member was an earlier Swimscope node. Ignores responses for other names.
     void handleLookup(const apps::SerfMemberAddress& member);
     /// Allows the name from now on.
     void allowName() { m_state = State::Allowed; }
     /// Discards an earlier refusal. Call this before joining what may be a different cluster.
     void reset() { *this = NameCheck(m_name, m_state == State::Allowed); }
 
-    /// True while the name belongs to another node or a lookup is unanswered.
+    /// True while the local node's name belongs to another node, or while a Serf agent has not yet
+    /// answered the query about the name's owner.
     bool isBlockingJoin() const { return m_state == State::Unverified || m_state == State::Taken; }
-    /// Returns the reason why isBlockingJoin() is true. Returns nullopt while a lookup has been
-    /// unanswered for less than kPreJoinPollTimeout.
+    /// Returns the reason why isBlockingJoin() is true. Returns nullopt while the query about the
+    /// name's owner has been unanswered for less than kPreJoinPollTimeout, because the response may
+    /// still arrive.
     std::optional<base::Phrase> refusalReason(base::Instant now) const;
     /// Returns true if the name belongs to another node that was last seen at `address`.
     bool isOwnerAddress(const base::Endpoint& address) const {

@@ -8,7 +8,8 @@
 
 namespace swimscope::session {
 
-/// Determines why a join through the seeds fails by running an endpoint check on each seed.
+/// Determines why a join through the seeds fails by testing each seed's address, for example for a
+/// closed port or a wrong gossip key.
 class SeedDiagnoser {
 public:
     /// Receives the diagnoses in the order in which the checks finished.

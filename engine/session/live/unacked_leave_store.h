@@ -12,9 +12,9 @@
 
 namespace swimscope::session {
 
-/// Persists local nodes whose leave was not acknowledged, so that a later start can repeat it. Each
-/// node has its own state file, so that programs that exit together do not overwrite each other.
-/// The folder is created on first use.
+/// Stores a record of each local node whose leave no peer acknowledged. Peers list such a node as
+/// failed, so a later start repeats the leave. Each node has its own file, so that programs that
+/// exit together do not overwrite each other. The folder is created on first use.
 class UnackedLeaveStore {
 public:
     /// An empty folder path disables persistence.

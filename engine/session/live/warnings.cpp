@@ -18,13 +18,13 @@ constexpr std::size_t kMaxUnrefutable = 64;
 }  // namespace
 
 std::optional<base::Phrase> SetupWarnings::onEvent(const swim::Event& event) {
-    if (const auto* joined = std::get_if<swim::Joined>(&event)) {
+    if (const auto* joined = std::get_if<swim::NodeJoined>(&event)) {
         return onMember(joined->member);
     }
-    if (const auto* suspected = std::get_if<swim::Suspected>(&event)) {
+    if (const auto* suspected = std::get_if<swim::NodeSuspected>(&event)) {
         return onSuspicion(suspected->member);
     }
-    if (const auto* died = std::get_if<swim::Died>(&event)) {
+    if (const auto* died = std::get_if<swim::NodeDied>(&event)) {
         return onSuspicion(died->member);
     }
     const auto* refuted = std::get_if<swim::SelfRefuted>(&event);
@@ -51,7 +51,7 @@ std::optional<base::Phrase> SetupWarnings::onSuspicion(const swim::Member& membe
     }
     return base::phrase(
         "{0} is suspected at the maximum incarnation ({1}), which cannot be refuted. It will "
-        "remain dead until all nodes reap it. With a different name it can rejoin immediately.",
+        "remain dead until all nodes reap it. It can rejoin immediately under a different name.",
         member.name(), swim::kMaxIncarnation);
 }
 

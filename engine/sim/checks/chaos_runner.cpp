@@ -223,8 +223,9 @@ Fault ChaosRunner::randomMildFault(Cluster& cluster) {
         default:
             break;
     }
-    // Keep at least half of the hosts running. With fewer hosts, gossip may miss a host by chance,
-    // and the broadcast delivery check would fail without a bug.
+    // Keep at least half of the hosts running. Gossip sent to a dead host is wasted, so with fewer
+    // running hosts a broadcast may miss one by chance. The test would then report a lost broadcast
+    // although there is no bug.
     if (2 * runningHosts(cluster).size() <= cluster.size() + 2) {
         return randomHarmlessAction(cluster);
     }

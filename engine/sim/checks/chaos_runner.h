@@ -59,8 +59,9 @@ private:
 
     base::Random m_random;
     ClusterOptions m_options;
-    /// Restricts the run to faults that cause no false suspicions, so that stricter invariants
-    /// apply.
+    /// Restricts the run to kills, restarts, leaves, joins, metadata updates and broadcasts. These
+    /// cause no false suspicions, so the run can also check that no healthy node is declared dead
+    /// and that every broadcast arrives.
     bool m_mildFaultsOnly = false;
     std::uint32_t m_textCount = 0;
     ChaosResult m_result;

@@ -64,8 +64,9 @@ struct RowChange {
     /// The entry before and after the event; nullopt if the member is not listed.
     std::optional<TrackedRow> before;
     std::optional<TrackedRow> after;
-    /// False if the observer was already running when the checker was attached, so earlier events
-    /// for this entry may have been missed.
+    /// True if the invariant checker has received every event of the observer's current process.
+    /// False if that process started before checking began, so earlier events for this entry may
+    /// have been missed.
     bool hasFullHistory = true;
 };
 

@@ -25,16 +25,20 @@ RowUpdate makeUpdate(const swim::Member& member) {
 }
 
 struct RowUpdateVisitor {
-    RowUpdate operator()(const swim::Joined& event) const { return makeUpdate(event.member); }
-    RowUpdate operator()(const swim::Suspected& event) const { return makeUpdate(event.member); }
+    RowUpdate operator()(const swim::NodeJoined& event) const { return makeUpdate(event.member); }
+    RowUpdate operator()(const swim::NodeSuspected& event) const {
+        return makeUpdate(event.member);
+    }
     RowUpdate operator()(const swim::SuspicionConfirmed& event) const {
         return makeUpdate(event.member);
     }
-    RowUpdate operator()(const swim::Refuted& event) const { return makeUpdate(event.member); }
-    RowUpdate operator()(const swim::Died& event) const { return makeUpdate(event.member); }
-    RowUpdate operator()(const swim::Left& event) const { return makeUpdate(event.member); }
-    RowUpdate operator()(const swim::Updated& event) const { return makeUpdate(event.member); }
-    RowUpdate operator()(const swim::Reaped& event) const { return {event.name, nullptr, true}; }
+    RowUpdate operator()(const swim::NodeRefuted& event) const { return makeUpdate(event.member); }
+    RowUpdate operator()(const swim::NodeDied& event) const { return makeUpdate(event.member); }
+    RowUpdate operator()(const swim::NodeLeft& event) const { return makeUpdate(event.member); }
+    RowUpdate operator()(const swim::NodeUpdated& event) const { return makeUpdate(event.member); }
+    RowUpdate operator()(const swim::NodeReaped& event) const {
+        return {event.name, nullptr, true};
+    }
     template <typename Other>
     RowUpdate operator()(const Other&) const {
         return {};

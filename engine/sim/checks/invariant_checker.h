@@ -43,8 +43,9 @@ private:
 
     std::vector<std::unique_ptr<Invariant>> m_invariants;
     RowTracker m_rows;
-    /// For each host, the generation (start count) of the process that the checker has observed
-    /// since it started. The value is 0 if there is no such process.
+    /// For each host, the generation (start count) of the process whose events the checker has
+    /// received from the very first one. The value is 0 if checking began after the process
+    /// started.
     std::vector<std::uint32_t> m_trackedGeneration;
     Violations m_violations;
 };

@@ -52,18 +52,18 @@ void LegalTransitions::onEvent(const RowChange& change, Violations& violations) 
     const bool alive = before && before->state == swim::State::Alive;
     const bool suspect = before && before->state == swim::State::Suspect;
     bool legal = true;
-    if (std::holds_alternative<swim::Joined>(change.event)) {
+    if (std::holds_alternative<swim::NodeJoined>(change.event)) {
         legal = absent || ended;
-    } else if (std::holds_alternative<swim::Suspected>(change.event) ||
-               std::holds_alternative<swim::Updated>(change.event)) {
+    } else if (std::holds_alternative<swim::NodeSuspected>(change.event) ||
+               std::holds_alternative<swim::NodeUpdated>(change.event)) {
         legal = alive;
     } else if (std::holds_alternative<swim::SuspicionConfirmed>(change.event) ||
-               std::holds_alternative<swim::Refuted>(change.event)) {
+               std::holds_alternative<swim::NodeRefuted>(change.event)) {
         legal = suspect;
-    } else if (std::holds_alternative<swim::Died>(change.event) ||
-               std::holds_alternative<swim::Left>(change.event)) {
+    } else if (std::holds_alternative<swim::NodeDied>(change.event) ||
+               std::holds_alternative<swim::NodeLeft>(change.event)) {
         legal = alive || suspect;
-    } else if (std::holds_alternative<swim::Reaped>(change.event)) {
+    } else if (std::holds_alternative<swim::NodeReaped>(change.event)) {
         legal = ended;
     }
     if (!legal) {
@@ -74,9 +74,9 @@ void LegalTransitions::onEvent(const RowChange& change, Violations& violations) 
 }
 
 void OneMetaPerIncarnation::onEvent(const RowChange& change, Violations& violations) {
-    const bool announces = std::holds_alternative<swim::Joined>(change.event) ||
-                           std::holds_alternative<swim::Refuted>(change.event) ||
-                           std::holds_alternative<swim::Updated>(change.event);
+    const bool announces = std::holds_alternative<swim::NodeJoined>(change.event) ||
+                           std::holds_alternative<swim::NodeRefuted>(change.event) ||
+                           std::holds_alternative<swim::NodeUpdated>(change.event);
     if (!announces || change.subject == kNoHost || change.member == nullptr ||
         change.truth.host(change.subject).generation > 1) {
         return;
@@ -107,11 +107,11 @@ void SelfAlwaysAlive::onEvent(const RowChange& change, Violations& violations) {
 }
 
 void OneEventPerChange::onEvent(const RowChange& change, Violations& violations) {
-    const bool changes = std::holds_alternative<swim::Joined>(change.event) ||
-                         std::holds_alternative<swim::Suspected>(change.event) ||
-                         std::holds_alternative<swim::Refuted>(change.event) ||
-                         std::holds_alternative<swim::Died>(change.event) ||
-                         std::holds_alternative<swim::Left>(change.event);
+    const bool changes = std::holds_alternative<swim::NodeJoined>(change.event) ||
+                         std::holds_alternative<swim::NodeSuspected>(change.event) ||
+                         std::holds_alternative<swim::NodeRefuted>(change.event) ||
+                         std::holds_alternative<swim::NodeDied>(change.event) ||
+                         std::holds_alternative<swim::NodeLeft>(change.event);
     if (changes && change.hasFullHistory && change.before && change.after &&
         change.before->state == change.after->state) {
         violations.add({name(), change.observer, change.now,

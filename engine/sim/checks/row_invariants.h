@@ -24,8 +24,9 @@ public:
     void onEvent(const RowChange& change, Violations& violations) override;
 };
 
-/// All nodes see the same address, metadata and versions for a given incarnation of a process.
-/// Restarted hosts are exempt because their incarnation starts at 1 again.
+/// Checks that all nodes list the same address, metadata and protocol versions for a given member
+/// and incarnation number. Restarted members are exempt, because a new process starts at
+/// incarnation 1 again and may reuse a number with different data.
 class OneMetaPerIncarnation : public Invariant {
 public:
     const char* name() const override { return "unique metadata per incarnation"; }

@@ -41,7 +41,7 @@ void NoFalseDeath::onEvent(const RowChange& change, Violations& violations) {
             {name(), change.observer, change.now,
              "the probe of " + failed->node + " failed although no fault affects either node"});
     }
-    if (std::holds_alternative<swim::Died>(change.event) && !truth.degraded &&
+    if (std::holds_alternative<swim::NodeDied>(change.event) && !truth.degraded &&
         healthy(change.subject)) {
         violations.add(
             {name(), change.observer, change.now,

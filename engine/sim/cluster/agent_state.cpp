@@ -15,12 +15,12 @@ constexpr std::uint64_t kCurrentLTime = 3;
 }  // namespace
 
 void AgentState::handleEvent(const swim::Event& event) {
-    if (const auto* joined = std::get_if<swim::Joined>(&event)) {
+    if (const auto* joined = std::get_if<swim::NodeJoined>(&event)) {
         const std::string name(joined->member.name());
         m_known.insert(name);
         m_left.erase(name);
         m_missedLeaves.erase(name);
-    } else if (const auto* left = std::get_if<swim::Left>(&event)) {
+    } else if (const auto* left = std::get_if<swim::NodeLeft>(&event)) {
         markLeft(std::string(left->member.name()));
     }
 }

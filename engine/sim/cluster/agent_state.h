@@ -10,8 +10,8 @@
 namespace swimscope::sim {
 
 /// The state that a simulated Serf agent sends with every push/pull. It lists every member the
-/// agent has ever known, including failed and left members that memberlist has already reaped.
-/// Agents' states diverge only if a scenario modifies them.
+/// agent has ever known, including failed and left members that memberlist has already reaped. The
+/// Serf-level state of two agents diverges only if a test scenario changes it on purpose.
 class AgentState {
 public:
     void addMember(const std::string& name) { m_known.insert(name); }
@@ -19,7 +19,8 @@ public:
     void markLeft(const std::string& name);
     base::Bytes encode() const;
 
-    /// Advances the user event clock by `count`.
+    /// Advances Serf's Lamport clock for user events, as if the agent had received `count` more
+    /// events.
     void addUserEvents(std::uint64_t count) { m_events += count; }
     /// Records a leave intent for the member. The intent has a later Lamport time than the member's
     /// join.

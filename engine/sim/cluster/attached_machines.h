@@ -17,7 +17,8 @@ public:
     AttachedMachines(VirtualClock& clock, VirtualTransport& transport)
         : m_clock(clock), m_transport(transport) {}
 
-    /// See Cluster::attach.
+    /// Adds a state machine that is not a cluster node, such as a poller, to the simulated network
+    /// at `address`, and returns its ID. See Cluster::attach.
     HostId add(io::StateMachine& machine, const base::Endpoint& address,
                std::function<void()> onOutput);
     const base::Endpoint& addressOf(HostId id) const {
@@ -25,11 +26,13 @@ public:
     }
     io::ExchangeId allocateInboundId(HostId id) { return {at(id).allocateInboundId += 2}; }
 
-    /// Performs the machine's pending actions. Call this after every call into the machine.
+    /// Performs the I/O actions, such as sending packets, that the state machine has queued. Call
+    /// this after every call into the machine.
     void drainActions(HostId id);
     void deliver(HostId id, Input input);
     void onDatagramFailed(HostId id, const base::Endpoint& to, const io::NetworkError& error);
-    /// Handles the deadline event with the given sequence number. Stale events are ignored.
+    /// Runs the state machine's expired timers. Scheduled events cannot be canceled, so the call is
+    /// ignored unless `sequence` identifies the machine's most recently scheduled deadline.
     void expire(HostId id, std::uint64_t sequence);
 
 private:

@@ -90,8 +90,8 @@ public:
     /// Forwards TCP connections for the address `at` to the host `to`, like a port forward. UDP is
     /// not forwarded.
     void forwardPort(const base::Endpoint& at, HostId to) { m_transport.network().attach(to, at); }
-    /// Performs the pending actions of an attached machine. Call this after calling the machine
-    /// directly.
+    /// Performs the I/O actions, such as sending packets, that a state machine added with attach()
+    /// has queued. Call this after calling the machine directly.
     void drainActions(HostId id) { m_attached.drainActions(id); }
 
     /// Listeners and the checker must outlive the cluster or be removed first.
@@ -107,8 +107,8 @@ private:
     void prefetchUpcoming() const;
     const Host* targetHost(const ScheduledEvent& event) const;
 
-    // Implementation of TransportHandler. It serves both hosts and attached state machines (see
-    // attach()).
+    // Implementation of TransportHandler. It passes network input to the cluster's hosts and to
+    // other state machines on the simulated network, such as a poller (see attach()).
     void deliver(HostId to, Input input) override;
     std::uint32_t generationOf(HostId host) const override;
     io::ExchangeId allocateInboundId(HostId host) override;

@@ -29,9 +29,10 @@ struct ClusterOptions {
     /// node one after another, spread over the time `joinSpread`.
     bool converged = false;
     base::Duration joinSpread = std::chrono::seconds(1);
-    /// If true, push/pulls pass member lists in memory instead of encoding them. The result is the
-    /// same, but the cost depends only on the changed entries. Encrypted or labeled clusters always
-    /// exchange bytes.
+    /// If true, a push/pull hands the member list to the peer in memory instead of encoding and
+    /// decoding it. This is an optimization: the nodes behave the same, but the CPU cost depends
+    /// only on the changed entries. Encrypted or labeled clusters ignore this option and always
+    /// encode the list.
     bool inMemoryPushPull = true;
     /// If true, the nodes simulate Serf agents and send Serf's member state with every push/pull.
     bool simulateSerf = false;

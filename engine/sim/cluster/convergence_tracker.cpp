@@ -75,11 +75,11 @@ void ConvergenceTracker::adjustDigest(HostId observer, std::uint64_t delta, base
 }
 
 void ConvergenceTracker::handleEvent(HostId observer, base::Instant now, const swim::Event& event) {
-    if (const auto* joined = std::get_if<swim::Joined>(&event)) {
+    if (const auto* joined = std::get_if<swim::NodeJoined>(&event)) {
         adjustDigest(observer, stableHash(joined->member.name()), now);
-    } else if (const auto* died = std::get_if<swim::Died>(&event)) {
+    } else if (const auto* died = std::get_if<swim::NodeDied>(&event)) {
         adjustDigest(observer, 0 - stableHash(died->member.name()), now);
-    } else if (const auto* left = std::get_if<swim::Left>(&event)) {
+    } else if (const auto* left = std::get_if<swim::NodeLeft>(&event)) {
         adjustDigest(observer, 0 - stableHash(left->member.name()), now);
     }
 }

@@ -38,14 +38,14 @@ struct Restart {
     bool newAddress = false;
     /// Replacement metadata, if set.
     std::optional<base::Bytes> meta = std::nullopt;
-    /// New node name, or empty to keep the current one. The simulation still uses the original host
-    /// name.
+    /// Name under which the restarted node joins the cluster, or empty to keep the current one. The
+    /// simulated host that runs the node has a separate name, which does not change.
     std::string nodeName = {};
     /// Address to advertise instead of the host's real address.
     std::optional<base::Endpoint> advertiseAddress = std::nullopt;
 };
-/// Leaves gracefully and then exits. (If the process kept running, a peer that missed the leave
-/// message would still get acks from it and gossip that it is alive.)
+/// Makes a node leave gracefully. By default, the process then exits. Otherwise a peer that missed
+/// the leave message would still get acks from the process and gossip that it is alive.
 struct LeaveGracefully {
     HostId host = kNoHost;
     /// If true, the process keeps running after it has left.
@@ -153,8 +153,9 @@ struct JoinHosts {
 struct BroadcastText {
     HostId host = kNoHost;
     base::Bytes bytes;
-    /// If true, the payload gets Swimscope's own message header (the envelope). Only live labs,
-    /// which use real sockets, support this.
+    /// If true, the payload is wrapped in Swimscope's message envelope, which adds the sender, a
+    /// timestamp and the content type. Supported only by a lab cluster on real sockets, not by a
+    /// simulation.
     bool envelope = false;
 };
 /// Sends a user message to one node over TCP (`reliable`) or UDP.
@@ -163,8 +164,9 @@ struct SendText {
     HostId to = kNoHost;
     base::Bytes bytes;
     bool reliable = true;
-    /// If true, the payload gets Swimscope's own message header (the envelope). Only live labs,
-    /// which use real sockets, support this.
+    /// If true, the payload is wrapped in Swimscope's message envelope, which adds the sender, a
+    /// timestamp and the content type. Supported only by a lab cluster on real sockets, not by a
+    /// simulation.
     bool envelope = false;
 };
 struct SetMeta {

@@ -158,8 +158,9 @@ base::Status FaultApplier::operator()(const Stutter& fault) {
     return {};
 }
 
-/// Starts the next blocked or open phase of a Stutter fault. Does nothing if a newer fault of this
-/// kind has replaced it, or if the lab no longer supports the fault.
+/// Starts the next phase of a Stutter fault, which alternately blocks and unblocks a host's
+/// traffic. The cycle ends if a newer Stutter fault on the host has replaced this one, or if the
+/// host has stopped in a lab on real sockets.
 void FaultApplier::advanceStutter(const Stutter& fault, std::uint64_t run, bool blocked) {
     if (m_stutterRuns[fault.host] != run || !m_hosts.checkSupported(fault)) {
         return;
@@ -328,8 +329,9 @@ base::Status FaultApplier::operator()(const AddHost& fault) {
         return base::Error{added.error()};
     }
     if (m_truth.degraded || !nodeName.empty()) {
-        // Faults injected earlier may also apply to the new host's links, and a duplicate name is
-        // itself a fault. In both cases the new host does not count as healthy.
+        // Mark the new host as affected by a fault, so that suspicions of it are not reported as
+        // protocol errors. Faults injected earlier may also apply to its links, and a duplicate
+        // name is itself a fault.
         markAffected(*added);
     }
     m_hosts.boot(*added);

@@ -10,9 +10,9 @@
 
 namespace swimscope::sim {
 
-/// Applies faults and other lab actions to a simulation or a live lab. It validates each action,
-/// updates the network, delegates host operations to HostControl, and records the affected hosts in
-/// the ground truth.
+/// Applies faults and other user actions to a lab cluster, either simulated or on real sockets. It
+/// validates each action, updates the network, delegates host operations to HostControl, and
+/// records in GroundTruth which hosts a fault has affected.
 class FaultApplier {
 public:
     /// All arguments must outlive the applier. `network` and `truth` must belong to `world`.
@@ -70,8 +70,9 @@ private:
     HostControl& m_hosts;
     Network& m_network;
     GroundTruth& m_truth;
-    /// ID of the latest Stutter fault of each host. A cycle with an older ID stops when its next
-    /// timer fires.
+    /// ID of each host's latest Stutter fault (periodic blocking of its traffic). A new fault
+    /// replaces the previous one: a blocking cycle with an older ID stops when its next timer
+    /// fires.
     std::map<HostId, std::uint64_t> m_stutterRuns;
 };
 

@@ -25,7 +25,8 @@ struct ActualHostState {
     bool affected = false;
     /// Number of processes started on the host so far.
     std::uint32_t generation = 0;
-    /// True for an external node of a live lab, which the lab can neither control nor inspect.
+    /// True for a user's own program that has joined a lab cluster over real sockets. The lab can
+    /// neither control nor inspect such a node.
     bool external = false;
     /// Time at which the process terminated. Valid only while `running` is false.
     base::Instant diedAt{};
@@ -69,7 +70,8 @@ public:
         return found == m_byName.end() ? kNoHost : found->second;
     }
 
-    /// True if some node's name differs from its host name, so node names may not be unique.
+    /// True if some node uses a memberlist name other than the name of the simulated host that runs
+    /// it. Host names are unique, but node names may then be duplicated.
     bool hasRenamedNodes = false;
     /// True if links lose packets at random, so any node may be suspected.
     bool lossy = false;

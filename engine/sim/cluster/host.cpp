@@ -158,8 +158,9 @@ bool canPerform(const Host& host, const io::Action& action) {
     if (std::holds_alternative<io::CloseStream>(action)) {
         return true;
     }
-    // A process with stalled gossip still answers TCP pings but not push/pulls. The two replies are
-    // distinguished by size: an ack fits within this limit, but a member list does not.
+    // Simulate a process that is stuck in a callback: it still answers TCP pings but not
+    // push/pulls. The two replies are distinguished by size, because an ack fits within this limit
+    // and a member list does not.
     constexpr std::size_t kMaxAckSize = 96;
     const auto* written = std::get_if<io::SendOnStream>(&action);
     return written != nullptr && payloadSize(*written) <= kMaxAckSize;

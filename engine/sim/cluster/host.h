@@ -132,16 +132,18 @@ public:
     std::size_t queuedCount() const { return m_inbox.size(); }
     void handle(base::Instant now, Input input);
 
-    /// Actions deferred while the host is blocked.
+    /// Outgoing network actions that are deferred while a fault temporarily blocks the host's
+    /// traffic.
     std::vector<io::Action>& outbox() { return m_outbox; }
 
     /// Sequence number of the scheduled event for the node's next deadline, or 0 if there is none.
-    /// Deadline events with any other number are stale.
+    /// Scheduled events cannot be canceled, so deadline events with any other number are ignored.
     std::uint64_t armedSequence = 0;
     base::Instant armedAt{};
     /// The node's deadline after its most recent input.
     std::optional<base::Instant> nextDeadline;
-    /// The part of the process that is disabled.
+    /// The subsystem (TCP or gossip) that an injected fault has disabled while the rest of the
+    /// process keeps running.
     Disable::Subsystem disabled = Disable::Subsystem::None;
 
 private:
@@ -171,7 +173,8 @@ private:
 inline bool areTimersStalled(const Host& host) {
     return host.isPaused() || host.disabled == Disable::Subsystem::Gossip;
 }
-/// Returns whether a partly disabled process can still perform `action`.
+/// Returns false if `action` needs a subsystem (TCP or gossip) that an injected fault has disabled
+/// on this host.
 bool canPerform(const Host& host, const io::Action& action);
 
 }  // namespace swimscope::sim

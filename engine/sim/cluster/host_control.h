@@ -10,14 +10,15 @@
 
 namespace swimscope::sim {
 
-/// IDs of commands that the lab issues internally. Results with an ID of kInternalCommandId or
-/// higher are not reported.
+/// IDs of node commands that the lab issues by itself, not at the user's request. Results with an
+/// ID of kInternalCommandId or higher are not passed to listeners.
 inline constexpr swim::CommandId kInternalCommandId = swim::CommandId{1} << 63;
 inline constexpr swim::CommandId kInternalJoinId = kInternalCommandId + 1;
 inline constexpr swim::CommandId kInternalLeaveId = kInternalCommandId + 2;
 
-/// Interface through which a FaultApplier controls the hosts of a LabWorld. Every host argument
-/// must exist and must not be an external node. Each call also updates the ground truth.
+/// Interface through which a FaultApplier starts, stops and controls the hosts of a lab cluster.
+/// Every host argument must exist and must be run by the lab, not by a user's own program. Each
+/// call also updates GroundTruth, the record of each host's actual state.
 class HostControl {
 public:
     virtual ~HostControl() = default;
@@ -50,7 +51,8 @@ public:
 
     /// Sets the metadata that the node announces on its next update.
     virtual base::Status setMeta(HostId host, const base::Bytes& meta) = 0;
-    /// Returns the bytes to send, or an error if a recipient would discard or misread them.
+    /// Returns the payload of a user message as it is sent on the wire, or an error if the
+    /// receiving application would discard or misinterpret the payload.
     virtual base::Result<base::Bytes> encodeMessage(const SendText& send) { return send.bytes; }
     virtual base::Result<swim::Broadcast> encodeBroadcast(const BroadcastText& broadcast) = 0;
 

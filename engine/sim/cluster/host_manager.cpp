@@ -251,10 +251,11 @@ void HostManager::schedule(base::Duration delay, std::function<void()> callback)
 void HostManager::onNodeEvent(Host& host, swim::Event& event) {
     if (auto& agent = host.application().agent) {
         agent->handleEvent(event);
-        // Serf broadcasts a leave intent before its memberlist layer leaves. The simulation does
-        // not send that message. Instead, an agent that the leaving member can reach marks the
-        // member as left, even if memberlist declares it dead.
-        if (const auto* died = std::get_if<swim::Died>(&event)) {
+        // A real Serf agent broadcasts a leave intent before it leaves, so its peers record it as
+        // left even if memberlist declares it dead. The simulation does not send that message. To
+        // get the same result, mark a dead member as left if it was leaving and could have reached
+        // this agent.
+        if (const auto* died = std::get_if<swim::NodeDied>(&event)) {
             const HostId deadHost = m_truth.find(died->member.name());
             if (deadHost != kNoHost && m_truth.host(deadHost).leaving &&
                 m_transport.network().canReach(deadHost, host.id())) {

@@ -27,7 +27,8 @@ public:
     std::size_t size() const { return m_hosts.size(); }
     Host& at(HostId id) const { return *m_hosts[indexOf(id)]; }
     NodeRunner& runner() { return m_runner; }
-    /// Returns the generation of the host's running process, or 0 if it is not running.
+    /// Returns the generation (start count) of the host's running process, or 0 if it is not
+    /// running.
     std::uint32_t generationOf(HostId id) const {
         return at(id).isRunning() ? at(id).generation() : 0;
     }
@@ -72,9 +73,11 @@ private:
     std::shared_ptr<swim::SharedPools> m_pools;
     NodeRunner m_runner;
     std::vector<std::unique_ptr<Host>> m_hosts;
-    /// Number of the most recently assigned address; see makeSimAddress().
+    /// Counter from which the most recently assigned 10.x.y.z host address was derived; see
+    /// makeSimAddress().
     std::uint32_t m_lastAddressNumber = 0;
-    /// Payload of each BroadcastText, and the hosts that have already sent or relayed it.
+    /// Maps the payload of each user broadcast to the hosts that have already sent or relayed it,
+    /// so that each host relays it only once.
     std::map<base::Bytes, std::set<HostId>> m_broadcastRelays;
 };
 

@@ -30,7 +30,8 @@ public:
     virtual const ClusterOptions& options() const = 0;
     /// Returns the actual state of all hosts, in the order in which they were added.
     virtual const GroundTruth& truth() const = 0;
-    /// Returns the host's node, or null if it is not running or is external.
+    /// Returns the host's node. Returns null if the host is not running, or if it is a user's own
+    /// program, whose state the lab cannot access.
     virtual const swim::Node* node(HostId host) const = 0;
     virtual const base::Endpoint& addressOf(HostId host) const = 0;
     /// Returns the host that sends from this address, or kNoHost if it is unknown. The address may

@@ -37,7 +37,8 @@ public:
     void deliver(Host& host, Input input);
     /// Delivers all queued input that is ready.
     void processInbox(Host& host);
-    /// Handles the deadline event with the given sequence number. Stale events are ignored.
+    /// Runs the node's expired timers. Scheduled events cannot be canceled, so the call is ignored
+    /// unless `sequence` identifies the node's most recently scheduled deadline.
     void handleDeadline(Host& host, std::uint64_t sequence);
     /// Runs the node's expired timers.
     void runExpiredTimers(Host& host);

@@ -46,8 +46,8 @@ struct NodeSample {
     /// True if this step was triggered by a timer, through a call to the node's expire().
     bool expired = false;
     std::optional<base::Instant> deadline;
-    /// Number of queued broadcasts. The queue is measured only occasionally, and the value is 0 in
-    /// all other samples.
+    /// Number of queued broadcasts. Measuring the queue is expensive, so it is done only
+    /// occasionally, and the value is 0 in all other samples.
     std::uint64_t queued = 0;
 };
 

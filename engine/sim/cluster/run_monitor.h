@@ -31,8 +31,9 @@ public:
 
     void onBoot(base::Instant now, HostId host);
     void onFaultApplied(base::Instant now, const Fault& fault);
-    /// Records a node event. Listeners receive it separately through publishEvent(), unless it is
-    /// internal.
+    /// Adds a node event to the hash and statistics of the run. This does not notify listeners. The
+    /// caller does that with publishEvent(), except for results of commands that the simulation
+    /// issued by itself.
     void recordEvent(base::Instant now, HostId host, const swim::Event& event);
     void publishEvent(base::Instant now, HostId host, swim::Event&& event);
     /// Called after a node has run its timers. `steps` is the number of simulation events so far.

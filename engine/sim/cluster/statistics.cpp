@@ -7,7 +7,7 @@ namespace swimscope::sim {
 
 void Statistics::handleEvent(const GroundTruth& truth, HostId observer, base::Instant now,
                              const swim::Event& event) {
-    if (std::holds_alternative<swim::Suspected>(event)) {
+    if (std::holds_alternative<swim::NodeSuspected>(event)) {
         ++m_suspicions;
         return;
     }
@@ -15,7 +15,7 @@ void Statistics::handleEvent(const GroundTruth& truth, HostId observer, base::In
         ++m_refutations;
         return;
     }
-    const auto* died = std::get_if<swim::Died>(&event);
+    const auto* died = std::get_if<swim::NodeDied>(&event);
     if (died == nullptr) {
         return;
     }

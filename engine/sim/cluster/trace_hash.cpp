@@ -41,8 +41,9 @@ std::uint64_t mixBytes(std::uint64_t state, const std::uint8_t* data, std::size_
     return mix(mix(state, readLittleEndian(data + i, size - i)), size);
 }
 
-/// Hashes the fields of events. Each event type has its own overload, which also hashes a number
-/// that identifies the type. Changing these numbers would invalidate the hashes in saved runs.
+/// Hashes the fields of node events. Each event type has its own overload, which also hashes a
+/// number that identifies the type. Do not change these numbers: a saved run stores the hash of its
+/// events to verify that a replay is identical.
 class EventHasher {
 public:
     explicit EventHasher(std::uint64_t state) : m_state(state) {}
@@ -71,14 +72,14 @@ public:
 
     void operator()(const swim::JoinedBatch& event) {
         for (const swim::Member& member : event.members) {
-            (*this)(swim::Joined{member});
+            (*this)(swim::NodeJoined{member});
         }
     }
-    void operator()(const swim::Joined& event) {
+    void operator()(const swim::NodeJoined& event) {
         addWord(1);
         addMemberWithIdentity(event.member);
     }
-    void operator()(const swim::Suspected& event) {
+    void operator()(const swim::NodeSuspected& event) {
         addWord(2);
         addMember(event.member);
         addText(event.from);
@@ -91,20 +92,20 @@ public:
         addWord(event.confirmations);
         addTime(event.deadline.time_since_epoch());
     }
-    void operator()(const swim::Refuted& event) {
+    void operator()(const swim::NodeRefuted& event) {
         addWord(4);
         addMember(event.member);
     }
-    void operator()(const swim::Died& event) {
+    void operator()(const swim::NodeDied& event) {
         addWord(5);
         addMember(event.member);
         addText(event.from);
     }
-    void operator()(const swim::Left& event) {
+    void operator()(const swim::NodeLeft& event) {
         addWord(6);
         addMember(event.member);
     }
-    void operator()(const swim::Updated& event) {
+    void operator()(const swim::NodeUpdated& event) {
         addWord(7);
         addMemberWithIdentity(event.member);
     }
@@ -113,7 +114,7 @@ public:
         addMember(event.existing);
         addEndpoint(event.other);
     }
-    void operator()(const swim::Reaped& event) {
+    void operator()(const swim::NodeReaped& event) {
         addWord(9);
         addText(event.name);
     }

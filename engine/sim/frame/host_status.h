@@ -14,7 +14,8 @@ class LabWorld;
 /// The actual status of a host, regardless of what the nodes report.
 enum class HostStatus : std::uint8_t { NotStarted, Running, Killed, Paused, Slow, Left, Isolated };
 
-/// Returns the actual status of a host. External nodes are assumed to be running.
+/// Returns the actual status of a host. The lab cannot inspect an external node (a user's own
+/// program), so such a node is assumed to be running.
 HostStatus hostStatus(const LabWorld& world, HostId host);
 
 /// Returns the host that a member list entry refers to, or kNoHost if it is unknown. The address

@@ -19,7 +19,8 @@ namespace swimscope::sim {
 struct CurvePoint {
     base::Instant at{};
     std::uint64_t falseDeaths = 0;
-    /// False deaths of nodes that no fault has affected.
+    /// Number of times that a running node was declared dead although no injected fault had
+    /// affected it.
     std::uint64_t healthyNodeFalseDeaths = 0;
     std::uint64_t suspicions = 0;
     std::uint64_t refutations = 0;
@@ -80,8 +81,9 @@ struct LabComparison {
     std::size_t nodes = 0;
     /// Virtual time by which the variant lags behind the current run.
     base::Duration lag{};
-    /// Number of packet drops and delays by the user that were not applied to the variant run,
-    /// because that run sends different packets.
+    /// Number of the user's packet drops and delays that were not repeated in the variant run (the
+    /// run with different options). Each refers to one specific packet, and the variant run sends
+    /// different packets.
     std::size_t skippedPacketActions = 0;
     /// Errors from actions that could not be applied to the variant.
     std::vector<base::Phrase> problems;

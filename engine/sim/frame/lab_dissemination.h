@@ -17,7 +17,8 @@ namespace swimscope::sim {
 
 enum class UpdateKind : std::uint8_t { Alive, Suspect, Dead, Left, Text, Meta };
 
-/// The number of informed and running nodes at a given time after the update started.
+/// The number of nodes that have received a gossip update, and the number of running nodes, at a
+/// given time after the update started.
 struct CoverageSample {
     base::Duration elapsed{};
     std::uint32_t informed = 0;
@@ -56,12 +57,14 @@ struct LabDissemination {
     std::uint32_t incarnation = 0;
     std::string text;
 
-    /// Progress from 0 to 1 while searching for the start of the update; nullopt afterward.
+    /// Progress from 0 to 1 while the simulation is being replayed to find the moment at which the
+    /// update originated; nullopt afterward.
     std::optional<double> searchProgress;
-    /// True if no update that can be tracked starts at the timeline position `mark` on the current
-    /// branch.
+    /// True if replaying the current timeline branch found no gossip update (state change,
+    /// broadcast or metadata update) that starts at the selected timeline event `mark`.
     bool notFound = false;
-    /// True once the tracking time has expired.
+    /// True once the spread of the update has been followed for the maximum time, so the results
+    /// are final.
     bool finished = false;
     base::Instant startedAt{};
     /// Time up to which the update has been tracked.

@@ -40,7 +40,8 @@ struct LabIdentity {
 struct LabNode {
     HostId id = kNoHost;
     HostStatus truth = HostStatus::NotStarted;
-    /// True for an external node, which the lab can observe and disconnect but not stop.
+    /// True for an external node: a user's own program that has joined the lab cluster. The lab can
+    /// observe and disconnect such a node but cannot stop its process.
     bool external = false;
     /// State of this node according to the viewpoint node, which is the node whose member list is
     /// displayed. The value is nullopt if the viewpoint node does not list this node. If no
@@ -73,7 +74,8 @@ struct DecodedMessage {
 };
 struct LabInspection {
     std::uint64_t serial = 0;
-    /// True if the packet was no longer in flight.
+    /// True if the packet selected for inspection could not be decoded because it was no longer in
+    /// flight.
     bool notInFlight = false;
     LabMessage message;
     std::vector<DecodedMessage> parts;
@@ -86,7 +88,8 @@ struct LabReportedState {
 
     bool operator==(const LabReportedState&) const = default;
 };
-/// Information about external nodes, obtained by polling them.
+/// Information about external nodes (users' own programs that have joined the lab cluster). The lab
+/// cannot access their state directly, so it fetches their member lists by push/pull.
 struct LabExternalNodes {
     /// External nodes that were polled recently, with the time of each response.
     std::map<HostId, base::Instant> lastPolled;
@@ -106,7 +109,8 @@ struct LabDecision {
     base::Instant at{};
     HostId observer = kNoHost;
     Explanation explanation;
-    /// Up to two other hosts that the decision concerns. Unused entries are kNoHost.
+    /// Up to two hosts that this protocol event is about, other than the node that emitted it.
+    /// Unused entries are kNoHost.
     std::array<HostId, 2> subjects{};
 };
 struct LabBranch {
@@ -141,7 +145,8 @@ struct LabFrame {
     BranchId branch = kNoBranch;
     bool canUndo = false;
     bool canRedo = false;
-    /// The furthest time simulated on the current branch.
+    /// The furthest time simulated on the current timeline branch. It is later than the current
+    /// time after a rewind.
     base::Instant end{};
 
     std::vector<LabNode> nodes;
@@ -167,20 +172,23 @@ struct LabFrame {
     std::uint64_t falseDeaths = 0;
     std::uint64_t suspicions = 0;
     std::uint64_t refutations = 0;
-    /// Timeline marks on the current branch, including those after the current position.
+    /// Notable events, such as faults and first suspicions, to mark on the current timeline branch.
+    /// After a rewind, the list still includes the events after the current position.
     std::shared_ptr<const std::vector<TimelineMark>> marks;
     std::shared_ptr<const std::vector<LabBranch>> branches;
     std::shared_ptr<const LabInspection> inspection;
-    /// Recent decisions of the viewpoint node, oldest first.
+    /// Recent protocol events, such as suspicions and refutations, of the node whose member list is
+    /// displayed. Each has an explanation. Oldest first.
     std::shared_ptr<const std::vector<LabDecision>> decisions;
     /// The script, with its title and its timed captions, questions and assertions.
     std::shared_ptr<const Script> script;
-    /// True once the user has completed the script's final task.
+    /// True once the user has completed the exercise at the end of the lesson script.
     bool taskDone = false;
     /// The default node options, as name-value pairs in script syntax.
     std::shared_ptr<const LabOptions> options;
-    /// Join instructions for external nodes, and the results of polling those nodes. Both pointers
-    /// are null in a simulation. Frames share the objects until they change.
+    /// Instructions for joining the lab with a user's own program, and the results of polling such
+    /// programs. Both pointers are null in a simulation, which has no real sockets to join. Frames
+    /// share the objects until they change.
     std::shared_ptr<const LabJoinInfo> joinInfo;
     std::shared_ptr<const LabExternalNodes> externalNodes;
     /// Each of these analyses is null unless it was requested.

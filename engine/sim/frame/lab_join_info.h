@@ -24,7 +24,8 @@ struct LabJoinInfo {
     /// True if other hosts on the same network as `address` can join. Otherwise only programs on
     /// this host can join.
     bool openToNetwork = false;
-    /// Example programs that join the lab. The list is empty if the lab requires an encryption key.
+    /// Example programs that join the lab. The examples are not set up for encryption, so the list
+    /// is empty if the lab requires a key.
     std::vector<ExampleProgram> programs;
 };
 

@@ -8,8 +8,9 @@
 
 namespace swimscope::sim {
 
-/// The gossip keys of a node, identified by cluster-wide key numbers. Empty if the node is not
-/// running, does not encrypt, or is external.
+/// The gossip encryption keys of a node. Each key is shown as a number (1, 2, ...) that is the same
+/// on all nodes, so the key itself is not exposed. Empty if the node is not running, does not
+/// encrypt, or is a user's own program, which the lab cannot inspect.
 struct LabKeys {
     /// Number of the primary key, or 0 if there is none.
     std::uint32_t primary = 0;

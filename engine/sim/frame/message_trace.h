@@ -24,7 +24,7 @@ struct TraceWindow {
     bool operator==(const TraceWindow&) const = default;
 };
 
-/// The subject's state as carried in a message.
+/// The state of the traced node, as carried in a message.
 struct TraceUpdate {
     swim::State state = swim::State::Alive;
     std::uint32_t incarnation = 0;
@@ -49,7 +49,7 @@ struct TraceMessage {
     std::uint32_t size = 0;
     /// Sequence number of a probe and its replies. Each probing node has its own sequence.
     std::uint32_t probeSeqNo = 0;
-    /// True if the message is part of a probe of the subject.
+    /// True if the message is part of a probe of the traced node.
     bool aboutSubject = false;
     std::optional<TraceUpdate> update;
 
@@ -61,7 +61,7 @@ struct TraceMessage {
 struct TraceStateChange {
     base::Instant at{};
     HostId observer = kNoHost;
-    /// Unset if the observer is not running or does not list the subject.
+    /// Unset if the observer is not running or does not list the traced node.
     std::optional<swim::State> state;
     std::uint32_t incarnation = 0;
 
@@ -90,7 +90,7 @@ struct MessageTrace {
     std::optional<double> progress;
     /// Sorted by send time.
     std::vector<TraceMessage> messages;
-    /// Number of messages omitted because of the size limit. Messages about the subject have
+    /// Number of messages omitted because of the size limit. Messages about the traced node have
     /// priority.
     std::size_t omittedMessages = 0;
     /// Both are sorted by time.

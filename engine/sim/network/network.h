@@ -73,8 +73,9 @@ public:
 
     /// Returns true if there are no cuts, blocks or partitions.
     bool isFullyConnected() const { return m_groups.empty() && m_cuts.empty() && m_blocks.empty(); }
-    /// Returns whether traffic passes from one host to another. Partitions do not affect attached
-    /// state machines, such as a poller.
+    /// Returns whether traffic passes from one host to another. Partitions divide only the
+    /// cluster's hosts, so a non-member on the simulated network, such as a poller, can reach every
+    /// group.
     bool canReach(HostId from, HostId to) const {
         return (m_groups.empty() || isAttached(from) || isAttached(to) ||
                 groupOf(from) == groupOf(to)) &&

@@ -41,7 +41,8 @@ class StreamHandler {
 public:
     virtual ~StreamHandler() = default;
     virtual void onStreamInput(HostId host, StreamInput input) = 0;
-    /// Returns the generation of the host's running process, or 0 if it is not running.
+    /// Returns the generation (start count) of the host's running process, or 0 if it is not
+    /// running.
     virtual std::uint32_t generationOf(HostId host) const = 0;
     virtual io::ExchangeId allocateInboundId(HostId host) = 0;
     virtual const base::Endpoint& addressOf(HostId host) const = 0;
@@ -164,8 +165,8 @@ private:
     Scheduler& m_scheduler;
     const Network& m_network;
     base::Random& m_random;
-    /// Separate random generator for attached state machines, such as a poller, so that they do not
-    /// change the hosts' random sequence.
+    /// Separate random generator for the traffic of non-members, such as a poller. Adding one to a
+    /// simulation then does not change the random numbers that the cluster's hosts get.
     base::Random m_attachedRandom{0x0075};
     StreamHandler& m_handler;
     std::vector<Connection> m_connections;

@@ -143,8 +143,8 @@ bool VirtualTransport::checkCanSend(HostId from, const io::Action& action) {
         input.failure = error.kind;
         deliverLater(from, {}, std::move(input));
     } else if (datagram != nullptr && isAttached(from)) {
-        // Only attached state machines, such as a poller, handle UDP send errors. Nodes ignore
-        // these errors.
+        // Report the UDP send error only to non-members, such as a poller. A cluster node would
+        // ignore the error.
         m_clock.scheduleAt(m_clock.now(), [this, from, error, to = datagram->to] {
             m_handler.onDatagramFailed(from, to, error);
         });

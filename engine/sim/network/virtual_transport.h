@@ -16,12 +16,14 @@
 
 namespace swimscope::sim {
 
-/// Interface to the senders and receivers on a VirtualTransport: hosts and attached machines.
+/// Interface to the senders and receivers on a VirtualTransport: the cluster's hosts, and
+/// non-members such as a poller.
 class TransportHandler : public StreamHandler {
 public:
     /// Delivers any input other than a UDP packet.
     virtual void deliver(HostId to, Input input) = 0;
-    /// Returns false if a disabled part of the sender's process prevents the action.
+    /// Returns false if the action needs a subsystem (TCP or gossip) that an injected fault has
+    /// disabled in the sender's process.
     virtual bool canPerform(HostId from, const io::Action& action) const = 0;
     /// Reports that the sender's operating system rejected a UDP packet.
     virtual void onDatagramFailed(HostId from, const base::Endpoint& to,
@@ -45,7 +47,8 @@ public:
 
     void perform(HostId from, io::Action& action);
 
-    /// Removes and returns the packet of an arrival event, or nullopt if the event is stale.
+    /// Removes and returns the packet of an arrival event. Returns nullopt if the packet was
+    /// dropped or delayed after the event was scheduled.
     std::optional<InFlightPacket> takeArrivedPacket(const ScheduledEvent& event);
     /// Returns the destination host of an arrival event.
     HostId receiver(const ScheduledEvent& event) const { return m_packets.slots()[event.index].to; }
@@ -76,8 +79,8 @@ private:
     VirtualClock& m_clock;
     const GroundTruth& m_truth;
     base::Random& m_random;
-    /// Separate random generator for attached state machines, such as a poller, so that they do not
-    /// change the hosts' random sequence.
+    /// Separate random generator for the traffic of non-members, such as a poller. Adding one to a
+    /// simulation then does not change the random numbers that the cluster's hosts get.
     base::Random m_attachedRandom{0x0d06};
     RunMonitor& m_monitor;
     TransportHandler& m_handler;

@@ -191,13 +191,13 @@ void AssertionHistory::onEvent(const events::EventRecord& report) {
     }
     if (const auto* message = std::get_if<swim::MessageReceived>(event)) {
         m_received.emplace(report.observer, std::string(base::asText(message->bytes)));
-    } else if (const auto* suspected = std::get_if<swim::Suspected>(event)) {
+    } else if (const auto* suspected = std::get_if<swim::NodeSuspected>(event)) {
         m_reportedStates.emplace(report.observer, suspected->member.name(), swim::State::Suspect);
-    } else if (const auto* died = std::get_if<swim::Died>(event)) {
+    } else if (const auto* died = std::get_if<swim::NodeDied>(event)) {
         m_reportedStates.emplace(report.observer, died->member.name(), swim::State::Dead);
-    } else if (const auto* left = std::get_if<swim::Left>(event)) {
+    } else if (const auto* left = std::get_if<swim::NodeLeft>(event)) {
         m_reportedStates.emplace(report.observer, left->member.name(), swim::State::Left);
-    } else if (const auto* joined = std::get_if<swim::Joined>(event)) {
+    } else if (const auto* joined = std::get_if<swim::NodeJoined>(event)) {
         m_reportedStates.emplace(report.observer, joined->member.name(), swim::State::Alive);
     } else if (const auto* failed = std::get_if<swim::ProbeFailed>(event)) {
         m_firstSuspectingHosts.emplace(failed->node, report.observer);

@@ -37,8 +37,9 @@ struct HighlightCue {
 using Cue =
     std::variant<SelectNodeCue, ViewpointCue, ShowViewCue, SpeedCue, PauseCue, HighlightCue>;
 
-/// A condition that triggers a cue. It fires the first time any node reports `host` in the given
-/// state. The alive state matches only if it follows a suspicion.
+/// A condition that triggers a cue (a script command that controls the GUI). It fires the first
+/// time any node reports `host` in the given state. Nodes start out alive, so the alive state
+/// matches only if it follows a suspicion.
 struct CueTrigger {
     HostId host = kNoHost;
     swim::State state = swim::State::Suspect;

@@ -56,7 +56,8 @@ std::optional<Cue> readCue(TokenReader& reader) {
     if (reader.tryConsume("highlight")) {
         return HighlightCue{reader.readHost()};
     }
-    // "pause" followed by node names is a fault, not a cue.
+    // A bare "pause" pauses playback in the GUI. Followed by node names, it is a fault that
+    // suspends those processes, and is parsed elsewhere.
     if (reader.remaining() == 1 && reader.tryConsume("pause")) {
         return PauseCue{};
     }

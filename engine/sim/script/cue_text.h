@@ -7,8 +7,8 @@
 
 namespace swimscope::sim {
 
-/// Parses a cue after "at TIME" in a script. Returns nullopt if the line is not a cue. Errors are
-/// stored in `reader`.
+/// Parses a cue (a command that controls the GUI, such as "select") after "at TIME" in a script.
+/// Returns nullopt if the line is not a cue. Errors are stored in `reader`.
 std::optional<Cue> readCue(TokenReader& reader);
 /// Parses a trigger such as "n-0003 suspect".
 CueTrigger readTrigger(TokenReader& reader);

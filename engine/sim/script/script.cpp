@@ -47,7 +47,8 @@ public:
                 addLinePrefix(1, base::phrase("the script exceeds the size limit of 1 MiB"))};
         }
         splitLines(text);
-        // Parse in three passes: the host count, the host names, and then everything else.
+        // Parse in three passes, because any line may refer to a host that a later line defines:
+        // first the host count, then the names of added hosts, and then everything else.
         if (!runPass(&ScriptParser::readHeader)) {
             return base::Error{m_error};
         }
@@ -235,8 +236,9 @@ private:
         }
     }
 
-    /// Parses a "when" line, which waits for a trigger. The wait starts at the time of the last
-    /// preceding line that specifies a time.
+    /// Parses a "when" line, which runs a GUI command once a node is reported in a given state. The
+    /// line has no time of its own, so the wait starts at the time of the last preceding line that
+    /// specifies one.
     void readTriggeredEntry(const SourceLine& line, TokenReader& reader) {
         const CueTrigger trigger = readTrigger(reader);
         const auto cue = readCue(reader);

@@ -16,8 +16,8 @@ using diagnosis::CauseCode;
 /// Ratio of incidents to fault-free runs in the study.
 constexpr std::size_t kIncidentsPerHealthyRun = 10;
 
-/// Last cause code that describes a cluster incident. The later codes come from checks of a single
-/// address.
+/// Last CauseCode value that the study reports on. The later values describe why a single address
+/// cannot be contacted, such as a DNS error or a wrong key, and not a problem within a cluster.
 constexpr CauseCode kLastClusterCause = CauseCode::Unreachable;
 
 std::vector<CauseCode> measurableCauses(const DiagnosisStudyOptions& options) {
@@ -87,8 +87,9 @@ void runHealthyCluster(const Incident& incident, DiagnosisStudy& study) {
     }
 }
 
-/// Runs an incident. If the incident leaves no observable evidence, it is repeated with other
-/// random seeds.
+/// Runs an incident (a simulated cluster with one injected fault). If the poller could not have
+/// noticed the fault, for example because the affected members were reaped before polling started,
+/// the run is repeated with other random seeds.
 IncidentResult runObservableIncident(Incident incident) {
     constexpr std::uint64_t kOtherSeeds = 1'000'000;
     IncidentResult result = runIncident(incident);

@@ -13,7 +13,8 @@
 namespace swimscope::sim {
 
 struct DiagnosisStudyOptions {
-    /// Total number of incidents, cycling through the causes.
+    /// Total number of incidents (simulated runs with one injected fault each). The runs cycle
+    /// through the kinds of fault.
     std::size_t incidents = 400;
     /// If nonzero, the number of incidents per cause. Overrides `incidents`.
     std::size_t incidentsPerCause = 0;
@@ -61,7 +62,8 @@ struct DiagnosisStudy {
     DiagnosisScore all;
     /// Sorted with the worst score first.
     std::vector<Cause> byCause;
-    /// Causes that cannot be detected in this mode or that the simulator cannot inject.
+    /// Causes that were not tested, either because the simulator cannot inject them or because the
+    /// study's access mode (TCP polling, polling with pings, or joining) cannot detect them.
     std::vector<diagnosis::CauseCode> notMeasured;
     /// Totals for the fault-free clusters. `falseFindings` counts false findings above info
     /// severity. `nodeHours` is the observation time in hours, summed over all nodes.
@@ -85,9 +87,10 @@ struct SymptomCounts {
     diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
     std::array<std::uint32_t, diagnosis::kSymptomKindCount> occurrences{};
 };
-/// Runs diagnosis::kTrainingRuns training incidents for a cause and counts the symptoms. The
-/// simulator must be able to inject the cause. The incidents use Observe mode, which collects the
-/// most data without joining the cluster.
+/// Simulates diagnosis::kTrainingRuns incidents of a cause and counts how often each symptom
+/// appears. The diagnosis derives its symptom likelihoods from these counts. The simulator must be
+/// able to inject the cause. The runs use Observe mode, which collects the most data without
+/// joining the cluster.
 SymptomCounts countSymptoms(diagnosis::CauseCode cause);
 
 }  // namespace swimscope::sim

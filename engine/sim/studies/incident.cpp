@@ -29,7 +29,8 @@ const base::Endpoint kLocalAddress{base::IpAddress::v4(192, 0, 2, 1), 7946};
 constexpr base::Duration kPollInterval = 5s;
 /// Duration of one poll round: the poll interval plus the timeout for an unresponsive member.
 constexpr base::Duration kPollRoundTime = kPollInterval + 3s;
-/// Length of the period in which the diagnosis is scored.
+/// Length of the period in which the diagnosis output is compared with the actual state of the
+/// simulated cluster.
 constexpr base::Duration kScoringTime = 30s;
 constexpr base::Duration kHealthyRunTime = 10min;
 
@@ -91,8 +92,9 @@ ClusterOptions drawCluster(const Scenario* scenario, base::Random& random) {
     return options;
 }
 
-/// Draws a medium-sized, loss-free training cluster whose timing differs from the standard
-/// profiles.
+/// Draws a random medium-sized, loss-free cluster for a training run, which measures how often a
+/// fault produces each symptom. Its timing differs from the standard profiles, so the diagnosis is
+/// not evaluated on the clusters that it was trained on.
 ClusterOptions drawTrainingCluster(const Scenario& scenario, base::Random& random) {
     constexpr std::size_t kMaxNodes = 24;
     ClusterOptions options;
@@ -248,7 +250,8 @@ void IncidentRunner::scheduleFault() {
                    [this] { m_scenario->inject(m_env); });
 }
 
-/// Picks the poller's seed nodes. The first is protected from faults; the rest may be affected.
+/// Picks the nodes that the poller contacts first. The first seed is excluded from injected faults,
+/// so that the poller has a working entry point. The other seeds may be affected.
 void IncidentRunner::drawSeeds() {
     std::vector<HostId> seeds{m_env.pickHost()};
     for (std::uint64_t more = m_random.nextBelow(3); more > 0; --more) {
@@ -320,8 +323,8 @@ void IncidentRunner::join() {
     addSwimscopeNode(std::string(kLocalNodeName));
 }
 
-/// Adds a node that simulates a Swimscope instance. Like a real instance, it identifies itself in
-/// its tags.
+/// Adds a node that simulates a Swimscope instance that has joined the cluster. Like a real
+/// instance, it has a metadata tag that identifies it as Swimscope.
 void IncidentRunner::addSwimscopeNode(const std::string& name) {
     if (m_env.cluster().find(name) != kNoHost) {
         return;
@@ -410,7 +413,8 @@ void IncidentRunner::scoreCause(const std::vector<Finding>& findings) {
     m_result.identified = m_result.identified ||
                           std::any_of(findings.begin(), findings.end(),
                                       [this](const Finding& item) { return matchesCause(item); });
-    // Postpone scoring while the incident has left no observable evidence.
+    // Postpone scoring while no polled member list has contained the affected members, because the
+    // diagnosis cannot know about the fault yet.
     if (m_oracle.isUnobservable()) {
         m_scoringStart = std::max(m_scoringStart, now() + 2 * kPollRoundTime);
     }

@@ -16,14 +16,17 @@ namespace swimscope::sim {
 
 using events::AccessMode;
 
-/// The parameters that fully determine an incident.
+/// The parameters that fully determine an incident: one simulated run in which a known fault is
+/// injected to test the diagnosis.
 struct Incident {
     /// The injected cause, or nullopt for a fault-free cluster with routine activity.
     std::optional<diagnosis::CauseCode> cause;
     std::uint64_t seed = 1;
     AccessMode mode = AccessMode::Observe;
-    /// True for a training run (see countSymptoms()). A training run has no background activity.
-    /// Its random seed, size and timing differ from those of every scored incident.
+    /// True for a training run, which measures how often a fault produces each symptom (see
+    /// countSymptoms()). Such a run has no routine joins, leaves or restarts. Its random seed, size
+    /// and timing differ from those of the runs that evaluate the diagnosis, to keep training and
+    /// test data separate.
     bool training = false;
 
     /// Returns the cause code, such as "dead", or "healthy" if there is no cause.

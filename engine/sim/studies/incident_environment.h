@@ -19,8 +19,8 @@ inline constexpr std::string_view kLocalNodeName = "swimscope";
 /// A condition that actually exists in the cluster during a time range.
 struct InjectedCondition {
     diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
-    /// The nodes responsible for the condition. A finding may name any of them. If the list is
-    /// empty, a finding may name any node.
+    /// The nodes responsible for the injected condition. A finding counts as correct if it blames
+    /// any of them. If the list is empty, the finding may blame any node.
     std::vector<std::string> culprits;
     base::Instant from{};
     std::optional<base::Instant> until;
@@ -45,16 +45,19 @@ public:
     void applyFault(const Fault& fault);
     /// Runs `callback` after `delay`.
     void schedule(base::Duration delay, std::function<void()> callback);
-    /// Returns the running hosts that have not been reserved with reserve() or pickHost().
+    /// Returns the running hosts that can still be chosen as the target of a fault, that is, those
+    /// not reserved with reserve() or pickHost().
     std::vector<HostId> availableHosts() const;
-    /// Reserves and returns a random available host, or the last host if none is available.
+    /// Picks a random running host that is not reserved yet, and reserves it so that it is not
+    /// picked for another fault. Returns the last host if all are reserved.
     HostId pickHost();
     /// Excludes a host from pickHost().
     void reserve(HostId host);
     /// Returns the hosts that are running and neither paused nor leaving.
     std::vector<HostId> runningHosts() const;
 
-    /// Records that a condition starts now, and returns its index.
+    /// Records that a problem with the given cause exists in the cluster from now on, so that
+    /// findings about it count as correct. Returns the index to pass to endCondition().
     std::size_t beginCondition(diagnosis::CauseCode cause, const std::vector<HostId>& culprits);
     void endCondition(std::size_t condition);
     const std::vector<InjectedCondition>& conditions() const { return m_conditions; }

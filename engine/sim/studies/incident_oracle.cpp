@@ -22,10 +22,10 @@ std::span<const std::string> blamedNodes(const diagnosis::Finding& finding) {
 
 /// Returns the name of the member in a Suspected or Died event, or nullopt for other events.
 std::optional<std::string_view> suspectedOrDeadName(const swim::Event& event) {
-    if (const auto* suspected = std::get_if<swim::Suspected>(&event)) {
+    if (const auto* suspected = std::get_if<swim::NodeSuspected>(&event)) {
         return suspected->member.name();
     }
-    if (const auto* died = std::get_if<swim::Died>(&event)) {
+    if (const auto* died = std::get_if<swim::NodeDied>(&event)) {
         return died->member.name();
     }
     return std::nullopt;
@@ -206,8 +206,8 @@ bool IncidentOracle::isCauseAccurate(CauseCode cause, const HostHistory& history
             return isRecent(history.lastSuspected) || isMissing(history);
         case CauseCode::FalseSuspicions:
             return isRecent(history.lastFalseSuspicion);
-        // The following causes can be secondary effects of the injected cause. Such findings also
-        // count as correct for the affected hosts.
+        // The following causes can be side effects of a different injected fault. A finding that
+        // reports one of them counts as correct if the host actually showed that effect.
         case CauseCode::PacketLoss:
             return hasPacketLoss(history);
         case CauseCode::Isolated:
@@ -236,8 +236,9 @@ bool IncidentOracle::isAccurate(const diagnosis::Finding& finding) const {
         return true;
     }
     const auto named = blamedNodes(finding);
-    // A host that the incident does not affect may occasionally suspect a healthy peer. A finding
-    // that blames such a host counts as accurate only at info severity.
+    // Any host may occasionally suspect a healthy peer. If the injected fault does not affect the
+    // host, a "false suspicions" finding about it is therefore accepted as info, but a warning or
+    // critical finding counts as a false alarm.
     const auto isAffected = [this](const std::string& name) {
         const HostId host = m_env.cluster().find(name);
         return host != kNoHost && m_env.isAffected(host);
@@ -250,7 +251,9 @@ bool IncidentOracle::isAccurate(const diagnosis::Finding& finding) const {
     return !named.empty() && std::all_of(named.begin(), named.end(), [&](const std::string& name) {
         const HostHistory* history = find(name);
         if (history == nullptr) {
-            // No host has this name any more, because the process now runs under a different name.
+            // The finding names a node that has since restarted under a different name. If the old
+            // name was ever polled, it is correct to report that name as dead, unreachable or
+            // suspected.
             return m_observedNames.contains(name) &&
                    (finding.cause == CauseCode::Dead || finding.cause == CauseCode::Unreachable ||
                     finding.cause == CauseCode::Suspected);
@@ -267,8 +270,9 @@ bool IncidentOracle::isUnobservable() const {
         if (m_env.isAffected(host)) {
             affected.push_back(host);
         }
-        // Do not count the local node as part of the other group. Seeing the local node in a member
-        // list is no evidence that a second group exists.
+        // Collect the hosts on the other side of the partition, to check whether polling has found
+        // both sides. Skip Swimscope's own node, because finding it in a member list is no evidence
+        // that a second group exists.
         if (std::find(side.begin(), side.end(), host) == side.end() &&
             m_env.name(host) != kLocalNodeName) {
             otherGroup.push_back(host);

@@ -34,27 +34,30 @@ public:
     bool isRunning(const std::string& name) const;
 
     enum class Score : std::uint8_t { Correct, Wrong, NotCounted };
-    /// Scores the verdict for a host. `reportedStatus` is null if the diagnosis does not list it.
-    /// Returns NotCounted if the host's state changed too recently to be detected, or if the host
-    /// was never observed.
+    /// Compares the state that the diagnosis reports for a host with the host's actual state.
+    /// `reportedStatus` is null if the diagnosis does not list the host. Returns NotCounted if the
+    /// state changed too recently to be detected, or if no polled member list has contained the
+    /// host.
     Score scoreVerdict(HostId host, const diagnosis::MemberStatus* reportedStatus) const;
     /// Returns a short name for the host's actual state.
     const char* actualStateName(HostId host) const;
 
 private:
     enum class ActualState : std::uint8_t {
-        /// The host is not scored, because it never started, was renamed, or is still running after
-        /// a leave.
+        /// The host has no single correct state to compare the diagnosis with, because it never
+        /// started, was renamed, or is still running after a leave.
         NotCounted,
         Alive,
         Unresponsive,
         Dead,
         Left,
-        Unobservable,  ///< The poller cannot reach any node.
+        /// The diagnosis cannot know the host's state, because the poller cannot reach any node.
+        Unobservable,
     };
     struct HostHistory {
         ActualState state = ActualState::NotCounted;
-        /// True if a process is running under the host's own name.
+        /// True if the host's process is running and has not been restarted under a different node
+        /// name.
         bool running = false;
         base::Instant since{};
         /// The last time at which each condition held. The zero instant means never.

@@ -55,8 +55,8 @@ void partitionCluster(IncidentEnvironment& env) {
     env.partitionGroup = hosts;
     env.applyFault(makeIsolatingPartition(hosts));
     env.beginCondition(CauseCode::Partition, {});
-    // Also accept an "isolated" finding for the hosts in the smaller group, because they cannot
-    // reach the majority.
+    // The hosts in the smaller group cannot reach the majority, so a diagnosis that reports them as
+    // isolated also counts as correct.
     const bool larger = 2 * hosts.size() > all.size();
     const auto rest = all.begin() + static_cast<std::ptrdiff_t>(hosts.size());
     env.beginCondition(CauseCode::Isolated, larger ? std::vector<HostId>(rest, all.end()) : hosts);
@@ -94,12 +94,13 @@ void startFlapping(IncidentEnvironment& env) {
 void addPacketLoss(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
-    // The loss affects UDP. TCP traffic still gets through.
+    // Drop 25% to 40% of the target's packets. In effect only UDP is lost, because TCP retransmits.
     env.applyFault(SetLoss{{target, kNoHost}, 0.25 + 0.15 * env.random().nextDouble()});
     env.beginCondition(CauseCode::PacketLoss, {target});
 }
 
-/// Without the TCP fallback ping, a node suspects healthy peers whenever UDP is lost.
+/// Disables the TCP fallback ping on one node, so that blocking its UDP traffic makes it suspect
+/// healthy peers.
 void turnOffTcpPings(ClusterOptions& options, base::Random&) {
     options.nodeOverrides[kPreparedHost] = options.node;
     options.nodeOverrides[kPreparedHost].disableTcpPings = true;
@@ -147,7 +148,7 @@ void addDuplicateName(IncidentEnvironment& env) {
     env.seeds = {env.cluster().host(env.pickHost()).address().toString(),
                  env.cluster().host(impostor).address().toString()};
 }
-void beginDuplicateName(IncidentEnvironment& env) {
+void injectDuplicateName(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::DuplicateName, {});
 }
 
@@ -168,7 +169,7 @@ void setMismatchedTiming(ClusterOptions& options, base::Random& random) {
     node.probeInterval *= random.nextBelow(2) == 0 ? 2 : 3;
     node.probeTimeout *= 2;
 }
-void beginSettingMismatch(IncidentEnvironment& env) {
+void injectSettingMismatch(IncidentEnvironment& env) {
     env.markAffected(kPreparedHost);
     env.beginCondition(CauseCode::SettingDiffers, {kPreparedHost});
 }
@@ -177,7 +178,7 @@ void setMismatchedVersion(ClusterOptions& options, base::Random&) {
     options.nodeOverrides[kPreparedHost] = options.node;
     options.nodeOverrides[kPreparedHost].versions.pMax = 4;
 }
-void beginVersionMismatch(IncidentEnvironment& env) {
+void injectVersionMismatch(IncidentEnvironment& env) {
     env.markAffected(kPreparedHost);
     env.beginCondition(CauseCode::VersionDiffers, {kPreparedHost});
 }
@@ -196,8 +197,9 @@ void skipNodeInRotation(IncidentEnvironment& env) {
             }
         }
     }
-    // Do not restrict the finding to the target. Any node that restarts reverts to the old key and
-    // may then be blamed correctly too.
+    // Accept a key mismatch finding about any node (empty list), not only the one that skipped the
+    // rotation. A simulated node that restarts reverts to the old key, so it then has a mismatch
+    // too.
     env.beginCondition(CauseCode::KeyMismatch, {});
 }
 
@@ -242,8 +244,8 @@ void dropLeaveMessage(IncidentEnvironment& env) {
         env.beginCondition(CauseCode::StaleMember, {leaver});
     });
 }
-/// Makes one Serf agent miss user events. The finding may blame any node, because an agent that
-/// restarts misses the events too.
+/// Makes one Serf agent miss user events, so that its state diverges from that of its peers. A
+/// finding about any node counts as correct, because an agent that restarts lacks these events too.
 void dropUserEvents(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
@@ -293,7 +295,8 @@ void startCrashLoop(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
     crashRepeatedly(env, target, 1);
-    // Let the finding blame any name, because the node gets a new name with every restart.
+    // Accept a crash loop finding about any node name (empty list), because the node gets a new
+    // name with every restart.
     env.beginCondition(CauseCode::CrashLoop, {});
 }
 
@@ -329,7 +332,7 @@ void addLoadBalancer(IncidentEnvironment& env) {
     alternateForwarding(env, frontend, env.pickHost(), env.pickHost());
     env.seeds = {frontend.toString()};
 }
-void beginLoadBalancer(IncidentEnvironment& env) {
+void injectLoadBalancer(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::LoadBalancer, {});
 }
 
@@ -368,13 +371,14 @@ void assignDuplicateId(ClusterOptions& options, base::Random&) {
             {{"role", "node"}, {"dc", "dc1"}, {"vsn", "2"}, {"build", "1.17.0:abc"}, {"id", id}});
     };
 }
-void beginDuplicateId(IncidentEnvironment& env) {
+void injectDuplicateId(IncidentEnvironment& env) {
     env.markAffected(kPreparedHost);
     env.markAffected(kPreparedHost + 1);
     env.beginCondition(CauseCode::DuplicateId, {kPreparedHost, kPreparedHost + 1});
 }
 
-/// Starts the nodes unconverged, so that the second half can be kept from joining the first host.
+/// Starts the nodes with empty member lists, so that the scenario can keep half of them from
+/// joining the first host and form two separate clusters.
 void startSeparately(ClusterOptions& options, base::Random&) {
     options.converged = false;
 }
@@ -392,8 +396,9 @@ void formTwoClusters(IncidentEnvironment& env) {
         second.push_back(id);
     }
     env.seeds = {env.cluster().host(1).address().toString()};
-    // Protect three nodes in each group from other faults. The diagnosis needs at least three nodes
-    // to treat a group as a separate cluster, because two nodes could have been started manually.
+    // Exclude three nodes in each group from other faults, so that both groups keep at least that
+    // size. The diagnosis reports a group as a separate cluster only if it has three or more nodes,
+    // because two nodes could have been started manually.
     for (HostId nth = 0; nth < 3; ++nth) {
         env.reserve(1 + nth);
         env.reserve(second.back() - nth);
@@ -417,7 +422,8 @@ void leaveAndKeepRunning(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::LeftButRunning, {target});
 }
 
-/// Returns the IDs that represent the local host: the poller and, in Join mode, the local node.
+/// Returns the simulated endpoints that belong to the machine running Swimscope: the poller and, in
+/// Join mode, Swimscope's own cluster node.
 std::vector<HostId> localHosts(const IncidentEnvironment& env) {
     std::vector<HostId> hosts{kFirstAttachedId};
     if (const HostId node = env.cluster().find(std::string(kLocalNodeName)); node != kNoHost) {
@@ -450,8 +456,8 @@ void enableLocalFirewall(IncidentEnvironment& env) {
 struct EquivalentCause {
     CauseCode actual;
     CauseCode diagnosed;
-    /// The two causes are indistinguishable in this access mode and in all modes that collect less
-    /// data.
+    /// Most capable access mode in which the two causes still produce the same symptoms. From least
+    /// to most capable, the modes are TCP polling, polling with UDP pings, and joining.
     AccessMode maxMode;
 };
 /// Pairs of causes that cannot be distinguished from the available data.
@@ -463,7 +469,7 @@ constexpr EquivalentCause kEquivalents[] = {
     // the same fault.
     {CauseCode::FalseSuspicions, CauseCode::UdpBlocked, AccessMode::Join},
     // A node that raises false suspicions is eventually marked dead by its peers and then stops
-    // receiving gossip.
+    // receiving gossip. It then has the same symptoms as an isolated node.
     {CauseCode::FalseSuspicions, CauseCode::Isolated, AccessMode::ObserveTcp},
     {CauseCode::FalseSuspicions, CauseCode::Flapping, AccessMode::ObserveTcp},
 };
@@ -547,7 +553,7 @@ const std::vector<Scenario>& scenarios() {
         {.cause = CauseCode::CrashLoop, .inject = startCrashLoop, .extraDelay = 20s},
         {.cause = CauseCode::DuplicateAddress, .inject = shareAddress, .minNodes = 4},
         {.cause = CauseCode::LoadBalancer,
-         .inject = beginLoadBalancer,
+         .inject = injectLoadBalancer,
          .minNodes = 4,
          .setUp = addLoadBalancer,
          .presentFromStart = true,
@@ -556,12 +562,12 @@ const std::vector<Scenario>& scenarios() {
         {.cause = CauseCode::BehindNat, .minMode = AccessMode::Observe, .inject = hideBehindNat},
         {.cause = CauseCode::BadAdvertiseAddress, .inject = advertiseLoopback},
         {.cause = CauseCode::DuplicateName,
-         .inject = beginDuplicateName,
+         .inject = injectDuplicateName,
          .setUp = addDuplicateName,
          .presentFromStart = true},
         {.cause = CauseCode::SimilarNames, .inject = addSimilarName},
         {.cause = CauseCode::DuplicateId,
-         .inject = beginDuplicateId,
+         .inject = injectDuplicateId,
          .minNodes = 4,
          .configure = assignDuplicateId,
          .presentFromStart = true},
@@ -585,7 +591,8 @@ const std::vector<Scenario>& scenarios() {
          .inject = sendPlaintext,
          .minNodes = 5,
          .configure = startEncryptionRollout},
-        // Detection needs two polls of every node, each after gossip has had time to spread.
+        // To tell diverged Serf state from gossip that is still spreading, the diagnosis needs two
+        // polls of every node with time in between. Allow extra time for this.
         {.cause = CauseCode::StateDiverged,
          .inject = dropUserEvents,
          .minNodes = 5,
@@ -597,14 +604,14 @@ const std::vector<Scenario>& scenarios() {
          .configure = enableEncryption},
         {.cause = CauseCode::SettingDiffers,
          .minMode = AccessMode::Observe,
-         .inject = beginSettingMismatch,
+         .inject = injectSettingMismatch,
          .minNodes = 4,
          .maxNodes = 30,
          .configure = setMismatchedTiming,
          .presentFromStart = true,
          .extraDelay = 130s},
         {.cause = CauseCode::VersionDiffers,
-         .inject = beginVersionMismatch,
+         .inject = injectVersionMismatch,
          .configure = setMismatchedVersion,
          .presentFromStart = true},
         {.cause = CauseCode::SlowLink,

@@ -13,13 +13,15 @@
 
 namespace swimscope::sim {
 
-/// The host that Scenario::configure modifies. Scenarios that need two hosts also use the next one.
+/// The host that gets the faulty settings in scenarios that misconfigure a node before the cluster
+/// starts (see Scenario::configure). Scenarios that need two such hosts also use the next ID.
 inline constexpr HostId kPreparedHost = 2;
 
 /// Describes how to inject one diagnosable cause into a simulated cluster.
 struct Scenario {
     diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
-    /// The cause is detectable in this access mode and in all modes that collect more data.
+    /// Least capable access mode in which the diagnosis can detect the cause. From least to most
+    /// capable, the modes are TCP polling, polling with UDP pings, and joining.
     AccessMode minMode = AccessMode::ObserveTcp;
     void (*inject)(IncidentEnvironment& env) = nullptr;
     /// Minimum cluster size.
@@ -49,8 +51,8 @@ const Scenario* findScenario(diagnosis::CauseCode cause);
 /// Returns the new key used in key rotation scenarios. The poller has both keys.
 base::Bytes rotatedKey();
 
-/// Returns the cause codes accepted as correct: the true cause first, then those indistinguishable
-/// from it in this mode.
+/// Returns the causes that count as a correct diagnosis of an injected fault: the true cause first,
+/// then the causes that produce the same symptoms in the data that `mode` collects.
 std::vector<diagnosis::CauseCode> acceptedCauses(diagnosis::CauseCode cause, AccessMode mode);
 
 }  // namespace swimscope::sim

@@ -18,7 +18,7 @@ class UpdateRecorder final : public RunListener {
 public:
     void onEvent(const events::EventRecord& record) override {
         const auto* event = std::get_if<swim::Event>(&record.event);
-        if (event != nullptr && std::holds_alternative<swim::Updated>(*event)) {
+        if (event != nullptr && std::holds_alternative<swim::NodeUpdated>(*event)) {
             times.push_back(record.instant);
         }
     }

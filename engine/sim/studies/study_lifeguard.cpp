@@ -41,7 +41,7 @@ public:
 
     void onEvent(const events::EventRecord& record) override {
         const auto* event = std::get_if<swim::Event>(&record.event);
-        const auto* died = event ? std::get_if<swim::Died>(event) : nullptr;
+        const auto* died = event ? std::get_if<swim::NodeDied>(event) : nullptr;
         if (died == nullptr) {
             return;
         }

@@ -22,7 +22,7 @@ public:
 
     void onEvent(const events::EventRecord& record) override {
         const auto* event = std::get_if<swim::Event>(&record.event);
-        const auto* suspected = event ? std::get_if<swim::Suspected>(event) : nullptr;
+        const auto* suspected = event ? std::get_if<swim::NodeSuspected>(event) : nullptr;
         if (suspected != nullptr && !m_suspectedAt && suspected->member.name() == m_name) {
             m_suspectedAt = record.instant;
         }

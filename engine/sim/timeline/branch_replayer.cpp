@@ -14,9 +14,9 @@ void BranchReplayer::restart(const Timeline& timeline) {
     m_run = std::make_unique<Execution>(timeline.script(), m_actions);
 }
 
-/// Returns true if the branch contains exactly the actions that have been replayed up to the
-/// current position. The branch may have a further action at that exact position that has not been
-/// applied yet.
+/// Returns true if the replay so far is also a valid start of `branch`, that is, the branch has
+/// exactly the same user actions up to the current position. An action at exactly that position may
+/// still be pending.
 bool BranchReplayer::isConsistentWith(const Branch& branch) const {
     const auto& branchActions = branch.actions;
     const auto done = static_cast<std::ptrdiff_t>(m_appliedCount);

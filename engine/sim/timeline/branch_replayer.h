@@ -10,19 +10,21 @@
 
 namespace swimscope::sim {
 
-/// Replays the current branch of a timeline in a second run, for analyses that need more detail
-/// than the timeline records. The replay stops at the furthest position that has been simulated on
-/// the branch. Single-threaded; uses no system clock.
+/// Reruns the current branch of a simulation's timeline in a second, private simulation. Analyses
+/// such as message traces use it to collect details that the displayed run does not record. The
+/// replay never goes further than the displayed run has gone on that branch. Single-threaded; uses
+/// no system clock.
 class BranchReplayer {
 public:
     /// Starts a new run at the beginning of the current branch. Listeners of the previous run are
     /// detached.
     void restart(const Timeline& timeline);
-    /// Updates knownEnd() from the timeline. Returns false if the part already replayed is not on
-    /// the current branch, in which case restart() is required.
+    /// Updates knownEnd(), the furthest simulated position, from the timeline. Returns false if the
+    /// timeline has switched to a branch whose history differs from the part already replayed.
+    /// restart() is then required.
     bool sync(const Timeline& timeline);
-    /// Destroys the run when it is no longer needed. sync() can still check whether the replayed
-    /// part is valid.
+    /// Frees the replay's simulation but keeps its position and actions, so that sync() can still
+    /// detect a switch to a branch with a different history.
     void releaseRun() { m_run = nullptr; }
 
     /// Returns the run, or null before the first restart() and after releaseRun().

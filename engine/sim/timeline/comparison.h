@@ -47,7 +47,8 @@ private:
     std::shared_ptr<const Script> m_script;
     LabComparison m_snapshot;
     std::unique_ptr<Execution> m_variant;
-    /// Actions of the current run, and how many of them the variant has applied.
+    /// The user's actions in the displayed run, and how many of them have been repeated in the
+    /// comparison run with different options.
     std::vector<RecordedAction> m_actions;
     std::size_t m_appliedCount = 0;
     BranchId m_branch = kNoBranch;

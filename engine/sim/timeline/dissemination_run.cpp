@@ -91,8 +91,9 @@ bool DisseminationRun::advance(std::uint64_t budget) {
         const bool reached = m_replayer.advance(RunGoal::at(m_replayer.knownEnd()), 1);
         updateTracking();
         if (reached) {
-            // The replay has reached the end of the branch, possibly without finding the update.
-            // This happens if the requested timeline mark belongs to another, longer branch.
+            // The replay has reached the end of the current timeline branch. It may not have found
+            // the update to track, because the user may have selected the update on another, longer
+            // branch.
             m_snapshot.notFound = !m_tracker->isUpdateFound();
             return true;
         }

@@ -19,8 +19,9 @@ class DisseminationRun {
 public:
     DisseminationRun(const Timeline& timeline, const TimelineMark& mark);
 
-    /// Updates how far the timeline's current branch has been simulated. Restarts the replay if the
-    /// part already replayed is not on that branch.
+    /// Updates how far the timeline's current branch has been simulated. The measurement uses a
+    /// private replay of that branch, which is restarted if the timeline has switched to a branch
+    /// with a different history.
     void sync(const Timeline& timeline);
     /// Processes up to `budget` events. Returns true if there is currently nothing left to do.
     bool advance(std::uint64_t budget);

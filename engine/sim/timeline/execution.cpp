@@ -9,7 +9,8 @@ namespace swimscope::sim {
 
 namespace {
 
-/// Formats and reparses an action, so that a run behaves the same after it is saved and loaded.
+/// Converts a user action to text and parses it again. Saved runs store actions as text, so
+/// applying the parsed copy ensures that a run behaves the same after it is saved and loaded.
 base::Result<LabAction> roundTripAction(const LabAction& action) {
     const std::string text = formatAction(action);
     if (text.find('\n') != std::string::npos) {
@@ -71,7 +72,7 @@ void Execution::replayAction() {
     }
     if (next.position != position()) {
         m_problems.push_back(
-            base::phrase("cannot replay \"{0}\": its recorded position does not occur in this run",
+            base::phrase("cannot replay \"{0}\": its recorded position does not exist in this run",
                          formatAction(next.action)));
     } else if (const auto status = m_cluster.applyAction(next.action); !status) {
         m_problems.push_back(
@@ -81,7 +82,8 @@ void Execution::replayAction() {
     }
 }
 
-/// Checks the script's final assertions at its end time, even if the run continues.
+/// Checks the script's final assertions when virtual time reaches the script's duration. The user
+/// may keep the simulation running beyond that time.
 void Execution::finishScript(const RunGoal& goal, const std::optional<base::Instant>& event) {
     const base::Instant end{m_script->duration};
     if (m_finished || goal.until < end || (event && *event <= end)) {

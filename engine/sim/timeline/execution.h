@@ -18,9 +18,9 @@
 
 namespace swimscope::sim {
 
-/// The point at which a run stops: a time or a step count, whichever is reached first. A user
-/// action may be recorded exactly at the stopping position. Such an action is applied if the goal
-/// has a time, and stays pending if the goal has only a step count.
+/// The point at which a run stops: a time or a number of processed events, whichever is reached
+/// first. If a recorded user action lies exactly at that point, the run stops after the action when
+/// `until` is set, and before the action when only `steps` is set.
 struct RunGoal {
     base::Instant until = base::Instant::max();
     std::uint64_t steps = UINT64_MAX;

@@ -25,9 +25,9 @@ struct StepPlayback {
 struct SetSpeed {
     double factor = 1;
 };
-/// Pauses playback and seeks forward or backward to a time on a branch (kNoBranch means the current
-/// one). Events before the target time are not emitted again. Instead, the lab reports the complete
-/// cluster state at that time.
+/// Pauses playback and seeks forward or backward to a time on a timeline branch (kNoBranch means
+/// the current one). Node events that occur during the seek are not emitted. Instead, the lab
+/// reports the complete cluster state at the target time.
 struct SeekTime {
     base::Instant to{};
     BranchId branch = kNoBranch;
@@ -37,14 +37,15 @@ struct SeekSteps {
     std::uint64_t steps = 0;
 };
 struct CancelSeek {};
-/// Applies a lab action at the current position. If the current branch already extends past that
-/// position, a new branch is created.
+/// Applies a user action, such as a fault, at the current position. If the run has been rewound,
+/// the action starts a new timeline branch, and the original history is kept.
 struct ApplyAction {
     LabAction action;
 };
-/// Selects the node whose events are emitted, as if it were the local node (observer 0). With
-/// kNoHost, all nodes' events are emitted under their own IDs. After the switch, the lab reports
-/// the complete cluster state from the new viewpoint.
+/// Selects the node from whose point of view the lab is displayed. Only its events are emitted,
+/// with observer ID 0, as if it were Swimscope's own node in a real cluster. With kNoHost, all
+/// nodes' events are emitted under their own IDs. After the switch, the lab reports the complete
+/// cluster state from the new viewpoint.
 struct SetViewpoint {
     HostId host = kNoHost;
 };

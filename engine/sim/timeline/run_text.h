@@ -13,8 +13,8 @@
 
 namespace swimscope::sim {
 
-/// A run in exportable form: its script, its actions, its end position and the trace hash at that
-/// position.
+/// A simulation run in exportable form: its script, the user's actions, its end position, and a
+/// hash of all events up to that position, which verifies that a replay is identical.
 struct SavedRun {
     /// Branch name; must be a single line.
     std::string name = "main";

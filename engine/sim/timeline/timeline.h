@@ -31,10 +31,10 @@ struct Branch {
     std::vector<TimelineMark> marks;
 };
 
-/// A seekable run and all of its branches. Seeking backward replays from the start, so a position
-/// on a branch always has the same trace hash. Applying an action before the end of a branch
-/// creates a new branch. Applying an action at the end extends the branch. Single-threaded; uses no
-/// system clock.
+/// A seekable simulation run and its branches (alternative histories). Seeking backward replays the
+/// deterministic run from the start, so a position on a branch always has the same state. Applying
+/// an action after a rewind creates a new branch. Applying an action at the end of a branch extends
+/// that branch. Single-threaded; uses no system clock.
 class Timeline {
 public:
     explicit Timeline(std::shared_ptr<const Script> script,
@@ -63,9 +63,9 @@ public:
     bool advanceSeek(std::uint64_t budget);
     /// Returns the progress of the seek, from 0 to 1.
     double seekProgress() const;
-    /// Cancels the seek. If the seek was advancing the current run, the run stays at the position
-    /// that it has reached. If the seek was replaying from the start, the current position is
-    /// unchanged.
+    /// Cancels the seek. A forward seek advances the current run, which then stays at the position
+    /// that it has reached. A seek that must replay from the start uses a separate run, so
+    /// canceling it leaves the current position unchanged.
     void cancelSeek();
 
     /// Applies an action at the current position. On error, the run is unchanged.
@@ -83,7 +83,8 @@ private:
     struct PendingSeek {
         BranchId branch = kNoBranch;
         RunGoal goal;
-        /// The replay in progress, or null if the current run is being advanced instead.
+        /// The separate run that replays from the start to reach the seek target. Null if the
+        /// target can be reached by advancing the current run.
         std::unique_ptr<Execution> run;
         RunPosition from;
     };

@@ -22,8 +22,9 @@ public:
 
     /// Changes the window or the subject.
     void setWindow(const Timeline& timeline, const TraceWindow& window);
-    /// Updates how far the timeline's current branch has been simulated. Restarts the replay if the
-    /// part already replayed is not on that branch.
+    /// Updates how far the timeline's current branch has been simulated. The trace is recorded in a
+    /// private replay of that branch, which is restarted if the timeline has switched to a branch
+    /// with a different history.
     void sync(const Timeline& timeline);
     /// Processes up to `budget` events. Returns true if there is currently nothing left to do.
     bool advance(std::uint64_t budget);

@@ -144,10 +144,10 @@ void DisseminationTracker::detectStart(HostId observer, const swim::Event& event
     const auto is = [&](const swim::Member& member, HostId expectedObserver) {
         return observer == expectedObserver && m_cluster.find(member.name()) == m_mark.host;
     };
-    const auto* joined = std::get_if<swim::Joined>(&event);
-    const auto* suspected = std::get_if<swim::Suspected>(&event);
-    const auto* died = std::get_if<swim::Died>(&event);
-    const auto* left = std::get_if<swim::Left>(&event);
+    const auto* joined = std::get_if<swim::NodeJoined>(&event);
+    const auto* suspected = std::get_if<swim::NodeSuspected>(&event);
+    const auto* died = std::get_if<swim::NodeDied>(&event);
+    const auto* left = std::get_if<swim::NodeLeft>(&event);
     if (m_mark.kind == TimelineMarkKind::Started && joined && is(joined->member, m_mark.host)) {
         beginTracking(UpdateKind::Alive, observer, joined->member.incarnation);
     } else if (m_mark.kind == TimelineMarkKind::Suspected && suspected &&
@@ -161,8 +161,9 @@ void DisseminationTracker::detectStart(HostId observer, const swim::Event& event
     m_updateFound = m_tracking;
 }
 
-/// Finds the start of a refutation. The timeline mark records the first peer that cleared its
-/// suspicion, but the update started earlier, when the suspected node refuted.
+/// Finds the moment at which a refutation started to spread. The timeline event that the user
+/// selected is the first peer clearing its suspicion, but the spread began earlier, when the
+/// suspected node broadcast its alive message.
 void DisseminationTracker::detectRefutationStart(HostId observer, const swim::Event& event) {
     const auto* answer = std::get_if<swim::SelfRefuted>(&event);
     if (answer != nullptr && observer == m_mark.host && m_cluster.now() <= m_mark.at) {
@@ -171,8 +172,8 @@ void DisseminationTracker::detectRefutationStart(HostId observer, const swim::Ev
     if (!isAtMark() || observer != m_mark.observer) {
         return;
     }
-    const auto* refuted = std::get_if<swim::Refuted>(&event);
-    const auto* joined = std::get_if<swim::Joined>(&event);
+    const auto* refuted = std::get_if<swim::NodeRefuted>(&event);
+    const auto* joined = std::get_if<swim::NodeJoined>(&event);
     const swim::Member* member = refuted ? &refuted->member : joined ? &joined->member : nullptr;
     if (member == nullptr || m_cluster.find(member->name()) != m_mark.host) {
         return;
@@ -201,7 +202,8 @@ void DisseminationTracker::onMessageSent(const MessageView& message) {
 }
 
 void DisseminationTracker::onMessageLost(const MessageView& message) {
-    // A packet dropped at send time still counts as a transmission.
+    // A packet dropped at send time (serial number 0) is never passed to onMessageSent(), so count
+    // its transmission here.
     if (m_tracking && m_readable && message.serial == 0 && message.kind != MessageKind::Stream) {
         m_transmissions += containsUpdate(message.bytes) ? 1 : 0;
     }
@@ -231,9 +233,9 @@ DisseminationTracker::UpdateStatus DisseminationTracker::classifyEntry(
         return UpdateStatus::Missing;
     }
     const bool newer = incarnation > m_incarnation;
-    // A host with a higher incarnation has skipped the tracked update. The exception is the node
-    // that the update is about: it raises its incarnation to refute the update, so it must have
-    // received it.
+    // If the host lists the member with a higher incarnation than the tracked update has, count the
+    // update as superseded, not received. The exception is the member itself: it raises its
+    // incarnation to refute the update, so it must have received it.
     const UpdateStatus other =
         newer ? (host == m_mark.host ? UpdateStatus::Received : UpdateStatus::Superseded)
               : UpdateStatus::Missing;

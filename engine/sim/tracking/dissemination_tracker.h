@@ -23,7 +23,8 @@ public:
     /// Updates the counts. Call this after every simulation event.
     void update();
 
-    /// Returns true once the start of the update has been determined for certain.
+    /// Returns true once the replay has reached the event that identifies the gossip update to
+    /// track.
     bool isUpdateFound() const { return m_updateFound; }
     UpdateKind kind() const { return m_kind; }
     HostId origin() const { return m_origin; }

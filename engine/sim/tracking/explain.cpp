@@ -73,7 +73,7 @@ struct Explainer {
                                                : phrase("{0}. The TCP ping also failed", silence);
     }
 
-    MaybeExplanation operator()(const swim::Suspected& event) const {
+    MaybeExplanation operator()(const swim::NodeSuspected& event) const {
         const std::string_view node = event.member.name();
         Phrase cause = isSelf(event.from)
                            ? describeLocalCause(node)
@@ -96,13 +96,13 @@ struct Explainer {
                    formatDuration(event.deadline - context.now)),
             event.deadline};
     }
-    MaybeExplanation operator()(const swim::Refuted& event) const {
+    MaybeExplanation operator()(const swim::NodeRefuted& event) const {
         return makeExplanation(
             ProtocolRule::Refutation,
             phrase("{0} cleared its suspicion: {1} refuted it with incarnation {2}.", context.name,
                    event.member.name(), event.member.incarnation));
     }
-    MaybeExplanation operator()(const swim::Died& event) const {
+    MaybeExplanation operator()(const swim::NodeDied& event) const {
         if (isSelf(event.from)) {
             return makeExplanation(
                 ProtocolRule::Death,
@@ -113,7 +113,7 @@ struct Explainer {
                                phrase("{0} marked {1} dead based on a dead message from {2}.",
                                       context.name, event.member.name(), event.from));
     }
-    MaybeExplanation operator()(const swim::Left& event) const {
+    MaybeExplanation operator()(const swim::NodeLeft& event) const {
         if (isSelf(event.member.name())) {
             return makeExplanation(ProtocolRule::Leave,
                                    phrase("{0} is leaving the cluster gracefully.", context.name));
@@ -122,7 +122,7 @@ struct Explainer {
                                phrase("{0} marked {1} as left after a graceful leave.",
                                       context.name, event.member.name()));
     }
-    MaybeExplanation operator()(const swim::Joined& event) const {
+    MaybeExplanation operator()(const swim::NodeJoined& event) const {
         if (isSelf(event.member.name())) {
             return makeExplanation(ProtocolRule::Join, phrase("{0} started.", context.name));
         }
@@ -136,7 +136,7 @@ struct Explainer {
                                phrase("{0} added {1} to its member list at incarnation {2}.",
                                       context.name, event.member.name(), event.member.incarnation));
     }
-    MaybeExplanation operator()(const swim::Updated& event) const {
+    MaybeExplanation operator()(const swim::NodeUpdated& event) const {
         if (isSelf(event.member.name())) {
             return makeExplanation(ProtocolRule::Update,
                                    phrase("{0} announced new metadata at incarnation {1}.",
@@ -172,7 +172,7 @@ struct Explainer {
                 "{0} will not be listed until its peers reap {1}, which already uses the name {2}.",
                 context.name, displayName(event.holder), name));
     }
-    MaybeExplanation operator()(const swim::Reaped& event) const {
+    MaybeExplanation operator()(const swim::NodeReaped& event) const {
         return makeExplanation(
             ProtocolRule::Reap,
             phrase("{0} reaped {1}, which had been marked dead or left for more than {2}.",

@@ -32,17 +32,17 @@ void LabJournal::handleEvent(HostId observer, const swim::Event& event) {
     if (m_world.truth().host(observer).leaving) {
         return;
     }
-    if (const auto* joined = std::get_if<swim::Joined>(&event)) {
+    if (const auto* joined = std::get_if<swim::NodeJoined>(&event)) {
         recordState(observer, joined->member, swim::State::Alive);
-    } else if (const auto* suspected = std::get_if<swim::Suspected>(&event)) {
+    } else if (const auto* suspected = std::get_if<swim::NodeSuspected>(&event)) {
         recordState(observer, suspected->member, swim::State::Suspect);
-    } else if (const auto* refuted = std::get_if<swim::Refuted>(&event)) {
+    } else if (const auto* refuted = std::get_if<swim::NodeRefuted>(&event)) {
         recordState(observer, refuted->member, swim::State::Alive);
-    } else if (const auto* died = std::get_if<swim::Died>(&event)) {
+    } else if (const auto* died = std::get_if<swim::NodeDied>(&event)) {
         recordState(observer, died->member, swim::State::Dead);
-    } else if (const auto* left = std::get_if<swim::Left>(&event)) {
+    } else if (const auto* left = std::get_if<swim::NodeLeft>(&event)) {
         recordState(observer, left->member, swim::State::Left);
-    } else if (const auto* reaped = std::get_if<swim::Reaped>(&event)) {
+    } else if (const auto* reaped = std::get_if<swim::NodeReaped>(&event)) {
         const HostId subject = resolveHost(m_world, reaped->name, reaped->address);
         if (subject != kNoHost) {
             m_stateTally.markUnlisted(observer, subject);

@@ -39,14 +39,14 @@ public:
     const StateTally& stateTally() const { return m_stateTally; }
     const MessageKindCounts& counts() const { return m_counts; }
     const RecentDecisions& decisions() const { return m_decisions; }
-    /// Returns the numbers that identify the gossip keys. They cover the initial keys and all keys
-    /// added later by faults.
+    /// Returns the numbers (1, 2, ...) that are displayed in place of the gossip encryption keys.
+    /// They cover the initial keys and all keys installed later by key rotation.
     const KeyNumbers& keys() const { return m_keys; }
 
     void handleEvent(HostId observer, const swim::Event& event);
     void handleFault(const Fault& fault);
-    /// Records that a lab host or external node has started. A newly added host is also recorded as
-    /// not yet listed by the running nodes.
+    /// Adds a timeline mark for a node that has started. If the node is new to the cluster, also
+    /// records that the running nodes do not have it in their member lists yet.
     void handleHostStarted(HostId newcomer);
     /// Adds a mark for a message that the user dropped or delayed.
     void markPacketAction() { addMark(TimelineMarkKind::Message, kNoHost); }
@@ -56,7 +56,7 @@ public:
 private:
     void recordState(HostId observer, const swim::Member& member, swim::State state);
     /// Adds a timeline mark if `observer` is the first node to report `subject` in this state. Call
-    /// this before updating m_stateTally.
+    /// this before adding the report to m_stateTally, which must contain only the earlier reports.
     void markStateChange(HostId observer, HostId subject, swim::State state);
     void addMark(TimelineMarkKind kind, HostId host, HostId observer = kNoHost);
 

@@ -40,7 +40,7 @@ struct SubjectFinder {
     Subjects operator()(const swim::Conflict& event) const {
         return {resolveMember(event.existing), world.findSender(event.other)};
     }
-    Subjects operator()(const swim::Reaped& event) const {
+    Subjects operator()(const swim::NodeReaped& event) const {
         return {resolveHost(world, event.name, event.address)};
     }
     template <typename Other>
@@ -72,7 +72,7 @@ bool isDecision(const swim::Event& event) {
 std::optional<std::uint32_t> indirectProbeCount(const Decision* before, const Decision& now) {
     const auto* failed =
         before == nullptr ? nullptr : std::get_if<swim::ProbeFailed>(&before->event);
-    const auto* suspected = std::get_if<swim::Suspected>(&now.event);
+    const auto* suspected = std::get_if<swim::NodeSuspected>(&now.event);
     const bool causedByProbe = failed != nullptr && suspected != nullptr &&
                                before->observer == now.observer &&
                                failed->node == suspected->member.name();

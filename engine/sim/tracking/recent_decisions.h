@@ -18,7 +18,7 @@ class LabWorld;
 /// A protocol event of a node, such as a probe result or a suspicion, with the context needed to
 /// explain it to the user.
 struct Decision {
-    /// Sequence number across the decisions of all nodes.
+    /// Sequence number that orders the stored protocol events of all nodes.
     std::uint64_t number = 0;
     base::Instant at{};
     HostId observer = kNoHost;
@@ -28,16 +28,17 @@ struct Decision {
     /// For a suspicion caused by the observer's own probe, the number of indirect probes it
     /// requested.
     std::optional<std::uint32_t> indirectProbes = std::nullopt;
-    /// Up to two other hosts that the decision concerns. Unused entries are kNoHost.
+    /// Up to two hosts that this protocol event is about, other than the node that emitted it.
+    /// Unused entries are kNoHost.
     std::array<HostId, 2> subjects{};
 };
 
 /// Creates a Decision from an event that a node has just emitted.
 Decision makeDecision(const LabWorld& world, HostId observer, const swim::Event& event);
 
-/// Returns the number of indirect probes that preceded the suspicion in `now`, or nullopt if the
-/// node's own probe did not cause it. `before` is the same node's previous decision, or null if
-/// there is none.
+/// Returns the number of indirect probes that preceded the suspicion event `now`, or nullopt if the
+/// node's own probe did not cause the suspicion. `before` is the same node's previous protocol
+/// event, or null if there is none.
 std::optional<std::uint32_t> indirectProbeCount(const Decision* before, const Decision& now);
 
 /// Returns true for frequent events (answered probes and push/pulls). RecentDecisions stores them
@@ -51,14 +52,14 @@ bool isDecision(const swim::Event& event);
 /// selects another node or seeks to another time.
 class RecentDecisions {
 public:
-    /// `hosts` is the cluster size. A larger cluster stores fewer decisions per node, to limit
-    /// memory use.
+    /// `hosts` is the cluster size. A larger cluster stores fewer protocol events per node, to
+    /// limit memory use.
     explicit RecentDecisions(std::size_t hosts);
 
-    /// Assigns a sequence number to a decision and stores it. Events that are not decisions are
-    /// ignored.
+    /// Assigns a sequence number to a protocol event and stores it. Events that no protocol rule
+    /// explains, such as user messages and command results, are ignored.
     void keep(Decision decision);
-    /// Returns the decisions of one node, or of all nodes for kNoHost, oldest first.
+    /// Returns the stored protocol events of one node, or of all nodes for kNoHost, oldest first.
     std::vector<Decision> forObserver(HostId observer) const;
 
 private:

@@ -26,8 +26,8 @@ struct LabMessage {
 
 LabMessage toLabMessage(const MessageView& message);
 
-/// Ring buffer of recently sent messages. Most messages arrive between two frames and would
-/// otherwise never be displayed.
+/// Ring buffer of recently sent messages. The GUI displays periodic snapshots, and most messages
+/// are sent and delivered between two snapshots, so they would otherwise never be displayed.
 class RecentMessages {
 public:
     void add(const LabMessage& message);

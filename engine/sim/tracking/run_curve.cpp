@@ -74,12 +74,12 @@ void RunCurve::onEvent(const events::EventRecord& record) {
     if (const auto* health = std::get_if<swim::HealthChanged>(event)) {
         m_scores.resize(std::max<std::size_t>(m_scores.size(), record.observer));
         m_scores[indexOf(record.observer)] = health->score;
-    } else if (const auto* suspected = std::get_if<swim::Suspected>(event)) {
+    } else if (const auto* suspected = std::get_if<swim::NodeSuspected>(event)) {
         KillDetection* detection = findOpenDetection(suspected->member.name());
         if (detection != nullptr && !detection->suspected) {
             detection->suspected = record.instant - detection->killed;
         }
-    } else if (const auto* died = std::get_if<swim::Died>(event)) {
+    } else if (const auto* died = std::get_if<swim::NodeDied>(event)) {
         if (KillDetection* detection = findOpenDetection(died->member.name())) {
             detection->lastDead = record.instant - detection->killed;
             detection->firstDead = detection->firstDead.value_or(*detection->lastDead);

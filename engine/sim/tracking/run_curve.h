@@ -36,7 +36,8 @@ private:
     void downsample();
     void handleRestart(HostId host);
     void handleKill(HostId host, base::Instant currentPoint);
-    /// Returns the active detection record of a host that is not running, or null.
+    /// Returns the record of how peers are detecting the death of a killed host. Returns null if
+    /// the host is running or has no such record.
     KillDetection* findOpenDetection(std::string_view name);
 
     Cluster& m_cluster;

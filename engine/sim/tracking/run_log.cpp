@@ -25,7 +25,8 @@ void RunLog::onMessageSent(const MessageView& message) {
 }
 
 void RunLog::onMessageLost(const MessageView& message) {
-    // A packet dropped at send time also counts as sent.
+    // A packet dropped at send time (serial number 0) is never passed to onMessageSent(), so count
+    // it as sent here.
     if (message.serial == 0) {
         m_journal.countSent(message.kind);
     }

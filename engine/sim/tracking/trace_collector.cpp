@@ -116,7 +116,8 @@ TraceCollector::TraceCollector(const Cluster& cluster, HostId subject)
     updateAllStates();
 }
 
-/// The subject may be added to the cluster after recording has started.
+/// Looks up the name of the traced node if it is not known yet. That node may be added to the
+/// cluster after recording has started.
 void TraceCollector::resolveSubjectName() {
     if (m_name.empty() && indexOf(m_subject) < m_cluster.size()) {
         m_name = m_cluster.host(m_subject).name();
@@ -136,7 +137,8 @@ TraceMessage TraceCollector::makeTraceMessage(const MessageView& view) {
     if (view.kind != MessageKind::Stream) {
         readDatagram(view, message);
     } else if (view.bytes.empty() && view.size > 0) {
-        // A push/pull carries the sender's whole member list, including its entry for the subject.
+        // A push/pull that is passed in memory has no bytes to decode. It carries the sender's
+        // whole member list, so read the traced node's state from that list instead.
         const TraceStateChange row = lookUpState(view.from);
         if (row.state) {
             message.update = TraceUpdate{*row.state, row.incarnation};

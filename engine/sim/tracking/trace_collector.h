@@ -17,8 +17,8 @@ namespace swimscope::sim {
 
 /// Records the messages about one host and the states that other nodes report for it. States are
 /// looked up in the member lists, because events would miss some changes: a node that never
-/// suspected the host emits no event for its refutation. Kept as one class because each message can
-/// affect how the other messages are classified.
+/// suspected the host emits no event for its refutation. Kept as one class because classifying a
+/// message depends on earlier ones: for example, an ack is matched to the probe that it answers.
 class TraceCollector final : public RunListener {
 public:
     TraceCollector(const Cluster& cluster, HostId subject);
@@ -72,7 +72,8 @@ private:
     MessageBuffer m_subjectMessages;
     MessageBuffer m_otherMessages;
     std::map<std::uint64_t, BufferRef> m_inFlight;
-    /// Host and sequence number of each direct or indirect probe of the subject.
+    /// Sender and sequence number of each direct or indirect probe of the traced node. Used to
+    /// recognize the acks and nacks that answer these probes.
     std::set<std::pair<HostId, std::uint32_t>> m_probes;
     std::vector<TraceStateChange> m_stateChanges;
     std::vector<TraceStatusChange> m_statusChanges;

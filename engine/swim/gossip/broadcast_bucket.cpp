@@ -54,7 +54,8 @@ void BroadcastBucket::addRun(std::size_t length, std::span<const Item> items) {
     // inserted one by one, which keeps items with equal IDs in insertion order.
     const auto notDescending = [](const Item& a, const Item& b) { return a.id <= b.id; };
     if (std::adjacent_find(items.begin(), items.end(), notDescending) == items.end()) {
-        // Append the items that are newer than every item in the bin, oldest first.
+        // The bin contains the entries of one message length in ascending ID order. Append the
+        // items that are newer than all of those, oldest first.
         std::size_t above = 0;
         while (above < items.size() && (bin.empty() || items[above].id > bin.back().id)) {
             ++above;
@@ -63,8 +64,8 @@ void BroadcastBucket::addRun(std::size_t length, std::span<const Item> items) {
             bin.push_back(items[i - 1]);
         }
         items = items.subspan(above);
-        // If all remaining items are older than every item in the bin, prepend them. This happens
-        // when newer items were requeued earlier in this round.
+        // If all remaining items are older than every queued entry of this length, prepend them.
+        // This happens when newer items were requeued earlier in this round.
         if (!items.empty() && items.front().id < bin.front().id) {
             for (const Item& item : items) {
                 bin.push_front(item);

@@ -15,8 +15,9 @@ namespace swimscope::swim {
 /// Entries can therefore be added and taken at the ends of a bin in constant time.
 class BroadcastBucket {
 public:
-    /// IDs wrap around after 10^12 entries if the queue never becomes empty. At the wraparound, the
-    /// newest entries are temporarily treated as the oldest.
+    /// Entry IDs increase with each broadcast and restart whenever the queue is empty. They wrap
+    /// around after 10^12 entries if that never happens. At the wraparound, the newest entries are
+    /// temporarily treated as the oldest.
     static constexpr int kIdBits = 40;
     static constexpr std::uint32_t kMaxSlots = (1u << (64 - kIdBits)) - 1;
     struct Item {
@@ -33,8 +34,9 @@ public:
     void add(std::size_t length, Item item);
     /// Removes an item, which must be present.
     void remove(std::size_t length, Item item);
-    /// Adds items given in descending ID order. Equivalent to calling add() for each item, but
-    /// faster if the items end up next to each other in their bin.
+    /// Adds items with the same message length, given in descending ID order. Equivalent to calling
+    /// add() for each item, but faster if no existing entry of that length has an ID between
+    /// theirs.
     void addRun(std::size_t length, std::span<const Item> items);
 
     struct Run {
@@ -46,9 +48,11 @@ public:
     /// many as fit in `space` bytes, counting `overhead` extra bytes for each, but no more than
     /// `max`.
     Run takeRun(std::size_t space, std::size_t overhead, std::size_t max, std::vector<Item>& out);
-    /// Returns the slot of the entry that would be transmitted last. The bucket must not be empty.
+    /// Returns the storage index (slot) of the entry that would be transmitted last. The bucket
+    /// must not be empty.
     std::uint32_t lastSlot() const;
-    /// Returns the slot of a longest entry. The bucket must not be empty.
+    /// Returns the storage index (slot) of an entry with the longest message. The bucket must not
+    /// be empty.
     std::uint32_t longestEntrySlot() const;
 
     /// Visits the slots in transmit order.
@@ -81,7 +85,7 @@ private:
     using Bins = std::vector<Bin>;
 
     Bins::iterator findBin(std::size_t length);
-    /// Returns the bin for `length`, creating it if necessary.
+    /// Returns the bin (list of entries) for messages of `length` bytes, creating it if necessary.
     Bins::iterator findOrCreateBin(std::size_t length);
     static void insertSorted(std::deque<Item>& items, Item item);
     /// Trims tombstones from both ends, and removes the bin if it is empty.

@@ -11,7 +11,8 @@ namespace swimscope::swim {
 
 namespace {
 
-/// A sequence of entries that were taken from one bucket and will be requeued in the next bucket.
+/// The queue has one bucket per transmit count. This is a sequence of entries that were taken from
+/// one bucket for transmission and will be requeued in the next.
 struct TakenRun {
     std::size_t transmits = 0;
     std::size_t length = 0;
@@ -108,8 +109,9 @@ void BroadcastQueue::subtractTotals(std::size_t entries, std::size_t bytes) {
     m_bytes -= bytes;
     m_size -= entries;
     if (m_size == 0) {
-        // Restart the entry IDs whenever the queue is empty. This also happens inside
-        // takeForTransmit() if all entries have been taken out and not yet requeued.
+        // Entry IDs only order the entries by age, so restart them whenever the queue is empty.
+        // This also happens inside takeForTransmit() if all entries have been taken out and not yet
+        // requeued.
         m_lastId = 0;
     }
 }
@@ -283,8 +285,8 @@ void BroadcastQueue::prune(std::size_t max, std::size_t maxBytes) {
 }
 
 void BroadcastQueue::prefetch() const {
-    // Number of buckets to prefetch. A transmission rarely accesses more, even counting the bucket
-    // that receives the requeued entries.
+    // Number of buckets (one per transmit count) to prefetch. A transmission rarely accesses more,
+    // even counting the bucket that receives the requeued entries.
     constexpr std::size_t kBuckets = 6;
     const std::size_t end = std::min(m_firstBucket + kBuckets, m_buckets.size());
     for (std::size_t i = m_firstBucket; i < end; ++i) {

@@ -23,13 +23,14 @@ namespace swimscope::swim {
 /// totals together.
 class BroadcastQueue {
 public:
-    /// Caller-chosen ID for tracking an entry through takeUpdates(). 0 disables tracking.
+    /// Caller-chosen ID for tracking the transmissions of an entry through takeTicketUpdates(). 0
+    /// disables tracking.
     using Ticket = std::uint64_t;
 
     struct TicketUpdate {
         Ticket ticket = 0;
         std::uint32_t transmits = 0;
-        /// True if this is the last update for the ticket.
+        /// True if the tracked broadcast has left the queue, so that no further update follows.
         bool finished = false;
         /// True if the entry was replaced or evicted before it reached the retransmit limit.
         bool replaced = false;
@@ -42,26 +43,28 @@ public:
     /// broadcast never replaces another and is never replaced.
     static constexpr Subject kNoSubject = BroadcastBucket::kMaxSlots;
 
-    /// Appends the message for a subject. It must have exactly the length that was passed to
-    /// queueLazy().
+    /// Appends the encoded broadcast about the given node. The message must have exactly the length
+    /// that was passed to queueLazy().
     using Encoder = std::function<void(Subject, base::Bytes&)>;
 
     BroadcastQueue() = default;
     explicit BroadcastQueue(Encoder encodeEntry) : m_encoder(std::move(encodeEntry)) {}
 
-    /// Queues a broadcast, replacing any older one with the same subject.
+    /// Queues a broadcast, replacing any older one about the same node (`subject`).
     void queue(Subject subject, SharedBytes bytes, Ticket ticket = 0);
     /// Like queue(), but stores only the length and calls the Encoder for each transmission, to
     /// save memory. The Encoder's output for the subject must not change while the entry is queued.
     void queueLazy(Subject subject, std::size_t length, Ticket ticket = 0);
-    /// Frees a subject ID for reuse. Its queued broadcast remains but can no longer be replaced.
+    /// Frees the ID of a node (`subject`) for reuse by another node. A queued broadcast about the
+    /// old node remains but can no longer be replaced.
     void releaseSubject(Subject subject);
 
     /// Returns true if the new broadcast supersedes the `older` one.
     using InvalidationPredicate = std::function<bool(base::BytesView older)>;
-    /// Queues a broadcast that has no subject. `invalidates` is called for each broadcast that was
-    /// queued earlier with this function, and those for which it returns true are dropped.
-    /// Broadcasts added with queue() or queueLazy() are not affected. The predicate may be empty.
+    /// Queues a broadcast that is not about a particular node. `invalidates` is called for each
+    /// broadcast that was queued earlier with this function, and those for which it returns true
+    /// are dropped. Broadcasts added with queue() or queueLazy() are not affected. The predicate
+    /// may be empty.
     void queuePlain(SharedBytes bytes, const InvalidationPredicate& invalidates, Ticket ticket = 0);
 
     /// Appends up to `maxCount` messages that fit in `limit` bytes, counting `overhead` bytes for
@@ -74,7 +77,7 @@ public:
     void prune(std::size_t max, std::size_t maxBytes = std::numeric_limits<std::size_t>::max());
     /// Drops entries longer than `length` bytes, which would never fit in a packet.
     void dropOversized(std::size_t length);
-    /// Drops all entries and reports their tickets as finished.
+    /// Drops all entries. Those that the caller tracks with a ticket are reported as finished.
     void reset();
 
     /// Reserves memory for `entries` entries.
@@ -87,7 +90,8 @@ public:
     /// Prefetches the buckets that the next takeForTransmit() reads first. See Node::prefetch().
     void prefetch() const;
 
-    /// Replaces the contents of `out` with the ticket updates since the last call.
+    /// Replaces the contents of `out` with the progress that tracked broadcasts (those with a
+    /// ticket) have made since the last call.
     void takeTicketUpdates(std::vector<TicketUpdate>& out);
 
 private:
@@ -128,18 +132,20 @@ private:
     std::vector<SharedBytes> m_messages;
     std::vector<TransmitState> m_states;
     std::vector<Entry> m_entries;
-    /// Maps a slot to its ticket. Few entries have one.
+    /// Maps an entry's storage index (slot) to the ID with which the caller tracks its progress.
+    /// Few entries are tracked.
     std::map<std::uint32_t, Ticket> m_tickets;
     std::vector<std::uint32_t> m_free;
     /// Indexed by transmit count.
     std::vector<BroadcastBucket> m_buckets;
     /// All buckets before this index are empty.
     std::size_t m_firstBucket = 0;
-    /// Maps a subject to its slot plus one, or to 0 if nothing is queued for it.
+    /// Indexed by the ID of the node that a broadcast is about. Stores the entry's slot plus one,
+    /// or 0 if nothing is queued about that node.
     std::vector<std::uint32_t> m_bySubject;
     std::size_t m_size = 0;
-    /// Number of entries queued with queuePlain(). If there are none, the invalidation scan is
-    /// skipped.
+    /// Number of entries queued with queuePlain(). If there are none, that function skips its scan
+    /// for superseded broadcasts.
     std::size_t m_plainEntries = 0;
     std::size_t m_bytes = 0;
     /// Upper bound on the length of any entry.

@@ -18,12 +18,12 @@ public:
 
     explicit BroadcastTickets(NodeCore& core) : m_core(core) {}
 
-    /// Registers a command and returns its ticket. A zero `timeout` waits until the broadcast
-    /// finishes.
+    /// Registers a command and returns the ID (ticket) under which the queue reports the progress
+    /// of its broadcast. A zero `timeout` waits until the broadcast finishes.
     Ticket issue(Purpose purpose, CommandId command, base::Duration timeout,
                  Broadcast::RelayedBy relayedBy = {});
-    /// Handles ticket updates from the queue. `to` is the recipient of the transmission, or null if
-    /// there was none.
+    /// Handles the queue's progress reports for tracked broadcasts. `to` is the recipient of the
+    /// transmission, or null if there was none.
     void handleUpdate(std::span<const BroadcastQueue::TicketUpdate> updates,
                       const base::Endpoint* to);
     void handleTimeout(Ticket ticket);

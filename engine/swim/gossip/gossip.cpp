@@ -55,9 +55,10 @@ SharedBytes Gossip::aliveMessage(Slot row) const {
 }
 
 void Gossip::broadcastAlive(Slot row, Ticket ticket) {
-    // Normally the message is encoded from the row at transmit time. That is unsafe for the local
-    // node, because a refutation changes its row without replacing this broadcast. It also saves no
-    // memory if the alive message cache is enabled. In both cases, encode the message now.
+    // To save memory, a queued alive message is normally encoded from the member's table row only
+    // at transmit time. That is unsafe for the local node, because a refutation changes its row
+    // without replacing this broadcast. It also saves nothing if simulated nodes share a cache of
+    // encoded alive messages. In both cases, encode the message now.
     if (row == m_core.self || m_core.table.pools()->aliveCache.isEnabled()) {
         return broadcast(subjectForRow(row), aliveMessage(row), ticket);
     }

@@ -26,8 +26,8 @@ public:
               writeAlive(rowForSubject(subject), out);
           }) {}
 
-    /// Returns the queue subject for a member, so that a new broadcast about it replaces the older
-    /// one.
+    /// Returns the key (subject) under which broadcasts about a member are queued, so that a new
+    /// broadcast about it replaces the older one.
     static Subject subjectForRow(Slot row) { return row + 1; }
     static constexpr Subject kRefutationSubject = 0;
 
@@ -45,7 +45,7 @@ public:
     void send(const base::Endpoint& to, std::span<const base::BytesView> messages, bool crc);
     void sendWithPiggyback(const base::Endpoint& to, base::BytesView message);
 
-    /// Queues a broadcast, replacing any older one with the same subject.
+    /// Queues a broadcast, replacing any older one about the same node (`subject`).
     void broadcast(Subject subject, SharedBytes bytes, Ticket ticket = 0) {
         m_queue.queue(subject, std::move(bytes), ticket);
     }

@@ -10,12 +10,13 @@
 
 namespace swimscope::swim {
 
-/// Interns node names and identities as small integer IDs, so that each is stored once for all
-/// tables. Not thread-safe.
+/// Interns node names and identities (name, address, metadata and versions) as small integer IDs,
+/// so that each is stored once for all member tables. Not thread-safe.
 class IdentityPool {
 public:
     enum class Retention : std::uint8_t {
-        /// An identity is removed when the last table releases it.
+        /// An identity (a node's name, address, metadata and versions) is removed when no member
+        /// table refers to it anymore.
         WhileUsed,
         /// Identities are never removed or reference-counted. For simulations, which end before the
         /// pool grows too large.
@@ -44,8 +45,9 @@ public:
             base::prefetch(m_names[name].latest.get());
         }
     }
-    /// Returns the ID of an identity, adding the identity if necessary. Only the latest identity
-    /// stored for the name is compared, so an identity that equals an older one gets a new ID.
+    /// Returns the ID of an identity (a node's name, address, metadata and versions), adding the
+    /// identity if necessary. Only the latest identity stored for the name is compared, so a node
+    /// that reverts to earlier metadata gets a new ID.
     std::uint32_t intern(const IdentityView& view);
 
     /// Adds a reference. An ID stays valid from the first retain() until the last release().
@@ -57,7 +59,8 @@ public:
     const IdentityRef& identity(std::uint32_t identity) const { return m_identities[identity].ref; }
     std::uint32_t nameId(std::uint32_t identity) const { return m_identities[identity].name; }
 
-    /// Reserves memory for `names` names with one identity each.
+    /// Reserves memory for `names` nodes, assuming one stored version of each node's address and
+    /// metadata.
     void reserve(std::size_t names);
     std::size_t nameCount() const { return m_used; }
     /// Returns one more than the highest name ID ever assigned.
@@ -65,7 +68,8 @@ public:
 
 private:
     struct Name {
-        /// The latest identity with this name, which also owns the name's text.
+        /// The most recently stored record (address, metadata and versions) of the node with this
+        /// name. The record also owns the name's text.
         IdentityRef latest;
         std::uint32_t latestId = kNone;
         std::uint32_t identities = 0;

@@ -18,7 +18,8 @@
 
 namespace swimscope::swim {
 
-/// Index of a table row. The index is also the ID of the member's name in the identity pool.
+/// Index of a row in a member table. The index is also the ID under which IdentityPool interns the
+/// member's name.
 using Slot = std::uint32_t;
 
 /// Number of members that announce a given set of versions. A cluster has few distinct sets.
@@ -29,9 +30,9 @@ struct VersionCount {
 };
 
 /// A node's member list. Each row takes 16 bytes in copy-on-write blocks, plus 4 bytes in the probe
-/// order. Names and identities are stored in the shared pools. No behavior depends on hash table
-/// order. Kept as one class because every row change must update the names, probe order and totals
-/// together.
+/// order. Names, addresses and metadata are interned in SharedPools, which simulated nodes share.
+/// No behavior depends on hash table order. Kept as one class because every row change must update
+/// the names, probe order and totals together.
 class MemberTable {
 public:
     static constexpr Slot kNone = IdentityPool::kNone;
@@ -64,7 +65,8 @@ public:
     State state(Slot slot) const { return static_cast<State>(m_rows[slot].state); }
     std::uint32_t incarnation(Slot slot) const { return m_rows[slot].incarnation; }
     base::Instant since(Slot slot) const { return toInstant(m_rows[slot].since); }
-    /// Returns the ID of the row's identity in the shared pool.
+    /// Returns the ID under which the member's name, address, metadata and versions are interned in
+    /// the IdentityPool.
     std::uint32_t identityId(Slot slot) const { return m_rows[slot].identity - 1; }
     const IdentityRef& identityRef(Slot slot) const {
         return m_pools->identities.identity(identityId(slot));
@@ -85,7 +87,7 @@ public:
     /// Adds a row at a random position in the probe order. The name must not be in the table.
     Slot insert(const IdentityView& identity, std::uint32_t incarnation, State state,
                 base::Instant now, base::Random& random);
-    /// Replaces the row's identity. The name must stay the same.
+    /// Replaces the member's address, metadata and versions. The name must stay the same.
     void setIdentity(Slot slot, const IdentityView& identity);
     void setIncarnation(Slot slot, std::uint32_t incarnation);
     void setState(Slot slot, State state, base::Instant now);
@@ -99,7 +101,7 @@ public:
 
     /// Returns all rows in the current, random probe order.
     std::span<const Slot> probeOrder() const { return m_probeOrder; }
-    /// Visits all rows in slot order, which is faster than iterating over order().
+    /// Visits all rows in index order, which is faster than iterating over probeOrder().
     template <typename Visit>
     void forEach(Visit visit) const {
         for (Slot slot = 0; slot < m_rows.size(); ++slot) {
@@ -172,8 +174,9 @@ public:
         return chosen;
     }
 
-    /// Visits each row of `remote` that could change this table. Alive rows whose identity and
-    /// incarnation are already known are skipped. Both tables must share the same pools.
+    /// Visits each row of `remote` that could change this table in a merge. Alive rows whose
+    /// address, metadata, versions and incarnation are already known are skipped. Both tables must
+    /// use the same SharedPools, because rows are compared by their interned IDs.
     template <typename Visit>
     void forEachDifference(const MemberTable& remote, Visit visit) const {
         for (Slot slot = 0; slot < remote.m_rows.size(); ++slot) {
@@ -187,7 +190,8 @@ public:
 private:
     /// Packed row. `since` is in nanoseconds, and its 62 bits cover 73 years in each direction.
     struct Entry {
-        /// Identity ID plus one, so that a zero-initialized row is empty.
+        /// ID of the member's record in the IdentityPool plus one, so that a zero-initialized row
+        /// is empty.
         std::uint32_t identity = 0;
         std::uint32_t incarnation = 0;
         std::int64_t since : 62 = 0;

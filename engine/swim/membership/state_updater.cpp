@@ -175,15 +175,15 @@ void StateUpdater::applyAlive(Slot row, const AliveUpdate& update, Ticket ticket
         return emitJoined(row);
     }
     if (stateBefore == State::Suspect) {
-        m_core.emit(Refuted{m_core.table.member(row)});
+        m_core.emit(NodeRefuted{m_core.table.member(row)});
     }
     if (!base::equal(before->meta(), m_core.table.identity(row).meta())) {
-        m_core.emit(Updated{m_core.table.member(row), before});
+        m_core.emit(NodeUpdated{m_core.table.member(row), before});
     }
 }
 
-/// Stores the incarnation and rebroadcasts the update. The row must already have the update's
-/// identity.
+/// Stores the incarnation and rebroadcasts the update. The caller must already have stored the
+/// update's address and metadata in the row, because the broadcast is built from the row.
 void StateUpdater::acceptAndRebroadcast(Slot row, const AliveUpdate& update, Ticket ticket) {
     ++m_core.counters.aliveApplied;
     m_core.table.setIncarnation(row, update.incarnation);
@@ -205,7 +205,7 @@ void StateUpdater::acceptAndRebroadcast(Slot row, const AliveUpdate& update, Tic
 
 void StateUpdater::emitJoined(Slot row) {
     if (!m_core.options.bulkEvents || row == m_core.self) {
-        return m_core.emit(Joined{m_core.table.member(row)});
+        return m_core.emit(NodeJoined{m_core.table.member(row)});
     }
     if (m_core.events.empty() || !std::holds_alternative<JoinedBatch>(m_core.events.back())) {
         JoinedBatch batch;
@@ -284,7 +284,7 @@ void StateUpdater::applySuspect(Slot row, std::uint32_t incarnation, std::string
         row, Suspicion(from, m_core.now, expectedConfirmations(m_core.options.suspicionMult, n),
                        min, m_core.options.suspicionMaxTimeoutMult * min));
     m_core.timers.set({TimerKind::Suspicion, row}, suspicion.deadline());
-    m_core.emit(Suspected{m_core.table.member(row), std::string(from), suspicion.deadline()});
+    m_core.emit(NodeSuspected{m_core.table.member(row), std::string(from), suspicion.deadline()});
 }
 
 void StateUpdater::handleDead(std::uint32_t incarnation, std::string_view node,
@@ -311,22 +311,22 @@ void StateUpdater::handleDead(std::uint32_t incarnation, std::string_view node,
     m_core.table.setIncarnation(row, incarnation);
     if (verdict == DeadAction::Leave) {
         m_core.table.setState(row, State::Left, m_core.now);
-        return m_core.emit(Left{m_core.table.member(row)});
+        return m_core.emit(NodeLeft{m_core.table.member(row)});
     }
     m_core.table.setState(row, State::Dead, m_core.now);
-    m_core.emit(Died{m_core.table.member(row), std::string(from)});
+    m_core.emit(NodeDied{m_core.table.member(row), std::string(from)});
 }
 
 void StateUpdater::refute(Slot row, std::uint32_t accusedIncarnation, std::string_view suspecter) {
     const std::uint32_t nextIncarnation =
         refutationIncarnation(m_core.incarnation, accusedIncarnation);
-    // Avoid incarnation 0 after a wraparound, because peers that reaped this node would not accept
-    // it.
+    // Avoid incarnation 0 after a wraparound. A peer that has reaped this node inserts it as dead
+    // with incarnation 0, and only a higher incarnation makes it alive again.
     m_core.incarnation = std::max<std::uint32_t>(nextIncarnation, 1);
     m_core.table.setIncarnation(row, m_core.incarnation);
     ++m_core.counters.refutations;
-    // If the suspicion was derived from a push/pull, the suspecter is the local node itself. In
-    // that case the event names no suspecter.
+    // A suspect or dead entry in a push/pull is handled as a suspicion raised by the local node
+    // itself. The real suspecter is unknown in that case, so the event names none.
     m_core.emit(SelfRefuted{nextIncarnation,
                             m_core.isSelf(suspecter) ? std::string() : std::string(suspecter)});
     m_core.applyHealthDelta(+1);
@@ -364,7 +364,7 @@ void StateUpdater::reap() {
         m_core.self = row == m_core.self ? MemberTable::kNone : m_core.self;
         m_gossip.releaseSubject(Gossip::subjectForRow(row));
         m_core.emit(
-            Reaped{std::string(m_core.table.name(row)), m_core.table.identity(row).address()});
+            NodeReaped{std::string(m_core.table.name(row)), m_core.table.identity(row).address()});
     };
     m_core.table.reap(isExpired, removed);
 }

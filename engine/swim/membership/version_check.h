@@ -9,8 +9,8 @@
 namespace swimscope::swim {
 
 /// Checks that all nodes in both lists have compatible protocol and delegate versions (protocol.md
-/// 4.9). Called before every push/pull merge. One incompatible node, dead or alive, fails the merge
-/// with memberlist's error message.
+/// 4.9). Called before every push/pull merge. As in memberlist, one incompatible node, dead or
+/// alive, fails the merge, and the error message is the same.
 base::Status checkVersions(std::span<const wire::PushNodeState> remote, const MemberTable& local);
 base::Status checkVersions(const MemberTable& remote, const MemberTable& local);
 

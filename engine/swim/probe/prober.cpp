@@ -141,8 +141,8 @@ void Prober::handleDeadline() {
     if (!m_probe) {
         return;
     }
-    // If the probe timeout is at least as long as the probe interval, the indirect phase has not
-    // started yet, so run it now.
+    // The probe interval has ended. If the probe timeout is configured to be at least as long as
+    // the interval, the indirect pings have not been sent yet, so send them now.
     probeIndirectly();
     const Probe probe = *m_probe;
     if (probe.hasStreamAck()) {

@@ -123,7 +123,7 @@ base::Phrase JoinPlan::summary() const {
     for (const std::string& answered : m_answered) {
         seedList += (seedList.empty() ? "" : ", ") + answered;
     }
-    const base::Phrase joined = base::phrase("Joined through {0} ({1} listed)", seedList,
+    const base::Phrase joined = base::phrase("Joined through {0} (member list has {1})", seedList,
                                              base::counted(m_nodes, "{0} node", "{0} nodes"));
     return failures.empty() ? joined : base::phrase("{0}. Failed seeds: {1}", joined, failures);
 }

@@ -154,9 +154,9 @@ void StateExchange::checkNameConflict(const wire::PushPull& remote) {
         if (!m_core.isSelf(row.name)) {
             continue;
         }
-        // An entry in the left state is not a conflict, because its name can be reclaimed
-        // immediately (protocol.md 4.4). Passing the advertised address clears any recorded
-        // conflict.
+        // The peer lists the local node's name. An entry in the left state is not a name conflict,
+        // because the name can be reclaimed immediately (protocol.md 4.4). Passing the local node's
+        // own address clears any recorded conflict.
         if (row.state == static_cast<int>(wire::NodeState::Left)) {
             return m_updater.updateNameConflict(m_core.options.advertise);
         }

@@ -18,14 +18,15 @@ struct PushPullSize {
 };
 
 /// Encodes the local state for a push/pull and merges the remote state (protocol.md 6.3, 6.4). The
-/// remote state normally arrives as bytes. Nodes that share pools can pass a member table instead,
-/// so that the cost of a merge depends on the number of differences rather than on the cluster
-/// size. The merge rules are the same for both forms.
+/// remote state normally arrives as bytes. Simulated nodes in one process can pass a member table
+/// object instead, so that the cost of a merge depends on the number of differences rather than on
+/// the cluster size. The merge rules are the same for both forms.
 class StateExchange {
 public:
     StateExchange(NodeCore& core, StateUpdater& updater) : m_core(core), m_updater(updater) {}
 
-    /// Returns true if push/pulls pass tables instead of encoded bytes.
+    /// Returns true if push/pulls pass member table objects instead of encoded bytes, which is an
+    /// optimization for simulated nodes in one process.
     bool canExchangeTables() const;
     /// Returns the encoded member table and application state, compressed if enabled. The result is
     /// cached until either changes.

@@ -56,7 +56,7 @@ void ActionEnabler::refreshSessionActions() {
     setDisabledReason(*m_menus.saveRun, m_layout.isSessionVisible() && running &&
                                                 status.labKind() == LabKind::Simulation
                                             ? QString()
-                                            : tr("Only a running simulated lab can be saved"));
+                                            : tr("Only a running simulation can be saved"));
     setDisabledReason(*m_menus.copyAddress,
                       running && status.isMember() && status.labKind() != LabKind::Simulation
                           ? QString()
@@ -123,7 +123,7 @@ void ActionEnabler::refreshNodeActions() {
                                ? tr("Join the cluster to send pings or messages")
                                : noTargetReason;
     const QString noPing =
-        simulated ? tr("Manual pings are not available in a simulated lab.") : QString();
+        simulated ? tr("Manual pings are not available in a simulation.") : QString();
     m_widgets.details->setUnavailableReasons(noPing,
                                              m_bridge.isRunning() ? QString() : noTargetReason);
     setDisabledReason(*m_menus.ping, simulated ? noPing : locked);
@@ -164,7 +164,7 @@ void ActionEnabler::refreshLabNodeActions() {
     const bool known = node != nullptr && !node->external;
     const bool down =
         known && (node->truth == sim::HostStatus::Killed || node->truth == sim::HostStatus::Left);
-    const QString disabledReason = lab.hasEnded()    ? tr("The lab has stopped")
+    const QString disabledReason = lab.hasEnded()    ? tr("The lab has ended")
                                    : node == nullptr ? tr("Select a node first")
                                    : !known          ? tr("Not available for external nodes")
                                                      : QString();

@@ -32,10 +32,9 @@ bool confirmAllowSending(const ConfirmationContext& cluster, QWidget* window) {
     }
     return ConfirmDialog::confirm(
         {Confirmations::tr("Allow sending"),
-         Confirmations::tr("Allow sending messages to the production cluster %1?")
-             .arg(cluster.name),
+         Confirmations::tr("Allow sending messages to production cluster %1?").arg(cluster.name),
          Confirmations::tr(
-             "Sent messages cannot be recalled. Sending stays allowed until you disconnect."),
+             "Sent messages cannot be recalled. Sending stays unlocked until you disconnect."),
          Confirmations::tr("Allow sending"),
          {}},
         window);
@@ -44,7 +43,7 @@ bool confirmAllowSending(const ConfirmationContext& cluster, QWidget* window) {
 bool confirmJoin(const ConfirmationContext& cluster, QWidget* window) {
     const QString effect = Confirmations::tr(
         "All nodes will add this host to their member lists, probe it and detect when it leaves. "
-        "Data collected so far is kept.");
+        "The data collected so far will be kept.");
     QStringList paragraphs{cluster.refusal, cluster.warning, effect};
     paragraphs.removeAll(QString());
     return ConfirmDialog::confirm(
@@ -96,8 +95,8 @@ bool confirmBroadcast(const ConfirmationContext& cluster, QWidget* window) {
          cluster.serf
              ? Confirmations::tr(
                    "Agents gossip the message to the entire cluster. It cannot be recalled.")
-             : Confirmations::tr("Gossip may reach only some of the nodes, because memberlist does "
-                                 "not forward user messages. The message cannot be recalled."),
+             : Confirmations::tr("The message may not reach all nodes because memberlist does not "
+                                 "relay user messages. It cannot be recalled."),
          Confirmations::tr("Send"), cluster.production ? cluster.name : QString()},
         window);
 }

@@ -27,7 +27,8 @@ struct Options {
         "join", CommandLine::tr("Join the cluster through this seed; repeatable."), "address"};
     QCommandLineOption merge{
         "merge",
-        CommandLine::tr("Join even if the seeds belong to separate clusters, which merges them.")};
+        CommandLine::tr(
+            "Join even if the seeds belong to separate clusters. This merges the clusters.")};
     QCommandLineOption tcpOnly{
         "tcp-only",
         CommandLine::tr("With --observe, poll over TCP only and do not ping over UDP.")};
@@ -45,7 +46,7 @@ struct Options {
         "N|file"};
     QCommandLineOption live{
         "live",
-        CommandLine::tr("Run the lab on loopback sockets, so that external nodes can join.")};
+        CommandLine::tr("Run the lab on loopback sockets so that external nodes can join.")};
     QCommandLineOption profile{
         "profile",
         CommandLine::tr("Connect with this saved profile and its keys from the system keyring."),
@@ -67,8 +68,8 @@ struct Options {
         "key"};
     QCommandLineOption keyFile{
         "key-file",
-        CommandLine::tr("Read gossip keys from a file, primary key first: one per line, a Serf or "
-                        "Consul keyring, or a configuration file."),
+        CommandLine::tr("Read gossip keys from a text file (one per line, primary key first), a "
+                        "Serf or Consul keyring, or a configuration file."),
         "file"};
     QCommandLineOption app{
         "app",
@@ -76,8 +77,7 @@ struct Options {
             "Set the cluster's application; alertmanager requires --observe (default: auto)."),
         "auto|plain|serf|alertmanager"};
     QCommandLineOption timing{
-        "timing",
-        CommandLine::tr("Set the timing preset, which should match the cluster's (default: lan)."),
+        "timing", CommandLine::tr("Set the timing preset to match the cluster (default: lan)."),
         "lan|wan|local"};
     QCommandLineOption tag{"tag", CommandLine::tr("Add a tag to the local node; repeatable."),
                            "key=value"};

@@ -78,7 +78,7 @@ void showShortcuts(const WindowMenus& menus, QWidget* parent) {
     lines.append({QStringLiteral("Shift+F10"),
                   HelpDialogs::tr("Open the context menu for the selected row")});
     lines.append({QStringLiteral("Esc"),
-                  HelpDialogs::tr("Clear the filter, or return to the table if it is empty")});
+                  HelpDialogs::tr("Clear the filter or, if already empty, return to the table")});
     lines.append({QStringLiteral("Tab"), HelpDialogs::tr("Autocomplete a console command")});
     for (int row = 0; row < lines.size(); ++row) {
         auto* key = makeLabel(&dialog, QStringLiteral("shortcutKey"), FontRole::Mono);

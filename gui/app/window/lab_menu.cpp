@@ -40,7 +40,7 @@ void LabMenu::refresh() {
     const sim::LabFrame& frame = m_model.frame();
     const QString disabledReason =
         frame.live ? tr("A live lab runs in real time and cannot be paused, stepped or rewound.")
-        : m_model.hasEnded()  ? tr("The lab has stopped.")
+        : m_model.hasEnded()  ? tr("The lab has ended.")
         : !m_model.hasNodes() ? tr("No lab is open")
                               : QString();
     for (QAction* action : {m_run, m_event, m_period, m_tick}) {

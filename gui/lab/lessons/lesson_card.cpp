@@ -111,7 +111,8 @@ QWidget* LessonCard::makePlaybackRow() {
     m_autoPlay = new QCheckBox(container);
     m_autoPlay->setObjectName(QStringLiteral("lessonAutoPlay"));
     m_continueButton = makeButton(container, QStringLiteral("lessonContinue"), "primary");
-    // Reserve the button's space, so that the map is not resized at every pause.
+    // The Continue button is visible only while the lesson is paused. Reserve its space, so that
+    // the map above is not resized at every pause.
     QSizePolicy policy = m_continueButton->sizePolicy();
     policy.setRetainSizeWhenHidden(true);
     m_continueButton->setSizePolicy(policy);
@@ -195,7 +196,8 @@ void LessonCard::updateCaption() {
     Q_EMIT captionChanged(text);
 }
 
-/// The card keeps the focus while the button is hidden, so that Space continues at every caption.
+/// Shows the Continue button while the lesson is paused at a caption. The card takes the focus
+/// while the button is hidden and returns it afterward, so that Space keeps activating the button.
 void LessonCard::updateContinueButton() {
     const bool visible = m_guide->isPausedAtCaption();
     if (!visible && m_continueButton->hasFocus()) {
@@ -217,7 +219,8 @@ void LessonCard::updateProblems() {
         problems << tr("and %n more", nullptr, static_cast<int>(failures.size() - kMaxProblems));
     }
     m_problems->setText(problems.join(QLatin1Char('\n')));
-    // Assertions describe the unmodified script. They are expected to fail after a user's action.
+    // Show the failed assertions of the lesson script only if the user has not changed the run.
+    // After a user action, such as killing a node, they are expected to fail.
     m_problems->setVisible(!problems.isEmpty() && !m_model.frame().canUndo);
 }
 

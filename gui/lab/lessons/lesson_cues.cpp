@@ -58,8 +58,9 @@ void LessonCues::onFrame() {
     }
     const base::Instant before = m_lastTime;
     m_lastTime = frame.now;
-    // Script cues, including speed changes, are not applied during a seek. When the seek ends, set
-    // the speed that the script specifies for the new time.
+    // The timed commands (cues) of a lesson script, including speed changes, are not applied during
+    // a seek. When the seek ends, set the playback speed that the script specifies for the new
+    // time.
     if (std::exchange(m_seeking, frame.seekProgress.has_value()) && !m_seeking) {
         playAt(scriptedSpeed());
     }
@@ -70,7 +71,8 @@ void LessonCues::onFrame() {
     if (!frame.running || m_seeking) {
         return;
     }
-    // Iterate over a copy, because applying a cue may deliver the next frame re-entrantly.
+    // Iterate over a copy, because applying a lesson command (cue) may deliver the next lab
+    // snapshot and re-enter this code.
     const std::vector<LessonStep> cues = m_cues;
     for (const LessonStep& cue : cues) {
         if (cue.at > before && cue.at <= frame.now) {

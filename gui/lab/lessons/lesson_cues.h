@@ -18,15 +18,15 @@ class LessonCues final : public QObject {
 
 public:
     explicit LessonCues(LabModel& model, QObject* parent = nullptr);
-    /// Seeks to `at` and then applies the cues in effect at that time. Seeking by other means
-    /// leaves the user's view and selection unchanged.
+    /// Seeks to `at` and restores the view and selection that the lesson script sets for that time.
+    /// Seeking by other means leaves the user's view and selection unchanged.
     void seekTo(base::Instant at);
 
 Q_SIGNALS:
     /// Requests a view change. Also emitted when a lesson starts, with its initial view (default:
     /// the map).
     void viewRequested(swimscope::sim::ShowViewCue::View view);
-    /// Emitted when a cue selects a node.
+    /// Emitted when the lesson script selects a node.
     void nodeSelected();
 
 private:
@@ -34,8 +34,9 @@ private:
     void loadScript();
     void applyCue(const sim::Cue& cue);
     bool hasReachedTarget() const;
-    /// Applies the most recent cue of each kind, except cues that change the speed or pause the
-    /// run.
+    /// Restores the presentation that the lesson script sets for the current time, by applying its
+    /// most recent command (cue) of each kind. Cues that change the speed or pause the run are
+    /// skipped.
     void applyLatestCues();
     void playAt(double speed);
     /// Returns the playback speed that the script sets for the current time.
@@ -47,8 +48,8 @@ private:
     std::shared_ptr<const std::vector<sim::TimelineMark>> m_marks;
     std::vector<LessonStep> m_cues;
     base::Instant m_lastTime{base::Duration(-1)};
-    /// Speed last set by the lesson. If the user has chosen a different speed, cues do not override
-    /// it.
+    /// Playback speed last set by the lesson script. If the user has chosen a different speed, the
+    /// script does not override it.
     double m_speed = 1;
     bool m_seeking = false;
     /// Start and target times of a pending seekTo().

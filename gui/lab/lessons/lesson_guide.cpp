@@ -9,7 +9,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// If the run has passed a pause point by more than this duration, the guide seeks back to it.
+/// A lesson pauses the simulation at captions and questions. If the simulation has already passed
+/// such a point by more than this duration, it is rewound to that point.
 constexpr base::Duration kOvershoot = std::chrono::milliseconds(100);
 
 }  // namespace
@@ -56,7 +57,7 @@ std::optional<LessonGuide::Pause> LessonGuide::findPause(base::Instant before,
     for (const LessonStep& step : m_steps) {
         const auto* prediction = std::get_if<sim::Prediction>(&step.entry->content);
         if (prediction != nullptr && m_answers.contains(step.entry->line)) {
-            // The run does not pause to explain a question that the user skipped.
+            // Pause to explain the correct answer only if the user answered the question.
             consider(prediction->answeredAt, PauseReason::Explanation);
         } else if (prediction != nullptr) {
             consider(step.at, PauseReason::Question);
@@ -118,7 +119,9 @@ void LessonGuide::startPause(const Pause& pause) {
     m_pauseReason = pause.reason;
     m_pauseTime = pause.at;
     m_stopped = false;
-    // Above real-time speed, the run would overshoot before a pause request takes effect.
+    // Above real-time speed, the simulation would run past the lesson's pause point before a pause
+    // request takes effect. Seek to that point instead, as when the simulation has already passed
+    // it.
     if (m_model.frame().speed > 1 || m_model.frame().now - pause.at > kOvershoot) {
         m_model.requestCommand(sim::SeekTime{pause.at, sim::kNoBranch});
     } else {

@@ -44,7 +44,8 @@ public:
     bool isAwaitingAnswer() const { return m_pauseReason == PauseReason::Question; }
     /// Returns true while the run is paused to show the explanation of the answer.
     bool isShowingExplanation() const { return m_pauseReason == PauseReason::Explanation; }
-    /// Returns true once the run has reached the time that reveals the answer to question().
+    /// Returns true once the simulation has reached the time at which the lesson reveals the answer
+    /// to question().
     bool isAnswerRevealed() const;
     /// Returns the user's choice for question(), or nullopt if there is none. Seeking back to
     /// before a question clears its answer.
@@ -57,7 +58,8 @@ public:
     /// Returns the exercise that follows the lesson, or null if there is none or the lesson has not
     /// finished.
     const sim::Task* task() const;
-    /// Returns true if the task has been completed, even if its condition no longer holds.
+    /// Returns true if the user has met the goal of the lesson's exercise at some point, even if
+    /// the goal is no longer met.
     bool isTaskDone() const { return m_taskDone; }
 
 Q_SIGNALS:
@@ -88,14 +90,16 @@ private:
     std::shared_ptr<const sim::Script> m_script;
     /// Captions and questions, sorted by time.
     std::vector<LessonStep> m_steps;
-    /// Timeline marks from which the step times were computed.
+    /// The run's recorded events from which the step times were computed. A lesson step can be
+    /// triggered by an event, such as a suspicion.
     std::shared_ptr<const std::vector<sim::TimelineMark>> m_marks;
     /// The user's choices, keyed by the script line of the question.
     std::map<std::size_t, int> m_answers;
     base::Instant m_lastTime{base::Duration(-1)};
     PauseReason m_pauseReason = PauseReason::None;
     base::Instant m_pauseTime{};
-    /// True once a frame confirms that the requested pause has taken effect.
+    /// True once a snapshot from the simulation thread confirms that the requested pause has taken
+    /// effect.
     bool m_stopped = false;
     bool m_autoPlay = false;
     bool m_taskDone = false;

@@ -14,7 +14,8 @@ struct LessonStep {
 };
 inline constexpr base::Instant kNotTriggered = base::Instant::max();
 
-/// Computes each step's time from the run's timeline marks and sorts the steps by time.
+/// Computes the time of each lesson step and sorts the steps by time. A step that is triggered by
+/// an event gets its time from `marks`, the run's recorded events.
 void resolveStepTimes(std::vector<LessonStep>& steps, const std::vector<sim::TimelineMark>* marks);
 
 }  // namespace swimscope::gui

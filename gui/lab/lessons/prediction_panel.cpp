@@ -167,7 +167,7 @@ void PredictionPanel::showResult(const QStringList& texts, int correct) {
         tone = *answer == correct ? "ok" : "error";
     } else if (answer) {
         text =
-            tr("The answer is revealed at %1.")
+            tr("The answer will be revealed at %1.")
                 .arg(TimeText::formatDuration(m_guide.question()->answeredAt.time_since_epoch()));
     }
     // If the user answered, show the explanation only while the run is paused for it. If the user

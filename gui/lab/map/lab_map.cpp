@@ -140,7 +140,8 @@ void LabMap::layOutNodes() {
         names.push_back(m_model.nodeName(nodes[static_cast<std::size_t>(i)].id));
         widest = std::max(widest, i < measured ? metrics.horizontalAdvance(names.back()) : 0);
     }
-    // A grid needs space above and below for the corner captions. A ring leaves the corners free.
+    // The map shows status text in its corners. A grid of nodes needs extra space above and below
+    // for that text. A ring leaves the corners free.
     const double head = shape == MapShape::Ring ? 0 : scaled(kHeaderHeight);
     const double foot = shape == MapShape::Ring ? 0 : scaled(kFooterHeight);
     const QSizeF area(width(), std::max(60.0, height() - head - foot));
@@ -262,9 +263,9 @@ void LabMap::paintEvent(QPaintEvent*) {
     }
 }
 
-/// Paints a ripple (an expanding ring) around each node that changed state. Switching the viewpoint
-/// node or toggling the display of actual states also changes how nodes look, but must not cause
-/// ripples.
+/// Paints a ripple (an expanding ring) around each node that changed state. Nodes also change their
+/// appearance when the user switches to another node's member list or to the actual states. Those
+/// changes must not cause ripples.
 void LabMap::paintRipples(QPainter& painter) {
     const bool sameView =
         m_ripples.setViewpoint(m_scene.showActualState, m_model.frame().viewpoint);

@@ -92,8 +92,8 @@ private:
     std::optional<MapShape> m_requestedShape;
     QString m_footerText;
     QElapsedTimer m_wallClock;
-    /// Repaints the animations between two lab frames, so that they stay smooth when frames arrive
-    /// slowly.
+    /// Repaints the animations between two snapshots (frames) from the simulation, so that they
+    /// stay smooth when snapshots arrive slowly.
     QTimer m_animationTimer;
     qint64 m_paintedAt = 0;
     bool m_fitted = true;

@@ -78,9 +78,9 @@ void MapFlights::addNewMessages(const sim::LabFrame& frame, base::Instant since,
             taken.insert(message.serial);
         }
     }
-    // `frame.recent` does not list every message to animate. It lacks TCP segments, messages that
-    // were already in flight after a seek, and messages beyond its size limit. Take those from
-    // `frame.messages`.
+    // `frame.recent` lists the recently sent UDP packets, but not every message to animate. It
+    // lacks TCP segments, messages that were already in flight after a seek, and packets beyond its
+    // size limit. Take those from `frame.messages`, the messages currently in flight.
     for (const sim::LabMessage& message : frame.messages) {
         if (message.sent > since || (since == frame.now && message.arrival > since)) {
             if (message.serial == 0 || taken.count(message.serial) == 0) {

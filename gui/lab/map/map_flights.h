@@ -61,9 +61,10 @@ private:
 
     bool isPreferred(const sim::LabMessage& message) const;
     void addNewMessages(const sim::LabFrame& frame, base::Instant since, double wallMs);
-    /// Returns the maximum number of flights that may be active once this frame is processed. Under
-    /// heavy traffic, one frame may add only a share of the total capacity. Otherwise a single
-    /// frame would use up the capacity, and all flights would start and end together.
+    /// Returns the maximum number of message animations that may be active once this frame
+    /// (simulation snapshot) is processed. Under heavy traffic, one frame may add only a share of
+    /// the total capacity. Otherwise a single frame would use up the capacity, and all animations
+    /// would start and end together.
     std::size_t computeCapacity(const sim::LabFrame& frame, base::Instant since,
                                 double wallMs) const;
     void addFlight(const sim::LabMessage& message, double wallMs, bool lost = false);
@@ -86,7 +87,8 @@ private:
     bool m_running = false;
     bool m_reducedMotion = false;
     std::size_t m_omitted = 0;
-    /// Number of in-flight messages that the simulator left out of the frame.
+    /// Number of in-flight messages that the simulator left out of its snapshot because of the size
+    /// limit.
     std::size_t m_omittedFromFrame = 0;
 };
 

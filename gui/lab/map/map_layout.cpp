@@ -51,8 +51,8 @@ std::vector<MapZone> groupIntoFixedSizeZones(const std::vector<QString>& names) 
     return zones;
 }
 
-/// Arrangement of zones: the number of zones per row, and the columns and rows of nodes within each
-/// zone.
+/// Arrangement of zones (groups of nodes drawn together): the number of zones per row, and the
+/// columns and rows of nodes within each zone.
 struct ZoneGrid {
     int across = 1;
     int columns = 1;
@@ -145,15 +145,16 @@ void MapLayout::arrangeRing(int count, const QSizeF& area, double labelWidth) {
         labeled
             ? 1
             : std::clamp(static_cast<int>(std::ceil((2 * preferredRadius + 1) / spacing)), 1, 3);
-    // Labeled nodes also have a timer arc, which needs extra space.
+    // When there are few enough nodes to label them, each also has an arc around it that shows its
+    // probe timer. The arc needs extra space.
     const double between = labeled && lanes == 1 ? kTimerMargin : 1;
     m_radius = std::clamp((spacing * lanes - between) / 2, labeled ? 5.0 : 2.0, preferredRadius);
     m_pitch = std::max(2 * m_radius + 1, spacing * lanes);
     m_nodeCellSize = m_pitch;
     for (int node = 0; node < count; ++node) {
         const double angle = 2 * M_PI * node / count - M_PI / 2;
-        // The last node is adjacent to the first node. If both would be in the same lane, move the
-        // last node further inward.
+        // Nodes alternate between concentric circles (lanes), and the last node is adjacent to the
+        // first. If both would be on the same circle, move the last node further inward.
         const bool meetsFirst = lanes > 1 && node > 0 && node == count - 1 && node % lanes == 0;
         const int lane = meetsFirst ? lanes : node % lanes;
         const double distance = m_ringRadius - lane * (2 * m_radius + 2);

@@ -246,7 +246,7 @@ void MapPointer::updateHover(const QPointF& pixel) {
     m_map.setHoveredNode(node);
 }
 
-/// Refreshes the pending message tooltip once a frame delivers the message's content.
+/// Updates the tooltip of the hovered message once the simulator has delivered the decoded content.
 void MapPointer::onFrame() {
     const auto& inspection = m_model.frame().inspection;
     if (m_tipSerial != 0 && inspection && inspection->serial == m_tipSerial) {
@@ -306,7 +306,7 @@ void MapPointer::openMessageMenu(std::uint64_t serial, const QPoint& global) {
         action->setEnabled(serial != 0);
         action->setToolTip(
             serial != 0 ? QString()
-                        : tr("Not available for TCP segments, because TCP would retransmit them."));
+                        : tr("Not available for TCP segments because TCP would retransmit them."));
         connect(action, &QAction::triggered, this,
                 [this, command] { m_model.requestCommand(command); });
     };

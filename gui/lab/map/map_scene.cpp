@@ -28,8 +28,9 @@ NodeStyle::Shape shapeForActualState(sim::HostStatus actual) {
     return NodeStyle::Shape::Alive;
 }
 
-/// Returns the overlay that shows a node's actual fault, such as being paused. Only nodes drawn as
-/// alive get an overlay, because every other shape already indicates a problem.
+/// Returns the overlay that shows the fault injected into a node, such as being paused. The node's
+/// shape shows the state in the displayed member list, which may not reflect the fault yet. Only
+/// nodes drawn as alive get an overlay, because every other shape already indicates a problem.
 NodeStyle::Mark markForActualState(sim::HostStatus actual, NodeStyle::Shape shape) {
     if (shape != NodeStyle::Shape::Alive) {
         return NodeStyle::Mark::None;
@@ -43,7 +44,8 @@ NodeStyle::Mark markForActualState(sim::HostStatus actual, NodeStyle::Shape shap
             return NodeStyle::Mark::Slow;
         case sim::HostStatus::Killed:
         case sim::HostStatus::Left:
-            // The node is gone, but it is still reported as alive.
+            // The node's process has stopped, but the displayed member list still shows it as
+            // alive.
             return NodeStyle::Mark::Gone;
         case sim::HostStatus::NotStarted:
         case sim::HostStatus::Running:

@@ -17,7 +17,8 @@ namespace swimscope::gui {
 class NodeStyle {
 public:
     using Shape = MemberState;
-    /// Overlay drawn inside the shape to show the node's actual fault.
+    /// Overlay drawn inside the node's symbol to show a fault that was injected into the node, such
+    /// as being paused.
     enum class Mark : std::uint8_t { None, Paused, CutOff, Slow, Gone };
     enum class SuspicionDot : std::uint8_t { None, Suspect, Dead };
 
@@ -42,7 +43,8 @@ public:
 /// Tracks which nodes report the selected node as suspect or dead.
 class SuspicionTally {
 public:
-    /// Recounts if the reported states or the subject have changed.
+    /// Recounts the nodes that list `subject` as suspect or dead, if their member lists or the
+    /// subject have changed.
     void update(const sim::LabFrame& frame, sim::HostId subject);
     NodeStyle::SuspicionDot dotAt(std::size_t node) const {
         return node < m_dots.size() ? m_dots[node] : NodeStyle::SuspicionDot::None;
@@ -67,7 +69,8 @@ struct MapScene {
     MapTransform view;
     QSize size;
     double devicePixelRatio = 1;
-    /// True to show actual node states instead of those reported by the viewpoint node.
+    /// True to show each node's real state in the simulation. False to show the states in the
+    /// member list of the node that the user has chosen as the viewpoint.
     bool showActualState = false;
     bool focused = false;
     int hovered = -1;
@@ -95,8 +98,8 @@ struct MapScene {
     int indexOf(sim::HostId host) const;
     sim::HostId hostAt(int index) const { return static_cast<sim::HostId>(index + 1); }
     NodeStyle nodeStyle(int index) const;
-    /// Returns the progress of the gossip message being tracked, or null if no tracked message is
-    /// still spreading.
+    /// Returns how far the gossip update that the user chose to track has spread, or null if no
+    /// tracked update is still spreading.
     const sim::LabDissemination* trackedGossip() const;
     /// Returns the styles of all nodes, with the model's selection applied.
     std::vector<NodeStyle> nodeStyles() const;

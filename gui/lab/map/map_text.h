@@ -35,7 +35,8 @@ public:
     struct CounterCaption {
         QString label;
         QString count;
-        /// The state being counted, or empty if the line is about the tracked gossip.
+        /// The member state that the counted nodes report. Empty if the caption counts the
+        /// recipients of the gossip update that the user chose to track.
         std::optional<swim::State> state;
     };
     static QList<CounterCaption> counterCaptions(const MapScene& scene);

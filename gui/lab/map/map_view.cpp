@@ -154,8 +154,8 @@ void MapView::retranslate() {
     m_actualStateBox->setAccessibleName(m_actualStateBox->text());
     m_actualStateBox->setToolTip(
         tr("Show the actual state of each node instead of the state reported in member lists."));
-    m_partition->setToolTip(
-        tr("Draw around nodes to partition them from the rest of the cluster (Shift+drag)."));
+    m_partition->setToolTip(tr(
+        "Draw a loop around nodes to partition them from the rest of the cluster (Shift+drag)."));
     m_partition->setAccessibleName(tr("Draw partition"));
     const auto name = [](QToolButton* button, const QString& text) {
         button->setToolTip(text);

@@ -15,8 +15,8 @@ class LabMap;
 class LabModel;
 class MessageLegend;
 
-/// The lab map with its controls: layout shape, actual-state toggle, message legend, partition tool
-/// and zoom buttons.
+/// The lab map with its controls: layout shape, a toggle between real and reported node states,
+/// message legend, partition tool and zoom buttons.
 class MapView final : public QWidget {
     Q_OBJECT
 

@@ -40,7 +40,7 @@ void NodeFaults::cutLinksToViewpoint() {
     }
     if (!cut) {
         m_model.reportError(
-            tr("To cut a link, choose a node in \"View from\", then select a different node."));
+            tr("To cut a link, choose a node in “View from”, then select a different node."));
     }
 }
 

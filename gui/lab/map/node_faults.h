@@ -21,8 +21,8 @@ public:
     void leave() { applyProcessFault(ProcessFault::Leave); }
     /// Heals the whole cluster, regardless of the selection.
     void heal();
-    /// Cuts the links between the viewpoint node and the selected nodes. Reports an error if there
-    /// is no viewpoint or no other node is selected.
+    /// Cuts the links between the viewpoint node (the node whose member list is displayed) and the
+    /// selected nodes. Reports an error if there is no viewpoint or no other node is selected.
     void cutLinksToViewpoint();
 
 private:

@@ -61,7 +61,7 @@ public:
                                 : tr("%1 restarted").arg(name(fault.host));
     }
     QString operator()(const sim::LeaveGracefully& fault) const {
-        return tr("graceful leave of %1").arg(name(fault.host));
+        return tr("%1 left gracefully").arg(name(fault.host));
     }
     QString operator()(const sim::Block& fault) const {
         if (fault.rejectLocally) {
@@ -96,7 +96,7 @@ public:
                    : tr("periodic stalls stopped on %1").arg(name(fault.host));
     }
     QString operator()(const sim::Cut& fault) const {
-        return (fault.oneWay ? tr("one-way link cut from %1 to %2")
+        return (fault.oneWay ? tr("link cut from %1 to %2 (one-way)")
                              : tr("link cut between %1 and %2"))
             .arg(name(fault.from), name(fault.to));
     }
@@ -170,7 +170,7 @@ private:
             return tr("all links: %1").arg(text);
         }
         return where.to == sim::kNoHost
-                   ? tr("links of %1: %2").arg(name(where.from), text)
+                   ? tr("%1's links: %2").arg(name(where.from), text)
                    : tr("link between %1 and %2: %3").arg(name(where.from), name(where.to), text);
     }
 

@@ -162,7 +162,7 @@ void FaultMenu::addPartialFailureMenu() {
                                const std::function<Faults(sim::HostId)>& make) {
         addPerNodeFaultAction(menu, ProcessFault::Pause, QLatin1String(name), text, make);
     };
-    offerEach("faultStutter", tr("Stall repeatedly for 4 s"), [](sim::HostId host) -> Faults {
+    offerEach("faultStutter", tr("Stall for 4 s at a time"), [](sim::HostId host) -> Faults {
         return {sim::Stutter{host, std::chrono::seconds(4), milliseconds(200)}};
     });
     offerEach("faultTcp", tr("Exhaust file descriptors (no TCP)"), [](sim::HostId host) -> Faults {
@@ -234,7 +234,7 @@ QString FaultMenu::viewpointError() const {
         return selectionError();
     }
     return m_model.frame().viewpoint == sim::kNoHost
-               ? tr("Choose a node in \"View from\" first.")
+               ? tr("Choose a node in “View from” first.")
                : tr("Select a node other than the viewpoint.");
 }
 

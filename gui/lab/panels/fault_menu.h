@@ -37,9 +37,9 @@ private:
     QMenu& addSubmenu(const char* name, const QString& text, const QString& iconName = {});
     QAction* addFaultAction(QMenu& menu, const QString& name, const QString& text, Faults faults,
                             QString disabledReason);
-    /// Adds a menu item that injects the faults that `make` returns for each selected node. The
-    /// item has the same preconditions as the process fault `like`, and nodes that do not meet them
-    /// are skipped.
+    /// Adds a menu item that injects the faults that `make` returns for each selected node. `like`
+    /// names a standard fault, such as a kill, whose preconditions the item shares. Nodes that do
+    /// not meet them are skipped.
     QAction* addPerNodeFaultAction(QMenu& menu, ProcessFault::Kind like, const QString& name,
                                    const QString& text,
                                    const std::function<Faults(sim::HostId)>& make);
@@ -63,8 +63,8 @@ private:
     /// selected. Returns nullopt if several nodes are selected.
     std::optional<sim::Link> currentLink() const;
     static void setChecked(QAction& action, bool on);
-    /// Calls `make` with the viewpoint node and each other selected node, and returns the resulting
-    /// faults.
+    /// Builds faults between the viewpoint node (the node whose member list is displayed) and each
+    /// other selected node, by calling `make` for each pair.
     Faults makeViewpointFaults(
         const std::function<sim::Fault(sim::HostId, sim::HostId)>& make) const;
     QString viewpointError() const;

@@ -10,8 +10,8 @@ namespace swimscope::gui {
 class InvitationWindow;
 class LabModel;
 
-/// Button that shows the number of external nodes in a live lab and opens the join instructions.
-/// Hidden if the lab cannot be joined.
+/// Button that shows how many external programs have joined a lab on real sockets, and opens the
+/// join instructions. Hidden if the lab cannot be joined.
 class InvitationButton final : public QToolButton {
     Q_OBJECT
 

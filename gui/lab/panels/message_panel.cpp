@@ -25,8 +25,9 @@ namespace {
 constexpr int kMessageHeaderHeight = 32;
 using std::chrono::milliseconds;
 
-/// Finds the message in the frame, or returns null if it is no longer in flight. Comparing serial
-/// numbers is not enough, because another branch of the timeline may reuse the same number.
+/// Finds the message in the lab snapshot, or returns null if it is no longer in flight. Comparing
+/// serial numbers is not enough. After the user rewinds and changes the simulation, a different
+/// message may get the same number.
 const sim::LabMessage* findInFlight(const sim::LabFrame& frame, const sim::LabMessage& target) {
     const auto found =
         std::find_if(frame.messages.begin(), frame.messages.end(), [&target](const auto& message) {

@@ -197,7 +197,7 @@ NodePanel::ButtonSpec NodePanel::primaryAction(const sim::LabNode& node) {
         return makeFaultAction(ProcessFault::Resume, tr("Resume"), QStringLiteral("run"));
     }
     if (node.truth == sim::HostStatus::Isolated || node.truth == sim::HostStatus::Slow) {
-        return {tr("Heal"), tr("Clear all link cuts, partitions, slowdowns and pauses"),
+        return {tr("Heal"), tr("Restore all links and clear all partitions, slowdowns and pauses"),
                 QStringLiteral("connectivity"), [this] { m_model.requestFault(sim::Heal{}); }};
     }
     return makeFaultAction(ProcessFault::Pause, tr("Pause"), QStringLiteral("pause"));
@@ -255,11 +255,11 @@ void NodePanel::showHealth(const sim::LabNode* node) {
     }
     const QString name = m_model.nodeName(node->id);
     const QString health = QString::number(node->health);
-    // Real incarnation numbers start at 1. A value of 0 means that this node is not in the
-    // viewpoint node's member list.
+    // Real incarnation numbers start at 1. A value of 0 means that this node is missing from the
+    // member list that is being displayed.
     QString text =
         node->incarnation == 0
-            ? tr("%1 is running with health score %2, but is not in the viewpoint's member list.")
+            ? tr("%1 is running (health score %2) but is not in the viewpoint's member list.")
                   .arg(name, health)
             : tr("%1 has incarnation %2 and health score %3.")
                   .arg(name, QString::number(node->incarnation), health);

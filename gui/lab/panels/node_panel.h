@@ -18,9 +18,9 @@ class GlyphLabel;
 class LabModel;
 class DecisionList;
 
-/// Shows details of the selected node, or of the viewpoint node if none is selected: reported and
-/// actual state, fault buttons, recent protocol decisions and the suspicion deadline. Kept as one
-/// class because all parts describe the same node at the same point in time.
+/// Shows details of the selected node: its reported and real state, fault buttons, recent protocol
+/// decisions and the suspicion deadline. Without a selection, shows the node whose member list is
+/// displayed. Kept as one class because all parts describe the same node at the same point in time.
 class NodePanel final : public QWidget {
     Q_OBJECT
 

@@ -15,7 +15,8 @@ class RefreshThrottle final : public QObject {
 
 public:
     RefreshThrottle(LabModel& model, std::function<void()> refresh, QObject* parent = nullptr);
-    /// Suspends refreshes while the lab runs. A missed refresh is performed on resume.
+    /// Suspends refreshes, for example while the mouse is over a list. Has no effect while the lab
+    /// is paused. A missed refresh is performed when the suspension ends.
     void setSuspended(bool suspended);
     bool isSuspended() const { return m_suspended; }
 

@@ -281,13 +281,13 @@ void CompareView::retranslate() {
     setAccessibleName(tr("Compare two runs"));
     m_emptyText->setText(
         m_model.frame().live
-            ? tr("Comparison is available only in a simulation, because a live lab cannot be "
+            ? tr("Comparison is available only in a simulation because a live lab cannot be "
                  "replayed.")
-            : tr("A second simulation runs in parallel with the same nodes, random seed and "
-                 "script. Faults that you apply to a node affect both runs at the same time. "
-                 "Choose the options for the other run above, or start with an example in which a "
-                 "few nodes repeatedly stall for 6 s and the other run has Lifeguard disabled. You "
-                 "can undo the example's faults."));
+            : tr("A second simulation runs alongside this one, using the same nodes, random seed "
+                 "and script. Faults that you apply to a node affect both runs. Choose options for "
+                 "the other run above, or try the example, which stalls a few nodes for 6 s at a "
+                 "time and disables Lifeguard in the other run. You can undo the example's "
+                 "faults."));
     m_example->setText(tr("Run Lifeguard example"));
     m_example->setAccessibleName(m_example->text());
     m_killsTitle->setText(tr("Failure detection times"));

@@ -176,7 +176,7 @@ OptionOverrides ComparisonFormatter::parseOverrides(const QString& text,
                 return item.first == name.toStdString();
             });
             error = found == known.end()
-                        ? tr("Unknown option \"%1\".").arg(name)
+                        ? tr("Unknown option “%1”.").arg(name)
                         : validateValue(name, value, QString::fromStdString(found->second));
         }
         if (!error.isEmpty()) {
@@ -293,7 +293,7 @@ QString ComparisonFormatter::headline(const sim::LabComparison& comparison) {
         meanDetectionTime(comparison.baseline, &sim::KillDetection::firstDead);
     const auto variantValue = meanDetectionTime(comparison.variant, &sim::KillDetection::firstDead);
     if (baselineValue && variantValue && std::abs(*baselineValue - *variantValue) >= 0.05) {
-        return tr("Killed nodes declared dead after %1 s vs. %2 s in the other run")
+        return tr("Mean time to first detection: %1 s vs. %2 s in the other run")
             .arg(formatDecimal(*baselineValue), formatDecimal(*variantValue));
     }
     if (comparison.baseline.now.suspicions != comparison.variant.now.suspicions) {

@@ -49,8 +49,9 @@ public:
     static std::vector<MetricRow> metricRows(const sim::LabComparison& comparison);
     /// Returns a one-line summary, for example "12 false positives vs. 0 in the other run".
     static QString headline(const sim::LabComparison& comparison);
-    /// Returns a warning if the comparison run lags behind the current run or could not repeat all
-    /// of its actions. Otherwise returns an empty string.
+    /// Returns a warning if the second simulation, which repeats the current run with other
+    /// options, lags behind or could not repeat all injected faults and other actions. Otherwise
+    /// returns an empty string.
     static QString comparabilityWarning(const sim::LabComparison& comparison);
 
     /// Title, value format and data source of one chart.

@@ -124,7 +124,7 @@ QString DisseminationFormatter::formatFormula(const sim::LabDissemination& disse
     const std::uint64_t maximum = std::uint64_t{theory.retransmitLimit} * theory.members;
     return dissemination.transmissions && *dissemination.transmissions > maximum
                ? text + QLatin1Char(' ') +
-                     tr("The measured transmissions exceed the limit because a node resets its "
+                     tr("The number of transmissions exceeds the limit because a node resets its "
                         "retransmit count when other nodes confirm the update.")
                : text;
 }

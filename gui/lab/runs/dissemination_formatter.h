@@ -26,7 +26,7 @@ public:
     static Glyph glyph(sim::TimelineMarkKind kind);
     static QString formatTime(base::Instant at);
 
-    /// Returns the title of the tracked update.
+    /// Returns the title of the gossip update whose spread is being tracked.
     static QString title(const LabModel& model, const sim::LabDissemination& dissemination);
     /// Describes how many nodes have received the update.
     static QString formatProgress(const sim::LabDissemination& dissemination);

@@ -128,8 +128,8 @@ void DisseminationListModel::refresh() {
     if (rows == m_rows) {
         return;
     }
-    // Usually the only change is new marks at the top of the list. In that case, insert rows
-    // instead of resetting the model.
+    // Usually the only change is new gossip updates at the top of the list. In that case, insert
+    // rows instead of resetting the model.
     const std::size_t fresh = rows.size() - std::min(m_rows.size(), rows.size());
     const bool grown = rows.size() >= m_rows.size() &&
                        std::equal(m_rows.begin(), m_rows.end(),

@@ -13,8 +13,8 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Lists the timeline events (marks) of the current branch that caused a gossip update, newest
-/// first, up to kMaxRows. Call refresh() to read the latest frame.
+/// Lists the events in the current simulation history that caused a gossip update, such as
+/// suspicions, newest first and up to kMaxRows. Call refresh() to read the latest lab snapshot.
 class DisseminationListModel final : public QAbstractListModel {
     Q_OBJECT
 

@@ -193,8 +193,8 @@ void DisseminationView::updateBroadcastButton() {
     const sim::LabFrame& frame = m_model.frame();
     m_start->setText(tr("Broadcast from %1").arg(m_model.nodeName(broadcastOrigin())));
     m_start->setAccessibleName(m_start->text());
-    // Like a graceful leave, a broadcast needs a running node, so reuse the check for Leave. The
-    // simulator checks any other conditions.
+    // Disable the broadcast button unless the sending node is running. A graceful leave has the
+    // same precondition, so reuse the check for Leave. The simulator checks any other conditions.
     const QString disabledReason =
         ProcessFault::unavailableReason(ProcessFault::Leave, m_model, broadcastOrigin());
     m_start->setEnabled(!frame.live && broadcastOrigin() != sim::kNoHost &&
@@ -203,8 +203,8 @@ void DisseminationView::updateBroadcastButton() {
     const bool isPaused = m_dissemination != nullptr && !m_dissemination->searchProgress &&
                           !m_dissemination->finished && !m_dissemination->notFound &&
                           m_dissemination->informed < m_dissemination->members && !frame.running;
-    m_note->setText(frame.live ? tr("Update tracking is available only in a simulation, because it "
-                                    "needs the internal state of every node.")
+    m_note->setText(frame.live ? tr("Update tracking is available only in a simulation because it "
+                                    "requires access to every node's internal state.")
                     : isPaused ? tr("The simulation is paused. Run it to see the update spread.")
                                : QString());
 }
@@ -247,9 +247,9 @@ void DisseminationView::retranslate() {
     m_list->setAccessibleName(tr("Updates on this branch, newest first"));
     m_emptyTitle->setText(tr("No update selected"));
     m_emptyText->setText(
-        tr("Gossip spreads like an epidemic. Each node that has an update repeatedly sends it to a "
-           "few random peers until it reaches the retransmit limit. Select an update from the list "
-           "or start a broadcast to compare the measured spread with the prediction."));
+        tr("Gossip spreads like an epidemic. Each node that receives an update keeps sending it to "
+           "a few random peers until the retransmit limit is reached. To compare the measured "
+           "spread with the prediction, select an update from the list or start a broadcast."));
     m_chart->setTitle(tr("Nodes reached over time"));
     m_chart->setScale([](double value) { return tr("%1%").arg(QLocale().toString(value, 'f', 0)); },
                       100,

@@ -33,8 +33,8 @@ private:
     QWidget* makeEmptyState();
     QWidget* makeContent();
     QWidget* makeMetricsTable(QWidget* parent);
-    /// Returns the node that starts a broadcast: the selected node, else the viewpoint node, else
-    /// the first node.
+    /// Returns the node that starts a broadcast: the selected node, else the node whose member list
+    /// is displayed, else the first node.
     sim::HostId broadcastOrigin() const;
     void startBroadcast();
     void onFrame();

@@ -99,7 +99,8 @@ QDoubleSpinBox* NewLabDialog::addPercentBox(QFormLayout& form, const char* name,
     return box;
 }
 
-/// Adds the settings that affect only external nodes.
+/// Adds the settings that matter only when other programs (external nodes) join the lab, such as
+/// the listen address.
 void NewLabDialog::addExternalNodeRows(QFormLayout& form, const QList<LabNetwork>& networks) {
     m_bind = new QComboBox(this);
     m_bind->setObjectName(QStringLiteral("newLabBind"));
@@ -115,7 +116,7 @@ void NewLabDialog::addExternalNodeRows(QFormLayout& form, const QList<LabNetwork
     m_appProtocol->setObjectName(QStringLiteral("newLabExternalNodes"));
     m_appProtocol->addItem(tr("memberlist (e.g. a Go program)"), QStringLiteral("plain"));
     m_appProtocol->addItem(QStringLiteral("Serf"), QStringLiteral("serf"));
-    m_appProtocol->setAccessibleName(tr("Application of external nodes"));
+    m_appProtocol->setAccessibleName(tr("External node application"));
     m_appProtocol->setToolTip(
         tr("Application protocol that external nodes must use to join the lab"));
     form.addRow(tr("Application"), m_appProtocol);

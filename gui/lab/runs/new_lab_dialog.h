@@ -23,11 +23,13 @@ class NewLabDialog final : public QDialog {
     Q_OBJECT
 
 public:
-    /// Limit for a live lab, whose nodes all run on a single thread alongside the GUI.
+    /// Maximum node count of a live lab, whose nodes use real sockets and all run on a single
+    /// thread in the GUI's process.
     static constexpr int kMaxLiveNodes = 60;
     static constexpr int kMaxNodes = 10000;
 
-    /// `networks` lists the interfaces on which a live lab can accept external nodes.
+    /// `networks` lists the interfaces on which a lab with real sockets can accept joins from other
+    /// programs.
     explicit NewLabDialog(const QList<LabNetwork>& networks = {}, QWidget* parent = nullptr);
     void setRequest(const LabRequest& request);
     LabRequest request() const;

@@ -14,7 +14,8 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Selects the options of the comparison run, either from a preset or as typed name-value pairs.
+/// Selects the node options of a second simulation that is compared with the current run, either
+/// from a preset or as typed name-value pairs.
 class OptionPanel final : public QWidget {
     Q_OBJECT
 

@@ -12,9 +12,9 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Space-time diagram with one lane per node and one arrow per message. It displays a trace and
-/// requests a new time window when the user pans or zooms. Kept as one class because painting,
-/// input and accessibility share the same geometry.
+/// Space-time diagram with one horizontal lane per node and one arrow per message. It displays the
+/// messages recorded in a time window and requests a new window when the user pans or zooms. Kept
+/// as one class because painting, input and accessibility share the same geometry.
 class SpaceTimeChart final : public QAbstractScrollArea {
     Q_OBJECT
 

@@ -20,7 +20,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr double kMinTickSpacing = 90;
-/// Opacity of messages that do not concern the node being traced.
+/// The diagram focuses on one node. This is the opacity of messages that do not concern that node.
 constexpr double kFaintOpacity = 0.22;
 constexpr double kAxisText = 22;
 constexpr double kGlyphSize = 13;

@@ -34,11 +34,12 @@ struct SpaceTimeScene {
 
 QColor arrowColor(const sim::TraceMessage& message);
 /// Paints a message arrow, ending in a cross if the message was lost. `strong` draws a thicker
-/// line, for messages that concern the node being traced.
+/// line, for messages that concern the node on which the diagram focuses.
 void paintArrow(QPainter& painter, const QPointF& start, const QPointF& end,
                 const sim::TraceMessage& message, bool strong);
-/// Paints part of a node's lane, from `x1` to `x2` at `y`. The line style shows `state`, which is
-/// the state of the traced node in the member list of the lane's node.
+/// Paints part of a node's horizontal line (lane), from `x1` to `x2` at `y`. The diagram focuses on
+/// one node. The line style shows `state`, which is that node's state in the member list of the
+/// lane's node.
 void paintStateSegment(QPainter& painter, double x1, double x2, double y,
                        std::optional<swim::State> state, bool absent);
 

@@ -167,7 +167,7 @@ void SpaceTimeSidePanel::onFrame() {
 void SpaceTimeSidePanel::retranslate() {
     setAccessibleName(tr("Trace details"));
     m_list->setAccessibleName(tr("Trace events"));
-    m_list->setToolTip(tr("Double-click an event or press Enter to go to its time."));
+    m_list->setToolTip(tr("Double-click an event or press Enter to jump to that point in time."));
     m_chartTitle->setText(tr("Suspicion over time"));
     m_legendTitle->setText(tr("Legend"));
     m_lastSuspicionButton->setText(tr("Go to last suspicion"));

@@ -30,8 +30,8 @@ public:
     /// Updates the panel after the diagram's lanes and arrows have been rebuilt.
     void onTraceLayoutChanged();
     void onFrame();
-    /// Returns the time at which the traced node was last suspected, or nullopt if it has not been
-    /// suspected so far.
+    /// Returns the time at which the node on which the diagram focuses was last suspected, or
+    /// nullopt if it has not been suspected so far.
     std::optional<base::Instant> lastSuspicionTime() const;
 
 Q_SIGNALS:

@@ -26,13 +26,13 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kSpaceTimeBar = 40;
-/// Minimum time between trace requests.
+/// Minimum time between requests to the simulator for the messages in the displayed time window.
 constexpr int kMinRequestIntervalMs = 500;
 /// While the time window follows playback, this fraction of the window lies before the current
 /// time.
 constexpr double kPastFraction = 0.8;
-/// A new trace is requested once the run has advanced by this fraction of the time window's
-/// duration.
+/// While the time window follows playback, its messages are requested again once the simulation has
+/// advanced by this fraction of the window's duration.
 constexpr double kRefreshThreshold = 0.01;
 constexpr std::array kWindowSeconds = {0.5, 1.0, 3.0, 10.0, 30.0};
 constexpr int kDefaultWindowIndex = 2;
@@ -139,8 +139,8 @@ void SpaceTimeView::populateSubjects() {
     onFrame();
 }
 
-/// Traces the selected node in the diagram. If no node is selected and none is traced yet, traces
-/// the most recently suspected node.
+/// Focuses the diagram on the selected node. If no node is selected and the diagram has no focus
+/// node yet, uses the most recently suspected node.
 void SpaceTimeView::onSelectionChanged() {
     sim::HostId target = m_model.currentHost();
     if (target == sim::kNoHost && m_subject == sim::kNoHost && m_model.hasNodes()) {
@@ -277,7 +277,7 @@ void SpaceTimeView::updateEmptyState() {
     m_stack->setCurrentIndex(noRun || noTrace ? 1 : 0);
     m_run->setVisible(noRun && !frame.live && !frame.nodes.empty());
     m_empty->setText(
-        frame.live ? tr("The space-time diagram is available only in a simulation, because a live "
+        frame.live ? tr("The space-time diagram is available only in a simulation because a live "
                         "lab cannot be replayed. Use the map to see current activity.")
         : frame.nodes.empty() ? tr("Creating the cluster…")
         : !noRun              ? tr("Replaying the run to collect messages and state changes…")

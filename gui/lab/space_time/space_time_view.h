@@ -19,9 +19,10 @@ class LabModel;
 class SpaceTimeChart;
 class SpaceTimeSidePanel;
 
-/// The space-time diagram with controls for the subject node, time window, lanes and message kinds.
-/// While visible, it requests traces from the lab as the run advances. Kept as one class because
-/// each trace request depends on all of these controls.
+/// The space-time diagram with controls for the node to focus on, the time window, the lanes (one
+/// per node) and the message kinds. While visible, it requests the messages in the window (a trace)
+/// from the lab as the run advances. Kept as one class because each trace request depends on all of
+/// these controls.
 class SpaceTimeView final : public QWidget {
     Q_OBJECT
 
@@ -48,7 +49,8 @@ private:
     void onTraceLayoutChanged();
     void goToCurrentTime();
     void goToLastSuspicion();
-    /// Requests a trace for the current settings, at most twice per second.
+    /// Asks the simulator for the messages to display with the current settings, at most twice per
+    /// second.
     void scheduleTraceRequest();
     void requestTrace();
     bool isTraceOutdated() const;

@@ -7,7 +7,7 @@
 
 namespace swimscope::gui {
 
-/// Step chart of how many nodes report the subject node as suspect or dead over a time window.
+/// Step chart of how many nodes list one chosen node as suspect or dead over a time window.
 class SuspicionChart final : public QWidget {
     Q_OBJECT
 

@@ -28,7 +28,8 @@ constexpr int kMaxRows = 12;
 constexpr int kMaxActionsListed = 4;
 enum Column { Name, Fork, End, Actions, ColumnCount };
 
-/// Describes the actions taken on this branch, excluding those inherited from its parents.
+/// Describes the actions, such as injected faults, taken on this branch (an alternative history of
+/// the simulation). Excludes the actions inherited from its parents.
 QString formatBranchActions(const LabModel& model, const sim::LabBranch& branch) {
     QStringList lines;
     int omitted = 0;

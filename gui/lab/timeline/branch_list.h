@@ -14,8 +14,9 @@ namespace swimscope::gui {
 
 class LabModel;
 
-/// Popup tree of the run's branches, showing where each forks from its parent and the actions taken
-/// on it. Clicking switches to a branch, and F2 renames it.
+/// Popup tree of the run's branches, which are the alternative histories that result from rewinding
+/// and acting differently. Shows where each forks from its parent and the actions taken on it.
+/// Clicking switches to a branch, and F2 renames it.
 class BranchList final : public QFrame {
     Q_OBJECT
 

@@ -217,7 +217,7 @@ void TimeBar::showSpeed() {
     const bool isWide = width() >= scaled(kMinWidthForLabels);
     m_actualSpeed->setText(
         isWide ? tr("actual: %2 of %1").arg(TimeText::formatSpeed(frame.speed), actual) : actual);
-    m_actualSpeed->setToolTip(tr("This host can run the simulation at only %2 (requested: %1).")
+    m_actualSpeed->setToolTip(tr("This host can only run the simulation at %2 (%1 requested).")
                                   .arg(TimeText::formatSpeed(frame.speed), actual));
     m_actualSpeed->show();
 }
@@ -267,7 +267,7 @@ void TimeBar::updateEnabledState() {
     setEnabledWithTip(
         *m_undo, available && frame.canUndo,
         tip(action.isEmpty() || !frame.canUndo ? tr("Nothing to undo (Ctrl+Z)")
-                                               : tr("Undo \"%1\" (Ctrl+Z)").arg(action)));
+                                               : tr("Undo “%1” (Ctrl+Z)").arg(action)));
     setEnabledWithTip(
         *m_redo, available && frame.canRedo,
         tip(frame.canRedo ? tr("Redo (Ctrl+Shift+Z)") : tr("Nothing to redo (Ctrl+Shift+Z)")));
@@ -286,8 +286,8 @@ void TimeBar::adaptToWidth() {
 
 void TimeBar::resizeEvent(QResizeEvent* event) {
     QFrame::resizeEvent(event);
-    // Adapting shows or hides widgets, and the layout pass that is in progress would ignore those
-    // changes. Defer it to the event loop.
+    // adaptToWidth() shows or hides widgets, and the layout pass that is in progress would ignore
+    // those changes. Defer the call to the event loop.
     if (m_wide != (width() >= scaled(kMinWidthForLabels))) {
         QTimer::singleShot(0, this, &TimeBar::adaptToWidth);
     }

@@ -19,9 +19,10 @@ class BranchList;
 class LabModel;
 class TimeSlider;
 
-/// The lab's playback bar: run, pause, step, clock, timeline, speed, branches and undo. In a live
-/// lab the controls are disabled and a tooltip explains why. Its shortcuts apply to the whole page.
-/// Kept as one class because the state of every control follows from the current frame.
+/// The lab's playback bar: run, pause, step, clock, timeline, speed, branches (alternative
+/// histories) and undo. A live lab runs in real time, so the controls are disabled there and a
+/// tooltip explains why. The bar's shortcuts apply to the whole page. Kept as one class because the
+/// state of every control follows from the current lab snapshot.
 class TimeBar final : public QFrame {
     Q_OBJECT
 

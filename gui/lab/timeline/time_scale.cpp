@@ -8,8 +8,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Returns the display priority of a mark kind. When marks are grouped, the one with the highest
-/// priority is shown.
+/// Returns the display priority of an event marker on the timeline. When markers are too close
+/// together to draw separately, the one with the highest priority is shown.
 int markPriority(sim::TimelineMarkKind kind) {
     switch (kind) {
         case sim::TimelineMarkKind::Started:

@@ -36,7 +36,7 @@ QString TimeText::formatMark(const LabModel& model, const sim::TimelineMark& mar
         case sim::TimelineMarkKind::Killed:
             return tr("%1 killed").arg(host);
         case sim::TimelineMarkKind::Leaving:
-            return tr("graceful leave of %1").arg(host);
+            return tr("%1 left gracefully").arg(host);
         case sim::TimelineMarkKind::OtherFault:
             if (QString done = FaultFormatter::formatActionsAt(model, mark.at); !done.isEmpty()) {
                 return done;

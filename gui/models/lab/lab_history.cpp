@@ -60,8 +60,9 @@ void LabHistory::recordSample() {
 
 void LabHistory::dropRewoundRows() {
     const sim::LabFrame& frame = m_model.frame();
-    // Maps the current branch of the simulation and each of its ancestors to a cutoff time. Rows
-    // that a branch recorded after its cutoff are not part of the current timeline.
+    // Rewinding a simulation and then changing it forks a new timeline branch. This maps the
+    // current branch and each of its ancestors to a cutoff time. Rows that a branch recorded after
+    // its cutoff belong to an abandoned history.
     std::map<sim::BranchId, base::Instant> limits;
     base::Instant limit = frame.now;
     limits[frame.branch] = limit;

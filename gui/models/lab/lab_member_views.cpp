@@ -48,8 +48,8 @@ poller::ReportedState toReportedState(swim::State state) {
     return poller::ReportedState::Left;
 }
 
-/// Returns when the observer's view was read. Lab nodes are read in every frame, but external nodes
-/// are polled periodically.
+/// Returns when the observer's member list was read. The lab's own nodes are read for every display
+/// snapshot, but external nodes (users' own programs) can only be polled periodically.
 base::Instant responseTime(const sim::LabFrame& frame, HostId observer) {
     const bool polled =
         frame.externalNodes != nullptr && frame.externalNodes->lastPolled.contains(observer);
@@ -63,8 +63,8 @@ bool shouldShowNode(const sim::LabNode& node) {
            (node.verdict.verdict != diagnosis::Verdict::Left || listed);
 }
 
-/// Counts the observers that agree with the verdict. An observer that has reaped the node counts as
-/// reporting it dead or left.
+/// Counts the observers whose member list agrees with the node's overall state (its verdict). An
+/// observer that has reaped the node counts as reporting it dead or left.
 void countAgreeingObservers(const diagnosis::ViewMatrix& matrix, std::size_t row,
                             diagnosis::NodeEvaluation& member) {
     for (std::size_t observer = 0; observer < matrix.observers().size(); ++observer) {

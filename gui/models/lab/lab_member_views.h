@@ -10,12 +10,13 @@
 
 namespace swimscope::gui {
 
-/// Builds member view snapshots from lab frames, as if every running node had just been polled.
-/// Verdicts are copied from the frame, so that they match the lab's cluster map. Run the build as a
-/// background task, because it creates one entry per displayed pair of nodes. If the lab has more
-/// than kMaxNodes nodes, the snapshot includes only the nodes that some observer reports as not
-/// alive, and the observers that report this take priority. A frame stores only each node's latest
-/// incarnation number, so every view shows that number.
+/// Converts lab frames (snapshots of a lab cluster) into the member view data used for real
+/// clusters, as if every running node had just been polled. Each node's overall state is copied
+/// from the frame, so that it matches the lab's cluster map. Run the build as a background task,
+/// because it creates one entry per displayed pair of nodes. If the lab has more than kMaxNodes
+/// nodes, only the nodes that some observer reports as not alive are included, and those observers
+/// take priority over the rest. A frame stores only one incarnation number per node, so every view
+/// shows that number.
 class LabMemberViews {
 public:
     /// Maximum number of observers and of observed nodes. Labs up to this size are shown in full.
@@ -32,8 +33,8 @@ private:
         std::vector<sim::HostId> observed;
     };
     Selection selectNodes(const sim::LabFrame& frame) const;
-    /// Discards the stored views if the branch changed, time went backward or an observer
-    /// disappeared.
+    /// Discards the stored member lists if they no longer apply: the simulation was rewound or
+    /// switched to another timeline branch, or one of the observers was removed.
     void resetIfNeeded(const sim::LabFrame& frame, const Selection& selection);
     void updateViews(const sim::LabFrame& frame, const Selection& selection);
     /// Caches one identity object per host. The objects are reused until a node is added or

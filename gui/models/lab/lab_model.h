@@ -45,7 +45,8 @@ public:
     sim::HostId findHost(const QString& name) const;
     /// Returns null if the host does not exist.
     const sim::LabNode* node(sim::HostId host) const;
-    /// Returns the number of external nodes whose verdict is alive or suspect.
+    /// Returns the number of external nodes (users' own programs that have joined the lab) that the
+    /// cluster reports as alive or suspect.
     int externalNodeCount() const;
 
     /// Returns the selected hosts in selection order, without duplicates.

@@ -10,7 +10,8 @@ namespace swimscope::gui {
 /// sockets.
 enum class LabKind { None, Simulation, Live };
 
-/// A network address of this host on which a live lab can accept external nodes.
+/// A network address of this host on which a lab with real sockets can listen, so that users' own
+/// programs can join it.
 struct LabNetwork {
     QString address;
     /// Interface name, such as "eth0".

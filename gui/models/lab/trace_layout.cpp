@@ -10,8 +10,8 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Number of lanes (one per node) to show if fewer than two nodes were involved in the trace's time
-/// window.
+/// The sequence diagram normally has a lane only for the nodes involved with the traced node. If
+/// that leaves fewer than two lanes, it shows up to this many nodes instead.
 constexpr std::size_t kFallbackLanes = 12;
 
 bool isNotAlive(std::optional<swim::State> state) {
@@ -197,8 +197,9 @@ private:
         limitArrows();
     }
 
-    /// Marks an arrow as primary if its message is the first to deliver a given state update to its
-    /// recipient. Updates that the recipient already had at the start of the trace are skipped.
+    /// Marks an arrow in the sequence diagram as primary, as opposed to redundant gossip, if its
+    /// message is the first to deliver a given state update to its recipient. Updates that the
+    /// recipient already had at the start of the trace are skipped.
     void markFirstDeliveries() {
         using Delivery = std::tuple<sim::HostId, swim::State, std::uint32_t>;
         std::map<Delivery, TraceArrow*> first;

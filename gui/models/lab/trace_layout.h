@@ -59,7 +59,7 @@ struct TraceAnnotation {
     Kind kind = Kind::ActualState;
     int lane = 0;
     base::Instant at{};
-    /// The probe number for LostProbe, or the incarnation for Refutes.
+    /// For LostProbe, the sequence number of the lost ping. For Refutes, the incarnation number.
     std::uint32_t number = 0;
     sim::HostStatus actualState = sim::HostStatus::Running;
     /// For LostProbe, the index into the trace's messages.
@@ -89,8 +89,8 @@ struct TraceLayout {
     int hosts = 0;
     /// Index of the subject's lane, or -1 if there is none.
     int subjectLane = -1;
-    /// Arrows in painting order: unrelated messages, then redundant gossip, then primary arrows on
-    /// top.
+    /// Message arrows in painting order: messages unrelated to the traced node, then redundant
+    /// gossip about it, and on top its probes and the first delivery of each update.
     std::vector<TraceArrow> arrows;
     /// Number of arrows omitted because of kMaxArrows. Unrelated messages are omitted first.
     std::size_t omittedArrows = 0;

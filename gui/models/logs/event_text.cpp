@@ -155,14 +155,14 @@ private:
                prependReporter();
     }
 
-    bool handle(const swim::Joined& event) {
+    bool handle(const swim::NodeJoined& event) {
         return setMemberLine(
             event.member, tr("join"), Log::Info, localSource(),
             tr("%1 is alive at %2 (incarnation %3)")
                 .arg(displayName(event.member.name()), text(event.member.identity->address()),
                      TextFormat::number(event.member.incarnation)));
     }
-    bool handle(const swim::Suspected& event) {
+    bool handle(const swim::NodeSuspected& event) {
         return setMemberLine(
             event.member, tr("suspect"), Log::Warning, gossipSource(event.from),
             tr("Suspected by %1; will be declared dead in %2 unless refuted")
@@ -175,22 +175,22 @@ private:
                 .arg(displayName(event.from), TextFormat::number(event.confirmations),
                      formatTimeRemaining(event.deadline)));
     }
-    bool handle(const swim::Refuted& event) {
+    bool handle(const swim::NodeRefuted& event) {
         return setMemberLine(event.member, tr("refute"), Log::Notice, localSource(),
                              tr("Refuted the suspicion with incarnation %1")
                                  .arg(TextFormat::number(event.member.incarnation)));
     }
-    bool handle(const swim::Died& event) {
+    bool handle(const swim::NodeDied& event) {
         return setMemberLine(event.member, tr("dead"), Log::Warning, gossipSource(event.from),
                              event.from.empty()
                                  ? tr("Declared dead")
                                  : tr("Declared dead by %1").arg(displayName(event.from)));
     }
-    bool handle(const swim::Left& event) {
+    bool handle(const swim::NodeLeft& event) {
         return setMemberLine(event.member, tr("leave"), Log::Info, localSource(),
                              tr("Left gracefully"));
     }
-    bool handle(const swim::Updated& event) {
+    bool handle(const swim::NodeUpdated& event) {
         const auto tags = apps::readTags(event.member.identity->meta());
         const QString metaText =
             tags.empty() ? TextFormat::metadata(event.member.identity->meta(), kEventPreviewChars)
@@ -208,7 +208,7 @@ private:
         m_line.state.reset();
         return true;
     }
-    bool handle(const swim::Reaped& event) {
+    bool handle(const swim::NodeReaped& event) {
         return setLine(tr("reap"), displayName(event.name), Log::Info, localSource(),
                        tr("Reaped from the local node's member list"));
     }
@@ -217,17 +217,18 @@ private:
             return setLine(
                 tr("suspected"), m_reporter, Log::Error, gossipSource(event.suspectedBy),
                 event.suspectedBy.empty()
-                    ? tr("Cannot refute an entry for the local node at the maximum incarnation; "
-                         "peers will ignore the local node's updates")
+                    ? tr("Cannot refute: an entry for the local node has the maximum incarnation, "
+                         "so peers will ignore the local node's updates")
                     : tr("Cannot refute: %1 suspected the local node at the maximum incarnation")
                           .arg(displayName(event.suspectedBy)));
         }
         return setLine(
             tr("suspected"), m_reporter, Log::Notice, gossipSource(event.suspectedBy),
             event.suspectedBy.empty()
-                ? tr("The local node refuted an incorrect report of its state with incarnation %1")
+                ? tr("The local node refuted an incorrect report of its state (new incarnation: "
+                     "%1)")
                       .arg(TextFormat::number(event.incarnation))
-                : tr("The local node refuted a suspicion from %1 with incarnation %2")
+                : tr("The local node refuted a suspicion raised by %1 (new incarnation: %2)")
                       .arg(displayName(event.suspectedBy), TextFormat::number(event.incarnation)));
     }
     bool handle(const swim::NameTaken& event) {
@@ -252,13 +253,13 @@ private:
     }
     bool handle(const swim::UdpBlocked& event) {
         return setLine(tr("probe"), displayName(event.node), Log::Warning, tr("local probe"),
-                       tr("Responded to the TCP fallback ping only; UDP may be blocked"));
+                       tr("Responded only to the TCP fallback ping; UDP may be blocked"));
     }
     bool handle(const swim::HealthChanged& event) {
         return setLine(
             tr("health"), m_reporter, event.score == 0 ? Log::Info : Log::Notice, localSource(),
             event.score == 0 ? tr("Local health score is 0 (healthy)")
-                             : tr("Local health score is %1 (degraded); probing is slowed")
+                             : tr("Local health score is %1 (degraded); probing is less frequent")
                                    .arg(TextFormat::number(event.score)));
     }
     bool handle(const swim::PushPullDone& event) {

@@ -28,21 +28,20 @@ QString MemberViewsText::describeCell(const diagnosis::ViewCell& cell) {
 
 QString MemberViewsText::explainCell(const ViewCellDetails& details) {
     if (!details.cell.listed) {
-        return tr("%2 is not in the member list of %1. It was either never added or has been "
-                  "reaped.")
+        return tr("%2 is not in %1's member list. It either was never added or has been reaped.")
             .arg(details.observer, details.node);
     }
     if (isSuspectOrDead(details.cell.state) && details.selfReported &&
         details.selfReported->state == poller::ReportedState::Alive) {
         if (details.selfReported->incarnation > details.cell.incarnation) {
-            return tr("%1 reports itself alive at incarnation %2, which will override this entry "
-                      "(%3 at incarnation %4) when the two nodes sync.")
+            return tr("%1 reports itself as alive at incarnation %2. That state will override this "
+                      "entry (%3 at incarnation %4) when the two nodes sync.")
                 .arg(details.node)
                 .arg(details.selfReported->incarnation)
                 .arg(stateLabel(details.cell.state))
                 .arg(details.cell.incarnation);
         }
-        return tr("%1 reports itself alive. It will refute this state with a higher incarnation "
+        return tr("%1 reports itself as alive. It will refute this state with a higher incarnation "
                   "once it receives the update.")
             .arg(details.node);
     }

@@ -193,7 +193,9 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
     {.column = Model::Loss,
      .title = [] { return NodeColumns::tr("Loss %"); },
      .headerToolTip =
-         [] { return NodeColumns::tr("Percentage of pings from this host that received no ack"); },
+         [] {
+             return NodeColumns::tr("Percentage of this host's pings that were not acknowledged");
+         },
      .width = 62,
      .isNumber = true,
      .text = &lossText,
@@ -204,10 +206,7 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
     {.column = Model::Agreement,
      .title = [] { return NodeColumns::tr("Agreement"); },
      .headerToolTip =
-         [] {
-             return NodeColumns::tr(
-                 "Nodes that report the displayed state, out of all responding nodes");
-         },
+         [] { return NodeColumns::tr("How many of the responding nodes report this state"); },
      .width = 88,
      .isNumber = true,
      .changeFlag = NodeStore::Agreement,
@@ -225,7 +224,8 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .headerToolTip =
          [] {
              return NodeColumns::tr(
-                 "Nodes that suspect this node or declared it dead, with direct reports first");
+                 "Nodes that suspect this node or have declared it dead (firsthand reports are "
+                 "listed first)");
          },
      .width = 104,
      .changeFlag = NodeStore::Suspicion,
@@ -274,7 +274,9 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .title = [] { return NodeColumns::tr("Flaps"); },
      .headerToolTip =
          [] {
-             return NodeColumns::tr("Number of recoveries from suspect or dead in this session");
+             return NodeColumns::tr(
+                 "Number of times the node has recovered from the suspect or dead state in this "
+                 "session");
          },
      .width = 52,
      .isNumber = true,

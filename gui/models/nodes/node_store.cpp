@@ -245,15 +245,15 @@ void NodeStore::handle(const events::EventRecord&, const events::DemoNode& event
     }
 }
 
-void NodeStore::handle(const events::EventRecord& report, const swim::Joined& event) {
+void NodeStore::handle(const events::EventRecord& report, const swim::NodeJoined& event) {
     applyMemberState(report, event.member);
 }
 
-void NodeStore::handle(const events::EventRecord& report, const swim::Refuted& event) {
+void NodeStore::handle(const events::EventRecord& report, const swim::NodeRefuted& event) {
     applyMemberState(report, event.member);
 }
 
-void NodeStore::handle(const events::EventRecord& report, const swim::Suspected& event) {
+void NodeStore::handle(const events::EventRecord& report, const swim::NodeSuspected& event) {
     if (NodeRecord* record = hasClusterStatus() ? nullptr : findForUpdate(event.member.name())) {
         record->clearSuspecters();
     }
@@ -264,7 +264,7 @@ void NodeStore::handle(const events::EventRecord& report, const swim::SuspicionC
     applySuspicion(report, event.member, event.from, event.deadline);
 }
 
-void NodeStore::handle(const events::EventRecord& report, const swim::Died& event) {
+void NodeStore::handle(const events::EventRecord& report, const swim::NodeDied& event) {
     applyMemberState(report, event.member);
     if (NodeRecord* record = findForUpdate(event.member.name());
         record && event.from != event.member.name()) {
@@ -272,15 +272,15 @@ void NodeStore::handle(const events::EventRecord& report, const swim::Died& even
     }
 }
 
-void NodeStore::handle(const events::EventRecord& report, const swim::Left& event) {
+void NodeStore::handle(const events::EventRecord& report, const swim::NodeLeft& event) {
     applyMemberState(report, event.member);
 }
 
-void NodeStore::handle(const events::EventRecord& report, const swim::Updated& event) {
+void NodeStore::handle(const events::EventRecord& report, const swim::NodeUpdated& event) {
     upsertMember(event.member, wallTime(report));
 }
 
-void NodeStore::handle(const events::EventRecord& report, const swim::Reaped& event) {
+void NodeStore::handle(const events::EventRecord& report, const swim::NodeReaped& event) {
     NodeRecord* record = hasClusterStatus() ? nullptr : findForUpdate(event.name);
     if (record) {
         record->reapedAt = wallTime(report);

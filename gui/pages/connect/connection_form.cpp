@@ -41,7 +41,7 @@ QLineEdit* makeLineEdit(QWidget* parent, const QString& objectName) {
 QString describeKeys(const QString& typed, const QVector<QByteArray>& keys) {
     static const QRegularExpression separators(QStringLiteral("[\\s,]+"));
     if (keys.size() == 2 && typed.split(separators, Qt::SkipEmptyParts).size() == 1) {
-        return ConnectionForm::tr("1 key (will be tried as both hex and Base64)");
+        return ConnectionForm::tr("1 key (will be tried as both hex and base64)");
     }
     QStringList sizes;
     for (const QByteArray& key : keys) {

@@ -357,7 +357,7 @@ QWidget* WelcomePage::makeDemoRow() {
     text->setWordWrap(true);
     onLanguageChange(*card, [title, text] {
         title->setText(tr("Start a demo cluster"));
-        text->setText(tr("Real nodes on this host that any memberlist program can join"));
+        text->setText(tr("Run real nodes on this host. Any memberlist program can join."));
     });
     auto* line = new QHBoxLayout(card);
     line->setContentsMargins(20, 12, 20, 12);

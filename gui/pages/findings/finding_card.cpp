@@ -174,8 +174,8 @@ void FindingCard::retranslate() {
     setPollEnabled(m_recheckButton->isEnabledTo(this));
     m_lookupButton->setText(tr("Look up last address"));
     m_lookupButton->setToolTip(
-        tr("Query Serf agents for the last known address of these nodes. This sends one message "
-           "per node, although Observe (TCP only) is otherwise read-only."));
+        tr("Query Serf agents for the last known addresses of these nodes. This sends one message "
+           "per node, even in Observe (TCP only) mode, which is otherwise read-only."));
     m_copy->setText(tr("Copy report"));
     m_copy->setAccessibleName(tr("Copy the finding as text"));
     m_mute->setAccessibleName(tr("Mute desktop notifications for this finding"));

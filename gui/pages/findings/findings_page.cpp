@@ -275,7 +275,7 @@ void FindingsPage::applyFilter() {
         first = first < 0 && !hidden ? row : first;
     }
     m_empty->setText(
-        m_model.status() == nullptr ? tr("Findings will appear here after the first nodes respond.")
+        m_model.status() == nullptr ? tr("Findings will appear here once nodes start responding.")
         : m_filterButtons[Resolved]->isChecked() ? tr("No resolved findings in this session.")
                                                  : tr("No issues detected."));
     m_list->setVisible(first >= 0);

@@ -200,7 +200,7 @@ QString ConnectionBanner::description(const QString& localName) const {
             return tr("Real sockets on this host. Join address: %1")
                 .arg(QStringLiteral("<b>%1</b>").arg(m_status.address().toHtmlEscaped()));
         case Mode::Observe:
-            return tr("Not a cluster member. Each ping consumes gossip retransmissions.");
+            return tr("Not a cluster member. Pings use up a few gossip retransmissions.");
         case Mode::ObserveTcp:
             return tr("Not a cluster member. Pings only nodes that fail a poll.");
         case Mode::Member:
@@ -220,7 +220,8 @@ QString ConnectionBanner::description(const QString& localName) const {
         case Phase::Leaving:
             return tr("%1 is leaving the cluster.").arg(name);
         case Phase::Ended:
-            return tr("Showing data from %1.").arg(TextFormat::shortTime(m_status.referenceTime()));
+            return tr("Showing data as of %1.")
+                .arg(TextFormat::shortTime(m_status.referenceTime()));
         case Phase::Observing:
         case Phase::Offline:
             break;
@@ -233,12 +234,12 @@ QString ConnectionBanner::membershipText(const QString& name) const {
     const events::ConnectionState& state = m_status.connectionState();
     const QString since = TextFormat::shortTime(m_status.connectionStateStartTime());
     if (state.observerCount == 0) {
-        return tr("Cluster member %1 since %2").arg(name, since);
+        return tr("Joined as %1 at %2").arg(name, since);
     }
     const auto strong = [](std::uint32_t count) {
         return QStringLiteral("<b>%1</b>").arg(TextFormat::number(count));
     };
-    return tr("Cluster member %1 since %2, listed by %3 of %4 nodes")
+    return tr("Joined as %1 at %2, listed by %3 of %4 nodes")
         .arg(name, since, strong(state.listedBy), strong(state.observerCount));
 }
 
@@ -297,7 +298,7 @@ QString ConnectionBanner::metricsTooltip() const {
         case Mode::ObserveTcp:
         case Mode::Observe:
             return tr(
-                "Number of responding nodes and the age of the least recently updated member list");
+                "Number of responding nodes and time since the stalest member list was updated");
         case Mode::Simulation:
         case Mode::LiveLab:
             return {};
@@ -306,7 +307,7 @@ QString ConnectionBanner::metricsTooltip() const {
             break;
     }
     return tr(
-        "Health score of the local node. 0 is healthy. Higher values mean that its probes were "
+        "Health score of the local node (0 is healthy). Higher values mean that its probes were "
         "acknowledged late or not at all.");
 }
 
@@ -371,8 +372,8 @@ void ConnectionBanner::refresh() {
     m_sendToggle->setText(m_sendToggle->isChecked() ? tr("Sending allowed") : tr("Allow sending"));
     m_sendToggle->setAccessibleName(m_sendToggle->text());
     m_sendToggle->setToolTip(m_sendToggle->isChecked()
-                                 ? tr("Sending is allowed. Click to lock it.")
-                                 : tr("Sending is locked. Click to allow it for this session."));
+                                 ? tr("Sending is unlocked. Click to lock it.")
+                                 : tr("Sending is locked. Click to unlock it for this session."));
     setAccessibleName(m_modeLabel->text() + QLatin1Char(' ') + m_status.nodeName());
     m_modeLabel->setAccessibleName(m_modeLabel->text());
     update();

@@ -164,8 +164,9 @@ void StatusLine::refresh() {
         tr("Dropped %1, rejected %2")
             .arg(locale.toString(qulonglong(m_status.droppedEventCount())),
                  locale.toString(qulonglong(m_status.rejectedPacketCount()))));
-    m_dropCountLabel->setToolTip(tr(
-        "Events dropped before they could be displayed, and incoming packets that were rejected"));
+    m_dropCountLabel->setToolTip(
+        tr("Number of events dropped before they could be displayed and number of incoming packets "
+           "rejected"));
     m_cluster->setText(clusterText());
     for (QLabel* label : {m_count, m_traffic, m_dropCountLabel, m_cluster}) {
         label->setVisible(known);

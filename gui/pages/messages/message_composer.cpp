@@ -379,7 +379,7 @@ QString MessageComposer::tooLongError() const {
         case DeliveryMode::Stream:
             break;
     }
-    return tr("The message exceeds the TCP message size limit. Shorten it.");
+    return tr("The message is too large to send over TCP. Shorten it.");
 }
 
 QString MessageComposer::formatSize(int bytes) const {

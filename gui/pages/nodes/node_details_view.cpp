@@ -212,7 +212,7 @@ void NodeDetailsView::showRecord(const NodeRecord& record) {
     const bool polled = record.isPolled;
     const QString reason = !m_noSessionReason.isEmpty() ? m_noSessionReason
                            : record.isLocal             ? tr("Not available for the local node")
-                           : polled ? tr("Join the cluster to ping or send messages")
+                           : polled ? tr("Join the cluster to send pings or messages")
                                     : QString();
     for (QPushButton* button : {m_ping, m_message}) {
         const QString& tooltip = button == m_ping && reason.isEmpty() ? m_noPingReason : reason;

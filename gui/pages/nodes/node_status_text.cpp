@@ -120,9 +120,9 @@ QString nodeStatusText(const NodeRecord& record, qint64 now) {
     const QString reaped =
         !record.memberStatus ? NodeStatusText::tr("Reaped by the local node.")
         : record.memberStatus->serfStatus().empty()
-            ? NodeStatusText::tr("Reaped from all member lists since %1.").arg(since())
+            ? NodeStatusText::tr("Reaped from all member lists as of %1.").arg(since())
             : NodeStatusText::tr(
-                  "Reaped from all member lists since %1, but 'serf members' still lists the node "
+                  "Reaped from all member lists as of %1, but 'serf members' still lists the node "
                   "as %2.")
                   .arg(since(), TextFormat::text(std::string(record.memberStatus->serfStatus()))
                                     .toHtmlEscaped());

@@ -45,7 +45,7 @@ void StateHistoryBar::setHistory(const std::vector<StateSpan>& history, qint64 n
 QString StateHistoryBar::describeSpan(std::size_t i) const {
     const StateSpan& span = m_history[i];
     const qint64 end = i + 1 < m_history.size() ? m_history[i + 1].at : m_now;
-    return tr("%1 from %2 for %3, incarnation %4")
+    return tr("%1 for %3 starting at %2, incarnation %4")
         .arg(TextFormat::stateLabel(span.state()), TextFormat::timeOfDay(span.at),
              TextFormat::duration(end - span.at))
         .arg(span.incarnation);

@@ -76,7 +76,7 @@ TEST(AppNode, PlainLeaveIsImmediate) {
     const auto id = network.submit(b, swim::Leave{});
     EXPECT_TRUE(b.appNode->node().hasLeft());
     EXPECT_TRUE(network.runUntil(
-        [&] { return b.isCompleted(id) && !a.eventsOfType<swim::Left>().empty(); }));
+        [&] { return b.isCompleted(id) && !a.eventsOfType<swim::NodeLeft>().empty(); }));
 }
 
 TEST(AppNode, SerfLeaveIsSeenAsLeft) {

@@ -238,7 +238,7 @@ TEST(Analyzer, SeparateClustersWithDeadNodeAreNotAPartition) {
         view.state(serfState({"b1", "b2"}));
     });
     EXPECT_EQ(scenario.text(CauseCode::Partition),
-              "Separate clusters: 2 clusters with no nodes in common");
+              "Separate clusters: 2 groups with no nodes in common");
     EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
 }
 
@@ -520,7 +520,8 @@ TEST(Analyzer, AdvisesJoinOnlyIfRefutationIsPossible) {
         const diagnosis::Finding* finding = scenario.find(CauseCode::StaleIncarnation);
         return finding ? finding->advice.english() : scenario.dump();
     };
-    EXPECT_EQ(advice(100), "Join x to y. The node will then receive its dead state and refute it.");
+    EXPECT_EQ(advice(100),
+              "Join x to y. The node will then learn that it is marked dead and refute the claim.");
     EXPECT_EQ(advice(swim::kMaxIncarnation).find("Restart x after its peers have reaped it"), 0u);
 }
 
@@ -667,10 +668,9 @@ TEST(Analyzer, AdvisesCheckingProcessesThatNowRefuse) {
         return unreachable ? unreachable->advice.english() : scenario.dump();
     };
     using poller::FetchError;
-    EXPECT_TRUE(
-        advice(true, FetchError::Refused)
-            .starts_with("Check whether the processes are still running or a firewall rejects this "
-                         "host. Connections are now refused by 2 of these nodes"));
+    EXPECT_TRUE(advice(true, FetchError::Refused)
+                    .starts_with("Check that the processes are still running and that no firewall "
+                                 "is blocking this host. Connections to 2 of these nodes"));
     EXPECT_TRUE(advice(false, FetchError::Refused)
                     .starts_with("Check whether these addresses are reachable"));
     EXPECT_TRUE(advice(true, FetchError::TimedOut)

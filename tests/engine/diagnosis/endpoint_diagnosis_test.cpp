@@ -371,7 +371,7 @@ TEST(EndpointDiagnosis, ReportsBlockedUdp) {
     member.attachTo(peer);
     const auto finding = diagnoseAt(peer);
     expectComplete(finding, CauseCode::UdpBlocked);
-    EXPECT_TRUE(mentions(joinLines(finding->evidence), "no ack, 3 sent"))
+    EXPECT_TRUE(mentions(joinLines(finding->evidence), "no ack (3 sent)"))
         << joinLines(finding->evidence);
 }
 

@@ -35,7 +35,7 @@ TEST(SerfStateChecker, ReportsLaggingClock) {
         return makeSerfState(observer == "s-02" ? 40 : 100);
     });
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
-              "Missed user events: s-02 (event clock 60 behind s-01)");
+              "Missed user events: s-02 (event clock is 60 behind s-01)");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -116,7 +116,7 @@ TEST(SerfStateChecker, AcknowledgedNodeStaysDeadUntilItReturns) {
     EXPECT_EQ(scenario.status().counts.left, 0u);
     EXPECT_FALSE(scenario.status().headline.healthy);
     EXPECT_TRUE(
-        scenario.status().headline.text.english().starts_with("Acknowledged: Node down: db-3"));
+        scenario.status().headline.text.english().starts_with("[Acknowledged] Node down: db-3"));
     EXPECT_EQ(scenario.analyzer().saveMembers().size(), saved - 1);
     ASSERT_TRUE(scenario.analyzer().acknowledge("db-3", false));
     EXPECT_EQ(scenario.status().headline.severity, Severity::Critical);

@@ -114,7 +114,7 @@ TEST(SuspicionTracker, BatchedJoinClearsSuspicionsOfRejoinedNodes) {
     EXPECT_FALSE(needsEvaluation(crowd));
     crowd.members.push_back(alive("a-03", 2));
     EXPECT_TRUE(needsEvaluation(crowd));
-    EXPECT_TRUE(needsEvaluation(swim::Joined{alive("a-04", 2)}));
+    EXPECT_TRUE(needsEvaluation(swim::NodeJoined{alive("a-04", 2)}));
     EXPECT_EQ(statusOf(scenario, "a-02").suspectedBy(), std::vector<std::string>{"a-01"});
     EXPECT_TRUE(statusOf(scenario, "a-03").suspectedBy().empty());
     EXPECT_TRUE(statusOf(scenario, "a-04").suspectedBy().empty());

@@ -21,7 +21,8 @@ TEST(EventBatch, ExpandsBulkJoinEvent) {
     ASSERT_EQ(records.size(), 4u);
     for (const auto& [at, name] : {std::pair(1, "a"), std::pair(2, "b")}) {
         const EventRecord& record = records[static_cast<std::size_t>(at)];
-        EXPECT_EQ(std::get<swim::Joined>(std::get<swim::Event>(record.event)).member.name(), name);
+        EXPECT_EQ(std::get<swim::NodeJoined>(std::get<swim::Event>(record.event)).member.name(),
+                  name);
         EXPECT_EQ(record.observer, 3u);
         EXPECT_EQ(record.instant, base::Instant(std::chrono::seconds(1)));
     }

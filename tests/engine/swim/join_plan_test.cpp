@@ -20,9 +20,9 @@ TEST(JoinPlan, TriesSeedsInOrderAndReportsFailures) {
     config.dialSucceeded(3);
     EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
     EXPECT_TRUE(config.ok());
-    EXPECT_EQ(
-        config.summary().english(),
-        "Joined through 10.0.0.2:77 (3 nodes listed). Failed seeds: 10.0.0.1: connection refused");
+    EXPECT_EQ(config.summary().english(),
+              "Joined through 10.0.0.2:77 (member list has 3 nodes). Failed seeds: 10.0.0.1: "
+              "connection refused");
 }
 
 TEST(JoinPlan, ListsAllReasonsWhenAllSeedsFail) {
@@ -54,7 +54,7 @@ TEST(JoinPlan, TriesEveryResolvedAddress) {
     dial(config);
     config.dialSucceeded(1);
     EXPECT_TRUE(std::holds_alternative<JoinPlan::Finished>(config.next()));
-    EXPECT_EQ(config.summary().english(), "Joined through web (1 node listed)");
+    EXPECT_EQ(config.summary().english(), "Joined through web (member list has 1 node)");
 }
 
 TEST(JoinPlan, SkipsOwnAddress) {

@@ -22,8 +22,8 @@ TEST(Leaving, PeersMarkNodeAsLeft) {
     EXPECT_TRUE(group.runUntil([&] {
         return group.a().stateOf("b") == State::Left && group.c().stateOf("b") == State::Left;
     }));
-    EXPECT_FALSE(group.a().hasEvent<Died>());
-    EXPECT_EQ(group.b().all<Left>().size(), 1u);
+    EXPECT_FALSE(group.a().hasEvent<NodeDied>());
+    EXPECT_EQ(group.b().all<NodeLeft>().size(), 1u);
 }
 
 TEST(Leaving, UsesPushPullWhenUdpIsBlocked) {
@@ -32,8 +32,8 @@ TEST(Leaving, UsesPushPullWhenUdpIsBlocked) {
     TestCluster pair(2, config);
     pair.network.cutDatagrams(pair.a(), pair.b());
     pair.network.submit(pair.b(), Leave{.pushPulls = 3});
-    ASSERT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<Left>(); }));
-    EXPECT_FALSE(pair.a().hasEvent<Died>());
+    ASSERT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<NodeLeft>(); }));
+    EXPECT_FALSE(pair.a().hasEvent<NodeDied>());
 }
 
 TEST(Leaving, LastNodeLeavesImmediately) {
@@ -64,9 +64,9 @@ TEST(Updating, PropagatesMetadataToAllPeers) {
     const auto result = group.await(group.b(), group.network.submit(group.b(), UpdateNode{}));
     EXPECT_TRUE(result && result->ok);
     EXPECT_TRUE(group.runUntil(
-        [&] { return group.a().hasEvent<Updated>() && group.c().hasEvent<Updated>(); }));
+        [&] { return group.a().hasEvent<NodeUpdated>() && group.c().hasEvent<NodeUpdated>(); }));
     EXPECT_EQ(base::asText(group.a().node->find("b")->identity->meta()), "new");
-    EXPECT_TRUE(group.b().hasEvent<Updated>());
+    EXPECT_TRUE(group.b().hasEvent<NodeUpdated>());
 }
 
 TEST(Sending, BestEffortIsUnconfirmed) {
@@ -218,7 +218,7 @@ TEST(Keys, RotationKeepsClusterConnected) {
     runOnAll(KeyRemove{base::Bytes(16, 1)});
     group.network.run(20s);
     EXPECT_TRUE(group.network.converged(3));
-    EXPECT_FALSE(group.a().hasEvent<Suspected>());
+    EXPECT_FALSE(group.a().hasEvent<NodeSuspected>());
     EXPECT_EQ(group.a().node->security().keyring.keys().size(), 1u);
 }
 
@@ -253,7 +253,7 @@ TEST(Keys, EnablesEncryptionInRunningCluster) {
     group.network.run(20s);
     EXPECT_TRUE(group.network.converged(3));
     for (Host* host : group.hosts) {
-        EXPECT_FALSE(host->hasEvent<Suspected>());
+        EXPECT_FALSE(host->hasEvent<NodeSuspected>());
         EXPECT_FALSE(host->hasEvent<Rejected>());
         EXPECT_TRUE(host->node->security().verifyIncoming);
     }

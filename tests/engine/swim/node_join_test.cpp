@@ -38,7 +38,8 @@ bool mentions(const std::string& text, std::string_view part) {
 }
 
 TEST(Joining, BothNodesLearnEachOther) {
-    EXPECT_TRUE(mentions(joinResultText({}, {}), "Joined through 10.0.0.1:7946 (1 node listed)"));
+    EXPECT_TRUE(
+        mentions(joinResultText({}, {}), "Joined through 10.0.0.1:7946 (member list has 1 node)"));
 }
 
 TEST(Joining, SucceedsWithMatchingKeyAndLabel) {

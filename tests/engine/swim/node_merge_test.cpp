@@ -123,7 +123,7 @@ TEST(PushPull, RemoteDeadStateStartsSuspicion) {
     pair.network.exchange(pair.a(), kExternalAddress,
                           wire::encodePushPull(false, std::span(&node, 1), {}));
     EXPECT_EQ(pair.a().stateOf("b"), State::Suspect);
-    EXPECT_EQ(pair.a().all<Suspected>().back().from, "a");
+    EXPECT_EQ(pair.a().all<NodeSuspected>().back().from, "a");
     EXPECT_TRUE(pair.runUntil([&] { return pair.a().stateOf("b") == State::Alive; }));
 }
 

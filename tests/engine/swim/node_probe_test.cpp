@@ -32,7 +32,7 @@ TEST(Probing, DetectsFailureWithinBound) {
     EXPECT_LT(elapsed, 4s + 2s + 18s);
     EXPECT_GE(elapsed, 3s);
     for (Host* host : {group.hosts[0], group.hosts[2], group.hosts[3]}) {
-        EXPECT_EQ(host->all<Died>().size(), 1u);
+        EXPECT_EQ(host->all<NodeDied>().size(), 1u);
         EXPECT_EQ(host->stateOf("b"), State::Dead);
     }
 }
@@ -42,11 +42,11 @@ TEST(Probing, FrozenNodeRefutesAfterResuming) {
     config.options = Options::preset(Timing::Lan);
     TestCluster group(4, config);
     group.network.freeze(group.b());
-    ASSERT_TRUE(group.runUntil([&] { return group.a().hasEvent<Suspected>(); }));
+    ASSERT_TRUE(group.runUntil([&] { return group.a().hasEvent<NodeSuspected>(); }));
     group.network.thaw(group.b());
-    EXPECT_TRUE(group.runUntil([&] { return group.a().hasEvent<Refuted>(); }));
+    EXPECT_TRUE(group.runUntil([&] { return group.a().hasEvent<NodeRefuted>(); }));
     EXPECT_TRUE(group.b().hasEvent<SelfRefuted>());
-    EXPECT_FALSE(group.a().hasEvent<Died>());
+    EXPECT_FALSE(group.a().hasEvent<NodeDied>());
     EXPECT_GT(group.a().node->find("b")->incarnation, 1u);
 }
 
@@ -62,7 +62,7 @@ TEST(Probing, IndirectProbeBypassesCutLink) {
         return false;
     }));
     group.network.run(30s);
-    EXPECT_FALSE(group.a().hasEvent<Died>());
+    EXPECT_FALSE(group.a().hasEvent<NodeDied>());
     EXPECT_FALSE(group.a().hasEvent<UdpBlocked>());
 }
 
@@ -88,7 +88,7 @@ TEST(Probing, TcpFallbackKeepsNodeAliveWithoutUdp) {
     pair.network.cutDatagrams(pair.a(), pair.b());
     ASSERT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<UdpBlocked>(); }));
     pair.network.run(30s);
-    EXPECT_FALSE(pair.a().hasEvent<Suspected>());
+    EXPECT_FALSE(pair.a().hasEvent<NodeSuspected>());
     EXPECT_EQ(pair.a().stateOf("b"), State::Alive);
 }
 
@@ -97,7 +97,7 @@ TEST(Probing, BlockedUdpIsFatalWithoutTcpFallback) {
     config.options.disableTcpPings = true;
     TestCluster pair(2, config);
     pair.network.cutDatagrams(pair.a(), pair.b());
-    EXPECT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<Died>(); }, 60s));
+    EXPECT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<NodeDied>(); }, 60s));
 }
 
 /// Returns true if a suspected node refutes the suspicion when pings from the suspecting node are
@@ -134,11 +134,11 @@ TEST(Probing, TcpFallbackCanBeDisabledPerNode) {
     config.options.disableTcpPingsFor = [](std::string_view node) { return node == "b"; };
     TestCluster pair(2, config);
     pair.network.cutDatagrams(pair.a(), pair.b());
-    EXPECT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<Died>(); }, 60s));
+    EXPECT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<NodeDied>(); }, 60s));
     // The TCP fallback is disabled only for pings to node "b". Node "b" therefore still reaches
     // node "a" over TCP and does not declare it dead.
     EXPECT_TRUE(pair.b().hasEvent<UdpBlocked>());
-    EXPECT_FALSE(pair.b().hasEvent<Died>());
+    EXPECT_FALSE(pair.b().hasEvent<NodeDied>());
 }
 
 TEST(Probing, TimesProbesAndCountsDegradedOnes) {

@@ -46,12 +46,12 @@ TEST(StateUpdates, EmitsOneEventPerStateChange) {
     passive.receive(alive("x", 1)).receive(suspect("x", 1, "y")).receive(alive("x", 2));
     passive.receive(suspect("x", 2, "y")).receive(dead("x", 2, "y")).receive(alive("x", 3));
     passive.receive(dead("x", 3, "x"));
-    EXPECT_EQ(self.all<Joined>().size(), 3u);
-    EXPECT_EQ(self.all<Suspected>().size(), 2u);
-    EXPECT_EQ(self.all<Refuted>().size(), 1u);
-    EXPECT_EQ(self.all<Died>().size(), 1u);
-    EXPECT_EQ(self.all<Died>().front().from, "y");
-    EXPECT_EQ(self.all<Left>().size(), 1u);
+    EXPECT_EQ(self.all<NodeJoined>().size(), 3u);
+    EXPECT_EQ(self.all<NodeSuspected>().size(), 2u);
+    EXPECT_EQ(self.all<NodeRefuted>().size(), 1u);
+    EXPECT_EQ(self.all<NodeDied>().size(), 1u);
+    EXPECT_EQ(self.all<NodeDied>().front().from, "y");
+    EXPECT_EQ(self.all<NodeLeft>().size(), 1u);
 }
 
 TEST(StateUpdates, MetadataUpdateIncludesPreviousIdentity) {
@@ -59,7 +59,7 @@ TEST(StateUpdates, MetadataUpdateIncludesPreviousIdentity) {
     passive.receive(alive("x", 1, "old"))
         .receive(alive("x", 2, "new"))
         .receive(alive("x", 3, "new"));
-    const auto updates = passive.host->all<Updated>();
+    const auto updates = passive.host->all<NodeUpdated>();
     ASSERT_EQ(updates.size(), 1u);
     EXPECT_EQ(base::asText(updates[0].before->meta()), "old");
     EXPECT_EQ(base::asText(updates[0].member.identity->meta()), "new");
@@ -94,10 +94,10 @@ TEST(StateUpdates, AliveAtIncarnationZeroCreatesDeadRow) {
     Host& self = *passive.host;
     passive.receive(alive("x", 0));
     EXPECT_EQ(self.stateOf("x"), State::Dead);
-    EXPECT_EQ(self.all<Joined>().size(), 1u);
+    EXPECT_EQ(self.all<NodeJoined>().size(), 1u);
     passive.receive(alive("x", 1));
     EXPECT_EQ(self.stateOf("x"), State::Alive);
-    EXPECT_EQ(self.all<Joined>().size(), 2u);
+    EXPECT_EQ(self.all<NodeJoined>().size(), 2u);
 }
 
 TEST(StateUpdates, ReclaimsDeadNameAfterDelayAndLeftNameImmediately) {
@@ -176,12 +176,12 @@ TEST(StateUpdates, DeclaresDeadAtSuspicionDeadline) {
     Host& self = network.add(namedConfig("us"));
     network.inject(self, kExternalAddress, alive("x", 1));
     network.inject(self, kExternalAddress, suspect("x", 1, "y"));
-    const auto deadline = self.all<Suspected>().front().deadline;
+    const auto deadline = self.all<NodeSuspected>().front().deadline;
     EXPECT_EQ(deadline - network.now(), 3s);
     network.run(10s);
-    ASSERT_EQ(self.all<Died>().size(), 1u);
-    EXPECT_EQ(self.all<Died>().front().member.since, deadline);
-    EXPECT_EQ(self.all<Died>().front().from, "us");
+    ASSERT_EQ(self.all<NodeDied>().size(), 1u);
+    EXPECT_EQ(self.all<NodeDied>().front().member.since, deadline);
+    EXPECT_EQ(self.all<NodeDied>().front().from, "us");
 }
 
 TEST(StateUpdates, ConfirmationsShortenSuspicion) {
@@ -194,7 +194,7 @@ TEST(StateUpdates, ConfirmationsShortenSuspicion) {
         network.inject(self, kExternalAddress, alive(name, 1));
     }
     network.inject(self, kExternalAddress, suspect("x", 1, "y"));
-    const auto first = self.all<Suspected>().front().deadline;
+    const auto first = self.all<NodeSuspected>().front().deadline;
     EXPECT_EQ(first - network.now(), 24s);
     network.inject(self, kExternalAddress, suspect("x", 1, "z"));
     network.inject(self, kExternalAddress, suspect("x", 1, "z"));
@@ -227,7 +227,7 @@ TEST(StateUpdates, ReapsDeadAndLeftMembers) {
     ASSERT_TRUE(group.runUntil([&] { return group.a().stateOf("c") == State::Dead; }));
     EXPECT_EQ(group.a().stateOf("b"), State::Left);
     EXPECT_TRUE(group.runUntil([&] { return group.a().node->members().size() == 1; }, 60s));
-    EXPECT_EQ(group.a().all<Reaped>().size(), 2u);
+    EXPECT_EQ(group.a().all<NodeReaped>().size(), 2u);
 }
 
 TEST(StateUpdates, IgnoresUpdatesAboutSelfAfterLeave) {

@@ -59,10 +59,10 @@ TEST(Streams, PushPullResponseReflectsChanges) {
     EXPECT_EQ(reportedStateOfB(), " 0 news");
     pair.b().delegate.meta = base::toBytes(std::string_view("v2"));
     pair.network.submit(pair.b(), UpdateNode{});
-    ASSERT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<Updated>(); }));
+    ASSERT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<NodeUpdated>(); }));
     EXPECT_EQ(reportedStateOfB(), "v2 0 news");
     pair.network.submit(pair.b(), Leave{});
-    ASSERT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<Left>(); }));
+    ASSERT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<NodeLeft>(); }));
     EXPECT_EQ(reportedStateOfB(), "v2 3 news");
 }
 

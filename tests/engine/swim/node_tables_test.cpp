@@ -155,7 +155,7 @@ TEST(NodeTables, StartsFromExistingTable) {
     std::vector<Event> events;
     node.takeEvents(events);
     ASSERT_EQ(events.size(), 1u);
-    EXPECT_EQ(std::get<Joined>(events[0]).member.name(), "b");
+    EXPECT_EQ(std::get<NodeJoined>(events[0]).member.name(), "b");
     EXPECT_EQ(node.counters().queued, 0u);
     node.command(base::Instant(6s), 1, UpdateNode{});
     EXPECT_EQ(node.find("b")->incarnation, 4u);

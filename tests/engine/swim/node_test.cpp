@@ -21,8 +21,8 @@ HostConfig makeConfig(std::string name) {
 TEST(Node, StartsAsOnlyAliveMember) {
     VirtualNetwork network;
     Host& a = network.add(makeConfig("a"));
-    ASSERT_EQ(a.all<Joined>().size(), 1u);
-    EXPECT_EQ(a.all<Joined>().front().member.name(), "a");
+    ASSERT_EQ(a.all<NodeJoined>().size(), 1u);
+    EXPECT_EQ(a.all<NodeJoined>().front().member.name(), "a");
     EXPECT_EQ(a.node->liveCount(), 1u);
     EXPECT_EQ(a.node->find("a")->incarnation, 1u);
     EXPECT_FALSE(a.node->find("b"));
@@ -111,7 +111,7 @@ TEST(Cluster, TenNodesConverge) {
     network.run(60s);
     EXPECT_TRUE(network.converged(10));
     for (const Host* host : hosts) {
-        EXPECT_FALSE(host->hasEvent<Suspected>());
+        EXPECT_FALSE(host->hasEvent<NodeSuspected>());
         EXPECT_FALSE(host->hasEvent<ProbeFailed>());
     }
 }
@@ -130,7 +130,7 @@ TEST(Cluster, TenNodesToleratePacketLoss) {
     network.run(120s);
     EXPECT_TRUE(network.converged(10));
     for (const Host* host : hosts) {
-        EXPECT_FALSE(host->hasEvent<Died>());
+        EXPECT_FALSE(host->hasEvent<NodeDied>());
     }
 }
 
@@ -150,7 +150,7 @@ TEST(Cluster, AllSurvivorsDetectMultipleFailures) {
     EXPECT_TRUE(network.runUntil([&] { return network.converged(7); }, 120s));
     // No live node was declared dead.
     for (int i = 3; i < 10; ++i) {
-        for (const auto& death : hosts[i]->all<Died>()) {
+        for (const auto& death : hosts[i]->all<NodeDied>()) {
             EXPECT_LT(death.member.name(), "n3");
         }
     }

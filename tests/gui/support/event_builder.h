@@ -48,13 +48,13 @@ public:
     }
     EventBuilder& joined(const std::string& name, std::uint32_t incarnation = 1,
                          const std::string& meta = {}) {
-        return addSwimEvent(swim::Joined{member(name, swim::State::Alive, incarnation, meta)});
+        return addSwimEvent(swim::NodeJoined{member(name, swim::State::Alive, incarnation, meta)});
     }
-    EventBuilder& joined(const swim::Member& row) { return addSwimEvent(swim::Joined{row}); }
+    EventBuilder& joined(const swim::Member& row) { return addSwimEvent(swim::NodeJoined{row}); }
     EventBuilder& suspected(const std::string& name, const std::string& from,
                             qint64 deathIn = 5000) {
-        return addSwimEvent(swim::Suspected{member(name, swim::State::Suspect), from,
-                                            instant() + std::chrono::milliseconds(deathIn)});
+        return addSwimEvent(swim::NodeSuspected{member(name, swim::State::Suspect), from,
+                                                instant() + std::chrono::milliseconds(deathIn)});
     }
     EventBuilder& confirmed(const std::string& name, const std::string& from,
                             qint64 deathIn = 2000) {
@@ -63,18 +63,18 @@ public:
                                      instant() + std::chrono::milliseconds(deathIn)});
     }
     EventBuilder& refuted(const std::string& name, std::uint32_t incarnation = 2) {
-        return addSwimEvent(swim::Refuted{member(name, swim::State::Alive, incarnation)});
+        return addSwimEvent(swim::NodeRefuted{member(name, swim::State::Alive, incarnation)});
     }
     EventBuilder& died(const std::string& name, const std::string& from = "db-1") {
-        return addSwimEvent(swim::Died{member(name, swim::State::Dead), from});
+        return addSwimEvent(swim::NodeDied{member(name, swim::State::Dead), from});
     }
     EventBuilder& left(const std::string& name) {
-        return addSwimEvent(swim::Left{member(name, swim::State::Left)});
+        return addSwimEvent(swim::NodeLeft{member(name, swim::State::Left)});
     }
     EventBuilder& updated(const std::string& name, const std::string& meta) {
-        return addSwimEvent(swim::Updated{member(name, swim::State::Alive, 2, meta), {}});
+        return addSwimEvent(swim::NodeUpdated{member(name, swim::State::Alive, 2, meta), {}});
     }
-    EventBuilder& reaped(const std::string& name) { return addSwimEvent(swim::Reaped{name}); }
+    EventBuilder& reaped(const std::string& name) { return addSwimEvent(swim::NodeReaped{name}); }
     EventBuilder& probeAcked(const std::string& node, double rttMs) {
         const std::chrono::duration<double, std::milli> rtt(rttMs);
         return addSwimEvent(swim::ProbeAnswered{

@@ -70,8 +70,8 @@ void addAdvice(const ClusterSnapshot& snapshot, const MemberStatus& status,
                    status.name()));
     } else if (!isProvenDead) {
         finding.advice(
-            phrase("Check that the host of {0} is up and reachable. A missing response does not "
-                   "prove that the node is down.",
+            phrase("Check that {0}'s host is up and reachable. A lack of response does not prove "
+                   "that the node is down.",
                    status.name()));
     } else if (command.empty()) {
         finding.advice(
@@ -86,8 +86,8 @@ void addAdvice(const ClusterSnapshot& snapshot, const MemberStatus& status,
     }
 }
 
-/// Adds an info finding for the local node of an earlier Swimscope run. The cluster reports that
-/// node as failed because its leave message was lost.
+/// Adds an info finding for the node that an earlier Swimscope run added to the cluster. The
+/// cluster reports that node as failed because its leave message was lost.
 void reportStaleSelfEntry(const ClusterSnapshot& snapshot, const MemberStatus& status,
                           const StaleSelfEntryTracker::Entry& entry, Hypotheses& out) {
     const SavedMember& node = entry.leave.node;
@@ -96,7 +96,7 @@ void reportStaleSelfEntry(const ClusterSnapshot& snapshot, const MemberStatus& s
     finding.culprit(node.name)
         .since(entry.exitedAt)
         .text(phrase("Stale entry from an earlier Swimscope session: {0}", node.name))
-        .evidence(phrase("The node ran on this host at {0} and exited when no peer could receive "
+        .evidence(phrase("The node ran on this host at {0} and exited while no peer could receive "
                          "its leave message, so peers report it as failed",
                          node.address.toString()))
         .advice(command.empty() ? phrase("Join once as {0} so that the node can leave gracefully, "
@@ -138,9 +138,10 @@ void detectDeadNodes(const RuleContext& context, Hypotheses& out) {
                            !firewalled && tally.liveCount() == 0 &&
                            (snapshot.isOneShot() ||
                             snapshot.now() > *reach->failedSince + kLeavePropagationTime));
-        // The node's IP address may exist on several hosts, including this one, as Docker's bridge
-        // address does. Connections from this host and from peers then never reach the node. The
-        // node may therefore be running although it is reported dead.
+        // Do not report the node dead if this host itself refused the connection. The node then
+        // advertises an IP address that exists on many hosts, such as Docker's bridge address.
+        // Connections to that address never reach the node, so it may be running although its peers
+        // mark it dead.
         const bool ambiguous = reach && reach->isFetchFailing() && reach->refusedByThisHost;
         if (!dead || ambiguous || status.isSwimscopeNode() || isHung(reach) ||
             isPossiblyPartitioned(context, member) ||

@@ -50,9 +50,9 @@ bool isCausedByBrokenLink(const RuleContext& context, const FalseSuspecter& susp
 bool detectMutualSuspicions(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const std::vector<std::string>& targets = context.suspicions.mutuallySuspectedNodes();
-    // Do not apply this rule if broken links were measured, because measurements are better
-    // evidence. Do not apply it either if a node loses pings from this host, because that node is
-    // the more likely cause.
+    // Mutual suspicions are only indirect evidence of broken links. Skip this rule if probes have
+    // already identified broken links. Also skip it if a node loses pings from this host, because
+    // that node is the more likely cause.
     const auto& reachability = snapshot.reachability().all();
     if (targets.empty() || !context.badLinks.empty() || snapshot.hasAnyPacketLoss() ||
         std::any_of(reachability.begin(), reachability.end(),
@@ -70,8 +70,8 @@ bool detectMutualSuspicions(const RuleContext& context, Hypotheses& out) {
     for (const std::string& target : targets) {
         finding.culprit(target);
     }
-    // Broken links also explain future suspicions of other responding nodes, so let the hypothesis
-    // cover all responding nodes.
+    // Broken links can cause any running node to be suspected next. Attribute the symptoms of all
+    // responding nodes to this finding, not only those of the nodes suspected so far.
     std::vector<std::string> live;
     for (const std::size_t member : snapshot.nontrivialRows()) {
         if (snapshot.isResponding(member)) {

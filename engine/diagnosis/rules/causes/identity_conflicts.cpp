@@ -80,13 +80,13 @@ void reportSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory::
     if (!balanced) {
         out.addConfirmed(
             makeDuplicateAddressFinding(record.address, names)
-                .evidence(phrase("These nodes responded alternately at the same address"))
+                .evidence(phrase("Responses from this address alternate between these nodes"))
                 .build());
         return;
     }
     FindingBuilder finding(CauseCode::LoadBalancer, Severity::Info, address);
     finding.text(phrase("Load balancer: {0} routes to {1}", address, formatList(names)))
-        .evidence(phrase("These nodes responded alternately at the same address"))
+        .evidence(phrase("Responses from this address alternate between these nodes"))
         .advice(phrase("Connect to each node at its own address to be sure which node responds. "
                        "This address is a load balancer or a DNS name for several hosts."));
     for (const std::string& name : names) {
@@ -95,8 +95,9 @@ void reportSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory::
     out.addConfirmed(finding.build());
 }
 
-/// Reports two processes that respond under one name at different addresses. If the member lists
-/// reveal the same duplicate name, the finding from that check replaces this one.
+/// Reports two processes that respond to polls under one name at different addresses. A separate
+/// check detects duplicate names by comparing member lists. If both checks report the same name,
+/// only the finding of that other check is kept.
 void detectDuplicateNames(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     for (const auto& [name, addresses] :
@@ -107,7 +108,7 @@ void detectDuplicateNames(const RuleContext& context, Hypotheses& out) {
         }
         FindingBuilder finding(CauseCode::DuplicateName, Severity::Warning, name);
         finding.text(phrase("Duplicate node name: {0} at {1}", name, formatList(addressTexts)))
-            .evidence(phrase("A separate process responds with this name at each address and "
+            .evidence(phrase("Each address has a separate process that uses this name and "
                              "advertises that address"))
             .advice(phrase("Set a unique node name for each process."))
             .culprit(name);
@@ -206,7 +207,7 @@ void detectRenamedNode(const RuleContext& context, const base::Endpoint& address
                 phrase("Crash loop: process at {0} (new name on each restart)", address.toString()))
             .evidence(phrase("Earlier names at this address that no longer respond: {0}",
                              formatList(departed, 8)))
-            .advice(phrase("Check the log of the process at {0}, and set a stable node name.",
+            .advice(phrase("Check the logs of the process at {0}, and set a stable node name.",
                            address.toString()));
     } else if (now.empty()) {
         finding
@@ -329,8 +330,9 @@ struct RecentJoins {
     }
 };
 
-/// Reports a cluster merge if several unknown nodes joined at once and one of them has a former
-/// member's address. Returns false if there is no such evidence.
+/// Reports that two clusters have merged if several new nodes joined at once and one of them has a
+/// former member's address. Peers that contact a reused address can reach a node of another cluster
+/// and merge with that cluster. Returns false if there is no such evidence.
 bool detectClusterMerge(const ClusterSnapshot& snapshot, Hypotheses& out) {
     const auto hasDeparted = [&](std::size_t member) {
         return snapshot.status(member).history()->currentAbsence ||
@@ -366,8 +368,10 @@ bool detectClusterMerge(const ClusterSnapshot& snapshot, Hypotheses& out) {
     if (residents.empty()) {
         return false;
     }
-    // Require one more unknown node if the former member left gracefully. That member probably
-    // restarted under a new name, and a single other node may have joined by coincidence.
+    // Evidence of a cluster merge is that other new nodes joined together with the node that took
+    // over the address. Require two such nodes instead of one if the former member left gracefully.
+    // That member probably restarted under a new name, and a single other node may have joined by
+    // coincidence.
     const std::size_t foreignCount = arrivals.countSimultaneousJoins(*occupant);
     if (foreignCount < (former->history()->currentAbsence ? 1u : 2u)) {
         return false;
@@ -483,13 +487,14 @@ void detectMassJoin(const ClusterSnapshot& snapshot, Hypotheses& out) {
     }
     struct JoinBatch {
         std::size_t count = 0;
-        /// The first kMaxFindingNodes names of the batch. Further nodes are included only if they
-        /// may have symptoms, so that the finding can explain those symptoms.
+        /// Names of the nodes that joined together. Beyond the first kMaxFindingNodes, a node is
+        /// included only if it may have a problem, so that the problem can be attributed to the
+        /// mass join.
         std::vector<std::string> names;
     };
     std::map<base::Instant, JoinBatch> arrivals;
-    // Members are visited in ascending order, so isAmong() can drop all entries below the current
-    // member.
+    // Both lists hold sorted member indexes, and the loop below visits members in ascending order.
+    // isAmong() can therefore test membership by advancing through a list instead of searching it.
     std::span<const std::size_t> crowded = snapshot.memberIndex().addressCollisions;
     std::span<const std::size_t> notable = snapshot.nontrivialRows();
     const auto isAmong = [](std::span<const std::size_t>& rest, std::size_t member) {

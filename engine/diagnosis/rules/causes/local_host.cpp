@@ -34,8 +34,8 @@ void detectLocalFirewall(const ClusterSnapshot& snapshot, Hypotheses& out) {
     finding.text(phrase("Firewall on this host blocks traffic to {0}", formatList(names)))
         .evidence(phrase("The operating system rejected outbound traffic: {0}",
                          snapshot.reachability().find(names.front())->failureReason))
-        .advice(phrase("Allow outbound TCP and UDP to the gossip port in the firewall on this "
-                       "host. This is not a problem in the cluster."))
+        .advice(phrase("Allow outbound TCP and UDP to the gossip port in this host's firewall. "
+                       "This is not a cluster problem."))
         .nodes(names);
     out.addConfirmed(finding.build());
 }
@@ -54,8 +54,8 @@ void detectKeyChange(const ClusterSnapshot& snapshot, Hypotheses& out) {
     finding.text(phrase("Wrong gossip key: cannot decrypt responses from the cluster"))
         .evidence(counted(names.size(), "{0} node responds with an unknown key",
                           "{0} nodes respond with an unknown key"))
-        .advice(phrase("Enter the current gossip key, because the cluster's key has changed. The "
-                       "data shown is from the last response that could be decrypted."))
+        .advice(phrase("Enter the cluster's new gossip key. The data shown is from the last "
+                       "response that could be decrypted."))
         .nodes(names);
     out.addConfirmed(finding.build());
 }
@@ -87,10 +87,10 @@ void detectConnectionLoss(const ClusterSnapshot& snapshot, Hypotheses& out) {
     finding
         .text(noNetwork ? phrase("Connection lost: this host has no network")
                         : phrase("Connection lost: this host is probably cut off from the cluster"))
-        .evidence(counted(silent.size(), "Polled {0} node with no response",
-                          "Polled {0} nodes with no response"))
-        .advice(phrase("Check the network, VPN and firewall of this host first. The data shown is "
-                       "from the last response."))
+        .evidence(counted(silent.size(), "No response from {0} polled node",
+                          "No response from {0} polled nodes"))
+        .advice(phrase("Check this host's network, VPN and firewall first. The data shown is from "
+                       "the last response."))
         .nodes(silent);
     if (last != base::Instant{}) {
         finding.since(last);

@@ -74,9 +74,9 @@ Phrase formatGroupView(const RuleContext& context, std::size_t group) {
 FindingBuilder makePartitionFinding(CauseCode cause, const std::string& subject) {
     FindingBuilder finding(cause, Severity::Critical, subject);
     finding.advice(
-        phrase("Check the network between the groups. If they belong in one cluster and stay "
-               "apart after the repair, join one node of each group to another group. Do not "
-               "join separate clusters or Consul's LAN and WAN pools."));
+        phrase("Check the network between the groups. If they belong in one cluster but do not "
+               "merge once the network is fixed, join one node from each group to another group. "
+               "Do not join separate clusters or Consul's LAN and WAN pools."));
     return finding;
 }
 
@@ -121,7 +121,7 @@ bool hasKeyOrAddressFault(const RuleContext& context, std::size_t member) {
 void reportSeparateClusters(const ClusterSnapshot& snapshot, const Groups& groups,
                             Hypotheses& out) {
     FindingBuilder finding(CauseCode::Partition, Severity::Info, "cluster");
-    finding.text(phrase("Separate clusters: {0} clusters with no nodes in common", groups.size()))
+    finding.text(phrase("Separate clusters: {0} groups with no nodes in common", groups.size()))
         .advice(phrase("Connect to each cluster separately."));
     for (const auto& group : groups) {
         finding.evidence(formatList(snapshot.responderNames(group), 12))
@@ -301,9 +301,9 @@ void detectOneSidedPartition(const RuleContext& context, Hypotheses& out) {
     }
     FindingBuilder finding = makePartitionFinding(CauseCode::Partition, "cluster");
     finding
-        .text(allPolled ? phrase("Partition or outage: {0} became unreachable together",
+        .text(allPolled ? phrase("Partition or outage: {0} became unreachable at the same time",
                                  formatList(departed, 6))
-                        : phrase("Partition or outage: {0} were marked dead together",
+                        : phrase("Partition or outage: {0} were marked dead at the same time",
                                  formatList(departed, 6)))
         .evidence(
             allPolled ? phrase("These nodes are unreachable from their peers and from this host, "
@@ -312,7 +312,7 @@ void detectOneSidedPartition(const RuleContext& context, Hypotheses& out) {
                 ? phrase(
                       "These nodes have not been polled directly (poll the cluster to check them)")
                 : phrase("These nodes were not polled because their addresses are unknown (agents "
-                         "may still have the last addresses)"))
+                         "may still have their last known addresses)"))
         .advice(phrase("Check whether these nodes are running. If not, restart them. If they are, "
                        "check routing and firewalls between them and the rest of the cluster."))
         .nodes(departed);

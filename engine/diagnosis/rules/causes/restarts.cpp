@@ -109,12 +109,12 @@ FindingBuilder makeRestartFinding(const RestartSummary& restarts) {
         finding.advice(phrase("No action is needed."));
     } else if (restarts.restarted.empty() || !restarts.isRolling) {
         finding.advice(
-            phrase("Check the node's host and log now, unless this is a planned restart. The node "
+            phrase("Check the node's host and logs now, unless this is a planned restart. The node "
                    "will be reported as dead if it does not return within seconds."));
     } else {
         finding.advice(
-            phrase("Check the host and log of {0}, unless this is a planned restart. A node is "
-                   "reported as dead if it stays down twice as long as the earlier restarts took.",
+            phrase("Check the host and logs for {0}, unless this is a planned restart. A node is "
+                   "reported as dead once its downtime is twice that of the earlier restarts.",
                    formatList(restarts.down)));
     }
     for (const std::string& name : restarts.down) {
@@ -124,8 +124,8 @@ FindingBuilder makeRestartFinding(const RestartSummary& restarts) {
     return finding;
 }
 
-/// Returns true if `member` has only just become suspected. In a rolling restart, it is probably
-/// the next node.
+/// Returns true if `member` has only just become suspected. During a rolling restart, such a node
+/// is probably the next one being restarted, not a separate failure.
 bool isLikelyNextToRestart(const RuleContext& context, std::size_t member) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const base::Instant cutoff = snapshot.now() - ClusterSnapshot::kRefuteTime;
@@ -168,9 +168,9 @@ void detectRollingRestart(const RuleContext& context, Hypotheses& out) {
                          "{0} nodes restarted: {1}", restarts.restarted.size(),
                          formatList(restarts.restarted)))
             .nodes(next);
-        // If a node is still down, the solver may not choose the hypothesis added below, because
-        // that node may have no symptoms yet. Add a standalone finding, so that the completed
-        // restarts are reported in any case.
+        // Report the completed restarts in any case. While a node is still down, the rolling
+        // restart finding below is only a candidate, which is dropped if that node has no symptoms
+        // to explain yet. This finding then serves as the fallback.
         over ? out.addConfirmed(finding.build()) : out.addStandalone(finding.build());
     }
     if (over) {
@@ -209,7 +209,7 @@ void detectCrashLoops(const RuleContext& context, Hypotheses& out) {
         finding.text(phrase("Crash loop: {0}", status.name()))
             .evidence(phrase("The node's port closed and reopened {0} times in 10 minutes",
                              static_cast<std::uint64_t>(recentCount)))
-            .advice(phrase("Check the log of {0} for errors before each exit.", status.name()))
+            .advice(phrase("Check {0}'s logs for errors before each exit.", status.name()))
             .culprit(status.name())
             .lowerStartTime(status.history()->absences.front().from);
         out.addConfirmed(finding.build());
@@ -240,8 +240,9 @@ void detectFlapping(const RuleContext& context, Hypotheses& out) {
             second = std::max(second, recoveries);
         }
     }
-    // If a single peer raised all suspicions and another node is flapping about as often, that peer
-    // is probably at fault instead of the suspected node.
+    // `worst` is the node that recovered from suspicion most often. Do not report it as flapping if
+    // a single peer raised all those suspicions and another node recovers about as often. That peer
+    // is then probably at fault.
     const bool isFalselySuspected =
         worst &&
         context.suspicions.refutedSuspicionOrigins(snapshot.memberName(*worst)).size() == 1 &&

@@ -98,8 +98,8 @@ Finding makeStaleAliveFinding(const StaleEntry& stale, const ObserversByState& s
         finding.evidence(formatReport(stale.snapshot.responderName(reporter), row));
     }
     finding.evidence(formatResurrectionRisk(stale))
-        .advice(phrase("Check why {0} does not receive gossip. Removing {1} on other nodes has "
-                       "no lasting effect while any node lists it as alive.",
+        .advice(phrase("Check why {0} is not receiving gossip. Removing {1} on other nodes has no "
+                       "lasting effect while any node lists it as alive.",
                        stale.snapshot.responderName(stale.highestIncarnationReporter()),
                        stale.name))
         .node(stale.name)
@@ -123,7 +123,7 @@ Finding makeUnreapedFinding(const ClusterSnapshot& snapshot, std::size_t member,
     }
     finding.evidence(phrase("Peers never adopt a dead entry, so this entry cannot spread"))
         .advice(phrase(
-            "No action is needed. A probe round that never completes may be delaying the reaping."))
+            "No action is needed. Reaping may be delayed by a probe round that never completes."))
         .node(name)
         .nodes(snapshot.responderNames(reporters));
     return finding.build();
@@ -217,9 +217,9 @@ void detectStaleIncarnation(const ClusterSnapshot& snapshot, std::size_t member,
                 ? phrase("Restart {0} after its peers have reaped it, which takes about a minute. "
                          "The node cannot refute because the incarnation is at its maximum.",
                          name)
-                : phrase(
-                      "Join {0} to {1}. The node will then receive its dead state and refute it.",
-                      name, snapshot.responderName(reporters.front())))
+                : phrase("Join {0} to {1}. The node will then learn that it is marked dead and "
+                         "refute the claim.",
+                         name, snapshot.responderName(reporters.front())))
         .culprit(name)
         .nodes(snapshot.responderNames(reporters));
     out.addCandidate(finding.build());
@@ -232,7 +232,8 @@ bool detectReplacedHost(const ClusterSnapshot& snapshot, std::size_t member,
     const base::Endpoint address = sides.selfRow->identity->address();
     const auto selfIndex = snapshot.findResponder(snapshot.memberName(member));
     std::vector<std::size_t> reporters;
-    // Skip a node that advertises this address but responds at another one, as happens behind NAT.
+    // The rule applies only if the node responded at the address that it advertises. Skip a node
+    // that responds at another address, as happens behind NAT.
     if (!selfIndex || !snapshot.view(*selfIndex).address.isSameAddress(address)) {
         return false;
     }

@@ -31,9 +31,9 @@ Phrase formatUnreachableAdvice(const ClusterSnapshot& snapshot,
     }
     if (2 * ended > symptoms.size()) {
         return phrase(
-            "Check whether the processes are still running or a firewall rejects this host. "
-            "Connections are now refused by {0} of these nodes, which responded earlier. Peers "
-            "need some time to detect a failure.",
+            "Check that the processes are still running and that no firewall is blocking this "
+            "host. Connections to {0} of these nodes succeeded earlier but are now refused. Peers "
+            "take some time to detect a failure.",
             ended);
     }
     return phrase(
@@ -78,7 +78,7 @@ Phrase formatSymptomAdvice(const ClusterSnapshot& snapshot, const Symptom& sympt
                              symptom.node);
         case SymptomKind::Missing:
             return phrase(
-                "Wait for a push/pull with a node that lists {0}. If the entry stays missing, "
+                "Wait for a push/pull with a node that lists {0}. If the entry is still missing, "
                 "check for failing push/pull syncs or an allowlist that rejects its address.",
                 symptom.node);
         case SymptomKind::PingLoss:
@@ -115,8 +115,8 @@ void reportIncompleteMemberLists(std::vector<Symptom>& symptoms, std::vector<Fin
         finding
             .text(phrase("Incomplete member list: {0} does not list {1}", nodeName,
                          formatList(names)))
-            .advice(phrase("Rejoin {0} to the cluster, and check whether its push/pull syncs fail. "
-                           "Other nodes report the missing nodes as alive.",
+            .advice(phrase("Rejoin {0} to the cluster, and check whether its push/pull syncs are "
+                           "failing. Other nodes report the missing nodes as alive.",
                            nodeName));
         out.push_back(finding.build());
         std::erase_if(symptoms, [&nodeName = nodeName](const Symptom& symptom) {
@@ -172,8 +172,8 @@ std::vector<Finding> reportUnexplainedSymptoms(const ClusterSnapshot& snapshot,
 
 namespace {
 
-/// Reports a partition found by the connectivity test. Member lists may not show it, because a node
-/// that reaches all groups, such as the local node, relays their gossip.
+/// Reports a partition found by indirect probes between all pairs of nodes. Member lists may not
+/// show it, because a node that reaches all groups, such as the local node, relays their gossip.
 bool detectPartitionFromProbes(const RuleContext& context, Hypotheses& out) {
     const auto partition =
         std::find_if(context.badLinks.begin(), context.badLinks.end(),

@@ -25,7 +25,7 @@ void diagnoseUdpOnlyNode(std::string_view name, const Reachability& reach, Hypot
         finding.text(phrase("TCP unresponsive: {0} is probably out of file descriptors", name))
             .evidence(phrase("The node responds to UDP pings but sends no data on TCP connections"))
             .advice(phrase(
-                "Check the open files of {0} and their limit (ls /proc/PID/fd, /proc/PID/limits). "
+                "Compare {0}'s open file count with its limit (ls /proc/PID/fd, /proc/PID/limits). "
                 "If the limit is reached, look for a leak or raise the limit.",
                 name))
             .culprit(name);
@@ -39,8 +39,8 @@ void diagnoseUdpOnlyNode(std::string_view name, const Reachability& reach, Hypot
     FindingBuilder finding(CauseCode::TcpBlocked, Severity::Warning, name);
     finding.text(phrase("TCP blocked: {0} ({1})", name, reach.address.toString()))
         .evidence(phrase("The node responds to UDP pings, but TCP connections to it fail"))
-        .advice(phrase("Allow TCP on the gossip port of {0}. Without TCP, peers cannot push/pull "
-                       "with the node, so missed gossip is never repaired.",
+        .advice(phrase("Allow TCP on {0}'s gossip port. Without TCP, peers cannot push/pull with "
+                       "the node, so missed gossip is never repaired.",
                        name))
         .culprit(name);
     out.addCandidate(finding.build());
@@ -53,8 +53,8 @@ void reportPacketLoss(std::string_view name, const Reachability& reach, Hypothes
         .evidence(counted(static_cast<std::size_t>(std::popcount(reach.lostBits)),
                           "{0} recent ping from this host was lost",
                           "{0} recent pings from this host were lost"))
-        .advice(phrase("Check the network interface, link and load of {0}. Packet loss causes "
-                       "peers to suspect the node intermittently.",
+        .advice(phrase("Check {0}'s network interface, link and load. Packet loss causes peers to "
+                       "suspect the node intermittently.",
                        name))
         .culprit(name);
     out.addConfirmed(finding.build());
@@ -68,8 +68,8 @@ void reportHungNode(const MemberStatus& status, const Reachability& reach, Hypot
                       ? phrase("The node responds to neither TCP requests nor UDP pings")
                       : phrase("TCP connections are accepted, but no data is received"))
         .advice(phrase(
-            "Check whether the process of {0} is stopped, swapped out or blocked, or whether a "
-            "proxy accepts its connections. Do not remove the node: it may still be running.",
+            "Check whether {0}'s process is stopped, swapped out or blocked, or whether a proxy is "
+            "accepting connections on its behalf. Do not remove the node: it may still be running.",
             name))
         .culprit(name);
     out.addCandidate(finding.build());
@@ -79,7 +79,7 @@ void reportStalledGossip(std::string_view name, Hypotheses& out) {
     FindingBuilder finding(CauseCode::GossipStalled, Severity::Critical, name);
     finding.text(phrase("Gossip stalled: {0} (push/pull does not complete)", name))
         .evidence(phrase("The node responds to TCP pings but not to other TCP requests"))
-        .advice(phrase("Check the log and a thread dump of {0} for a blocked event handler or "
+        .advice(phrase("Check {0}'s logs and a thread dump for a blocked event handler or "
                        "delegate. A restart is needed only if the handler stays blocked.",
                        name))
         .culprit(name);
@@ -101,7 +101,8 @@ void detectUnresponsiveNodes(const RuleContext& context, Hypotheses& out) {
         const bool isAmbiguous =
             reach->hasAmbiguousAddress() ||
             ((hasLoss || reach->isTcpOnly()) && hasSharedAddress(snapshot, context.names, member));
-        // A single missed response is not significant.
+        // A single failed poll can be chance, so require repeated failures, and more of them if the
+        // node is losing packets. A one-time poll has only one result to use.
         const bool isPersistent =
             snapshot.isOneShot() || (reach->failures > (reach->hasRecentLoss() ? 3u : 1u) &&
                                      snapshot.now() > *reach->failedSince + kTwoPollsTime);

@@ -47,8 +47,8 @@ void reportAdvertiseMismatch(std::string_view name, const base::Endpoint& advert
     finding.text(phrase("NAT or wrong advertise address: {0}", name))
         .evidence(phrase("{0} responds at {1} but advertises {2}", name, answers.toString(),
                          advertised.toString()))
-        .advice(phrase("Check the advertise address of {0} and any NAT in front of it. New peers "
-                       "will try to reach the node at {1}.",
+        .advice(phrase("Check {0}'s advertise address and any NAT in front of it. New peers will "
+                       "try to reach the node at {1}.",
                        name, advertised.toString()))
         .culprit(name);
     out.push_back(finding.build());
@@ -61,8 +61,7 @@ void reportUndialableAddress(std::string_view name, const base::Endpoint& addres
         .text(loopback ? phrase("Loopback advertise address: {0} ({1})", name, address.toString())
                        : phrase("Invalid advertise address: {0} ({1})", name, address.toString()))
         .evidence(phrase("Other nodes use routable addresses and cannot reach this address"))
-        .advice(phrase("Set the advertise address of {0} to an address that its peers can reach.",
-                       name))
+        .advice(phrase("Set {0}'s advertise address to one that its peers can reach.", name))
         .node(name);
     out.push_back(finding.build());
 }
@@ -116,7 +115,8 @@ void AddressChecker::detectSourceMismatches(const ClusterSnapshot& snapshot,
             continue;
         }
         if (probeSource.name != node && !probeSource.name.empty()) {
-            // A restart under a new name is reported by another rule.
+            // A different node responded than expected. If both names are listed at the same
+            // address, the process has restarted under a new name, which another rule reports.
             const auto successor = snapshot.matrix().findMember(probeSource.name);
             const auto predecessor = snapshot.matrix().findMember(node);
             if (successor && predecessor &&
@@ -246,7 +246,9 @@ void AddressChecker::collectFindings(const ClusterSnapshot& snapshot,
         } else if (advertised.ip.isLoopback() || listedAt.ip.isLoopback()) {
             loopback.insert(member);
         } else {
-            // The address of a Swimscope node does not indicate which network the cluster uses.
+            // Count the nodes with a non-loopback address, because loopback addresses are a fault
+            // only if such nodes exist. Omit dead nodes and Swimscope's own nodes, which do not
+            // indicate which network the cluster uses.
             elsewhere += status.verdict() != Verdict::Dead && !status.isSwimscopeNode() ? 1 : 0;
             findOtherAddresses(member);
         }

@@ -26,7 +26,9 @@ private:
         base::Endpoint claimed;
         base::Endpoint source;
         std::string name;
-        /// Number of consecutive reverse probes with the same mismatch.
+        /// Number of consecutive pings from the node that showed the same mismatch. Swimscope
+        /// requests these pings (reverse probes) to check the name and address that the node sends
+        /// from.
         std::size_t mismatches = 0;
     };
     struct GossipedAddress {

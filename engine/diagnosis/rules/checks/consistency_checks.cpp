@@ -11,8 +11,9 @@ void ConsistencyChecks::handleView(const poller::MemberView& view, const apps::U
     if (view.partial || view.observer.empty()) {
         return;
     }
-    // Skip Swimscope nodes. Until such a node has peers, its Lamport clocks are unrelated to the
-    // cluster's, so comparing them would produce false findings.
+    // Skip nodes that are run by a Swimscope instance. Until such a node has peers, its Serf
+    // Lamport clocks are unrelated to the cluster's, so comparing them would produce false
+    // findings.
     const poller::ViewRow* selfRow = view.find(view.observer);
     if (selfRow != nullptr && apps::isSwimscope(selfRow->identity->meta())) {
         return;

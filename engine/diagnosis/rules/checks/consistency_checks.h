@@ -15,8 +15,9 @@
 namespace swimscope::diagnosis {
 
 /// Runs the checks that compare nodes: settings, versions, addresses, round-trip times and
-/// application state. The findings of these checks are always reported, because they use data that
-/// the nodes report themselves.
+/// application state. These checks use data that the nodes report themselves. Their findings are
+/// therefore reported directly, unlike causes that are inferred from symptoms and compete with
+/// other explanations.
 class ConsistencyChecks {
 public:
     void handleView(const poller::MemberView& view, const apps::UserState& state);

@@ -35,7 +35,9 @@ void LeaveIntentChecker::handleView(const poller::MemberView& view,
             const auto intent = before->second.find(member);
             known = intent == before->second.end() ? nullptr : &intent->second;
         }
-        // A push/pull transfers the Lamport time of the intent, but not the intent itself.
+        // In a push/pull, a member that missed a leave intent adopts the intent's Lamport time
+        // without refuting the intent. Equal times therefore do not clear an intent that the member
+        // is known to have missed.
         const bool isStale = known && known->missedByMember && known->ltime == ltime;
         const bool isSuperseded =
             selfTime != m_selfTimes.end() &&
@@ -82,7 +84,8 @@ void LeaveIntentChecker::collectFindings(const ClusterSnapshot& snapshot,
             if (!responder || !live || selfTime == m_selfTimes.end() || isSuperseded) {
                 continue;
             }
-            // The member may be about to refute the intent.
+            // The member may be about to refute the leave intent. Report the intent only if both
+            // nodes were polled after gossip had time to spread.
             const base::Instant due = intent.since + snapshot.gossipPropagationTime();
             if (snapshot.view(*live).requestedAt < due ||
                 snapshot.view(*responder).requestedAt < due) {
@@ -92,7 +95,9 @@ void LeaveIntentChecker::collectFindings(const ClusterSnapshot& snapshot,
             reporters[member].push_back(agent);
         }
     }
-    // Request another poll of the agents that were polled before the member itself.
+    // An agent that was polled before the member could not be compared with it at that time.
+    // Request another poll if such an agent had a later Lamport time for the member, which may be a
+    // stale leave intent.
     for (const auto& [member, reported] : m_reportedTimes) {
         const auto selfTime = m_selfTimes.find(member);
         const base::Instant due = reported.since + snapshot.gossipPropagationTime();
@@ -112,9 +117,8 @@ void LeaveIntentChecker::collectFindings(const ClusterSnapshot& snapshot,
             .text(plural(agents.size(), "Stale leave intent: {0} lists running node {1} as leaving",
                          "Stale leave intent: {0} list running node {1} as leaving",
                          formatList(agents), member))
-            .evidence(
-                phrase("These agents store a later Lamport time for {0} than the node itself does",
-                       member))
+            .evidence(phrase("These agents have a later Lamport time for {0} than the node's own",
+                             member))
             .advice(
                 phrase("Rejoin the cluster by running this command on {0}: {1}", member, command))
             .culprit(member)

@@ -24,14 +24,15 @@ private:
     struct Intent {
         std::uint64_t ltime = 0;
         base::Instant since{};
-        /// True if the member was polled later and had an earlier Lamport time, so it never
-        /// received the intent.
+        /// True if the member never received the leave intent: a later poll of the member still
+        /// showed a Lamport time below the intent's.
         bool missedByMember = false;
     };
 
     void recordLamportTime(const std::string& member, std::uint64_t ltime, base::Instant at);
 
-    /// The status Lamport time that each agent reports for itself.
+    /// For each Serf agent, the Lamport time of its latest join or leave intent, as reported by the
+    /// agent itself.
     std::map<std::string, std::uint64_t, std::less<>> m_selfTimes;
     /// For each member, the highest status Lamport time that any agent reported for it before the
     /// member itself was polled.

@@ -14,10 +14,13 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Number of consecutive rounds that a link must fail while the reverse direction works.
+/// Number of consecutive probe rounds in which a link must fail before it is reported, if the
+/// reverse direction works. kFailuresIfDelivered applies instead if a separate test showed that
+/// packets do arrive in the failing direction.
 constexpr std::uint32_t kFailuresInARow = 2;
 constexpr std::uint32_t kFailuresIfDelivered = 3;
-/// Maximum time until a round reaches the one-way tests in a typical cluster.
+/// Maximum time to wait for the one-way tests, which show in which direction a failed link drops
+/// packets. They run only after all pairs of nodes have been probed.
 constexpr base::Duration kOneWayTestDelay = 30s;
 /// A node that fails to reach at least this many peers gets one finding instead of one per link.
 constexpr std::size_t kMinFailedPeers = 3;
@@ -70,7 +73,8 @@ void LinkChecker::handleLinkProbe(base::Instant now, const poller::LinkProbed& p
     link.from = *from;
     link.to = *to;
     link.last = now;
-    // A failed one-way test overrides an earlier successful probe.
+    // A one-way test checks packet delivery in a single direction. If that test failed, treat the
+    // link as failing even if the earlier probe succeeded.
     const bool lost = probe.oneWayDelivered && !*probe.oneWayDelivered;
     if (probe.verdict == poller::LinkProbed::Verdict::Reachable && !lost) {
         link.failures = 0;
@@ -82,12 +86,13 @@ void LinkChecker::handleLinkProbe(base::Instant now, const poller::LinkProbed& p
         link.firstFailure = now;
     }
     if (probe.oneWayDelivered) {
-        // A one-way test is sent only after a failed probe. That failure is already counted, so do
-        // not count it again.
+        // This event is the result of a one-way test, which checks a single direction after a probe
+        // has failed. That probe failure is already counted, so do not count it again.
         link.oneWayDelivered = probe.oneWayDelivered;
         link.failures = std::max(link.failures, 1u);
     } else {
-        // The one-way result stays valid until that test is repeated.
+        // Another probe failed. Keep the result of the last single-direction delivery test, which
+        // stays valid until that test is repeated.
         ++link.failures;
     }
 }
@@ -174,7 +179,7 @@ LinkChecker::Groups LinkChecker::findGroups(const ClusterSnapshot& snapshot,
     std::size_t across = 0;
     std::size_t members = 0;
     for (auto& [first, names] : byGroup) {
-        // A single node is reported as isolated, not as a group.
+        // A group of one node is not a partition. That node is reported separately as isolated.
         if (names.size() < 2) {
             return {};
         }
@@ -221,7 +226,7 @@ bool LinkChecker::detectPartition(const ClusterSnapshot& snapshot,
     FindingBuilder finding(CauseCode::Partition, Severity::Critical, "cluster");
     finding.text(formatPartition(groups))
         .evidence(phrase("All pairs were probed, and every ping between the groups failed"))
-        .evidence(phrase("A node that reaches several groups relays gossip between them, which "
+        .evidence(phrase("A node that can reach several groups relays gossip between them, which "
                          "causes repeated mutual suspicions"))
         .advice(phrase("Check routing and firewalls between the groups."));
     for (std::size_t i = 0; i < groups.size(); ++i) {
@@ -238,10 +243,10 @@ void LinkChecker::reportPacketLoss(const std::string& name, std::size_t partners
                                    std::vector<Finding>& out) const {
     FindingBuilder finding(CauseCode::PacketLoss, Severity::Warning, name);
     finding.text(phrase("High UDP packet loss: {0}", name))
-        .evidence(phrase("Pings between this node and {0} peers fail, while its other links work",
+        .evidence(phrase("Pings between this node and {0} peers fail, but its other links work",
                          partners))
-        .advice(phrase("Check the network interface, link and load of {0}. Packet loss causes "
-                       "peers to suspect the node intermittently.",
+        .advice(phrase("Check {0}'s network interface, link and load. Packet loss causes peers to "
+                       "suspect the node intermittently.",
                        name))
         .culprit(name);
     out.push_back(finding.build());
@@ -260,7 +265,8 @@ std::vector<bool> LinkChecker::detectIsolatedNodes(const ClusterSnapshot& snapsh
     std::vector<std::vector<std::uint32_t>> partners(m_names.size());
     std::vector<base::Instant> failsSince(m_names.size(), base::Instant::max());
     for (const Link* link : bad) {
-        // A known one-way failure is not packet loss.
+        // Do not count a link that is known to drop packets in only one direction. That is a fault
+        // of the link, not packet loss at one of its nodes.
         const Link* back = this->findLink(link->to, link->from);
         if (!back || !findOneWayFailure(*link, *back)) {
             partners[link->from].push_back(link->to);
@@ -270,7 +276,8 @@ std::vector<bool> LinkChecker::detectIsolatedNodes(const ClusterSnapshot& snapsh
             failsSince[end] = std::min(failsSince[end], link->firstFailure);
         }
     }
-    // Ignore successes from before the node's first failure.
+    // Count each node's working links. Ignore links that were last probed before the node's first
+    // failure, because they may have failed since.
     for (const auto& entry : m_links) {
         for (const std::uint32_t end : {entry.second.from, entry.second.to}) {
             if (entry.second.failures == 0 && entry.second.last >= failsSince[end]) {
@@ -307,7 +314,8 @@ std::vector<bool> LinkChecker::detectIsolatedNodes(const ClusterSnapshot& snapsh
             continue;
         }
         isolated[id] = true;
-        // With heavy packet loss, all probes can fail once by chance.
+        // With heavy packet loss, all of a node's links can fail once by chance. Report the node as
+        // isolated only after each link has failed repeatedly.
         const bool again = std::all_of(bad.begin(), bad.end(), [id](const Link* link) {
             return (link->from != id && link->to != id) || link->failures >= kFailuresInARow;
         });
@@ -337,7 +345,7 @@ Finding LinkChecker::makeIsolationFinding(const ClusterSnapshot& snapshot, std::
                   : phrase("Node isolated: {0} (no connectivity to or from {1})", name, members))
         .node(name)
         .evidence(phrase("Every indirect probe between this node and its peers failed"))
-        .advice(phrase("Check the network of {0}, starting with UDP.", name))
+        .advice(phrase("Check {0}'s network, starting with UDP.", name))
         .build();
 }
 
@@ -372,7 +380,9 @@ const LinkChecker::Link* LinkChecker::findOneWayFailure(const Link& a, const Lin
 void LinkChecker::reportLinkFailure(const ClusterSnapshot& snapshot, const Link& bad,
                                     std::vector<Finding>& out) const {
     const Link* back = findLink(bad.to, bad.from);
-    // Wait for the one-way tests, which run after all pairs have been probed.
+    // Probes fail from both ends even if only one direction is broken, because the ack needs the
+    // reverse path. Wait for the one-way tests, which identify the broken direction and run after
+    // all pairs have been probed.
     if (!snapshot.isOneShot() && back && back->failures > 0 && !bad.oneWayDelivered &&
         !back->oneWayDelivered &&
         snapshot.now() < std::min(bad.firstFailure, back->firstFailure) + kOneWayTestDelay) {
@@ -381,7 +391,8 @@ void LinkChecker::reportLinkFailure(const ClusterSnapshot& snapshot, const Link&
     // Ignore a reverse measurement that predates this failure.
     const bool current = back && back->last >= bad.firstFailure;
     if (current && back->failures > 0) {
-        // A link that worked before can lose three packets in a row by chance.
+        // On a link that worked before, the probes from both ends and the single-direction test can
+        // all be lost by chance. Treat the failure as persistent only after a further failed probe.
         const bool isPersistent = bad.failures + back->failures > kFailuresInARow;
         if (const Link* cut = findOneWayFailure(bad, *back)) {
             if (snapshot.isOneShot() || isPersistent || !(bad.hasSucceeded || back->hasSucceeded)) {
@@ -394,7 +405,8 @@ void LinkChecker::reportLinkFailure(const ClusterSnapshot& snapshot, const Link&
         }
         return;
     }
-    // A failure in only one direction may be chance, especially if the one-way test passed.
+    // The probe failed from only one end, which may be chance, so require repeated failures.
+    // Require more of them if a separate test showed that packets do arrive in this direction.
     const std::uint32_t enough = hasPassedOneWayTest(bad) ? kFailuresIfDelivered : kFailuresInARow;
     if (bad.failures >= enough) {
         current ? reportAsymmetricLink(bad, out) : reportBrokenLink(bad, nullptr, out);

@@ -31,7 +31,8 @@ private:
         std::uint32_t from = 0;
         std::uint32_t to = 0;
         std::uint32_t failures = 0;
-        /// Result of the one-way test for this direction. Set only while the link fails.
+        /// Whether packets from `from` arrive at `to`, tested without the reverse path that an ack
+        /// needs. Set only while probes on this link fail.
         std::optional<bool> oneWayDelivered;
         bool hasSucceeded = false;
         base::Instant firstFailure{};

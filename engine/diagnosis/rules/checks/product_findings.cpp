@@ -19,7 +19,8 @@ void detectMixedProducts(const ClusterSnapshot& snapshot, std::vector<Finding>& 
             continue;
         }
         const std::string& product = snapshot.status(member).role()->product;
-        // Ignore Swimscope nodes, because they can join a cluster of any product.
+        // Ignore nodes that are run by a Swimscope instance, because they can join a cluster of any
+        // product.
         if (!product.empty() && product != "Swimscope") {
             products[product].emplace_back(names[member]);
         }

@@ -7,8 +7,9 @@
 
 namespace swimscope::diagnosis {
 
-/// Reports a cluster with nodes of two different products, which usually results from a reused
-/// address.
+/// Reports a cluster with nodes of two different products, such as Consul and Nomad. This usually
+/// happens when a node reuses the address of another cluster's former member, so that the two
+/// clusters merge.
 void detectMixedProducts(const ClusterSnapshot& snapshot, std::vector<Finding>& out);
 
 }  // namespace swimscope::diagnosis

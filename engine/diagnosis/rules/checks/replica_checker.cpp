@@ -54,7 +54,8 @@ Phrase formatNotification(const apps::AlertmanagerNotification& entry) {
                   entry.receiver, entry.integration);
 }
 
-/// A set of replicas that are connected through shared organizations.
+/// A set of Alertmanager replicas that are linked by serving the same Grafana organizations. Only
+/// replicas of the same organization share state.
 struct ReplicaGroup {
     std::set<std::string> organizations;
     std::vector<std::string> names;
@@ -128,8 +129,8 @@ void ReplicaChecker::handleView(const poller::MemberView& view,
         record.description = formatNotification(entry);
         record.organization = entry.organization;
         record.expiresAt = entry.expiresAt;
-        // The timestamp changes with every notification, so it is left out. Replicas are compared
-        // only by whether they have the entry.
+        // Replicas are compared only by whether they have this notification log entry. The entry's
+        // timestamp is left out, because it changes with every notification.
         record.content = record.description.english();
         std::string id = record.content + entry.organization;
         notifications.insert_or_assign(std::move(id), std::move(record));
@@ -157,20 +158,21 @@ void ReplicaChecker::collectFindings(const ClusterSnapshot& snapshot,
         snapshot,
         {&Replica::silences, CauseCode::StateDiverged,
          base::Template<2>("Replica state diverged: {0} silences missing on {1}"),
-         base::Template<0>(
-             "Set the silence again on a replica that has the correct version. Replicas with "
-             "missing records probably do not receive gossip or dropped a large message.")},
+         base::Template<0>("Set the silence again on a replica that has the correct version. "
+                           "Replicas with missing records are probably not receiving gossip, or "
+                           "they dropped a large message.")},
         out);
     detectDivergedRecords(
         snapshot,
         {&Replica::notifications, CauseCode::StateDiverged,
          base::Template<2>("Replica state diverged: {0} notifications missing on {1}"),
-         base::Template<0>("Check that the replica receives gossip. Expect duplicate "
+         base::Template<0>("Check that the replica is receiving gossip. Expect duplicate "
                            "notifications until it does.")},
         out);
 }
 
-/// Reports groups of replicas that gossip with each other but have no organization in common.
+/// Reports groups of Alertmanager replicas that gossip with each other but serve no Grafana
+/// organization in common, and so share no state.
 void ReplicaChecker::detectDisjointReplicas(const ClusterSnapshot& snapshot,
                                             std::vector<Finding>& out) const {
     std::vector<ReplicaGroup> groups;
@@ -220,7 +222,8 @@ std::string ReplicaChecker::findOrganization(const RecordKind& kind, const std::
     return {};
 }
 
-/// Returns true if the latest views of the replicas disagree on the record.
+/// Returns true if the Alertmanager replicas disagreed on the silence or notification `id` at their
+/// latest polls.
 bool ReplicaChecker::hasRecordDiverged(const ClusterSnapshot& snapshot, const RecordKind& kind,
                                        const std::string& id) const {
     const std::string organization = findOrganization(kind, id);
@@ -251,7 +254,8 @@ std::optional<ReplicaChecker::RecordVariants> ReplicaChecker::collectVariants(
         if (!snapshot.findResponder(name) || !replica.organizations.contains(organization)) {
             continue;
         }
-        // Require two polls, both after the newest version had time to spread.
+        // Replication takes time, so compare a replica only if it returned the same content in two
+        // polls, both after the newest version of the record had time to spread.
         const std::optional<std::string> variant = (replica.*kind.store).stableContent(id);
         if (replica.views < 2 || !variant ||
             replica.previousPollAt < reportedAt + kRecordPropagationTime) {

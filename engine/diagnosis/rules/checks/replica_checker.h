@@ -47,7 +47,7 @@ private:
         base::Instant since{};
     };
     using Records = std::map<std::string, Record>;
-    /// A replica's records of one kind, from its latest and previous views.
+    /// An Alertmanager replica's silences or notifications, from its latest and previous polls.
     struct RecordStore {
         Records current;
         Records previous;
@@ -58,8 +58,8 @@ private:
     };
     struct Replica {
         std::size_t views = 0;
-        /// The organizations that the replica serves. The empty name stands for a plain
-        /// Alertmanager, which has none.
+        /// The Grafana organizations that the replica serves. A standalone Alertmanager has no
+        /// organizations and is represented by the empty name.
         std::set<std::string> organizations;
         base::Instant polledAt{};
         base::Instant previousPollAt{};

@@ -12,8 +12,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Number of samples that a link needs before it is compared with other links. WindowedMin also
-/// uses this value as its block size.
+/// Number of round-trip samples that a link needs before it is compared with other links. Also the
+/// number of samples per block over which WindowedMin takes the minimum.
 constexpr std::uint32_t kSamples = 3;
 /// A node needs kMinLinksPerNode measured links for its median to be computed. Outlier detection
 /// needs kMinLinks measured links in total.
@@ -171,8 +171,8 @@ void RttChecker::detectSlowLinks(const std::vector<Link>& links, const MedianRtt
         if (expected == base::Duration::zero()) {
             continue;
         }
-        // A round trip takes equally long from either end, so a difference means that one node was
-        // busy.
+        // Do not report the link as slow if the measurement from its other end is fast. Both
+        // measurements use the same network path, so a difference means that one node was busy.
         const auto back = m_links.find({*link.to, *link.from});
         const bool quickBack = back != m_links.end() && back->second.hasEnoughSamples() &&
                                back->second.value() <= expected + allowance;

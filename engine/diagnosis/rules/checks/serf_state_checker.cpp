@@ -11,13 +11,16 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// A clock value that no agent has reported for this many rounds is discarded.
+/// A recorded peak of a Serf Lamport clock is discarded if no agent has reported it for this many
+/// poll rounds. The clocks reset when the whole cluster restarts, so an old peak would make every
+/// agent appear to lag.
 constexpr std::uint64_t kClockRounds = 4;
 /// Minimum time between two recorded clock peaks, and maximum number of peaks kept per clock. A
 /// peak is the highest value of the clock on any agent at that time.
 constexpr base::Duration kClockStep = std::chrono::milliseconds(250);
 constexpr std::size_t kClockSteps = 64;
-/// Minimum lag to report. Gossip may lose a few events until the next push/pull.
+/// Minimum number of ticks by which an agent's Lamport clock must lag to be reported. A smaller lag
+/// is normal, because gossip may lose a few events until the next push/pull.
 constexpr std::uint64_t kClockLag = 16;
 
 }  // namespace
@@ -79,7 +82,8 @@ SerfStateChecker::Lag SerfStateChecker::measureLag(std::size_t clockIndex, std::
         lag.ticks = known->clock - clock;
         lag.leader = known->agent;
     }
-    // Drop outdated peaks, because the clocks reset when the whole cluster restarts.
+    // Drop the highest recorded clock values if no agent has reported them recently, because
+    // Lamport clocks reset when the whole cluster restarts.
     while (!peaks.empty() && peaks.back().seen + kClockRounds * m_agents.size() < m_responseCount) {
         peaks.pop_back();
     }
@@ -108,11 +112,12 @@ void SerfStateChecker::detectLaggingClocks(const ClusterSnapshot& snapshot,
         base::Template<3> lags;
     };
     constexpr ClockDescription kClockKinds[kClocks] = {
-        {"member", base::Template<3>("Missed joins and leaves: {0} (member clock {1} behind {2})")},
-        {"event", base::Template<3>("Missed user events: {0} (event clock {1} behind {2})")},
-        {"query", base::Template<3>("Missed queries: {0} (query clock {1} behind {2})")}};
-    // Also compare with the agents' current clock values. If no agent is still at a recorded peak,
-    // that peak dates from before a cluster restart.
+        {"member",
+         base::Template<3>("Missed joins and leaves: {0} (member clock is {1} behind {2})")},
+        {"event", base::Template<3>("Missed user events: {0} (event clock is {1} behind {2})")},
+        {"query", base::Template<3>("Missed queries: {0} (query clock is {1} behind {2})")}};
+    // Find the highest current value of each Lamport clock. A recorded maximum above that value
+    // dates from before a cluster restart and must not count as lag.
     std::array<std::uint64_t, kClocks> newest{};
     for (const auto& [name, agent] : m_agents) {
         for (std::size_t clockIndex = 0; snapshot.findResponder(name) && clockIndex < kClocks;
@@ -136,12 +141,12 @@ void SerfStateChecker::detectLaggingClocks(const ClusterSnapshot& snapshot,
             FindingBuilder finding(CauseCode::StateDiverged, Severity::Warning,
                                    name + "|" + kind.name);
             finding.text(phrase(kind.lags, name, lag.ticks, lag.leader))
-                .evidence(
-                    phrase("The agent's Lamport clock is at {0} and lagged in the last two polls",
-                           agent.lags[clockIndex].clock))
-                .advice(phrase(
-                    "Check that {0} receives gossip. Push/pull alone updates it only occasionally.",
-                    name))
+                .evidence(phrase(
+                    "The agent's Lamport clock is at {0} and was behind in the last two polls",
+                    agent.lags[clockIndex].clock))
+                .advice(phrase("Check that {0} is receiving gossip. Push/pull alone updates it "
+                               "only occasionally.",
+                               name))
                 .node(name);
             out.push_back(finding.build());
         }

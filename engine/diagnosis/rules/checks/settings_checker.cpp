@@ -21,19 +21,23 @@ constexpr std::size_t kMinGroupSize = 3;
 /// stays slow until the rate rises above kSlowRateExit times the median.
 constexpr double kSlowRateEnter = 0.6;
 constexpr double kSlowRateExit = 0.75;
-/// Minimum and maximum number of reverse probes used to estimate a node's probe rate. An estimate
-/// from fewer samples is unreliable. The node may not probe at all between two samples, and it also
-/// sends pings on behalf of peers (protocol.md 5.3).
+/// Minimum and maximum number of samples used to estimate a node's probe rate. Each sample is the
+/// sequence number of a ping that Swimscope asked the node to send. Too few samples are unreliable,
+/// because the node may not probe at all between two samples, and it also sends pings on behalf of
+/// peers (protocol.md 5.3).
 constexpr std::size_t kMinRateSamples = 5;
 constexpr std::size_t kMaxRateSamples = 24;
-/// The sampled period must cover at least this many probes at the median rate.
+/// A node is reported as probing slowly only if it was observed for long enough that a typical node
+/// would have sent this many probes.
 constexpr double kMinExpectedProbes = 12;
 
-/// Probes per second in the fastest profiles, plus a margin. A higher rate includes indirect pings
-/// for peers.
+/// Highest plausible probe rate per second: that of memberlist's fastest default configuration,
+/// plus a margin. A higher measured rate includes indirect pings for peers, so it does not reflect
+/// the node's settings.
 constexpr double kMaxProbeRate = 1.15;
 
-/// Rates are compared only if at most one in this many nodes is unhealthy.
+/// The nodes' probe rates are compared only if at most one in this many nodes is unhealthy. Failed
+/// probes slow down probing and cause indirect pings, which distorts the rates.
 constexpr std::size_t kUnhealthyRatio = 8;
 
 /// The value of a setting that at least two thirds of the nodes share.
@@ -88,7 +92,8 @@ bool isVersionRangeSuperset(base::BytesView other, base::BytesView typical) {
            other[3] <= typical[3] && other[4] >= typical[4];
 }
 
-/// Returns true for a Swimscope node, whose settings are not a fault of the cluster.
+/// Returns true if the node is run by a Swimscope instance. Such a node only monitors the cluster,
+/// so its differing settings are not reported.
 bool isSwimscopeNode(const ClusterSnapshot& snapshot, const std::string& name) {
     const auto member = snapshot.matrix().findMember(name);
     return member && snapshot.status(*member).isSwimscopeNode();
@@ -118,8 +123,9 @@ bool isUnhealthy(const ClusterSnapshot& snapshot, std::size_t member) {
 }  // namespace
 
 TimingProfile classifyProfile(base::Duration probeTimeout) {
-    // The thresholds lie between the profiles' 200 ms, 500 ms and 3 s, with a margin for the nack's
-    // transit time.
+    // memberlist's local, LAN and WAN defaults have probe timeouts of 200 ms, 500 ms and 3 s. The
+    // thresholds lie between these values, with a margin because the timeout is measured from a
+    // nack and includes its transit time.
     if (probeTimeout < 400ms) {
         return TimingProfile::Local;
     }
@@ -255,8 +261,8 @@ void SettingsChecker::checkProbeRate(const ClusterSnapshot& snapshot, std::vecto
     }
     const auto middle = rates.begin() + static_cast<std::ptrdiff_t>(rates.size() / 2);
     std::nth_element(rates.begin(), middle, rates.end());
-    // With many unhealthy nodes, all nodes slow down and ping for each other, so rates do not
-    // reflect settings.
+    // With many unhealthy nodes, all nodes probe more slowly (Lifeguard) and send indirect pings
+    // for each other. The measured probe rates then do not reflect the configured probe intervals.
     const bool ratesAreReliable = !linksFail &&
                                   kUnhealthyRatio * unhealthy.size() <= snapshot.memberCount() &&
                                   *middle <= kMaxProbeRate;
@@ -265,7 +271,8 @@ void SettingsChecker::checkProbeRate(const ClusterSnapshot& snapshot, std::vecto
         const double limit = (timing.probesSlowly ? kSlowRateExit : kSlowRateEnter) * *middle;
         const bool slow = all && all->perSecond() < limit &&
                           *middle * base::toSeconds(all->period) >= kMinExpectedProbes;
-        // Keep an existing finding while the rates are unreliable, but do not start a new one.
+        // Failures in the cluster distort the measured probe rates. While they do, a node that is
+        // already marked as slow stays marked, but no further node is marked.
         timing.probesSlowly =
             slow && (timing.probesSlowly || (ratesAreReliable && !unhealthy.contains(name)));
         if (!timing.probesSlowly || isSwimscopeNode(snapshot, name)) {

@@ -18,8 +18,9 @@ TimingProfile classifyProfile(base::Duration probeTimeout);
 /// Returns "local", "LAN" or "WAN".
 const char* profileName(TimingProfile profile);
 
-/// Infers node settings from behavior and reports nodes that differ from the majority. Timing comes
-/// from nacks and reverse probes, encryption from responses, and versions from member lists.
+/// Infers node settings from behavior and reports nodes that differ from the majority. The probe
+/// timeout comes from nack delays, the probe rate from ping sequence numbers, encryption from
+/// responses, and versions from member lists.
 class SettingsChecker {
 public:
     void handleLinkProbe(const poller::LinkProbed& probe);
@@ -35,7 +36,9 @@ private:
     struct ProbeStats {
         base::Duration probeTimeout = base::Duration::max();
         std::size_t nacks = 0;
-        /// Probe counts between the most recent reverse probes, oldest first.
+        /// Number of probes that the node sent in each recent sampling period, oldest first. The
+        /// counts are derived from the sequence numbers of pings that Swimscope asked the node to
+        /// send.
         std::deque<poller::ProbeCount> probeCounts;
         /// True if the node probes less often than its peers. Updated with hysteresis.
         bool probesSlowly = false;

@@ -17,21 +17,22 @@ enum class BadgeDetail { None, PrimaryOnly, All };
 double badgeSize() {
     return std::round(QFontMetricsF(fontForRole(FontRole::TinyStrong)).capHeight()) + 4;
 }
-/// Returns the distance between the centers of adjacent badges.
+/// Returns the distance between the centers of adjacent badges. A badge is a numbered icon beside a
+/// node that represents one of its gossip keys.
 double badgeSpacing() {
     return badgeSize() + 1;
 }
 
-/// Returns the distance from a node's center to its first badge. If there is enough space, the
-/// badge lies outside the selection rings.
+/// Returns the distance from a node's center to the first badge that shows one of its gossip keys.
+/// If there is enough space, the badge lies outside the rings that mark a selected node.
 double firstBadgeOffset(const MapScene& scene) {
     const double gap = scene.isRing() ? std::clamp(scene.pitch() / 4, 8.0, 18.0) : 3;
     return scene.radius() + gap + badgeSize() / 2;
 }
 
-/// Returns true if `badges` badges fit beside each node. In a ring, the badges extend toward the
-/// center, where there is less space between neighboring nodes. In a grid, they extend to the
-/// right.
+/// Returns true if `badges` gossip key icons fit beside each node. In a ring layout, the icons
+/// extend toward the center, where there is less space between neighboring nodes. In a grid, they
+/// extend to the right.
 bool canFitBadges(const MapScene& scene, std::size_t badges) {
     const double last = firstBadgeOffset(scene) + static_cast<double>(badges - 1) * badgeSpacing();
     if (!scene.isRing()) {

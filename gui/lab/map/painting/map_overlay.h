@@ -11,7 +11,7 @@ namespace swimscope::gui {
 
 /// Paints the probe timer arcs and suspicion countdowns around the nodes.
 void paintTimers(QPainter& painter, const MapScene& scene, MapSprites& sprites);
-/// Highlights the nodes that have received the tracked gossip message.
+/// Highlights the nodes that have received the gossip update that the user chose to track.
 void paintGossipRecipients(QPainter& painter, const MapScene& scene);
 void paintSelection(QPainter& painter, const MapScene& scene, const MapLabels& labels);
 /// Paints the captions in the map's corners: suspicion counts, active link faults, the number of

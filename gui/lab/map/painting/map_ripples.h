@@ -16,8 +16,9 @@ public:
     /// Maximum number of simultaneous ripples. More would be impossible to follow.
     static constexpr std::size_t kMaxRipples = 60;
 
-    /// Records whether the map shows actual states and which node is the viewpoint. Returns false
-    /// if either has changed.
+    /// Records whether the map shows the nodes' real states, and whose member list it shows
+    /// otherwise. Returns false if either has changed. Nodes then look different without having
+    /// changed state, and must not be animated.
     bool setViewpoint(bool showActualState, sim::HostId viewpoint);
     void add(const std::vector<int>& nodes, double wallMs);
     void clear() { m_ripples.clear(); }

@@ -55,8 +55,9 @@ private:
 
 /// Returns true if the painter produces vector output (SVG) rather than pixels.
 bool isVectorPainter(const QPainter& painter);
-/// Paints a node's shape and fault mark, without any selection background. Adds a small dot if this
-/// node reports the selected node as suspect or dead.
+/// Paints a node's state symbol and the overlay for an injected fault, without any selection
+/// background. Adds a small dot if this node's member list shows the selected node as suspect or
+/// dead.
 void paintNode(QPainter& painter, const QPointF& center, double radius, const NodeStyle& style);
 
 }  // namespace swimscope::gui

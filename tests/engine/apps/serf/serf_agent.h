@@ -30,8 +30,8 @@ struct TestAgent {
     }
 
     explicit TestAgent(Tags tags = {}) : serf(localOptions(std::move(tags))) {
-        handle(swim::Joined{member("us")});
-        handle(swim::Joined{member("x")});
+        handle(swim::NodeJoined{member("us")});
+        handle(swim::NodeJoined{member("x")});
     }
     AppOutput handle(swim::Event event) {
         AppOutput out;

@@ -125,7 +125,7 @@ TEST(SerfProtocol, AppliesAndRebroadcastsIntents) {
     ASSERT_EQ(changes.size(), 1u);
     EXPECT_EQ(changes[0].status, "leaving");
     EXPECT_EQ(agent.gossip(), std::vector<base::Bytes>{intent});
-    agent.handle(swim::Left{TestAgent::member("x")});
+    agent.handle(swim::NodeLeft{TestAgent::member("x")});
     EXPECT_EQ(agent.status("x"), "left");
 }
 

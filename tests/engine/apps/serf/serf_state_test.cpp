@@ -53,9 +53,9 @@ TEST(SerfProtocol, MergeDoesNotRebroadcastLeftMembers) {
 TEST(SerfProtocol, PushPullPropagatesMissedLeave) {
     TestAgent agent;
     agent.receive(encode(SerfLeave{9, "x", false}));
-    agent.handle(swim::Left{TestAgent::member("x")});
+    agent.handle(swim::NodeLeft{TestAgent::member("x")});
     TestAgent other;
-    other.handle(swim::Left{TestAgent::member("x")});
+    other.handle(swim::NodeLeft{TestAgent::member("x")});
     EXPECT_EQ(other.status("x"), "failed");
     // Repeated push/pulls must not change the status time, which is the Lamport time of the leave
     // intent.
@@ -70,12 +70,12 @@ TEST(SerfProtocol, PushPullPropagatesMissedLeave) {
 
 TEST(SerfProtocol, LocalStateOmitsPrunedMembers) {
     TestAgent agent;
-    agent.handle(swim::Left{TestAgent::member("x")});
+    agent.handle(swim::NodeLeft{TestAgent::member("x")});
     agent.receive(encode(SerfLeave{9, "x", /*prune=*/true}));
     EXPECT_TRUE(decodeSerfPushPull(agent.serf.localState(false))->leftMembers.empty());
-    agent.handle(swim::Joined{TestAgent::member("x")});
+    agent.handle(swim::NodeJoined{TestAgent::member("x")});
     agent.receive(encode(SerfLeave{12, "x", /*prune=*/false}));
-    agent.handle(swim::Left{TestAgent::member("x")});
+    agent.handle(swim::NodeLeft{TestAgent::member("x")});
     EXPECT_EQ(decodeSerfPushPull(agent.serf.localState(false))->leftMembers.size(), 1u);
 }
 

@@ -33,7 +33,7 @@ TEST(EventJson, EveryLineHasSchemaEventAndTime) {
 }
 
 TEST(EventJson, MemberEventHasAllFields) {
-    const json line = swimToJson(swim::Joined{aliveMember("n1")});
+    const json line = swimToJson(swim::NodeJoined{aliveMember("n1")});
     EXPECT_EQ(line["event"], "joined");
     EXPECT_EQ(line["node"], "n1");
     EXPECT_EQ(line["address"], "10.0.0.1:7946");
@@ -41,12 +41,12 @@ TEST(EventJson, MemberEventHasAllFields) {
     EXPECT_EQ(line["incarnation"], 3);
     EXPECT_EQ(line["meta"], "role=db");
     EXPECT_TRUE(line["tags"].is_object());
-    EXPECT_EQ(swimToJson(swim::Suspected{aliveMember("n1"), "n2", {}})["from"], "n2");
-    EXPECT_EQ(swimToJson(swim::Died{aliveMember("n1"), "n2"})["event"], "died");
-    EXPECT_EQ(swimToJson(swim::Left{aliveMember("n1")})["event"], "left");
-    EXPECT_EQ(swimToJson(swim::Updated{aliveMember("n1"), {}})["event"], "updated");
-    EXPECT_EQ(swimToJson(swim::Refuted{aliveMember("n1")})["event"], "refuted");
-    EXPECT_EQ(swimToJson(swim::Joined{aliveMember("n1", "\xff")})["metaHex"], "ff");
+    EXPECT_EQ(swimToJson(swim::NodeSuspected{aliveMember("n1"), "n2", {}})["from"], "n2");
+    EXPECT_EQ(swimToJson(swim::NodeDied{aliveMember("n1"), "n2"})["event"], "died");
+    EXPECT_EQ(swimToJson(swim::NodeLeft{aliveMember("n1")})["event"], "left");
+    EXPECT_EQ(swimToJson(swim::NodeUpdated{aliveMember("n1"), {}})["event"], "updated");
+    EXPECT_EQ(swimToJson(swim::NodeRefuted{aliveMember("n1")})["event"], "refuted");
+    EXPECT_EQ(swimToJson(swim::NodeJoined{aliveMember("n1", "\xff")})["metaHex"], "ff");
 }
 
 TEST(EventJson, BatchedJoinYieldsOneLinePerMember) {
@@ -54,7 +54,7 @@ TEST(EventJson, BatchedJoinYieldsOneLinePerMember) {
                                            aliveMember("n3", "\xff"), aliveMember("n4")};
     std::string lines;
     for (const swim::Member& member : all) {
-        lines += eventJson(makeRecord(swim::Event(swim::Joined{member})), "local");
+        lines += eventJson(makeRecord(swim::Event(swim::NodeJoined{member})), "local");
     }
     EXPECT_EQ(eventJson(makeRecord(swim::JoinedBatch{all}), "local"), lines);
 }
@@ -68,7 +68,7 @@ TEST(EventJson, LocalEventsCarryLocalName) {
 }
 
 TEST(EventJson, EmptySerfTagsYieldEmptyMetadata) {
-    const json line = swimToJson(swim::Joined{aliveMember("n1", "\xff\x80")});
+    const json line = swimToJson(swim::NodeJoined{aliveMember("n1", "\xff\x80")});
     EXPECT_FALSE(line.contains("metaHex"));
     EXPECT_EQ(line["meta"], "");
     EXPECT_EQ(line["tags"], json::object());

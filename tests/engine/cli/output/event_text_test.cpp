@@ -18,7 +18,8 @@ TEST(EventText, EveryEventIsPrintableCompleteLines) {
 }
 
 TEST(EventText, IncludesTimeNameAndAddress) {
-    const std::string text = eventText(makeRecord(swim::Event(swim::Joined{aliveMember("n1")})));
+    const std::string text =
+        eventText(makeRecord(swim::Event(swim::NodeJoined{aliveMember("n1")})));
     EXPECT_NE(text.find(":01.500 joined     n1 at 10.0.0.1:7946"), std::string::npos) << text;
 }
 
@@ -51,7 +52,7 @@ TEST(EventText, OmitsRoutineEvents) {
 
 TEST(EventText, EscapesTerminalControlSequences) {
     const std::string text =
-        eventText(makeRecord(swim::Event(swim::Joined{aliveMember("\x1b[31mred\n")})));
+        eventText(makeRecord(swim::Event(swim::NodeJoined{aliveMember("\x1b[31mred\n")})));
     EXPECT_EQ(text.find('\x1b'), std::string::npos);
     EXPECT_EQ(printable("\x1b[1m\n"), "\\x1b[1m\\x0a");
     EXPECT_EQ(printable("grün"), "grün");

@@ -29,11 +29,11 @@ inline std::vector<events::EventRecord> sampleRecords() {
     const auto ms = std::chrono::milliseconds(2);
     std::vector<events::EventRecord> reports;
     for (swim::Event& event : std::vector<swim::Event>{
-             swim::Joined{row}, swim::Suspected{row, "n2", {}},
-             swim::SuspicionConfirmed{row, "n3", 1, {}}, swim::Refuted{row}, swim::Died{row, "n2"},
-             swim::Left{row}, swim::Updated{row, row.identity}, swim::Conflict{row, peer},
-             swim::Reaped{"n1"}, swim::SelfRefuted{4, "n2"}, swim::NameTaken{peer},
-             swim::MessageReceived{peer, swim::Via::Stream, bytes},
+             swim::NodeJoined{row}, swim::NodeSuspected{row, "n2", {}},
+             swim::SuspicionConfirmed{row, "n3", 1, {}}, swim::NodeRefuted{row},
+             swim::NodeDied{row, "n2"}, swim::NodeLeft{row}, swim::NodeUpdated{row, row.identity},
+             swim::Conflict{row, peer}, swim::NodeReaped{"n1"}, swim::SelfRefuted{4, "n2"},
+             swim::NameTaken{peer}, swim::MessageReceived{peer, swim::Via::Stream, bytes},
              swim::ProbeAnswered{"n1", swim::ProbeKind::Application, ms, {}},
              swim::ProbeFailed{"n1", 3, 1}, swim::UdpBlocked{"n1"}, swim::HealthChanged{2},
              swim::PushPullDone{peer, true, false, 5, 6},

@@ -132,9 +132,9 @@ TEST_F(FramePartsTest, SingleObserverDecidesForNewNode) {
         return VerdictCalculator(notes.stateTally(), notes.marks(), /*running=*/3, cluster->now())
             .computeNodeVerdict(external, /*isRunning=*/false);
     };
-    notes.handleEvent(1, swim::Joined{member});
+    notes.handleEvent(1, swim::NodeJoined{member});
     EXPECT_EQ(evaluate().verdict, diagnosis::Verdict::Alive);
-    notes.handleEvent(1, swim::Died{member, "n-0001"});
+    notes.handleEvent(1, swim::NodeDied{member, "n-0001"});
     EXPECT_EQ(evaluate().verdict, diagnosis::Verdict::Dead)
         << "a node that never listed it must not count as reporting it alive";
 }

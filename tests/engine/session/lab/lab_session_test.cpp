@@ -38,11 +38,11 @@ TEST(LabSession, KillIsDetectedAndCanBeUndone) {
     ASSERT_TRUE(lab.control(ApplyAction{sim::Fault(sim::Kill{3})}).ok);
     ASSERT_TRUE(lab.control(StepPlayback{StepPlayback::Unit::ProbePeriod, 20}).ok);
     EXPECT_TRUE(lab.awaitReport([](const events::EventRecord& report) {
-        const auto* suspected = LabHarness::find<swim::Suspected>(report);
+        const auto* suspected = LabHarness::find<swim::NodeSuspected>(report);
         return suspected && suspected->member.name() == "n-0003" && report.observer == 0;
     }));
     EXPECT_TRUE(lab.awaitReport([](const events::EventRecord& report) {
-        return LabHarness::find<swim::Died>(report) != nullptr;
+        return LabHarness::find<swim::NodeDied>(report) != nullptr;
     }));
     const auto dead = lab.awaitFrame(
         [](const LabFrame& frame) { return frame.nodes[2].reportedState == swim::State::Dead; });

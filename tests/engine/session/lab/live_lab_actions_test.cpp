@@ -57,7 +57,7 @@ TEST_F(LiveLabActions, MessageReachesRecipient) {
 TEST_F(LiveLabActions, MetadataUpdateReachesPeers) {
     ASSERT_TRUE(lab.apply(sim::SetMeta{2, base::toBytes("role=db")}).ok);
     EXPECT_TRUE(lab.awaitReport([](const events::EventRecord& report) {
-        const auto* updated = LabHarness::find<swim::Updated>(report);
+        const auto* updated = LabHarness::find<swim::NodeUpdated>(report);
         return updated && report.observer == 3 && updated->member.name() == "n-0002";
     }));
 }

@@ -34,7 +34,7 @@ TEST(LiveCluster, ExternalNodeJoinsAndIsDisplayed) {
     {
         SessionHarness other(outsider);
         ASSERT_EQ(other.error, "");
-        EXPECT_TRUE(other.awaitNode<swim::Joined>("n-0003"));
+        EXPECT_TRUE(other.awaitNode<swim::NodeJoined>("n-0003"));
         ASSERT_TRUE(lab.awaitConverged(4));
         const auto frame = lab.lab->frame();
         EXPECT_TRUE(nodeAt(*frame, 4).external);

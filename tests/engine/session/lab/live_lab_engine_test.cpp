@@ -60,7 +60,7 @@ TEST(LiveLabEngine, AllNodesViewpointReportsObserverIds) {
     ASSERT_TRUE(lab.apply(sim::Kill{3}).ok);
     for (const events::ObserverId observer : {1u, 2u}) {
         EXPECT_TRUE(lab.awaitReport([observer](const events::EventRecord& report) {
-            const auto* died = LabHarness::find<swim::Died>(report);
+            const auto* died = LabHarness::find<swim::NodeDied>(report);
             return died && report.observer == observer && died->member.name() == "n-0003";
         }));
     }
@@ -73,7 +73,7 @@ TEST(LiveLabEngine, SingleViewpointIsObserverZero) {
     ASSERT_TRUE(lab.control(SetViewpoint{2}).ok);
     ASSERT_TRUE(lab.apply(sim::Kill{3}).ok);
     EXPECT_TRUE(lab.awaitReport([](const events::EventRecord& report) {
-        const auto* died = LabHarness::find<swim::Died>(report);
+        const auto* died = LabHarness::find<swim::NodeDied>(report);
         return died && report.observer == 0 && died->member.name() == "n-0003";
     }));
     EXPECT_TRUE(lab.awaitReport([](const events::EventRecord& report) {

@@ -14,7 +14,7 @@ struct Commands : testing::Test {
 };
 
 TEST_F(Commands, MembersReportsListingThenResult) {
-    ASSERT_TRUE(session.awaitNode<swim::Joined>("solo"));
+    ASSERT_TRUE(session.awaitNode<swim::NodeJoined>("solo"));
     const swim::CommandResult result = session.execute(MembersCommand{});
     EXPECT_TRUE(result.ok);
     EXPECT_EQ(result.text, "1 node: 1 alive");
@@ -94,7 +94,7 @@ struct SerfCommands : testing::Test {
         settings.seeds = {addressOf(session)};
         return settings;
     }
-    SerfCommands() { EXPECT_TRUE(session.awaitNode<swim::Joined>("agent")); }
+    SerfCommands() { EXPECT_TRUE(session.awaitNode<swim::NodeJoined>("agent")); }
     SessionHarness session{serf("local")};
     SessionHarness agent{agentSettings()};
 };
@@ -112,7 +112,7 @@ TEST_F(SerfCommands, RejectsMessageThatAgentWouldDiscard) {
             session.execute(SendCommand{"agent", hello, "", /*reliable=*/false, envelope}).ok);
         EXPECT_FALSE(session.execute(BroadcastCommand{hello, "", envelope}).ok);
     }
-    EXPECT_TRUE(agent.awaitNode<swim::Joined>("local"));
+    EXPECT_TRUE(agent.awaitNode<swim::NodeJoined>("local"));
     EXPECT_TRUE(agent.execute(SendCommand{"local", base::toBytes("hello")}).ok)
         << "Swimscope nodes accept direct messages";
 }
@@ -132,7 +132,7 @@ TEST_F(SerfCommands, UserEventsFollowTheApplicationOfThePeer) {
     const auto announce = [this](apps::Tags tags) {
         session.clearEvents();
         ASSERT_TRUE(agent.execute(SetMetaCommand{apps::encodeTagMap(tags)}).ok);
-        ASSERT_TRUE(session.awaitNode<swim::Updated>("agent"));
+        ASSERT_TRUE(session.awaitNode<swim::NodeUpdated>("agent"));
     };
     announce({{"role", "node"}, {"dc", "dc1"}});
     EXPECT_TRUE(session.execute(UserEventCommand{"deploy", base::toBytes("v1")}).ok);

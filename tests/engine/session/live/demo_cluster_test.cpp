@@ -18,30 +18,30 @@ TEST(DemoCluster, StartsNodesThatLocalNodeJoins) {
     SessionHarness session(demoSettings(3));
     ASSERT_EQ(session.error, "");
     for (const char* name : {"demo-1", "demo-2", "demo-3"}) {
-        EXPECT_TRUE(session.awaitNode<swim::Joined>(name)) << name;
+        EXPECT_TRUE(session.awaitNode<swim::NodeJoined>(name)) << name;
         EXPECT_TRUE(session.awaitEvent<events::DemoNode>(
             [&](const events::DemoNode& node) { return node.name == name && node.running; }));
     }
-    const auto* joined = session.awaitEvent<swim::Joined>(
-        [](const swim::Joined& event) { return event.member.name() == "demo-1"; });
+    const auto* joined = session.awaitEvent<swim::NodeJoined>(
+        [](const swim::NodeJoined& event) { return event.member.name() == "demo-1"; });
     EXPECT_TRUE(apps::readTags(joined->member.identity->meta()).contains("zone"));
 }
 
 TEST(DemoCluster, KilledNodeIsDetectedAndRestartsAtSameAddress) {
     SessionHarness session(demoSettings(3));
-    const auto* before = session.awaitEvent<swim::Joined>(
-        [](const swim::Joined& event) { return event.member.name() == "demo-2"; });
+    const auto* before = session.awaitEvent<swim::NodeJoined>(
+        [](const swim::NodeJoined& event) { return event.member.name() == "demo-2"; });
     ASSERT_TRUE(before);
     const base::Endpoint address = before->member.identity->address();
-    EXPECT_TRUE(session.awaitNode<swim::Joined>("demo-3"));
+    EXPECT_TRUE(session.awaitNode<swim::NodeJoined>("demo-3"));
     EXPECT_TRUE(session.execute(KillNodeCommand{"demo-2"}).ok);
     EXPECT_FALSE(session.execute(KillNodeCommand{"demo-2"}).ok);
-    EXPECT_TRUE(session.awaitNode<swim::Suspected>("demo-2"));
-    EXPECT_TRUE(session.awaitNode<swim::Died>("demo-2"));
+    EXPECT_TRUE(session.awaitNode<swim::NodeSuspected>("demo-2"));
+    EXPECT_TRUE(session.awaitNode<swim::NodeDied>("demo-2"));
     session.clearEvents();
     EXPECT_TRUE(session.execute(RestartNodeCommand{"demo-2"}).ok);
-    const auto* after = session.awaitEvent<swim::Joined>(
-        [](const swim::Joined& event) { return event.member.name() == "demo-2"; });
+    const auto* after = session.awaitEvent<swim::NodeJoined>(
+        [](const swim::NodeJoined& event) { return event.member.name() == "demo-2"; });
     ASSERT_TRUE(after);
     EXPECT_EQ(after->member.identity->address(), address);
     EXPECT_FALSE(session.execute(RestartNodeCommand{"demo-2"}).ok);
@@ -55,8 +55,8 @@ TEST(DemoCluster, AcceptsExternalNodes) {
     LiveSettings outsider = memberSettings("outsider");
     outsider.seeds = {started->address.toString()};
     SessionHarness other(outsider);
-    EXPECT_TRUE(other.awaitNode<swim::Joined>("demo-2"));
-    EXPECT_TRUE(session.awaitNode<swim::Joined>("outsider"));
+    EXPECT_TRUE(other.awaitNode<swim::NodeJoined>("demo-2"));
+    EXPECT_TRUE(session.awaitNode<swim::NodeJoined>("outsider"));
 }
 
 TEST(DemoCluster, StartsWithoutMergeFinding) {

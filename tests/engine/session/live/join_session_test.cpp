@@ -23,8 +23,8 @@ struct Pair {
     explicit Pair(LiveSettings one = memberSettings("one"),
                   LiveSettings two = memberSettings("two"))
         : a(std::move(one)), b(withSeed(std::move(two), a)) {
-        EXPECT_TRUE(a.awaitNode<swim::Joined>("two"));
-        EXPECT_TRUE(b.awaitNode<swim::Joined>("one"));
+        EXPECT_TRUE(a.awaitNode<swim::NodeJoined>("two"));
+        EXPECT_TRUE(b.awaitNode<swim::NodeJoined>("one"));
     }
     SessionHarness a;
     SessionHarness b;
@@ -41,7 +41,7 @@ TEST(JoinSession, ReportsIdentityOnStart) {
     EXPECT_EQ(started->label, "blue");
     EXPECT_FALSE(started->encrypted);
     EXPECT_NE(started->address.port, 0);
-    EXPECT_TRUE(session.awaitNode<swim::Joined>("solo"));
+    EXPECT_TRUE(session.awaitNode<swim::NodeJoined>("solo"));
 }
 
 TEST(JoinSession, TwoNodesJoinEachOther) {
@@ -93,7 +93,7 @@ TEST(JoinSession, StoppedPollingDoesNotResumeOnGossip) {
     ASSERT_TRUE(pair.a.execute(poller::PollerCommand(poller::StopPolling{})).ok);
     pair.a.clearEvents();
     pair.b.submit(SetMetaCommand{base::toBytes("updated")});
-    ASSERT_TRUE(pair.a.awaitNode<swim::Updated>("two"));
+    ASSERT_TRUE(pair.a.awaitNode<swim::NodeUpdated>("two"));
     ASSERT_TRUE(pair.a.execute(PingCommand{"two"}).ok);
     EXPECT_TRUE(std::ranges::none_of(pair.a.reports, SessionHarness::find<poller::PollProgress>));
 }
@@ -145,8 +145,8 @@ TEST(JoinSession, ListensOnSeveralAddresses) {
     LiveSettings two = memberSettings("two");
     two.seeds = {"127.0.0.3:" + std::to_string(port)};
     SessionHarness b(two);
-    EXPECT_TRUE(a.awaitNode<swim::Joined>("two"));
-    EXPECT_TRUE(b.awaitNode<swim::Joined>("one"));
+    EXPECT_TRUE(a.awaitNode<swim::NodeJoined>("two"));
+    EXPECT_TRUE(b.awaitNode<swim::NodeJoined>("one"));
     EXPECT_TRUE(a.execute(PingCommand{"two"}).ok);
     EXPECT_TRUE(b.execute(PingCommand{"one"}).ok);
 }
@@ -212,7 +212,7 @@ TEST(JoinSession, PeerSeesGracefulLeave) {
     Pair pair;
     EXPECT_TRUE(pair.a.execute(LeaveCommand{}).ok);
     EXPECT_TRUE(pair.a.awaitEvent<events::SessionEnded>());
-    EXPECT_TRUE(pair.b.awaitNode<swim::Left>("one"));
+    EXPECT_TRUE(pair.b.awaitNode<swim::NodeLeft>("one"));
     EXPECT_FALSE(pair.a.execute(LeaveCommand{}).ok);
 }
 
@@ -225,7 +225,7 @@ TEST(JoinSession, SeedWithoutPortUsesDefaultPort) {
 TEST(JoinSession, LeavesWhenItIsDestroyed) {
     Pair pair;
     pair.a.end();
-    EXPECT_TRUE(pair.b.awaitNode<swim::Left>("one"));
+    EXPECT_TRUE(pair.b.awaitNode<swim::NodeLeft>("one"));
 }
 
 TEST(JoinSession, JoinsAndLeavesWithSerf) {
@@ -240,11 +240,11 @@ TEST(JoinSession, JoinsAndLeavesWithSerf) {
     ASSERT_TRUE(event);
     EXPECT_EQ(event->name, "deploy");
     EXPECT_TRUE(pair.a.execute(SetTagsCommand{{{"role", "db"}}}).ok);
-    EXPECT_TRUE(pair.b.awaitEvent<swim::Updated>([](const swim::Updated& e) {
+    EXPECT_TRUE(pair.b.awaitEvent<swim::NodeUpdated>([](const swim::NodeUpdated& e) {
         return apps::readTags(e.member.identity->meta())["role"] == "db";
     }));
     pair.a.end();
-    EXPECT_TRUE(pair.b.awaitNode<swim::Left>("one"));
+    EXPECT_TRUE(pair.b.awaitNode<swim::NodeLeft>("one"));
 }
 
 TEST(JoinSession, CommunicatesWithEncryptionAndLabel) {
@@ -276,8 +276,8 @@ TEST(JoinSession, SwitchesToAcceptedKeyWithWarning) {
     EXPECT_EQ(notice->text,
               "'one' accepts only the second of the 2 configured keys, but Swimscope encrypts with "
               "the first. Swimscope has switched to that key.");
-    EXPECT_TRUE(b.awaitNode<swim::Joined>("one"));
-    EXPECT_TRUE(a.awaitNode<swim::Joined>("two"));
+    EXPECT_TRUE(b.awaitNode<swim::NodeJoined>("one"));
+    EXPECT_TRUE(a.awaitNode<swim::NodeJoined>("two"));
 }
 
 TEST(JoinSession, RetriesSeedWithNoticeUntilItResponds) {
@@ -295,7 +295,7 @@ TEST(JoinSession, RetriesSeedWithNoticeUntilItResponds) {
     seed.bind = address;
     SessionHarness answering(seed);
     ASSERT_EQ(answering.error, "");
-    EXPECT_TRUE(late.awaitNode<swim::Joined>("seed"));
+    EXPECT_TRUE(late.awaitNode<swim::NodeJoined>("seed"));
 }
 
 /// Waits until `count` members are alive and each has been polled.

@@ -31,7 +31,7 @@ TEST_F(LiveEngineTest, ReportsStartedFirstAndOwnJoinOnce) {
     engine.start();
     ASSERT_FALSE(reports.empty());
     EXPECT_TRUE(SessionHarness::find<events::SessionStarted>(reports[0]));
-    EXPECT_EQ(count<swim::Joined>(), 1u);
+    EXPECT_EQ(count<swim::NodeJoined>(), 1u);
     EXPECT_EQ(engine.memberListing().members.size(), 1u);
 }
 
@@ -58,7 +58,7 @@ TEST(ObservingEngine, ReportsTrafficAndMemberViews) {
     const auto* other = stopped.awaitEvent<events::SessionStarted>();
     ASSERT_TRUE(up && other);
     EXPECT_TRUE(survivor.execute(JoinCommand{{other->address.toString()}}).ok);
-    ASSERT_TRUE(stopped.awaitNode<swim::Joined>("stays"));
+    ASSERT_TRUE(stopped.awaitNode<swim::NodeJoined>("stays"));
     SessionHarness observer(observerSettings(up->address.toString()));
     EXPECT_TRUE(observer.awaitEvent<events::PollerMetrics>([](const events::PollerMetrics& cost) {
         return cost.fetches > 0 && cost.bytesReceived > 0;

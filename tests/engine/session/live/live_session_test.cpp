@@ -34,12 +34,12 @@ TEST(LiveSession, JoinsAndLeavesWhilePolling) {
     ASSERT_TRUE(awaitState(joiner, Kind::Observing));
     ASSERT_TRUE(joiner.awaitEvent<poller::FetchSucceeded>());
     EXPECT_TRUE(joiner.execute(SetModeCommand{AccessMode::Join}).ok);
-    EXPECT_TRUE(host.awaitNode<swim::Joined>("guest"));
+    EXPECT_TRUE(host.awaitNode<swim::NodeJoined>("guest"));
     EXPECT_TRUE(awaitState(joiner, Kind::Joined));
     EXPECT_TRUE(joiner.execute(SendCommand{"host", base::toBytes("hello")}).ok);
     joiner.clearEvents();
     EXPECT_TRUE(joiner.execute(SetModeCommand{AccessMode::Observe}).ok);
-    EXPECT_TRUE(host.awaitNode<swim::Left>("guest"));
+    EXPECT_TRUE(host.awaitNode<swim::NodeLeft>("guest"));
     EXPECT_TRUE(awaitState(joiner, Kind::Observing));
     // The collected state is kept and polling continues.
     EXPECT_TRUE(joiner.awaitEvent<poller::FetchSucceeded>());
@@ -57,8 +57,9 @@ TEST(LiveSession, ReportsConnectionStateOnRequest) {
     ASSERT_TRUE(awaitState(joiner, Kind::Joined));
     const std::string joined = joiner.execute(SetModeCommand{}).text.text();
     EXPECT_TRUE(joined.starts_with("Mode: join. State: joined for ")) << joined;
-    EXPECT_TRUE(joined.find("The local node is listed as alive by ") != std::string::npos ||
-                joined.ends_with("No peer's member list is available to confirm this."))
+    EXPECT_TRUE(
+        joined.find("The local node is listed as alive by ") != std::string::npos ||
+        joined.ends_with("This could not be confirmed because no peer's member list is available."))
         << joined;
 }
 
@@ -104,8 +105,8 @@ TEST(LiveSession, LastModeRequestedDuringLeaveWins) {
     host.clearEvents();
     joiner.submit(SetModeCommand{AccessMode::ObserveTcp});
     EXPECT_TRUE(joiner.execute(SetModeCommand{AccessMode::Join}).ok);
-    EXPECT_TRUE(host.awaitNode<swim::Left>("guest"));
-    EXPECT_TRUE(host.awaitNode<swim::Joined>("guest"));
+    EXPECT_TRUE(host.awaitNode<swim::NodeLeft>("guest"));
+    EXPECT_TRUE(host.awaitNode<swim::NodeJoined>("guest"));
 }
 
 TEST(LiveSession, ConfirmsJoinBeforeNextPollRound) {
@@ -167,10 +168,10 @@ TEST(LiveSession, AnnouncesTagsOnEveryJoin) {
     ASSERT_TRUE(awaitState(joiner, Kind::Joined));
     ASSERT_TRUE(joiner.execute(SetTagsCommand{{{"role", "db"}}}).ok);
     ASSERT_TRUE(joiner.execute(SetModeCommand{AccessMode::ObserveTcp}).ok);
-    ASSERT_TRUE(host.awaitNode<swim::Left>("guest"));
+    ASSERT_TRUE(host.awaitNode<swim::NodeLeft>("guest"));
     host.clearEvents();
     ASSERT_TRUE(joiner.execute(SetModeCommand{AccessMode::Join}).ok);
-    EXPECT_TRUE(host.awaitEvent<swim::Joined>([](const swim::Joined& event) {
+    EXPECT_TRUE(host.awaitEvent<swim::NodeJoined>([](const swim::NodeJoined& event) {
         return apps::readTags(event.member.identity->meta()).contains("role");
     }));
 }
@@ -183,7 +184,7 @@ TEST(LiveSession, AddsASuffixWhenTheDefaultNameIsInUse) {
     LiveSettings settings = memberSettings("");
     settings.seeds = {addressOf(seed)};
     SessionHarness joiner(settings);
-    EXPECT_TRUE(holder.awaitNode<swim::Joined>(host + "-2"));
+    EXPECT_TRUE(holder.awaitNode<swim::NodeJoined>(host + "-2"));
     EXPECT_TRUE(awaitState(joiner, Kind::Joined));
 }
 
@@ -223,7 +224,7 @@ TEST(LiveSession, DetectsApplicationOfCluster) {
     SessionHarness joiner(settings);
     EXPECT_TRUE(joiner.awaitEvent<events::SessionStarted>(
         [](const events::SessionStarted& started) { return started.app == "serf"; }));
-    EXPECT_TRUE(agent.awaitNode<swim::Joined>("guest"));
+    EXPECT_TRUE(agent.awaitNode<swim::NodeJoined>("guest"));
 }
 
 TEST(LiveSession, RejoinsAfterAllPeersWereDown) {
@@ -239,7 +240,7 @@ TEST(LiveSession, RejoinsAfterAllPeersWereDown) {
     again.bind = address;
     SessionHarness back(again);
     ASSERT_EQ(back.error, "");
-    EXPECT_TRUE(back.awaitNode<swim::Joined>("second"));
+    EXPECT_TRUE(back.awaitNode<swim::NodeJoined>("second"));
     EXPECT_TRUE(awaitCurrentState(second, Kind::Joined));
 }
 

@@ -13,8 +13,8 @@ namespace {
 /// Two nodes that have joined each other.
 struct TwoNodes {
     TwoNodes() : a(memberSettings("one")), b(secondSettings()) {
-        EXPECT_TRUE(a.awaitNode<swim::Joined>("two"));
-        EXPECT_TRUE(b.awaitNode<swim::Joined>("one"));
+        EXPECT_TRUE(a.awaitNode<swim::NodeJoined>("two"));
+        EXPECT_TRUE(b.awaitNode<swim::NodeJoined>("one"));
     }
     LiveSettings secondSettings() {
         LiveSettings settings = memberSettings("two");

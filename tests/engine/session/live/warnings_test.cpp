@@ -14,7 +14,7 @@ swim::Member memberAt(const std::string& name, std::string_view address) {
         swim::Identity::create({name, *base::Endpoint::parse(address)}), 1, swim::State::Alive, {}};
 }
 
-swim::Joined joined(const std::string& name, std::string_view address) {
+swim::NodeJoined joined(const std::string& name, std::string_view address) {
     return {memberAt(name, address)};
 }
 
@@ -47,11 +47,11 @@ TEST(SetupWarnings, WarnsAboutUnspecifiedAddress) {
 TEST(SetupWarnings, WarnsAboutUnrefutableSuspicion) {
     SetupWarnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
     swim::Member member = memberAt("b", "10.0.0.2:7946");
-    EXPECT_FALSE(warnings.onEvent(swim::Died{member, "c"}));
+    EXPECT_FALSE(warnings.onEvent(swim::NodeDied{member, "c"}));
     member.incarnation = 4294967295;
-    EXPECT_TRUE(containsText(warnings.onEvent(swim::Died{member, "c"}),
+    EXPECT_TRUE(containsText(warnings.onEvent(swim::NodeDied{member, "c"}),
                              "b is suspected at the maximum incarnation (4294967295)"));
-    EXPECT_FALSE(warnings.onEvent(swim::Died{member, "c"})) << "the warning is not repeated";
+    EXPECT_FALSE(warnings.onEvent(swim::NodeDied{member, "c"})) << "the warning is not repeated";
     EXPECT_FALSE(warnings.onEvent(swim::SelfRefuted{7, "c"}));
     EXPECT_TRUE(containsText(warnings.onEvent(swim::SelfRefuted{0, "c"}), "cannot be refuted"));
     SetupWarnings forged(*base::Endpoint::parse("10.0.0.1:7946"));

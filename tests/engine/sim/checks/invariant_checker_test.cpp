@@ -51,10 +51,10 @@ TEST(InvariantChecker, SkipsRowsWithUnknownHistory) {
     InvariantChecker checker;
     checker.add(std::make_unique<LegalTransitions>());
     checker.onNodeEvent(truth, 1, {},
-                        swim::Refuted{test::simMember("n-0002", 1, swim::State::Alive)});
+                        swim::NodeRefuted{test::simMember("n-0002", 1, swim::State::Alive)});
     EXPECT_TRUE(checker.passed());
     checker.onNodeEvent(truth, 1, {},
-                        swim::Refuted{test::simMember("n-0002", 1, swim::State::Alive)});
+                        swim::NodeRefuted{test::simMember("n-0002", 1, swim::State::Alive)});
     EXPECT_FALSE(checker.passed());
 }
 

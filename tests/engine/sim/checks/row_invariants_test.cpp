@@ -13,89 +13,89 @@ using test::simMember;
 
 TEST(RowInvariants, DetectsDecreasingIncarnation) {
     InvariantFixture<MonotonicIncarnations> trial;
-    trial.feed(swim::Joined{simMember("n-0002", 5, State::Alive)});
-    trial.feed(swim::Suspected{simMember("n-0002", 5, State::Suspect), "n-0003", {}});
+    trial.feed(swim::NodeJoined{simMember("n-0002", 5, State::Alive)});
+    trial.feed(swim::NodeSuspected{simMember("n-0002", 5, State::Suspect), "n-0003", {}});
     EXPECT_EQ(trial.violations(), 0u);
-    trial.feed(swim::Refuted{simMember("n-0002", 4, State::Alive)});
+    trial.feed(swim::NodeRefuted{simMember("n-0002", 4, State::Alive)});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
 TEST(RowInvariants, RevivalNeedsHigherIncarnationOrNewAddress) {
     InvariantFixture<MonotonicIncarnations> trial;
-    trial.feed(swim::Joined{simMember("n-0002", 5, State::Alive)});
-    trial.feed(swim::Died{simMember("n-0002", 5, State::Dead), "n-0001"});
-    trial.feed(swim::Joined{simMember("n-0002", 1, State::Alive, "", /*lastByte=*/9)});
+    trial.feed(swim::NodeJoined{simMember("n-0002", 5, State::Alive)});
+    trial.feed(swim::NodeDied{simMember("n-0002", 5, State::Dead), "n-0001"});
+    trial.feed(swim::NodeJoined{simMember("n-0002", 1, State::Alive, "", /*lastByte=*/9)});
     EXPECT_EQ(trial.violations(), 0u);
-    trial.feed(swim::Left{simMember("n-0002", 1, State::Left, "", /*lastByte=*/9)});
-    trial.feed(swim::Joined{simMember("n-0002", 1, State::Alive, "", /*lastByte=*/9)});
+    trial.feed(swim::NodeLeft{simMember("n-0002", 1, State::Left, "", /*lastByte=*/9)});
+    trial.feed(swim::NodeJoined{simMember("n-0002", 1, State::Alive, "", /*lastByte=*/9)});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
 TEST(RowInvariants, ReapedMemberMayResetIncarnation) {
     InvariantFixture<MonotonicIncarnations> trial;
-    trial.feed(swim::Joined{simMember("n-0002", 5, State::Alive)});
-    trial.feed(swim::Died{simMember("n-0002", 5, State::Dead), "n-0001"});
-    trial.feed(swim::Reaped{"n-0002"});
-    trial.feed(swim::Joined{simMember("n-0002", 1, State::Alive)});
+    trial.feed(swim::NodeJoined{simMember("n-0002", 5, State::Alive)});
+    trial.feed(swim::NodeDied{simMember("n-0002", 5, State::Dead), "n-0001"});
+    trial.feed(swim::NodeReaped{"n-0002"});
+    trial.feed(swim::NodeJoined{simMember("n-0002", 1, State::Alive)});
     EXPECT_EQ(trial.violations(), 0u);
 }
 
 TEST(RowInvariants, DetectsIllegalTransition) {
     InvariantFixture<LegalTransitions> trial;
-    trial.feed(swim::Joined{simMember("n-0002", 1, State::Alive)});
-    trial.feed(swim::Suspected{simMember("n-0002", 1, State::Suspect), "n-0003", {}});
-    trial.feed(swim::Died{simMember("n-0002", 1, State::Dead), "n-0003"});
+    trial.feed(swim::NodeJoined{simMember("n-0002", 1, State::Alive)});
+    trial.feed(swim::NodeSuspected{simMember("n-0002", 1, State::Suspect), "n-0003", {}});
+    trial.feed(swim::NodeDied{simMember("n-0002", 1, State::Dead), "n-0003"});
     EXPECT_EQ(trial.violations(), 0u);
-    trial.feed(swim::Left{simMember("n-0002", 1, State::Left)});
+    trial.feed(swim::NodeLeft{simMember("n-0002", 1, State::Left)});
     EXPECT_EQ(trial.violations(), 1u);
-    trial.feed(swim::Suspected{simMember("n-0003", 1, State::Suspect), "n-0001", {}});
+    trial.feed(swim::NodeSuspected{simMember("n-0003", 1, State::Suspect), "n-0001", {}});
     EXPECT_EQ(trial.violations(), 2u);
 }
 
 TEST(RowInvariants, DetectsReapOfUnknownMember) {
     InvariantFixture<LegalTransitions> trial;
-    trial.feed(swim::Reaped{"n-0002"});
+    trial.feed(swim::NodeReaped{"n-0002"});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
 TEST(RowInvariants, DetectsConflictingMetadata) {
     InvariantFixture<OneMetaPerIncarnation> trial;
-    trial.feed(swim::Joined{simMember("n-0002", 3, State::Alive, "role=db")});
-    trial.feed(swim::Joined{simMember("n-0002", 4, State::Alive, "role=web")});
+    trial.feed(swim::NodeJoined{simMember("n-0002", 3, State::Alive, "role=db")});
+    trial.feed(swim::NodeJoined{simMember("n-0002", 4, State::Alive, "role=web")});
     EXPECT_EQ(trial.violations(), 0u);
-    trial.feed(swim::Refuted{simMember("n-0002", 4, State::Alive, "role=db")});
+    trial.feed(swim::NodeRefuted{simMember("n-0002", 4, State::Alive, "role=db")});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
 TEST(RowInvariants, RestartedHostMayChangeMetadata) {
     InvariantFixture<OneMetaPerIncarnation> trial;
-    trial.feed(swim::Joined{simMember("n-0002", 1, State::Alive, "first")});
+    trial.feed(swim::NodeJoined{simMember("n-0002", 1, State::Alive, "first")});
     trial.truth.host(2).generation = 2;
-    trial.feed(swim::Joined{simMember("n-0002", 1, State::Alive, "second")});
+    trial.feed(swim::NodeJoined{simMember("n-0002", 1, State::Alive, "second")});
     EXPECT_EQ(trial.violations(), 0u);
 }
 
 TEST(RowInvariants, DetectsNodeListingItselfAsDead) {
     InvariantFixture<SelfAlwaysAlive> trial;
-    trial.feed(swim::Joined{simMember("n-0001", 1, State::Alive)});
-    trial.feed(swim::Died{simMember("n-0002", 1, State::Dead), "n-0003"});
+    trial.feed(swim::NodeJoined{simMember("n-0001", 1, State::Alive)});
+    trial.feed(swim::NodeDied{simMember("n-0002", 1, State::Dead), "n-0003"});
     EXPECT_EQ(trial.violations(), 0u);
-    trial.feed(swim::Died{simMember("n-0001", 1, State::Dead), "n-0003"});
+    trial.feed(swim::NodeDied{simMember("n-0001", 1, State::Dead), "n-0003"});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
 TEST(RowInvariants, LeavingNodeMayListItselfAsLeft) {
     InvariantFixture<SelfAlwaysAlive> trial;
     trial.truth.host(1).leaving = true;
-    trial.feed(swim::Left{simMember("n-0001", 1, State::Left)});
+    trial.feed(swim::NodeLeft{simMember("n-0001", 1, State::Left)});
     EXPECT_EQ(trial.violations(), 0u);
 }
 
 TEST(RowInvariants, DetectsDuplicateEvent) {
     InvariantFixture<OneEventPerChange> trial;
-    trial.feed(swim::Joined{simMember("n-0002", 1, State::Alive)});
+    trial.feed(swim::NodeJoined{simMember("n-0002", 1, State::Alive)});
     EXPECT_EQ(trial.violations(), 0u);
-    trial.feed(swim::Joined{simMember("n-0002", 2, State::Alive)});
+    trial.feed(swim::NodeJoined{simMember("n-0002", 2, State::Alive)});
     EXPECT_EQ(trial.violations(), 1u);
 }
 

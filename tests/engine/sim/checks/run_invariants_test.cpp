@@ -45,17 +45,17 @@ TEST(RunInvariants, DetectsFailedProbeOfHealthyHost) {
 
 TEST(RunInvariants, DetectsDeathOfHealthyHost) {
     InvariantFixture<NoFalseDeath> trial;
-    trial.feed(swim::Died{simMember("n-0002", 1, State::Dead), "n-0003"});
+    trial.feed(swim::NodeDied{simMember("n-0002", 1, State::Dead), "n-0003"});
     EXPECT_EQ(trial.violations(), 1u);
     trial.truth.host(3).running = false;
-    trial.feed(swim::Died{simMember("n-0003", 1, State::Dead), "n-0002"});
+    trial.feed(swim::NodeDied{simMember("n-0003", 1, State::Dead), "n-0002"});
     EXPECT_EQ(trial.violations(), 1u);
 }
 
 TEST(RunInvariants, AllowsFalseDeathInDegradedCluster) {
     InvariantFixture<NoFalseDeath> trial;
     trial.truth.degraded = true;
-    trial.feed(swim::Died{simMember("n-0002", 1, State::Dead), "n-0003"});
+    trial.feed(swim::NodeDied{simMember("n-0002", 1, State::Dead), "n-0003"});
     EXPECT_EQ(trial.violations(), 0u);
 }
 
@@ -63,7 +63,7 @@ TEST(RunInvariants, AllowsSuspicionUnderPacketLoss) {
     InvariantFixture<NoFalseDeath> trial;
     trial.truth.lossy = true;
     trial.feed(swim::ProbeFailed{"n-0002", 0, 0});
-    trial.feed(swim::Died{simMember("n-0002", 1, State::Dead), "n-0003"});
+    trial.feed(swim::NodeDied{simMember("n-0002", 1, State::Dead), "n-0003"});
     EXPECT_EQ(trial.violations(), 0u);
 }
 

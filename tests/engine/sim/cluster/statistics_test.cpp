@@ -7,7 +7,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-swim::Died makeDied(const char* name, const char* from) {
+swim::NodeDied makeDied(const char* name, const char* from) {
     return {{swim::Identity::create({name}), 1, swim::State::Dead, {}}, from};
 }
 

@@ -18,17 +18,17 @@ std::uint64_t hashOf(base::Instant when, HostId observer, const swim::Event& eve
 }
 
 TEST(TraceHash, SameTraceGivesSameHash) {
-    EXPECT_EQ(hashOf(base::Instant(1s), 1, swim::Joined{member("a", 1)}),
-              hashOf(base::Instant(1s), 1, swim::Joined{member("a", 1)}));
+    EXPECT_EQ(hashOf(base::Instant(1s), 1, swim::NodeJoined{member("a", 1)}),
+              hashOf(base::Instant(1s), 1, swim::NodeJoined{member("a", 1)}));
 }
 
 TEST(TraceHash, DependsOnEveryField) {
-    const auto reference = hashOf(base::Instant(1s), 1, swim::Joined{member("a", 1)});
-    EXPECT_NE(hashOf(base::Instant(2s), 1, swim::Joined{member("a", 1)}), reference);
-    EXPECT_NE(hashOf(base::Instant(1s), 2, swim::Joined{member("a", 1)}), reference);
-    EXPECT_NE(hashOf(base::Instant(1s), 1, swim::Joined{member("b", 1)}), reference);
-    EXPECT_NE(hashOf(base::Instant(1s), 1, swim::Joined{member("a", 2)}), reference);
-    EXPECT_NE(hashOf(base::Instant(1s), 1, swim::Refuted{member("a", 1)}), reference);
+    const auto reference = hashOf(base::Instant(1s), 1, swim::NodeJoined{member("a", 1)});
+    EXPECT_NE(hashOf(base::Instant(2s), 1, swim::NodeJoined{member("a", 1)}), reference);
+    EXPECT_NE(hashOf(base::Instant(1s), 2, swim::NodeJoined{member("a", 1)}), reference);
+    EXPECT_NE(hashOf(base::Instant(1s), 1, swim::NodeJoined{member("b", 1)}), reference);
+    EXPECT_NE(hashOf(base::Instant(1s), 1, swim::NodeJoined{member("a", 2)}), reference);
+    EXPECT_NE(hashOf(base::Instant(1s), 1, swim::NodeRefuted{member("a", 1)}), reference);
 }
 
 TEST(TraceHash, DependsOnEventOrder) {

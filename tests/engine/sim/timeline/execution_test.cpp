@@ -100,7 +100,7 @@ TEST(Execution, ReportsActionAtUnreachablePosition) {
     run.advance({atSecond(50)}, kNoLimit);
     ASSERT_EQ(run.problems().size(), 1u);
     EXPECT_EQ(run.problems()[0].english(),
-              "cannot replay \"kill n-0003\": its recorded position does not occur in this run");
+              "cannot replay \"kill n-0003\": its recorded position does not exist in this run");
 }
 
 }  // namespace

@@ -36,7 +36,7 @@ public:
     }
     void onEvent(const events::EventRecord& report) override {
         const auto* event = std::get_if<swim::Event>(&report.event);
-        const auto* died = event ? std::get_if<swim::Died>(event) : nullptr;
+        const auto* died = event ? std::get_if<swim::NodeDied>(event) : nullptr;
         if (died && died->member.name() == m_cluster.host(3).name()) {
             deaths.insert({report.observer, m_cluster.now()});
         }

@@ -20,11 +20,12 @@ std::string explanationText(const swim::Event& event, std::size_t known = 50,
 }
 
 TEST(Explain, SuspicionIncludesCauseAndBothTimeouts) {
-    EXPECT_EQ(explanationText(swim::Suspected{memberNamed("web-07"), "b-3", atSecond(50.8)}, 50, 3),
-              "b-3 suspects web-07: no direct ack within 500 ms and no indirect ack through 3 "
-              "helpers. The TCP ping also failed. Without a refutation, the suspect will be "
-              "declared dead in 41 s, or in 6.8 s with 2 confirmations.");
-    EXPECT_EQ(explanationText(swim::Suspected{memberNamed("web-07"), "a-1", atSecond(34)}, 3),
+    EXPECT_EQ(
+        explanationText(swim::NodeSuspected{memberNamed("web-07"), "b-3", atSecond(50.8)}, 50, 3),
+        "b-3 suspects web-07: no direct ack within 500 ms and no indirect ack through 3 "
+        "helpers. The TCP ping also failed. Without a refutation, the suspect will be "
+        "declared dead in 41 s, or in 6.8 s with 2 confirmations.");
+    EXPECT_EQ(explanationText(swim::NodeSuspected{memberNamed("web-07"), "a-1", atSecond(34)}, 3),
               "b-3 suspects web-07 based on a suspect message from a-1. Without a refutation, the "
               "suspect will be declared dead in 24 s.");
 }
@@ -32,7 +33,7 @@ TEST(Explain, SuspicionIncludesCauseAndBothTimeouts) {
 TEST(Explain, SuspicionIncludesIndirectProbeCount) {
     const auto reason = [](std::optional<std::uint32_t> helpers) {
         const std::string text =
-            explanationText(swim::Suspected{memberNamed("c"), "b-3", atSecond(34)}, 3, helpers);
+            explanationText(swim::NodeSuspected{memberNamed("c"), "b-3", atSecond(34)}, 3, helpers);
         return text.substr(0, text.find(". Without a refutation"));
     };
     EXPECT_EQ(reason(1),
@@ -78,24 +79,24 @@ TEST(Explain, NamesPeerWithEphemeralPort) {
 }
 
 TEST(Explain, DescribesEventsAboutSelf) {
-    EXPECT_EQ(explanationText(swim::Left{memberNamed("b-3")}),
+    EXPECT_EQ(explanationText(swim::NodeLeft{memberNamed("b-3")}),
               "b-3 is leaving the cluster gracefully.");
-    EXPECT_EQ(explanationText(swim::Updated{memberNamed("b-3", 2), {}}),
+    EXPECT_EQ(explanationText(swim::NodeUpdated{memberNamed("b-3", 2), {}}),
               "b-3 announced new metadata at incarnation 2.");
     const swim::Options options = swim::Options::preset(swim::Timing::Lan);
     const auto explanation =
-        explain(swim::Joined{memberNamed("web")},
+        explain(swim::NodeJoined{memberNamed("web")},
                 {"twin", options, 50, atSecond(10), {}, {}, /*nodeName=*/"web"});
     ASSERT_TRUE(explanation);
     EXPECT_EQ(explanation->text.english(), "twin started.");
 }
 
 TEST(Explain, DistinguishesSuspicionResults) {
-    EXPECT_EQ(explanationText(swim::Died{memberNamed("c"), "b-3"}),
+    EXPECT_EQ(explanationText(swim::NodeDied{memberNamed("c"), "b-3"}),
               "b-3 declared c dead: the suspicion timed out without a refutation.");
-    EXPECT_EQ(explanationText(swim::Died{memberNamed("c"), "a"}),
+    EXPECT_EQ(explanationText(swim::NodeDied{memberNamed("c"), "a"}),
               "b-3 marked c dead based on a dead message from a.");
-    EXPECT_EQ(explanationText(swim::Refuted{memberNamed("c", 4)}),
+    EXPECT_EQ(explanationText(swim::NodeRefuted{memberNamed("c", 4)}),
               "b-3 cleared its suspicion: c refuted it with incarnation 4.");
     EXPECT_EQ(explanationText(swim::SelfRefuted{3, "a"}),
               "b-3 refuted a suspicion from a with incarnation 3.");

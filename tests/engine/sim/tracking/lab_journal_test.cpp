@@ -24,8 +24,8 @@ swim::Member memberWithName(const std::string& name) {
 TEST(LabJournal, MarksFirstSuspicionAndCountsAll) {
     const Cluster cluster = makeThreeNodeCluster();
     LabJournal journal(cluster);
-    journal.handleEvent(1, swim::Suspected{memberWithName("n-0003"), "n-0001", {}});
-    journal.handleEvent(2, swim::Suspected{memberWithName("n-0003"), "n-0001", {}});
+    journal.handleEvent(1, swim::NodeSuspected{memberWithName("n-0003"), "n-0001", {}});
+    journal.handleEvent(2, swim::NodeSuspected{memberWithName("n-0003"), "n-0001", {}});
     ASSERT_EQ(journal.marks().size(), 1u);
     EXPECT_EQ(journal.marks()[0],
               (TimelineMark{cluster.now(), cluster.steps(), TimelineMarkKind::Suspected, /*host=*/3,
@@ -38,7 +38,7 @@ TEST(LabJournal, IgnoresLeavingObserver) {
     Cluster cluster = makeThreeNodeCluster();
     ASSERT_TRUE(cluster.apply(LeaveGracefully{1}));
     LabJournal journal(cluster);
-    journal.handleEvent(1, swim::Died{memberWithName("n-0003"), "n-0001"});
+    journal.handleEvent(1, swim::NodeDied{memberWithName("n-0003"), "n-0001"});
     EXPECT_TRUE(journal.marks().empty());
     EXPECT_EQ(journal.stateTally().size(), 0u);
 }
@@ -46,14 +46,14 @@ TEST(LabJournal, IgnoresLeavingObserver) {
 TEST(LabJournal, IgnoresUnknownMembers) {
     const Cluster cluster = makeThreeNodeCluster();
     LabJournal journal(cluster);
-    journal.handleEvent(1, swim::Died{memberWithName("nobody"), "n-0001"});
+    journal.handleEvent(1, swim::NodeDied{memberWithName("nobody"), "n-0001"});
     EXPECT_TRUE(journal.marks().empty());
 }
 
 TEST(LabJournal, KillClearsStatesReportedByHost) {
     const Cluster cluster = makeThreeNodeCluster();
     LabJournal journal(cluster);
-    journal.handleEvent(1, swim::Died{memberWithName("n-0003"), "n-0001"});
+    journal.handleEvent(1, swim::NodeDied{memberWithName("n-0003"), "n-0001"});
     journal.handleFault(Kill{1});
     EXPECT_EQ(journal.stateTally().size(), 0u);
     EXPECT_EQ(journal.marks().back().kind, TimelineMarkKind::Killed);

@@ -50,8 +50,8 @@ TEST(RecentDecisions, DistinguishesHostsWithSameName) {
     EXPECT_EQ(lastSubjects(swim::Conflict{}), both(3, kTwin));
     ASSERT_TRUE(run.applyAction(Fault{Kill{3}}));
     run.advance({atSecond(90)}, kNoLimit);
-    EXPECT_EQ(lastSubjects(swim::Reaped{}), both(3, kNoHost));
-    EXPECT_EQ(lastSubjects(swim::Joined{}), both(kTwin, kNoHost));
+    EXPECT_EQ(lastSubjects(swim::NodeReaped{}), both(3, kNoHost));
+    EXPECT_EQ(lastSubjects(swim::NodeJoined{}), both(kTwin, kNoHost));
 }
 
 TEST(RecentDecisions, IgnoresNonDecisionsAndNonHosts) {

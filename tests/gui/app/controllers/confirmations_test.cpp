@@ -65,7 +65,7 @@ private Q_SLOTS:
         };
         onNextDialog(answer);
         QVERIFY(!confirmBroadcast(cluster("lab", false, 240), nullptr));
-        QVERIFY2(detail.contains("does not forward user messages"), qPrintable(detail));
+        QVERIFY2(detail.contains("does not relay user messages"), qPrintable(detail));
         ConfirmationContext serf = cluster("lab", false, 240);
         serf.serf = true;
         onNextDialog(answer);

@@ -132,7 +132,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
         m_fixture->find<QAbstractButton>("sendingPill").click();
         QTRY_VERIFY_WITH_TIMEOUT(
-            m_fixture->find<QPushButton>("sendButton").toolTip().contains("Serf protocol"),
+            m_fixture->find<QPushButton>("sendButton").toolTip().contains("as a Serf message"),
             kTimeoutMs);
     }
 

@@ -77,7 +77,8 @@ private Q_SLOTS:
         find<QPushButton>(card, "lessonPlayOn").click();
         QVERIFY(std::holds_alternative<sim::ResumePlayback>(
             requested.at(0).at(0).value<sim::LabCommand>()));
-        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("The answer is revealed at 10.0 s."));
+        QCOMPARE(text(card, "lessonVerdict"),
+                 QStringLiteral("The answer will be revealed at 10.0 s."));
         QVERIFY(!find<QRadioButton>(card, "lessonChoice1").isEnabled());
         model.setFrame(lessonFrame(m_script, 10, true));
         QVERIFY(std::holds_alternative<sim::PausePlayback>(
@@ -148,7 +149,8 @@ private Q_SLOTS:
         find<QPushButton>(card, "lessonPlayOn").click();
         model.setFrame(lessonFrame(m_script, 6, true));
         find<QRadioButton>(card, "lessonChoice1").click();
-        QCOMPARE(text(card, "lessonVerdict"), QStringLiteral("The answer is revealed at 10.0 s."));
+        QCOMPARE(text(card, "lessonVerdict"),
+                 QStringLiteral("The answer will be revealed at 10.0 s."));
     }
 
     void clickingLabelSelectsChoice() {

@@ -45,7 +45,7 @@ private Q_SLOTS:
             {"pause n-0003", "n-03 paused"},
             {"resume n-0003", "n-03 resumed"},
             {"restart n-0003", "n-03 restarted"},
-            {"leave n-0003", "graceful leave of n-03"},
+            {"leave n-0003", "n-03 left gracefully"},
             {"slow n-0003 500ms", "n-03 slowed down"},
             {"cut n-0003 n-0004", "link cut between n-03 and n-04"},
             {"restore n-0003 n-0004", "link restored between n-03 and n-04"},

@@ -33,7 +33,7 @@ private Q_SLOTS:
 
     void reportsInvalidOptions() {
         QCOMPARE(parseError(QStringLiteral("probeColor 1")),
-                 QStringLiteral("Unknown option \"probeColor\"."));
+                 QStringLiteral("Unknown option “probeColor”."));
         QCOMPARE(parseError(QStringLiteral("suspicionMult")),
                  QStringLiteral("Missing value for suspicionMult (this run uses 4)."));
         QCOMPARE(parseError(QStringLiteral("suspicionMult many")),

@@ -99,10 +99,10 @@ private Q_SLOTS:
         auto dissemination = test::labDissemination();
         const QString formula = DisseminationFormatter::formatFormula(*dissemination);
         QVERIFY(formula.contains(QStringLiteral("1 / (1 + 39 e^(-3 t / 0.2 s))")));
-        QVERIFY(!formula.contains(QStringLiteral("exceed the limit")));
+        QVERIFY(!formula.contains(QStringLiteral("exceeds the limit")));
         dissemination->transmissions = 10'000;
         QVERIFY(DisseminationFormatter::formatFormula(*dissemination)
-                    .contains(QStringLiteral("transmissions exceed the limit")));
+                    .contains(QStringLiteral("transmissions exceeds the limit")));
     }
 };
 

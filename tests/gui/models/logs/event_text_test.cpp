@@ -148,14 +148,14 @@ private Q_SLOTS:
 
     void describesLocalNodeEvents() {
         QCOMPARE(line(EventBuilder().addSwimEvent(swim::SelfRefuted{5, "db-1"})),
-                 QStringLiteral("suspected / me / The local node refuted a suspicion from db-1 "
-                                "with incarnation 5 / gossip from db-1 / 1"));
+                 QStringLiteral("suspected / me / The local node refuted a suspicion raised by "
+                                "db-1 (new incarnation: 5) / gossip from db-1 / 1"));
         QCOMPARE(
             line(EventBuilder().addSwimEvent(swim::HealthChanged{0})),
             QStringLiteral("health / me / Local health score is 0 (healthy) / local node / 0"));
         QCOMPARE(line(EventBuilder().addSwimEvent(swim::HealthChanged{2})),
-                 QStringLiteral("health / me / Local health score is 2 (degraded); probing is "
-                                "slowed / local node / 1"));
+                 QStringLiteral("health / me / Local health score is 2 (degraded); probing is less "
+                                "frequent / local node / 1"));
         QCOMPARE(line(EventBuilder().addSwimEvent(swim::ProbeFailed{"a", 3, 1})),
                  QStringLiteral("probe / a / Probe failed: no ack received; 1 of 3 indirect probes "
                                 "returned a nack / local probe / 1"));

@@ -18,7 +18,7 @@ private Q_SLOTS:
         details.observer = QStringLiteral("cache-4");
         details.node = QStringLiteral("edge-3");
         QVERIFY(MemberViewsText::explainCell(details).contains(
-            "edge-3 is not in the member list of cache-4"));
+            "edge-3 is not in cache-4's member list"));
         details.cell.listed = true;
         details.cell.state = poller::ReportedState::Dead;
         details.cell.incarnation = 2;
@@ -26,8 +26,8 @@ private Q_SLOTS:
         details.selfReported->state = poller::ReportedState::Alive;
         details.selfReported->incarnation = 4;
         QVERIFY(MemberViewsText::explainCell(details).contains(
-            "edge-3 reports itself alive at incarnation 4, which will override this entry (dead at "
-            "incarnation 2)"));
+            "edge-3 reports itself as alive at incarnation 4. That state will override this entry "
+            "(dead at incarnation 2)"));
         details.selfReported->incarnation = 2;
         QVERIFY(MemberViewsText::explainCell(details).contains("will refute"));
         QCOMPARE(MemberViewsText::describeCell(details.cell),

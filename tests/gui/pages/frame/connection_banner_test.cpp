@@ -186,7 +186,7 @@ private Q_SLOTS:
         m_status->apply(builder.started("laptop-7f3a").take());
         becomeMember(3, 4);
         const QString text = description().remove("<b>").remove("</b>");
-        QVERIFY2(text.startsWith("Cluster member laptop-7f3a since "), qPrintable(text));
+        QVERIFY2(text.startsWith("Joined as laptop-7f3a at "), qPrintable(text));
         QVERIFY2(text.endsWith("listed by 3 of 4 nodes"), qPrintable(text));
         // If no member list could be fetched, the banner must omit the "listed by" count.
         becomeMember(0, 0);

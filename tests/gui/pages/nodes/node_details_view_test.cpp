@@ -156,7 +156,7 @@ private Q_SLOTS:
         applyEvents(addPollRound(m_builder.after(60000), {MemberViewBuilder("a").add("a")}));
         const QString status = nodeStatusText(*m_model->record("x"), m_builder.now());
         QVERIFY2(status.contains("Dead since ") &&
-                     status.contains("Reaped from all member lists since "),
+                     status.contains("Reaped from all member lists as of "),
                  qPrintable(status));
     }
 
