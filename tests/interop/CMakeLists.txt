@@ -15,9 +15,9 @@ set(default_tests
   go_messages.receives_udp_messages go_messages.sends_udp_messages go_messages.receives_tcp_messages
   go_messages.sends_tcp_messages go_messages.encrypted_messages_both_ways go_messages.exact_payload
   alertmanager.joins_and_appears_in_the_status alertmanager.silences_arrive_as_messages
-  watch.an_alertmanagers_silence_is_read doctor.nothing_listens
-  descriptors.a_node_starts_or_reports_the_limit descriptors.a_lab_starts_or_reports_the_limit
-  descriptors.a_poll_succeeds_or_reports_the_limit)
+  poll.reads_alertmanager_silences doctor.nothing_listens
+  fd_limits.a_node_starts_or_reports_the_limit fd_limits.a_lab_starts_or_reports_the_limit
+  fd_limits.a_poll_succeeds_or_reports_the_limit)
 
 find_program(SWIMSCOPE_PYTHON NAMES python3 HINTS /usr/bin REQUIRED)
 file(GLOB gopeer_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/gopeer/*)
@@ -26,7 +26,7 @@ file(GLOB gopeer_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/gopeer/*)
 set(gopeer ${CMAKE_CURRENT_BINARY_DIR}/gopeer)
 set(hello_go ${CMAKE_CURRENT_BINARY_DIR}/hello_go)
 set(hello_go_source ${PROJECT_SOURCE_DIR}/engine/examples/hello/hello.go)
-set(guest_go_source ${PROJECT_SOURCE_DIR}/engine/examples/guest/guest.go)
+set(external_node_go_source ${PROJECT_SOURCE_DIR}/engine/examples/external_node/external_node.go)
 if(EXISTS /usr/bin/go AND EXISTS /usr/share/gocode/src/github.com/hashicorp/memberlist)
   set(go ${CMAKE_COMMAND} -E env --unset=GOROOT --unset=GOTOOLCHAIN --unset=GOENV
     GO111MODULE=off GOPATH=/usr/share/gocode GOFLAGS= GOCACHE=${CMAKE_CURRENT_BINARY_DIR}/gocache
@@ -44,17 +44,17 @@ endif()
 # so the next build retries.
 set(gopeer_new ${CMAKE_CURRENT_BINARY_DIR}/gopeer_new)
 set(serf_new ${CMAKE_CURRENT_BINARY_DIR}/serf_new)
-set(guest_go ${CMAKE_CURRENT_BINARY_DIR}/guest_go)
+set(external_node_go ${CMAKE_CURRENT_BINARY_DIR}/external_node_go)
 set(new_peers ${gopeer_new}=. ${serf_new}=github.com/hashicorp/serf/cmd/serf
-  ${guest_go}=${guest_go_source})
+  ${external_node_go}=${external_node_go_source})
 string(REPLACE ";" "," new_peers "${new_peers}")
-add_custom_command(OUTPUT ${gopeer_new} ${serf_new} ${guest_go}
+add_custom_command(OUTPUT ${gopeer_new} ${serf_new} ${external_node_go}
   COMMAND ${CMAKE_COMMAND} -DPEERS=${new_peers}
     -P ${CMAKE_CURRENT_SOURCE_DIR}/build_new_peers.cmake
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/gopeer
-  DEPENDS ${gopeer_sources} ${guest_go_source}
+  DEPENDS ${gopeer_sources} ${external_node_go_source}
     ${CMAKE_CURRENT_SOURCE_DIR}/build_new_peers.cmake
-  COMMENT "Building the newest Go peer and Serf" VERBATIM)
+  COMMENT "Building the latest Go peer and Serf" VERBATIM)
 
 # The dskit peer (Loki, Mimir, Tempo and Cortex) is a separate Go module with many dependencies.
 set(dskitpeer ${CMAKE_CURRENT_BINARY_DIR}/dskitpeer)
@@ -64,11 +64,11 @@ add_custom_command(OUTPUT ${dskitpeer}
     -P ${CMAKE_CURRENT_SOURCE_DIR}/build_new_peers.cmake
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/dskitpeer
   DEPENDS ${dskitpeer_sources} ${CMAKE_CURRENT_SOURCE_DIR}/build_new_peers.cmake
-  COMMENT "Building the peer on Grafana's dskit" VERBATIM)
+  COMMENT "Building the dskit peer" VERBATIM)
 add_custom_target(swimscope_new_peers
-  DEPENDS ${gopeer_new} ${serf_new} ${guest_go} ${dskitpeer})
+  DEPENDS ${gopeer_new} ${serf_new} ${external_node_go} ${dskitpeer})
 
-set(environment "SWIMSCOPE_NODE=$<TARGET_FILE:swimscope-node>;SWIMSCOPE_GOPEER=${gopeer};SWIMSCOPE_GOPEER_NEW=${gopeer_new};SWIMSCOPE_SERF_NEW=${serf_new};SWIMSCOPE_DSKITPEER=${dskitpeer};SWIMSCOPE_HELLO_GO=${hello_go};SWIMSCOPE_GUEST_GO=${guest_go};SWIMSCOPE_EXAMPLES=${PROJECT_BINARY_DIR}/tests/library/examples;PYTHONUNBUFFERED=1;PYTHONDONTWRITEBYTECODE=1")
+set(environment "SWIMSCOPE_NODE=$<TARGET_FILE:swimscope-node>;SWIMSCOPE_GOPEER=${gopeer};SWIMSCOPE_GOPEER_NEW=${gopeer_new};SWIMSCOPE_SERF_NEW=${serf_new};SWIMSCOPE_DSKITPEER=${dskitpeer};SWIMSCOPE_HELLO_GO=${hello_go};SWIMSCOPE_EXTERNAL_NODE_GO=${external_node_go};SWIMSCOPE_EXAMPLES=${PROJECT_BINARY_DIR}/tests/library/examples;PYTHONUNBUFFERED=1;PYTHONDONTWRITEBYTECODE=1")
 
 function(add_case name test place generation cost labels)
   add_test(NAME ${name}

@@ -4,8 +4,8 @@ agents. Swimscope's memory use must not grow."""
 import os
 import statistics
 
-from chaos import Chaos, Kind
-from peers import SerfAgent, SwimscopeNode
+from support.chaos import Chaos, Kind
+from support.peers import SerfAgent, SwimscopeNode
 
 # Allowed growth between the first third and the second half of the run (allocator noise).
 GROWTH_FACTOR = 1.10
@@ -19,30 +19,30 @@ def resident(pid):
 
 class Soak(Chaos):
     KINDS = (Kind("agent", 3, 2, SerfAgent),
-             Kind("ours", 20, 10, lambda name, address, seeds:
-                  SwimscopeNode(name, address, seeds, dialect="serf")))
+             Kind("local", 20, 10, lambda name, address, seeds:
+                  SwimscopeNode(name, address, seeds, app="serf")))
     SECONDS = 120
 
     def setUp(self):
         super().setUp()
         self.memory = {}
 
-    def sample(self, share):
-        for name in self.alone:
-            if name.startswith("ours"):
-                self.memory.setdefault(name, []).append((share, resident(self.up[name].pid)))
+    def sample(self, fraction):
+        for name in self.stable:
+            if name.startswith("local"):
+                self.memory.setdefault(name, []).append((fraction, resident(self.up[name].pid)))
 
     def check_memory(self):
         worst = 0.0
         for name, samples in self.memory.items():
-            early = statistics.median(size for share, size in samples if share < 1 / 3)
-            late = statistics.median(size for share, size in samples if share >= 1 / 2)
+            early = statistics.median(size for fraction, size in samples if fraction < 1 / 3)
+            late = statistics.median(size for fraction, size in samples if fraction >= 1 / 2)
             worst = max(worst, late / early)
             self.assertLessEqual(late, early * GROWTH_FACTOR + GROWTH_BYTES,
                                  f"{name} grew from {early / 2**20:.1f} to {late / 2**20:.1f} MiB")
         sizes = [samples[-1][1] / 2**20 for samples in self.memory.values()]
-        self.measured(f"resident at the end {min(sizes):.1f} to {max(sizes):.1f} MiB, most grown "
-                      f"{100 * (worst - 1):+.1f} %")
+        self.record(f"final RSS {min(sizes):.1f} to {max(sizes):.1f} MiB, maximum growth "
+                    f"{100 * (worst - 1):+.1f} %")
 
     def test_random_crashes(self):
         self.run_and_check()

@@ -2,9 +2,9 @@
 
 import time
 
-from bounds import dead_within, suspect_within
-from harness import Case, poll
-from peers import Alertmanager, SwimscopeNode, wait_converged
+from support.bounds import dead_within, suspect_within
+from support.harness import Case, wait_until
+from support.peers import Alertmanager, SwimscopeNode, wait_converged
 
 
 # An update that gossip misses arrives with the next push/pull, up to a minute later.
@@ -20,20 +20,21 @@ class AlertmanagerTest(Case):
 
     def pair(self):
         manager = self.manager("am")
-        local = self.local("ours", [manager.address])
-        manager.wait_peers({manager.name, "ours"})
-        wait_converged([local], {manager.name, "ours"})
+        local = self.local("local", [manager.address])
+        manager.wait_peers({manager.name, "local"})
+        wait_converged([local], {manager.name, "local"})
         return manager, local
 
     def test_joins_and_appears_in_the_status(self):
         manager, local = self.pair()
-        self.assertEqual(manager.peers()["ours"], local.address)
-        manager.wait(lambda line: "NotifyJoin" in line and "node=ours" in line, "NotifyJoin for the local node")
+        self.assertEqual(manager.peers()["local"], local.address)
+        manager.wait(lambda line: "NotifyJoin" in line and "node=local" in line,
+                     "NotifyJoin for the local node")
 
     def test_accepts_a_join(self):
-        local = self.local("ours")
+        local = self.local("local")
         manager = self.manager("am", [local.address])
-        manager.wait_peers({manager.name, "ours"})
+        manager.wait_peers({manager.name, "local"})
         local.wait_event("joined", node=manager.name)
 
     def test_mixed_cluster_converges(self):
@@ -47,36 +48,36 @@ class AlertmanagerTest(Case):
         for manager in (first, second, third):
             manager.wait_peers(names, SYNC_TIMEOUT)
         wait_converged([one, two], names, SYNC_TIMEOUT)
-        self.measured(f"five agree after {time.monotonic() - started:.1f} s")
+        self.record(f"5 nodes converged after {time.monotonic() - started:.1f} s")
 
     def test_silences_arrive_as_messages(self):
         manager, local = self.pair()
         started = time.monotonic()
-        manager.silence("small one")
-        at, _ = local.wait_text("small one")
-        self.measured(f"small silence by gossip after {at - started:.2f} s")
+        manager.silence("short comment")
+        at, _ = local.wait_text("short comment")
+        self.record(f"small silence via gossip after {at - started:.2f} s")
         started = time.monotonic()
         # A message larger than half a packet is sent to every node over TCP.
-        long_comment = "long one " + "x" * 1000
+        long_comment = "long comment " + "x" * 1000
         manager.silence(long_comment)
         at, _ = local.wait_text(long_comment)
-        self.measured(f"1 KB silence by stream after {at - started:.2f} s")
+        self.record(f"1 KB silence over TCP after {at - started:.2f} s")
 
     def test_discarded_messages_are_refused(self):
         manager, local = self.pair()
         for line in ("broadcast hello", f"send {manager.name} hello",
                      f"send --envelope {manager.name} hello"):
-            outcome = local.ask(line)
-            self.assertFalse(outcome["ok"])
-            self.assertIn("Alertmanager discards", outcome["text"])
+            result = local.try_command(line)
+            self.assertFalse(result["ok"])
+            self.assertIn("Alertmanager discards", result["text"])
 
     def test_leave_removes_the_local_node(self):
         manager, local = self.pair()
         started = time.monotonic()
-        local.do("leave")
+        local.execute("leave")
         took = manager.wait_peers({manager.name}) - started
         manager.wait(lambda line: "peer left" in line or "NotifyLeave" in line, "the leave")
-        self.measured(f"off its list {took:.1f} s after leave")
+        self.record(f"removed from the peer list {took:.1f} s after the leave")
 
     def test_peer_shutdown_is_seen_as_left(self):
         manager, local = self.pair()
@@ -84,14 +85,14 @@ class AlertmanagerTest(Case):
         manager.signal(15)
         at, _ = local.wait_event("left", node=manager.name)
         self.assertFalse(local.events("died", node=manager.name))
-        self.measured(f"left event {at - started:.1f} s after its SIGTERM")
+        self.record(f"left event {at - started:.1f} s after its SIGTERM")
 
     def test_failures_are_detected_both_ways(self):
         first = self.manager("am1")
         second = self.manager("am2", [first.address])
-        local = self.local("ours", [first.address])
+        local = self.local("local", [first.address])
         other = self.local("other", [first.address])
-        names = {first.name, second.name, "ours", "other"}
+        names = {first.name, second.name, "local", "other"}
         first.wait_peers(names, SYNC_TIMEOUT)
         second.wait_peers(names, SYNC_TIMEOUT)
         wait_converged([local, other], names, SYNC_TIMEOUT)
@@ -100,21 +101,22 @@ class AlertmanagerTest(Case):
         suspected, _ = local.wait_event("suspected", node=second.name,
                                         timeout=suspect_within("lan", 4))
         died, _ = local.wait_event("died", node=second.name, timeout=bound)
-        self.measured(f"theirs suspected after {suspected - killed:.1f} s, dead after "
-                      f"{died - killed:.1f} s (bound {bound:.0f})")
+        self.record(f"peer suspected after {suspected - killed:.1f} s, dead after "
+                    f"{died - killed:.1f} s (bound {bound:.0f})")
         killed = other.kill()
-        poll(lambda: "other" not in first.peers(), "the killed Swimscope node is removed", bound)
-        self.measured(f"Swimscope node removed after {time.monotonic() - killed:.1f} s")
+        wait_until(lambda: "other" not in first.peers(), "the killed Swimscope node is removed",
+                   bound)
+        self.record(f"Swimscope node removed after {time.monotonic() - killed:.1f} s")
 
     def test_suspended_peer_refutes_after_resuming(self):
         first = self.manager("am1")
         second = self.manager("am2", [first.address])
-        local = self.local("ours", [first.address])
-        wait_converged([local], {first.name, second.name, "ours"}, SYNC_TIMEOUT)
+        local = self.local("local", [first.address])
+        wait_converged([local], {first.name, second.name, "local"}, SYNC_TIMEOUT)
         since, stopped = local.mark(), second.stop()
         suspected, _ = local.wait_event("suspected", node=second.name, since=since)
-        woken = second.resume()
+        resumed = second.resume()
         refuted, _ = local.wait_event("refuted", node=second.name, since=since)
         self.assertFalse(local.events("died", node=second.name))
-        self.measured(f"suspected after {suspected - stopped:.1f} s, refuted "
-                      f"{refuted - woken:.2f} s after it woke")
+        self.record(f"suspected after {suspected - stopped:.1f} s, refuted "
+                    f"{refuted - resumed:.2f} s after resuming")

@@ -6,10 +6,10 @@ import statistics
 import sys
 import time
 
-from harness import Case, Process, place, poll
-from peers import GoPeer, LiveLab, SwimscopeNode
+from support.harness import Case, Process, place, wait_until
+from support.peers import GoPeer, LiveLab, SwimscopeNode
 
-CLASS = 30
+CLASS_SIZE = 30
 
 
 class ExternalNode(Process):
@@ -20,10 +20,10 @@ class ExternalNode(Process):
         with open(path, "w", encoding="utf-8") as file:
             file.write(lab.program("python"))
         self.name = name
-        super().__init__(f"guest {name}", [sys.executable, path, name], address)
+        super().__init__(f"external node {name}", [sys.executable, path, name], address)
 
-    def meet(self, name):
-        self.wait(lambda line: line == f"{name} is here", f"{name} is here")
+    def wait_joined(self, name):
+        self.wait(lambda line: line == f"{name} joined", f"{name} joined")
 
 
 class ClassroomTest(Case):
@@ -31,65 +31,66 @@ class ClassroomTest(Case):
         on = self.network.address() if place() == "hosts" else "127.0.0.1"
         return LiveLab(nodes, timing="lan", on=on, more=more)
 
-    def guest(self, lab, name):
+    def external_node(self, lab, name):
         return ExternalNode(self, lab, name, self.network.address())
 
     def test_thirty_external_nodes_join_at_once(self):
         lab = self.lab(5)
         since = lab.mark()
-        guests = [self.guest(lab, f"pupil-{number:02}") for number in range(CLASS)]
-        times = [lab.wait_node(guest.name, since=since, outside=True, belief="alive")[0]
-                 for guest in guests]
-        for guest in guests:
-            lab.wait_node(guest.name, since=since, doubts={})
-        self.measured(f"all {CLASS} joined within {max(times) - min(times):.1f} s of the first")
-        for guest in guests:
-            for other in guests:
-                if other is not guest:
-                    guest.meet(other.name)
+        nodes = [self.external_node(lab, f"student-{number:02}") for number in range(CLASS_SIZE)]
+        times = [lab.wait_node(node.name, since=since, external=True, reportedState="alive")[0]
+                 for node in nodes]
+        for node in nodes:
+            lab.wait_node(node.name, since=since, notAlive={})
+        self.record(f"all {CLASS_SIZE} joined within {max(times) - min(times):.1f} s of the first")
+        for node in nodes:
+            for other in nodes:
+                if other is not node:
+                    node.wait_joined(other.name)
         since = lab.mark()
-        lab.do("kill n-0003")
+        lab.execute("kill n-0003")
         killed = time.monotonic()
-        known = [lab.wait_node(guest.name, since=since, doubts={"n-0003": "dead"})[0]
-                 for guest in guests]
-        self.measured(f"half of the nodes mark a killed node dead after "
-                      f"{statistics.median(known) - killed:.1f} s, all after "
-                      f"{max(known) - killed:.1f} s")
-        self.assertEqual(lab.seen(lambda e: e["event"] == "lab_node" and e["outside"] and
-                                  e["dead"] > 0), [], "no guest was taken for dead")
+        known = [lab.wait_node(node.name, since=since, notAlive={"n-0003": "dead"})[0]
+                 for node in nodes]
+        self.record(f"half of the nodes mark a killed node dead after "
+                    f"{statistics.median(known) - killed:.1f} s, all after "
+                    f"{max(known) - killed:.1f} s")
+        self.assertEqual(lab.seen(lambda e: e["event"] == "labNode" and e["external"] and
+                                  e["dead"] > 0), [], "no external node was marked dead")
 
     def test_python_node_interoperates_with_go(self):
         lab = self.lab(2, more=["--label", "class \"7\""])
         peer = GoPeer("go", self.network.address(), lab.address, timing="lan", label="class \"7\"",
                       generation="new")
-        pupil = self.guest(lab, "小明")
-        poll(lambda: peer.alive() == {*lab.names, "go", "小明"}, "the Go program lists all")
-        pupil.meet("go")
-        peer.do("send-reliable 小明 " + b"good morning".hex())
-        pupil.wait(lambda line: line == "heard: good morning", "what Go sent")
+        student = self.external_node(lab, "小明")
+        wait_until(lambda: peer.alive() == {*lab.names, "go", "小明"},
+                   "the Go program lists all nodes")
+        student.wait_joined("go")
+        peer.execute("send-reliable 小明 " + b"good morning".hex())
+        student.wait(lambda line: line == "received: good morning", "the message from the Go node")
         since = lab.mark()
-        pupil.stop()
-        lab.wait_node("小明", since=since, belief="suspect")
-        pupil.resume()
-        lab.wait_node("小明", since=lab.mark(), belief="alive")
-        pupil.kill()
-        lab.wait_node("小明", belief="dead")
+        student.stop()
+        lab.wait_node("小明", since=since, reportedState="suspect")
+        student.resume()
+        lab.wait_node("小明", since=lab.mark(), reportedState="alive")
+        student.kill()
+        lab.wait_node("小明", reportedState="dead")
 
     def test_python_node_suspects_unreachable_nodes(self):
         lab = self.lab(2)
-        pupil = self.guest(lab, "pupil")
-        pupil.meet("n-0002")
-        lab.wait_node("pupil", belief="alive")
+        student = self.external_node(lab, "student")
+        student.wait_joined("n-0002")
+        lab.wait_node("student", reportedState="alive")
         # The partitioned node receives no gossip, so each suspicion comes from its own probes.
-        lab.do("partition pupil")
+        lab.execute("partition student")
         for name in lab.names:
-            pupil.wait(lambda line, name=name: line == f"{name} is suspected", f"{name} is suspected")
+            student.wait(lambda line, name=name: line == f"{name} is suspect", f"{name} is suspect")
 
     def test_partition_covers_all_sockets_of_an_external_node(self):
         lab = self.lab(3)
-        pupil = SwimscopeNode("pupil", self.network.address(), [lab.address], timing="lan")
-        lab.wait_node("pupil", belief="alive")
-        lab.do("partition pupil")
+        student = SwimscopeNode("student", self.network.address(), [lab.address], timing="lan")
+        lab.wait_node("student", reportedState="alive")
+        lab.execute("partition student")
         # The node's poller has separate sockets. A response there would show a node as alive.
-        pupil.wait_event("finding", cause="hung", subject="n-0001")
-        lab.wait_node("pupil", belief="dead")
+        student.wait_event("finding", cause="hung", subject="n-0001")
+        lab.wait_node("student", reportedState="dead")

@@ -3,10 +3,10 @@
 
 import base64
 
-from harness import Case, poll
-from hashicorp import ConsulAgent
-from peers import SwimscopeNode, wait_converged
-from watching import CliRun
+from support.cli_runs import CliRun
+from support.harness import Case, wait_until
+from support.hashicorp import ConsulAgent
+from support.peers import SwimscopeNode, wait_converged
 
 
 class ConsulEventsTest(Case):
@@ -15,7 +15,7 @@ class ConsulEventsTest(Case):
         consul.wait_leader()
         local = SwimscopeNode("local", self.network.address(), [consul.address], "auto", "lan")
         wait_converged([consul], {"server", "local"})
-        local.wait_event("contact", state="joined")
+        local.wait_event("connection", state="joined")
         return consul, local
 
     def test_incoming_event_is_decoded(self):
@@ -24,14 +24,17 @@ class ConsulEventsTest(Case):
         _, event = local.wait_event("userEvent", name="deploy")
         self.assertEqual((event["text"], event["consulId"], event["consulFilters"]),
                          ("v1.2.3", fired["ID"], "-node=serv.*"))
-        polled = {e["name"]: e.get("text") for e in CliRun("peek", consul.address).of("userEvent")}
+        polled = {
+            e["name"]: e.get("text")
+            for e in CliRun("members", consul.address).of("userEvent")}
         self.assertEqual(polled["deploy"], "v1.2.3")
 
     def test_outgoing_event_is_listed_by_consul(self):
         consul, local = self.join_consul()
         for name, payload in (("reload", '{"v":9}'), ("empty", "")):
-            local.do(f"event {name} {payload}")
-            poll(lambda name=name: consul.api(f"event/list?name={name}"), f"Consul lists {name}")
+            local.execute(f"event {name} {payload}")
+            wait_until(lambda name=name: consul.api(f"event/list?name={name}"),
+                       f"Consul lists {name}")
             (listed,) = consul.api(f"event/list?name={name}")
             self.assertEqual(base64.b64decode(listed["Payload"] or ""), payload.encode())
 
@@ -39,4 +42,4 @@ class ConsulEventsTest(Case):
         _, local = self.join_consul()
         for line in ("send server hello", "send --best-effort server hello", "broadcast hello",
                      "broadcast --envelope hello"):
-            self.assertFalse(local.ask(line)["ok"], line)
+            self.assertFalse(local.try_command(line)["ok"], line)

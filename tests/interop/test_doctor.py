@@ -8,9 +8,9 @@ import socket
 import subprocess
 import threading
 
-from forwarding import Forwarder
-from harness import Case, JsonProcess, built, poll
-from peers import Alertmanager, GoPeer, SerfAgent, endpoint, wait_converged
+from support.forwarders import TcpForwarder
+from support.harness import Case, JsonProcess, built, wait_until
+from support.peers import Alertmanager, GoPeer, SerfAgent, endpoint, wait_converged
 
 PORT = 7946
 TIMEOUT = 60
@@ -45,7 +45,7 @@ class DoctorTest(Case):
         for field in ("text", "evidence", "advice"):
             self.assertTrue(entry[field], entry)
         self.assertEqual(bool(entry["cause"]), verdict != "healthy", entry)
-        self.measured(f"{verdict}: '{entry['text']}'")
+        self.record(f"{verdict}: '{entry['text']}'")
         return entry
 
     def listener(self):
@@ -54,14 +54,14 @@ class DoctorTest(Case):
         self.addCleanup(server.close)
         return server, endpoint(server.getsockname()[0], PORT)
 
-    def serve(self, server, speak):
+    def serve(self, server, handler):
         """Handles each connection in its own thread until the listener is closed."""
         def handle(connection):
             with connection:
                 try:
-                    speak(connection)
+                    handler(connection)
                 except OSError:
-                    pass  # The other end has gone.
+                    pass  # The peer closed the connection.
 
         def accept():
             while True:
@@ -91,11 +91,11 @@ class DoctorTest(Case):
 
     def test_keys(self):
         key = new_key()
-        sealed = SerfAgent("sealed", self.network.address(), key=key)
+        encrypted = SerfAgent("encrypted", self.network.address(), key=key)
         plain = SerfAgent("plain", self.network.address())
-        self.verdict(sealed.address, "healthy", "--key", key, status=0)
-        self.assertIn("version 1", self.verdict(sealed.address, "encrypted")["text"])
-        self.verdict(sealed.address, "wrong-key", "--key", new_key())
+        self.verdict(encrypted.address, "healthy", "--key", key, status=0)
+        self.assertIn("version 1", self.verdict(encrypted.address, "encrypted")["text"])
+        self.verdict(encrypted.address, "wrong-key", "--key", new_key())
         self.verdict(plain.address, "not-encrypted", "--key", key)
 
     def test_labels(self):
@@ -106,7 +106,8 @@ class DoctorTest(Case):
 
     def test_unexpected_label(self):
         agent = SerfAgent("a", self.network.address())
-        self.assertIn("no label", self.verdict(agent.address, "label", "--label", "eu")["text"])
+        self.assertIn("does not use a label",
+                      self.verdict(agent.address, "label", "--label", "eu")["text"])
 
     def test_nothing_listens(self):
         self.verdict(endpoint(self.network.address(), PORT), "nothing-listens")
@@ -114,7 +115,7 @@ class DoctorTest(Case):
     def test_stopped_process_accepts_but_does_not_respond(self):
         agent = SerfAgent("a", self.network.address())
         agent.stop()
-        self.verdict(agent.address, "accepts-but-mute")
+        self.verdict(agent.address, "unresponsive")
         agent.resume()
         self.verdict(agent.address, "healthy", status=0)
 
@@ -125,7 +126,7 @@ class DoctorTest(Case):
         self.addCleanup(server.shutdown)
         self.verdict(endpoint(server.server_address[0], PORT), "http")
 
-    def test_an_alertmanagers_web_port(self):
+    def test_alertmanager_web_port(self):
         peer = Alertmanager("am", self.network.address(), self.scratch)
         self.verdict(peer.address, "healthy", status=0)
         self.verdict(endpoint(peer.address.split(":")[0], 9093), "http")
@@ -138,11 +139,11 @@ class DoctorTest(Case):
             connection.recv(4096)
 
         self.serve(server, greet)
-        self.assertIn("ESMTP", self.verdict(at, "garbage")["text"])
+        self.assertIn("ESMTP", self.verdict(at, "not-memberlist")["text"])
 
     def test_tcp_only_port_forward(self):
         agent = SerfAgent("a", self.network.address())
-        at = Forwarder(self, agent.address).address
+        at = TcpForwarder(self, agent.address).address
         self.verdict(at, "udp-blocked", status=1)
 
     def test_a_load_balancer(self):
@@ -150,13 +151,13 @@ class DoctorTest(Case):
         agents = [first] + [SerfAgent(name, self.network.address(), [first.address])
                             for name in ("b", "c")]
         wait_converged(agents, {"a", "b", "c"})
-        at = Forwarder(self, *(agent.address for agent in agents)).address
-        self.verdict(at, "balanced-address", status=1)
+        at = TcpForwarder(self, *(agent.address for agent in agents)).address
+        self.verdict(at, "load-balancer", status=1)
 
     def test_proxy_without_a_backend(self):
         server, at = self.listener()
         self.serve(server, lambda connection: None)
-        self.assertIn("proxy", self.verdict(at, "garbage")["text"])
+        self.assertIn("proxy", self.verdict(at, "not-memberlist")["text"])
 
     def test_rpc_port(self):
         agent = SerfAgent("a", self.network.address())
@@ -170,41 +171,41 @@ class DoctorTest(Case):
         with open(ring, "w", encoding="ascii") as file:
             file.write("\n".join(keys))
         entry = self.verdict(agent.address, "key-order", "--key-file", ring, status=1)
-        self.assertIn("'a' reads only the second", entry["text"])
+        self.assertIn("'a' accepts only the second", entry["text"])
 
     def test_swapped_addresses(self):
         one, other = self.network.address(), self.network.address()
         a = SerfAgent("a", one, options=[f"-advertise={endpoint(other, PORT)}"])
         b = SerfAgent("b", other, options=[f"-advertise={endpoint(one, PORT)}"])
         b.rpc("join", a.address)
-        poll(lambda: {"a", "b"} <= set(a.members()), "a lists b")
-        entry = self.verdict(a.address, "crossed-addresses", status=1)
+        wait_until(lambda: {"a", "b"} <= set(a.members()), "a lists b")
+        entry = self.verdict(a.address, "swapped-addresses", status=1)
         self.assertEqual(entry["node"], "a")
 
     def test_node_that_serves_udp_only(self):
-        """Simulates descriptor exhaustion: the kernel accepts connections, and UDP is answered."""
+        """Simulates descriptor exhaustion: the kernel accepts connections, and UDP still works."""
         agent = SerfAgent("a", self.network.address())
         server, at = self.listener()
         host, port = agent.address.split(":")
-        here = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
-        here.bind(server.getsockname())
+        udp = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+        udp.bind(server.getsockname())
 
         def relay():
             while True:
-                data, asker = here.recvfrom(65536)
+                data, sender = udp.recvfrom(65536)
                 if not data:
                     return
-                with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as further:
-                    further.settimeout(TIMEOUT)
-                    further.sendto(data, (host, int(port)))
-                    here.sendto(further.recv(65536), asker)
+                with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as upstream:
+                    upstream.settimeout(TIMEOUT)
+                    upstream.sendto(data, (host, int(port)))
+                    udp.sendto(upstream.recv(65536), sender)
 
         relaying = threading.Thread(target=relay, daemon=True)
         relaying.start()
-        self.addCleanup(here.close)
+        self.addCleanup(udp.close)
         self.addCleanup(relaying.join)
-        self.addCleanup(lambda: here.sendto(b"", here.getsockname()))
-        self.verdict(at, "out-of-handles", status=1)
+        self.addCleanup(lambda: udp.sendto(b"", udp.getsockname()))
+        self.verdict(at, "fd-exhaustion", status=1)
 
     def test_gossip_wrapped_in_tls(self):
         certificate, key = (os.path.join(self.scratch, name) for name in ("cert.pem", "key.pem"))

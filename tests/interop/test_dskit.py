@@ -1,9 +1,9 @@
 """Loki, Mimir, Tempo and Cortex: memberlist over dskit's TCP-only transport."""
 # runs: loopback
 
-from harness import Case, poll
-from peers import DskitPeer, SwimscopeNode
-from watching import CliRun, Poller
+from support.cli_runs import CliRun, Poller
+from support.harness import Case, wait_until
+from support.peers import DskitPeer, SwimscopeNode
 
 
 class DskitTest(Case):
@@ -14,67 +14,67 @@ class DskitTest(Case):
                 for i, state in ((1, "LEAVING"), (2, "ACTIVE"))]
         return [first, *rest]
 
-    def read(self, subcommand, peer, whole):
-        """Repeats the command until `whole` accepts its result."""
-        reads = []
+    def run_until(self, subcommand, peer, is_complete):
+        """Repeats the command until `is_complete` accepts its result."""
+        runs = []
 
-        def has_all():
-            reads.append(CliRun(subcommand, peer.address))
-            return whole(reads[-1])
+        def is_done():
+            runs.append(CliRun(subcommand, peer.address))
+            return is_complete(runs[-1])
 
-        poll(has_all, f"{subcommand} shows all of it")
-        return reads[-1]
+        wait_until(is_done, f"{subcommand} returns the complete result")
+        return runs[-1]
 
-    def test_fetch_lists_nodes_rings_and_zones(self):
+    def test_members_lists_nodes_rings_and_zones(self):
         peers = self.ingesters()
-        read = self.read("peek", peers[0], lambda r: len(r.of("ringInstance")) == 3 and
-                         len(r.of("member")) == 3)
-        self.assertEqual(read.status, 0, read.errors)
-        self.assertTrue(read.of("answer")[0]["tcpOnly"])
-        self.assertEqual(read.of("answer")[0]["observer"], "ingester-0")
-        self.assertEqual({m["node"]: m["ring"] for m in read.of("member")},
+        run = self.run_until("members", peers[0],
+                             lambda r: len(r.of("ringInstance")) == 3 and len(r.of("member")) == 3)
+        self.assertEqual(run.status, 0, run.errors)
+        self.assertTrue(run.of("memberList")[0]["tcpOnly"])
+        self.assertEqual(run.of("memberList")[0]["observer"], "ingester-0")
+        self.assertEqual({m["node"]: m["ring"] for m in run.of("member")},
                          {"ingester-0": {"collectors/ring": "ACTIVE", "zone": "eu-a"},
                           "ingester-1": {"collectors/ring": "LEAVING", "zone": "eu-b"},
                           "ingester-2": {"collectors/ring": "ACTIVE", "zone": "eu-b"}})
-        self.assertIn("over TCP only", read.errors)
+        self.assertIn("uses only TCP", run.errors)
 
     def test_polling_without_udp_reports_no_finding(self):
         peers = self.ingesters()
-        poller = Poller("sweep", peers[0].address)
-        for _ in range(20):
-            poller.wait(lambda e: e["event"] == "sweep" and e["answered"] == 3, "a whole round",
-                        since=poller.mark())
-        self.assertFalse(poller.events("finding"))
-        self.assertFalse(poller.events("ping"))
+        pollers = [Poller("status", peers[0].address, more=more) for more in (["--tcp-only"], [])]
+        for poller in pollers:
+            for _ in range(20):
+                poller.wait_event("poll", since=poller.mark(), responded=3)
+            self.assertFalse(poller.events("finding"))
+            self.assertFalse(poller.events("ping"))
         peers[2].kill()
-        poller.wait(lambda e: e["event"] == "unanswered" and e["node"] == "ingester-2" and
-                    e["how"] == "refused", "its port refuses")
-        self.assertFalse(poller.events("ping"))
+        for poller in pollers:
+            poller.wait_event("pollFailed", node="ingester-2", error="refused")
+            self.assertFalse(poller.events("ping"))
 
     def test_a_ring_given_by_all_addresses_counts_each_node_once(self):
         """dskit sends a configured IPv4 advertise address in 16 bytes."""
         peers = self.ingesters()
         for peer in peers:
-            self.read("peek", peer, lambda r: len(r.of("member")) == 3)
-        poller = Poller("sweep", *(peer.address for peer in peers))
+            self.run_until("members", peer, lambda r: len(r.of("member")) == 3)
+        poller = Poller("status", *(peer.address for peer in peers))
         for _ in range(5):
-            poller.wait_event("sweep", since=poller.mark())
-        for sweep in poller.events("sweep"):
-            self.assertEqual((sweep["known"], sweep["answered"]), (3, 3))
+            poller.wait_event("poll", since=poller.mark())
+        for progress in poller.events("poll"):
+            self.assertEqual((progress["known"], progress["responded"]), (3, 3))
         self.assertFalse(poller.events("finding"))
 
     def test_doctor_exits_0_for_a_node_that_it_can_read(self):
-        read = CliRun("doctor", DskitPeer("ingester-0", self.network.address()).address)
-        self.assertEqual(read.status, 0, read.objects)
+        run = CliRun("doctor", DskitPeer("ingester-0", self.network.address()).address)
+        self.assertEqual(run.status, 0, run.objects)
 
     def test_a_broadcast_is_refused_after_a_refused_join(self):
         peer = DskitPeer("ingester-0", self.network.address())
-        local = SwimscopeNode("watcher", self.network.address(), [peer.address], "auto")
-        local.wait_event("contact", state="refused")
-        self.assertIn("dskit discards", local.ask("broadcast hello")["text"])
+        local = SwimscopeNode("monitor", self.network.address(), [peer.address], "auto")
+        local.wait_event("connection", state="refused")
+        self.assertIn("dskit discards", local.try_command("broadcast hello")["text"])
 
     def test_a_label_is_read(self):
         peers = self.ingesters("-memberlist.cluster-label=loki")
-        read = CliRun("peek", peers[0].address, more=["--label", "loki"])
-        self.assertEqual(read.status, 0, read.errors)
-        self.assertIn("ingester-0", read.table()["ingester-0"])
+        run = CliRun("members", peers[0].address, more=["--label", "loki"])
+        self.assertEqual(run.status, 0, run.errors)
+        self.assertIn("ingester-0", run.member_lists()["ingester-0"])

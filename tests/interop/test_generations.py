@@ -4,9 +4,9 @@ import base64
 import os
 import time
 
-from bounds import dead_within
-from harness import Case, poll
-from peers import GoPeer, SerfAgent, SwimscopeNode, wait_converged
+from support.bounds import dead_within
+from support.harness import Case, wait_until
+from support.peers import GoPeer, SerfAgent, SwimscopeNode, wait_converged
 
 
 def new_key():
@@ -27,7 +27,7 @@ class GenerationsTest(Case):
         o2 = SwimscopeNode("o2", self.network.address(), [new.address], keys=keys, meta="m-o2",
                            timing=timing)
         took = wait_converged([old, new, o1, o2], {"old", "new", "o1", "o2"})
-        self.measured(f"four agree after {took:.1f} s")
+        self.record(f"4 nodes converged after {took:.1f} s")
         return old, new, o1, o2
 
     def wait_message(self, listener, word, since):
@@ -37,21 +37,21 @@ class GenerationsTest(Case):
         else:
             listener.wait_text(word, since=since)
 
-    def send_message(self, source, listener, how, word):
+    def send_message(self, source, listener, transport, word):
         if isinstance(source, GoPeer):
-            how = "reliable" if how == "reliable" else "best"
-            return source.do(f"send-{how} {listener.name} {word.encode().hex()}")
-        option = "" if how == "reliable" else "--best-effort "
-        return source.do(f"send {option}{listener.name} {word}")
+            transport = "reliable" if transport == "reliable" else "best"
+            return source.execute(f"send-{transport} {listener.name} {word.encode().hex()}")
+        option = "" if transport == "reliable" else "--best-effort "
+        return source.execute(f"send {option}{listener.name} {word}")
 
     def exchange_all(self, all_nodes):
         for source in all_nodes:
             for listener in all_nodes:
                 if source is listener:
                     continue
-                for how in ("best", "reliable"):
-                    word, since = f"{source.name}-{listener.name}-{how}", listener.mark()
-                    self.send_message(source, listener, how, word)
+                for transport in ("best", "reliable"):
+                    word, since = f"{source.name}-{listener.name}-{transport}", listener.mark()
+                    self.send_message(source, listener, transport, word)
                     self.wait_message(listener, word, since)
 
     def test_all_nodes_exchange_messages(self):
@@ -72,7 +72,8 @@ class GenerationsTest(Case):
         all_nodes = self.cluster(old_key)
         for step, key in (("add", next_key), ("use", next_key), ("remove", old_key)):
             for each in all_nodes:
-                each.do(f"{step}key {key}" if isinstance(each, GoPeer) else f"keys {step} {key}")
+                each.execute(
+                    f"{step}key {key}" if isinstance(each, GoPeer) else f"keys {step} {key}")
                 self.exchange_all(all_nodes[:3])
         wait_converged(all_nodes, {p.name for p in all_nodes})
         self.assertTrue(all_nodes[2].no_problems())
@@ -81,13 +82,13 @@ class GenerationsTest(Case):
         all_nodes = self.cluster()
         for changed in all_nodes:
             word, marks = f"new-{changed.name}", {p: p.mark() for p in all_nodes}
-            changed.do(f"update {word}" if isinstance(changed, GoPeer) else f"meta {word}")
+            changed.execute(f"update {word}" if isinstance(changed, GoPeer) else f"meta {word}")
             for other in all_nodes:
                 if other is not changed:
                     event = "update" if isinstance(other, GoPeer) else "updated"
                     other.wait_event(event, node=changed.name, meta=word, since=marks[other])
 
-    def test_deaths_are_agreed_on(self):
+    def test_all_nodes_detect_failures(self):
         old, new, o1, o2 = self.cluster()
         bound = dead_within("local", 4)
         survivors = [old, new, o1, o2]
@@ -97,23 +98,24 @@ class GenerationsTest(Case):
             for each in survivors:
                 event = "leave" if isinstance(each, GoPeer) else "died"
                 each.wait_event(event, node=victim.name, timeout=bound)
-            self.measured(f"{victim.name} dead for all after {time.monotonic() - killed:.1f} s")
+            self.record(
+                f"{victim.name} marked dead by all nodes after {time.monotonic() - killed:.1f} s")
         wait_converged([new, o1], {"new", "o1"})
 
     def test_refutation_reaches_all_nodes(self):
         # Local timing transmits an update only twice, which can miss one of four nodes. LAN timing
         # transmits it four times.
         old, new, o1, o2 = self.cluster(timing="lan")
-        for sleeper in (old, new):
+        for suspended in (old, new):
             marks = {each: each.mark() for each in (o1, o2)}
 
-            def received(event, name=sleeper.name, places=tuple(marks.items())):
-                return any(each.events(event, since, node=name) for each, since in places)
+            def received(event, name=suspended.name, positions=tuple(marks.items())):
+                return any(each.events(event, since, node=name) for each, since in positions)
 
-            sleeper.stop()
-            poll(lambda check=received: check("suspected"), f"{sleeper.name} is suspected")
-            sleeper.resume()
-            poll(lambda check=received: check("refuted"), f"{sleeper.name} refutes")
+            suspended.stop()
+            wait_until(lambda check=received: check("suspected"), f"{suspended.name} is suspected")
+            suspended.resume()
+            wait_until(lambda check=received: check("refuted"), f"{suspended.name} refutes")
             wait_converged([old, new, o1, o2], {"old", "new", "o1", "o2"})
             self.assertFalse(o1.events("died") + o2.events("died"))
 
@@ -122,33 +124,34 @@ class SerfGenerationsTest(Case):
     def cluster(self, key=None):
         keys = [key] if key else []
         old = SerfAgent("old", self.network.address(), key=key, generation="old")
-        local = SwimscopeNode("ours", self.network.address(), [old.address], "serf", keys=keys)
+        local = SwimscopeNode("local", self.network.address(), [old.address], "serf", keys=keys)
         new = SerfAgent("new", self.network.address(), [local.address], key=key, generation="new")
-        wait_converged([old, new, local], {"old", "new", "ours"})
+        wait_converged([old, new, local], {"old", "new", "local"})
         return old, new, local
 
-    def events_cross(self, old, new, local, word):
+    def exchange_events(self, old, new, local, word):
         """Checks that each node's user event reaches the other two."""
-        local.do(f"event from-ours-{word} x")
+        local.execute(f"event from-local-{word} x")
         new.rpc("event", "-coalesce=false", f"from-new-{word}", "x")
         old.rpc("event", "-coalesce=false", f"from-old-{word}", "x")
         for agent, other in ((old, "new"), (new, "old")):
-            agent.wait_log(f"user-event: from-ours-{word}")
+            agent.wait_log(f"user-event: from-local-{word}")
             agent.wait_log(f"user-event: from-{other}-{word}")
         local.wait_event("userEvent", name=f"from-new-{word}")
         local.wait_event("userEvent", name=f"from-old-{word}")
 
     def test_events_and_tags_reach_all_implementations(self):
         old, new, local = self.cluster()
-        self.events_cross(old, new, local, "plain")
-        local.do("tag zone=ours")
+        self.exchange_events(old, new, local, "plain")
+        local.execute("tag zone=local")
         new.rpc("tags", "-set", "zone=new")
         old.rpc("tags", "-set", "zone=old")
         for agent in (old, new):
-            poll(lambda a=agent: all(m["tags"].get("zone") == n for n, m in a.members().items()),
-                 f"all three tags at {agent.name}")
-        poll(lambda: all(m["tags"].get("zone") == n for n, m in local.members().items()),
-             "all three tags at ours")
+            wait_until(
+                lambda a=agent: all(m["tags"].get("zone") == n for n, m in a.members().items()),
+                f"all three tags at {agent.name}")
+        wait_until(lambda: all(m["tags"].get("zone") == n for n, m in local.members().items()),
+                   "all three tags at the local node")
 
     def test_key_rotation_from_each_generation(self):
         keys = [new_key() for _ in range(3)]
@@ -160,15 +163,15 @@ class SerfGenerationsTest(Case):
             listed = operator.keys("-list")
             self.assertIn("3/3", listed)
             self.assertNotIn(before, listed)
-            self.events_cross(old, new, local, f"after-{operator.name}")
-        wait_converged([old, new, local], {"old", "new", "ours"})
+            self.exchange_events(old, new, local, f"after-{operator.name}")
+        wait_converged([old, new, local], {"old", "new", "local"})
         self.assertTrue(local.no_problems({"old", "new"}, since))
-        self.measured("install, use, remove and list by serf keys of both, 3 of 3 each time")
+        self.record("serf keys of both generations succeeded on 3 of 3 nodes")
 
     def test_leave_of_each_generation_is_seen(self):
         old, new, local = self.cluster()
         third = SwimscopeNode("third", self.network.address(), [new.address], "serf")
-        wait_converged([old, new, local, third], {"old", "new", "ours", "third"})
+        wait_converged([old, new, local, third], {"old", "new", "local", "third"})
         # If gossip misses a node, it lists the departed node as failed until the next push/pull.
         new.rpc("leave")
         for node in (local, third):

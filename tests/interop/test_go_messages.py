@@ -5,13 +5,13 @@ import base64
 import os
 import time
 
-from harness import Case, pattern
-from peers import GoPeer, SwimscopeNode, wait_converged
+from support.harness import Case, pattern
+from support.peers import GoPeer, SwimscopeNode, wait_converged
 
 # The msgpack integer format changes at 128, 256 and 65536, and the generations differ in
 # signedness.
-PACKET_SIZES = (1, 100, 200, 300, 1000)
-STREAM_SIZES = (1, 200, 300, 1400, 65535, 70000, 1 << 20)
+UDP_SIZES = (1, 100, 200, 300, 1000)
+TCP_SIZES = (1, 200, 300, 1400, 65535, 70000, 1 << 20)
 
 
 def envelope_fields(data):
@@ -45,28 +45,28 @@ def envelope_fields(data):
 class GoMessagesTest(Case):
     def pair(self, key=None, timing="local"):
         peer = GoPeer("go", self.network.address(), key=key, timing=timing)
-        local = SwimscopeNode("ours", self.network.address(), [peer.address], timing=timing,
+        local = SwimscopeNode("local", self.network.address(), [peer.address], timing=timing,
                               keys=[key] if key else [])
-        wait_converged([peer, local], {"go", "ours"})
+        wait_converged([peer, local], {"go", "local"})
         return peer, local
 
-    def receive_all(self, peer, local, how, sizes):
+    def receive_all(self, peer, local, transport, sizes):
         for size in sizes:
             since, started = local.mark(), time.monotonic()
-            peer.do(f"sized-{how} ours {size}")
+            peer.execute(f"sized-{transport} local {size}")
             at, event = local.wait(lambda e: e["event"] == "message" and
                                    len(local.text_of(e)) == size, f"{size} bytes", since=since)
             self.assertEqual(local.text_of(event), pattern(size))
-            self.measured(f"in {size} B {1000 * (at - started):.0f} ms")
+            self.record(f"in {size} B {1000 * (at - started):.0f} ms")
 
     def send_all(self, peer, local, option, sizes):
         for size in sizes:
             since, started, text = peer.mark(), time.monotonic(), pattern(size)
-            local.do(f"send {option}go {text}")
+            local.execute(f"send {option}go {text}")
             at, event = peer.wait(lambda e: e["event"] == "message" and e["size"] >= size,
                                   f"{size} bytes", since=since)
             self.assertEqual(bytes.fromhex(event["hex"]), text.encode())
-            self.measured(f"out {size} B {1000 * (at - started):.0f} ms")
+            self.record(f"out {size} B {1000 * (at - started):.0f} ms")
 
     def test_exact_payload(self):
         peer, local = self.pair()
@@ -76,39 +76,39 @@ class GoMessagesTest(Case):
                                ("send --hex go 00ff0a", b"\x00\xff\n"),
                                ("broadcast to-all", b"to-all")):
             since = peer.mark()
-            local.do(line)
+            local.execute(line)
             _, event = peer.wait_event("message", since=since)
             self.assertEqual(bytes.fromhex(event["hex"]), expected, line)
 
     def test_envelope_is_added_on_request(self):
         peer, local = self.pair()
-        local.do("send --envelope go hello")
+        local.execute("send --envelope go hello")
         fields = envelope_fields(bytes.fromhex(peer.wait_event("message")[1]["hex"]))
-        self.assertEqual((fields[3], fields[7]), (b"ours", b"hello"))
+        self.assertEqual((fields[3], fields[7]), (b"local", b"hello"))
 
     def test_receives_udp_messages(self):
-        self.receive_all(*self.pair(), "best", PACKET_SIZES)
+        self.receive_all(*self.pair(), "best", UDP_SIZES)
 
     def test_sends_udp_messages(self):
-        self.send_all(*self.pair(), "--best-effort ", PACKET_SIZES)
+        self.send_all(*self.pair(), "--best-effort ", UDP_SIZES)
 
     def test_receives_tcp_messages(self):
-        self.receive_all(*self.pair(), "reliable", STREAM_SIZES)
+        self.receive_all(*self.pair(), "reliable", TCP_SIZES)
 
     def test_sends_tcp_messages(self):
-        self.send_all(*self.pair(), "", STREAM_SIZES)
+        self.send_all(*self.pair(), "", TCP_SIZES)
 
     def test_encrypted_messages_both_ways(self):
         peer, local = self.pair(base64.b64encode(os.urandom(16)).decode())
-        self.receive_all(peer, local, "best", PACKET_SIZES)
-        self.receive_all(peer, local, "reliable", STREAM_SIZES)
-        self.send_all(peer, local, "--best-effort ", PACKET_SIZES)
-        self.send_all(peer, local, "", STREAM_SIZES)
+        self.receive_all(peer, local, "best", UDP_SIZES)
+        self.receive_all(peer, local, "reliable", TCP_SIZES)
+        self.send_all(peer, local, "--best-effort ", UDP_SIZES)
+        self.send_all(peer, local, "", TCP_SIZES)
 
     def test_binary_payload(self):
         peer, local = self.pair()
         since = local.mark()
-        peer.do("send-reliable ours 00ff80c3fe")
+        peer.execute("send-reliable local 00ff80c3fe")
         local.wait(lambda e: e["event"] == "message" and e.get("hex") == "00ff80c3fe",
                    "those five bytes in hex", since=since)
 
@@ -117,24 +117,24 @@ class GoMessagesTest(Case):
         # the same node. LAN timing transmits it four times.
         peer, local = self.pair(timing="lan")
         other = GoPeer("other", self.network.address(), peer.address, timing="lan")
-        wait_converged([peer, other, local], {"go", "other", "ours"})
+        wait_converged([peer, other, local], {"go", "other", "local"})
         started = time.monotonic()
-        result = local.do("broadcast hello to all")
-        self.assertEqual(result["others"], 2)
+        result = local.execute("broadcast hello to all")
+        self.assertEqual(result["peers"], 2)
         self.assertIn(result["sentTo"], (1, 2))
         took = []
         for each in (peer, other):
             at, _ = each.wait(lambda e: e["event"] == "message" and
                               b"hello to all".hex() in e["hex"], "the broadcast")
             took.append(at - started)
-        self.measured(f"both had it after {max(took):.2f} s")
+        self.record(f"both peers received it after {max(took):.2f} s")
 
     def test_swimscope_nodes_exchange_messages(self):
         first = SwimscopeNode("o1", self.network.address())
         second = SwimscopeNode("o2", self.network.address(), [first.address])
         wait_converged([first, second], {"o1", "o2"})
-        first.do("send --envelope o2 good morning")
-        second.do("send --best-effort o1 good evening")
+        first.execute("send --envelope o2 good morning")
+        second.execute("send --best-effort o1 good evening")
         _, event = second.wait_text("good morning")
         self.assertEqual(event["from"], "o1")
         first.wait_text("good evening")

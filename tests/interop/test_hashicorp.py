@@ -1,19 +1,19 @@
 """Polling real Consul and Nomad clusters."""
 # runs: loopback
 
-from harness import Case
-from hashicorp import ConsulAgent, NomadAgent
-from peers import SwimscopeNode
-from watching import CliRun
+from support.cli_runs import CliRun
+from support.harness import Case
+from support.hashicorp import ConsulAgent, NomadAgent
+from support.peers import SwimscopeNode
 
 
 class HashicorpTest(Case):
     def check_member_list(self, first, names):
         for name in names:
             first.wait_status(name, "alive")
-        result = CliRun("peek", first.address)
+        result = CliRun("members", first.address)
         self.assertEqual(result.status, 0, result.errors)
-        self.assertEqual(result.table(), {names[0]: dict.fromkeys(names, "alive")})
+        self.assertEqual(result.member_lists(), {names[0]: dict.fromkeys(names, "alive")})
 
     def test_reads_the_consul_member_list(self):
         server = ConsulAgent("n1", self.network.address(), self.scratch, expect=1)
@@ -27,8 +27,8 @@ class HashicorpTest(Case):
 
     def test_messages_and_events_to_nomad_are_refused(self):
         server = NomadAgent("n1", self.network.address(), self.scratch, expect=1)
-        local = SwimscopeNode("watcher", self.network.address(), [server.address], "auto", "lan",
+        local = SwimscopeNode("monitor", self.network.address(), [server.address], "auto", "lan",
                               more=["--allow-server-tags"])
         local.wait_event("joined", node="n1.global")
         for line in ("send n1.global hello", "broadcast hello", "event deploy"):
-            self.assertIn("Cannot send: Nomad servers", local.ask(line)["text"])
+            self.assertIn("Cannot send: Nomad servers", local.try_command(line)["text"])

@@ -8,10 +8,10 @@ import socket
 import struct
 import subprocess
 
-from harness import TIMEOUT, Case, built, hold
-from peers import PORT, GoPeer, SwimscopeNode, wait_converged
-from fake_node import FakeNode, packed, row
-from watching import CliRun
+from support.cli_runs import CliRun
+from support.fake_node import FakeNode, packed, row
+from support.harness import TIMEOUT, Case, assert_stays, built
+from support.peers import PORT, GoPeer, SwimscopeNode, wait_converged
 
 
 def bomb():
@@ -32,18 +32,18 @@ def send_member_list(address, count, incarnation=1):
                     "Meta": b"v=%d" % incarnation, "Incarnation": incarnation, "State": 0,
                     "Vsn": bytes([1, 5, 2, 0, 0, 0])}) for i in range(count))
     message = b"\x06" + packed({"Nodes": count, "UserStateLen": 0}) + b"".join(rows)
-    with socket.create_connection((address, PORT), TIMEOUT) as stream:
-        stream.sendall(message)
-        while stream.recv(1 << 16):
+    with socket.create_connection((address, PORT), TIMEOUT) as connection:
+        connection.sendall(message)
+        while connection.recv(1 << 16):
             pass
 
 
 class HostileTest(Case):
     def attacker(self):
-        datagrams = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
-        datagrams.bind((self.network.address(), 0))
-        self.addCleanup(datagrams.close)
-        return datagrams
+        udp = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+        udp.bind((self.network.address(), 0))
+        self.addCleanup(udp.close)
+        return udp
 
     def run_program(self, *arguments):
         return subprocess.run([built("SWIMSCOPE_NODE", "swimscope-node"), *arguments],
@@ -60,33 +60,33 @@ class HostileTest(Case):
             for _ in range(100):
                 attacker.sendto(packet, (victim.address.split(":")[0], PORT))
             return not other.events("died", node="victim", since=since)
-        hold(unharmed, "that the victim lives", seconds=10, every=0.1)
+        assert_stays(unharmed, "the victim stays alive", seconds=10, every=0.1)
         self.assertTrue(victim.events("rejected"))
 
     def test_flood_logging_is_rate_limited(self):
-        local = SwimscopeNode("ours", self.network.address())
+        local = SwimscopeNode("local", self.network.address())
         attacker = self.attacker()
         for _ in range(20000):
             attacker.sendto(b"\xee", (local.address.split(":")[0], PORT))
-        _, last = local.wait(lambda e: "leftOut" in e, "how many were left out")
+        _, last = local.wait(lambda e: "suppressed" in e, "the count of suppressed lines")
         self.assertLess(len(local.events("rejected")), 5)
-        self.measured(f"{last['leftOut']} left out")
+        self.record(f"{last['suppressed']} lines suppressed")
 
     def test_idle_connections_do_not_block_joins(self):
-        local = SwimscopeNode("ours", self.network.address())
-        with contextlib.ExitStack() as silent:
+        local = SwimscopeNode("local", self.network.address())
+        with contextlib.ExitStack() as idle:
             for _ in range(800):
-                silent.enter_context(
+                idle.enter_context(
                     socket.create_connection((local.address.split(":")[0], PORT), TIMEOUT))
             late = SwimscopeNode("late", self.network.address(), [local.address])
-            wait_converged([local, late], {"ours", "late"})
+            wait_converged([local, late], {"local", "late"})
 
     def test_long_name_does_not_widen_other_rows(self):
         address = self.network.address()
         rows = [row(f"n{i}", address) for i in range(500)]
-        evil = FakeNode(self, address, ("evil", [row("evil", address), row("x" * 60000, address),
-                                                 *rows]))
-        seen = self.run_program("peek", evil.address, "--bind", "127.0.0.1")
+        hostile = FakeNode(self, address, ("hostile", [
+            row("hostile", address), row("x" * 60000, address), *rows]))
+        seen = self.run_program("members", hostile.address, "--bind", "127.0.0.1")
         self.assertIn(b"n499 ", seen.stdout)
         self.assertLess(len(seen.stdout), 200_000)
 
@@ -94,20 +94,21 @@ class HostileTest(Case):
         address = self.network.address()
         foreign_nodes = [row(f"n{i}", socket.inet_ntoa(struct.pack(">I", 0x7FF00000 + i)))
                          for i in range(1000)]
-        evil = FakeNode(self, address, ("evil", [row("evil", address), *foreign_nodes]))
-        swept = CliRun("sweep", evil.address)
-        self.assertEqual(swept.of("sweep")[-1]["leftAlone"], 1000)
-        self.assertEqual(swept.of("sweep")[-1]["known"], 1)
-        self.assertIn("--everywhere", swept.errors)
-        self.assertEqual(swept.status, 1)
+        hostile = FakeNode(self, address, ("hostile", [row("hostile", address), *foreign_nodes]))
+        run = CliRun("status", hostile.address)
+        self.assertEqual(run.of("poll")[-1]["skipped"], 1000)
+        self.assertEqual(run.of("poll")[-1]["known"], 1)
+        self.assertIn("--any-subnet", run.errors)
+        self.assertEqual(run.status, 1)
 
     def test_many_dead_nodes_are_not_reported_as_blocked_udp(self):
         address = self.network.address()
         peer = GoPeer("go", address, timing="lan")
         send_member_list(address, 2000)
-        local = SwimscopeNode("ours", self.network.address(), [peer.address], timing="lan")
-        local.wait_event("contact", state="joined")
-        hold(lambda: not local.events("finding", cause="udp-blocked"), "UDP is open", seconds=16)
+        local = SwimscopeNode("local", self.network.address(), [peer.address], timing="lan")
+        local.wait_event("connection", state="joined")
+        assert_stays(lambda: not local.events("finding", cause="udp-blocked"), "UDP is open",
+                     seconds=16)
 
     def test_dropped_output_is_reported(self):
         address = self.network.address()
@@ -118,7 +119,7 @@ class HostileTest(Case):
                 local.stdout.readline()
                 for incarnation in range(1, 8):
                     send_member_list(address, 20000, incarnation)
-                result = any(b"were lost" in line for line in local.stdout)
+                result = any(b"Events were dropped" in line for line in local.stdout)
             finally:
                 local.kill()
         self.assertTrue(result)
@@ -127,7 +128,8 @@ class HostileTest(Case):
         binary = os.path.join(self.scratch, "binary")
         with open(binary, "wb") as file:
             file.write(b"\x7fELF\0secret")
-        for path, description in (("/dev/zero", b"device"), ("/", b"folder"), (binary, b"no text")):
+        for path, description in (("/dev/zero", b"device"), ("/", b"directory"),
+                                  (binary, b"not a text file")):
             for subcommand in ("simulate", "lab"):
                 refused = self.run_program(subcommand, "--script", path)
                 self.assertNotEqual(refused.returncode, 0)

@@ -8,14 +8,18 @@ import signal
 import socket
 import time
 
-from harness import Case, JsonProcess, built, hold, poll
-from peers import SerfAgent, wait_converged, wait_left
-from watching import CliRun
+from support.cli_runs import CliRun
+from support.harness import Case, JsonProcess, assert_stays, built, wait_until
+from support.peers import SerfAgent, wait_converged, wait_left
 
 # Timeout for the agents to reap the laptop, which takes 30 s after it is declared dead.
 REAP_TIMEOUT = 120
 # After a suspend of this many seconds, the node assumes that it has been declared dead.
-LONG_SLEEP = 12
+LONG_SUSPEND = 12
+
+
+def is_join_retry(text):
+    return "will be retried" in text or text.endswith("Retrying.")
 
 
 class LaptopTest(Case):
@@ -36,9 +40,10 @@ class LaptopTest(Case):
         agents = self.agents()
         home = self.network.address()
         laptop = self.start("laptop", home, agents[0].address)
-        self.state(laptop, "joined", since=0)
+        self.wait_state(laptop, "joined", since=0)
         wait_converged(agents, {"a", "b", "c", "laptop"})
-        self.assertFalse(laptop.events("finding", cause="udp-blocked"), "no UDP traffic was due yet")
+        self.assertFalse(laptop.events("finding", cause="udp-blocked"),
+                         "no UDP traffic was due yet")
         return agents, laptop, home
 
     def agents_with_failed_node(self):
@@ -49,70 +54,71 @@ class LaptopTest(Case):
         agents = self.agents(f"-config-file={config}")
         home = self.network.address()
         earlier = self.start("earlier", home, agents[0].address)
-        self.state(earlier, "joined", since=0)
+        self.wait_state(earlier, "joined", since=0)
         wait_converged(agents, {"a", "b", "c", "earlier"})
         earlier.kill()
         agents[0].wait_status("earlier", "failed")
         return agents, home
 
-    def examined(self, agent, home):
+    def diagnose(self, agent, home):
         """Returns the doctor's diagnosis from the host `home`."""
-        doctor = JsonProcess("the doctor", [built("SWIMSCOPE_NODE", "swimscope-node"), "doctor",
-                                            agent.address, "--json"], home)
+        doctor = JsonProcess("doctor", [
+            built("SWIMSCOPE_NODE", "swimscope-node"), "doctor", agent.address, "--json"], home)
         return doctor.wait_event("diagnosis")[1]
 
     def test_reconnecting_agents_add_the_node(self):
         agents, home = self.agents_with_failed_node()
         # The seed does not respond, so the agents initiate the first push/pull.
-        laptop = self.start("laptop", home, self.network.address(), "--dialect", "serf")
+        laptop = self.start("laptop", home, self.network.address(), "--app", "serf")
         _, first = laptop.wait_event("pushPull")
         self.assertFalse(first["initiated"])
-        self.state(laptop, "joined", since=0)
+        self.wait_state(laptop, "joined", since=0)
         wait_converged(agents, {"a", "b", "c", "laptop"})
         laptop.signal(signal.SIGTERM)
         wait_left(agents, "laptop")
 
-    def test_node_with_blocked_udp_stays_out_after_a_suspend(self):
+    def test_node_with_blocked_udp_does_not_join_after_a_suspend(self):
         agents, home = self.agents_with_failed_node()
-        self.assertEqual(self.examined(agents[0], home)["pingsUs"], "yes")
+        self.assertEqual(self.diagnose(agents[0], home)["inboundUdp"], "yes")
         self.network.rules(home, "meta l4proto udp drop")
-        blocked = self.examined(agents[0], home)
-        self.assertEqual(blocked["pingsUs"], "no")
-        self.assertIn("read the cluster instead", blocked["joining"])
+        blocked = self.diagnose(agents[0], home)
+        self.assertEqual(blocked["inboundUdp"], "no")
+        self.assertIn("Use Observe mode instead", blocked["joinAdvice"])
         laptop = self.start("laptop", home, agents[0].address)
-        self.state(laptop, "refused", since=0)
+        self.wait_state(laptop, "refused", since=0)
 
         def is_unlisted():
             return all(agent.status("laptop") in ("unknown", "left") for agent in agents)
 
-        poll(is_unlisted, "every agent that added the node has received its leave")
+        wait_until(is_unlisted, "every agent that added the node has received its leave")
         since = agents[0].mark()
         laptop.stop()
-        hold(is_unlisted, "it sleeps", seconds=LONG_SLEEP)
+        assert_stays(is_unlisted, "the suspended laptop is not listed", seconds=LONG_SUSPEND)
         laptop.resume()
-        hold(is_unlisted, "it does not join", seconds=15)
+        assert_stays(is_unlisted, "the laptop does not join", seconds=15)
         self.assertTrue(agents[0].seen(lambda line: "attempting reconnect" in line, since))
 
     def test_dead_seed_does_not_block_joining_an_observed_cluster(self):
         agents, laptop, _ = self.joined()
-        laptop.write_line("contact peek")
+        laptop.write_line("mode observe-tcp")
         wait_left(agents, "laptop")
         agents[0].kill()
         since = laptop.mark()
-        laptop.write_line("contact join")
-        self.state(laptop, "joined", since)
+        laptop.write_line("mode join")
+        self.wait_state(laptop, "joined", since)
         agents[1].wait_status("laptop", "alive")
 
     def test_fetching_members_does_not_join(self):
         agents = self.agents()
         alone = JsonProcess("alone", [built("SWIMSCOPE_NODE", "swimscope-node"), "--json",
                                       "--name", "alone"], self.network.address())
-        self.state(alone, "alone", since=0)
-        alone.write_line(f"peek {agents[0].address}")
-        alone.wait_event("outcome", ok=True, final=True)
-        hold(lambda: agents[0].status("alone") == "unknown", "it only reads", seconds=8)
+        self.wait_state(alone, "alone", since=0)
+        alone.write_line(f"fetch {agents[0].address}")
+        alone.wait_event("result", ok=True, final=True)
+        assert_stays(lambda: agents[0].status("alone") == "unknown", "the node does not join",
+                     seconds=8)
 
-    def cut_off(self, agents, home):
+    def isolate(self, agents, home):
         """Silently drops all packets from `home`."""
         for agent in agents:
             self.network.rules(agent.address.split(":")[0], f"ip saddr {home} drop")
@@ -123,24 +129,24 @@ class LaptopTest(Case):
 
     def test_unacknowledged_leave_is_repeated(self):
         agents, laptop, home = self.joined()
-        self.cut_off(agents, home)
+        self.isolate(agents, home)
         since = laptop.mark()
-        laptop.write_line("contact peek")
-        laptop.wait(lambda e: e["event"] == "outcome" and not e["ok"] and
-                    "Nobody answered our goodbye" in e["text"], "the failed leave", since=since)
-        self.state(laptop, "reading", since)
+        laptop.write_line("mode observe-tcp")
+        laptop.wait(lambda e: e["event"] == "result" and not e["ok"] and
+                    "No peer acknowledged the leave" in e["text"], "the failed leave", since=since)
+        self.wait_state(laptop, "observing", since)
         agents[0].wait_status("laptop", "failed")
         since = laptop.mark()
         self.heal(agents)
         wait_left(agents, "laptop")
-        self.state(laptop, "reading", since)
+        self.wait_state(laptop, "observing", since)
 
-    def exit_without_leave(self, lose):
+    def exit_without_leave(self, disconnect):
         """Exits the laptop without a delivered leave. Returns the agents and the laptop's
         address."""
         agents, laptop, home = self.joined()
         self.assertFalse(self.pending_leaves())
-        lose(agents, laptop, home)
+        disconnect(agents, laptop, home)
         laptop.signal(signal.SIGTERM)
         laptop.wait_exit()
         agents[0].wait_status("laptop", "failed")
@@ -148,82 +154,83 @@ class LaptopTest(Case):
         return agents, home
 
     def pending_leaves(self):
-        folder = os.path.join(self.scratch, "swimscope", "unheard")
+        folder = os.path.join(self.scratch, "swimscope", "pending-leaves")
         return os.listdir(folder) if os.path.exists(folder) else []
 
     def test_stale_self_entry_is_reported(self):
-        def lose(_, laptop, home):
+        def disconnect(_, laptop, home):
             since = laptop.mark()
             self.network.unplug(home)
-            laptop.write_line("contact peek")
-            self.state(laptop, "reading", since)
+            laptop.write_line("mode observe-tcp")
+            self.wait_state(laptop, "observing", since)
 
-        agents, home = self.exit_without_leave(lose)
+        agents, home = self.exit_without_leave(disconnect)
         self.network.plug(home, home)
 
         def is_reaped():
-            read = CliRun("peek", agents[0].address, home=home)
-            self.assertEqual(read.status, 0, read.objects)
-            self.assertEqual([f["cause"] for f in read.of("finding")], ["own-remains"])
-            self.assertIn("serf force-leave laptop", read.of("finding")[0]["advice"])
-            return "laptop" not in read.table()["a"]
+            run = CliRun("members", agents[0].address, home=home)
+            self.assertEqual(run.status, 0, run.objects)
+            self.assertEqual([f["cause"] for f in run.of("finding")], ["stale-self-entry"])
+            self.assertIn("serf force-leave laptop", run.of("finding")[0]["advice"])
+            return "laptop" not in run.member_lists()["a"]
 
-        poll(is_reaped, "the agents have reaped its address", timeout=REAP_TIMEOUT)
+        wait_until(is_reaped, "the agents have reaped its address", timeout=REAP_TIMEOUT)
         laptop = self.start("laptop", home, agents[0].address)
-        self.state(laptop, "joined", since=0)
+        self.wait_state(laptop, "joined", since=0)
         laptop.signal(signal.SIGTERM)
         left_agent = wait_left(agents, "laptop")
-        self.assertFalse(CliRun("peek", left_agent.address, home=home).of("finding"))
+        self.assertFalse(CliRun("members", left_agent.address, home=home).of("finding"))
         self.assertFalse(self.pending_leaves())
 
     def test_pending_leave_is_sent_before_rejoining(self):
-        def lose(_, laptop, home):
+        def disconnect(_, laptop, home):
             since = laptop.mark()
             self.network.unplug(home)
             # By then the node has discarded its member list.
             laptop.wait_event("started", since=since)
 
-        agents, home = self.exit_without_leave(lose)
+        agents, home = self.exit_without_leave(disconnect)
         self.network.plug(home, "10.98.0.15")
         laptop = self.start("laptop", home, agents[0].address)
         self.wait_leave_event(agents)
-        self.state(laptop, "joined", since=0)
-        poll(lambda: agents[0].members()["laptop"]["addr"].startswith("10.98.0.15:"),
-             "its new address")
-        poll(lambda: not self.pending_leaves(), "no leave is pending")
+        self.wait_state(laptop, "joined", since=0)
+        wait_until(lambda: agents[0].members()["laptop"]["addr"].startswith("10.98.0.15:"),
+                   "the new address")
+        wait_until(lambda: not self.pending_leaves(), "no leave is pending")
 
     def test_two_isolated_nodes_on_one_host_both_report_isolation(self):
         agents, laptop, home = self.joined()
         second = self.start("second", home, agents[0].address)
-        self.state(second, "joined", since=0)
+        self.wait_state(second, "joined", since=0)
         since = [laptop.mark(), second.mark()]
-        self.cut_off(agents, home)
+        self.isolate(agents, home)
         for one, mark in zip((laptop, second), since):
-            self.state(one, "alone", mark)
+            self.wait_state(one, "alone", mark)
         since = [laptop.mark(), second.mark()]
         self.heal(agents)
         for one, mark in zip((laptop, second), since):
-            self.state(one, "joined", mark)
+            self.wait_state(one, "joined", mark)
         wait_converged(agents, {"a", "b", "c", "laptop", "second"})
 
     def test_joins_after_the_seed_is_corrected(self):
         agents = self.agents()
         laptop = self.start("laptop", self.network.address(), self.network.address())
-        self.state(laptop, "looking", since=0)
+        self.wait_state(laptop, "connecting", since=0)
         laptop.write_line(f"join {agents[0].address}")
-        laptop.wait(lambda e: e["event"] == "outcome" and e["ok"], "the result of the join")
-        self.state(laptop, "joined", since=0)
+        laptop.wait(lambda e: e["event"] == "result" and e["ok"], "the result of the join")
+        self.wait_state(laptop, "joined", since=0)
 
     def test_stays_joined_and_reports_blocked_udp(self):
         agents, laptop, home = self.joined()
         since = laptop.mark()
         self.network.rules(home, "meta l4proto udp drop")
         laptop.wait_event("finding", cause="udp-blocked", subject="", since=since)
-        hold(lambda: all(agent.status("laptop") == "alive" for agent in agents),
-             "the agents ping it over TCP", seconds=15)
+        assert_stays(lambda: all(agent.status("laptop") == "alive" for agent in agents),
+                     "TCP pings keep the laptop alive", seconds=15)
         self.assertFalse(laptop.events("started", since=since), "the node was not restarted")
         self.network.rules(home)
-        laptop.wait(lambda e: e["event"] == "finding" and "until" in e, "it is over", since=since)
+        laptop.wait(lambda e: e["event"] == "finding" and "until" in e, "the finding is resolved",
+                    since=since)
         wait_converged(agents, {"a", "b", "c", "laptop"})
         laptop.signal(signal.SIGTERM)
         wait_left(agents, "laptop")
@@ -239,13 +246,13 @@ class LaptopTest(Case):
         with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as out:
             out.sendto(b"\x03\x83\xa4From\xa1b\xabIncarnation" + bytes([incarnation]) +
                        b"\xa4Node\xa6laptop", (ip, int(port)))
-        hold(lambda: all(agent.status("laptop") == "alive" for agent in agents),
-             "it outlives the 24 s of a suspicion", seconds=26)
+        assert_stays(lambda: all(agent.status("laptop") == "alive" for agent in agents),
+                     "the laptop outlasts the 24 s suspicion timeout", seconds=26)
         since = laptop.mark()
         laptop.write_line("members")
-        self.assertGreater(laptop.wait_event("member", node="laptop", since=since)[1]["incarnation"],
-                           incarnation)
-        self.assertFalse(laptop.events("contact", state="refused"))
+        self.assertGreater(
+            laptop.wait_event("member", node="laptop", since=since)[1]["incarnation"], incarnation)
+        self.assertFalse(laptop.events("connection", wait_state="refused"))
 
     def test_events_and_tags_arrive_while_udp_is_blocked(self):
         agents, laptop, home = self.joined()
@@ -256,7 +263,8 @@ class LaptopTest(Case):
         laptop.write_line("tag rack=7")
         for agent in agents:
             agent.wait_log("Received event: user-event: deploy")
-            poll(lambda agent=agent: agent.members()["laptop"]["tags"].get("rack") == "7", "its tag")
+            wait_until(lambda agent=agent: agent.members()["laptop"]["tags"].get("rack") == "7",
+                       "the new tag")
         laptop.signal(signal.SIGTERM)
         wait_left(agents, "laptop")
         self.assertFalse(all(agent.seen(lambda line: "EventMemberFailed: laptop" in line)
@@ -268,18 +276,20 @@ class LaptopTest(Case):
         self.network.unplug(home)
         agents[0].wait_status("laptop", "failed")
         self.network.plug(home, "10.98.0.8")
-        woke = laptop.resume()
+        resumed = laptop.resume()
         self.wait_leave_event(agents)
         for agent in agents:
-            poll(lambda agent=agent: agent.members()["laptop"]["addr"].startswith("10.98.0.8:")
-                 and agent.members()["laptop"]["status"] == "alive", "its new address")
-        self.measured(f"back under its new address {time.monotonic() - woke:.1f} s after it woke")
+            wait_until(
+                lambda agent=agent: agent.members()["laptop"]["addr"].startswith("10.98.0.8:") and
+                agent.members()["laptop"]["status"] == "alive", "the new address")
+        self.record(
+            f"rejoined at the new address {time.monotonic() - resumed:.1f} s after resuming")
         # The acknowledgment of the first leave must not count for the second one.
         since = laptop.mark()
         self.network.unplug(home)
-        self.state(laptop, "offline", since)
+        self.wait_state(laptop, "offline", since)
         laptop.signal(signal.SIGTERM)
-        laptop.wait(lambda e: e["event"] == "outcome" and not e["ok"] and
+        laptop.wait(lambda e: e["event"] == "result" and not e["ok"] and
                     "no network" in e["text"], "the failed leave", since=since)
 
     def test_rejoins_at_its_known_address_after_a_crash(self):
@@ -290,14 +300,15 @@ class LaptopTest(Case):
             if not reads_first:
                 self.network.rules(home, "meta l4proto tcp drop")
             laptop = self.start("laptop", home, agents[0].address,
-                                "--dialect", "auto" if reads_first else "serf")
+                                "--app", "auto" if reads_first else "serf")
             if not reads_first:
-                laptop.wait(lambda e: e["event"] == "notice" and "Still alone" in e["text"],
+                laptop.wait(lambda e: e["event"] == "notice" and is_join_retry(e["text"]),
                             "the first join attempt")
                 self.network.rules(home)
-                laptop.wait(lambda e: e["event"] == "notice" and "know us at" in e["text"],
-                            "the notice about its known address")
-            self.state(laptop, "joined", since=0)
+                laptop.wait(
+                    lambda e: e["event"] == "notice" and "Peers list the local node at" in e[
+                        "text"], "the notice about its known address")
+            self.wait_state(laptop, "joined", since=0)
             for agent in agents:
                 self.assertEqual(agent.members()["laptop"]["addr"], f"{home}:7946")
                 self.assertEqual(agent.status("laptop"), "alive")
@@ -307,26 +318,30 @@ class LaptopTest(Case):
         first = agents[0]
         since = laptop.mark()
         self.network.unplug(home)
-        self.state(laptop, "offline", since)
+        self.wait_state(laptop, "offline", since)
         first.wait_status("laptop", "failed")
-        poll(lambda: "laptop" not in CliRun("peek", first.address).table()["a"],
-             "the agents have reaped it", timeout=REAP_TIMEOUT)
+        wait_until(lambda: "laptop" not in CliRun("members", first.address).member_lists()["a"],
+                   "the agents have reaped the laptop", timeout=REAP_TIMEOUT)
         since = laptop.mark()
         self.network.plug(home, "10.98.0.7")
         began = time.monotonic()
-        poll(lambda: first.members()["laptop"]["status"] == "alive", "the laptop is back")
-        self.measured(f"back {time.monotonic() - began:.1f} s after its network")
-        self.state(laptop, "joined", since)
-        poll(lambda: first.members()["laptop"]["addr"].startswith("10.98.0.7:"),
-             "its new address is known")
+        wait_until(lambda: first.members()["laptop"]["status"] == "alive",
+                   "the laptop has rejoined")
+        self.record(f"rejoined {time.monotonic() - began:.1f} s after reconnecting")
+        self.wait_state(laptop, "joined", since)
+        wait_until(lambda: first.members()["laptop"]["addr"].startswith("10.98.0.7:"),
+                   "the new address")
 
         os.kill(laptop.pid, signal.SIGTERM)
         laptop.wait_event("ended")
         wait_left(agents, "laptop")
 
     def wait_leave_event(self, agents):
-        poll(lambda: any(agent.seen(lambda line: "EventMemberLeave: laptop" in line)
-                         for agent in agents), "an agent logs the leave")
+        wait_until(
+            lambda: any(
+                agent.seen(lambda line: "EventMemberLeave: laptop" in line) for agent in agents),
+            "an agent logs the leave")
 
-    def state(self, laptop, state, since):
-        laptop.wait(lambda e: e["event"] == "contact" and e["state"] == state, state, since=since)
+    def wait_state(self, laptop, wait_state, since):
+        laptop.wait(lambda e: e["event"] == "connection" and e["state"] == wait_state, wait_state,
+                    since=since)

@@ -5,8 +5,8 @@
 import os
 import signal
 
-from harness import Case, Process, built
-from peers import PORT, GoPeer, SerfAgent
+from support.harness import Case, Process, built
+from support.peers import PORT, GoPeer, SerfAgent
 
 
 class Example(Process):
@@ -24,33 +24,34 @@ class Example(Process):
 class LibraryTest(Case):
     def test_a_go_program_gets_the_bytes_that_were_sent(self):
         peer = GoPeer("go", self.network.address(), timing="lan")
-        local = Example("hello", "ours", self.network.address(), peer.address)
+        local = Example("hello", "local", self.network.address(), peer.address)
         _, event = peer.wait_event("message")
-        self.assertEqual(bytes.fromhex(event["hex"]), b"hello from ours")
-        peer.do("send-reliable ours " + b"good morning".hex())
-        local.wait_line("heard: good morning")
-        peer.do("send-best ours " + b"good evening".hex())
-        local.wait_line("heard: good evening")
+        self.assertEqual(bytes.fromhex(event["hex"]), b"hello from local")
+        peer.execute("send-reliable local " + b"good morning".hex())
+        local.wait_line("received: good morning")
+        peer.execute("send-best local " + b"good evening".hex())
+        local.wait_line("received: good evening")
         local.signal(signal.SIGTERM)
-        peer.wait_event("leave", node="ours", state="left")
+        peer.wait_event("leave", node="local", state="left")
 
     def test_hello_in_go_and_in_cpp_greet_each_other(self):
         address = self.network.address()
         peer = Process("hello.go", [built("SWIMSCOPE_HELLO_GO", "hello.go"), "go", address,
                                     str(PORT)], address)
-        local = Example("hello", "ours", self.network.address(), f"{address}:{PORT}")
-        peer.wait(lambda line: line == "heard: hello from ours", "the greeting")
-        local.wait_line("heard: hello from go")
+        local = Example("hello", "local", self.network.address(), f"{address}:{PORT}")
+        peer.wait(lambda line: line == "received: hello from local", "the greeting")
+        local.wait_line("received: hello from go")
 
     def test_serf_agent_accepts_the_node_and_detects_its_exit(self):
         agent = SerfAgent("serf", self.network.address())
-        local = Example("serf_member", "ours", self.network.address(), agent.address)
-        local.wait_line("serf is here")
-        agent.wait_status("ours", "alive")
+        local = Example("serf_member", "local", self.network.address(), agent.address)
+        local.wait_line("serf joined")
+        agent.wait_status("local", "alive")
         local.signal(signal.SIGTERM)
         # A plain memberlist node sends no Serf leave intent.
-        agent.wait_status("ours", "failed")
+        agent.wait_status("local", "failed")
 
     def test_refusal_by_serf_names_the_setting(self):
         agent = SerfAgent("serf", self.network.address())
-        Example("hello", "ours", self.network.address(), agent.address).wait_line("delegateVersion")
+        Example("hello", "local", self.network.address(),
+                agent.address).wait_line("delegateVersion")

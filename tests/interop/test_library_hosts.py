@@ -4,8 +4,8 @@
 
 import os
 
-from harness import Case, Process
-from peers import PORT, GoPeer
+from support.harness import Case, Process
+from support.peers import PORT, GoPeer
 
 
 class LibraryHostsTest(Case):
@@ -14,9 +14,9 @@ class LibraryHostsTest(Case):
         self.network.on(address, "ip", "-batch", "-",
                         text="route del default\nroute add 10.99.0.0/24 via 169.254.1.1\n")
         hello = os.path.join(os.environ["SWIMSCOPE_EXAMPLES"], "hello", "hello")
-        local = Process("hello ours", [hello, "ours", f"0.0.0.0:{PORT}"], address)
-        local.wait(lambda line: line == "ours is here", "the start")
+        local = Process("hello local", [hello, "local", f"0.0.0.0:{PORT}"], address)
+        local.wait(lambda line: line == "local joined", "the start")
         peer = GoPeer("go", self.network.address(), timing="lan")
-        peer.do(f"join {address}:{PORT}")
-        peer.do("send-reliable ours " + b"good morning".hex())
-        local.wait(lambda line: line == "heard: good morning", "the message")
+        peer.execute(f"join {address}:{PORT}")
+        peer.execute("send-reliable local " + b"good morning".hex())
+        local.wait(lambda line: line == "received: good morning", "the message")

@@ -1,9 +1,9 @@
 """Nodes with link-local addresses, which need a zone ID."""
 # runs: hosts
 
-from harness import Case
-from peers import SwimscopeNode, wait_converged
-from watching import CliRun
+from support.cli_runs import CliRun
+from support.harness import Case
+from support.peers import SwimscopeNode, wait_converged
 
 
 class LinkLocalTest(Case):
@@ -14,10 +14,10 @@ class LinkLocalTest(Case):
         seed = "fe80::1%eth0"
         second = SwimscopeNode("second", here, [seed])
         wait_converged([first, second], {"first", "second"})
-        second.do("send first by-stream")
-        first.wait_text("by-stream")
-        first.do("send --best-effort second by-packet")
-        second.wait_text("by-packet")
-        read = CliRun("sweep", seed, home=here)
-        self.assertEqual(set(read.table()), {"first", "second"}, read.errors)
+        second.execute("send first via-tcp")
+        first.wait_text("via-tcp")
+        first.execute("send --best-effort second via-udp")
+        second.wait_text("via-udp")
+        run = CliRun("status", seed, home=here)
+        self.assertEqual(set(run.member_lists()), {"first", "second"}, run.errors)
         self.assertTrue(second.no_problems())

@@ -4,9 +4,9 @@
 
 import os
 
-from harness import Case, poll
-from peers import SerfAgent, SwimscopeNode, wait_converged, wait_left
-from watching import CliRun
+from support.cli_runs import CliRun
+from support.harness import Case, wait_until
+from support.peers import SerfAgent, SwimscopeNode, wait_converged, wait_left
 
 REAP_TIMEOUT = 120
 
@@ -26,25 +26,26 @@ class NameConflictTest(Case):
     def wait_reaped(self, agents, name):
         """Waits until only Serf's failed or left list has the name."""
         for agent in agents:
-            poll(lambda agent=agent: name not in CliRun("peek", agent.address).table()[agent.name],
-                 f"memberlist at {agent.name} reaps {name}", REAP_TIMEOUT, every=1)
+            wait_until(
+                lambda agent=agent: name not in CliRun("members", agent.address).member_lists()[
+                    agent.name], f"memberlist at {agent.name} reaps {name}", REAP_TIMEOUT, every=1)
 
     def test_the_name_of_a_failed_agent_needs_confirmation(self):
         a, b, db = self.cluster()
         db.kill()
         early = self.node("db", a)
-        self.assertIn(db.address, early.wait_event("contact", state="refused")[1]["text"])
+        self.assertIn(db.address, early.wait_event("connection", state="refused")[1]["text"])
         early.write_line("quit")
         early.wait_exit()
 
         self.wait_reaped([a, b], "db")
         late = self.node("db", a)
-        self.assertIn(db.address, late.wait_event("contact", state="refused")[1]["text"])
-        alone = SwimscopeNode("db", self.network.address(), dialect="serf")
-        self.assertIn(db.address, alone.ask(f"join {a.address}")["text"])
+        self.assertIn(db.address, late.wait_event("connection", state="refused")[1]["text"])
+        alone = SwimscopeNode("db", self.network.address(), app="serf")
+        self.assertIn(db.address, alone.try_command(f"join {a.address}")["text"])
         self.assertEqual([a.status("db"), b.status("db")], ["failed", "failed"])
 
-        late.do("contact join")
+        late.execute("mode join")
         a.wait_status("db", "alive")
         self.assertEqual(a.members()["db"]["addr"], late.address)
 
@@ -52,15 +53,15 @@ class NameConflictTest(Case):
         a, b, db = self.cluster()
         db.rpc("leave")
         wait_left([a, b], "db")
-        self.node("db", a).wait_event("contact", state="refused")
-        self.node("db", a, more=["--reuse-name"]).wait_event("contact", state="joined")
+        self.node("db", a).wait_event("connection", state="refused")
+        self.node("db", a, more=["--reuse-name"]).wait_event("connection", state="joined")
 
     def test_a_refused_node_releases_the_address_of_the_failed_agent(self):
         a, _, db = self.cluster()
         db.kill()
         host = db.address.split(":")[0]
         local = self.node("db", a, host)
-        local.wait_event("contact", state="refused")
+        local.wait_event("connection", state="refused")
         local.wait(lambda e: e["event"] == "started" and e["address"] != db.address, "another port")
         restarted = SerfAgent("db", host, [a.address])
         wait_converged([a, restarted], {"a", "b", "db"})
@@ -69,24 +70,24 @@ class NameConflictTest(Case):
         a, _, db = self.cluster()
         db.rpc("leave")
         wait_left([a], "db")
-        local = SwimscopeNode("db", self.network.address(), dialect="serf")
-        self.assertFalse(local.ask(f"join {a.address}")["ok"])
+        local = SwimscopeNode("db", self.network.address(), app="serf")
+        self.assertFalse(local.try_command(f"join {a.address}")["ok"])
         local.wait_event("verdict", node="a")
         since = local.mark()
         local.write_line("quit")
         local.wait_exit()
         self.assertFalse(local.events("pushPull", since))
-        self.assertFalse(local.seen(lambda e: "have been told" in e.get("text", ""), since))
+        self.assertFalse(local.seen(lambda e: "notified peers" in e.get("text", ""), since))
 
     def test_the_name_of_an_earlier_swimscope_node_is_reused(self):
         agents = self.cluster()
-        earlier = self.node("ours", agents[0])
-        wait_converged(agents, {"a", "b", "db", "ours"})
+        earlier = self.node("local", agents[0])
+        wait_converged(agents, {"a", "b", "db", "local"})
         earlier.kill()
-        self.wait_reaped(agents, "ours")
-        again = self.node("ours", agents[0])
-        again.wait_event("contact", state="joined")
-        self.assertFalse(again.events("contact", state="refused"))
+        self.wait_reaped(agents, "local")
+        again = self.node("local", agents[0])
+        again.wait_event("connection", state="joined")
+        self.assertFalse(again.events("connection", state="refused"))
 
     def test_a_conflict_vote_renames_the_local_node_without_a_leave(self):
         # The only agent gossips the vote to the local node and to no other node.
@@ -101,7 +102,7 @@ class NameConflictTest(Case):
         self.assertIn("restart", warning["text"])
         renamed = f"swimscope-{os.uname().nodename}"
         a.wait_status(renamed, "alive")
-        self.assertFalse(local.events("started", node=renamed, dialect="auto"))
+        self.assertFalse(local.events("started", node=renamed, app="auto"))
         a.wait_status("db", "failed")
         self.assertFalse(a.seen(lambda line: "messageLeaveType" in line))
 

@@ -5,9 +5,9 @@ import base64
 import json
 import os
 
-from harness import Case, poll
-from peers import SerfAgent, SwimscopeNode, wait_converged
-from watching import CliRun
+from support.cli_runs import CliRun
+from support.harness import Case, wait_until
+from support.peers import SerfAgent, SwimscopeNode, wait_converged
 
 
 def new_key(size=32):
@@ -19,7 +19,7 @@ class SerfKeysTest(Case):
         return SerfAgent(name, self.network.address(), join, **more)
 
     def local(self, name, join=(), **more):
-        return SwimscopeNode(name, self.network.address(), join, dialect="serf", **more)
+        return SwimscopeNode(name, self.network.address(), join, app="serf", **more)
 
     def with_ring(self, name, *keys, join=()):
         """Starts an agent with these keys (primary first). Returns it and its keyring file."""
@@ -31,14 +31,14 @@ class SerfKeysTest(Case):
     def join_and_exchange(self, size):
         key = new_key(size)
         agent = self.agent("agent", key=key)
-        local = self.local("ours", [agent.address], keys=[key])
-        took = wait_converged([agent, local], {"agent", "ours"})
-        local.do("event ping-out hello")
+        local = self.local("local", [agent.address], keys=[key])
+        took = wait_converged([agent, local], {"agent", "local"})
+        local.execute("event ping-out hello")
         agent.wait_log("Received event: user-event: ping-out")
         agent.rpc("event", "-coalesce=false", "ping-in", "hello back")
-        local.wait(lambda e: "ping-in" in str(e), "their user event")
+        local.wait(lambda e: "ping-in" in str(e), "the agent's user event")
         self.assertTrue(local.no_problems())
-        self.measured(f"{size} byte key, agreed after {took:.1f} s, events both ways")
+        self.record(f"{size} byte key, converged after {took:.1f} s, events both ways")
 
     def test_a_key_of_16_bytes(self):
         self.join_and_exchange(16)
@@ -51,45 +51,45 @@ class SerfKeysTest(Case):
 
     def test_reads_the_keyring_file_of_an_agent(self):
         agent, ring = self.with_ring("agent", new_key(), new_key())
-        read = CliRun("peek", agent.address, more=["--key-file", ring])
-        self.assertEqual(read.table(), {"agent": {"agent": "alive"}}, read.errors)
+        run = CliRun("members", agent.address, more=["--key-file", ring])
+        self.assertEqual(run.member_lists(), {"agent": {"agent": "alive"}}, run.errors)
 
-    def test_node_with_the_old_primary_key_is_named(self):
+    def test_node_with_the_old_primary_key_is_reported(self):
         old, new = new_key(), new_key()
         first, _ = self.with_ring("a1", new, old)
         second, _ = self.with_ring("a2", new, old, join=[first.address])
-        behind, _ = self.with_ring("a3", old, new, join=[first.address])
-        wait_converged([first, second, behind], {"a1", "a2", "a3"})
-        swept = CliRun("sweep", first.address, more=["--key", new, "--key", old])
-        self.assertEqual([f["text"] for f in swept.of("finding", cause="key-behind")],
-                         ["a3 still encrypts with the old key, 2 other members with the new one"])
+        outdated, _ = self.with_ring("a3", old, new, join=[first.address])
+        wait_converged([first, second, outdated], {"a1", "a2", "a3"})
+        run = CliRun("status", first.address, more=["--key", new, "--key", old])
+        self.assertEqual([f["text"] for f in run.of("finding", cause="key-mismatch")],
+                         ["Key rotation incomplete: old key on a3, new key on 2 other nodes"])
 
     def test_joins_with_the_accepted_key(self):
         old, new = new_key(), new_key()
         agent = self.agent("agent", key=new)
-        local = self.local("ours", [agent.address], keys=[old, new])
+        local = self.local("local", [agent.address], keys=[old, new])
         _, notice = local.wait_event("notice", severity="warning")
-        self.assertIn("'agent' reads only the second of our 2 keys", notice["text"])
-        wait_converged([agent, local], {"agent", "ours"})
+        self.assertIn("'agent' accepts only the second of the 2 configured keys", notice["text"])
+        wait_converged([agent, local], {"agent", "local"})
 
-    def test_the_right_key_is_known_before_anything_is_announced(self):
+    def test_accepted_key_is_selected_before_the_join(self):
         old, new = new_key(), new_key()
         agent = self.agent("agent", key=new)
-        local = SwimscopeNode("ours", self.network.address(), [agent.address], dialect="auto",
+        local = SwimscopeNode("local", self.network.address(), [agent.address], app="auto",
                               keys=[old, new])
         known, _ = local.wait_event("notice", severity="warning")
-        spoken, _ = local.wait_event("started", dialect="serf")
-        met, _ = local.wait_event("pushPull")
-        wait_converged([agent, local], {"agent", "ours"})
-        self.assertLess(max(known, spoken), met)
-        self.measured(f"in {met - known:.1f} s after the key was known")
+        detected, _ = local.wait_event("started", app="serf")
+        joined, _ = local.wait_event("pushPull")
+        wait_converged([agent, local], {"agent", "local"})
+        self.assertLess(max(known, detected), joined)
+        self.record(f"joined {joined - known:.1f} s after the key was known")
 
     def test_operator_key_rotation_includes_the_local_node(self):
         old, new = new_key(), new_key()
         first = self.agent("a1", key=old)
         second = self.agent("a2", [first.address], key=old)
-        local = self.local("ours", [first.address], keys=[old])
-        names = {"a1", "a2", "ours"}
+        local = self.local("local", [first.address], keys=[old])
+        names = {"a1", "a2", "local"}
         wait_converged([first, second, local], names)
         since = local.mark()
         for step, key in (("-install", new), ("-use", new), ("-remove", old)):
@@ -98,57 +98,57 @@ class SerfKeysTest(Case):
         self.assertIn("3/3", listed)
         self.assertIn(new, listed)
         self.assertNotIn(old, listed)
-        local.do("event after-rotation x")
+        local.execute("event after-rotation x")
         first.wait_log("user-event: after-rotation")
         wait_converged([first, second, local], names)
         self.assertTrue(local.no_problems(names, since))
         for line in local.seen(lambda e: True):
             self.assertNotIn(new, str(line))
-        self.measured("install, use, remove and list succeeded for 3 of 3, no suspicion, the "
-                      "key does not appear in the output")
+        self.record("install, use, remove and list succeeded for 3 of 3, no suspicion, the "
+                    "key does not appear in the output")
 
-    def test_keys_from_the_console_follow_an_operator(self):
+    def test_manual_key_rotation_from_the_console(self):
         old, new = new_key(), new_key()
         agent = self.agent("agent", key=old)
-        local = self.local("ours", [agent.address], keys=[old])
-        wait_converged([agent, local], {"agent", "ours"})
-        local.do(f"keys add {new}")
+        local = self.local("local", [agent.address], keys=[old])
+        wait_converged([agent, local], {"agent", "local"})
+        local.execute(f"keys add {new}")
         agent.rpc("keys", f"-install={new}")
-        local.do(f"keys use {new}")
+        local.execute(f"keys use {new}")
         agent.rpc("keys", f"-use={new}")
         agent.rpc("keys", f"-remove={old}")
-        local.do(f"keys remove {old}")
-        local.do("event by-hand x")
+        local.execute(f"keys remove {old}")
+        local.execute("event by-hand x")
         agent.wait_log("user-event: by-hand")
         self.assertTrue(local.no_problems())
-        self.measured("add, use, remove by hand; still members")
+        self.record("manual add, use and remove caused no suspicion")
 
 
 class SerfRefusalTest(Case):
     """Key mismatches in both directions. Each must produce an explanatory message."""
 
     CASES = {
-        "other key": ("wrong key", "No installed keys could decrypt the message"),
-        "no key": ("is encrypted", "Encryption is configured but remote state is not encrypted"),
-        "key to plain": ("is not encrypted",
-                         "Remote state is encrypted and encryption is not configured"),
-    }
+        "other key": ("key mismatch", "No installed keys could decrypt the message"),
+        "no key": ("uses encryption, but no gossip key",
+                   "Encryption is configured but remote state is not encrypted"),
+        "key to plain":
+        ("does not use encryption", "Remote state is encrypted and encryption is not configured"), }
 
     def messages(self, node, since=0):
         """Returns the user-visible text of the node's events."""
-        kinds = ("notice", "rejected", "outcome")
+        kinds = ("notice", "rejected", "result")
         return [str(e.get("text", "")) + " " + str(e.get("reason", ""))
                 for e in node.seen(lambda e: e["event"] in kinds, since)]
 
     def refused(self, case, local_keys, peer_key):
         local_text, peer_text = self.CASES[case]
         agent = SerfAgent("agent", self.network.address(), key=peer_key)
-        local = SwimscopeNode("ours", self.network.address(), dialect="serf",
+        local = SwimscopeNode("local", self.network.address(), app="serf",
                               keys=local_keys)
-        outcome = local.ask(f"join {agent.address}")
-        self.assertFalse(outcome["ok"], outcome)
-        message = poll(lambda: [s for s in self.messages(local) if local_text in s],
-                       f"a message with '{local_text}' among {self.messages(local)}")[0]
+        result = local.try_command(f"join {agent.address}")
+        self.assertFalse(result["ok"], result)
+        message = wait_until(lambda: [s for s in self.messages(local) if local_text in s],
+                             f"a message with '{local_text}' among {self.messages(local)}")[0]
         agent.wait_log(peer_text)
         since = local.mark()
         joined = agent.try_rpc("join", local.address)
@@ -156,9 +156,9 @@ class SerfRefusalTest(Case):
         # An inbound connection with the wrong key is reported as rejected.
         local.wait_event("rejected", since=since)
         self.assertEqual(agent.alive(), {"agent"})
-        self.assertEqual(local.alive(), {"ours"})
-        self.measured(f"outbound: '{message.strip()}'; inbound: "
-                      f"'{local.events('rejected', since)[0].get('reason')}'")
+        self.assertEqual(local.alive(), {"local"})
+        self.record(f"outbound: '{message.strip()}'; inbound: "
+                    f"'{local.events('rejected', since)[0].get('reason')}'")
 
     def test_another_key(self):
         self.refused("other key", [new_key()], new_key())

@@ -164,7 +164,7 @@ func (p *peer) run(args []string) error {
 		"sized-reliable": 3, "sized-best": 3, "update": 2, "leave": 1, "addkey": 2, "usekey": 2,
 		"removekey": 2, "health": 1}
 	if count, known := argCounts[args[0]]; !known || len(args) != count {
-		return fmt.Errorf("not understood: %s", strings.Join(args, " "))
+		return fmt.Errorf("invalid command: %s", strings.Join(args, " "))
 	}
 	switch args[0] {
 	case "members":
@@ -235,14 +235,14 @@ func main() {
 	name := flag.String("name", "go", "node name")
 	bind := flag.String("bind", "127.0.0.1", "address to bind")
 	port := flag.Int("port", 7946, "UDP and TCP port")
-	join := flag.String("join", "", "host:port of a member to join")
+	join := flag.String("join", "", "host:port of a node to join")
 	key := flag.String("key", "", "base64 gossip key")
 	meta := flag.String("meta", "", "metadata text")
 	timing := flag.String("timing", "local", "lan, wan or local")
 	label := flag.String("label", "", "cluster label")
-	skipLabel := flag.Bool("skip-label-check", false, "accept packets without our label")
+	skipLabel := flag.Bool("skip-label-check", false, "accept packets without a label header")
 	state := flag.Int("state", 0, "bytes of application state in each push/pull")
-	extra := flag.Int("extra", 0, "silent members that this process adds on the ports that follow")
+	extra := flag.Int("extra", 0, "number of extra in-process nodes on the following ports")
 	flag.Parse()
 
 	p := &peer{meta: []byte(*meta), state: *state}

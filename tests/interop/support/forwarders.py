@@ -5,7 +5,7 @@ import socket
 import threading
 
 
-class Forwarder:
+class TcpForwarder:
     """Forwards TCP connections to the targets in round-robin order."""
 
     def __init__(self, case, *targets, listen=("127.0.0.1", 0)):
@@ -19,17 +19,17 @@ class Forwarder:
     def _serve(self):
         while True:
             try:
-                inward, _ = self._listener.accept()
+                client, _ = self._listener.accept()
             except OSError:
                 return
-            self._open.append(inward)
+            self._open.append(client)
             try:
-                outward = socket.create_connection(next(self._targets))
+                upstream = socket.create_connection(next(self._targets))
             except OSError:
-                inward.close()
+                client.close()
                 continue
-            self._open.append(outward)
-            for source, sink in ((inward, outward), (outward, inward)):
+            self._open.append(upstream)
+            for source, sink in ((client, upstream), (upstream, client)):
                 threading.Thread(target=self._pump, args=(source, sink), daemon=True).start()
 
     @staticmethod
@@ -39,7 +39,7 @@ class Forwarder:
                 sink.sendall(data)
             sink.shutdown(socket.SHUT_WR)
         except OSError:
-            pass  # The other end has gone, which ends this direction too.
+            pass  # The peer closed the connection, which also ends this direction.
 
     def _close(self):
         # A thread blocked in accept() keeps the port open, so wake it first.
@@ -48,7 +48,7 @@ class Forwarder:
             each.close()
 
 
-class DatagramForwarder:
+class UdpForwarder:
     """Forwards UDP packets to the target and relays the responses. Packets that the target
     initiates still have its real source address."""
 
@@ -60,10 +60,10 @@ class DatagramForwarder:
         threading.Thread(target=self._serve, daemon=True).start()
 
     def _socket(self, address):
-        made = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
-        made.bind(address)
-        self._case.addCleanup(made.close)
-        return made
+        udp = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+        udp.bind(address)
+        self._case.addCleanup(udp.close)
+        return udp
 
     def _serve(self):
         try:
@@ -71,17 +71,18 @@ class DatagramForwarder:
                 data, sender = self._outside.recvfrom(65536)
                 if sender not in self._inside:
                     self._inside[sender] = self._socket((self._target[0], 0))
-                    threading.Thread(target=self._back, args=(sender,), daemon=True).start()
+                    threading.Thread(target=self._relay_responses, args=(sender, ),
+                                     daemon=True).start()
                 self._inside[sender].sendto(data, self._target)
         except OSError:
-            pass  # The case is over.
+            pass  # The test has closed the socket.
 
-    def _back(self, sender):
+    def _relay_responses(self, sender):
         try:
             while True:
                 self._outside.sendto(self._inside[sender].recv(65536), sender)
         except OSError:
-            pass  # The case is over.
+            pass  # The test has closed the socket.
 
 
 def _split(address):

@@ -2,13 +2,13 @@
 # runs: hosts
 # cost: 200
 
-from chaos import Chaos, Kind
-from peers import GoPeer, SerfAgent, SwimscopeNode
+from support.chaos import Chaos, Kind
+from support.peers import GoPeer, SerfAgent, SwimscopeNode
 
 
 # LAN timing, as in a production cluster of this size.
-def local(dialect):
-    return lambda name, address, seeds: SwimscopeNode(name, address, seeds, dialect, timing="lan")
+def local(app):
+    return lambda name, address, seeds: SwimscopeNode(name, address, seeds, app, timing="lan")
 
 
 def program(generation):
@@ -22,7 +22,7 @@ def agent(generation):
 
 
 class MixedGoTest(Chaos):
-    KINDS = (Kind("ours", 10, 4, local("plain")), Kind("old", 10, 4, program("old")),
+    KINDS = (Kind("local", 10, 4, local("plain")), Kind("old", 10, 4, program("old")),
              Kind("new", 10, 4, program("new")))
     SECONDS = 40
 
@@ -31,7 +31,7 @@ class MixedGoTest(Chaos):
 
 
 class MixedSerfTest(Chaos):
-    KINDS = (Kind("old", 10, 4, agent("old")), Kind("ours", 10, 4, local("serf")),
+    KINDS = (Kind("old", 10, 4, agent("old")), Kind("local", 10, 4, local("serf")),
              Kind("new", 10, 4, agent("new")))
     SECONDS = 40
 

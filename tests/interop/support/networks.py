@@ -63,7 +63,7 @@ class Loopback:
     def address(self):
         """Returns an unused address on which all TCP and UDP ports are free."""
         if self._next > 250:
-            raise AssertionError("this case uses more than 250 addresses")
+            raise AssertionError("this test uses more than 250 addresses")
         address = f"{self._prefix}.{self._next}"
         self._next += 1
         return address
@@ -98,7 +98,7 @@ def _become_root_of_a_user_namespace():
 def _unshare():
     """Moves this thread into a new network namespace and returns its handle."""
     if _libc.unshare(_CLONE_NEWNET) != 0:
-        raise Unsupported("no network namespaces: " + os.strerror(ctypes.get_errno()))
+        raise Unsupported("cannot create a network namespace: " + os.strerror(ctypes.get_errno()))
     return _namespace_handle()
 
 
@@ -112,7 +112,8 @@ def _home():
     os.close(before)
     if os.getuid() != 0 and _become_root_of_a_user_namespace():
         return _unshare()
-    raise Unsupported("no network namespaces without root: " + os.strerror(ctypes.get_errno()))
+    raise Unsupported("cannot create a network namespace without root: " +
+                      os.strerror(ctypes.get_errno()))
 
 
 def _tool(*command, text="", may_fail=False):
@@ -146,13 +147,13 @@ class Hosts:
             self._router = _unshare()
             self._route()
             self._console = self._attach(self.CONSOLE, "fd99::fe")
-            self._go_to(self._console)
+            self._switch_to(self._console)
         except BaseException:
             self.release()
             raise
 
     def release(self):
-        self._go_to(self._home)
+        self._switch_to(self._home)
         for handle in {self._home, getattr(self, "_router", None), *self._handles.values()}:
             if handle is not None:
                 os.close(handle)
@@ -162,10 +163,10 @@ class Hosts:
         """Creates a host and returns its address."""
         self._count += 1
         if self._count > 250:
-            raise AssertionError("this case uses more than 250 hosts")
+            raise AssertionError("this test uses more than 250 hosts")
         address = f"10.99.0.{self._count}"
         self._attach(address, f"fd99::{self._count:x}")
-        self._go_to(self._console)
+        self._switch_to(self._console)
         return address
 
     def endpoint6(self):
@@ -187,27 +188,33 @@ class Hosts:
         """Called in a child before exec. Moves the child to the host of `address`."""
         handle = self._handles.get(address)
         if handle is not None and _libc.setns(handle, _CLONE_NEWNET) != 0:
-            raise OSError(ctypes.get_errno(), f"no way into the namespace of {address}")
+            raise OSError(ctypes.get_errno(), f"cannot enter the namespace of {address}")
 
     def rules(self, address, *rules):
         """Replaces the nftables input rules of a host. Without arguments, removes all rules."""
         text = "flush ruleset\n"
         if rules:
-            text += ("add table inet faults\nadd chain inet faults arriving "
+            text += ("add table inet faults\nadd chain inet faults input "
                      "{ type filter hook input priority 0; }\n"
-                     f"add rule inet faults arriving ip saddr {self.CONSOLE} accept\n")
-            text += "".join(f"add rule inet faults arriving {rule}\n" for rule in rules)
+                     f"add rule inet faults input ip saddr {self.CONSOLE} accept\n")
+            text += "".join(f"add rule inet faults input {rule}\n" for rule in rules)
         done = self.on(address, "nft", "-f", "-", text=text, may_fail=True)
         if done.returncode != 0:
-            raise Unsupported(f"no packet rules inside namespaces: {done.stderr.strip()}")
+            raise Unsupported(f"cannot set nftables rules in a namespace: {done.stderr.strip()}")
+
+    def add_rule(self, address, rule, hook="output"):
+        """Adds an nftables rule to the given hook of a host and keeps the existing rules."""
+        self.on(address, "nft", "-f", "-", text="add table inet extra\n"
+                f"add chain inet extra {hook} {{ type filter hook {hook} priority 0; }}\n"
+                f"add rule inet extra {hook} {rule}\n")
 
     def on(self, address, *command, text="", may_fail=False):
         """Runs a short command on a host."""
-        self._go_to(self._handles[address])
+        self._switch_to(self._handles[address])
         try:
             return _tool(*command, text=text, may_fail=may_fail)
         finally:
-            self._go_to(self._console)
+            self._switch_to(self._console)
 
     def unplug(self, address):
         """Takes the host's interface down and removes its addresses."""
@@ -216,9 +223,9 @@ class Hosts:
     def plug(self, address, other):
         """Connects the host `address` under the new source address `other`. A host that was not
         unplugged also keeps its old address."""
-        self._go_to(self._router)
+        self._switch_to(self._router)
         _tool("ip", "route", "replace", f"{other}/32", "dev", self._ports[address])
-        self._go_to(self._console)
+        self._switch_to(self._console)
         self.on(address, "ip", "-batch", "-", text="link set eth0 up\n"
                 f"addr add {other}/32 dev eth0\nroute replace {self._GATEWAY} dev eth0\n"
                 f"route replace default via {self._GATEWAY} dev eth0 src {other}\n")
@@ -230,30 +237,31 @@ class Hosts:
                 with open(f"/proc/sys/net/{switch}", "w", encoding="ascii") as file:
                     file.write("1")
         except OSError as error:
-            raise Unsupported(f"a namespace may not become a router: {error}") from None
+            raise Unsupported(f"cannot enable IP forwarding in a namespace: {error}") from None
 
     def _attach(self, address, address6):
         """Creates a host behind the router and leaves this thread in its namespace."""
         handle = _unshare()
         self._handles[address] = self._handles[address6] = handle
         port = self._ports[address] = f"port{len(self._handles)}"
-        made = _tool("ip", "-batch", "-", may_fail=True, text="link set lo up\n"
-                     f"link add eth0 type veth peer name {port} "
-                     f"netns /proc/{os.getpid()}/fd/{self._router}\n"
-                     f"addr add {address}/32 dev eth0\naddr add {address6}/128 dev eth0 nodad\n"
-                     "link set eth0 up\n")
-        if made.returncode != 0:
-            raise Unsupported(f"no veth between namespaces: {made.stderr.strip()}")
-        self._go_to(self._router)
+        result = _tool(
+            "ip", "-batch", "-", may_fail=True, text="link set lo up\n"
+            f"link add eth0 type veth peer name {port} "
+            f"netns /proc/{os.getpid()}/fd/{self._router}\n"
+            f"addr add {address}/32 dev eth0\naddr add {address6}/128 dev eth0 nodad\n"
+            "link set eth0 up\n")
+        if result.returncode != 0:
+            raise Unsupported(f"cannot create a veth pair: {result.stderr.strip()}")
+        self._switch_to(self._router)
         _tool("ip", "-batch", "-", text=f"link set {port} up\n"
               f"addr add {self._GATEWAY}/32 dev {port}\naddr add fe80::1/64 dev {port} nodad\n"
               f"route add {address}/32 dev {port}\nroute add {address6}/128 dev {port}\n")
-        self._go_to(handle)
+        self._switch_to(handle)
         _tool("ip", "-batch", "-", text=f"route add {self._GATEWAY} dev eth0\n"
               f"route add default via {self._GATEWAY} dev eth0 src {address}\n"
               f"route add default via fe80::1 dev eth0 src {address6}\n")
         return handle
 
-    def _go_to(self, handle):
+    def _switch_to(self, handle):
         if _libc.setns(handle, _CLONE_NEWNET) != 0:
-            raise OSError(ctypes.get_errno(), "no way into a namespace")
+            raise OSError(ctypes.get_errno(), "cannot enter a network namespace")

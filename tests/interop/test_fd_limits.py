@@ -4,11 +4,11 @@
 import resource
 import subprocess
 
-from harness import TIMEOUT, Case, built
-from peers import GoPeer
+from support.harness import TIMEOUT, Case, built
+from support.peers import GoPeer
 
 
-class DescriptorsTest(Case):
+class FdLimitsTest(Case):
     def check_every_limit(self, *arguments):
         """Each run must succeed or name the cause. A limit of 3 stops the dynamic loader."""
         for limit in [*range(4, 33), 64]:
@@ -30,5 +30,5 @@ class DescriptorsTest(Case):
 
     def test_a_poll_succeeds_or_reports_the_limit(self):
         peer = GoPeer("a", self.network.address())
-        for command in ("peek", "sweep", "doctor"):
+        for command in ("members", "status", "doctor"):
             self.check_every_limit(command, peer.address, "--bind", "127.0.0.1")

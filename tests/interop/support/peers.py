@@ -6,7 +6,8 @@ import subprocess
 import time
 import urllib.request
 
-from harness import TIMEOUT, JsonProcess, Process, built, built_if_possible, poll, program
+from support.harness import (TIMEOUT, JsonProcess, Process, built, built_if_possible, program,
+                             wait_until)
 
 PORT = 7946
 
@@ -23,12 +24,12 @@ def endpoint(address, port):
 class SwimscopeNode(JsonProcess):
     """A swimscope-node process with JSON output."""
 
-    def __init__(self, name, address, join=(), dialect="plain", timing="local", keys=(), tags=None,
+    def __init__(self, name, address, join=(), app="plain", timing="local", keys=(), tags=None,
                  meta=None, label=None, port=PORT, more=()):
         self.name = name
         self.address = endpoint(address, port)
         command = [built("SWIMSCOPE_NODE", "swimscope-node"), "--json", "--name", name, "--bind",
-                   self.address, "--timing", timing, "--dialect", dialect]
+                   self.address, "--timing", timing, "--app", app]
         for seed in join:
             command += ["--join", seed]
         for key in keys:
@@ -42,24 +43,24 @@ class SwimscopeNode(JsonProcess):
         super().__init__(f"Swimscope node {name}", [*command, *more], address)
         self.wait_event("started")
 
-    def ask(self, line, timeout=TIMEOUT):
+    def try_command(self, line, timeout=TIMEOUT):
         """Sends a console command and returns its final result."""
         since = self.mark()
         self.write_line(line)
-        _, outcome = self.wait(lambda e: e["event"] == "outcome" and e.get("final", True),
-                               f"the outcome of '{line[:60]}'", timeout, since)
-        return outcome
+        _, result = self.wait(lambda e: e["event"] == "result" and e.get("final", True),
+                              f"the result of '{line[:60]}'", timeout, since)
+        return result
 
-    def do(self, line, timeout=TIMEOUT):
-        outcome = self.ask(line, timeout)
-        if not outcome.get("ok"):
-            raise AssertionError(f"{self.title} refused '{line[:60]}': {outcome}")
-        return outcome
+    def execute(self, line, timeout=TIMEOUT):
+        result = self.try_command(line, timeout)
+        if not result.get("ok"):
+            raise AssertionError(f"{self.title} refused '{line[:60]}': {result}")
+        return result
 
     def members(self):
         """Returns name -> member object, from the members command."""
         since = self.mark()
-        self.do("members")
+        self.execute("members")
         return {m["node"]: m for m in self.events("member", since)}
 
     def alive(self):
@@ -85,18 +86,18 @@ class LiveLab(JsonProcess):
     """A live lab: several Swimscope nodes on real sockets in one process. External nodes join at
     `address`."""
 
-    def __init__(self, nodes, dialect="plain", timing="local", more=(), on="127.0.0.1", host=None):
+    def __init__(self, nodes, app="plain", timing="local", more=(), on="127.0.0.1", host=None):
         command = [built("SWIMSCOPE_NODE", "swimscope-node"), "lab", "--live", "--json", "--nodes",
-                   str(nodes), "--timing", timing, "--dialect", dialect, "--bind", on]
+                   str(nodes), "--timing", timing, "--app", app, "--bind", on]
         super().__init__("the live lab", [*command, *more], host or on)
         self.address = self.wait_event("started")[1]["address"]
         self.names = [f"n-{number + 1:04}" for number in range(nodes)]
         for name in self.names[1:]:
-            self.wait_node(name, belief="alive")
+            self.wait_node(name, reportedState="alive")
 
     def wait_node(self, name, timeout=TIMEOUT, since=0, **fields):
         """Waits until the lab reports the node with these fields."""
-        return self.wait(lambda e: e["event"] == "lab_node" and e["node"] == name and
+        return self.wait(lambda e: e["event"] == "labNode" and e["node"] == name and
                          all(e.get(k) == v for k, v in fields.items()),
                          f"{name} as {fields}", timeout, since)
 
@@ -106,17 +107,17 @@ class LiveLab(JsonProcess):
         self.write_line(f"program {language}")
         return self.wait_event("program", since=since)[1]["text"]
 
-    def ask(self, line):
+    def try_command(self, line):
         """Sends a console command and returns its final result."""
         since = self.mark()
         self.write_line(line)
-        return self.wait(lambda e: e["event"] == "outcome" and e.get("final", True),
-                         f"the outcome of '{line}'", since=since)[1]
+        return self.wait(lambda e: e["event"] == "result" and e.get("final", True),
+                         f"the result of '{line}'", since=since)[1]
 
-    def do(self, line):
-        outcome = self.ask(line)
-        if not outcome.get("ok"):
-            raise AssertionError(f"the live lab refused '{line}': {outcome}")
+    def execute(self, line):
+        result = self.try_command(line)
+        if not result.get("ok"):
+            raise AssertionError(f"the live lab refused '{line}': {result}")
 
 
 class SerfAgent(Process):
@@ -128,7 +129,7 @@ class SerfAgent(Process):
         self.address = endpoint(address, port)
         self.generation = generation or generation_of_this_run()
         if self.generation == "new":
-            self.path = built_if_possible("SWIMSCOPE_SERF_NEW", "the newest serf")
+            self.path = built_if_possible("SWIMSCOPE_SERF_NEW", "the latest Serf")
         else:
             self.path = program("/usr/bin/serf", "serf")
         # Any offset works. This one gives the usual RPC port 7373 for gossip port 7946.
@@ -143,8 +144,9 @@ class SerfAgent(Process):
             command.append(f"-event-handler={handler}")
         command += options
         super().__init__(f"{self.generation} serf agent {name}", command, address)
-        self.wait(lambda line: "Serf agent running" in line, "it runs")
-        poll(lambda: self.try_rpc("members").returncode == 0, f"{name} answers its RPC port")
+        self.wait(lambda line: "Serf agent running" in line, "the startup message")
+        wait_until(lambda: self.try_rpc("members").returncode == 0,
+                   f"{name} responds on its RPC port")
 
     def try_rpc(self, command, *arguments):
         return subprocess.run([self.path, command, self._rpc, *arguments], capture_output=True,
@@ -162,13 +164,15 @@ class SerfAgent(Process):
         gossiped and can miss a node; repeating it is harmless."""
         outputs = []
 
-        def answered():
+        def all_responded():
             result = self.try_rpc("keys", *arguments)
             outputs.append(result.stdout + result.stderr)
             return result.returncode == 0
 
         try:
-            poll(answered, f"all answer serf keys {arguments[0].split('=')[0]} at {self.name}")
+            wait_until(
+                all_responded,
+                f"all nodes respond to serf keys {arguments[0].split('=')[0]} at {self.name}")
         except AssertionError as error:
             raise AssertionError(f"{error}: {outputs[-1]}") from None
         return outputs[-1]
@@ -183,7 +187,8 @@ class SerfAgent(Process):
 
     def wait_status(self, name, status, timeout=TIMEOUT):
         """Waits until `serf members` shows the status and returns the time (up to 0.2 s late)."""
-        poll(lambda: self.status(name) == status, f"{self.name} lists {name} as {status}", timeout)
+        wait_until(lambda: self.status(name) == status, f"{self.name} lists {name} as {status}",
+                   timeout)
         return time.monotonic()
 
     def wait_log(self, text, timeout=TIMEOUT, since=0):
@@ -214,12 +219,12 @@ class Alertmanager(Process):
         command += [f"--cluster.peer={seed}" for seed in join]
         command += options
         super().__init__(f"alertmanager {title}", command, address)
-        poll(self._answers, f"{title} answers its API")
+        wait_until(self._is_serving, f"{title} serves its API")
         self.name = self.status()["name"]
 
-    def _answers(self):
+    def _is_serving(self):
         if not self.running():
-            raise AssertionError(f"{self.title} ended while starting")
+            raise AssertionError(f"{self.title} exited during startup")
         try:
             return bool(self.status()["peers"])
         except OSError:
@@ -229,8 +234,8 @@ class Alertmanager(Process):
         request = urllib.request.Request(
             f"http://{self._web}/api/v2/{path}", headers={"Content-Type": "application/json"},
             data=None if body is None else json.dumps(body).encode())
-        with urllib.request.urlopen(request, timeout=TIMEOUT) as answer:
-            return json.load(answer)
+        with urllib.request.urlopen(request, timeout=TIMEOUT) as response:
+            return json.load(response)
 
     def status(self):
         return self._api("status")["cluster"]
@@ -240,8 +245,8 @@ class Alertmanager(Process):
         return {p["name"]: p["address"] for p in self.status()["peers"]}
 
     def wait_peers(self, names, timeout=TIMEOUT):
-        poll(lambda: set(self.peers()) == set(names), f"{self.title} lists {sorted(names)}",
-             timeout)
+        wait_until(lambda: set(self.peers()) == set(names), f"{self.title} lists {sorted(names)}",
+                   timeout)
         return time.monotonic()
 
     def silence(self, comment):
@@ -263,7 +268,7 @@ class GoPeer(JsonProcess):
         self.address = endpoint(address, port)
         self.generation = generation or generation_of_this_run()
         if self.generation == "new":
-            path = built_if_possible("SWIMSCOPE_GOPEER_NEW", "the Go peer on the newest memberlist")
+            path = built_if_possible("SWIMSCOPE_GOPEER_NEW", "the Go peer on the latest memberlist")
         else:
             path = program(os.environ.get("SWIMSCOPE_GOPEER", ""),
                            "golang-go and golang-github-hashicorp-memberlist-dev")
@@ -277,22 +282,22 @@ class GoPeer(JsonProcess):
         super().__init__(f"{self.generation} go peer {name}", command, address)
         self.wait_event("started")
         if join:
-            self.wait(lambda e: e["event"] in ("done", "error"), "the end of its join")
+            self.wait(lambda e: e["event"] in ("done", "error"), "the join result")
 
-    def ask(self, line):
+    def try_command(self, line):
         since = self.mark()
         self.write_line(line)
-        return self.wait(lambda e: e["event"] in ("done", "error"), f"the end of '{line[:60]}'",
+        return self.wait(lambda e: e["event"] in ("done", "error"), f"the result of '{line[:60]}'",
                          since=since)[1]
 
-    def do(self, line):
-        answer = self.ask(line)
-        if answer["event"] != "done":
-            raise AssertionError(f"{self.title} could not '{line[:60]}': {answer['reason']}")
+    def execute(self, line):
+        response = self.try_command(line)
+        if response["event"] != "done":
+            raise AssertionError(f"{self.title} failed to run '{line[:60]}': {response['reason']}")
 
     def members(self):
         since = self.mark()
-        self.do("members")
+        self.execute("members")
         return {m["node"]: m for m in self.events("member", since)}
 
     def alive(self):
@@ -320,8 +325,8 @@ def wait_converged(peers, names, timeout=TIMEOUT):
     """Waits until each peer lists exactly `names` as alive. Returns the elapsed seconds."""
     start = time.monotonic()
     for peer in peers:
-        poll(lambda p=peer: p.alive() == set(names), f"{peer.title} has {sorted(names)} alive",
-             timeout)
+        wait_until(lambda p=peer: p.alive() == set(names),
+                   f"{peer.title} lists {sorted(names)} as alive", timeout)
     return time.monotonic() - start
 
 
@@ -334,4 +339,4 @@ def wait_left(agents, name):
         statuses = [agent.status(name) for agent in agents]
         complete = "left" in statuses and set(statuses) <= {"left", "failed"}
         return agents[statuses.index("left")] if complete else None
-    return poll(left_agent, f"{name} has left")
+    return wait_until(left_agent, f"{name} has left")

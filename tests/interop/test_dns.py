@@ -6,8 +6,8 @@ import socket
 import struct
 import threading
 
-from harness import Case, JsonProcess, built
-from peers import GoPeer, wait_converged
+from support.harness import Case, JsonProcess, built
+from support.peers import GoPeer, wait_converged
 
 ANY, A, AAAA = 255, 1, 28
 
@@ -35,19 +35,22 @@ class NameServer:
                 caller.sendall(struct.pack(">H", len(answer)) + answer)
 
     def _answer(self, question):
-        asked = question[12:question.index(b"\0", 12) + 5]
+        query = question[12:question.index(b"\0", 12) + 5]
         records = b"".join(
             struct.pack(">HHHIH", 0xc00c, kind, 1, 60, len(raw)) + raw
-            for kind, raw in ((AAAA if ":" in one else A, socket.inet_pton(
-                socket.AF_INET6 if ":" in one else socket.AF_INET, one)) for one in self._addresses))
-        return question[:2] + struct.pack(">HHHHH", 0x8180, 1, len(self._addresses), 0, 0) + asked + records
+            for kind, raw in ((
+                AAAA if ":" in one else A,
+                socket.inet_pton(socket.AF_INET6 if ":" in one else socket.AF_INET, one))
+                              for one in self._addresses))
+        return question[:2] + struct.pack(">HHHHH", 0x8180, 1, len(self._addresses), 0,
+                                          0) + query + records
 
 
-class NamesTest(Case):
+class DnsTest(Case):
     def test_dual_stack_name_joins_a_single_stack_cluster(self):
-        there, port = self.network.endpoint6()
-        peer = GoPeer("go", there, port=port)
-        server = NameServer(self.network.CONSOLE, [self.network.address(), there])
+        address6, port = self.network.endpoint6()
+        peer = GoPeer("go", address6, port=port)
+        server = NameServer(self.network.CONSOLE, [self.network.address(), address6])
         self.addCleanup(server.close)
         config = os.path.join(self.scratch, "resolv.conf")
         with open(config, "w", encoding="ascii") as file:
@@ -55,9 +58,9 @@ class NamesTest(Case):
         home = self.network.address()
         program = [built("SWIMSCOPE_NODE", "swimscope-node")]
         seed = [f"seed.example:{port}", "--dns-config", config]
-        found = JsonProcess("the doctor", [*program, "doctor", *seed, "--json"], home)
-        self.assertEqual(found.wait_event("diagnosis")[1]["pingsUs"], "yes")
-        local = JsonProcess("ours", [*program, "--json", "--name", "ours", "--join", *seed], home)
-        local.wait(lambda e: e["event"] == "contact" and e["state"] == "joined", "joined")
-        wait_converged([peer], {"go", "ours"})
-        self.assertIn("fd99::", peer.members()["ours"]["address"])
+        found = JsonProcess("doctor", [*program, "doctor", *seed, "--json"], home)
+        self.assertEqual(found.wait_event("diagnosis")[1]["inboundUdp"], "yes")
+        local = JsonProcess("local", [*program, "--json", "--name", "local", "--join", *seed], home)
+        local.wait(lambda e: e["event"] == "connection" and e["state"] == "joined", "joined")
+        wait_converged([peer], {"go", "local"})
+        self.assertIn("fd99::", peer.members()["local"]["address"])

@@ -9,13 +9,12 @@ import shlex
 import shutil
 import signal
 import subprocess
-import sys
 import tempfile
 import threading
 import time
 import unittest
 
-from networks import Unsupported, make_network, place
+from support.networks import Unsupported, make_network, place
 
 # Responses normally take a second or two. This timeout only ends a broken run.
 TIMEOUT = 60.0
@@ -31,7 +30,7 @@ def pattern(size):
     return bytes(ord("a") + (i * 7 + i // 251) % 26 for i in range(size)).decode()
 
 
-def poll(check, description, timeout=TIMEOUT, every=0.2):
+def wait_until(check, description, timeout=TIMEOUT, every=0.2):
     """Calls `check` until it returns a true value. Use it for peers that emit no events. The
     interval only limits the CPU load."""
     pause = threading.Event()
@@ -41,17 +40,17 @@ def poll(check, description, timeout=TIMEOUT, every=0.2):
         if value:
             return value
         if time.monotonic() > end:
-            raise AssertionError(f"not within {timeout:.0f} s: {description}")
+            raise AssertionError(f"timed out after {timeout:.0f} s waiting for: {description}")
         pause.wait(every)
 
 
-def hold(check, description, seconds, every=1.0):
+def assert_stays(check, description, seconds, every=1.0):
     """Asserts that `check` stays true for `seconds`."""
     pause = threading.Event()
     end = time.monotonic() + seconds
     while True:
         if not check():
-            raise AssertionError(f"did not stay so for {seconds:.0f} s: {description}")
+            raise AssertionError(f"condition did not hold for {seconds:.0f} s: {description}")
         if time.monotonic() >= end:
             return
         pause.wait(every)
@@ -134,10 +133,12 @@ class Process:
                         return at, entry
                 left = end - time.monotonic()
                 if left <= 0:
-                    raise AssertionError(f"{self.title} timed out after {timeout:.0f} s waiting for: {description}")
+                    raise AssertionError(
+                        f"{self.title} timed out after {timeout:.0f} s waiting for: {description}")
                 if self._child.poll() is not None and not any(r.is_alive() for r in self._readers):
-                    raise AssertionError(f"{self.title} ended with {self._child.returncode} before "
-                                         f"printing: {description}")
+                    raise AssertionError(
+                        f"{self.title} exited with {self._child.returncode} before "
+                        f"printing: {description}")
                 self._changed.wait(min(left, 1.0))
 
     def write_line(self, line):
@@ -167,7 +168,7 @@ class Process:
         try:
             status = self._child.wait(timeout)
         except subprocess.TimeoutExpired:
-            raise AssertionError(f"{self.title} did not end within {timeout:.0f} s") from None
+            raise AssertionError(f"{self.title} did not exit within {timeout:.0f} s") from None
         for reader in self._readers:
             reader.join(timeout)
         return status
@@ -252,7 +253,7 @@ class Case(unittest.TestCase):
         # Isolate the state that Swimscope persists between starts.
         os.environ["XDG_CONFIG_HOME"] = self.scratch
         self.processes = _started
-        self._measured = []
+        self._measurements = []
         skipped = len(result.skipped)
         before = len(result.failures) + len(result.errors)
         started = time.monotonic()
@@ -271,12 +272,12 @@ class Case(unittest.TestCase):
     def hosts(self):
         """Returns the network of a test that needs separate hosts."""
         if place() != "hosts":
-            raise AssertionError("this case needs SWIMSCOPE_PLACE=hosts")
+            raise AssertionError("this test needs SWIMSCOPE_PLACE=hosts")
         return self.network
 
-    def measured(self, text):
+    def record(self, text):
         """Adds a measurement to the test's summary line."""
-        self._measured.append(text)
+        self._measurements.append(text)
 
     def _title(self):
         name = re.sub(r"^test_", "", self.id().split(".", 1)[1].replace(".test_", ": "))
@@ -292,15 +293,15 @@ class Case(unittest.TestCase):
                 print(f"--- last output of {process.title} (pid {process.pid}): "
                       f"{' '.join(process.command)}\n{process.tail()}")
             print(f"--- repeat with: {repeat_command(self.id())}")
-        numbers = "; ".join(self._measured) or "nothing measured"
+        numbers = "; ".join(self._measurements) or "nothing measured"
         print(f"\ncase {self._title()}: {'FAILED' if failed else 'ok'}, {numbers}, "
-              f"{seconds:.1f} s in all", flush=True)
+              f"{seconds:.1f} s total", flush=True)
 
 
 def repeat_command(case_id):
     known = [f"{name}={shlex.quote(value)}" for name, value in sorted(os.environ.items())
              if name.startswith("SWIMSCOPE_")]
-    here = os.path.dirname(os.path.abspath(__file__))
+    here = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
     return f"cd {here} && {' '.join(known)} python3 -m unittest {case_id.removeprefix('__main__.')}"
 
 
@@ -314,7 +315,8 @@ def program(path, package):
 def built(variable, description):
     path = os.environ.get(variable, "")
     if not os.access(path, os.X_OK):
-        raise AssertionError(f"{variable} does not name {description}; build it and run through ctest")
+        raise AssertionError(
+            f"{variable} does not name {description}; build it and run through ctest")
     return path
 
 
@@ -336,7 +338,3 @@ def built_if_possible(variable, description):
         with open(path + ".reason", encoding="utf-8") as file:
             reason += ": " + file.read().strip()
     return unavailable(reason)
-
-
-if __name__ == "__main__":
-    sys.exit("run the test_*.py modules through ctest or python3 -m unittest")

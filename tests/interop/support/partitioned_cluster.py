@@ -1,26 +1,27 @@
 """Runs a command against seven Serf agents that are partitioned into groups of four and three.
 
-Usage: split_cluster.py [--split S] [--heal S] [--timing lan] -- COMMAND ...
+Usage: python3 -m support.partitioned_cluster [--partition S] [--heal S] [--timing lan]
+           -- COMMAND ...
 
 COMMAND (the CLI or the GUI) runs on an extra host that always reaches all agents. The seeds are
-10.99.0.1 to 10.99.0.7. The partition starts --split seconds after the command (0: before it) and
-heals --heal seconds later. The cluster stops when the command exits."""
+10.99.0.1 to 10.99.0.7. The partition starts --partition seconds after the command (0: before it)
+and heals --heal seconds later. The cluster stops when the command exits."""
 
 import argparse
 import subprocess
 import sys
 import time
 
-from harness import enter_host, running_in
-from networks import Hosts
-from peers import SerfAgent, wait_converged
+from support.harness import enter_host, running_in
+from support.networks import Hosts
+from support.peers import SerfAgent, wait_converged
 
 LEFT = ("db-1", "db-2", "db-3", "web-1")
 RIGHT = ("cache-1", "web-2", "web-3")
 
 
-class SplitCluster:
-    """The agents, in address order. They are connected until cut() is called."""
+class PartitionedCluster:
+    """The agents, in address order. They are connected until partition() is called."""
 
     def __init__(self, network, timing="lan"):
         self._network = network
@@ -31,14 +32,14 @@ class SplitCluster:
                                          tags={"role": name.split("-")[0]}))
         wait_converged(self.agents, LEFT + RIGHT)
 
-    def side(self, names):
+    def group(self, names):
         return [agent for agent in self.agents if agent.name in names]
 
-    def cut(self):
+    def partition(self):
         """Starts the partition and returns the monotonic time."""
-        for half, rest in ((LEFT, RIGHT), (RIGHT, LEFT)):
-            hosts = ", ".join(host_of(agent) for agent in self.side(rest))
-            for agent in self.side(half):
+        for group, rest in ((LEFT, RIGHT), (RIGHT, LEFT)):
+            hosts = ", ".join(host_of(agent) for agent in self.group(rest))
+            for agent in self.group(group):
                 self._network.rules(host_of(agent), f"ip saddr {{ {hosts} }} drop")
         return time.monotonic()
 
@@ -52,7 +53,7 @@ def host_of(peer):
     return peer.address.rsplit(":", 1)[0]
 
 
-def ended_within(child, seconds):
+def exits_within(child, seconds):
     """Returns whether the command exits within `seconds` (None: no timeout)."""
     try:
         child.wait(seconds)
@@ -68,25 +69,25 @@ def log(text):
 def main():
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--split", type=float, default=10, metavar="S")
+    parser.add_argument("--partition", type=float, default=10, metavar="S")
     parser.add_argument("--heal", type=float, metavar="S")
     parser.add_argument("--timing", default="lan", choices=("lan", "wan", "local"))
     parser.add_argument("command", nargs="+", metavar="COMMAND")
     options = parser.parse_args()
     with running_in(Hosts()) as network:
-        cluster = SplitCluster(network, options.timing)
-        log(f"seven agents agree, at {cluster.agents[0].address} and the six addresses after it")
-        if options.split == 0:
-            cluster.cut()
-            log("cut")
+        cluster = PartitionedCluster(network, options.timing)
+        log(f"seven agents converged at {cluster.agents[0].address} and the six addresses after it")
+        if options.partition == 0:
+            cluster.partition()
+            log("partitioned")
         with subprocess.Popen(options.command, preexec_fn=enter_host(None)) as child:
-            if options.split > 0 and not ended_within(child, options.split):
-                cluster.cut()
-                log(f"cut: {', '.join(LEFT)} | {', '.join(RIGHT)}")
-            if options.heal is not None and not ended_within(child, options.heal):
+            if options.partition > 0 and not exits_within(child, options.partition):
+                cluster.partition()
+                log(f"partitioned: {', '.join(LEFT)} | {', '.join(RIGHT)}")
+            if options.heal is not None and not exits_within(child, options.heal):
                 cluster.heal()
                 log("healed")
-            ended_within(child, None)
+            exits_within(child, None)
         return child.returncode
 
 

@@ -4,9 +4,9 @@ import json
 import re
 import subprocess
 
-from harness import TIMEOUT, JsonProcess, enter_host, built, poll
-from networks import Hosts, place
-from peers import SwimscopeNode
+from support.harness import TIMEOUT, JsonProcess, built, enter_host, wait_until
+from support.networks import Hosts, place
+from support.peers import SwimscopeNode
 
 
 def poller_host():
@@ -14,7 +14,7 @@ def poller_host():
     return Hosts.CONSOLE if place() == "hosts" else None
 
 
-def binding():
+def bind_option():
     """Returns a --bind option that the nodes can reach."""
     return ["--bind", Hosts.CONSOLE if place() == "hosts" else "127.0.0.1"]
 
@@ -24,12 +24,19 @@ class Poller(JsonProcess):
 
     def __init__(self, subcommand, *addresses, every="200ms", more=(), home=None):
         command = [built("SWIMSCOPE_NODE", "swimscope-node"), subcommand, *addresses, "--json",
-                   "--watch", every, *(["--bind", home] if home else binding()), *more]
+                   "--watch", every, *(["--bind", home] if home else bind_option()), *more]
         super().__init__(f"swimscope-node {subcommand}", command, home or poller_host())
 
     def wait_finding(self, kind, about="", timeout=TIMEOUT, since=0):
         return self.wait(lambda e: e["event"] == "finding" and e["kind"] == kind and
                          about in json.dumps(e), f"a finding {kind} about {about}", timeout, since)
+
+    def notices(self, text):
+        """Returns the lines on standard error that contain `text`."""
+        return self.seen(lambda e: text in e.get("line", ""))
+
+    def wait_notice(self, text, since=0):
+        return self.wait(lambda e: text in e.get("line", ""), f"the notice '{text}'", since=since)
 
 
 class CliRun:
@@ -38,7 +45,7 @@ class CliRun:
 
     def __init__(self, subcommand, *addresses, more=(), home=None):
         command = [built("SWIMSCOPE_NODE", "swimscope-node"), subcommand, *addresses, "--json",
-                   *(["--bind", home] if home else binding()), *more]
+                   *(["--bind", home] if home else bind_option()), *more]
         done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True,
                               timeout=TIMEOUT, check=False,
                               preexec_fn=enter_host(home or poller_host()))
@@ -50,12 +57,12 @@ class CliRun:
         return [o for o in self.objects if o.get("event") == event and
                 all(o.get(k) == v for k, v in fields.items())]
 
-    def table(self):
-        """observer -> {node: state}"""
-        tables = {}
+    def member_lists(self):
+        """Returns polled node -> {node: state}."""
+        member_lists = {}
         for row in self.of("member"):
-            tables.setdefault(row["observer"], {})[row["node"]] = row["state"]
-        return tables
+            member_lists.setdefault(row["observer"], {})[row["node"]] = row["state"]
+        return member_lists
 
 
 def suspects(process):
@@ -66,18 +73,18 @@ def suspects(process):
     return {match[1] for match in found if match}
 
 
-def is_healthy(read):
-    return read.status == 0 and all(row["state"] == "alive" for row in read.of("member"))
+def is_healthy(run):
+    return run.status == 0 and all(row["state"] == "alive" for row in run.of("member"))
 
 
 def run_undisturbed(members, subcommand, *addresses, **more):
     """Runs the command against an undisturbed cluster. Under CPU load the nodes may briefly suspect
     each other, so the command is repeated if a node logged a suspicion."""
-    tries = []
+    runs = []
 
-    def answered():
-        tries.append(CliRun(subcommand, *addresses, **more))
-        return is_healthy(tries[-1]) or not any(suspects(member) for member in members)
+    def is_conclusive():
+        runs.append(CliRun(subcommand, *addresses, **more))
+        return is_healthy(runs[-1]) or not any(suspects(member) for member in members)
 
-    poll(answered, f"{subcommand} of members at peace")
-    return tries[-1]
+    wait_until(is_conclusive, f"a {subcommand} run without a suspicion")
+    return runs[-1]

@@ -8,8 +8,8 @@ import random
 import threading
 import time
 
-from harness import Case, repeat_command
-from peers import GoPeer, SerfAgent, SwimscopeNode, wait_converged
+from support.harness import Case, repeat_command
+from support.peers import GoPeer, SerfAgent, SwimscopeNode, wait_converged
 
 CONVERGENCE_TIMEOUT = 120
 
@@ -54,8 +54,8 @@ class Chaos(Case):
         self.random = random.Random(self.seed)
         self.kinds = {f"{kind.name}{i}": kind for kind in self.KINDS for i in range(kind.count)}
         self.addresses = {name: self.network.address() for name in self.kinds}
-        self.alone = [f"{kind.name}{i}" for kind in self.KINDS for i in range(kind.stable_count)]
-        self.victims = [name for name in self.kinds if name not in self.alone]
+        self.stable = [f"{kind.name}{i}" for kind in self.KINDS for i in range(kind.stable_count)]
+        self.victims = [name for name in self.kinds if name not in self.stable]
         self.up = {}
         self.down = []
         self.kills = self.restarts = 0
@@ -84,7 +84,7 @@ class Chaos(Case):
             self.down.append(name)
             self.kills += 1
 
-    def sample(self, share):
+    def sample(self, fraction):
         """Called periodically with the elapsed fraction of the run."""
 
     def run_faults(self):
@@ -98,20 +98,20 @@ class Chaos(Case):
             self.sample(elapsed / self.seconds)
             pace.wait(max(0.05, min(0.5, next_fault - time.monotonic())))
 
-    def false_deaths(self):
-        return [(process.title, name) for process in self.processes for name in self.alone
+    def false_positives(self):
+        return [(process.title, name) for process in self.processes for name in self.stable
                 if declared_dead(process, name)]
 
     def suspicions(self):
-        return sum(e["node"] in self.alone for p in self.processes
+        return sum(e["node"] in self.stable for p in self.processes
                    if isinstance(p, SwimscopeNode) for e in p.events("suspected"))
 
     def run_and_check(self):
         mix = ", ".join(f"{kind.count} {kind.name}" for kind in self.KINDS)
-        self.measured(f"seed {self.seed}; {mix} agreed {self.build():.1f} s after the last start")
+        self.record(f"seed {self.seed}; {mix} converged {self.build():.1f} s after the last start")
         self.run_faults()
-        self.measured(f"{self.kills} kills, {self.restarts} restarts in {self.seconds:.0f} s")
+        self.record(f"{self.kills} kills, {self.restarts} restarts in {self.seconds:.0f} s")
         took = wait_converged(self.up.values(), set(self.up), CONVERGENCE_TIMEOUT)
-        self.measured(f"{len(self.up)} survivors agree {took:.1f} s after the last blow")
-        self.assertEqual(self.false_deaths(), [])
-        self.measured(f"no false death, {self.suspicions()} suspicions of nodes left alone")
+        self.record(f"{len(self.up)} running nodes converged {took:.1f} s after the last fault")
+        self.assertEqual(self.false_positives(), [])
+        self.record(f"no false positive, {self.suspicions()} suspicions of undisturbed nodes")

@@ -1,6 +1,7 @@
-"""Fake nodes that ack pings and answer each push/pull with a fixed member list. They reproduce
+"""Fake nodes that ack pings and respond to each push/pull with a fixed member list. They reproduce
 states that real agents reach only by chance."""
 
+import contextlib
 import socket
 import struct
 import threading
@@ -39,8 +40,17 @@ def _number(data, key):
     return data[at:at + length]
 
 
-def _asks_for(data, name):
+def _is_addressed_to(data, name):
     return packed("Node") not in data or packed("Node") + packed(name) in data
+
+
+def _close_server(server, thread):
+    # A thread blocked on the socket keeps the port open, so wake it first. On a UDP socket,
+    # shutdown() wakes the thread and also fails with ENOTCONN.
+    with contextlib.suppress(OSError):
+        server.shutdown(socket.SHUT_RDWR)
+    server.close()
+    thread.join()
 
 
 class FakeNode:
@@ -51,50 +61,52 @@ class FakeNode:
         self.address = f"{address}:{port}"
         self._hosts = hosts
         self._turn = 0
-        self._streams = socket.create_server((address, port))
-        self._datagrams = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
-        self._datagrams.bind((address, port))
-        case.addCleanup(self._streams.close)
-        case.addCleanup(self._datagrams.close)
-        for serve in (self._serve_streams, self._serve_datagrams):
-            threading.Thread(target=serve, daemon=True).start()
+        self._tcp = socket.create_server((address, port))
+        self._udp = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+        self._udp.bind((address, port))
+        for server, serve in ((self._tcp, self._serve_tcp), (self._udp, self._serve_udp)):
+            thread = threading.Thread(target=serve, daemon=True)
+            thread.start()
+            case.addCleanup(_close_server, server, thread)
 
     def _host(self):
         self._turn += 1
         return self._hosts[self._turn % len(self._hosts)]
 
-    def _serve_streams(self):
+    def _serve_tcp(self):
         while True:
             try:
-                stream, _ = self._streams.accept()
+                connection, _ = self._tcp.accept()
             except OSError:
                 return
-            threading.Thread(target=self._answer, args=(stream, *self._host()), daemon=True).start()
+            threading.Thread(target=self._respond, args=(connection, *self._host()),
+                             daemon=True).start()
 
-    def _answer(self, stream, name, rows):
-        with stream:
-            stream.settimeout(10)
+    def _respond(self, connection, name, rows):
+        with connection:
+            connection.settimeout(10)
             try:
-                data = stream.recv(65536)
+                data = connection.recv(65536)
                 if data[:1] == bytes([_PING]):
-                    if _asks_for(data, name):
-                        stream.sendall(self._ack(data))
+                    if _is_addressed_to(data, name):
+                        connection.sendall(self._ack(data))
                 elif data:
                     head = packed({"Nodes": len(rows), "UserStateLen": 0, "Join": False})
-                    stream.sendall(bytes([_PUSH_PULL]) + head + b"".join(map(packed, rows)))
-                stream.shutdown(socket.SHUT_WR)
-                while stream.recv(65536):
+                    connection.sendall(bytes([_PUSH_PULL]) + head + b"".join(map(packed, rows)))
+                connection.shutdown(socket.SHUT_WR)
+                while connection.recv(65536):
                     pass
             except OSError:
-                pass  # Whoever asked has gone.
+                pass  # The client closed the connection.
 
-    def _serve_datagrams(self):
+    def _serve_udp(self):
         while True:
             try:
-                data, sender = self._datagrams.recvfrom(65536)
+                data, sender = self._udp.recvfrom(65536)
                 name, _ = self._host()
-                if packed("SeqNo") in data and (data[0] == _INDIRECT_PING or _asks_for(data, name)):
-                    self._datagrams.sendto(self._ack(data), sender)
+                if packed("SeqNo") in data and (data[0] == _INDIRECT_PING or
+                                                _is_addressed_to(data, name)):
+                    self._udp.sendto(self._ack(data), sender)
             except OSError:
                 return
 

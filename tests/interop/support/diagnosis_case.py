@@ -3,12 +3,12 @@
 import json
 import re
 
-from harness import TIMEOUT, Case, poll
-from peers import SerfAgent, wait_converged
-from watching import CliRun, Poller
+from support.cli_runs import CliRun, Poller
+from support.harness import TIMEOUT, Case, wait_until
+from support.peers import SerfAgent, wait_converged
 
 # Advice that removes a node. It must never name a running node.
-_REMOVAL = r"(?:force-leave(?: -prune)?|remove-peer|forget|throw out) '?{}\b"
+_REMOVAL = r"(?:force-leave(?: -prune)?|remove-peer|[Rr]emove|[Rr]eap|[Ee]vict) '?{}\b"
 
 
 def active_problems(findings):
@@ -23,14 +23,14 @@ def describe(findings):
 
 def active_findings(objects):
     """Returns the findings that are active after these JSON lines, in output order."""
-    held = {}
+    active = {}
     for o in objects:
-        if o["event"] in ("finding", "findingOver"):
+        if o["event"] in ("finding", "findingResolved"):
             key = (o["kind"], o["subject"])
-            held.pop(key, None)
+            active.pop(key, None)
             if o["event"] == "finding" and not o.get("until"):
-                held[key] = o
-    return list(held.values())
+                active[key] = o
+    return list(active.values())
 
 
 def last_verdicts(objects):
@@ -50,9 +50,9 @@ class DiagnosisCase(Case):
         wait_converged(agents, {agent.name for agent in agents})
         return agents
 
-    def watch(self, *peers, subcommand="sweep", every="1s", home=None):
+    def start_poller(self, *peers, every="1s", home=None):
         """Starts a poller with these seeds and waits for its first verdict."""
-        poller = Poller(subcommand, *(peer.address for peer in peers), every=every, home=home)
+        poller = Poller("status", *(peer.address for peer in peers), every=every, home=home)
         poller.wait_event("verdict")
         return poller
 
@@ -60,35 +60,37 @@ class DiagnosisCase(Case):
         """Waits until `cause` is the only active problem and lists the culprits first."""
         def settled():
             found = active_problems(active_findings(poller.seen(bool)))
-            return len(found) == 1 and self._names(found[0], cause, culprits) and found[0]
+            return len(found) == 1 and self._matches(found[0], cause, culprits) and found[0]
         try:
-            finding = poll(settled, f"{cause} of {culprits} and nothing else", timeout)
+            finding = wait_until(settled, f"{cause} of {culprits} as the only problem", timeout)
         except AssertionError as error:
-            raise AssertionError(f"{error}\n{describe(active_findings(poller.seen(bool)))}") from None
+            raise AssertionError(
+                f"{error}\n{describe(active_findings(poller.seen(bool)))}") from None
         self.assert_not_blamed(poller.seen(bool), running_nodes)
-        self.measured(finding["text"])
+        self.record(finding["text"])
         return finding
 
-    def assert_diagnosis(self, read, cause, *culprits, running_nodes=(), status=1):
+    def assert_diagnosis(self, run, cause, *culprits, running_nodes=(), status=1):
         """Asserts that a single run reports `cause` as the only problem and exits with `status`."""
-        found = active_problems(active_findings(read.objects))
+        found = active_problems(active_findings(run.objects))
         self.assertEqual(len(found), 1, describe(found))
-        self.assertTrue(self._names(found[0], cause, culprits), describe(found))
-        self.assertEqual(read.status, status, describe(found))
-        self.assert_not_blamed(read.objects, running_nodes)
-        self.measured(found[0]["text"])
+        self.assertTrue(self._matches(found[0], cause, culprits), describe(found))
+        self.assertEqual(run.status, status, describe(found))
+        self.assert_not_blamed(run.objects, running_nodes)
+        self.record(found[0]["text"])
         return found[0]
 
-    def _names(self, finding, cause, culprits):
+    def _matches(self, finding, cause, culprits):
         first = finding["nodes"][:len(culprits)]
         return finding["cause"] == cause and set(first) == set(culprits)
 
-    def no_problems(self, read):
+    def assert_healthy(self, run):
         """Asserts that there is no warning or critical finding and that the exit status is 0."""
-        self.assertEqual(active_problems(active_findings(read.objects)), [], describe(active_findings(read.objects)))
-        self.assertEqual(read.status, 0, read.errors)
+        self.assertEqual(active_problems(active_findings(run.objects)), [],
+                         describe(active_findings(run.objects)))
+        self.assertEqual(run.status, 0, run.errors)
 
-    def assert_no_alarm(self, poller, since=0):
+    def assert_no_problem_reported(self, poller, since=0):
         found = active_problems(poller.events("finding", since))
         self.assertEqual(found, [], describe(found))
 
@@ -102,18 +104,19 @@ class DiagnosisCase(Case):
             elif o["event"] == "verdict" and o["node"] in running_nodes:
                 self.assertNotIn(o["verdict"], ("dead", "left"), o)
 
-    def verdicts(self, source, **wanted):
+    def assert_verdicts(self, source, **wanted):
         """Checks the verdicts of a single run, or waits for those of a poller. An underscore in a
         keyword argument stands for a hyphen in the node name."""
         wanted = {name.replace("_", "-"): verdict for name, verdict in wanted.items()}
 
         def now():
-            lines = last_verdicts(source.objects if isinstance(source, CliRun) else source.seen(bool))
+            lines = last_verdicts(
+                source.objects if isinstance(source, CliRun) else source.seen(bool))
             return {name: lines.get(name, {}).get("verdict") for name in wanted}
         if isinstance(source, CliRun):
             self.assertEqual(now(), wanted)
             return
         try:
-            poll(lambda: now() == wanted, f"verdicts {wanted}")
+            wait_until(lambda: now() == wanted, f"verdicts {wanted}")
         except AssertionError as error:
             raise AssertionError(f"{error}: {json.dumps(now())}") from None

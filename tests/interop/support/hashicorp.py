@@ -10,7 +10,7 @@ import os
 import shutil
 import urllib.request
 
-from harness import TIMEOUT, Process, poll, unavailable
+from support.harness import TIMEOUT, Process, unavailable, wait_until
 
 
 def _find(name):
@@ -29,9 +29,11 @@ class _Agent(Process):
         data = os.path.join(scratch, f"{program}-{name}")
         with open(data + ".json", "w", encoding="utf-8") as file:
             json.dump({"data_dir": data, "disable_update_check": True, **config}, file)
-        super().__init__(f"{program} agent {name}", [_find(program), "agent", option, data + ".json"],
-                         address, env={"CHECKPOINT_DISABLE": "1", "GOMAXPROCS": "1"})
-        poll(self._is_serving, f"{self.title} serves its HTTP API")
+        super().__init__(f"{program} agent {name}",
+                         [_find(program), "agent", option, data + ".json"], address, env={
+                             "CHECKPOINT_DISABLE": "1",
+                             "GOMAXPROCS": "1"})
+        wait_until(self._is_serving, f"{self.title} serves its HTTP API")
 
     def _is_serving(self):
         if not self.running():
@@ -57,7 +59,8 @@ class _Agent(Process):
         return {name for name, member in self.members().items() if member["Status"] == "alive"}
 
     def wait_status(self, name, status, timeout=TIMEOUT):
-        poll(lambda: self.status(name) == status, f"{self.title} lists {name} as {status}", timeout)
+        wait_until(lambda: self.status(name) == status, f"{self.title} lists {name} as {status}",
+                   timeout)
 
     def wait_leader(self):
         def leader():
@@ -65,7 +68,7 @@ class _Agent(Process):
                 return self.api("status/leader")
             except OSError:
                 return None
-        poll(leader, f"{self.title} reports a Raft leader")
+        wait_until(leader, f"{self.title} reports a Raft leader")
 
 
 class ConsulAgent(_Agent):

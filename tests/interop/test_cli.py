@@ -2,12 +2,12 @@
 
 import subprocess
 
-from harness import TIMEOUT, Case, enter_host, built
-from peers import PORT, GoPeer, SwimscopeNode, wait_converged
+from support.harness import TIMEOUT, Case, built, enter_host
+from support.peers import PORT, GoPeer, SwimscopeNode, wait_converged
 
 
-class ProgramTest(Case):
-    def refused(self, status, expected, *arguments, address=None):
+class CliTest(Case):
+    def assert_error(self, status, expected, *arguments, address=None):
         """Asserts the exit status and one matching line on standard error."""
         path = built("SWIMSCOPE_NODE", "swimscope-node")
         result = subprocess.run([path, *arguments], stdin=subprocess.DEVNULL, capture_output=True,
@@ -16,38 +16,40 @@ class ProgramTest(Case):
         self.assertEqual(result.returncode, status, result.stderr)
         self.assertEqual(len(result.stderr.strip().splitlines()), 1, result.stderr)
         self.assertRegex(result.stderr, expected)
-        self.measured(f"'{result.stderr.strip()}'")
+        self.record(f"'{result.stderr.strip()}'")
 
     def test_an_unknown_option_is_one_line_and_status_2(self):
-        self.refused(2, "--nonsense", "--nonsense")
+        self.assert_error(2, "--nonsense", "--nonsense")
 
     def test_a_bad_key_is_one_line(self):
-        self.refused(2, "(?i)key", "--bind", self.network.address(), "--key", "dGlueQ==")
+        self.assert_error(2, "(?i)key", "--bind", self.network.address(), "--key", "dGlueQ==")
 
     def test_port_in_use_is_reported(self):
         address = self.network.address()
         first = SwimscopeNode("first", address)
-        self.refused(1, "(?i)in use", "--bind", first.address, "--name", "late", address=address)
+        self.assert_error(1, "(?i)in use", "--bind", first.address, "--name", "late",
+                          address=address)
 
-    def test_an_unreachable_seed_is_retried_until_it_is_there(self):
+    def test_an_unreachable_seed_is_retried_until_it_starts(self):
         address = self.network.address()
-        local = SwimscopeNode("ours", self.network.address(), [f"{address}:{PORT}"])
-        local.wait(lambda e: e["event"] == "notice" and address in str(e), "that the seed is away")
+        local = SwimscopeNode("local", self.network.address(), [f"{address}:{PORT}"])
+        local.wait(lambda e: e["event"] == "notice" and address in str(e),
+                   "the notice about the unreachable seed")
         peer = GoPeer("late", address)
-        wait_converged([peer, local], {"late", "ours"})
+        wait_converged([peer, local], {"late", "local"})
 
     def test_one_of_several_seeds_is_enough(self):
-        peer = GoPeer("there", self.network.address())
-        away = f"{self.network.address()}:{PORT}"
-        local = SwimscopeNode("ours", self.network.address(), [away, peer.address])
-        wait_converged([peer, local], {"there", "ours"})
+        peer = GoPeer("running", self.network.address())
+        unreachable = f"{self.network.address()}:{PORT}"
+        local = SwimscopeNode("local", self.network.address(), [unreachable, peer.address])
+        wait_converged([peer, local], {"running", "local"})
 
-    def test_only_the_same_label_is_a_cluster(self):
+    def test_nodes_with_different_labels_cannot_join(self):
         first = SwimscopeNode("o1", self.network.address(), label="blue")
         second = SwimscopeNode("o2", self.network.address(), [first.address], label="blue")
         other = SwimscopeNode("o3", self.network.address(), label="green")
         wait_converged([first, second], {"o1", "o2"})
-        self.assertFalse(other.ask(f"join {first.address}")["ok"])
+        self.assertFalse(other.try_command(f"join {first.address}")["ok"])
         self.assertEqual(other.alive(), {"o3"})
         self.assertEqual(first.alive(), {"o1", "o2"})
 

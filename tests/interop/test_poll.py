@@ -9,10 +9,10 @@ import subprocess
 import threading
 import time
 
-from forwarding import Forwarder
-from harness import TIMEOUT, Case, poll
-from peers import Alertmanager, GoPeer, SerfAgent, SwimscopeNode, wait_converged
-from watching import CliRun, Poller, run_undisturbed, suspects
+from support.cli_runs import CliRun, Poller, run_undisturbed, suspects
+from support.forwarders import TcpForwarder
+from support.harness import TIMEOUT, Case, wait_until
+from support.peers import Alertmanager, GoPeer, SerfAgent, SwimscopeNode, wait_converged
 
 # The number of polls in one hour at a 5 s interval.
 POLLS = 720
@@ -29,7 +29,7 @@ class QuietHandler(http.server.SimpleHTTPRequestHandler):
         pass
 
 
-class WatchTest(Case):
+class PollTest(Case):
     def agents(self, count=3, **more):
         first = SerfAgent("a", self.network.address(), **more)
         rest = [SerfAgent(chr(ord("a") + i), self.network.address(), [first.address], **more)
@@ -38,67 +38,70 @@ class WatchTest(Case):
         wait_converged(agents, {agent.name for agent in agents})
         return agents
 
-    def test_fetch_reads_the_complete_member_list(self):
+    def test_members_reads_the_complete_member_list(self):
         agents = self.agents()
-        read = run_undisturbed(agents, "peek", agents[0].address)
-        self.assertEqual(read.status, 0, read.errors)
-        self.assertEqual(read.table(), {"a": {"a": "alive", "b": "alive", "c": "alive"}})
-        row = read.of("member", node="b")[0]
+        run = run_undisturbed(agents, "members", agents[0].address)
+        self.assertEqual(run.status, 0, run.errors)
+        self.assertEqual(run.member_lists(), {"a": {"a": "alive", "b": "alive", "c": "alive"}})
+        row = run.of("member", node="b")[0]
         self.assertEqual(row["address"], agents[1].address)
         self.assertGreaterEqual(row["incarnation"], 1)
         self.assertGreaterEqual(row["ageMs"], 0)
         took = []
         for _ in range(20):
             started = time.monotonic()
-            CliRun("peek", agents[0].address)
+            CliRun("members", agents[0].address)
             took.append(time.monotonic() - started)
-        self.measured(f"a whole peek, process included, took {1000 * sorted(took)[10]:.0f} ms "
-                      f"(median of 20)")
+        self.record(
+            f"a members run, including process startup, took {1000 * sorted(took)[10]:.0f} ms "
+            f"(median of 20)")
 
-    def test_polling_reads_every_node(self):
+    def test_status_polls_every_node(self):
         agents = self.agents(5)
-        read = run_undisturbed(agents, "sweep", agents[3].address)
-        self.assertEqual(read.status, 0, read.objects)
+        run = run_undisturbed(agents, "status", agents[3].address)
+        self.assertEqual(run.status, 0, run.objects)
         names = {agent.name for agent in agents}
-        self.assertEqual({o: set(t) for o, t in read.table().items()}, dict.fromkeys(names, names))
+        self.assertEqual({
+            o: set(t)
+            for o, t in run.member_lists().items()}, dict.fromkeys(names, names))
 
     def test_an_hour_of_polling_has_no_side_effects(self):
         agents = self.agents()
         before = [self.members(agent) for agent in agents]
         marks = [agent.mark() for agent in agents]
-        pollers = [Poller("sweep", agents[0].address, every="100ms"),
-                   Poller("tap", agents[1].address, every="100ms"),
-                   Poller("links", agents[2].address, every="1s")]
-        answers = {agent.name: 0 for agent in agents}
+        pollers = [Poller("status", agents[0].address, every="100ms", more=["--tcp-only"]),
+                   Poller("status", agents[1].address, every="100ms", more=["--gossip"]),
+                   Poller("connectivity", agents[2].address, every="1s")]
+        responses = {agent.name: 0 for agent in agents}
         position = 0
         end = time.monotonic() + 5 * TIMEOUT
-        while min(answers.values()) < POLLS / len(agents):
-            self.assertLess(time.monotonic(), end, answers)
-            position = self.count(pollers[0], position, answers)
+        while min(responses.values()) < POLLS / len(agents):
+            self.assertLess(time.monotonic(), end, responses)
+            position = self.count(pollers[0], position, responses)
         for poller in pollers[1:]:
             self.assertTrue(poller.events("ping") or poller.events("link"), poller.title)
         self.assertEqual([self.members(agent) for agent in agents], before)
         for agent, mark in zip(agents, marks):
             # Check only membership events. A slow probe between the agents is harmless.
             self.assertEqual(agent.seen(lambda line: "EventMember" in line, mark), [], agent.title)
-        self.measured(f"{sum(answers.values())} tables read, every agent lists the same three")
+        self.record(f"{sum(responses.values())} member lists fetched, no membership change")
 
     def members(self, agent):
         """Returns an agent's member list, sorted because Go's map order is random."""
         listed = json.loads(agent.rpc("members", "-format=json"))["members"]
         return sorted(listed, key=lambda member: member["name"])
 
-    def count(self, poller, position, answers):
+    def count(self, poller, position, responses):
         mark = poller.mark()
-        poller.wait(lambda e: e["event"] == "member", "a further answer", since=position)
+        poller.wait(lambda e: e["event"] == "member", "the next member list", since=position)
         for row in poller.seen(lambda e: e["event"] == "member" and
                                e["node"] == e["observer"], position):
-            answers[row["observer"]] += 1
+            responses[row["observer"]] += 1
         return max(mark, position + 1)
 
     def test_suspicion_is_visible_before_serf_reports_the_failure(self):
         agents = self.agents()
-        poller = Poller("sweep", agents[0].address, every="100ms")
+        poller = Poller("status", agents[0].address, every="100ms")
         poller.wait_event("member", observer="b", node="c", state="alive")
         killed = agents[2].kill()
         at, row = poller.wait(lambda e: e["event"] == "member" and e["node"] == "c" and
@@ -106,18 +109,19 @@ class WatchTest(Case):
         reported = agents[0].status("c")
         if reported != "alive":
             # The suspicion ended before the RPC returned, so take the time from the log.
-            failed, _ = agents[0].wait(lambda line: "EventMemberFailed: c" in line, "that c failed")
+            failed, _ = agents[0].wait(lambda line: "EventMemberFailed: c" in line,
+                                       "the failure of c")
             self.assertLess(at, failed)
         dead, _ = poller.wait(lambda e: e["event"] == "member" and e["node"] == "c" and
                               e["state"] == "dead", "c is dead")
         poller.wait_finding("dead", "c")
-        self.measured(f"suspect {at - killed:.1f} s after the kill at {row['observer']}, while its "
-                      f"serf members showed alive; dead {dead - killed:.1f} s")
+        self.record(f"suspect {at - killed:.1f} s after the kill at {row['observer']}, while its "
+                    f"serf members showed alive; dead {dead - killed:.1f} s")
 
     def test_force_leave_gives_a_stale_member_finding(self):
         agents = self.agents(4)
         # Start polling before the crash, because these agents reap a dead node after 15 s.
-        poller = Poller("sweep", agents[0].address)
+        poller = Poller("status", agents[0].address)
         agents[3].kill()
         for agent in agents[:3]:
             agent.wait_status("d", "failed")
@@ -125,19 +129,22 @@ class WatchTest(Case):
         for agent in agents[:3]:
             agent.rpc("force-leave", "d")
             agent.wait_status("d", "left")
-        _, ghost = poller.wait_finding("ghost", "made to leave")
+        _, finding = poller.wait_finding("stale-member", "forced to leave")
         # Gossip of the failure may also have missed an agent, so compare with the member lists.
-        reported = poller.seen(lambda e: e == ghost or (e["event"] == "member" and e["node"] == "d"))
-        tables = {row["observer"]: row["state"] for row in reported[:reported.index(ghost)]}
-        holders = {name for name in "abc" if f"{name} holds it dead" in json.dumps(ghost)}
-        self.assertTrue(holders)
-        held = {name for name in "abc" if tables.get(name) == "dead"}
-        self.assertLessEqual(holders, held)
+        reported = poller.seen(lambda e: e == finding or
+                               (e["event"] == "member" and e["node"] == "d"))
+        member_lists = {row["observer"]: row["state"] for row in reported[:reported.index(finding)]}
+        reporters = {
+            name
+            for name in "abc" if f"Reported as dead by {name} at" in json.dumps(finding)}
+        self.assertTrue(reporters)
+        listing_dead = {name for name in "abc" if member_lists.get(name) == "dead"}
+        self.assertLessEqual(reporters, listing_dead)
         # An agent may be missing from the finding only if it has already reaped the node.
         for agent in agents[:3]:
-            if agent.name in held - holders:
-                self.assertNotIn("d", CliRun("peek", agent.address).table()[agent.name])
-        self.measured(ghost["text"])
+            if agent.name in listing_dead - reporters:
+                self.assertNotIn("d", CliRun("members", agent.address).member_lists()[agent.name])
+        self.record(finding["text"])
 
     def test_single_poll_finds_the_stale_member(self):
         agents = self.agents(4)
@@ -147,51 +154,52 @@ class WatchTest(Case):
         for agent in agents[:3]:
             agent.rpc("force-leave", "d")
             agent.wait_status("d", "left")
-        read = CliRun("sweep", agents[0].address)
-        rows = [(row["observer"], row["node"]) for row in read.of("member")]
+        run = CliRun("status", agents[0].address)
+        rows = [(row["observer"], row["node"]) for row in run.of("member")]
         self.assertEqual(len(rows), len(set(rows)), "every row is printed once")
-        self.assertEqual(len(read.of("finding", kind="ghost")), 1, read.objects)
-        self.measured(f"{read.of('finding', kind='ghost')[0]['text']} {read.errors.strip()}")
+        self.assertEqual(len(run.of("finding", kind="stale-member")), 1, run.objects)
+        self.record(f"{run.of('finding', kind='stale-member')[0]['text']} {run.errors.strip()}")
 
     def test_through_a_port_forward(self):
         agents = self.agents()
-        read = CliRun("peek", Forwarder(self, agents[1].address).address)
-        self.assertEqual(list(read.table()), ["b"], read.errors)
-        self.assertEqual(set(read.table()["b"]), {"a", "b", "c"})
+        run = CliRun("members", TcpForwarder(self, agents[1].address).address)
+        self.assertEqual(list(run.member_lists()), ["b"], run.errors)
+        self.assertEqual(set(run.member_lists()["b"]), {"a", "b", "c"})
 
-    def test_an_encrypted_cluster_opens_with_its_key_only(self):
+    def test_encrypted_cluster_requires_its_key(self):
         key = new_key()
         agents = self.agents(2, key=key)
-        read = run_undisturbed(agents, "peek", agents[0].address, more=["--key", key])
-        self.assertEqual(read.status, 0, read.errors)
-        self.assertEqual(read.table(), {"a": {"a": "alive", "b": "alive"}})
-        locked = CliRun("peek", agents[0].address)
+        run = run_undisturbed(agents, "members", agents[0].address, more=["--key", key])
+        self.assertEqual(run.status, 0, run.errors)
+        self.assertEqual(run.member_lists(), {"a": {"a": "alive", "b": "alive"}})
+        locked = CliRun("members", agents[0].address)
         self.assertEqual(locked.status, 3)
         self.assertRegex(locked.errors, "(?i)encrypted")
-        wrong = CliRun("peek", agents[0].address, more=["--key", new_key()])
+        wrong = CliRun("members", agents[0].address, more=["--key", new_key()])
         self.assertEqual(wrong.status, 3)
         self.assertRegex(wrong.errors, "(?i)key")
-        second = run_undisturbed(agents, "peek", agents[0].address,
+        second = run_undisturbed(agents, "members", agents[0].address,
                                  more=["--key", new_key(), "--key", key])
         self.assertEqual(second.status, 0, second.errors)
-        self.assertEqual(second.errors.count("We go on with that key"), 1, second.errors)
+        self.assertEqual(second.errors.count("Swimscope has switched to that key"), 1,
+                         second.errors)
 
-    def test_a_plain_cluster_and_a_key(self):
+    def test_key_for_an_unencrypted_cluster(self):
         agents = self.agents(1)
-        read = CliRun("doctor", agents[0].address, more=["--key", new_key()])
-        self.assertNotEqual(read.status, 0)
-        self.assertIn("not-encrypted", json.dumps(read.objects))
+        run = CliRun("doctor", agents[0].address, more=["--key", new_key()])
+        self.assertNotEqual(run.status, 0)
+        self.assertIn("not-encrypted", json.dumps(run.objects))
 
-    def test_a_label_opens_with_itself_only(self):
+    def test_labeled_cluster_requires_its_label(self):
         one = GoPeer("one", self.network.address(), label="eu", generation="new")
         two = GoPeer("two", self.network.address(), one.address, label="eu", generation="new")
         wait_converged([one, two], {"one", "two"})
-        read = CliRun("sweep", one.address, more=["--label", "eu"])
-        self.assertEqual(set(read.table()), {"one", "two"}, read.errors)
-        other = CliRun("peek", one.address, more=["--label", "us"])
+        run = CliRun("status", one.address, more=["--label", "eu"])
+        self.assertEqual(set(run.member_lists()), {"one", "two"}, run.errors)
+        other = CliRun("members", one.address, more=["--label", "us"])
         self.assertEqual(other.status, 3)
         self.assertRegex(other.errors, "(?i)label")
-        none = CliRun("peek", one.address)
+        none = CliRun("members", one.address)
         self.assertEqual(none.status, 3)
         self.assertRegex(none.errors, "(?i)label")
 
@@ -201,37 +209,40 @@ class WatchTest(Case):
         two = GoPeer("two", self.network.address(), one.address, label="eu", key=key,
                      generation="new")
         wait_converged([one, two], {"one", "two"})
-        read = run_undisturbed([one, two], "links", one.address, more=["--label", "eu", "--key", key])
-        self.assertEqual(read.status, 0, read.errors)
-        self.assertEqual({(o["from"], o["to"]) for o in read.of("link", reachable=True)},
+        run = run_undisturbed([one, two], "connectivity", one.address,
+                              more=["--label", "eu", "--key", key])
+        self.assertEqual(run.status, 0, run.errors)
+        self.assertEqual({(o["from"], o["to"]) for o in run.of("link", reachable=True)},
                          {("one", "two"), ("two", "one")})
 
     def test_connection_refused(self):
-        read = CliRun("peek", f"{self.network.address()}:7946")
-        self.assertEqual(read.status, 3)
-        self.assertRegex(read.errors, "(?i)nothing listens|refused")
+        run = CliRun("members", f"{self.network.address()}:7946")
+        self.assertEqual(run.status, 3)
+        self.assertRegex(run.errors, "(?i)nothing listens|refused")
 
     def test_http_server_is_recognized(self):
         server = http.server.ThreadingHTTPServer((self.network.address(), 0), QuietHandler)
         threading.Thread(target=server.serve_forever, daemon=True).start()
         try:
             host, port = server.server_address
-            read = CliRun("doctor", f"{host}:{port}")
+            run = CliRun("doctor", f"{host}:{port}")
         finally:
             server.shutdown()
             server.server_close()
-        self.assertEqual(read.status, 3)
-        self.assertRegex(read.errors + json.dumps(read.objects), "(?i)http")
+        self.assertEqual(run.status, 3)
+        self.assertRegex(run.errors + json.dumps(run.objects), "(?i)http")
 
-    def test_all_implementations_are_polled_alike(self):
+    def test_all_implementations_return_the_same_member_list(self):
         old = GoPeer("old", self.network.address(), generation="old", meta="m-old")
         new = GoPeer("new", self.network.address(), old.address, generation="new", meta="m-new")
-        local = SwimscopeNode("ours", self.network.address(), [old.address], meta="m-ours")
-        names = {"old", "new", "ours"}
+        local = SwimscopeNode("local", self.network.address(), [old.address], meta="m-local")
+        names = {"old", "new", "local"}
         wait_converged([old, new, local], names)
-        read = CliRun("sweep", local.address)
-        self.assertEqual({o: set(t) for o, t in read.table().items()}, dict.fromkeys(names, names))
-        self.assertEqual({row["meta"] for row in read.of("member")}, {"m-old", "m-new", "m-ours"})
+        run = CliRun("status", local.address)
+        self.assertEqual({
+            o: set(t)
+            for o, t in run.member_lists().items()}, dict.fromkeys(names, names))
+        self.assertEqual({row["meta"] for row in run.of("member")}, {"m-old", "m-new", "m-local"})
 
     def test_member_lists_of_all_peer_types_are_unchanged(self):
         network = self.network
@@ -244,40 +255,43 @@ class WatchTest(Case):
         wait_converged(kinds[2:4], {"serf", "serf2"})
         before = [self.rows_of(kind) for kind in kinds]
         for kind in kinds:
-            for subcommand in ("peek", "sweep", "tap", "links", "doctor"):
-                read = CliRun(subcommand, kind.address, more=["--for", "1s", "--watch", "100ms"])
-                self.assertIn(read.status, (0, 1, 3), read.errors)
+            for subcommand, *options in (["members"], ["status", "--tcp-only"],
+                                         ["status", "--gossip"], ["connectivity"], ["doctor"]):
+                run = CliRun(subcommand, kind.address,
+                             more=[*options, "--for", "1s", "--watch", "100ms"])
+                self.assertIn(run.status, (0, 1, 3), run.errors)
         # A node that was suspected because of CPU load has refuted with a new incarnation.
         suspected = set().union(*(suspects(kind) for kind in kinds))
-        poll(lambda: all(row[2] == "alive" for kind in kinds for row in self.rows_of(kind)),
-             "no node is suspect")
+        wait_until(lambda: all(row[2] == "alive" for kind in kinds for row in self.rows_of(kind)),
+                   "no node is suspect")
         after = [self.rows_of(kind) for kind in kinds]
         self.assertEqual([self.without_incarnations(suspected, rows) for rows in after],
                          [self.without_incarnations(suspected, rows) for rows in before])
-        self.measured(f"tables as before, {len(suspected)} suspected among themselves")
+        self.record(f"member lists unchanged, {len(suspected)} nodes suspected by their peers")
 
     def rows_of(self, agent):
         """Returns the agent's member list with all fields except the age."""
         return sorted((row["node"], row["address"], row["state"], row["incarnation"],
                        json.dumps(row["tags"]), row.get("meta"))
-                      for row in CliRun("peek", agent.address).of("member"))
+                      for row in CliRun("members", agent.address).of("member"))
 
     def without_incarnations(self, suspected, rows):
         """Returns the rows without the incarnation of the given nodes."""
         return [(*row[:3], None if row[0] in suspected else row[3], *row[4:]) for row in rows]
 
     def test_usage_errors_exit_with_2(self):
-        for arguments in (["peek"], ["peek", "a:b:c:d:"], ["sweep", "127.0.0.1", "--watch", "soon"],
-                          ["links", "127.0.0.1", "--dialect", "klingon"]):
+        for arguments in (["members"], ["members",
+                                        "a:b:c:d:"], ["status", "127.0.0.1", "--watch", "invalid"],
+                          ["connectivity", "127.0.0.1", "--app", "unknown"]):
             done = subprocess.run([os.environ["SWIMSCOPE_NODE"], *arguments], capture_output=True,
                                   text=True, timeout=TIMEOUT, check=False)
             self.assertEqual(done.returncode, 2, arguments)
             self.assertEqual(len(done.stderr.strip().splitlines()), 1, done.stderr)
 
-    def test_an_alertmanagers_silence_is_read(self):
+    def test_reads_alertmanager_silences(self):
         manager = Alertmanager("am", self.network.address(), self.scratch)
-        poll(lambda: manager.silence("seen from afar"), "it takes a silence")
-        read = CliRun("peek", manager.address)
-        self.assertEqual(read.status, 0, read.errors)
-        self.assertEqual(list(read.table()), [manager.name])
-        self.assertIn("seen from afar", json.dumps(read.objects))
+        wait_until(lambda: manager.silence("planned maintenance"), "Alertmanager accepts a silence")
+        run = CliRun("members", manager.address)
+        self.assertEqual(run.status, 0, run.errors)
+        self.assertEqual(list(run.member_lists()), [manager.name])
+        self.assertIn("planned maintenance", json.dumps(run.objects))

@@ -1,0 +1,1 @@
+"""Helpers for the interop tests: test networks, peer wrappers and base classes."""
