@@ -45,20 +45,20 @@ class ManualTest(unittest.TestCase):
         self.assertNotRegex(page, r"\d\d:\d\d:\d\d\.\d+ ", "the page contains event lines")
         self.assertIn("--simulate", self.page("swimscope"))
 
-    def bash(self, *words):
+    def bash(self, *arguments):
         script = ('source "$0"; COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); '
                   '_${1//-/_}; printf "%s\\n" "${COMPREPLY[@]}"')
-        file = self.share / "bash-completion/completions" / words[0]
-        return run("bash", "-c", script, str(file), *words).stdout.split()
+        file = self.share / "bash-completion/completions" / arguments[0]
+        return run("bash", "-c", script, str(file), *arguments).stdout.split()
 
-    def zsh(self, *words):
+    def zsh(self, *arguments):
         """Returns the arguments passed to zsh's completion functions, which are stubbed because
         they need a terminal."""
         script = ('fpath=("$0" $fpath); autoload -U "_$1"; words=("$@"); CURRENT=$#; '
                   '_arguments() { print -rl -- "$@" }; _describe() { print -rl -- "${(@P)2}" }; '
                   '"_$1"')
         return run("zsh", "-fc", script, str(self.share / "zsh/vendor-completions"),
-                   *words).stdout
+                   *arguments).stdout
 
     def fish(self, line):
         file = self.share / "fish/vendor_completions.d" / f"{line.split()[0]}.fish"

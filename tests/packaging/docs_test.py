@@ -1,0 +1,89 @@
+"""Usage: docs_test.py SOURCE_DIRECTORY CLI GUI
+
+Checks that the reference pages match the programs and their sources."""
+import os
+import re
+import subprocess
+import sys
+import unittest
+from pathlib import Path
+
+ROOT, CLI, GUI = map(Path, sys.argv[1:4])
+OPTION = re.compile(r"(?<![\w-])--[a-z][a-z-]*")
+
+
+def read(path):
+    return (ROOT / path).read_text(encoding="utf-8")
+
+
+def run(*command, text=""):
+    return subprocess.run(command, input=text, capture_output=True, text=True, timeout=60,
+                          check=True, env={**os.environ, "QT_QPA_PLATFORM": "offscreen"}).stdout
+
+
+def section(page, title):
+    return page.split(f"\n## {title}\n")[1].split("\n## ")[0]
+
+
+def row_names(text):
+    """Returns the first word of each table row that starts with code."""
+    return set(re.findall(r"^\| `([\w-]+)", text, re.MULTILINE))
+
+
+class FindingsTest(unittest.TestCase):
+    def test_every_code_has_exactly_one_heading(self):
+        table = re.search(r"kNames\{(.*?)\};", read("engine/diagnosis/cause_code.cpp"), re.DOTALL)
+        headings = re.findall(r"^### (.*)", read("docs/findings.md"), re.MULTILINE)
+        self.assertCountEqual(headings, re.findall(r'"(.*?)"', table[1]))
+
+
+class CliTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.page = read("docs/cli.md")
+        cls.help = run(CLI, "--help")
+        listing = cls.help.split("\nCommands")[1].split("\n\n")[0]
+        cls.commands = set(re.findall(r"^  (\w+)", listing, re.MULTILINE))
+        cls.console_help = run(CLI, "--bind", "127.0.0.1:0", text="help\nquit\n")
+
+    def test_commands_match_the_help(self):
+        self.assertEqual(row_names(section(self.page, "Commands")), self.commands)
+
+    def test_console_commands_match_the_help(self):
+        # Each command is followed by an indented description. Event lines start with a time.
+        printed = set(re.findall(r"^([a-z]+).*\n    ", self.console_help, re.MULTILINE))
+        self.assertEqual(row_names(section(self.page, "Console commands")), printed)
+
+    def test_options_match_the_help(self):
+        texts = [self.help, self.console_help, run(GUI, "--help")]
+        texts += [run(CLI, command, "--help") for command in self.commands]
+        self.assertEqual(set(OPTION.findall(self.page)), set(OPTION.findall("\n".join(texts))))
+
+
+class JsonTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.page = read("docs/json.md")
+        cls.sources = "\n".join(read(path) for path in (ROOT / "engine/cli").rglob("*.cpp")
+                                if path.parent.name in ("commands", "output"))
+
+    def test_events_match_the_sources(self):
+        # An event name is passed to a function that starts a line, or is added as "event".
+        calls = re.findall(r'\b(?:beginLine|memberLine)\(([^()]*)\)', self.sources)
+        emitted = set(re.findall(r'"(\w+)"', " ".join(calls)))
+        emitted.update(re.findall(r'"event",\s*"(\w+)"', self.sources))
+        tables = re.findall(r"^\| Event \|.*\n(?:\|.*\n)+", self.page, re.MULTILINE)
+        self.assertEqual(row_names("".join(tables)), emitted)
+
+    def test_every_key_is_documented(self):
+        keys = re.findall(r'\badd(?:Null|Time|IfNotEmpty)?\((?:json,\s*)?"([\w.]+)"', self.sources)
+        self.assertTrue(keys)
+        self.assertEqual({key for key in keys if f"`{key}`" not in self.page}, set())
+
+    def test_schema_version_matches_the_sources(self):
+        version = re.search(r'"schema":(\d+)', read("engine/cli/output/json_line.h"))[1]
+        self.assertIn(f"schema version is **{version}**", self.page)
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])
