@@ -39,13 +39,13 @@ target_link_libraries(diagnosis_test PRIVATE swimscope_sim)
 
 add_dependencies(unit_tests swimscope-node)
 
-# Simulations through the CLI: the adversary with fixed and with random seeds, and every demo.
+# Simulations through the CLI: chaos runs with fixed and with random seeds, and every demo.
 foreach(seeds fixed random)
-  add_test(NAME sim.adversary_${seeds}_seeds COMMAND sh
-    ${CMAKE_CURRENT_SOURCE_DIR}/engine/sim/adversary_seeds.sh $<TARGET_FILE:swimscope-node> ${seeds})
+  add_test(NAME sim.chaos_${seeds}_seeds COMMAND sh
+    ${CMAKE_CURRENT_SOURCE_DIR}/engine/sim/chaos_seeds.sh $<TARGET_FILE:swimscope-node> ${seeds})
 endforeach()
-set_tests_properties(sim.adversary_fixed_seeds PROPERTIES LABELS unit TIMEOUT 1200)
-set_tests_properties(sim.adversary_random_seeds PROPERTIES LABELS "unit;full" TIMEOUT 1200)
+set_tests_properties(sim.chaos_fixed_seeds PROPERTIES LABELS unit TIMEOUT 1200)
+set_tests_properties(sim.chaos_random_seeds PROPERTIES LABELS "unit;full" TIMEOUT 1200)
 file(GLOB demos CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/demos/*.demo)
 foreach(demo ${demos})
   get_filename_component(name ${demo} NAME_WE)

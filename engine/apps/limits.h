@@ -15,10 +15,9 @@ inline constexpr std::size_t kMaxIdBytes = 64;
 inline constexpr std::size_t kMaxDisplayedText = 255;
 /// Maximum size of a received Serf user event. Serf itself limits name and payload to 9 KiB.
 inline constexpr std::size_t kMaxUserEventBytes = 10 * 1024;
-/// Maximum size of a received Swimscope broadcast that is handed to the local node for rebroadcast,
-/// equal to the largest UDP payload. This is only an upper bound. The node then applies the same
-/// size check as for its own broadcasts, so any message that one node can broadcast is relayed by
-/// all other nodes.
+/// Upper bound on the size of a received Swimscope broadcast that is rebroadcast: the largest UDP
+/// payload. The effective limit is usually lower, because the local node also applies its size
+/// limit for outgoing broadcasts.
 inline constexpr std::size_t kMaxRebroadcastBytes = 65507;
 /// Maximum size of a Serf message that is rebroadcast. It equals Serf's limit for queries and
 /// responses. A message of this size fits in one packet, even with a label and encryption.

@@ -60,7 +60,7 @@ void Inbox::put(std::vector<Item>& items) {
     items.clear();
 }
 
-void Inbox::put(swim::JoinedBatch arrived) {
+void Inbox::put(swim::NodeJoinBatch arrived) {
     const std::lock_guard lock(m_mutex);
     if (empty()) {
         m_batchedJoins = std::move(arrived.members);

@@ -47,7 +47,7 @@ public:
     /// Appends several items in order under one lock, and clears `items`.
     void put(std::vector<Item>& items);
     /// Appends a join for each member in the batch.
-    void put(swim::JoinedBatch arrived);
+    void put(swim::NodeJoinBatch arrived);
     /// Removes and returns the oldest item, or nullopt if the queue is empty.
     std::optional<Item> next();
     std::size_t size() const;

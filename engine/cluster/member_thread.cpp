@@ -207,7 +207,7 @@ void MemberThread::handleEvent(swim::Event& event) {
     using Kind = MemberChange::Kind;
     if (auto* joined = std::get_if<swim::NodeJoined>(&event)) {
         enqueue(Kind::Join, m_config.onJoin, joined->member);
-    } else if (auto* arrived = std::get_if<swim::JoinedBatch>(&event)) {
+    } else if (auto* arrived = std::get_if<swim::NodeJoinBatch>(&event)) {
         if (m_config.onJoin) {
             m_inbox.put(m_batch);
             m_inbox.put(std::move(*arrived));

@@ -250,7 +250,7 @@ base::Instant Analyzer::Impl::freshnessCutoff(base::Instant now) const {
 
 void Analyzer::Impl::updateResponders(base::Instant now) {
     const base::Instant from = freshnessCutoff(now);
-    const auto responders = reachability.connectivityCheckNodes();
+    const auto responders = reachability.referenceNodes();
     const bool connectionLost =
         std::none_of(responders.begin(), responders.end(), [](const auto* responder) {
             return !responder->second.isUnresponsive() || responder->second.isHostReachable();
@@ -340,7 +340,7 @@ void Analyzer::Impl::pruneStaleState(base::Instant now) {
 std::optional<base::Instant> Analyzer::Impl::connectionLostSince(base::Instant now) const {
     const base::Instant from = freshnessCutoff(now);
     base::Instant last{};
-    for (const ReachabilityTracker::Entry* responder : reachability.connectivityCheckNodes()) {
+    for (const ReachabilityTracker::Entry* responder : reachability.referenceNodes()) {
         const Reachability& reach = responder->second;
         const auto answer = reach.lastResponse();
         if (answer && *answer >= from && !reach.isUnresponsive()) {
@@ -523,7 +523,7 @@ bool Analyzer::handle(base::Instant now, const swim::Event& event) {
         m_impl->suspicions.handleGossip(now, gossip);
         m_impl->dirty = true;
     };
-    if (const auto* arrived = std::get_if<swim::JoinedBatch>(&event)) {
+    if (const auto* arrived = std::get_if<swim::NodeJoinBatch>(&event)) {
         m_impl->handleJoins(arrived->members);
     } else if (const auto* joined = std::get_if<swim::NodeJoined>(&event)) {
         m_impl->handleJoins({&joined->member, 1});

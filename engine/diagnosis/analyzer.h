@@ -35,7 +35,7 @@ struct SavedMember {
 struct UnconfirmedLeave {
     /// The local node. Its `since` is the time at which it exited.
     SavedMember node;
-    /// The node's peers at the time, used to recognize the cluster later.
+    /// The local node's peers when it left, used to recognize the cluster later.
     std::vector<SavedMember> peers;
 
     bool operator==(const UnconfirmedLeave&) const = default;

@@ -14,8 +14,8 @@ const diagnosis::Change* asBulkJoinChange(const EventRecord& record) {
 
 }  // namespace
 
-const swim::JoinedBatch* asBulkJoin(const EventRecord& record) {
-    return std::get_if<swim::JoinedBatch>(std::get_if<swim::Event>(&record.event));
+const swim::NodeJoinBatch* asBulkJoin(const EventRecord& record) {
+    return std::get_if<swim::NodeJoinBatch>(std::get_if<swim::Event>(&record.event));
 }
 
 void expandBulkJoins(std::vector<EventRecord>& records) {
@@ -30,7 +30,7 @@ void expandBulkJoins(std::vector<EventRecord>& records) {
         const auto append = [&](SessionEvent event) {
             all.push_back({record.observer, record.instant, record.wallTime, std::move(event)});
         };
-        if (const swim::JoinedBatch* arrived = asBulkJoin(record)) {
+        if (const swim::NodeJoinBatch* arrived = asBulkJoin(record)) {
             for (const swim::Member& member : arrived->members) {
                 append(swim::Event(swim::NodeJoined{member}));
             }

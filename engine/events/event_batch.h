@@ -15,7 +15,7 @@ struct EventBatch {
 };
 
 /// Returns the record's bulk join event, or null if it contains a different event.
-const swim::JoinedBatch* asBulkJoin(const EventRecord& record);
+const swim::NodeJoinBatch* asBulkJoin(const EventRecord& record);
 
 /// Replaces each bulk join event with one event per node, for consumers that display a row for
 /// each.

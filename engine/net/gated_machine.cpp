@@ -23,7 +23,7 @@ void keepEarliest(std::optional<base::Instant>& soonest, std::optional<base::Ins
 
 }  // namespace
 
-GatedMachine::GatedMachine(io::StateMachine& inner, TrafficGate& gate)
+GatedStateMachine::GatedStateMachine(io::StateMachine& inner, TrafficGate& gate)
     : m_inner(inner),
       m_gate(gate),
       m_streams(gate, {[this](io::Action action) { m_passed.push_back(std::move(action)); },
@@ -36,7 +36,7 @@ GatedMachine::GatedMachine(io::StateMachine& inner, TrafficGate& gate)
                            });
                        }}) {}
 
-void GatedMachine::setPaused(base::Instant now, bool paused) {
+void GatedStateMachine::setPaused(base::Instant now, bool paused) {
     setCurrentTime(now);
     m_paused = paused;
     if (!paused) {
@@ -45,7 +45,7 @@ void GatedMachine::setPaused(base::Instant now, bool paused) {
     }
 }
 
-void GatedMachine::setBlocked(base::Instant now, bool blocked) {
+void GatedStateMachine::setBlocked(base::Instant now, bool blocked) {
     setCurrentTime(now);
     m_blocked = blocked;
     if (blocked) {
@@ -59,7 +59,7 @@ void GatedMachine::setBlocked(base::Instant now, bool blocked) {
     deliverReadyInputs();
 }
 
-void GatedMachine::clearInputDelay(base::Instant now) {
+void GatedStateMachine::clearInputDelay(base::Instant now) {
     setCurrentTime(now);
     m_lastReady = base::Instant{};
     for (Input& input : m_inbox) {
@@ -68,12 +68,13 @@ void GatedMachine::clearInputDelay(base::Instant now) {
     deliverReadyInputs();
 }
 
-GatedMachine::DelayQueue::iterator GatedMachine::find(DelayQueue& queue, std::uint64_t ticket) {
+GatedStateMachine::DelayQueue::iterator GatedStateMachine::find(DelayQueue& queue,
+                                                                std::uint64_t ticket) {
     return std::find_if(queue.begin(), queue.end(),
                         [ticket](const auto& entry) { return entry.second.ticket == ticket; });
 }
 
-bool GatedMachine::drop(std::uint64_t ticket) {
+bool GatedStateMachine::drop(std::uint64_t ticket) {
     for (DelayQueue* queue : {&m_outgoing, &m_incoming}) {
         if (const auto found = find(*queue, ticket); found != queue->end()) {
             queue->erase(found);
@@ -83,7 +84,7 @@ bool GatedMachine::drop(std::uint64_t ticket) {
     return false;
 }
 
-bool GatedMachine::delay(std::uint64_t ticket, base::Duration by) {
+bool GatedStateMachine::delay(std::uint64_t ticket, base::Duration by) {
     for (DelayQueue* queue : {&m_outgoing, &m_incoming}) {
         if (const auto found = find(*queue, ticket); found != queue->end()) {
             auto entry = queue->extract(found);
@@ -95,7 +96,8 @@ bool GatedMachine::delay(std::uint64_t ticket, base::Duration by) {
     return false;
 }
 
-void GatedMachine::delayPacket(DelayQueue& queue, base::Instant until, DelayedPacket datagram) {
+void GatedStateMachine::delayPacket(DelayQueue& queue, base::Instant until,
+                                    DelayedPacket datagram) {
     if (queue.size() >= kMaxDelayedPackets) {
         ++m_overflowCount;
         return;
@@ -103,7 +105,8 @@ void GatedMachine::delayPacket(DelayQueue& queue, base::Instant until, DelayedPa
     queue.emplace(until, std::move(datagram));
 }
 
-void GatedMachine::datagram(base::Instant now, const base::Endpoint& from, base::BytesView bytes) {
+void GatedStateMachine::datagram(base::Instant now, const base::Endpoint& from,
+                                 base::BytesView bytes) {
     setCurrentTime(now);
     const PacketDecision decision = m_gate.filterIncoming(m_now, from, bytes);
     if (decision.lost) {
@@ -120,7 +123,7 @@ void GatedMachine::datagram(base::Instant now, const base::Endpoint& from, base:
     }
 }
 
-void GatedMachine::enqueuePacket(const base::Endpoint& from, base::Bytes bytes) {
+void GatedStateMachine::enqueuePacket(const base::Endpoint& from, base::Bytes bytes) {
     const std::size_t size = bytes.size();
     if (m_inboxBytes + size > kMaxBufferedBytes) {
         ++m_overflowCount;
@@ -131,27 +134,28 @@ void GatedMachine::enqueuePacket(const base::Endpoint& from, base::Bytes bytes) 
     });
 }
 
-void GatedMachine::datagramFailed(base::Instant now, const base::Endpoint& to,
-                                  const io::NetworkError& error) {
+void GatedStateMachine::datagramFailed(base::Instant now, const base::Endpoint& to,
+                                       const io::NetworkError& error) {
     setCurrentTime(now);
     enqueueInput(
         0, [this, to, error](base::Instant time) { m_inner.datagramFailed(time, to, error); });
 }
 
-void GatedMachine::streamOpened(base::Instant now, ExchangeId id) {
+void GatedStateMachine::streamOpened(base::Instant now, ExchangeId id) {
     setCurrentTime(now);
     m_streams.handleInput(m_now, id, 0,
                           [this, id](base::Instant time) { m_inner.streamOpened(time, id); });
 }
 
-void GatedMachine::streamAccepted(base::Instant now, ExchangeId id, const base::Endpoint& from) {
+void GatedStateMachine::streamAccepted(base::Instant now, ExchangeId id,
+                                       const base::Endpoint& from) {
     setCurrentTime(now);
     m_streams.handleAccepted(m_now, id, from, [this, id, from](base::Instant time) {
         m_inner.streamAccepted(time, id, from);
     });
 }
 
-void GatedMachine::streamData(base::Instant now, ExchangeId id, base::BytesView bytes) {
+void GatedStateMachine::streamData(base::Instant now, ExchangeId id, base::BytesView bytes) {
     setCurrentTime(now);
     if (m_inboxBytes > kMaxBufferedStreamBytes) {
         m_streams.resetStream(
@@ -165,28 +169,29 @@ void GatedMachine::streamData(base::Instant now, ExchangeId id, base::BytesView 
                           });
 }
 
-void GatedMachine::streamEnded(base::Instant now, ExchangeId id) {
+void GatedStateMachine::streamEnded(base::Instant now, ExchangeId id) {
     setCurrentTime(now);
     m_streams.handleInput(m_now, id, 0,
                           [this, id](base::Instant time) { m_inner.streamEnded(time, id); });
 }
 
-void GatedMachine::streamFailed(base::Instant now, ExchangeId id, const io::NetworkError& error) {
+void GatedStateMachine::streamFailed(base::Instant now, ExchangeId id,
+                                     const io::NetworkError& error) {
     setCurrentTime(now);
     m_streams.handleSocketClosed(m_now, id, [this, id, error](base::Instant time) {
         m_inner.streamFailed(time, id, error);
     });
 }
 
-void GatedMachine::resolved(base::Instant now, io::ResolveId id,
-                            std::span<const base::Endpoint> addresses,
-                            const base::LocalizedText& reason) {
+void GatedStateMachine::resolved(base::Instant now, io::ResolveId id,
+                                 std::span<const base::Endpoint> addresses,
+                                 const base::LocalizedText& reason) {
     setCurrentTime(now);
     enqueueInput(0, [this, id, copied = std::vector(addresses.begin(), addresses.end()),
                      reason](base::Instant time) { m_inner.resolved(time, id, copied, reason); });
 }
 
-void GatedMachine::enqueueInput(std::size_t bytes, DeliveryCallback deliver) {
+void GatedStateMachine::enqueueInput(std::size_t bytes, DeliveryCallback deliver) {
     const base::Duration inputDelay = m_gate.inputDelay();
     m_lastReady = std::max(m_lastReady, m_now + inputDelay);
     m_inboxBytes += bytes;
@@ -194,7 +199,7 @@ void GatedMachine::enqueueInput(std::size_t bytes, DeliveryCallback deliver) {
     deliverReadyInputs();
 }
 
-void GatedMachine::deliverReadyInputs() {
+void GatedStateMachine::deliverReadyInputs() {
     while (!m_paused && !m_blocked && !m_inbox.empty() && m_inbox.front().readyAt <= m_now) {
         const Input input = std::move(m_inbox.front());
         m_inbox.pop_front();
@@ -203,7 +208,7 @@ void GatedMachine::deliverReadyInputs() {
     }
 }
 
-void GatedMachine::releaseDuePackets() {
+void GatedStateMachine::releaseDuePackets() {
     while (!m_outgoing.empty() && m_outgoing.begin()->first <= m_now) {
         auto entry = m_outgoing.extract(m_outgoing.begin());
         m_passed.emplace_back(
@@ -215,7 +220,7 @@ void GatedMachine::releaseDuePackets() {
     }
 }
 
-void GatedMachine::expire(base::Instant now) {
+void GatedStateMachine::expire(base::Instant now) {
     setCurrentTime(now);
     releaseDuePackets();
     m_streams.deliverDueSegments(m_now);
@@ -225,7 +230,7 @@ void GatedMachine::expire(base::Instant now) {
     }
 }
 
-std::optional<base::Instant> GatedMachine::deadline() const {
+std::optional<base::Instant> GatedStateMachine::deadline() const {
     std::optional<base::Instant> soonest = m_paused ? std::nullopt : m_inner.deadline();
     for (const DelayQueue* queue : {&m_outgoing, &m_incoming}) {
         if (!queue->empty()) {
@@ -239,7 +244,7 @@ std::optional<base::Instant> GatedMachine::deadline() const {
     return soonest;
 }
 
-void GatedMachine::takeActions(std::vector<io::Action>& out) {
+void GatedStateMachine::takeActions(std::vector<io::Action>& out) {
     m_inner.takeActions(m_innerActions);
     for (io::Action& action : m_innerActions) {
         if (m_blocked) {
@@ -253,7 +258,7 @@ void GatedMachine::takeActions(std::vector<io::Action>& out) {
     out.swap(m_passed);
 }
 
-void GatedMachine::route(io::Action& action) {
+void GatedStateMachine::route(io::Action& action) {
     if (auto* datagram = std::get_if<io::SendDatagram>(&action)) {
         sendThroughGate(*datagram);
     } else if (auto* open = std::get_if<io::OpenStream>(&action)) {
@@ -267,7 +272,7 @@ void GatedMachine::route(io::Action& action) {
     }
 }
 
-void GatedMachine::sendThroughGate(io::SendDatagram& datagram) {
+void GatedStateMachine::sendThroughGate(io::SendDatagram& datagram) {
     const PacketDecision decision = m_gate.filterOutgoing(m_now, datagram.to, datagram.bytes);
     if (decision.lost) {
         return;

@@ -18,10 +18,10 @@ namespace swimscope::net {
 /// Decorator that injects faults into a state machine. A TrafficGate decides the loss and delay of
 /// all its traffic, and the machine can be paused. It has no clock or socket, so it behaves the
 /// same in tests and on a real network.
-class GatedMachine final : public io::StateMachine {
+class GatedStateMachine final : public io::StateMachine {
 public:
     /// `inner` and `gate` must outlive this object.
-    GatedMachine(io::StateMachine& inner, TrafficGate& gate);
+    GatedStateMachine(io::StateMachine& inner, TrafficGate& gate);
 
     /// Advances the current time. Call before using the wrapped state machine directly.
     void setCurrentTime(base::Instant now) { m_now = std::max(m_now, now); }

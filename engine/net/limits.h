@@ -54,12 +54,12 @@ inline constexpr base::Duration kDnsTimeout = std::chrono::seconds(1);
 inline constexpr std::size_t kMaxDnsRecords = 512;
 inline constexpr std::size_t kMaxHostName = 253;
 
-/// Queue limits of GatedMachine, the fault injection wrapper: the number of delayed packets per
-/// direction, and the bytes of queued input. Excess packets are dropped.
+/// Queue limits of GatedStateMachine, the fault injection wrapper: the number of delayed packets
+/// per direction, and the bytes of queued input. Excess packets are dropped.
 inline constexpr std::size_t kMaxDelayedPackets = 8192;
 inline constexpr std::size_t kMaxBufferedBytes = 4u << 20;
 /// Maximum number of stream bytes that fault injection buffers, for one stream and for a whole
-/// GatedMachine. A stream that exceeds the limit is reset.
+/// GatedStateMachine. A stream that exceeds the limit is reset.
 inline constexpr std::size_t kMaxBufferedStreamBytes = 32u << 20;
 /// Interval at which a stream segment is retried while fault injection (TrafficGate) blocks it.
 inline constexpr base::Duration kGateRetry = std::chrono::milliseconds(200);

@@ -48,8 +48,8 @@ struct PollerContext {
         emitEvent(PollerResult{id, /*final=*/true, ok, std::move(text)});
     }
 
-    /// The options passed at construction. Only the address at which members can ping this host
-    /// (`self`) changes afterward.
+    /// The options passed at construction. Only `options.self`, the poller's own address, changes
+    /// afterward.
     PollerOptions options;
     /// Label and encryption keys. The keys may change while polling.
     wire::Security security;
@@ -108,7 +108,7 @@ public:
 
     virtual bool handleOpened(base::Instant, io::ExchangeId) { return false; }
     virtual bool handleData(base::Instant, io::ExchangeId, base::BytesView) { return false; }
-    virtual bool handleEnded(base::Instant, io::ExchangeId) { return false; }
+    virtual bool handleStreamEnded(base::Instant, io::ExchangeId) { return false; }
     virtual bool handleFailed(base::Instant, io::ExchangeId, const io::NetworkError&) {
         return false;
     }

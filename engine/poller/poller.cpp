@@ -175,7 +175,7 @@ void Poller::streamData(base::Instant now, io::ExchangeId id, base::BytesView by
 }
 
 void Poller::streamEnded(base::Instant now, io::ExchangeId id) {
-    m_impl->dispatch([&](Activity& activity) { return activity.handleEnded(now, id); });
+    m_impl->dispatch([&](Activity& activity) { return activity.handleStreamEnded(now, id); });
 }
 
 void Poller::streamFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error) {

@@ -81,7 +81,7 @@ void CommandHandler::perform(CommandId id, const UpdateNode& command) {
         m_core.options.advertise, ticket);
     m_components.pushPulls.syncNow(command.pushPulls);
     if (!hasPeers) {
-        m_core.emitResult(id, true, base::phrase("Updated (no peers to notify)"));
+        m_core.emitResult(id, true, base::phrase("Metadata updated (no peers to notify)"));
     }
 }
 

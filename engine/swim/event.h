@@ -24,7 +24,7 @@ struct NodeJoined {
 };
 /// Consecutive joins combined into one event. Replaces NodeJoined for peers if Options::bulkEvents
 /// is set.
-struct JoinedBatch {
+struct NodeJoinBatch {
     std::vector<Member> members;
 };
 /// An alive member became suspect. `from` is the node that raised the suspicion, as named in the
@@ -153,6 +153,6 @@ struct CommandResult {
 using Event = std::variant<NodeJoined, NodeSuspected, SuspicionConfirmed, NodeRefuted, NodeDied,
                            NodeLeft, NodeUpdated, Conflict, NodeReaped, SelfRefuted, NameTaken,
                            MessageReceived, ProbeAnswered, ProbeFailed, UdpBlocked, HealthChanged,
-                           PushPullDone, Rejected, CommandResult, JoinedBatch>;
+                           PushPullDone, Rejected, CommandResult, NodeJoinBatch>;
 
 }  // namespace swimscope::swim

@@ -314,7 +314,7 @@ void Node::streamPayload(base::Instant now, io::ExchangeId id, const io::Payload
     m_impl->handleInput(now, [&] { m_impl->exchanges.handlePayload(id, payload); });
 }
 void Node::streamEnded(base::Instant now, io::ExchangeId id) {
-    m_impl->handleInput(now, [&] { m_impl->exchanges.handleEnded(id); });
+    m_impl->handleInput(now, [&] { m_impl->exchanges.handleStreamEnded(id); });
 }
 void Node::streamFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error) {
     m_impl->handleInput(now, [&] { m_impl->exchanges.handleFailed(id, error); });

@@ -52,7 +52,7 @@ struct Options {
     base::AllowList allowed;
     /// If true, nothing is sent to an address without a node name (protocol.md 6.1).
     bool requireNodeNames = false;
-    /// Reports joining peers as JoinedBatch instead of NodeJoined events. This is an extension to
+    /// Reports joining peers as NodeJoinBatch instead of NodeJoined events. This is an extension to
     /// memberlist.
     bool bulkEvents = false;
     bool enableCompression = true;

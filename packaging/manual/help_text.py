@@ -26,7 +26,7 @@ class Program:
     usage: str
     positionals: list = field(default_factory=list)
     options: list = field(default_factory=list)
-    notes: list = field(default_factory=list)  # paragraphs below the options
+    notes: list = field(default_factory=list)  # paragraphs; only tables contain line breaks
     subcommands: list = field(default_factory=list)  # Program objects
 
     @property
@@ -75,6 +75,8 @@ def parse_program(path, name, *subcommand):
             program.positionals = parse_options(block[1:])
         elif block[0] == "Options:":
             program.options = parse_options(block[1:])
+        elif block[-1].startswith("  ") and subcommand:
+            program.notes.append("\n".join(block))
         elif block[-1].startswith("  "):
             program.subcommands = [parse_program(path, name, line.split()[0]) for line in block[1:]]
         else:

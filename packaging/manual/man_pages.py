@@ -40,7 +40,8 @@ def man_page(program, version, extra_sections="", commands="", see_also=()):
         arguments = subcommand.usage.removeprefix(subcommand.name).strip()
         text.append(f".br\n{bold(subcommand.name)} {escape(arguments)}\n")
     text.append(f".SH DESCRIPTION\n{escape(program.description)}\n")
-    text += [f".PP\n{escape(note)}\n" for note in program.notes]
+    text += [f".PP\n.nf\n{escape(note)}\n.fi\n" if "\n" in note else f".PP\n{escape(note)}\n"
+             for note in program.notes]
     if program.subcommands:
         text.append(".SH COMMANDS\nEach command has its own manual page.\n")
         text += [entry(bold(subcommand.name.split()[-1]), subcommand.description)

@@ -195,10 +195,10 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>This session is in Observe (TCP only) mode. Swimscope will ping %n node(s) and request indirect probes between all pairs, without joining the cluster. This confirmation is shown once per session.</source>
+            <source>This session uses TCP only, but the measurement needs UDP. Swimscope will ping %n node(s) and request indirect probes between all pairs, without joining the cluster. This confirmation is shown once per session.</source>
             <translation>
-                <numerusform>This session is in Observe (TCP only) mode. Swimscope will ping %n node and request indirect probes between all pairs, without joining the cluster. This confirmation is shown once per session.</numerusform>
-                <numerusform>This session is in Observe (TCP only) mode. Swimscope will ping %n nodes and request indirect probes between all pairs, without joining the cluster. This confirmation is shown once per session.</numerusform>
+                <numerusform>This session uses TCP only, but the measurement needs UDP. Swimscope will ping %n node and request indirect probes between all pairs, without joining the cluster. This confirmation is shown once per session.</numerusform>
+                <numerusform>This session uses TCP only, but the measurement needs UDP. Swimscope will ping %n nodes and request indirect probes between all pairs, without joining the cluster. This confirmation is shown once per session.</numerusform>
             </translation>
         </message>
     </context>

@@ -930,7 +930,7 @@
             <translation>如果 {0} 尚未开始启动，请将其重启。仍有节点将其列为存活或可疑，暂时不要移除。</translation>
         </message>
         <message>
-            <source>Check that {0}&apos;s host is up and reachable. A lack of response does not prove that the node is down.</source>
+            <source>Check that the host of {0} is up and reachable. A lack of response does not prove that the node is down.</source>
             <translation>请检查 {0} 所在主机是否正在运行且可访问。仅凭没有响应不能证明节点已宕机。</translation>
         </message>
         <message>
@@ -1306,7 +1306,7 @@
             <translation>该节点的端口在 10 分钟内关闭并重新打开了 {0} 次</translation>
         </message>
         <message>
-            <source>Check {0}&apos;s logs for errors before each exit.</source>
+            <source>Check the logs of {0} for errors that preceded each exit.</source>
             <translation>请检查 {0} 每次退出前的日志。</translation>
         </message>
         <message>
@@ -1452,7 +1452,7 @@
             <translation>该节点响应 UDP ping，但在 TCP 连接上不发送任何数据</translation>
         </message>
         <message>
-            <source>Compare {0}&apos;s open file count with its limit (ls /proc/PID/fd, /proc/PID/limits). If the limit is reached, look for a leak or raise the limit.</source>
+            <source>Compare the open file count of {0} with its limit (ls /proc/PID/fd, /proc/PID/limits). If the limit is reached, look for a leak or raise the limit.</source>
             <translation>请检查 {0} 打开的文件及其上限（ls /proc/PID/fd、/proc/PID/limits）。如果已达上限，请排查泄漏或提高上限。</translation>
         </message>
         <message>
@@ -1464,7 +1464,7 @@
             <translation>该节点响应 UDP ping，但无法与其建立 TCP 连接</translation>
         </message>
         <message>
-            <source>Allow TCP on {0}&apos;s gossip port. Without TCP, peers cannot push/pull with the node, so missed gossip is never repaired.</source>
+            <source>Allow TCP on the gossip port of {0}. Without TCP, peers cannot push/pull with the node, so missed gossip is never repaired.</source>
             <translation>请放行 {0} 的 Gossip 端口的 TCP。否则其他节点无法与其推拉同步，遗漏的 Gossip 永远无法补齐。</translation>
         </message>
         <message>
@@ -1472,7 +1472,7 @@
             <translation>UDP 丢包率偏高：{0}</translation>
         </message>
         <message>
-            <source>Check {0}&apos;s network interface, link and load. Packet loss causes peers to suspect the node intermittently.</source>
+            <source>Check the network interface, link and load on {0}. Packet loss causes peers to suspect the node intermittently.</source>
             <translation>请检查 {0} 的网卡、链路和负载。丢包会导致其他节点间歇性地怀疑该节点。</translation>
         </message>
         <message>
@@ -1488,7 +1488,7 @@
             <translation>TCP 连接已被接受，但未收到任何数据</translation>
         </message>
         <message>
-            <source>Check whether {0}&apos;s process is stopped, swapped out or blocked, or whether a proxy is accepting connections on its behalf. Do not remove the node: it may still be running.</source>
+            <source>Check whether the process on {0} is stopped, swapped out or blocked, or whether a proxy is accepting connections on its behalf. Do not remove the node: it may still be running.</source>
             <translation>请检查 {0} 的进程是否已暂停、被换出或阻塞，或者是否由代理接受了它的连接。不要移除该节点：它可能仍在运行。</translation>
         </message>
         <message>
@@ -1500,7 +1500,7 @@
             <translation>该节点响应 TCP ping，但不响应其他 TCP 请求</translation>
         </message>
         <message>
-            <source>Check {0}&apos;s logs and a thread dump for a blocked event handler or delegate. A restart is needed only if the handler stays blocked.</source>
+            <source>Check the logs and a thread dump of {0} for a blocked event handler or delegate. A restart is needed only if the handler stays blocked.</source>
             <translation>请检查 {0} 的日志和线程转储，确认是否有事件处理函数或委托被阻塞。只有在其持续阻塞时才需要重启。</translation>
         </message>
         <message numerus="yes">
@@ -1522,7 +1522,7 @@
             <translation>存在 NAT 或通告地址错误：{0}</translation>
         </message>
         <message>
-            <source>Check {0}&apos;s advertise address and any NAT in front of it. New peers will try to reach the node at {1}.</source>
+            <source>Check the advertise address of {0} and any NAT in front of the node. New peers will try to reach the node at {1}.</source>
             <translation>请检查 {0} 的通告地址及其前方的 NAT。新的节点会尝试通过 {1} 访问它。</translation>
         </message>
         <message>
@@ -1538,7 +1538,7 @@
             <translation>其他节点使用可路由的地址，无法访问此地址</translation>
         </message>
         <message>
-            <source>Set {0}&apos;s advertise address to one that its peers can reach.</source>
+            <source>Set the advertise address of {0} to one that its peers can reach.</source>
             <translation>请将 {0} 的通告地址设为其他节点可以访问的地址。</translation>
         </message>
         <message>
@@ -1620,7 +1620,7 @@
             <translation>该节点与其他节点之间的间接探测全部失败</translation>
         </message>
         <message>
-            <source>Check {0}&apos;s network, starting with UDP.</source>
+            <source>Check the network connection of {0}, starting with UDP.</source>
             <translation>请检查 {0} 的网络，先从 UDP 查起。</translation>
         </message>
         <message>
@@ -2036,7 +2036,7 @@
             <translation>UDP 被阻断：{0}（仅通过 TCP 响应）</translation>
         </message>
         <message>
-            <source>Allow UDP on {0}&apos;s gossip port in both directions. Blocked UDP causes flapping.</source>
+            <source>Allow UDP on the gossip port of {0} in both directions. Blocked UDP causes flapping.</source>
             <translation>请双向放行 {0} 的 Gossip 端口的 UDP。UDP 被阻断会导致状态抖动。</translation>
         </message>
         <message>
@@ -2826,12 +2826,12 @@
             <translation>数据包已送达；如需在实时实验室中拦截数据包，请增加链路延迟</translation>
         </message>
         <message>
-            <source>Live lab started. Any host on this network can join at {0}, send messages and be seen by all nodes. Example: {1}</source>
-            <translation>实时实验室已启动。此网络中的任何主机都可以通过 {0} 加入并发送消息，且对所有节点可见。示例：{1}</translation>
+            <source>Live lab started at {0}. The lab is open: any host on this network can join it and send messages. To join, run: {1}</source>
+            <translation>实时实验室已在 {0} 启动。实验室是开放的：本网络中的任何主机都可以加入并发送消息。要加入，请运行：{1}</translation>
         </message>
         <message>
-            <source>Live lab started. External nodes can join at {0}. Example: {1}</source>
-            <translation>实时实验室已启动。外部节点可通过 {0} 加入。示例：{1}</translation>
+            <source>Live lab started at {0}. To add an external node, run: {1}</source>
+            <translation>实时实验室已在 {0} 启动。要添加外部节点，请运行：{1}</translation>
         </message>
         <message>
             <source>the lab is running in real time</source>
@@ -4058,8 +4058,8 @@
             <translation>无法更新本地节点：它已离开集群</translation>
         </message>
         <message>
-            <source>Updated (no peers to notify)</source>
-            <translation>已更新（没有需要通知的节点）</translation>
+            <source>Metadata updated (no peers to notify)</source>
+            <translation>元数据已更新（没有需要通知的节点）</translation>
         </message>
         <message>
             <source>Message too large for UDP: {0} bytes (maximum {1}). Send it over TCP instead.</source>
@@ -4190,8 +4190,8 @@
             <translation>已离开集群，但在通知完所有节点之前超时</translation>
         </message>
         <message>
-            <source>Updated, but timed out before all peers were notified</source>
-            <translation>已更新，但在通知完所有节点之前超时</translation>
+            <source>Metadata updated, but the broadcast timed out before all peers were notified</source>
+            <translation>元数据已更新，但广播在通知到所有节点之前超时</translation>
         </message>
         <message numerus="yes">
             <source>Sent to all {0} peers</source>
@@ -4473,7 +4473,7 @@
         </message>
         <message>
             <source>Joined through {0} (member list has {1})</source>
-            <translation>已通过 {0} 加入（成员列表中有 {1}）</translation>
+            <translation>已通过 {0} 加入（成员表中有 {1}）</translation>
         </message>
         <message>
             <source>{0}. Failed seeds: {1}</source>
@@ -5022,7 +5022,7 @@
         </message>
         <message>
             <source>gossip from %1</source>
-            <translation>来自 %1 的 gossip</translation>
+            <translation>%1 的 gossip</translation>
         </message>
         <message>
             <source>join</source>
@@ -5125,8 +5125,8 @@
             <translation>本地节点的一条记录已达到 incarnation 最大值，无法反驳；其他节点将忽略本地节点的更新</translation>
         </message>
         <message>
-            <source>Cannot refute: %1 suspected the local node at the maximum incarnation</source>
-            <translation>无法反驳：%1 以 incarnation 最大值怀疑本地节点</translation>
+            <source>Cannot refute the suspicion from %1: the local node&apos;s incarnation is already at its maximum</source>
+            <translation>无法反驳来自 %1 的怀疑：本地节点的 incarnation 已达到最大值</translation>
         </message>
         <message>
             <source>The local node refuted an incorrect report of its state (new incarnation: %1)</source>
@@ -7150,7 +7150,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>未列出</translation>
         </message>
         <message>
-            <source>%2 is not in %1&apos;s member list. It either was never added or has been reaped.</source>
+            <source>%2 is not in the member list of %1. It either was never added or has been reaped.</source>
             <translation>%2 不在 %1 的成员表中：从未添加，或已被清除。</translation>
         </message>
         <message>
@@ -7158,8 +7158,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1 报告自身存活（incarnation %2）。两个节点同步时，该状态将覆盖此记录（%3，incarnation %4）。</translation>
         </message>
         <message>
-            <source>%1 reports itself as alive. It will refute this state with a higher incarnation once it receives the update.</source>
-            <translation>%1 报告自身存活。收到此状态后，它会以更高的 incarnation 反驳。</translation>
+            <source>%1 reports itself as alive. Once it learns that it is marked as suspect or dead, it will refute that with a higher incarnation.</source>
+            <translation>%1 报告自己存活。它得知自己被标记为可疑或失效后，会用更高的 incarnation 反驳。</translation>
         </message>
         <message>
             <source>The metadata differs from what most nodes report at the same incarnation.</source>
@@ -7879,9 +7879,9 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             </translation>
         </message>
         <message numerus="yes">
-            <source>This session is in Observe (TCP only) mode. Swimscope will ping %n node(s) and request indirect probes between all pairs, without joining the cluster. This confirmation is shown once per session.</source>
+            <source>This session uses TCP only, but the measurement needs UDP. Swimscope will ping %n node(s) and request indirect probes between all pairs, without joining the cluster. This confirmation is shown once per session.</source>
             <translation>
-                <numerusform>当前会话处于“观察（仅 TCP）”模式。Swimscope 将 ping %n 个节点，并请求每对节点之间进行间接探测，但不会加入集群。每次会话只需确认一次。</numerusform>
+                <numerusform>本会话仅使用 TCP，但测量需要 UDP。Swimscope 将 ping %n 个节点，并请求所有节点两两进行间接探测，不会加入集群。每个会话只确认一次。</numerusform>
             </translation>
         </message>
         <message>
@@ -10430,7 +10430,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>所有链路：%1</translation>
         </message>
         <message>
-            <source>%1&apos;s links: %2</source>
+            <source>Links of %1: %2</source>
             <translation>%1 的链路：%2</translation>
         </message>
         <message>
@@ -11233,8 +11233,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>SendController</name>
         <message>
-            <source>Observe mode is read-only. Join the cluster to send messages.</source>
-            <translation>观察模式为只读。加入集群后才能发送消息。</translation>
+            <source>Join the cluster to send messages.</source>
+            <translation>加入集群后才能发送消息。</translation>
         </message>
         <message>
             <source>Connect to a cluster to send messages.</source>

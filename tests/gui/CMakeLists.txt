@@ -15,7 +15,7 @@ endforeach()
 
 add_test(NAME gui.window_without_screen COMMAND swimscope --peek 127.0.0.1)
 set_tests_properties(gui.window_without_screen PROPERTIES
-  PASS_REGULAR_EXPRESSION "no display can be opened"
+  PASS_REGULAR_EXPRESSION "Cannot open a display"
   ENVIRONMENT "QT_QPA_PLATFORM=xcb;DISPLAY=" LABELS gui TIMEOUT 60)
 
 # One program per folder, to avoid linking the engine once per file. Each test class runs in its own

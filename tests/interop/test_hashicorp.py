@@ -25,6 +25,11 @@ class HashicorpTest(Case):
         NomadAgent("n2", self.network.address(), self.scratch, join=[first.address], expect=2)
         self.check_member_list(first, ["n1.global", "n2.global"])
 
+    def test_doctor_advises_against_joining_nomad(self):
+        server = NomadAgent("n1", self.network.address(), self.scratch, expect=1)
+        diagnosis = CliRun("doctor", server.address).of("diagnosis")[0]
+        self.assertIn("Nomad", diagnosis["joinAdvice"])
+
     def test_messages_and_events_to_nomad_are_refused(self):
         server = NomadAgent("n1", self.network.address(), self.scratch, expect=1)
         local = SwimscopeNode("monitor", self.network.address(), [server.address], "auto", "lan",

@@ -76,7 +76,7 @@ void SerfProtocol::handle(const swim::NodeJoined& event) {
     m_members.handleJoined(m_now, std::string(event.member.name()));
 }
 
-void SerfProtocol::handle(const swim::JoinedBatch& event) {
+void SerfProtocol::handle(const swim::NodeJoinBatch& event) {
     for (const swim::Member& member : event.members) {
         handle(swim::NodeJoined{member});
     }

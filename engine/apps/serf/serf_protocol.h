@@ -70,7 +70,7 @@ private:
 
     void handle(const swim::Event&) {}
     void handle(const swim::NodeJoined& event);
-    void handle(const swim::JoinedBatch& event);
+    void handle(const swim::NodeJoinBatch& event);
     void handle(const swim::NodeDied& event);
     void handle(const swim::NodeLeft& event);
     void handle(const swim::NodeReaped& event);

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "engine/base/seed.h"
+#include "engine/cli/output/event_json.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/poll_printer.h"
 #include "engine/cli/output/poll_text.h"
@@ -41,6 +42,7 @@ constexpr base::Duration kPingWait = std::chrono::seconds(2);
 /// Time that the analyzer needs to conclude that UDP is blocked, counted from the second poll. A
 /// one-shot `status` makes that extra poll when all of its pings were lost.
 constexpr base::Duration kBlockedUdpWait = std::chrono::seconds(5);
+constexpr int kFinalMetricsTimeoutMs = 1000;
 /// Default ping rate of a one-shot `status`, per node and second.
 constexpr double kOneShotPingRate = 4;
 
@@ -71,6 +73,7 @@ private:
     using Clock = std::chrono::steady_clock;
     using Id = swim::CommandId;
 
+    void collectFinalMetrics();
     void begin();
     void beginRound();
     void wait();
@@ -165,12 +168,37 @@ int PollProgram::run() {
         process();
     }
     m_progress.finish();
+    if (m_options.sendsPings()) {
+        collectFinalMetrics();
+    }
     print(m_printer.repeatFilter().takeAll());
     print(m_printer.finish(std::chrono::system_clock::now()));
     if (!m_readerGone) {
         m_output.finish(m_stdio.signals, m_signaled, kPollFlushTimeout);
     }
     return exitCodeAfter(m_output.error(), m_stdio.errors, exitCode());
+}
+
+/// Stops the poller and passes its final traffic counters to the printer. The periodic counters can
+/// be up to a second old. The session emits current ones just before the result of a command.
+void PollProgram::collectFinalMetrics() {
+    const Id stop = submit(poller::StopPolling{});
+    std::array<pollfd, 1> wakeUp{{{m_wakeUp.fd, POLLIN, 0}}};
+    do {
+        m_wakeUp.clear();
+        while (m_session->takeEvents(m_batch)) {
+            for (const events::EventRecord& record : m_batch.records) {
+                const auto* event = std::get_if<swim::Event>(&record.event);
+                const auto* result = std::get_if<swim::CommandResult>(event);
+                if (result != nullptr && result->id == stop) {
+                    return;
+                }
+                if (std::holds_alternative<events::PollerMetrics>(record.event)) {
+                    m_printer.handle(record);
+                }
+            }
+        }
+    } while (pollOrThrow(wakeUp, kFinalMetricsTimeoutMs) && wakeUp[0].revents != 0);
 }
 
 void PollProgram::begin() {
@@ -280,6 +308,9 @@ void PollProgram::handle(const events::EventRecord& report) {
     } else if (const auto* notice = std::get_if<events::SessionNotice>(&report.event)) {
         m_progress.finish();
         writeText(m_stdio.errors, "swimscope-node: " + printable(notice->text) + "\n");
+        if (m_options.json) {
+            print(eventJson(report, {}));
+        }
     } else if (const auto* swimEvent = std::get_if<swim::Event>(&report.event)) {
         if (const auto* result = std::get_if<swim::CommandResult>(swimEvent)) {
             onResult(*result, report);

@@ -51,7 +51,7 @@ void declareLabOptions(CLI::App& app, LabProgramOptions& options, RawLabOptions&
     app.add_flag("--json", options.json, "Print one JSON object per line");
     app.footer(
         std::string(kKeyPrivacyNote) +
-        "Commands (read from standard input):\n"
+        "\nCommands (read from standard input):\n"
         "  kill NODE, pause NODE, cut NODE NODE, heal, ...  Apply a fault in script syntax\n"
         "  drop ID, delay ID TIME                           Drop or delay a packet in flight\n"
         "  nodes                                            List all nodes\n"

@@ -242,12 +242,12 @@ public:
         }
         return line.finish();
     }
-    std::string operator()(const swim::JoinedBatch& e) {
+    std::string operator()(const swim::NodeJoinBatch& e) {
         std::string lines;
         printJoins(e, [&lines](const std::string& line) { lines += line; });
         return lines;
     }
-    void printJoins(const swim::JoinedBatch& e,
+    void printJoins(const swim::NodeJoinBatch& e,
                     const std::function<void(const std::string&)>& print) {
         MemberLineBuilder lines(beginLine("joined"));
         const swim::Member* before = nullptr;
@@ -349,7 +349,7 @@ std::string eventJson(const events::EventRecord& report, std::string_view self) 
     return std::visit(JsonWriter(report, self), report.event);
 }
 
-void printJoinsJson(const swim::JoinedBatch& arrived, std::chrono::system_clock::time_point wall,
+void printJoinsJson(const swim::NodeJoinBatch& arrived, std::chrono::system_clock::time_point wall,
                     const std::function<void(const std::string&)>& print) {
     events::EventRecord report;
     report.wallTime = wall;

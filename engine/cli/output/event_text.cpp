@@ -138,7 +138,7 @@ struct TextWriter {
                printable(e.summary);
     }
     std::string operator()(const apps::StatusChanged& e) {
-        return "status     " + printableName(e.node) + " is " + printable(e.status);
+        return "status     " + printableName(e.node) + ": " + printable(e.status);
     }
 
     std::string operator()(const events::SessionStarted& e) {
@@ -162,7 +162,7 @@ struct TextWriter {
         }
         return text;
     }
-    std::string operator()(const swim::JoinedBatch& e) {
+    std::string operator()(const swim::NodeJoinBatch& e) {
         std::string text;
         for (const swim::Member& member : e.members) {
             text += (text.empty() ? "" : "\n") + (*this)(swim::NodeJoined{member});

@@ -97,7 +97,7 @@ bool detectAddressCollision(const ClusterSnapshot& snapshot, std::size_t member,
         const auto column = matrix.findObserver(otherName);
         if (!snapshot.isOneShot() && column &&
             matrix.view(*column)->requestedAt <
-                matrix.reportedSince(member, *matrix.findObserver(name))) {
+                matrix.reportStartTime(member, *matrix.findObserver(name))) {
             return true;
         }
         out.push_back(

@@ -111,7 +111,7 @@ private:
         // gossip could spread the rejoin, because they are expected to show the node as left.
         const auto selfIndex = m_snapshot.findResponder(status.name());
         base::Instant back =
-            selfIndex ? m_snapshot.reportedSince(m_member, *selfIndex) : base::Instant{};
+            selfIndex ? m_snapshot.reportStartTime(m_member, *selfIndex) : base::Instant{};
         if (!status.history()->absences.empty()) {
             back = std::max(back, status.history()->absences.back().until);
         }
@@ -183,7 +183,7 @@ private:
         // periodic polling, allow time for push/pull to add the entry. A one-time poll cannot wait
         // that long, so it allows time only for gossip.
         const base::Duration timeout = m_snapshot.isOneShot() ? m_snapshot.gossipPropagationTime()
-                                                              : m_snapshot.antiEntropyTime();
+                                                              : m_snapshot.pushPullRepairTime();
         std::vector<std::size_t> without;
         for (const std::size_t responder : sides.absent) {
             if (m_snapshot.isPersistentConflict(m_member, responder, sides.alive, timeout)) {
@@ -219,7 +219,7 @@ private:
             const bool isConfirmed = m_snapshot.isOneShot() ||
                                      (reach->failures >= kMinFailures &&
                                       m_snapshot.now() >= *reach->failedSince + kMinFailureTime) ||
-                                     reach->failureKind == poller::FetchError::Refused ||
+                                     reach->isConnectionRefused() ||
                                      reach->failureKind == poller::FetchError::Forbidden ||
                                      reach->failureKind == poller::FetchError::NoNetwork;
             if (isConfirmed) {
@@ -293,7 +293,7 @@ private:
                 base::Instant& first = reported == poller::ReportedState::Dead
                                            ? m_firstReportTimes[member].dead
                                            : m_firstReportTimes[member].suspect;
-                first = std::min(first, reader.reportedSince(member));
+                first = std::min(first, reader.reportStartTime(member));
             }
         }
         return m_firstReportTimes;
@@ -302,7 +302,7 @@ private:
     base::Instant earliestReportTime(const std::vector<std::size_t>& responders) const {
         base::Instant first = m_snapshot.now();
         for (const std::size_t responder : responders) {
-            first = std::min(first, m_snapshot.reportedSince(m_member, responder));
+            first = std::min(first, m_snapshot.reportStartTime(m_member, responder));
         }
         return first;
     }

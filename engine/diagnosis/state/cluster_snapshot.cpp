@@ -67,7 +67,7 @@ ClusterSnapshot::ClusterSnapshot(base::Instant now, const ViewMatrix& matrix,
       m_reachability(reachability),
       m_cadence(cadence),
       m_gossipPropagationTime(estimateGossipPropagationTime(m_members.size())),
-      m_antiEntropyTime(estimateAntiEntropyTime(m_members.size())) {
+      m_pushPullRepairTime(estimateAntiEntropyTime(m_members.size())) {
     for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
         if (matrix.isResponding(i)) {
             m_responders.push_back(i);
@@ -160,8 +160,8 @@ const poller::ViewRow* ClusterSnapshot::row(std::size_t member, std::size_t resp
     return m_matrix.row(member, m_responders[responder]);
 }
 
-base::Instant ClusterSnapshot::reportedSince(std::size_t member, std::size_t responder) const {
-    return m_matrix.reportedSince(member, m_responders[responder]);
+base::Instant ClusterSnapshot::reportStartTime(std::size_t member, std::size_t responder) const {
+    return m_matrix.reportStartTime(member, m_responders[responder]);
 }
 
 ObserversByState ClusterSnapshot::observersByState(std::size_t member) const {
@@ -197,9 +197,9 @@ bool ClusterSnapshot::isPersistentConflict(std::size_t member, std::size_t respo
                                            base::Duration timeout) const {
     base::Instant reportedAt = base::Instant::max();
     for (const std::size_t other : peers) {
-        reportedAt = std::min(reportedAt, reportedSince(member, other));
+        reportedAt = std::min(reportedAt, reportStartTime(member, other));
     }
-    const base::Instant due = std::max(reportedAt, reportedSince(member, responder)) + timeout;
+    const base::Instant due = std::max(reportedAt, reportStartTime(member, responder)) + timeout;
     const auto wasPolledAfter = [&](std::size_t other) { return view(other).requestedAt >= due; };
     const auto again = std::count_if(peers.begin(), peers.end(), wasPolledAfter);
     const bool both = !peers.empty() && wasPolledAfter(responder) &&

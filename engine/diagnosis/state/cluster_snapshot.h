@@ -95,7 +95,7 @@ public:
     ViewMatrix::ColumnReader columnReader(std::size_t responder) const {
         return m_matrix.columnReader(m_responders[responder]);
     }
-    base::Instant reportedSince(std::size_t member, std::size_t responder) const;
+    base::Instant reportStartTime(std::size_t member, std::size_t responder) const;
     ObserversByState observersByState(std::size_t member) const;
     std::vector<std::string> responderNames(const std::vector<std::size_t>& responderCount) const;
 
@@ -103,7 +103,7 @@ public:
     /// (protocol.md 5.5) times the slowest default gossip interval.
     base::Duration gossipPropagationTime() const { return m_gossipPropagationTime; }
     /// Returns the approximate time for push/pull to repair what gossip has missed.
-    base::Duration antiEntropyTime() const { return m_antiEntropyTime; }
+    base::Duration pushPullRepairTime() const { return m_pushPullRepairTime; }
     /// Time within which a suspected node receives the suspicion and refutes it.
     static constexpr base::Duration kRefuteTime = std::chrono::seconds(8);
     static base::Duration estimateGossipPropagationTime(std::size_t clusterSize);
@@ -139,7 +139,7 @@ private:
     std::optional<std::size_t> m_majorityKey;
     bool m_hasAnyPacketLoss = false;
     base::Duration m_gossipPropagationTime;
-    base::Duration m_antiEntropyTime;
+    base::Duration m_pushPullRepairTime;
     /// The time after which another poll is needed. Mutable because the diagnosis rules request
     /// that poll through a const snapshot.
     mutable std::optional<base::Instant> m_recheckTime;

@@ -184,7 +184,7 @@ bool ReachabilityTracker::isInClusterNetwork(const base::IpAddress& ip) const {
     });
 }
 
-std::vector<const ReachabilityTracker::Entry*> ReachabilityTracker::connectivityCheckNodes() const {
+std::vector<const ReachabilityTracker::Entry*> ReachabilityTracker::referenceNodes() const {
     std::vector<const Entry*> remote;
     std::vector<const Entry*> all;
     bool answered = false;

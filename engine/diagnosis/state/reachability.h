@@ -156,7 +156,7 @@ public:
     /// Returns the nodes that are used to decide whether this host has lost its connection to the
     /// cluster. These are the nodes on other hosts or, if none of those has ever responded, all
     /// nodes.
-    std::vector<const Entry*> connectivityCheckNodes() const;
+    std::vector<const Entry*> referenceNodes() const;
     /// Returns true if a node's absence from `from` to `until` coincides with an outage of this
     /// host.
     bool wasLocalOutage(base::Instant from, base::Instant until) const;

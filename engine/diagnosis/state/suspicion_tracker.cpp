@@ -44,7 +44,7 @@ bool isPersistentlySuspected(const ClusterSnapshot& snapshot, std::size_t member
     const ObserversByState sides = snapshot.observersByState(member);
     const auto old = [&](std::size_t responder) {
         return snapshot.isOneShot() ||
-               snapshot.now() > snapshot.reportedSince(member, responder) + kRefuteTimeout;
+               snapshot.now() > snapshot.reportStartTime(member, responder) + kRefuteTimeout;
     };
     return std::any_of(sides.suspect.begin(), sides.suspect.end(), old) ||
            std::any_of(sides.dead.begin(), sides.dead.end(), old);

@@ -396,7 +396,7 @@ bool ViewMatrix::hasEntryChanged(std::size_t member, std::size_t observer) const
 
 ViewCell ViewMatrix::cell(std::size_t member, std::size_t observer) const {
     ViewCell result;
-    result.since = reportedSince(member, observer);
+    result.since = reportStartTime(member, observer);
     result.isStartTimeEstimated = result.since <= m_columns[observer].first;
     result.changed = hasEntryChanged(member, observer);
     const poller::ViewRow* reported = row(member, observer);

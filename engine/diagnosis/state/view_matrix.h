@@ -123,7 +123,7 @@ public:
                        : std::nullopt;
         }
         /// See ViewCell::since.
-        base::Instant reportedSince(std::size_t member) const {
+        base::Instant reportStartTime(std::size_t member) const {
             const Id id = m_order[member];
             const Slot slot = id < m_slots.size() ? m_slots[id] : Slot{};
             return slot.row == 0 && slot.since == 0
@@ -190,8 +190,8 @@ public:
     }
     /// See ViewCell::changed and ViewCell::since.
     bool hasEntryChanged(std::size_t member, std::size_t observer) const;
-    base::Instant reportedSince(std::size_t member, std::size_t observer) const {
-        return columnReader(observer).reportedSince(member);
+    base::Instant reportStartTime(std::size_t member, std::size_t observer) const {
+        return columnReader(observer).reportStartTime(member);
     }
 
     Tally tally(std::size_t member) const;

@@ -310,7 +310,7 @@ bool EndpointCheck::handleData(base::Instant now, io::ExchangeId id, base::Bytes
     return true;
 }
 
-bool EndpointCheck::handleEnded(base::Instant now, io::ExchangeId id) {
+bool EndpointCheck::handleStreamEnded(base::Instant now, io::ExchangeId id) {
     if (!isCurrentStream(id)) {
         return false;
     }
@@ -389,8 +389,8 @@ void EndpointCheck::readMemberList(const wire::PushPull& table) {
         } else if (nonLive.empty() && at.isSameAddress(m_result.address)) {
             nonLive.emplace_back(node.name);
         }
-        rows.push_back({wire::Identity::create(node.name, {}, {}, node.vsn), node.incarnation,
-                        alive ? ReportedState::Alive : ReportedState::Dead});
+        rows.push_back({wire::Identity::create(node.name, {}, node.meta, node.vsn),
+                        node.incarnation, alive ? ReportedState::Alive : ReportedState::Dead});
     }
     if (m_result.namesAtAddress.empty()) {
         m_result.namesAtAddress = std::move(nonLive);

@@ -30,7 +30,7 @@ public:
                          const io::NetworkError& error);
     bool handleOpened(base::Instant now, io::ExchangeId id);
     bool handleData(base::Instant now, io::ExchangeId id, base::BytesView bytes);
-    bool handleEnded(base::Instant now, io::ExchangeId id);
+    bool handleStreamEnded(base::Instant now, io::ExchangeId id);
     bool handleFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error);
     bool handleResolved(base::Instant now, io::ResolveId id,
                         std::span<const base::Endpoint> addresses,

@@ -79,8 +79,8 @@ bool EndpointChecker::handleData(base::Instant now, io::ExchangeId id, base::Byt
     return dispatch([&](EndpointCheck& check) { return check.handleData(now, id, bytes); });
 }
 
-bool EndpointChecker::handleEnded(base::Instant now, io::ExchangeId id) {
-    return dispatch([&](EndpointCheck& check) { return check.handleEnded(now, id); });
+bool EndpointChecker::handleStreamEnded(base::Instant now, io::ExchangeId id) {
+    return dispatch([&](EndpointCheck& check) { return check.handleStreamEnded(now, id); });
 }
 
 bool EndpointChecker::handleFailed(base::Instant now, io::ExchangeId id,

@@ -23,7 +23,7 @@ public:
                          const io::NetworkError& error) override;
     bool handleOpened(base::Instant now, io::ExchangeId id) override;
     bool handleData(base::Instant now, io::ExchangeId id, base::BytesView bytes) override;
-    bool handleEnded(base::Instant now, io::ExchangeId id) override;
+    bool handleStreamEnded(base::Instant now, io::ExchangeId id) override;
     bool handleFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error) override;
     bool handleResolved(base::Instant now, io::ResolveId id,
                         std::span<const base::Endpoint> addresses,

@@ -249,10 +249,10 @@ bool PollActivity::handleData(base::Instant now, io::ExchangeId id, base::BytesV
     return request != nullptr;
 }
 
-bool PollActivity::handleEnded(base::Instant now, io::ExchangeId id) {
+bool PollActivity::handleStreamEnded(base::Instant now, io::ExchangeId id) {
     TcpRequest* request = m_scheduler.findRequest(id);
     if (request != nullptr) {
-        request->handleEnded(now);
+        request->handleStreamEnded(now);
         advance(now);
     }
     return request != nullptr;

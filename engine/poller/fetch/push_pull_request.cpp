@@ -72,7 +72,7 @@ void PushPullRequest::read(base::Instant now, base::BytesView bytes) {
     handleProgress(now, m_decoder->feed(bytes));
 }
 
-void PushPullRequest::handleEnded(base::Instant now) {
+void PushPullRequest::handleStreamEnded(base::Instant now) {
     if (m_decoder) {
         handleProgress(now, m_decoder->endOfInput());
     } else {

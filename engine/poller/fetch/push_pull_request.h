@@ -24,7 +24,7 @@ public:
                     const base::Endpoint& address, std::string_view expected,
                     base::Duration timeout);
 
-    void handleEnded(base::Instant now) override;
+    void handleStreamEnded(base::Instant now) override;
     void expire(base::Instant now) override;
     base::Instant deadline() const override { return m_deadline; }
     /// Returns the number of bytes buffered for an incomplete response.

@@ -19,7 +19,7 @@ public:
 
     const std::string& name() const { return m_name; }
 
-    void handleEnded(base::Instant) override { finish(); }
+    void handleStreamEnded(base::Instant) override { finish(); }
     void expire(base::Instant now) override;
     base::Instant deadline() const override { return m_deadline; }
 

@@ -51,7 +51,7 @@ public:
             read(now, bytes);
         }
     }
-    virtual void handleEnded(base::Instant now) = 0;
+    virtual void handleStreamEnded(base::Instant now) = 0;
     /// Handles a connection failure.
     void handleFailed(base::Instant now, const io::NetworkError& error) {
         m_open = false;

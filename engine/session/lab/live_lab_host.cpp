@@ -18,7 +18,7 @@ struct LiveHost::Process {
 
     apps::AppNode appNode;
     std::unique_ptr<net::TrafficGate> gate;
-    net::GatedMachine gated;
+    net::GatedStateMachine gated;
     net::Driver driver;
 };
 

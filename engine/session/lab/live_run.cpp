@@ -28,11 +28,11 @@ base::Phrase formatJoinInstructions(const LabJoinInfo& joinInfo, const std::stri
                                     : "swimscope-node " + bind + "--join " + address + label;
     if (joinInfo.openToNetwork) {
         return base::phrase(
-            "Live lab started. Any host on this network can join at {0}, send messages and be seen "
-            "by all nodes. Example: {1}",
+            "Live lab started at {0}. The lab is open: any host on this network can join it and "
+            "send messages. To join, run: {1}",
             address, example);
     }
-    return base::phrase("Live lab started. External nodes can join at {0}. Example: {1}", address,
+    return base::phrase("Live lab started at {0}. To add an external node, run: {1}", address,
                         example);
 }
 

@@ -580,7 +580,7 @@ void JoinController::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent even
     if (m_leaveAcked && m_leaveResult) {
         finishLeave(*std::exchange(m_leaveResult, std::nullopt));
     }
-    if (const auto* arrived = std::get_if<swim::JoinedBatch>(swimEvent)) {
+    if (const auto* arrived = std::get_if<swim::NodeJoinBatch>(swimEvent)) {
         for (const swim::Member& member : arrived->members) {
             if (const auto warning = m_warnings.onMember(member)) {
                 reportNotice(SessionNotice::Severity::Warning, *warning);

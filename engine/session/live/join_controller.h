@@ -46,7 +46,8 @@ public:
         /// requests. Received pings are passed to onReverseProbe().
         std::function<void(base::Duration)> requestReverseProbes;
         /// Called when the node cannot bind its sockets during a restart. The controller is
-        /// unusable afterward and must be destroyed. The hook itself may destroy it.
+        /// unusable afterward and must be destroyed. It is safe to destroy the controller from this
+        /// callback.
         std::function<void(const base::LocalizedText&)> onLost;
         /// Requests an immediate fetch of the member list at this address. An empty string polls
         /// all members.

@@ -623,7 +623,7 @@ void LiveEngine::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event) {
     if (auto* joined = std::get_if<swim::NodeJoined>(&swimEvent)) {
         return batchJoins({std::move(joined->member)});
     }
-    if (auto* arrived = std::get_if<swim::JoinedBatch>(&swimEvent)) {
+    if (auto* arrived = std::get_if<swim::NodeJoinBatch>(&swimEvent)) {
         return batchJoins(std::move(arrived->members));
     }
     if (const auto* result = std::get_if<swim::CommandResult>(&swimEvent)) {
@@ -687,7 +687,7 @@ void LiveEngine::flushJoins() {
     flushDeferredEvents();
     std::vector<swim::Member> members = std::exchange(m_pendingJoins, {});
     if (members.size() >= kMinJoinBatch) {
-        return m_sink(makeRecord(swim::Event(swim::JoinedBatch{std::move(members)})));
+        return m_sink(makeRecord(swim::Event(swim::NodeJoinBatch{std::move(members)})));
     }
     for (swim::Member& member : members) {
         m_sink(makeRecord(swim::Event(swim::NodeJoined{std::move(member)})));

@@ -70,7 +70,7 @@ public:
         addBytes(value.identity->meta());
     }
 
-    void operator()(const swim::JoinedBatch& event) {
+    void operator()(const swim::NodeJoinBatch& event) {
         for (const swim::Member& member : event.members) {
             (*this)(swim::NodeJoined{member});
         }

@@ -132,8 +132,10 @@ void BroadcastTickets::handleTimeout(Ticket ticket) {
     const bool leaving = pending.purpose == Purpose::Leave;
     m_core.emitResult(
         pending.command, false,
-        leaving ? base::phrase("Left the cluster, but timed out before all peers were notified")
-                : base::phrase("Updated, but timed out before all peers were notified"),
+        leaving
+            ? base::phrase("Left the cluster, but timed out before all peers were notified")
+            : base::phrase(
+                  "Metadata updated, but the broadcast timed out before all peers were notified"),
         m_core.now - pending.startedAt);
 }
 

@@ -207,13 +207,13 @@ void StateUpdater::emitJoined(Slot row) {
     if (!m_core.options.bulkEvents || row == m_core.self) {
         return m_core.emit(NodeJoined{m_core.table.member(row)});
     }
-    if (m_core.events.empty() || !std::holds_alternative<JoinedBatch>(m_core.events.back())) {
-        JoinedBatch batch;
+    if (m_core.events.empty() || !std::holds_alternative<NodeJoinBatch>(m_core.events.back())) {
+        NodeJoinBatch batch;
         base::reserveAndPrefault(
             batch.members, std::max(std::exchange(m_expectedJoins, 0), kTypicalJoinsPerPacket));
         m_core.emit(std::move(batch));
     }
-    std::get<JoinedBatch>(m_core.events.back()).members.push_back(m_core.table.member(row));
+    std::get<NodeJoinBatch>(m_core.events.back()).members.push_back(m_core.table.member(row));
 }
 
 std::optional<MemberRef> StateUpdater::memberAt(Slot row) const {

@@ -65,7 +65,7 @@ private:
     NodeCore& m_core;
     Gossip& m_gossip;
     std::optional<base::Endpoint> m_conflictingAddress;
-    /// Expected number of joins, used to size the next JoinedBatch event.
+    /// Expected number of joins, used to size the next NodeJoinBatch event.
     std::size_t m_expectedJoins = 0;
 };
 

@@ -194,7 +194,7 @@ bool ExchangeManager::admitPushPull(Exchange& exchange) {
     return true;
 }
 
-void ExchangeManager::handleEnded(io::ExchangeId id) {
+void ExchangeManager::handleStreamEnded(io::ExchangeId id) {
     Exchange* exchange = find(id);
     if (exchange == nullptr) {
         return;

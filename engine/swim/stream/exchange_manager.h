@@ -41,7 +41,7 @@ public:
     void handleOpened(io::ExchangeId id);
     void handleData(io::ExchangeId id, base::BytesView bytes);
     void handlePayload(io::ExchangeId id, const io::PayloadRef& payload);
-    void handleEnded(io::ExchangeId id);
+    void handleStreamEnded(io::ExchangeId id);
     void handleFailed(io::ExchangeId id, const io::NetworkError& error);
     void handleTimeout(io::ExchangeId id);
     /// Removes the exchange and closes its stream. Does nothing if it is already closed.

@@ -28,7 +28,7 @@ JoinPlan::Step JoinPlan::next() {
             m_targets.pop_front();
             return Dial{to, m_currentNode};
         }
-        finishSeed();
+        finishSeedAttempt();
         if (m_nextSeed >= m_seeds.size()) {
             return Finished{};
         }
@@ -65,7 +65,7 @@ void JoinPlan::addTarget(const base::Endpoint& to) {
     }
 }
 
-void JoinPlan::finishSeed() {
+void JoinPlan::finishSeedAttempt() {
     if (m_current.empty() && m_currentError.empty()) {
         return;
     }

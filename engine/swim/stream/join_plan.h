@@ -53,7 +53,7 @@ private:
 
     void startSeed(const std::string& text, std::optional<Lookup>& lookup);
     void addTarget(const base::Endpoint& to);
-    void finishSeed();
+    void finishSeedAttempt();
     static base::Phrase describeFailure(const Failure& failure);
 
     std::vector<std::string> m_seeds;

@@ -108,10 +108,11 @@ bool confirmMeasureConnectivity(const ConfirmationContext& cluster, QWidget* win
         {Confirmations::tr("Measure connectivity"),
          Confirmations::tr("Send %n UDP packet(s) to the nodes in %1?", nullptr, datagrams)
              .arg(cluster.name),
-         Confirmations::tr("This session is in Observe (TCP only) mode. Swimscope will ping %n "
-                           "node(s) and request indirect probes between all pairs, without joining "
-                           "the cluster. This confirmation is shown once per session.",
-                           nullptr, cluster.livePeers),
+         Confirmations::tr(
+             "This session uses TCP only, but the measurement needs UDP. Swimscope will ping %n "
+             "node(s) and request indirect probes between all pairs, without joining the cluster. "
+             "This confirmation is shown once per session.",
+             nullptr, cluster.livePeers),
          Confirmations::tr("Measure"),
          {}},
         window);

@@ -105,7 +105,7 @@ void SendController::refresh() {
     composer.setPayloadLimits(status.rawPayloadLimits(), status.envelopePayloadLimits());
     composer.setSendingAllowed(
         joined && noRecipients.isEmpty() && m_widgets.banner->isSendingAllowed(),
-        status.isObserving() ? tr("Observe mode is read-only. Join the cluster to send messages.")
+        status.isObserving() ? tr("Join the cluster to send messages.")
         : !joined            ? tr("Connect to a cluster to send messages.")
         : !noRecipients.isEmpty()
             ? noRecipients

@@ -75,7 +75,7 @@ QDockWidget* makeDock(QMainWindow& window, Qt::DockWidgetArea area, const QStrin
 WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
                              ConnectionController& connections) {
     makeMainToolBar(window, bridge, menus, connections);
-    makeBars(window, bridge);
+    makeWindowBars(window, bridge);
     makeCentralWidget(window, bridge);
     makeDocks(window, bridge);
     retranslate();
@@ -112,7 +112,7 @@ void WindowWidgets::makeMainToolBar(QMainWindow& window, SessionBridge& bridge,
     toolBar->addWidget(row);
 }
 
-void WindowWidgets::makeBars(QMainWindow& window, SessionBridge& bridge) {
+void WindowWidgets::makeWindowBars(QMainWindow& window, SessionBridge& bridge) {
     window.addToolBarBreak(Qt::TopToolBarArea);
     bannerBar = makeBar(window, Qt::TopToolBarArea, QStringLiteral("stripBar"));
     banner = new ConnectionBanner(bridge.status(), bannerBar);

@@ -62,7 +62,7 @@ public:
 private:
     void makeMainToolBar(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
                          ConnectionController& connections);
-    void makeBars(QMainWindow& window, SessionBridge& bridge);
+    void makeWindowBars(QMainWindow& window, SessionBridge& bridge);
     void makeCentralWidget(QMainWindow& window, SessionBridge& bridge);
     void makeDocks(QMainWindow& window, SessionBridge& bridge);
 };

@@ -206,6 +206,7 @@ QString ComparisonFormatter::formatCountDifference(std::uint64_t baseline, std::
     if (baseline == variant) {
         return tr("same");
     }
+    //: The difference between a metric of two runs.
     return baseline > variant ? tr("%1 more").arg(formatCount(baseline - variant))
                               : tr("%1 fewer").arg(formatCount(variant - baseline));
 }

@@ -219,7 +219,8 @@ private:
                 event.suspectedBy.empty()
                     ? tr("Cannot refute: an entry for the local node has the maximum incarnation, "
                          "so peers will ignore the local node's updates")
-                    : tr("Cannot refute: %1 suspected the local node at the maximum incarnation")
+                    : tr("Cannot refute the suspicion from %1: the local node's incarnation is "
+                         "already at its maximum")
                           .arg(displayName(event.suspectedBy)));
         }
         return setLine(

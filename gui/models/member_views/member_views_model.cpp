@@ -331,7 +331,7 @@ void MemberViewsModel::findFirstReport(std::size_t member, ViewCellDetails& deta
         const bool isDown = row != nullptr && (row->state == poller::ReportedState::Suspect ||
                                                row->state == poller::ReportedState::Dead);
         if (isDown && matrix().hasEntryChanged(member, observer)) {
-            consider(matrix().observers()[observer], matrix().reportedSince(member, observer),
+            consider(matrix().observers()[observer], matrix().reportStartTime(member, observer),
                      /*viaGossip=*/false);
         }
     }

@@ -28,7 +28,8 @@ QString MemberViewsText::describeCell(const diagnosis::ViewCell& cell) {
 
 QString MemberViewsText::explainCell(const ViewCellDetails& details) {
     if (!details.cell.listed) {
-        return tr("%2 is not in %1's member list. It either was never added or has been reaped.")
+        return tr("%2 is not in the member list of %1. It either was never added or has been "
+                  "reaped.")
             .arg(details.observer, details.node);
     }
     if (isSuspectOrDead(details.cell.state) && details.selfReported &&
@@ -41,8 +42,8 @@ QString MemberViewsText::explainCell(const ViewCellDetails& details) {
                 .arg(stateLabel(details.cell.state))
                 .arg(details.cell.incarnation);
         }
-        return tr("%1 reports itself as alive. It will refute this state with a higher incarnation "
-                  "once it receives the update.")
+        return tr("%1 reports itself as alive. Once it learns that it is marked as suspect or "
+                  "dead, it will refute that with a higher incarnation.")
             .arg(details.node);
     }
     if (details.cell.hasMinorityMeta) {

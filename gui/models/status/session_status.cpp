@@ -170,8 +170,8 @@ bool SessionStatus::handle(const events::EventRecord&, const events::SessionStar
     advancePhase(isObserving() ? Phase::Starting : Phase::Joined);
     m_name = TextFormat::nodeName(event.name);
     m_address = TextFormat::text(event.address.toString());
-    // Switching from Join mode back to Observe mode reports the application as "auto". Do not let
-    // that overwrite the application that is already known.
+    // After a switch from Join mode to Observe mode, the session reports the cluster's application
+    // as "auto". Keep the application that was already detected, such as Serf.
     if (event.app != "auto" || m_app.isEmpty()) {
         m_app = TextFormat::text(event.app);
     }

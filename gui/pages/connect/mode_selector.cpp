@@ -109,6 +109,7 @@ void ModeSelector::retranslate() {
              tr("Joins the cluster as a node that can send messages. Swimscope appears in the "
                 "member list, and other nodes probe it."));
     m_tcpOnly->setText(tr("TCP only"));
+    m_tcpOnly->setAccessibleName(m_tcpOnly->text());
     m_tcpOnly->setToolTip(tr("Ping only the nodes that fail a poll. RTT is not measured."));
 }
 

@@ -17,9 +17,7 @@ struct Entry {
     const char* dark;
 };
 
-constexpr std::size_t kTokenCount = 85;
-
-const std::array<Entry, kTokenCount> kEntries = {{
+const auto kEntries = std::to_array<Entry>({
     {"window", &Theme::window, "#F3F4F7", "#15181D"},
     {"surface", &Theme::surface, "#FFFFFF", "#1B1F26"},
     {"sunken", &Theme::sunken, "#F8F9FB", "#181C22"},
@@ -102,7 +100,7 @@ const std::array<Entry, kTokenCount> kEntries = {{
     {"grid", &Theme::grid, "#E8EAEF", "#262B34"},
     {"axis", &Theme::axis, "#5E6674", "#9CA6B4"},
     {"band", &Theme::band, "#EEF1F6", "#20252D"},
-}};
+});
 
 const std::array<const char*, 6> kHeatLight = {"#EDF2FC", "#C6D6F5", "#93B0EA",
                                                "#5C83D9", "#2F55B5", "#17357F"};

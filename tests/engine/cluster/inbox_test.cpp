@@ -95,7 +95,7 @@ TEST(Inbox, ExpandsBatchedJoinsInOrder) {
             expected.emplace_back("join before");
         }
         for (const int first : {0, 1000}) {
-            swim::JoinedBatch arrived;
+            swim::NodeJoinBatch arrived;
             for (int i = first; i < first + 1000; ++i) {
                 arrived.members.push_back(
                     {swim::Identity::create({std::to_string(i)}), 1, swim::State::Alive, {}});

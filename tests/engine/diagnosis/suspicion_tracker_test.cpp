@@ -106,7 +106,7 @@ TEST(SuspicionTracker, BatchedJoinClearsSuspicionsOfRejoinedNodes) {
         scenario.status();
         return scenario.analyzer().handle(scenario.now(), event);
     };
-    swim::JoinedBatch crowd;
+    swim::NodeJoinBatch crowd;
     for (const std::string& name : memberNames("new", 1000)) {
         crowd.members.push_back(alive(name, 1));
     }

@@ -62,8 +62,8 @@ TEST(ViewMatrix, KeepsMillisecondStampsOnDay400) {
     const poller::MemberViewRef later = test::ViewBuilder("a").at(uptime).alive("a").suspect("b");
     matrix.updateView(later);
     EXPECT_TRUE(matrix.cell(*matrix.findMember("a"), 0).isStartTimeEstimated);
-    EXPECT_EQ(matrix.reportedSince(*matrix.findMember("b"), 0), later->receivedAt);
-    EXPECT_EQ(matrix.reportedSince(*matrix.findMember("c"), 0), later->receivedAt);
+    EXPECT_EQ(matrix.reportStartTime(*matrix.findMember("b"), 0), later->receivedAt);
+    EXPECT_EQ(matrix.reportStartTime(*matrix.findMember("c"), 0), later->receivedAt);
 }
 
 }  // namespace

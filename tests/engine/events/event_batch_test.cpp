@@ -15,7 +15,7 @@ TEST(EventBatch, ExpandsBulkJoinEvent) {
         {3,
          base::Instant(std::chrono::seconds(1)),
          {},
-         swim::Event(swim::JoinedBatch{{memberNamed("a"), memberNamed("b")}})},
+         swim::Event(swim::NodeJoinBatch{{memberNamed("a"), memberNamed("b")}})},
         {0, {}, {}, SessionEnded{}}};
     expandBulkJoins(records);
     ASSERT_EQ(records.size(), 4u);

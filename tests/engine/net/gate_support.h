@@ -78,7 +78,7 @@ struct GateFixture {
     base::Instant now{std::chrono::hours(1)};
     RecordingMachine inner;
     FakeGate gate;
-    GatedMachine machine{inner, gate};
+    GatedStateMachine machine{inner, gate};
     /// The actions that reached the sockets, each as a short string.
     std::vector<std::string> sockets;
 

@@ -32,11 +32,12 @@ class Poller(JsonProcess):
                          about in json.dumps(e), f"a finding {kind} about {about}", timeout, since)
 
     def notices(self, text):
-        """Returns the lines on standard error that contain `text`."""
-        return self.seen(lambda e: text in e.get("line", ""))
+        """Returns the notice events that contain `text`."""
+        return self.seen(lambda e: e["event"] == "notice" and text in e["text"])
 
     def wait_notice(self, text, since=0):
-        return self.wait(lambda e: text in e.get("line", ""), f"the notice '{text}'", since=since)
+        return self.wait(lambda e: e["event"] == "notice" and text in e["text"],
+                         f"the notice '{text}'", since=since)
 
 
 class CliRun:

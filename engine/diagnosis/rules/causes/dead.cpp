@@ -70,8 +70,8 @@ void addAdvice(const ClusterSnapshot& snapshot, const MemberStatus& status,
                    status.name()));
     } else if (!isProvenDead) {
         finding.advice(
-            phrase("Check that {0}'s host is up and reachable. A lack of response does not prove "
-                   "that the node is down.",
+            phrase("Check that the host of {0} is up and reachable. A lack of response does not "
+                   "prove that the node is down.",
                    status.name()));
     } else if (command.empty()) {
         finding.advice(

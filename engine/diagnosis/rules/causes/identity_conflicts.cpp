@@ -452,7 +452,7 @@ void detectRunningAfterLeave(const ClusterSnapshot& snapshot, Hypotheses& out) {
         }
         base::Instant since = status.verdict() == Verdict::Left ? status.since() : snapshot.now();
         for (const std::size_t responder : leftReporters) {
-            since = std::min(since, snapshot.reportedSince(member, responder));
+            since = std::min(since, snapshot.reportStartTime(member, responder));
         }
         const base::Instant last = reach->lastResponse().value_or(base::Instant{});
         const bool answers = last > base::Instant{} && snapshot.now() < last + kMaxResponseAge;

@@ -64,8 +64,7 @@ void detectKeyChange(const ClusterSnapshot& snapshot, Hypotheses& out) {
 void detectConnectionLoss(const ClusterSnapshot& snapshot, Hypotheses& out) {
     std::vector<std::string> silent;
     base::Instant last{};
-    for (const ReachabilityTracker::Entry* responder :
-         snapshot.reachability().connectivityCheckNodes()) {
+    for (const ReachabilityTracker::Entry* responder : snapshot.reachability().referenceNodes()) {
         const auto& [name, reach] = *responder;
         if (!reach.isFetchFailing() || reach.hasUdpAckSinceFailure() || reach.isHostReachable()) {
             return;

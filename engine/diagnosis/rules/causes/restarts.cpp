@@ -140,7 +140,7 @@ bool isLikelyNextToRestart(const RuleContext& context, std::size_t member) {
     ObserversByState sides = snapshot.observersByState(member);
     sides.suspect.insert(sides.suspect.end(), sides.dead.begin(), sides.dead.end());
     return std::all_of(sides.suspect.begin(), sides.suspect.end(), [&](std::size_t responder) {
-        return snapshot.reportedSince(member, responder) > cutoff;
+        return snapshot.reportStartTime(member, responder) > cutoff;
     });
 }
 
@@ -209,7 +209,8 @@ void detectCrashLoops(const RuleContext& context, Hypotheses& out) {
         finding.text(phrase("Crash loop: {0}", status.name()))
             .evidence(phrase("The node's port closed and reopened {0} times in 10 minutes",
                              static_cast<std::uint64_t>(recentCount)))
-            .advice(phrase("Check {0}'s logs for errors before each exit.", status.name()))
+            .advice(
+                phrase("Check the logs of {0} for errors that preceded each exit.", status.name()))
             .culprit(status.name())
             .lowerStartTime(status.history()->absences.front().from);
         out.addConfirmed(finding.build());

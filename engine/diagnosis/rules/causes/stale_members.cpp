@@ -154,7 +154,7 @@ void detectStaleAliveEntry(const ClusterSnapshot& snapshot, std::size_t member,
         return;
     }
     const base::Duration timeout = sides.absent.size() > sides.dead.size() + sides.left.size()
-                                       ? snapshot.antiEntropyTime()
+                                       ? snapshot.pushPullRepairTime()
                                        : snapshot.gossipPropagationTime();
     for (const std::size_t reporter : mergeSorted(sides.alive, sides.suspect)) {
         if (snapshot.isPersistentConflict(member, reporter, stale.dissenters, timeout)) {
@@ -199,7 +199,7 @@ void detectStaleIncarnation(const ClusterSnapshot& snapshot, std::size_t member,
         return;
     }
     const base::Instant due =
-        snapshot.reportedSince(member, reporters.front()) + snapshot.gossipPropagationTime();
+        snapshot.reportStartTime(member, reporters.front()) + snapshot.gossipPropagationTime();
     if (snapshot.view(reporters.front()).requestedAt < due) {
         snapshot.requestRecheck(due);
         return;

@@ -25,8 +25,8 @@ void diagnoseUdpOnlyNode(std::string_view name, const Reachability& reach, Hypot
         finding.text(phrase("TCP unresponsive: {0} is probably out of file descriptors", name))
             .evidence(phrase("The node responds to UDP pings but sends no data on TCP connections"))
             .advice(phrase(
-                "Compare {0}'s open file count with its limit (ls /proc/PID/fd, /proc/PID/limits). "
-                "If the limit is reached, look for a leak or raise the limit.",
+                "Compare the open file count of {0} with its limit (ls /proc/PID/fd, "
+                "/proc/PID/limits). If the limit is reached, look for a leak or raise the limit.",
                 name))
             .culprit(name);
         return out.addCandidate(finding.build());
@@ -39,8 +39,8 @@ void diagnoseUdpOnlyNode(std::string_view name, const Reachability& reach, Hypot
     FindingBuilder finding(CauseCode::TcpBlocked, Severity::Warning, name);
     finding.text(phrase("TCP blocked: {0} ({1})", name, reach.address.toString()))
         .evidence(phrase("The node responds to UDP pings, but TCP connections to it fail"))
-        .advice(phrase("Allow TCP on {0}'s gossip port. Without TCP, peers cannot push/pull with "
-                       "the node, so missed gossip is never repaired.",
+        .advice(phrase("Allow TCP on the gossip port of {0}. Without TCP, peers cannot push/pull "
+                       "with the node, so missed gossip is never repaired.",
                        name))
         .culprit(name);
     out.addCandidate(finding.build());
@@ -53,8 +53,8 @@ void reportPacketLoss(std::string_view name, const Reachability& reach, Hypothes
         .evidence(counted(static_cast<std::size_t>(std::popcount(reach.lostBits)),
                           "{0} recent ping from this host was lost",
                           "{0} recent pings from this host were lost"))
-        .advice(phrase("Check {0}'s network interface, link and load. Packet loss causes peers to "
-                       "suspect the node intermittently.",
+        .advice(phrase("Check the network interface, link and load on {0}. Packet loss causes "
+                       "peers to suspect the node intermittently.",
                        name))
         .culprit(name);
     out.addConfirmed(finding.build());
@@ -67,10 +67,10 @@ void reportHungNode(const MemberStatus& status, const Reachability& reach, Hypot
         .evidence(reach.consecutiveLosses > 0
                       ? phrase("The node responds to neither TCP requests nor UDP pings")
                       : phrase("TCP connections are accepted, but no data is received"))
-        .advice(phrase(
-            "Check whether {0}'s process is stopped, swapped out or blocked, or whether a proxy is "
-            "accepting connections on its behalf. Do not remove the node: it may still be running.",
-            name))
+        .advice(phrase("Check whether the process on {0} is stopped, swapped out or blocked, or "
+                       "whether a proxy is accepting connections on its behalf. Do not remove the "
+                       "node: it may still be running.",
+                       name))
         .culprit(name);
     out.addCandidate(finding.build());
 }
@@ -79,7 +79,7 @@ void reportStalledGossip(std::string_view name, Hypotheses& out) {
     FindingBuilder finding(CauseCode::GossipStalled, Severity::Critical, name);
     finding.text(phrase("Gossip stalled: {0} (push/pull does not complete)", name))
         .evidence(phrase("The node responds to TCP pings but not to other TCP requests"))
-        .advice(phrase("Check {0}'s logs and a thread dump for a blocked event handler or "
+        .advice(phrase("Check the logs and a thread dump of {0} for a blocked event handler or "
                        "delegate. A restart is needed only if the handler stays blocked.",
                        name))
         .culprit(name);

@@ -47,8 +47,8 @@ void reportAdvertiseMismatch(std::string_view name, const base::Endpoint& advert
     finding.text(phrase("NAT or wrong advertise address: {0}", name))
         .evidence(phrase("{0} responds at {1} but advertises {2}", name, answers.toString(),
                          advertised.toString()))
-        .advice(phrase("Check {0}'s advertise address and any NAT in front of it. New peers will "
-                       "try to reach the node at {1}.",
+        .advice(phrase("Check the advertise address of {0} and any NAT in front of the node. New "
+                       "peers will try to reach the node at {1}.",
                        name, advertised.toString()))
         .culprit(name);
     out.push_back(finding.build());
@@ -61,7 +61,7 @@ void reportUndialableAddress(std::string_view name, const base::Endpoint& addres
         .text(loopback ? phrase("Loopback advertise address: {0} ({1})", name, address.toString())
                        : phrase("Invalid advertise address: {0} ({1})", name, address.toString()))
         .evidence(phrase("Other nodes use routable addresses and cannot reach this address"))
-        .advice(phrase("Set {0}'s advertise address to one that its peers can reach.", name))
+        .advice(phrase("Set the advertise address of {0} to one that its peers can reach.", name))
         .node(name);
     out.push_back(finding.build());
 }

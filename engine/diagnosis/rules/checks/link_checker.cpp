@@ -245,8 +245,8 @@ void LinkChecker::reportPacketLoss(const std::string& name, std::size_t partners
     finding.text(phrase("High UDP packet loss: {0}", name))
         .evidence(phrase("Pings between this node and {0} peers fail, but its other links work",
                          partners))
-        .advice(phrase("Check {0}'s network interface, link and load. Packet loss causes peers to "
-                       "suspect the node intermittently.",
+        .advice(phrase("Check the network interface, link and load on {0}. Packet loss causes "
+                       "peers to suspect the node intermittently.",
                        name))
         .culprit(name);
     out.push_back(finding.build());
@@ -345,7 +345,7 @@ Finding LinkChecker::makeIsolationFinding(const ClusterSnapshot& snapshot, std::
                   : phrase("Node isolated: {0} (no connectivity to or from {1})", name, members))
         .node(name)
         .evidence(phrase("Every indirect probe between this node and its peers failed"))
-        .advice(phrase("Check {0}'s network, starting with UDP.", name))
+        .advice(phrase("Check the network connection of {0}, starting with UDP.", name))
         .build();
 }
 

@@ -81,7 +81,7 @@ LabProgramOptions liveOptions() {
 
 TEST(LabProgram, PrintsJoinAddressAndExecutesCommands) {
     LabUnderTest lab(liveOptions());
-    EXPECT_TRUE(lab.awaitOutput("External nodes can join at 127.0.0.1:"));
+    EXPECT_TRUE(lab.awaitOutput("Live lab started at 127.0.0.1:"));
     EXPECT_TRUE(lab.awaitOutput("n-0003 at"));
     lab.sendLine("kill n-0003");
     EXPECT_TRUE(lab.awaitOutput("kill n-0003"));

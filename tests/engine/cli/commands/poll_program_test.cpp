@@ -196,6 +196,7 @@ TEST(PollProgram, StatusJsonIncludesPings) {
     ASSERT_FALSE(pings.empty()) << result.output;
     EXPECT_EQ(pings.front().at("node"), "alone");
     EXPECT_EQ(pings.front().at("via"), "udp");
+    EXPECT_GE(result.eventsNamed("traffic").at(0).at("packetsSent"), pings.size());
     EXPECT_TRUE(result.eventsNamed("gossip").empty()) << result.output;
     EXPECT_EQ(result.eventsNamed("verdict").size(), 1u) << result.output;
 }
@@ -214,7 +215,6 @@ TEST(PollProgram, TcpOnlyStatusSendsNoPings) {
     const std::vector<json> traffic = watched.eventsNamed("traffic");
     ASSERT_EQ(traffic.size(), 1u) << watched.output;
     EXPECT_GE(traffic.front().at("polls"), 1);
-    EXPECT_EQ(traffic.front().at("pings"), 0);
     EXPECT_EQ(traffic.front().at("packetsSent"), 0);
 }
 

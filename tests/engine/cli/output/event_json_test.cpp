@@ -56,7 +56,7 @@ TEST(EventJson, BatchedJoinYieldsOneLinePerMember) {
     for (const swim::Member& member : all) {
         lines += eventJson(makeRecord(swim::Event(swim::NodeJoined{member})), "local");
     }
-    EXPECT_EQ(eventJson(makeRecord(swim::JoinedBatch{all}), "local"), lines);
+    EXPECT_EQ(eventJson(makeRecord(swim::NodeJoinBatch{all}), "local"), lines);
 }
 
 TEST(EventJson, LocalEventsCarryLocalName) {

@@ -26,7 +26,7 @@ TEST(StatusText, PrintsCountsAndSortsBySeverity) {
                     kAnchor);
     EXPECT_EQ(text.rfind("4 nodes: 2 alive, 1 dead, 1 disputed\n", 0), 0u) << text;
     const std::size_t dead = text.find("b\\x1b[2J  10.0.0.9:7946  dead");
-    const std::size_t disputed = text.find("alive, disputed  1/2");
+    const std::size_t disputed = text.find("alive, disputed    1/2");
     const std::size_t unverified = text.find("alive, unverified");
     EXPECT_LT(dead, disputed) << text;
     EXPECT_LT(disputed, unverified) << text;

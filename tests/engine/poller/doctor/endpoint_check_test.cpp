@@ -48,7 +48,7 @@ TEST_F(EndpointCheckTest, IgnoresUnrelatedInput) {
     EndpointCheck check(context, CheckEndpoint{"10.0.0.1", ""});
     check.begin(now);
     EXPECT_FALSE(check.handleData(now, {999}, base::asBytes("x")));
-    EXPECT_FALSE(check.handleEnded(now, {999}));
+    EXPECT_FALSE(check.handleStreamEnded(now, {999}));
     EXPECT_FALSE(check.handleFailed(now, {999}, {io::Failure::Reset, base::verbatim("x")}));
     EXPECT_FALSE(check.handleAck(now, wire::Ack{1, {}}));
     EXPECT_FALSE(check.handleSendError(now, *base::Endpoint::parse("10.0.0.2:7946"),

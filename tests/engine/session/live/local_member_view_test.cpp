@@ -36,7 +36,7 @@ TEST(LocalMemberView, BatchesJoinsAndSortsRowsByName) {
         }
         node.node().takeEvents(events);
         ASSERT_EQ(events.size(), 1u);
-        EXPECT_EQ(std::get<swim::JoinedBatch>(events[0]).members.size(), names.size() - before);
+        EXPECT_EQ(std::get<swim::NodeJoinBatch>(events[0]).members.size(), names.size() - before);
         const poller::MemberViewRef view = table.makeView({}, node, {});
         EXPECT_TRUE(std::equal(view->rows.begin(), view->rows.end(), names.begin(), names.end(),
                                [](const poller::ViewRow& row, const std::string& name) {

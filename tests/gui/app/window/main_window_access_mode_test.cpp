@@ -214,7 +214,7 @@ private Q_SLOTS:
         m_fixture->find<QAbstractButton>("toAllNodes").click();
         const auto& send = m_fixture->find<QPushButton>("sendButton");
         QVERIFY(!send.isEnabled());
-        QVERIFY2(send.toolTip().contains("no other live nodes"), qPrintable(send.toolTip()));
+        QVERIFY2(send.toolTip().contains("only cluster member"), qPrintable(send.toolTip()));
         type("broadcast hello");
         QCOMPARE(QApplication::activeModalWidget(), nullptr);
         QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);

@@ -51,7 +51,7 @@ private Q_SLOTS:
     void describesProgress() {
         auto dissemination = test::labDissemination();
         QVERIFY(DisseminationFormatter::formatProgress(*dissemination)
-                    .startsWith(QStringLiteral("40 of 40")));
+                    .startsWith(QStringLiteral("Received by 40 of 40")));
         dissemination->informed = 30;
         QVERIFY(DisseminationFormatter::formatProgress(*dissemination)
                     .endsWith(QStringLiteral("(dissemination has ended)")));

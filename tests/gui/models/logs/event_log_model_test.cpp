@@ -307,7 +307,7 @@ private Q_SLOTS:
             events.seenBy(0).add(events::ViewpointChanged{}).seenBy(2).suspected("a", "n-2"));
         QCOMPARE(log(), (QStringList{"lab ", "suspect a"}));
         QCOMPARE(m_model->index(1, EventLogModel::Source).data().toString(),
-                 QStringLiteral("n-2, own probe"));
+                 QStringLiteral("n-2, local probe"));
         m_model->clear();
         applyEvents(events.joined("b"));
         QCOMPARE(m_model->rowCount(), 0);

@@ -81,7 +81,7 @@ private Q_SLOTS:
         view.show();
         view.setMode(AccessMode::Join);
         QCOMPARE(view.columnWidth(last), 50);
-        QCOMPARE(view.horizontalScrollBar()->maximum(), 0);
+        QTRY_COMPARE(view.horizontalScrollBar()->maximum(), 0);
     }
 
     void suspectedByColumnUsesSpareWidth() {

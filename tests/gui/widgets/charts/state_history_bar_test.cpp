@@ -38,8 +38,8 @@ private Q_SLOTS:
         StateHistoryBar strip;
         strip.setHistory(unhealthyHistory(), 200'000);
         const QString description = strip.accessibleDescription();
-        QVERIFY2(description.indexOf("dead from") > 0 &&
-                     description.indexOf("dead from") < description.indexOf("suspect from"),
+        QVERIFY2(description.indexOf("dead for") > 0 &&
+                     description.indexOf("dead for") < description.indexOf("suspect for"),
                  qPrintable(description));
         QVERIFY(description.contains("incarnation 2"));
         std::vector<StateSpan> years;
@@ -47,7 +47,7 @@ private Q_SLOTS:
             years.push_back({i * 1000, {Verdict::Suspect}, 1});
         }
         strip.setHistory(years, 200'000);
-        QCOMPARE(strip.accessibleDescription().count("suspect from"), 10);
+        QCOMPARE(strip.accessibleDescription().count("suspect for"), 10);
     }
 
     void drawsUnhealthySpansThicker() {
