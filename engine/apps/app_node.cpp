@@ -20,7 +20,7 @@ swim::Options withDelegateVersion(swim::Options options, const AppProtocol& prot
     return options;
 }
 
-bool isInternal(const swim::Event& event) {
+bool isInternalCommandResult(const swim::Event& event) {
     const auto* result = std::get_if<swim::CommandResult>(&event);
     return result != nullptr && result->id == kInternal;
 }
@@ -45,7 +45,7 @@ void AppNode::start(base::Instant now) {
 void AppNode::submitCommand(base::Instant now, swim::CommandId id, swim::Command command) {
     const auto* leave = std::get_if<swim::Leave>(&command);
     if (leave == nullptr || leave->silent) {
-        m_node.command(now, id, std::move(command));
+        m_node.submitCommand(now, id, std::move(command));
     } else if (m_pendingLeave) {
         m_events.emplace_back(swim::Event(swim::CommandResult{
             id, true, false, base::phrase("The local node is already leaving"), std::nullopt}));
@@ -61,7 +61,7 @@ void AppNode::submitCommand(base::Instant now, swim::CommandId id, swim::Command
 void AppNode::applyOutput(base::Instant now, AppOutput& outbox) {
     std::move(outbox.events.begin(), outbox.events.end(), std::back_inserter(m_events));
     for (swim::Command& command : outbox.commands) {
-        m_node.command(now, kInternal, std::move(command));
+        m_node.submitCommand(now, kInternal, std::move(command));
     }
     outbox = {};
 }
@@ -70,7 +70,7 @@ void AppNode::drainEvents(base::Instant now) {
     AppOutput outbox;
     for (int round = 0; round < kMaxRounds; ++round) {
         if (m_pendingLeave && m_protocol->isReadyToLeave()) {
-            m_node.command(now, *m_pendingLeave, m_leave);
+            m_node.submitCommand(now, *m_pendingLeave, m_leave);
             m_pendingLeave.reset();
         }
         m_node.takeEvents(m_nodeEvents);
@@ -78,7 +78,7 @@ void AppNode::drainEvents(base::Instant now) {
             return;
         }
         for (swim::Event& event : m_nodeEvents) {
-            if (isInternal(event)) {
+            if (isInternalCommandResult(event)) {
                 continue;
             }
             m_protocol->handleEvent(now, event, outbox);

@@ -20,7 +20,7 @@ using Tags = std::map<std::string, std::string>;
 /// A received user message: either a Swimscope envelope or another program's raw bytes.
 struct AppMessage {
     base::Endpoint from;
-    swim::Via via = swim::Via::Packet;
+    swim::MessageTransport via = swim::MessageTransport::Packet;
     /// True if the message came in Swimscope's own wrapper format. If false, `bytes` is the
     /// complete raw message, and the ID, sender, timestamp and content type are empty.
     bool hasEnvelope = false;

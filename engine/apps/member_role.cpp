@@ -14,7 +14,7 @@ std::string tagValue(const Tags& tags, const std::string& key) {
 }
 
 /// Reads the tags that Consul and Nomad agents have in common.
-MemberRole describeAgent(const char* product, const char* role, const Tags& tags) {
+MemberRole roleFromAgentTags(const char* product, const char* role, const Tags& tags) {
     MemberRole member;
     member.product = product;
     member.role = role;
@@ -25,7 +25,7 @@ MemberRole describeAgent(const char* product, const char* role, const Tags& tags
     return member;
 }
 
-MemberRole describeGeneric(const char* product, const Tags& tags, const std::string& version) {
+MemberRole roleFromGenericTags(const char* product, const Tags& tags, const std::string& version) {
     MemberRole member;
     member.product = product;
     member.role = tagValue(tags, "role");
@@ -73,7 +73,7 @@ bool hasDatacenterSuffix(std::string_view name, std::string_view datacenter) {
 MemberRole describeMember(base::BytesView meta) {
     constexpr std::uint8_t kTagMap = 0xff;
     if (isSwimscope(meta)) {
-        return describeGeneric("Swimscope", readTags(meta), std::string(kSwimscopeTag));
+        return roleFromGenericTags("Swimscope", readTags(meta), std::string(kSwimscopeTag));
     }
     if (meta.empty() || meta[0] != kTagMap) {
         return {};
@@ -81,7 +81,8 @@ MemberRole describeMember(base::BytesView meta) {
     const Tags tags = readTags(meta);
     const std::string role = tagValue(tags, "role");
     if ((role == "consul" || role == "node") && tags.count("dc") != 0) {
-        MemberRole member = describeAgent("Consul", role == "consul" ? "server" : "client", tags);
+        MemberRole member =
+            roleFromAgentTags("Consul", role == "consul" ? "server" : "client", tags);
         // Strip the source revision that Consul appends to its version.
         member.version = member.version.substr(0, member.version.find(':'));
         member.segment = tagValue(tags, "segment");
@@ -89,11 +90,11 @@ MemberRole describeMember(base::BytesView meta) {
         return member;
     }
     if (role == "nomad" && tags.count("region") != 0) {
-        MemberRole member = describeAgent("Nomad", "server", tags);
+        MemberRole member = roleFromAgentTags("Nomad", "server", tags);
         member.region = tagValue(tags, "region");
         return member;
     }
-    return describeGeneric("Serf", tags, "version");
+    return roleFromGenericTags("Serf", tags, "version");
 }
 
 bool isSwimscope(base::BytesView meta) {

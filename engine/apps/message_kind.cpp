@@ -8,7 +8,7 @@ namespace swimscope::apps {
 
 namespace {
 
-bool isSerf(base::BytesView bytes) {
+bool looksLikeSerfMessage(base::BytesView bytes) {
     // In every Serf message, a msgpack map follows the type byte.
     if (bytes.size() < 2 || ((bytes[1] & 0xf0) != 0x80 && bytes[1] != 0xde)) {
         return false;
@@ -68,7 +68,7 @@ std::string describeRawMessage(base::BytesView bytes) {
     if (const auto part = apps::decodePart(bytes)) {
         return describePart(*apps::parsePartKey(part->key));
     }
-    if (isSerf(bytes)) {
+    if (looksLikeSerfMessage(bytes)) {
         return std::string("Serf ") + serfTypeName(bytes[0]);
     }
     return base::isPrintableUtf8(bytes) ? "text" : "bytes";

@@ -80,7 +80,7 @@ base::Bytes PlainProtocol::nodeMeta(std::size_t limit) {
     if (m_raw) {
         return m_meta;
     }
-    const auto marked = encodeTagText(m_tags.advertised());
+    const auto marked = encodeTagText(m_tags.advertisedTags());
     return marked && marked->size() <= limit ? *marked : m_meta;
 }
 

@@ -7,13 +7,13 @@
 namespace swimscope::apps {
 
 /// The service that a product runs on one of its default ports.
-enum class PortUse : std::uint8_t { Gossip, Commands, Http, Grpc, Dns, Metrics };
+enum class PortService : std::uint8_t { Gossip, Commands, Http, Grpc, Dns, Metrics };
 
 /// A default port of a memberlist-based product.
 struct ProductPort {
     std::uint16_t port;
     std::string_view product;
-    PortUse use;
+    PortService use;
     /// The gossip port of the same product.
     std::uint16_t gossip;
 };

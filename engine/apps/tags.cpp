@@ -32,7 +32,7 @@ Tags decodeDskitZoneMeta(base::BytesView meta) {
 
 }  // namespace
 
-Tags LocalTags::advertised() const {
+Tags LocalTags::advertisedTags() const {
     Tags tags = configured;
     if (!swimscopeVersion.empty()) {
         tags.emplace(kSwimscopeTag, swimscopeVersion);

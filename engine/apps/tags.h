@@ -14,7 +14,7 @@ struct LocalTags {
     std::string swimscopeVersion;
 
     /// Returns the configured tags plus kSwimscopeTag, unless that tag is already set.
-    Tags advertised() const;
+    Tags advertisedTags() const;
 };
 
 /// Encodes tags in Serf's format: the byte 0xff followed by a msgpack map with sorted keys.

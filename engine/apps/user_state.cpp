@@ -137,7 +137,7 @@ std::vector<UndecodedPart> undecodedParts(const UserState& state, base::BytesVie
     return unknown ? std::vector<UndecodedPart>{{"", bytes.size()}} : std::vector<UndecodedPart>();
 }
 
-std::vector<SerfEventSlot> recentEvents(const SerfPushPull& state) {
+std::vector<SerfEventSlot> recentUserEvents(const SerfPushPull& state) {
     std::vector<SerfEventSlot> events;
     for (const auto& slot : state.events) {
         if (slot && !slot->events.empty()) {

@@ -59,6 +59,6 @@ std::string_view userStateName(const UserState& state);
 std::vector<UndecodedPart> undecodedParts(const UserState& state, base::BytesView bytes);
 
 /// Returns the recent user events, newest first. Consul's envelope is removed.
-std::vector<SerfEventSlot> recentEvents(const SerfPushPull& state);
+std::vector<SerfEventSlot> recentUserEvents(const SerfPushPull& state);
 
 }  // namespace swimscope::apps

@@ -44,7 +44,7 @@ int createSignalFd() {
     }
     pthread_sigmask(SIG_BLOCK, &set, nullptr);
     std::signal(SIGPIPE, SIG_IGN);
-    return cli::checkCall(signalfd(-1, &set, SFD_CLOEXEC), "signalfd");
+    return cli::checkSystemCall(signalfd(-1, &set, SFD_CLOEXEC), "signalfd");
 }
 
 using Arguments = std::vector<std::string>;

@@ -80,8 +80,8 @@ struct Cluster::Impl {
         }
     }
     void handle(const swim::MessageReceived& message) const {
-        handlers.onMessage(
-            {message.from.toString(), toText(message.bytes), message.via == swim::Via::Stream});
+        handlers.onMessage({message.from.toString(), toText(message.bytes),
+                            message.via == swim::MessageTransport::Stream});
     }
     void handle(const cluster::Notice& notice) const {
         if (handlers.onNotice) {

@@ -29,7 +29,7 @@ std::optional<MemberChange::Kind> mergeChangeKinds(MemberChange::Kind first,
     return wasMember ? Kind::Update : Kind::Join;
 }
 
-MemberChange makeJoin(swim::Member member) {
+MemberChange makeJoinChange(swim::Member member) {
     return {std::move(member.identity), member.state, MemberChange::Kind::Join};
 }
 
@@ -46,7 +46,7 @@ Inbox::~Inbox() {
 
 void Inbox::put(Item item) {
     const std::lock_guard lock(m_mutex);
-    add(std::move(item));
+    putLocked(std::move(item));
 }
 
 void Inbox::put(std::vector<Item>& items) {
@@ -55,7 +55,7 @@ void Inbox::put(std::vector<Item>& items) {
     }
     const std::lock_guard lock(m_mutex);
     for (Item& item : items) {
-        add(std::move(item));
+        putLocked(std::move(item));
     }
     items.clear();
 }
@@ -68,13 +68,13 @@ void Inbox::put(swim::NodeJoinBatch arrived) {
         return wake();
     }
     for (swim::Member& member : arrived.members) {
-        m_changes.push_back({makeJoin(std::move(member)), ++m_lastSequence});
+        m_changes.push_back({makeJoinChange(std::move(member)), ++m_lastSequence});
     }
     mergeAndNotify(/*wasEmpty=*/false);
 }
 
 MemberChange Inbox::takeBatchedJoin() {
-    MemberChange change = makeJoin(std::move(m_batchedJoins.back()));
+    MemberChange change = makeJoinChange(std::move(m_batchedJoins.back()));
     m_batchedJoins.pop_back();
     if (m_batchedJoins.empty()) {
         base::clearForReuse(m_batchedJoins);
@@ -82,7 +82,7 @@ MemberChange Inbox::takeBatchedJoin() {
     return change;
 }
 
-void Inbox::add(Item item) {
+void Inbox::putLocked(Item item) {
     if (!hasCapacityFor(item)) {
         ++m_dropped;
         return;

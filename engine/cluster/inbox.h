@@ -68,7 +68,7 @@ private:
         std::uint64_t sequence = 0;
     };
 
-    void add(Item item);
+    void putLocked(Item item);
     /// Called after items are added. Merges the queued membership changes if there are too many,
     /// and signals the eventfd if `wasEmpty` is true.
     void mergeAndNotify(bool wasEmpty);

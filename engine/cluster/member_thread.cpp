@@ -38,7 +38,7 @@ std::uint64_t randomSeed() {
 
 /// Formats the operator warning for an event. Returns an empty string for events that need none.
 struct WarningFormatter {
-    std::string operator()(const swim::Conflict& event) const {
+    std::string operator()(const swim::NodeNameConflict& event) const {
         const std::string name(event.existing.name());
         return name + " is listed at " + event.existing.identity->address().toString() +
                ", but a node at " + event.other.toString() + " also claims the name " + name;
@@ -53,7 +53,7 @@ struct WarningFormatter {
     std::string operator()(const swim::UdpBlocked& event) const {
         return event.node + " responds over TCP but not UDP; UDP may be blocked";
     }
-    std::string operator()(const swim::Rejected& event) const {
+    std::string operator()(const swim::PeerInputRejected& event) const {
         return "rejected a message from " + event.from.toString() + ": " + event.reason.text();
     }
     template <typename Other>
@@ -100,7 +100,7 @@ base::Status MemberThread::bind(Settings settings) {
     if (!sockets) {
         return base::Error{sockets.error()};
     }
-    const base::Endpoint bound = (*sockets)->local();
+    const base::Endpoint bound = (*sockets)->localEndpoint();
     m_address = settings.advertise.value_or(bound);
     m_address.port = m_address.port == 0 ? bound.port : m_address.port;
     if (m_address.ip.isUnspecified()) {
@@ -180,7 +180,7 @@ void MemberThread::scheduleRepeating(base::Duration interval,
 
 void MemberThread::submit(swim::Command command, CompletionCallback done) {
     m_callbacks.emplace(++m_lastId, std::move(done));
-    m_node->command(m_loop.now(), m_lastId, std::move(command));
+    m_node->submitCommand(m_loop.now(), m_lastId, std::move(command));
     m_driver->flush();
 }
 

@@ -342,7 +342,7 @@ std::optional<base::Instant> Analyzer::Impl::connectionLostSince(base::Instant n
     base::Instant last{};
     for (const ReachabilityTracker::Entry* responder : reachability.referenceNodes()) {
         const Reachability& reach = responder->second;
-        const auto answer = reach.lastResponse();
+        const auto answer = reach.lastResponseTime();
         if (answer && *answer >= from && !reach.isUnresponsive()) {
             return std::nullopt;
         }
@@ -618,7 +618,7 @@ std::vector<Change> Analyzer::takeChanges() {
     return std::exchange(m_impl->changes, {});
 }
 
-std::vector<SuspectedNode> Analyzer::takeSuspectedNodes() {
+std::vector<SuspectedNode> Analyzer::takeSuspicionChanges() {
     std::vector<SuspectedNode> all;
     for (std::string& node : m_impl->suspicions.takeChangedNodes()) {
         std::vector<SuspicionRecord> open = m_impl->suspicions.openSuspicions(node);
@@ -637,8 +637,8 @@ std::vector<SavedMember> Analyzer::saveMembers() const {
     for (const MemberStatus& member : m_impl->tracker.members()) {
         if (!member.isSwimscopeNode() && !(member.isAcknowledged() && member.reapedSince())) {
             all.push_back({std::string(member.name()), member.address(), member.verdict(),
-                           wall(member.since()),
-                           wall(member.lastResponse().value_or(member.since())),
+                           wall(member.verdictSince()),
+                           wall(member.lastResponseTime().value_or(member.verdictSince())),
                            member.isStartTimeEstimated()});
         }
     }

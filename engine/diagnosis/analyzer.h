@@ -99,7 +99,7 @@ public:
     std::vector<Change> takeChanges();
     /// Returns each node whose unresolved suspicions have changed since the last call, together
     /// with those suspicions. A node that is no longer suspected has an empty list.
-    std::vector<SuspectedNode> takeSuspectedNodes();
+    std::vector<SuspectedNode> takeSuspicionChanges();
 
     /// Returns the members to save for the next run. Omits the nodes that Swimscope itself runs.
     /// Also omits a dead node if the user has acknowledged its failure and no member list includes

@@ -41,7 +41,8 @@ swim::Member toMember(const poller::ViewRow& row, poller::ReportedState state) {
 }
 
 swim::Member toMember(const MemberStatus& status) {
-    return {status.identity(), status.incarnation(), toState(status.verdict()), status.since()};
+    return {status.identity(), status.incarnation(), toState(status.verdict()),
+            status.verdictSince()};
 }
 
 }  // namespace swimscope::diagnosis

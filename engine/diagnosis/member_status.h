@@ -128,7 +128,7 @@ public:
     const base::Ref<NodeEvaluation>& evaluation() const { return m_evaluation; }
     Verdict verdict() const { return m_evaluation->verdict(); }
     const NodeVerdict& nodeVerdict() const { return m_evaluation->nodeVerdict; }
-    base::Instant since() const { return m_evaluation->since; }
+    base::Instant verdictSince() const { return m_evaluation->since; }
     bool isStartTimeEstimated() const { return m_evaluation->isStartTimeEstimated; }
     std::uint32_t agreeingObserverCount() const { return m_evaluation->agreeingObserverCount; }
     std::uint32_t observerCount() const { return m_evaluation->observerCount; }
@@ -147,7 +147,9 @@ public:
     const std::optional<base::Instant>& joinedAt() const { return m_evaluation->joinedAt; }
     const std::optional<base::Instant>& reapedSince() const { return m_evaluation->reapedSince; }
     bool isReapTimeEstimated() const { return m_evaluation->isReapTimeEstimated; }
-    const std::optional<base::Instant>& lastResponse() const { return m_evaluation->lastResponse; }
+    const std::optional<base::Instant>& lastResponseTime() const {
+        return m_evaluation->lastResponse;
+    }
     const std::optional<double>& lossRate() const { return m_evaluation->lossRate; }
     std::uint32_t flapCount() const { return m_evaluation->flapCount; }
     const std::optional<base::Instant>& linkFailureCutoff() const {

@@ -43,7 +43,7 @@ bool isDroppable(const EventRecord& record) {
     }
     const auto* event = std::get_if<swim::Event>(&record.event);
     return event && (std::holds_alternative<swim::PushPullDone>(*event) ||
-                     std::holds_alternative<swim::Rejected>(*event));
+                     std::holds_alternative<swim::PeerInputRejected>(*event));
 }
 
 /// Points to an event's peer-supplied payload and to its count of truncated bytes.
@@ -104,7 +104,7 @@ void EventQueue::put(EventRecord record) {
     bool wake = false;
     {
         const std::lock_guard lock(m_mutex);
-        store(std::move(record));
+        putLocked(std::move(record));
         wake = !m_wakePending;
         m_wakePending = true;
     }
@@ -126,7 +126,7 @@ bool EventQueue::take(EventBatch& batch) {
     return !batch.records.empty();
 }
 
-std::uint64_t EventQueue::dropped() {
+std::uint64_t EventQueue::droppedCount() {
     const std::lock_guard lock(m_mutex);
     return m_droppedBefore + m_pending.dropped;
 }
@@ -145,7 +145,7 @@ bool EventQueue::replaceStatus(EventRecord& record) {
     return true;
 }
 
-void EventQueue::store(EventRecord record) {
+void EventQueue::putLocked(EventRecord record) {
     if (replaceStatus(record)) {
         return;
     }

@@ -37,12 +37,12 @@ public:
     /// consumer thread.
     bool take(EventBatch& batch);
     /// Returns the total number of dropped events. Thread-safe.
-    std::uint64_t dropped();
+    std::uint64_t droppedCount();
 
 private:
     using SampleKey = std::pair<ObserverId, std::string>;
 
-    void store(EventRecord record);
+    void putLocked(EventRecord record);
     bool mergeRttSample(EventRecord& record);
     bool replaceStatus(EventRecord& record);
     void truncatePayload(EventRecord& record) const;

@@ -17,7 +17,7 @@ namespace {
 using Link = std::pair<base::Endpoint, base::Endpoint>;
 
 /// Converts an IPv4-mapped address to plain IPv4, so that both forms find the same host.
-base::Endpoint normalize(const base::Endpoint& at) {
+base::Endpoint unmappedEndpoint(const base::Endpoint& at) {
     return {at.ip.unmapped(), at.port};
 }
 
@@ -64,7 +64,7 @@ struct MemoryNetwork::Impl {
                                    std::make_shared<std::function<void()>>(std::move(callback))});
     }
     Host* findHost(const base::Endpoint& address) const {
-        const auto found = hostsByAddress.find(normalize(address));
+        const auto found = hostsByAddress.find(unmappedEndpoint(address));
         return found == hostsByAddress.end() ? nullptr : found->second;
     }
     void deliver(Host& host, Input input);
@@ -157,7 +157,7 @@ void MemoryNetwork::Impl::perform(Host& from, SendDatagram& send) {
     if (network.onPacket) {
         network.onPacket(from.address, send.to, send.bytes);
     }
-    if (cutDatagrams.contains({from.address, normalize(send.to)}) ||
+    if (cutDatagrams.contains({from.address, unmappedEndpoint(send.to)}) ||
         random.nextBelow(100) < network.lossPercent) {
         return;
     }
@@ -174,7 +174,7 @@ void MemoryNetwork::Impl::perform(Host& from, SendDatagram& send) {
 void MemoryNetwork::Impl::perform(Host& from, const OpenStream& open) {
     const StreamEnd end{&from, open.id};
     Host* to = findHost(open.to);
-    const bool cutOff = cutStreams.contains({from.address, normalize(open.to)});
+    const bool cutOff = cutStreams.contains({from.address, unmappedEndpoint(open.to)});
     if (to == nullptr || cutOff) {
         streams[end] = {};
         return fail(end, cutOff ? open.timeout : network.delay,
@@ -275,7 +275,7 @@ void MemoryNetwork::attach(const base::Endpoint& at, StateMachine& machine,
                            std::function<void(base::Instant)> onDrained) {
     auto host = std::make_unique<Host>();
     host->number = m_impl->hosts.size();
-    host->address = normalize(at);
+    host->address = unmappedEndpoint(at);
     host->machine = &machine;
     host->onDrained = std::move(onDrained);
     m_impl->hostsByAddress[host->address] = host.get();
@@ -322,14 +322,14 @@ void MemoryNetwork::thaw(const base::Endpoint& at) {
 }
 
 void MemoryNetwork::cutDatagrams(const base::Endpoint& a, const base::Endpoint& b) {
-    m_impl->cutDatagrams.insert({normalize(a), normalize(b)});
-    m_impl->cutDatagrams.insert({normalize(b), normalize(a)});
+    m_impl->cutDatagrams.insert({unmappedEndpoint(a), unmappedEndpoint(b)});
+    m_impl->cutDatagrams.insert({unmappedEndpoint(b), unmappedEndpoint(a)});
 }
 
 void MemoryNetwork::cut(const base::Endpoint& a, const base::Endpoint& b) {
     cutDatagrams(a, b);
-    m_impl->cutStreams.insert({normalize(a), normalize(b)});
-    m_impl->cutStreams.insert({normalize(b), normalize(a)});
+    m_impl->cutStreams.insert({unmappedEndpoint(a), unmappedEndpoint(b)});
+    m_impl->cutStreams.insert({unmappedEndpoint(b), unmappedEndpoint(a)});
 }
 
 void MemoryNetwork::heal() {

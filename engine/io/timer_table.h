@@ -40,7 +40,7 @@ public:
 
     /// Returns the earliest deadline, or nullopt if no timer is set. Cached, because it is read
     /// after every input.
-    std::optional<base::Instant> next() const { return m_next; }
+    std::optional<base::Instant> nextDeadline() const { return m_next; }
 
     /// Removes the earliest timer that is due at `now` and returns its key, or nullopt if none is
     /// due.

@@ -54,7 +54,7 @@ void GatedStateMachine::setBlocked(base::Instant now, bool blocked) {
     std::vector<io::Action> deferred;
     deferred.swap(m_outbox);
     for (io::Action& action : deferred) {
-        route(action);
+        routeAction(action);
     }
     deliverReadyInputs();
 }
@@ -74,7 +74,7 @@ GatedStateMachine::DelayQueue::iterator GatedStateMachine::find(DelayQueue& queu
                         [ticket](const auto& entry) { return entry.second.ticket == ticket; });
 }
 
-bool GatedStateMachine::drop(std::uint64_t ticket) {
+bool GatedStateMachine::dropDelayedPacket(std::uint64_t ticket) {
     for (DelayQueue* queue : {&m_outgoing, &m_incoming}) {
         if (const auto found = find(*queue, ticket); found != queue->end()) {
             queue->erase(found);
@@ -84,7 +84,7 @@ bool GatedStateMachine::drop(std::uint64_t ticket) {
     return false;
 }
 
-bool GatedStateMachine::delay(std::uint64_t ticket, base::Duration by) {
+bool GatedStateMachine::postponeDelayedPacket(std::uint64_t ticket, base::Duration by) {
     for (DelayQueue* queue : {&m_outgoing, &m_incoming}) {
         if (const auto found = find(*queue, ticket); found != queue->end()) {
             auto entry = queue->extract(found);
@@ -250,7 +250,7 @@ void GatedStateMachine::takeActions(std::vector<io::Action>& out) {
         if (m_blocked) {
             m_outbox.push_back(std::move(action));
         } else {
-            route(action);
+            routeAction(action);
         }
     }
     m_innerActions.clear();
@@ -258,7 +258,7 @@ void GatedStateMachine::takeActions(std::vector<io::Action>& out) {
     out.swap(m_passed);
 }
 
-void GatedStateMachine::route(io::Action& action) {
+void GatedStateMachine::routeAction(io::Action& action) {
     if (auto* datagram = std::get_if<io::SendDatagram>(&action)) {
         sendThroughGate(*datagram);
     } else if (auto* open = std::get_if<io::OpenStream>(&action)) {

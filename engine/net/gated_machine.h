@@ -37,8 +37,8 @@ public:
     void clearInputDelay(base::Instant now);
     /// drop() discards the delayed packet that `ticket` identifies, and delay() postpones it
     /// further. Both return false if there is no such packet.
-    bool drop(std::uint64_t ticket);
-    bool delay(std::uint64_t ticket, base::Duration by);
+    bool dropDelayedPacket(std::uint64_t ticket);
+    bool postponeDelayedPacket(std::uint64_t ticket, base::Duration by);
     /// Returns the number of packets dropped because a queue was full.
     std::uint64_t overflowCount() const { return m_overflowCount; }
 
@@ -73,7 +73,7 @@ private:
     void delayPacket(DelayQueue& queue, base::Instant until, DelayedPacket datagram);
     void enqueueInput(std::size_t bytes, DeliveryCallback deliver);
     void enqueuePacket(const base::Endpoint& from, base::Bytes bytes);
-    void route(io::Action& action);
+    void routeAction(io::Action& action);
     void sendThroughGate(io::SendDatagram& datagram);
     void releaseDuePackets();
     void deliverReadyInputs();

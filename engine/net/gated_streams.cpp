@@ -38,7 +38,7 @@ void GatedStreams::close(base::Instant now, io::CloseStream action) {
     }
     found->second.closed = true;
     found->second.incoming.segments.clear();
-    advance(now, action.id);
+    advanceStream(now, action.id);
 }
 
 void GatedStreams::handleAccepted(base::Instant now, ExchangeId id, const base::Endpoint& from,
@@ -85,13 +85,13 @@ void GatedStreams::enqueueSegment(base::Instant now, ExchangeId id, bool isOutgo
     if (found == m_streams.end() || found->second.closed ||
         (isOutgoing && found->second.socketClosed)) {
         if (found != m_streams.end()) {
-            advance(now, id);
+            advanceStream(now, id);
         }
         return;
     }
     Direction& direction = isOutgoing ? found->second.outgoing : found->second.incoming;
     direction.segments.push_back({bytes, std::nullopt, std::move(deliver)});
-    advance(now, id);
+    advanceStream(now, id);
 }
 
 /// Asks the fault injection policy (TrafficGate) for the delay of each segment that has no delivery
@@ -115,7 +115,7 @@ void GatedStreams::scheduleSegments(base::Instant now, StreamPeerId peerId, Dire
     }
 }
 
-void GatedStreams::advance(base::Instant now, ExchangeId id) {
+void GatedStreams::advanceStream(base::Instant now, ExchangeId id) {
     Stream& stream = m_streams[id];
     scheduleSegments(now, stream.peerId, stream.outgoing, /*isOutgoing=*/true);
     scheduleSegments(now, stream.peerId, stream.incoming, /*isOutgoing=*/false);
@@ -174,7 +174,7 @@ void GatedStreams::deliverDueSegments(base::Instant now) {
     }
     for (const ExchangeId id : ids) {
         if (m_streams.contains(id)) {
-            advance(now, id);
+            advanceStream(now, id);
         }
     }
 }

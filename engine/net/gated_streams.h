@@ -83,7 +83,7 @@ private:
                         DeliveryCallback deliver);
     void scheduleSegments(base::Instant now, StreamPeerId peerId, Direction& direction,
                           bool isOutgoing);
-    void advance(base::Instant now, io::ExchangeId id);
+    void advanceStream(base::Instant now, io::ExchangeId id);
     void flushOutgoing(base::Instant now, io::ExchangeId id, Stream& stream);
     void flushIncoming(base::Instant now, Stream& stream);
     bool checkFinished(base::Instant now, io::ExchangeId id, Stream& stream);

@@ -126,7 +126,7 @@ base::Result<std::unique_ptr<Sockets>> Sockets::bind(Loop& loop,
     std::unique_ptr<Sockets> sockets(new Sockets());
     for (base::Endpoint endpoint : at) {
         if (endpoint.port == 0 && !sockets->m_boundSockets.empty()) {
-            endpoint.port = sockets->local().port;
+            endpoint.port = sockets->localEndpoint().port;
         }
         auto bound = bindEndpoint(loop, endpoint);
         if (!bound) {
@@ -137,7 +137,7 @@ base::Result<std::unique_ptr<Sockets>> Sockets::bind(Loop& loop,
     return sockets;
 }
 
-base::Endpoint Sockets::local() const {
+base::Endpoint Sockets::localEndpoint() const {
     return m_boundSockets.front().local;
 }
 

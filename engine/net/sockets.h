@@ -27,7 +27,7 @@ public:
     ~Sockets();
 
     /// Returns the first bound address.
-    base::Endpoint local() const;
+    base::Endpoint localEndpoint() const;
     std::vector<base::Endpoint> localAddresses() const;
     /// Returns the kernel's receive buffer size for the first UDP socket in bytes. Linux includes
     /// its own overhead.

@@ -238,7 +238,7 @@ void TcpChannel::close(ExchangeId id) {
 
 bool TcpChannel::hasOutboundStream(const base::Endpoint& from) const {
     return std::any_of(m_state->streams.begin(), m_state->streams.end(), [&](const auto& entry) {
-        return !isInboundId(entry.first) && fromAsio(entry.second->local()) == from;
+        return !isInboundId(entry.first) && fromAsio(entry.second->localEndpoint()) == from;
     });
 }
 

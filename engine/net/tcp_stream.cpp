@@ -15,7 +15,7 @@ using asio::ip::tcp;
 TcpStream::TcpStream(Owner& owner, io::ExchangeId id, tcp::socket socket)
     : m_owner(owner), m_id(id), m_socket(std::move(socket)), m_timer(m_socket.get_executor()) {}
 
-tcp::endpoint TcpStream::local() const {
+tcp::endpoint TcpStream::localEndpoint() const {
     asio::error_code ignored;
     return m_socket.local_endpoint(ignored);
 }

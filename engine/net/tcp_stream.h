@@ -55,7 +55,7 @@ public:
     const Activity& activity() const { return m_activity; }
     void setActivity(const Activity& activity) { m_activity = activity; }
     /// Returns the local endpoint.
-    asio::ip::tcp::endpoint local() const;
+    asio::ip::tcp::endpoint localEndpoint() const;
 
     void dial(const asio::ip::tcp::endpoint& to, base::Duration timeout);
     /// Prepares an already connected socket for use.

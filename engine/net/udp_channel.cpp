@@ -43,7 +43,7 @@ UdpChannel::~UdpChannel() {
 }
 
 void UdpChannel::start() {
-    wait(m_state);
+    waitForDatagrams(m_state);
 }
 
 bool UdpChannel::canReach(const base::IpAddress& ip) const {
@@ -81,7 +81,7 @@ std::optional<io::NetworkError> UdpChannel::send(const base::Endpoint& to, base:
     return toNetworkError(error);
 }
 
-void UdpChannel::wait(const std::shared_ptr<State>& state) {
+void UdpChannel::waitForDatagrams(const std::shared_ptr<State>& state) {
     state->socket.async_wait(asio::ip::udp::socket::wait_read,
                              [state](const asio::error_code& error) {
                                  if (!error && state->owner) {
@@ -110,7 +110,7 @@ void UdpChannel::receive(const std::shared_ptr<State>& state) {
     }
     state->owner->onDatagramBatchEnd();
     if (state->owner) {
-        wait(state);
+        waitForDatagrams(state);
     }
 }
 

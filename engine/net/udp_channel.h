@@ -45,7 +45,7 @@ public:
 
 private:
     struct State;
-    static void wait(const std::shared_ptr<State>& state);
+    static void waitForDatagrams(const std::shared_ptr<State>& state);
     static void receive(const std::shared_ptr<State>& state);
 
     std::shared_ptr<State> m_state;

@@ -106,14 +106,14 @@ public:
         return false;
     }
 
-    virtual bool handleOpened(base::Instant, io::ExchangeId) { return false; }
-    virtual bool handleData(base::Instant, io::ExchangeId, base::BytesView) { return false; }
+    virtual bool handleStreamOpened(base::Instant, io::ExchangeId) { return false; }
+    virtual bool handleStreamData(base::Instant, io::ExchangeId, base::BytesView) { return false; }
     virtual bool handleStreamEnded(base::Instant, io::ExchangeId) { return false; }
-    virtual bool handleFailed(base::Instant, io::ExchangeId, const io::NetworkError&) {
+    virtual bool handleStreamFailed(base::Instant, io::ExchangeId, const io::NetworkError&) {
         return false;
     }
-    virtual bool handleResolved(base::Instant, io::ResolveId, std::span<const base::Endpoint>,
-                                const base::LocalizedText&) {
+    virtual bool handleHostResolved(base::Instant, io::ResolveId, std::span<const base::Endpoint>,
+                                    const base::LocalizedText&) {
         return false;
     }
 

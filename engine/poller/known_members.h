@@ -63,7 +63,7 @@ public:
     bool isOutsideSubnets(const base::Endpoint& address) const;
     /// Returns the number of live members that are not polled because they are outside the seeds'
     /// subnets and the limit on such hosts is exceeded.
-    std::size_t skippedCount() const {
+    std::size_t skippedMemberCount() const {
         return m_outsideCount <= m_maxOutsideHosts ? 0 : m_liveOutsideCount;
     }
 
@@ -79,7 +79,7 @@ public:
 
     /// Returns the members that have disappeared from all views since the last call, at most
     /// kMaxFormerMembers.
-    std::vector<KnownMember> takeReaped() { return std::exchange(m_reaped, {}); }
+    std::vector<KnownMember> takeReapedMembers() { return std::exchange(m_reaped, {}); }
 
     std::span<const KnownMember> all() const { return m_all; }
     const KnownMember* find(std::string_view name) const;
@@ -92,7 +92,7 @@ public:
     std::size_t liveCount() const { return m_liveCount; }
     /// Returns a counter that increases when a member is added or removed, or changes its address
     /// or liveness.
-    std::uint64_t version() const { return m_version; }
+    std::uint64_t revision() const { return m_version; }
 
     /// Returns the latest member list fetched from the node `observer`, or null if none is stored.
     MemberViewRef findView(std::string_view observer) const;

@@ -44,7 +44,7 @@ public:
         const auto seqNo = m_timers.takeDue(now);
         return seqNo ? take(*seqNo) : std::nullopt;
     }
-    std::optional<base::Instant> deadline() const { return m_timers.next(); }
+    std::optional<base::Instant> deadline() const { return m_timers.nextDeadline(); }
     bool empty() const { return m_waiting.empty(); }
     std::size_t size() const { return m_waiting.size(); }
     void clear() {

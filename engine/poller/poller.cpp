@@ -44,7 +44,7 @@ void Poller::Impl::handlePacket(base::Instant at, const base::Endpoint& from,
     decoder.decode(bytes, context.security, *this);
 }
 
-void Poller::Impl::message(wire::MessageType type, base::BytesView body) {
+void Poller::Impl::onMessage(wire::MessageType type, base::BytesView body) {
     using wire::MessageType;
     scratch.clear();
     // A reply that matches no request is late or meant for another node. Such a reply is ignored
@@ -87,8 +87,8 @@ void Poller::Impl::message(wire::MessageType type, base::BytesView body) {
     }
 }
 
-void Poller::Impl::fault(wire::PacketFault fault, const base::LocalizedText& reason,
-                         base::BytesView) {
+void Poller::Impl::onPacketFault(wire::PacketFault fault, const base::LocalizedText& reason,
+                                 base::BytesView) {
     const std::string name = wire::packetFaultName(fault);
     reject(reason.empty() ? base::phrase("invalid packet ({0})", name)
                           : base::phrase("invalid packet ({0}): {1}", name, reason));
@@ -162,7 +162,7 @@ void Poller::datagramFailed(base::Instant now, const base::Endpoint& to,
 }
 
 void Poller::streamOpened(base::Instant now, io::ExchangeId id) {
-    m_impl->dispatch([&](Activity& activity) { return activity.handleOpened(now, id); });
+    m_impl->dispatch([&](Activity& activity) { return activity.handleStreamOpened(now, id); });
 }
 
 void Poller::streamAccepted(base::Instant, io::ExchangeId id, const base::Endpoint&) {
@@ -171,7 +171,7 @@ void Poller::streamAccepted(base::Instant, io::ExchangeId id, const base::Endpoi
 
 void Poller::streamData(base::Instant now, io::ExchangeId id, base::BytesView bytes) {
     m_impl->bytesReceived += bytes.size();
-    m_impl->dispatch([&](Activity& activity) { return activity.handleData(now, id, bytes); });
+    m_impl->dispatch([&](Activity& activity) { return activity.handleStreamData(now, id, bytes); });
 }
 
 void Poller::streamEnded(base::Instant now, io::ExchangeId id) {
@@ -179,14 +179,16 @@ void Poller::streamEnded(base::Instant now, io::ExchangeId id) {
 }
 
 void Poller::streamFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error) {
-    m_impl->dispatch([&](Activity& activity) { return activity.handleFailed(now, id, error); });
+    m_impl->dispatch(
+        [&](Activity& activity) { return activity.handleStreamFailed(now, id, error); });
 }
 
 void Poller::resolved(base::Instant now, io::ResolveId id,
                       std::span<const base::Endpoint> addresses,
                       const base::LocalizedText& reason) {
-    m_impl->dispatch(
-        [&](Activity& activity) { return activity.handleResolved(now, id, addresses, reason); });
+    m_impl->dispatch([&](Activity& activity) {
+        return activity.handleHostResolved(now, id, addresses, reason);
+    });
 }
 
 void Poller::expire(base::Instant now) {

@@ -19,9 +19,9 @@ struct Poller::Impl final : wire::PacketSink {
     void createActivities();
     void submitCommand(base::Instant at, PollerCommandId id, PollerCommand command);
     void handlePacket(base::Instant at, const base::Endpoint& from, base::BytesView bytes);
-    void message(wire::MessageType type, base::BytesView body) override;
-    void fault(wire::PacketFault fault, const base::LocalizedText& reason,
-               base::BytesView bytes) override;
+    void onMessage(wire::MessageType type, base::BytesView body) override;
+    void onPacketFault(wire::PacketFault fault, const base::LocalizedText& reason,
+                       base::BytesView bytes) override;
     void reject(base::LocalizedText reason);
 
     template <typename Handler>

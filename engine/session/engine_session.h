@@ -27,7 +27,7 @@ public:
           m_queue(
               kEventQueueCapacity, kEventQueueBytes, [this] { return m_engine.memberListing(); },
               std::move(onWake)) {
-        m_engine.setDroppedEventCounter([this] { return m_queue.dropped(); });
+        m_engine.setDroppedEventCounter([this] { return m_queue.droppedCount(); });
     }
 
     ~EngineSession() override {

@@ -16,7 +16,7 @@ inline constexpr HostId kNoHost = 0;
 /// First ID for state machines that are attached to the simulation but are not cluster hosts, such
 /// as a poller (see Cluster::attach).
 inline constexpr HostId kFirstAttachedId = HostId{1} << 30;
-inline bool isAttached(HostId id) {
+inline bool isAttachedMachine(HostId id) {
     return id >= kFirstAttachedId;
 }
 inline std::size_t attachedIndex(HostId id) {

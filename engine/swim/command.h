@@ -86,12 +86,12 @@ struct KeyRemove {
 };
 /// Sets GossipVerifyIncoming (reject plaintext) and GossipVerifyOutgoing (encrypt outgoing
 /// traffic). Both apply only if keys are installed. Unset fields are left unchanged.
-struct SetVerify {
+struct SetGossipVerify {
     std::optional<bool> incoming = std::nullopt;
     std::optional<bool> outgoing = std::nullopt;
 };
 
 using Command = std::variant<Join, Leave, SendBestEffort, SendToAddress, SendReliable, Broadcast,
-                             SendPing, UpdateNode, KeyAdd, KeyUse, KeyRemove, SetVerify>;
+                             SendPing, UpdateNode, KeyAdd, KeyUse, KeyRemove, SetGossipVerify>;
 
 }  // namespace swimscope::swim

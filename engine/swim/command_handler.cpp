@@ -234,7 +234,7 @@ void CommandHandler::perform(CommandId id, const KeyRemove& command) {
                              : base::phrase("Cannot remove the key: {0}", status.error().phrase()));
 }
 
-void CommandHandler::perform(CommandId id, const SetVerify& command) {
+void CommandHandler::perform(CommandId id, const SetGossipVerify& command) {
     m_core.security.verifyIncoming = command.incoming.value_or(m_core.security.verifyIncoming);
     m_core.security.verifyOutgoing = command.outgoing.value_or(m_core.security.verifyOutgoing);
     const base::Phrase incomingText = m_core.security.verifyIncoming

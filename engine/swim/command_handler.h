@@ -46,7 +46,7 @@ private:
     void perform(CommandId id, const KeyAdd& command);
     void perform(CommandId id, const KeyUse& command);
     void perform(CommandId id, const KeyRemove& command);
-    void perform(CommandId id, const SetVerify& command);
+    void perform(CommandId id, const SetGossipVerify& command);
     base::Status validateKeyChange(bool adding) const;
     void sendUserDatagram(CommandId id, const base::Endpoint& to, const std::string& recipient,
                           base::BytesView bytes, bool crc);

@@ -62,7 +62,7 @@ struct NodeUpdated {
     IdentityRef before;
 };
 /// A node at a different address announced the name of an existing member.
-struct Conflict {
+struct NodeNameConflict {
     Member existing;
     base::Endpoint other;
 };
@@ -86,11 +86,11 @@ struct NameTaken {
     base::Endpoint holder;
 };
 
-enum class Via : std::uint8_t { Packet, Stream };
+enum class MessageTransport : std::uint8_t { Packet, Stream };
 /// A user message was received. The protocol identifies the sender only by address.
 struct MessageReceived {
     base::Endpoint from;
-    Via via = Via::Packet;
+    MessageTransport via = MessageTransport::Packet;
     base::Bytes bytes;
 };
 
@@ -124,7 +124,7 @@ struct PushPullDone {
     std::size_t userStateBytes = 0;
 };
 /// A message or exchange from a peer was rejected, with a one-sentence reason.
-struct Rejected {
+struct PeerInputRejected {
     base::Endpoint from;
     base::LocalizedText reason;
 };
@@ -150,9 +150,10 @@ struct CommandResult {
     std::optional<BroadcastCoverage> coverage = std::nullopt;
 };
 
-using Event = std::variant<NodeJoined, NodeSuspected, SuspicionConfirmed, NodeRefuted, NodeDied,
-                           NodeLeft, NodeUpdated, Conflict, NodeReaped, SelfRefuted, NameTaken,
-                           MessageReceived, ProbeAnswered, ProbeFailed, UdpBlocked, HealthChanged,
-                           PushPullDone, Rejected, CommandResult, NodeJoinBatch>;
+using Event =
+    std::variant<NodeJoined, NodeSuspected, SuspicionConfirmed, NodeRefuted, NodeDied, NodeLeft,
+                 NodeUpdated, NodeNameConflict, NodeReaped, SelfRefuted, NameTaken, MessageReceived,
+                 ProbeAnswered, ProbeFailed, UdpBlocked, HealthChanged, PushPullDone,
+                 PeerInputRejected, CommandResult, NodeJoinBatch>;
 
 }  // namespace swimscope::swim

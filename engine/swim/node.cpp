@@ -34,7 +34,7 @@ public:
 
     void start(base::Instant now);
     void start(base::Instant now, const MemberTable& table);
-    void command(base::Instant now, CommandId id, Command command);
+    void submitCommand(base::Instant now, CommandId id, Command command);
     void expire(base::Instant now);
     std::optional<base::Instant> deadline() const;
     TimerSnapshot timerSnapshot() const;
@@ -108,7 +108,7 @@ void Node::Impl::startTimers() {
     gossip.updateSchedule();
 }
 
-void Node::Impl::command(base::Instant now, CommandId id, Command command) {
+void Node::Impl::submitCommand(base::Instant now, CommandId id, Command command) {
     if (!core.started) {
         return core.emitResult(id, false, base::phrase("the node has not been started"));
     }
@@ -159,7 +159,7 @@ std::optional<base::Instant> Node::Impl::deadline() const {
     if (!core.started) {
         return std::nullopt;
     }
-    const std::optional<base::Instant> timer = core.timers.next();
+    const std::optional<base::Instant> timer = core.timers.nextDeadline();
     const std::optional<base::Instant> round = gossip.deadline();
     return round && (!timer || *round < *timer) ? round : timer;
 }
@@ -184,7 +184,7 @@ TimerSnapshot Node::Impl::timerSnapshot() const {
         snapshot.nextProbe = prober.nextTick();
     }
     if (const auto& probe = prober.probe()) {
-        snapshot.probeTarget = probe->node();
+        snapshot.probeTarget = probe->targetName();
         snapshot.probeSentAt = probe->sentAt();
         snapshot.probeDeadline = probe->deadline();
     }
@@ -209,8 +209,8 @@ void Node::start(base::Instant now, const MemberTable& table) {
     m_impl->start(now, table);
 }
 
-void Node::command(base::Instant now, CommandId id, Command command) {
-    m_impl->command(now, id, std::move(command));
+void Node::submitCommand(base::Instant now, CommandId id, Command command) {
+    m_impl->submitCommand(now, id, std::move(command));
 }
 
 void Node::restrictGossipTargets(std::vector<base::Endpoint> peers) {
@@ -317,7 +317,7 @@ void Node::streamEnded(base::Instant now, io::ExchangeId id) {
     m_impl->handleInput(now, [&] { m_impl->exchanges.handleStreamEnded(id); });
 }
 void Node::streamFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error) {
-    m_impl->handleInput(now, [&] { m_impl->exchanges.handleFailed(id, error); });
+    m_impl->handleInput(now, [&] { m_impl->exchanges.handleNetworkError(id, error); });
 }
 void Node::resolved(base::Instant now, io::ResolveId id, std::span<const base::Endpoint> addresses,
                     const base::LocalizedText& reason) {

@@ -60,7 +60,7 @@ public:
     /// broadcast. `table` must use the node's SharedPools and list the node as alive.
     void start(base::Instant now, const MemberTable& table);
     /// Submits a command. Progress and completion are reported as CommandResult events with `id`.
-    void command(base::Instant now, CommandId id, Command command);
+    void submitCommand(base::Instant now, CommandId id, Command command);
     /// Restricts future gossip rounds to these addresses. This ensures that broadcasts queued just
     /// before a Leave command reach the same peers as the leave message.
     void restrictGossipTargets(std::vector<base::Endpoint> peers);

@@ -31,20 +31,20 @@ bool NodeCore::hasLivePeers() const {
 base::Bytes NodeCore::loadLocalMeta() {
     base::Bytes meta = delegate.nodeMeta(wire::kMaxMeta);
     if (meta.size() > wire::kMaxMeta) {
-        reject(options.advertise,
-               base::phrase("local node metadata truncated from {0} to {1} bytes", meta.size(),
-                            wire::kMaxMeta));
+        emitRejection(options.advertise,
+                      base::phrase("local node metadata truncated from {0} to {1} bytes",
+                                   meta.size(), wire::kMaxMeta));
         meta.resize(wire::kMaxMeta);
     }
     return meta;
 }
 
-void NodeCore::reject(const base::Endpoint& from, base::LocalizedText reason) {
+void NodeCore::emitRejection(const base::Endpoint& from, base::LocalizedText reason) {
     ++counters.rejected;
     const std::string& text = reason.text();
-    emit(Rejected{from, text.size() <= kMaxReasonBytes
-                            ? std::move(reason)
-                            : base::verbatim(base::truncateText(text, kMaxReasonBytes))});
+    emit(PeerInputRejected{from, text.size() <= kMaxReasonBytes
+                                     ? std::move(reason)
+                                     : base::verbatim(base::truncateText(text, kMaxReasonBytes))});
 }
 
 void NodeCore::emitResult(CommandId id, bool ok, base::LocalizedText text,
@@ -53,7 +53,7 @@ void NodeCore::emitResult(CommandId id, bool ok, base::LocalizedText text,
 }
 
 void NodeCore::applyHealthDelta(std::int64_t delta) {
-    if (awareness.apply(delta)) {
+    if (awareness.applyDelta(delta)) {
         emit(HealthChanged{awareness.score()});
     }
 }

@@ -60,7 +60,7 @@ struct NodeCore {
     base::Bytes loadLocalMeta();
 
     void emit(Event event) { events.push_back(std::move(event)); }
-    void reject(const base::Endpoint& from, base::LocalizedText reason);
+    void emitRejection(const base::Endpoint& from, base::LocalizedText reason);
     void emitResult(CommandId id, bool ok, base::LocalizedText text,
                     std::optional<base::Duration> elapsed = std::nullopt);
     void applyHealthDelta(std::int64_t delta);

@@ -15,7 +15,7 @@ void PacketHandler::handlePacket(const base::Endpoint& from, base::BytesView byt
     m_core.buffers.packets.decode(bytes, m_core.security, *this);
 }
 
-void PacketHandler::message(wire::MessageType type, base::BytesView body) {
+void PacketHandler::onMessage(wire::MessageType type, base::BytesView body) {
     const auto index = static_cast<std::size_t>(type);
     if (index < m_core.counters.messages.size()) {
         ++m_core.counters.messages[index];
@@ -43,7 +43,8 @@ void PacketHandler::dispatch(wire::MessageType type, base::BytesView body) {
         case wire::MessageType::Dead:
             return onDead(body);
         case wire::MessageType::User:
-            return m_core.emit(MessageReceived{m_core.source, Via::Packet, base::toBytes(body)});
+            return m_core.emit(
+                MessageReceived{m_core.source, MessageTransport::Packet, base::toBytes(body)});
         case wire::MessageType::PushPull:
         case wire::MessageType::Compound:
         case wire::MessageType::Compress:
@@ -53,31 +54,33 @@ void PacketHandler::dispatch(wire::MessageType type, base::BytesView body) {
         case wire::MessageType::HasLabel:
             break;
     }
-    fault(wire::PacketFault::UnknownType, base::phrase("message type not valid over UDP"), body);
+    onPacketFault(wire::PacketFault::UnknownType, base::phrase("message type not valid over UDP"),
+                  body);
 }
 
-void PacketHandler::fault(wire::PacketFault fault, const base::LocalizedText& reason,
-                          base::BytesView) {
+void PacketHandler::onPacketFault(wire::PacketFault fault, const base::LocalizedText& reason,
+                                  base::BytesView) {
     const auto index = static_cast<std::size_t>(fault);
     if (index < m_core.counters.packetFaults.size()) {
         ++m_core.counters.packetFaults[index];
     }
-    m_core.reject(m_core.source,
-                  base::phrase("packet dropped ({0}): {1}",
-                               std::string_view(wire::packetFaultName(fault)), reason));
+    m_core.emitRejection(m_core.source,
+                         base::phrase("packet dropped ({0}): {1}",
+                                      std::string_view(wire::packetFaultName(fault)), reason));
 }
 
 void PacketHandler::reportUndecodable(wire::MessageType type, const base::LocalizedText& reason) {
-    fault(wire::PacketFault::Undecodable,
-          base::phrase("{0}: {1}",
-                       std::string(wire::messageTypeName(static_cast<std::uint8_t>(type))), reason),
-          {});
+    onPacketFault(
+        wire::PacketFault::Undecodable,
+        base::phrase("{0}: {1}",
+                     std::string(wire::messageTypeName(static_cast<std::uint8_t>(type))), reason),
+        {});
 }
 
 bool PacketHandler::checkSourceName(std::string_view sourceName) {
     if (m_core.options.requireNodeNames && sourceName.empty()) {
-        m_core.reject(m_core.source,
-                      base::phrase("ping ignored: the required source node name is missing"));
+        m_core.emitRejection(
+            m_core.source, base::phrase("ping ignored: the required source node name is missing"));
         return false;
     }
     return true;
@@ -118,14 +121,14 @@ void PacketHandler::onIndirectPing(base::BytesView body) {
     const base::Endpoint target{ip ? ip->unmapped() : base::IpAddress{},
                                 m_core.effectivePort(request->port)};
     if (!isSendable(target)) {
-        return m_core.reject(m_core.source,
-                             base::phrase("indirect ping dropped: invalid target address"));
+        return m_core.emitRejection(m_core.source,
+                                    base::phrase("indirect ping dropped: invalid target address"));
     }
     if (!checkSourceName(request->sourceNode)) {
         return;
     }
-    m_prober.relay(*request, target,
-                   replyAddress(request->sourceAddr, request->sourcePort, m_core.source));
+    m_prober.relayPing(*request, target,
+                       replyAddress(request->sourceAddr, request->sourcePort, m_core.source));
 }
 
 void PacketHandler::onAck(base::BytesView body) {
@@ -208,25 +211,25 @@ void PacketHandler::onAlive(base::BytesView body) {
 }
 
 void PacketHandler::processAlive(const wire::Alive& alive, Slot row) {
-    if (isStale(alive, row)) {
+    if (isStaleAlive(alive, row)) {
         ++m_core.counters.duplicates;
         return;
     }
     const auto ip = base::IpAddress::fromBytes(alive.addr);
     if (!ip) {
-        return m_core.reject(
+        return m_core.emitRejection(
             m_core.source,
             base::phrase("alive message for \"{0}\" has an invalid address length ({1} bytes)",
                          alive.node, alive.addr.size()));
     }
     if (!m_core.options.allowed.allows(m_core.source.ip)) {
-        return m_core.reject(
+        return m_core.emitRejection(
             m_core.source,
             base::phrase("alive message for \"{0}\" dropped: the sender is not in the allowlist",
                          alive.node));
     }
     if (!m_core.options.allowed.allows(*ip)) {
-        return m_core.reject(
+        return m_core.emitRejection(
             m_core.source,
             base::phrase("alive message for \"{0}\" dropped: {1} is not in the allowlist",
                          alive.node, ip->toString()));
@@ -237,7 +240,7 @@ void PacketHandler::processAlive(const wire::Alive& alive, Slot row) {
                           m_core.source, /*ticket=*/0);
 }
 
-bool PacketHandler::isStale(const wire::Alive& alive, Slot row) const {
+bool PacketHandler::isStaleAlive(const wire::Alive& alive, Slot row) const {
     if (row == MemberTable::kNone || row == m_core.self || m_core.options.allowed.isRestricted() ||
         alive.incarnation > m_core.table.incarnation(row)) {
         return false;

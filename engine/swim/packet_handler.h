@@ -18,13 +18,13 @@ public:
 
     void handlePacket(const base::Endpoint& from, base::BytesView bytes);
 
-    void message(wire::MessageType type, base::BytesView body) override;
+    void onMessage(wire::MessageType type, base::BytesView body) override;
     /// Like message(), but does not update the message counters. Also used for gossip that did not
     /// arrive in a packet.
     void dispatch(wire::MessageType type, base::BytesView body);
     void prefetchMessages(std::span<const base::BytesView> messages) override;
-    void fault(wire::PacketFault fault, const base::LocalizedText& reason,
-               base::BytesView bytes) override;
+    void onPacketFault(wire::PacketFault fault, const base::LocalizedText& reason,
+                       base::BytesView bytes) override;
 
 private:
     void onPing(base::BytesView body);
@@ -42,7 +42,7 @@ private:
     void processAlive(const wire::Alive& alive, Slot row);
     /// Fast path for the common case: a stale alive message about a peer at its known address.
     /// Equivalent to evaluateAlive() returning Ignore, but copies nothing.
-    bool isStale(const wire::Alive& alive, Slot row) const;
+    bool isStaleAlive(const wire::Alive& alive, Slot row) const;
     void reportUndecodable(wire::MessageType type, const base::LocalizedText& reason);
 
     NodeCore& m_core;

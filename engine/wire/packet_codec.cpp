@@ -107,17 +107,17 @@ void PacketDecoder::decode(base::BytesView datagram, const Security& security, P
     m_inflatedTotal = 0;
     m_partsTotal = 0;
     if (datagram.empty()) {
-        sink.fault(PacketFault::Empty, base::phrase("empty packet"), datagram);
+        sink.onPacketFault(PacketFault::Empty, base::phrase("empty packet"), datagram);
         return;
     }
     if (const auto other = detectForeignProtocol(datagram)) {
-        sink.fault(PacketFault::UnknownType, *other, datagram);
+        sink.onPacketFault(PacketFault::UnknownType, *other, datagram);
         return;
     }
     const LabelCheck label = checkLabel(datagram, security);
     if (label.verdict != LabelCheck::Verdict::Accepted) {
         const bool truncated = label.verdict == LabelCheck::Verdict::NeedMore;
-        sink.fault(
+        sink.onPacketFault(
             PacketFault::BadLabel,
             truncated ? base::LocalizedText(base::phrase("truncated label header")) : label.reason,
             datagram);
@@ -129,7 +129,7 @@ void PacketDecoder::decode(base::BytesView datagram, const Security& security, P
     }
     if (isType(rest, MessageType::HasCrc) && rest.size() >= kCrcHeader) {
         if (readBigEndian32(rest.subspan(1)) != crc32(rest.subspan(kCrcHeader))) {
-            sink.fault(PacketFault::BadCrc, base::phrase("checksum mismatch"), rest);
+            sink.onPacketFault(PacketFault::BadCrc, base::phrase("checksum mismatch"), rest);
             return;
         }
         rest = rest.subspan(kCrcHeader);
@@ -149,13 +149,13 @@ bool PacketDecoder::decrypt(base::BytesView& rest, const Security& security, Pac
     if (!security.verifyIncoming) {
         return true;
     }
-    sink.fault(PacketFault::Undecryptable, opened.error(), rest);
+    sink.onPacketFault(PacketFault::Undecryptable, opened.error(), rest);
     return false;
 }
 
 void PacketDecoder::unwrap(base::BytesView message, std::size_t depth, PacketSink& sink) {
     if (message.empty()) {
-        sink.fault(PacketFault::Empty, base::phrase("missing message type byte"), message);
+        sink.onPacketFault(PacketFault::Empty, base::phrase("missing message type byte"), message);
         return;
     }
     const auto type = static_cast<MessageType>(message[0]);
@@ -168,14 +168,14 @@ void PacketDecoder::unwrap(base::BytesView message, std::size_t depth, PacketSin
         case MessageType::Alive:
         case MessageType::Dead:
         case MessageType::User:
-            sink.message(type, message.subspan(1));
+            sink.onMessage(type, message.subspan(1));
             return;
         case MessageType::Compound:
         case MessageType::Compress:
             if (depth == kMaxUnwrapDepth) {
-                sink.fault(PacketFault::TooDeep,
-                           base::phrase("too many nested compound or compressed messages"),
-                           message);
+                sink.onPacketFault(PacketFault::TooDeep,
+                                   base::phrase("too many nested compound or compressed messages"),
+                                   message);
             } else if (type == MessageType::Compound) {
                 unwrapCompound(message, depth, sink);
             } else {
@@ -183,10 +183,11 @@ void PacketDecoder::unwrap(base::BytesView message, std::size_t depth, PacketSin
             }
             return;
         default:
-            sink.fault(PacketFault::UnknownType,
-                       base::phrase("unexpected message type {0} ({1}) in a UDP packet", message[0],
-                                    std::string_view(messageTypeName(message[0]))),
-                       message);
+            sink.onPacketFault(
+                PacketFault::UnknownType,
+                base::phrase("unexpected message type {0} ({1}) in a UDP packet", message[0],
+                             std::string_view(messageTypeName(message[0]))),
+                message);
     }
 }
 
@@ -194,13 +195,13 @@ void PacketDecoder::unwrapCompound(base::BytesView message, std::size_t depth, P
     std::vector<base::BytesView>& parts = m_parts[depth];
     const auto truncatedParts = splitCompound(message.subspan(1), parts);
     if (!truncatedParts) {
-        sink.fault(PacketFault::BadCompound, truncatedParts.error(), message);
+        sink.onPacketFault(PacketFault::BadCompound, truncatedParts.error(), message);
         return;
     }
     if (parts.size() > kMaxPacketMessages - m_partsTotal) {
-        sink.fault(PacketFault::BadCompound,
-                   base::phrase("more than {0} messages in one packet", kMaxPacketMessages),
-                   message);
+        sink.onPacketFault(PacketFault::BadCompound,
+                           base::phrase("more than {0} messages in one packet", kMaxPacketMessages),
+                           message);
         return;
     }
     m_partsTotal += parts.size();
@@ -213,9 +214,10 @@ void PacketDecoder::unwrapCompound(base::BytesView message, std::size_t depth, P
     }
     sink.prefetchMessages({});
     if (*truncatedParts > 0) {
-        sink.fault(PacketFault::BadCompound,
-                   base::phrase("compound message truncated (missing parts: {0})", *truncatedParts),
-                   message);
+        sink.onPacketFault(
+            PacketFault::BadCompound,
+            base::phrase("compound message truncated (missing parts: {0})", *truncatedParts),
+            message);
     }
 }
 
@@ -223,12 +225,12 @@ void PacketDecoder::unwrapCompressed(base::BytesView message, std::size_t depth,
     m_scratch.clear();
     const auto compress = decodeCompress(message.subspan(1), m_scratch);
     if (!compress) {
-        sink.fault(PacketFault::BadCompress, compress.error(), message);
+        sink.onPacketFault(PacketFault::BadCompress, compress.error(), message);
         return;
     }
     if (compress->algo != 0) {
-        sink.fault(PacketFault::BadCompress, base::phrase("unknown compression algorithm"),
-                   message);
+        sink.onPacketFault(PacketFault::BadCompress, base::phrase("unknown compression algorithm"),
+                           message);
         return;
     }
     base::Bytes& inflated = m_inflated[depth];
@@ -244,11 +246,12 @@ void PacketDecoder::unwrapCompressed(base::BytesView message, std::size_t depth,
             unwrap(inflated, depth + 1, sink);
             return;
         case LzwResult::Corrupt:
-            sink.fault(PacketFault::BadCompress, base::phrase("corrupt compressed data"), message);
+            sink.onPacketFault(PacketFault::BadCompress, base::phrase("corrupt compressed data"),
+                               message);
             return;
         case LzwResult::TooLarge:
-            sink.fault(PacketFault::BadCompress,
-                       base::phrase("decompressed packet exceeds the size limit"), message);
+            sink.onPacketFault(PacketFault::BadCompress,
+                               base::phrase("decompressed packet exceeds the size limit"), message);
             return;
     }
 }

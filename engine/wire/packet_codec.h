@@ -37,15 +37,15 @@ public:
     virtual ~PacketSink() = default;
     /// Receives a ping, indirect ping, ack, nack, suspect, alive, dead or user message, without its
     /// type byte. `body` is valid only during the call.
-    virtual void message(MessageType type, base::BytesView body) = 0;
+    virtual void onMessage(MessageType type, base::BytesView body) = 0;
     /// Passes the messages that are about to be delivered, including their type bytes, so that the
     /// sink can prefetch data for them. After the last message, this function is called again with
     /// an empty span. `messages` stays valid until then.
     virtual void prefetchMessages(std::span<const base::BytesView> messages) {
         static_cast<void>(messages);
     }
-    virtual void fault(PacketFault fault, const base::LocalizedText& reason,
-                       base::BytesView bytes) = 0;
+    virtual void onPacketFault(PacketFault fault, const base::LocalizedText& reason,
+                               base::BytesView bytes) = 0;
 };
 
 /// Decodes packets layer by layer: label, encryption, checksum, compression, compound (protocol.md

@@ -138,7 +138,7 @@ StreamDecoder::Progress StreamDecoder::advance() {
                 m_progress = readLabel();
                 break;
             case Step::FirstType:
-                m_progress = readFirstType();
+                m_progress = detectEncryption();
                 break;
             case Step::Block:
                 m_progress = readEncryptedBlock();
@@ -153,7 +153,7 @@ StreamDecoder::Progress StreamDecoder::advance() {
                 m_progress = readValue();
                 break;
             case Step::Tail:
-                m_progress = readTail();
+                m_progress = awaitTrailingBytes();
                 break;
         }
         const bool moved = m_step != before || m_offset != offsetBefore;
@@ -207,7 +207,7 @@ StreamDecoder::Progress StreamDecoder::readLabel() {
     }
 }
 
-StreamDecoder::Progress StreamDecoder::readFirstType() {
+StreamDecoder::Progress StreamDecoder::detectEncryption() {
     const base::BytesView bytes = rest();
     if (bytes.empty()) {
         return Progress::NeedMore;
@@ -371,7 +371,7 @@ StreamDecoder::Progress StreamDecoder::handleHeader(base::BytesView value) {
     return Progress::NeedMore;
 }
 
-StreamDecoder::Progress StreamDecoder::readTail() {
+StreamDecoder::Progress StreamDecoder::awaitTrailingBytes() {
     return rest().size() < m_tailLength ? requireMoreInput() : finish();
 }
 

@@ -73,7 +73,7 @@ public:
     const StreamMessage& message() const { return m_message; }
     /// Returns the cause of the failure. Valid after Progress::Failed.
     StreamFault fault() const { return m_fault; }
-    const base::LocalizedText& reason() const { return m_reason; }
+    const base::LocalizedText& faultReason() const { return m_reason; }
     /// Returns true if protocol.md 2.4 requires an err response for this fault.
     bool needsErrResponse() const;
     /// Returns the message type once the outer layers are decoded, even if the body is incomplete.
@@ -97,12 +97,12 @@ private:
     Progress fail(StreamFault fault, base::LocalizedText reason);
     Progress requireMoreInput();
     Progress readLabel();
-    Progress readFirstType();
+    Progress detectEncryption();
     Progress readEncryptedBlock();
     Progress readCompressed();
     Progress readBodyType();
     Progress readValue();
-    Progress readTail();
+    Progress awaitTrailingBytes();
     Progress handleHeader(base::BytesView value);
     Progress finish();
     Progress finishPushPull(base::BytesView body);

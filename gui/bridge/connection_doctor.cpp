@@ -32,7 +32,7 @@ ConnectionDoctor::ConnectionDoctor(QObject* parent) : QObject(parent) {
 
 ConnectionDoctor::~ConnectionDoctor() = default;
 
-QString ConnectionDoctor::check(const ConnectionSettings& settings) {
+QString ConnectionDoctor::checkSeeds(const ConnectionSettings& settings) {
     cancel();
     const auto mapped = toLiveSettings(settings);
     if (!mapped) {

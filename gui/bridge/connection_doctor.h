@@ -23,7 +23,7 @@ public:
 
     /// Starts checking the seeds in `settings`. Returns an error message if the check cannot start,
     /// otherwise an empty string.
-    QString check(const ConnectionSettings& settings);
+    QString checkSeeds(const ConnectionSettings& settings);
     /// Cancels the running check. No further signals are emitted for it.
     void cancel();
     bool isBusy() const { return m_session != nullptr; }

@@ -25,7 +25,7 @@ using Row = std::array<QString, 5>;
 Row makeListingRow(const swim::Member& member) {
     const auto tags = apps::readTags(member.identity->meta());
     return {TextFormat::nodeName(member.name()),
-            TextFormat::text(member.identity->address().toString()),
+            TextFormat::escapeForDisplay(member.identity->address().toString()),
             TextFormat::stateLabel(member.state), QString::number(member.incarnation),
             tags.empty() ? TextFormat::metadata(member.identity->meta(), kMetaChars)
                          : TextFormat::tags(tags)};

@@ -29,7 +29,7 @@ void unescapeNodeName(session::SessionCommand& command) {
     std::visit(
         [](auto& which) {
             if constexpr (requires { which.node; }) {
-                which.node = TextFormat::unescapeNodeName(TextFormat::text(which.node));
+                which.node = TextFormat::unescapeNodeName(TextFormat::escapeForDisplay(which.node));
             }
         },
         command);
@@ -234,7 +234,7 @@ void SessionBridge::setAccessMode(AccessMode mode) {
     submit(session::SetModeCommand{mode});
 }
 
-void SessionBridge::acknowledge(const QStringList& nodes, bool acknowledged) {
+void SessionBridge::setNodesAcknowledged(const QStringList& nodes, bool acknowledged) {
     for (const QString& node : nodes) {
         submit(session::AcknowledgeCommand{TextFormat::unescapeNodeName(node), acknowledged});
     }
@@ -261,7 +261,7 @@ void SessionBridge::submitLine(const QString& line) {
                 ? tr("Invalid command. Run “help” to see the syntax of the “keys” command.")
                 : translatePhrase(parsed.error().phrase()));
     } else if (std::holds_alternative<session::HelpRequest>(*parsed)) {
-        m_console.add(ConsoleModel::Output, TextFormat::text(session::helpText()));
+        m_console.add(ConsoleModel::Output, TextFormat::escapeForDisplay(session::helpText()));
     } else if (std::holds_alternative<session::QuitRequest>(*parsed)) {
         Q_EMIT quitRequested();
     } else {
@@ -269,7 +269,7 @@ void SessionBridge::submitLine(const QString& line) {
     }
 }
 
-ConsoleCompletion SessionBridge::complete(const QString& line) const {
+ConsoleCompletion SessionBridge::completionsForLine(const QString& line) const {
     std::vector<std::string> names;
     for (const QString& name : m_nodes.nodeNames()) {
         names.push_back(name.toStdString());
@@ -309,7 +309,8 @@ swim::CommandId SessionBridge::submit(session::SessionCommand command) {
         m_messages.addSentMessage(id, {}, /*reliable=*/false, toByteArray(broadcast->payload),
                                   broadcast->envelope);
     } else if (const auto* event = std::get_if<session::UserEventCommand>(&copy)) {
-        m_messages.addSentEvent(id, TextFormat::text(event->name), toByteArray(event->payload));
+        m_messages.addSentUserEvent(id, TextFormat::escapeForDisplay(event->name),
+                                    toByteArray(event->payload));
     }
     return id;
 }

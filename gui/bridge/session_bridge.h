@@ -77,12 +77,12 @@ public:
     /// Changes the access mode of the running session. In Join mode, this contacts the seeds again.
     void setAccessMode(AccessMode mode);
     /// Marks dead nodes as acknowledged by the user, or removes that mark.
-    void acknowledge(const QStringList& nodes, bool acknowledged);
+    void setNodesAcknowledged(const QStringList& nodes, bool acknowledged);
     /// Restarts a demo node, or kills it without a graceful leave.
     void setDemoNodeRunning(const QString& node, bool running);
     /// Executes one console line. The output appears in the console model.
     void submitLine(const QString& line);
-    ConsoleCompletion complete(const QString& line) const;
+    ConsoleCompletion completionsForLine(const QString& line) const;
 
 Q_SIGNALS:
     void started();

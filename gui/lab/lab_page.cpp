@@ -66,7 +66,7 @@ LabPage::LabPage(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     upper->setSpacing(0);
     upper->addLayout(m_middle, 1);
     upper->addWidget(m_side);
-    auto* column = makeColumn(this);
+    auto* column = makeColumnLayout(this);
     column->addLayout(upper, 1);
     column->addWidget(new TimeBar(model, this));
     connect(&model, &LabModel::nodesChanged, this, &LabPage::populateViewpoints);
@@ -95,7 +95,7 @@ void LabPage::makeSidePanel() {
         column->addWidget(part, 1);
     }
     // Clicking a message opens the side panel, even if it was collapsed.
-    connect(message, &MessagePanel::opened, this, [this](bool open) {
+    connect(message, &MessagePanel::openChanged, this, [this](bool open) {
         m_messageOpen = open;
         m_sideButton->setChecked(open || m_sideButton->isChecked());
         updateLayout();
@@ -125,7 +125,7 @@ void LabPage::onSelectionChanged() {
 void LabPage::updateLayout() {
     const bool hasSide = view() != SpaceTime;
     const bool isWide = width() >= scaled(kMinWidthForSide);
-    moveLesson(hasSide && m_lesson->hasLesson() && height() < scaled(kMinHeightForLesson));
+    setLessonAtSide(hasSide && m_lesson->hasLesson() && height() < scaled(kMinHeightForLesson));
     m_sideButton->setVisible(hasSide && !isWide && !m_lessonAtSide);
     m_side->setVisible(hasSide && (isWide || m_lessonAtSide || m_sideButton->isChecked()));
     const bool lesson = m_lessonAtSide && !m_nodePanelReplacesLesson;
@@ -133,7 +133,7 @@ void LabPage::updateLayout() {
     m_node->setVisible(!lesson && !m_messageOpen);
 }
 
-void LabPage::moveLesson(bool toSide) {
+void LabPage::setLessonAtSide(bool toSide) {
     if (toSide == m_lessonAtSide) {
         return;
     }

@@ -47,7 +47,7 @@ private:
     /// short page, the lesson card moves into the side panel, where it shares its space with the
     /// details of the selected node.
     void updateLayout();
-    void moveLesson(bool toSide);
+    void setLessonAtSide(bool toSide);
     void onSelectionChanged();
     void populateViewpoints();
     void chooseViewpoint(int row);

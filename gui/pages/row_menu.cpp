@@ -30,13 +30,13 @@ constexpr int kMaxMenuTextWidth = 280;
 
 /// Prepares text received from a peer for a menu: escapes mnemonics and elides it to the maximum
 /// width.
-QString menuText(const QMenu& menu, const QString& text) {
+QString toMenuItemText(const QMenu& menu, const QString& text) {
     return elideMiddle(text.simplified(), menu.font(), scaled(kMaxMenuTextWidth))
         .replace(QLatin1Char('&'), QLatin1String("&&"));
 }
 
 QMenu* addMenu(QMenu& menu, const QString& member) {
-    QMenu* inner = menu.addMenu(menuText(menu, member));
+    QMenu* inner = menu.addMenu(toMenuItemText(menu, member));
     inner->setToolTipsVisible(true);
     inner->menuAction()->setToolTip(TextFormat::toolTip(member));
     return inner;
@@ -126,7 +126,7 @@ void RowMenu::addNodeActions(QMenu& menu, const QString& member, SideBar::View p
             m_memberViews.containsNode(member) ? QString()
                                                : tr("This node is not in any polled member list"));
     }
-    add("observe", tr("Fetch member &list"), &RowMenu::fetchRequested,
+    add("observe", tr("Fetch member &list"), &RowMenu::fetchMemberListRequested,
         node ? fetchDisabledReason(*node) : QString());
     const QString address = node ? node->address : QString();
     setDisabledReason(
@@ -180,7 +180,7 @@ void RowMenu::addRowActions(QMenu& menu, TablePage& page) const {
         QAction* filter =
             menu.addAction(icon(QStringLiteral("filter")),
                            term->isEmpty() ? tr("&Filter by this value")
-                                           : tr("&Filter by %1").arg(menuText(menu, *term)),
+                                           : tr("&Filter by %1").arg(toMenuItemText(menu, *term)),
                            this, [&page, term = *term] { page.addFilterTerm(term); });
         setDisabledReason(
             *filter, term->isEmpty() ? tr("This value cannot be used as a filter") : QString());

@@ -43,7 +43,7 @@ Q_SIGNALS:
     void nodeRequested(const QString& member);
     void memberViewsRequested(const QString& member);
     /// Emitted to fetch the node's member list now.
-    void fetchRequested(const QString& member);
+    void fetchMemberListRequested(const QString& member);
     void pingRequested(const QString& member);
     void messageRequested(const QString& member);
     void killRequested(const QString& member);

@@ -13,7 +13,7 @@ namespace {
 
 /// Returns whether `folder` is a directory on a real file system. The dialog reads every file in
 /// the folder, and reading a file in a pseudo file system such as /proc may never finish.
-bool isRegularFolder(const QString& folder) {
+bool isOnRealFileSystem(const QString& folder) {
     return QFileInfo(folder).isDir() && QStorageInfo(folder).bytesTotal() > 0;
 }
 
@@ -21,7 +21,7 @@ QString runFileDialog(QFileDialog& dialog, const QStringList& filters) {
     const QString key = QStringLiteral("files/folder");
     QSettings settings;
     const QString folder = settings.value(key).toString();
-    if (isRegularFolder(folder)) {
+    if (isOnRealFileSystem(folder)) {
         dialog.setDirectory(folder);
     }
     dialog.setNameFilters(filters);

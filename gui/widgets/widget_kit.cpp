@@ -83,7 +83,7 @@ public:
             }
         }
     }
-    const QList<QWidget*>& stops() const { return m_stops; }
+    const QList<QWidget*>& tabStops() const { return m_stops; }
 
 private:
     void add(const QLayout& layout) {
@@ -145,7 +145,8 @@ void setDisabledReason(QAction& action, const QString& reason) {
     action.setStatusTip(reason);
 }
 
-void setWidgetNames(QWidget& widget, const QString& objectName, const QString& accessibleName) {
+void setObjectAndAccessibleNames(QWidget& widget, const QString& objectName,
+                                 const QString& accessibleName) {
     widget.setObjectName(objectName);
     widget.setAccessibleName(accessibleName);
 }
@@ -236,14 +237,14 @@ QFrame* makeHairline(QWidget* parent) {
     return line;
 }
 
-QHBoxLayout* makeRow(QWidget* parent) {
+QHBoxLayout* makeRowLayout(QWidget* parent) {
     auto* row = new QHBoxLayout(parent);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(0);
     return row;
 }
 
-QVBoxLayout* makeColumn(QWidget* parent) {
+QVBoxLayout* makeColumnLayout(QWidget* parent) {
     auto* column = new QVBoxLayout(parent);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
@@ -299,8 +300,8 @@ void enableKeyboardScrolling(QScrollArea& scroll) {
 void setTabOrderFromLayout(QWidget& root) {
     TabOrderBuilder order;
     order.add(root);
-    for (qsizetype i = 1; i < order.stops().size(); ++i) {
-        QWidget::setTabOrder(order.stops()[i - 1], order.stops()[i]);
+    for (qsizetype i = 1; i < order.tabStops().size(); ++i) {
+        QWidget::setTabOrder(order.tabStops()[i - 1], order.tabStops()[i]);
     }
 }
 

@@ -35,7 +35,8 @@ void onWidgetEvents(QWidget& widget, const QList<QEvent::Type>& types,
 /// the action.
 void setDisabledReason(QAction& action, const QString& reason);
 /// Sets the object name, which tests use, and the accessible name, which screen readers use.
-void setWidgetNames(QWidget& widget, const QString& objectName, const QString& accessibleName = {});
+void setObjectAndAccessibleNames(QWidget& widget, const QString& objectName,
+                                 const QString& accessibleName = {});
 
 /// Adds a clear button to the field. Qt's built-in clear button is avoided because it searches the
 /// desktop's icon themes, which takes 5% of the startup time.
@@ -54,8 +55,8 @@ QList<QToolButton*> makeSegmentButtons(QWidget* parent, const QString& objectNam
 QFrame* makePanel(QWidget* parent, const QString& objectName, const char* panel);
 QFrame* makeHairline(QWidget* parent);
 /// Creates a horizontal or vertical layout without spacing or margins.
-QHBoxLayout* makeRow(QWidget* parent);
-QVBoxLayout* makeColumn(QWidget* parent);
+QHBoxLayout* makeRowLayout(QWidget* parent);
+QVBoxLayout* makeColumnLayout(QWidget* parent);
 /// Placeholder for a view without content. It consists of an explanation with the object name
 /// `name` + "Empty" and an action button with the object name `buttonName`.
 struct EmptyPage {

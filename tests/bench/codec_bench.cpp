@@ -62,12 +62,12 @@ base::Bytes pushPull(std::size_t count) {
 /// Models a receiver's hot path by decoding each alive message and checking its incarnation.
 class CountingSink : public wire::PacketSink {
 public:
-    void message(wire::MessageType, base::BytesView body) override {
+    void onMessage(wire::MessageType, base::BytesView body) override {
         m_scratch.clear();
         const auto alive = wire::decodeAlive(body, m_scratch);
         good += alive && alive->incarnation == 12;
     }
-    void fault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {
+    void onPacketFault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {
         std::abort();
     }
     std::int64_t good = 0;

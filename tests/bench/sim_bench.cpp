@@ -49,7 +49,7 @@ void idle(benchmark::State& state) {
         options.converged = true;
         sim::Cluster cluster(options);
         cluster.runFor(60s);
-        steps += cluster.steps();
+        steps += cluster.stepCount();
         bytes = heapBytes() - before;
         benchmark::DoNotOptimize(unused);
     }
@@ -83,7 +83,7 @@ void rewind(benchmark::State& state) {
         }
         benchmark::DoNotOptimize(unused);
     }
-    state.counters["events"] = static_cast<double>(timeline.run().cluster().steps());
+    state.counters["events"] = static_cast<double>(timeline.run().cluster().stepCount());
 }
 BENCHMARK(rewind)->Unit(benchmark::kMillisecond);
 
@@ -105,7 +105,7 @@ void coldJoin(benchmark::State& state) {
         if (!cluster.runUntil(agreed, 1h)) {
             state.SkipWithError("no convergence within an hour");
         }
-        steps += cluster.steps();
+        steps += cluster.stepCount();
         convergenceSeconds = base::toSeconds(cluster.now().time_since_epoch());
         bytes = heapBytes() - before;
         benchmark::DoNotOptimize(unused);

@@ -13,7 +13,7 @@ void readState(base::BytesView state) {
     for (const std::string_view protocol : {"auto", "serf", "alertmanager", "plain"}) {
         const apps::UserState read = apps::decodeUserState(state, protocol);
         if (const auto* serf = std::get_if<apps::SerfPushPull>(&read)) {
-            require(apps::recentEvents(*serf).size() <= state.size());
+            require(apps::recentUserEvents(*serf).size() <= state.size());
         }
     }
 }

@@ -288,7 +288,7 @@ private:
     void command() {
         const swim::CommandId id = ++m_commands;
         m_oracle.commanded(id);
-        m_node->command(m_now, id, anyCommand());
+        m_node->submitCommand(m_now, id, anyCommand());
         drain();
     }
 

@@ -142,7 +142,7 @@ private:
         require(event.incarnation > selfIncarnation || event.incarnation == 0);
         selfIncarnation = event.incarnation;
     }
-    void checkEvent(const swim::Rejected& event) { require(!event.reason.empty()); }
+    void checkEvent(const swim::PeerInputRejected& event) { require(!event.reason.empty()); }
     void checkEvent(const swim::MessageReceived& event) { touch(event.bytes); }
     template <typename Other>
     void checkEvent(const Other&) {}

@@ -8,7 +8,7 @@ namespace {
 /// result.
 class DecodingSink : public wire::PacketSink {
 public:
-    void message(wire::MessageType type, base::BytesView body) override {
+    void onMessage(wire::MessageType type, base::BytesView body) override {
         m_scratch.clear();
         switch (type) {
             case wire::MessageType::Ping:
@@ -31,8 +31,8 @@ public:
                 require(false);
         }
     }
-    void fault(wire::PacketFault, const base::LocalizedText& reason,
-               base::BytesView bytes) override {
+    void onPacketFault(wire::PacketFault, const base::LocalizedText& reason,
+                       base::BytesView bytes) override {
         require(!reason.empty());
         touch(bytes);
     }

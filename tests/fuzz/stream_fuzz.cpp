@@ -46,7 +46,7 @@ Progress decodeInPieces(base::BytesView bytes, std::size_t piece, Role role,
     if (progress == Progress::Done) {
         touchMessage(decoder.message());
     } else {
-        require(!decoder.reason().empty());
+        require(!decoder.faultReason().empty());
     }
     return progress;
 }

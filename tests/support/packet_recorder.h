@@ -11,12 +11,13 @@ namespace swimscope::test {
 /// Records the messages (with their type byte restored) and faults that a packet decoder delivers.
 class PacketRecorder : public wire::PacketSink {
 public:
-    void message(wire::MessageType type, base::BytesView body) override {
+    void onMessage(wire::MessageType type, base::BytesView body) override {
         base::Bytes bytes{static_cast<std::uint8_t>(type)};
         bytes.insert(bytes.end(), body.begin(), body.end());
         messages.push_back(std::move(bytes));
     }
-    void fault(wire::PacketFault fault, const base::LocalizedText&, base::BytesView) override {
+    void onPacketFault(wire::PacketFault fault, const base::LocalizedText&,
+                       base::BytesView) override {
         faults.push_back(fault);
     }
 

@@ -201,7 +201,7 @@ struct FakeMember {
             std::optional<wire::Ping> ping;
             std::string node;
             std::string indirectTarget;
-            void message(wire::MessageType type, base::BytesView body) override {
+            void onMessage(wire::MessageType type, base::BytesView body) override {
                 wire::Scratch scratch;
                 if (type == wire::MessageType::Ping) {
                     const auto read = wire::decodePing(body, scratch);
@@ -214,7 +214,8 @@ struct FakeMember {
                     indirectTarget = read ? std::string(read->node) : "";
                 }
             }
-            void fault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {}
+            void onPacketFault(wire::PacketFault, const base::LocalizedText&,
+                               base::BytesView) override {}
         } sink;
         wire::PacketDecoder decoder;
         decoder.decode(bytes, security, sink);
@@ -263,7 +264,7 @@ private:
         if (!decoder.needsErrResponse()) {
             return {{}, true, {}};
         }
-        return {sealMessage(wire::encoded(wire::Err{decoder.reason()})), true, {}};
+        return {sealMessage(wire::encoded(wire::Err{decoder.faultReason()})), true, {}};
     }
 };
 

@@ -56,7 +56,7 @@ public:
 
     swim::CommandId submit(Host& host, swim::Command command) {
         const swim::CommandId id = ++m_commands;
-        host.node->command(now(), id, std::move(command));
+        host.node->submitCommand(now(), id, std::move(command));
         flush(host.address);
         return id;
     }

@@ -17,7 +17,7 @@ constexpr std::uint32_t kMagic = 0x43535753;
 constexpr std::array<std::uint8_t, 5> kMarker{0x0d, 'S', 'W', 'S', 'C'};
 
 template <typename T>
-void assign(std::string& field, const T& bytes) {
+void assignBytes(std::string& field, const T& bytes) {
     field.assign(reinterpret_cast<const char*>(bytes.data()), bytes.size());
 }
 
@@ -28,12 +28,12 @@ base::Bytes encode(const Envelope& envelope) {
     using std::chrono::microseconds;
     EnvelopePb pb;
     pb.set_magic(kMagic);
-    assign(*pb.mutable_id(), envelope.id);
-    assign(*pb.mutable_sender(), envelope.sender);
+    assignBytes(*pb.mutable_id(), envelope.id);
+    assignBytes(*pb.mutable_sender(), envelope.sender);
     pb.set_sent_at_us(duration_cast<microseconds>(envelope.sentAt.time_since_epoch()).count());
-    assign(*pb.mutable_content_type(), envelope.contentType);
+    assignBytes(*pb.mutable_content_type(), envelope.contentType);
     pb.set_spread(envelope.rebroadcast);
-    assign(*pb.mutable_payload(), envelope.bytes);
+    assignBytes(*pb.mutable_payload(), envelope.bytes);
     base::Bytes out(pb.ByteSizeLong());
     pb.SerializeWithCachedSizesToArray(out.data());
     return out;

@@ -52,7 +52,7 @@ void SerfMembers::handleJoined(base::Instant now, const std::string& name) {
         return;
     }
     if (m_members.size() >= kMaxSerfMembers) {
-        expireReaped(now);
+        pruneReapedMembers(now);
     }
     if (m_members.size() >= kMaxSerfMembers) {
         return;
@@ -87,7 +87,7 @@ void SerfMembers::handleReaped(base::Instant now, const std::string& name) {
     }
 }
 
-void SerfMembers::expireReaped(base::Instant now) {
+void SerfMembers::pruneReapedMembers(base::Instant now) {
     std::erase_if(m_members, [now](const auto& entry) {
         return entry.second.reapedAt && now - *entry.second.reapedAt > kReapedRetention;
     });
@@ -95,7 +95,7 @@ void SerfMembers::expireReaped(base::Instant now) {
 
 std::map<std::string, std::uint64_t> SerfMembers::leftMembers(base::Instant now,
                                                               std::size_t limit) {
-    expireReaped(now);
+    pruneReapedMembers(now);
     std::map<std::string, std::uint64_t> all;
     for (const auto& [name, row] : m_members) {
         if (row.status == SerfStatus::Left && !row.pruned && all.size() < limit) {

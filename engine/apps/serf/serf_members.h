@@ -78,7 +78,7 @@ private:
     IntentAction bufferIntent(base::Instant now, const std::string& name, std::uint64_t ltime,
                               bool leave);
     void expireIntents(base::Instant now);
-    void expireReaped(base::Instant now);
+    void pruneReapedMembers(base::Instant now);
 
     std::string m_self;
     std::map<std::string, Row, std::less<>> m_members;

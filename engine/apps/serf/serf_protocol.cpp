@@ -60,10 +60,10 @@ void SerfProtocol::handleEvent(base::Instant now, const swim::Event& event, AppO
         }
     }
     std::visit([this](const auto& value) { handle(value); }, event);
-    flush(out);
+    flushDeferredOutput(out);
 }
 
-void SerfProtocol::flush(AppOutput& out) {
+void SerfProtocol::flushDeferredOutput(AppOutput& out) {
     m_members.takeChanges(m_deferred.events);
     std::move(m_deferred.events.begin(), m_deferred.events.end(), std::back_inserter(out.events));
     std::move(m_deferred.commands.begin(), m_deferred.commands.end(),
@@ -218,7 +218,7 @@ bool SerfProtocol::handleQuery(base::BytesView bytes) {
                       base::truncateText(query->sourceNode, kMaxDisplayedText),
                       base::truncateText(summarizeQuery(*query), kMaxDisplayedText),
                       conflictingNodeAddress(*query, m_nodeName)});
-    if (matchesFilters(*query, m_nodeName, m_tags.advertised())) {
+    if (matchesFilters(*query, m_nodeName, m_tags.advertisedTags())) {
         answerQuery(*query);
     }
     return true;
@@ -397,14 +397,14 @@ void SerfProtocol::expire(base::Instant now, AppOutput& out) {
     } else if (m_leave == LeaveState::Pausing && now >= m_leaveUntil) {
         m_leave = LeaveState::Ready;
     }
-    flush(out);
+    flushDeferredOutput(out);
 }
 
 base::Bytes SerfProtocol::nodeMeta(std::size_t limit) {
     if (m_rawMeta) {
         return *m_rawMeta;
     }
-    base::Bytes meta = encodeTagMap(m_tags.advertised());
+    base::Bytes meta = encodeTagMap(m_tags.advertisedTags());
     return meta.size() <= limit ? meta : encodeTagMap(m_tags.configured);
 }
 

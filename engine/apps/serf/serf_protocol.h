@@ -91,7 +91,7 @@ private:
     bool recordUserEvent(const SerfUserEvent& event);
     void applyIntentAction(SerfMembers::IntentAction action, base::BytesView message);
     void broadcastJoinIntent();
-    void flush(AppOutput& out);
+    void flushDeferredOutput(AppOutput& out);
 
     std::string m_nodeName;
     LocalTags m_tags;

@@ -82,7 +82,7 @@ base::Result<LabLine> parseProgram(const Tokens& tokens, const session::LabFrame
     for (std::size_t i = 0; i < programs.size(); ++i) {
         const std::string language = lower(programs[i].language);
         if (tokens.size() == 2 && lower(tokens[1]) == language) {
-            return LabLine(ShowProgram{i});
+            return LabLine(ShowExampleProgram{i});
         }
         all += (i > 0 ? ", " : "") + language;
     }

@@ -14,11 +14,11 @@ namespace swimscope::cli {
 struct ShowNodes {};
 /// Request to print one of the example programs that can join the lab as an external node. `index`
 /// selects the program.
-struct ShowProgram {
+struct ShowExampleProgram {
     std::size_t index = 0;
 };
-using LabLine = std::variant<session::LabCommand, session::SessionCommand, ShowNodes, ShowProgram,
-                             session::HelpRequest, session::QuitRequest>;
+using LabLine = std::variant<session::LabCommand, session::SessionCommand, ShowNodes,
+                             ShowExampleProgram, session::HelpRequest, session::QuitRequest>;
 
 /// Parses one line of lab input. Node names are resolved against `frame`, the current snapshot of
 /// the lab.

@@ -55,7 +55,7 @@ private:
     void printExampleProgram(const session::ExampleProgram& program);
     void printError(const std::string& reason);
     void printEvents();
-    bool isBacklogged() const { return m_output.pending() >= kLabHighWater; }
+    bool isOutputBacklogged() const { return m_output.pending() >= kLabHighWater; }
 
     const bool m_json;
     const Stdio m_stdio;
@@ -83,7 +83,7 @@ int LabProgram::run(session::LabSettings settings) {
     while (!m_done) {
         wait();
         printEvents();
-        if (!isBacklogged()) {
+        if (!isOutputBacklogged()) {
             m_output.append(m_nodes.formatChanges(*m_lab->frame()));
         }
         executeLines();
@@ -95,14 +95,14 @@ int LabProgram::run(session::LabSettings settings) {
     m_output.append(m_repeated.takeAll());
     m_lab.reset();
     m_output.finish(m_stdio.signals, m_signaled, kLabFlushTimeout);
-    return exitCodeAfter(m_output.error(), m_stdio.errors, 0);
+    return exitCodeAfterWrite(m_output.error(), m_stdio.errors, 0);
 }
 
 /// Blocks until there is an event, input, output capacity or a signal, or until the next frame
 /// check is due.
 void LabProgram::wait() {
-    std::array<pollfd, 4> fds{{{isBacklogged() ? -1 : m_wakeUp.fd, POLLIN, 0},
-                               {isBacklogged() ? -1 : m_input, POLLIN, 0},
+    std::array<pollfd, 4> fds{{{isOutputBacklogged() ? -1 : m_wakeUp.fd, POLLIN, 0},
+                               {isOutputBacklogged() ? -1 : m_input, POLLIN, 0},
                                {m_stdio.signals, POLLIN, 0},
                                {m_output.pending() > 0 ? m_output.fd() : -1, POLLOUT, 0}}};
     if (!pollOrThrow(fds, kFramePollMs)) {
@@ -163,7 +163,7 @@ void LabProgram::execute(const std::string& line) {
         m_lab->submit(std::move(*command));
     } else if (std::holds_alternative<ShowNodes>(*parsed)) {
         m_output.append(m_nodes.formatAll(*m_lab->frame()));
-    } else if (const auto* program = std::get_if<ShowProgram>(&*parsed)) {
+    } else if (const auto* program = std::get_if<ShowExampleProgram>(&*parsed)) {
         printExampleProgram(m_lab->frame()->joinInfo->programs[program->index]);
     } else if (std::holds_alternative<session::HelpRequest>(*parsed)) {
         printHelp();
@@ -190,7 +190,7 @@ void LabProgram::printError(const std::string& reason) {
 
 void LabProgram::printEvents() {
     events::EventBatch batch;
-    while (!isBacklogged() && m_lab->takeEvents(batch)) {
+    while (!isOutputBacklogged() && m_lab->takeEvents(batch)) {
         for (const events::EventRecord& report : batch.records) {
             if (const auto* started = std::get_if<events::SessionStarted>(&report.event)) {
                 m_name = started->name;

@@ -84,7 +84,7 @@ private:
     /// Prints a warning about lost output, even if the output is backlogged.
     void printLossWarning(const events::EventRecord& at, const std::string& message);
     void flush();
-    bool isBacklogged() const { return m_output.pending() >= kHighWater; }
+    bool isOutputBacklogged() const { return m_output.pending() >= kHighWater; }
     bool isDone() const;
     void quit();
 
@@ -128,11 +128,11 @@ int NodeProgram::run(const session::LiveSettings& settings) {
         executeLines();
         printEvents();
         print(m_repeated.takeDue(Clock::now()));
-        m_interrupted = isBacklogged();
+        m_interrupted = isOutputBacklogged();
         flush();
     }
     m_session.reset();
-    return exitCodeAfter(m_output.error(), m_stdio.errors, 0);
+    return exitCodeAfterWrite(m_output.error(), m_stdio.errors, 0);
 }
 
 bool NodeProgram::isDone() const {
@@ -147,13 +147,13 @@ bool NodeProgram::isDone() const {
 /// Blocks until there is an event, input, output capacity or a signal. Events and input are paused
 /// while the output is backlogged, but signals never are.
 void NodeProgram::wait() {
-    const bool behind = isBacklogged();
+    const bool behind = isOutputBacklogged();
     const bool more = m_output.pending() > 0 && !m_readerGone;
     std::array<pollfd, 4> fds{{{behind && !m_quitting ? -1 : m_wakeUp.fd, POLLIN, 0},
                                {behind ? -1 : m_input, POLLIN, 0},
                                {m_stdio.signals, POLLIN, 0},
                                {more ? m_output.fd() : -1, POLLOUT, 0}}};
-    int timeout = m_quitting ? kQuittingPollMs : m_repeated.timeout(Clock::now());
+    int timeout = m_quitting ? kQuittingPollMs : m_repeated.waitTimeoutMs(Clock::now());
     if (m_interrupted && !behind) {
         timeout = 0;
     }
@@ -201,7 +201,7 @@ void NodeProgram::readInput() {
 }
 
 void NodeProgram::executeLines() {
-    while (!isBacklogged() && !m_quitting) {
+    while (!isOutputBacklogged() && !m_quitting) {
         const auto line = m_lines.next();
         if (!line) {
             return;
@@ -254,7 +254,7 @@ void NodeProgram::printEvents() {
     // During shutdown, keep reading events even if the output is backlogged, so that the
     // SessionEnded event is not missed. print() drops the lines that do not fit in the output
     // buffer.
-    while (!isBacklogged() || m_quitting) {
+    while (!isOutputBacklogged() || m_quitting) {
         if (m_printed == m_batch.records.size()) {
             m_printed = 0;
             if (!m_session->takeEvents(m_batch)) {
@@ -309,7 +309,7 @@ void NodeProgram::printEvent(const events::EventRecord& report) {
 }
 
 void NodeProgram::print(const std::string& text) {
-    if (m_quitting && isBacklogged()) {
+    if (m_quitting && isOutputBacklogged()) {
         m_dropped += static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
     } else if (!m_readerGone) {
         const bool few = m_output.pending() < kFlushThreshold;

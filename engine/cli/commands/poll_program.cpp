@@ -74,27 +74,28 @@ private:
     using Id = swim::CommandId;
 
     void collectFinalMetrics();
-    void begin();
+    void startPolling();
     void beginRound();
     void wait();
-    void process();
+    void processEvents();
     void handle(const events::EventRecord& report);
     void onEvent(const poller::PollerEvent& event);
     void onDiagnosis(const events::EndpointDiagnosed& diagnosed, const events::EventRecord& report);
-    void onResult(const swim::CommandResult& result, const events::EventRecord& report);
+    void onCommandResult(const swim::CommandResult& result, const events::EventRecord& report);
     void onPollResult(const swim::CommandResult& result);
-    void afterFirstPoll();
+    void startFollowUpProbes();
     void diagnose(const std::string& address);
-    void endRound(const events::EventRecord& report);
+    void finishOrExtendRound(const events::EventRecord& report);
     bool scheduleRecheck(const events::EventRecord& report);
     bool beginPingWait();
     void finishRound();
     bool isBusy() const {
-        return !m_fetches.empty() || !m_checks.empty() || m_measurement == Measurement::Running;
+        return !m_fetches.empty() || !m_checks.empty() ||
+               m_measurement == ConnectivityCheckState::Running;
     }
     void print(const std::string& text);
     void showProgress(std::size_t finished, std::size_t all, const char* unit);
-    int timeout() const;
+    int waitTimeoutMs() const;
     int exitCode() const;
     Id submit(poller::PollerCommand command) { return m_session->submit(std::move(command)); }
 
@@ -115,8 +116,8 @@ private:
     std::set<Id> m_checks;
     std::optional<Id> m_pollId;
     std::optional<Id> m_measurementId;
-    enum class Measurement : std::uint8_t { None, Running, Done, Refused };
-    Measurement m_measurement = Measurement::None;
+    enum class ConnectivityCheckState : std::uint8_t { None, Running, Done, Refused };
+    ConnectivityCheckState m_measurement = ConnectivityCheckState::None;
     std::size_t m_linksSeen = 0;
     std::size_t m_members = 0;
     bool m_firstPollDone = false;
@@ -162,10 +163,10 @@ int PollProgram::run() {
     if (m_options.duration) {
         m_end = Clock::now() + *m_options.duration;
     }
-    begin();
+    startPolling();
     while (!m_done) {
         wait();
-        process();
+        processEvents();
     }
     m_progress.finish();
     if (m_options.sendsPings()) {
@@ -176,7 +177,7 @@ int PollProgram::run() {
     if (!m_readerGone) {
         m_output.finish(m_stdio.signals, m_signaled, kPollFlushTimeout);
     }
-    return exitCodeAfter(m_output.error(), m_stdio.errors, exitCode());
+    return exitCodeAfterWrite(m_output.error(), m_stdio.errors, exitCode());
 }
 
 /// Stops the poller and passes its final traffic counters to the printer. The periodic counters can
@@ -201,7 +202,7 @@ void PollProgram::collectFinalMetrics() {
     } while (pollOrThrow(wakeUp, kFinalMetricsTimeoutMs) && wakeUp[0].revents != 0);
 }
 
-void PollProgram::begin() {
+void PollProgram::startPolling() {
     if (m_options.subcommand == PollSubcommand::Members ||
         m_options.subcommand == PollSubcommand::Doctor) {
         return beginRound();
@@ -219,7 +220,7 @@ void PollProgram::beginRound() {
     }
     m_answeredThisRound = false;
     if (m_options.subcommand == PollSubcommand::Connectivity) {
-        m_measurement = Measurement::Running;
+        m_measurement = ConnectivityCheckState::Running;
         m_linksSeen = 0;
         m_measurementId = submit(poller::MeasureConnectivity{});
         return;
@@ -233,7 +234,7 @@ void PollProgram::beginRound() {
     }
 }
 
-int PollProgram::timeout() const {
+int PollProgram::waitTimeoutMs() const {
     if (m_interrupted && m_output.pending() < kPollHighWater) {
         return 0;
     }
@@ -256,7 +257,7 @@ void PollProgram::wait() {
     std::array<pollfd, 3> fds{{{behind ? -1 : m_wakeUp.fd, POLLIN, 0},
                                {m_stdio.signals, POLLIN, 0},
                                {more ? m_output.fd() : -1, POLLOUT, 0}}};
-    if (!pollOrThrow(fds, timeout())) {
+    if (!pollOrThrow(fds, waitTimeoutMs())) {
         return;
     }
     if (fds[0].revents != 0) {
@@ -268,7 +269,7 @@ void PollProgram::wait() {
     }
 }
 
-void PollProgram::process() {
+void PollProgram::processEvents() {
     const auto now = Clock::now();
     if (m_end && now >= *m_end) {
         m_done = true;
@@ -313,7 +314,7 @@ void PollProgram::handle(const events::EventRecord& report) {
         }
     } else if (const auto* swimEvent = std::get_if<swim::Event>(&report.event)) {
         if (const auto* result = std::get_if<swim::CommandResult>(swimEvent)) {
-            onResult(*result, report);
+            onCommandResult(*result, report);
         }
     }
 }
@@ -371,7 +372,8 @@ void PollProgram::onDiagnosis(const events::EndpointDiagnosed& diagnosed,
     }
 }
 
-void PollProgram::onResult(const swim::CommandResult& result, const events::EventRecord& report) {
+void PollProgram::onCommandResult(const swim::CommandResult& result,
+                                  const events::EventRecord& report) {
     if (m_pollId == result.id) {
         onPollResult(result);
         if (m_options.subcommand == PollSubcommand::Connectivity && m_firstPollDone) {
@@ -387,7 +389,7 @@ void PollProgram::onResult(const swim::CommandResult& result, const events::Even
         }
         m_fetches.erase(fetch);
     } else if (m_measurementId == result.id) {
-        m_measurement = result.ok ? Measurement::Done : Measurement::Refused;
+        m_measurement = result.ok ? ConnectivityCheckState::Done : ConnectivityCheckState::Refused;
         if (!result.ok) {
             writeText(m_stdio.errors, "swimscope-node: " + printable(result.text) + "\n");
         }
@@ -395,7 +397,7 @@ void PollProgram::onResult(const swim::CommandResult& result, const events::Even
         return;
     }
     if (!isBusy()) {
-        endRound(report);
+        finishOrExtendRound(report);
     }
 }
 
@@ -408,11 +410,11 @@ void PollProgram::onPollResult(const swim::CommandResult& result) {
     }
     m_diagnosed.clear();
     if (!std::exchange(m_firstPollDone, true)) {
-        afterFirstPoll();
+        startFollowUpProbes();
     }
 }
 
-void PollProgram::afterFirstPoll() {
+void PollProgram::startFollowUpProbes() {
     if (m_options.sendsPings() && m_options.interval) {
         submit(poller::SampleGossip{m_options.perSecond});
         submit(poller::RunReverseProbes{});
@@ -451,11 +453,11 @@ bool PollProgram::scheduleRecheck(const events::EventRecord& report) {
     return true;
 }
 
-void PollProgram::endRound(const events::EventRecord& report) {
+void PollProgram::finishOrExtendRound(const events::EventRecord& report) {
     m_progress.finish();
     if (std::exchange(m_retry.keySwitched, false)) {
         m_diagnosed.clear();
-        return begin();
+        return startPolling();
     }
     if (scheduleRecheck(report)) {
         return;
@@ -537,7 +539,9 @@ int PollProgram::exitCode() const {
     if (!m_answered && !m_answeredThisRound) {
         return kExitUnreachable;
     }
-    return m_printer.isHealthy() && m_measurement != Measurement::Refused ? 0 : kExitFindings;
+    return m_printer.isHealthy() && m_measurement != ConnectivityCheckState::Refused
+               ? 0
+               : kExitFindings;
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 
 namespace swimscope::cli {
 
-void declareKeys(CLI::App& app, session::KeySources& sources) {
+void declareKeyOptions(CLI::App& app, session::KeySources& sources) {
     // Each option takes exactly one value. Otherwise it would also consume a positional address
     // argument that follows it.
     app.add_option("--key", sources.keys,

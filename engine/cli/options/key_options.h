@@ -15,6 +15,6 @@ inline constexpr const char* kKeyPrivacyNote =
 
 /// Declares --key and --key-file, which are the same for every subcommand that connects to a
 /// cluster.
-void declareKeys(CLI::App& app, session::KeySources& sources);
+void declareKeyOptions(CLI::App& app, session::KeySources& sources);
 
 }  // namespace swimscope::cli

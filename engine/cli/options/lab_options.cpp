@@ -46,7 +46,7 @@ void declareLabOptions(CLI::App& app, LabProgramOptions& options, RawLabOptions&
     app.add_option("--app", settings.app,
                    "Select the application that the nodes run with --live (default: plain)")
         ->type_name("plain|serf");
-    declareKeys(app, raw.keys);
+    declareKeyOptions(app, raw.keys);
     app.add_option("--label", settings.label, "Set the cluster label");
     app.add_flag("--json", options.json, "Print one JSON object per line");
     app.footer(
@@ -91,7 +91,7 @@ base::Status readNodeOptions(const RawLabOptions& raw, session::LabSettings& set
 
 ParsedLabOptions parseLabOptions(std::vector<std::string> arguments,
                                  const std::optional<std::string>& keysFromEnvironment) {
-    CLI::App app(kLab.description, kLab.program());
+    CLI::App app(kLab.description, kLab.programName());
     LabProgramOptions options;
     RawLabOptions raw;
     declareLabOptions(app, options, raw);

@@ -27,7 +27,7 @@ struct RawNodeOptions {
 };
 
 void declareSecurityOptions(CLI::App& app, session::LiveSettings& settings, RawNodeOptions& raw) {
-    declareKeys(app, raw.keys);
+    declareKeyOptions(app, raw.keys);
     app.add_flag_callback(
         "--no-verify-incoming", [&settings] { settings.verifyIncoming = false; },
         "Accept unencrypted traffic, for enabling encryption on a running cluster");

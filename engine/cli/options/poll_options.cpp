@@ -55,7 +55,7 @@ void declarePollOptions(CLI::App& app, PollProgramOptions& options, RawPollOptio
     session::LiveSettings& settings = options.settings;
     const PollHelp& help = kHelp[static_cast<std::size_t>(options.subcommand)];
     app.add_option("address", settings.seeds, help.addresses)->type_name("HOST[:PORT]")->required();
-    declareKeys(app, raw.keys);
+    declareKeyOptions(app, raw.keys);
     app.add_option("--label", settings.label, "Set the cluster label (default: none)");
     app.add_flag("--skip-inbound-label-check", settings.skipInboundLabelCheck,
                  "Expect incoming traffic without a label, for use behind a proxy that removes it");
@@ -182,7 +182,7 @@ base::Status applyRawOptions(const RawPollOptions& raw, PollProgramOptions& opti
 ParsedPollOptions parsePollOptions(PollSubcommand subcommand, std::vector<std::string> arguments,
                                    const std::optional<std::string>& keysFromEnvironment) {
     const Subcommand& info = kHelp[static_cast<std::size_t>(subcommand)].subcommand;
-    CLI::App app(info.description, info.program());
+    CLI::App app(info.description, info.programName());
     PollProgramOptions options;
     options.subcommand = subcommand;
     RawPollOptions raw;

@@ -12,7 +12,7 @@ struct Subcommand {
     /// One-sentence description for the program's help and the subcommand's help.
     const char* description;
 
-    std::string program() const { return std::string("swimscope-node ") + name; }
+    std::string programName() const { return std::string("swimscope-node ") + name; }
 };
 
 inline constexpr Subcommand kMembers{"members", "Print the member list of one or more nodes."};

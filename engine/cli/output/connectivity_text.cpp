@@ -33,8 +33,8 @@ std::string cellText(const poller::LinkProbed* link) {
     return buffer.data();
 }
 
-const poller::LinkProbed* find(const LinkMap& links, const std::string& from,
-                               const std::string& to) {
+const poller::LinkProbed* findLink(const LinkMap& links, const std::string& from,
+                                   const std::string& to) {
     const auto found = links.find({from, to});
     return found == links.end() ? nullptr : &found->second;
 }
@@ -47,7 +47,7 @@ std::string matrixText(const LinkMap& links, const std::set<std::string>& names)
     for (const std::string& from : names) {
         std::vector<std::string> row{printableName(from)};
         for (const std::string& to : names) {
-            row.push_back(from == to ? "-" : cellText(find(links, from, to)));
+            row.push_back(from == to ? "-" : cellText(findLink(links, from, to)));
         }
         rows.push_back(std::move(row));
     }
@@ -68,7 +68,7 @@ std::string failedLinkText(const poller::LinkProbed& link) {
 
 /// Returns true if the reverse direction has a different result.
 bool isAsymmetric(const LinkMap& links, const poller::LinkProbed& link) {
-    const poller::LinkProbed* back = find(links, link.to, link.from);
+    const poller::LinkProbed* back = findLink(links, link.to, link.from);
     return back != nullptr &&
            (back->verdict != link.verdict || back->oneWayDelivered != link.oneWayDelivered);
 }

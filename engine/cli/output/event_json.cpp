@@ -26,8 +26,8 @@ const char* severityName(events::SessionNotice::Severity severity) {
     return "info";
 }
 
-const char* transportName(swim::Via via) {
-    return via == swim::Via::Packet ? "udp" : "tcp";
+const char* transportName(swim::MessageTransport via) {
+    return via == swim::MessageTransport::Packet ? "udp" : "tcp";
 }
 
 const char* kindName(swim::ProbeKind kind) {
@@ -79,7 +79,7 @@ public:
     std::string operator()(const swim::NodeUpdated& e) {
         return memberLine("updated", e.member).finish();
     }
-    std::string operator()(const swim::Conflict& e) {
+    std::string operator()(const swim::NodeNameConflict& e) {
         return memberLine("conflict", e.existing).add("other", e.other.toString()).finish();
     }
     std::string operator()(const swim::NodeReaped& e) {
@@ -142,7 +142,7 @@ public:
             .add("stateBytes", std::uint64_t{e.userStateBytes})
             .finish();
     }
-    std::string operator()(const swim::Rejected& e) {
+    std::string operator()(const swim::PeerInputRejected& e) {
         JsonLine line = beginLine("rejected");
         if (!e.from.ip.empty()) {
             line.add("address", e.from.toString());

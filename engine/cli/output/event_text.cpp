@@ -68,7 +68,7 @@ struct TextWriter {
     std::string operator()(const swim::NodeUpdated& e) {
         return "updated    " + formatMember(e.member) + tagsText(e.member);
     }
-    std::string operator()(const swim::Conflict& e) {
+    std::string operator()(const swim::NodeNameConflict& e) {
         return "conflict   " + formatMember(e.existing) + " is also claimed by " +
                e.other.toString();
     }
@@ -112,7 +112,7 @@ struct TextWriter {
         return "health     score " + std::to_string(e.score);
     }
     std::string operator()(const swim::PushPullDone&) { return {}; }
-    std::string operator()(const swim::Rejected& e) {
+    std::string operator()(const swim::PeerInputRejected& e) {
         return "rejected   " + (e.from.ip.empty() ? "" : e.from.toString() + ": ") +
                printable(e.reason);
     }

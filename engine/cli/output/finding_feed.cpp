@@ -64,7 +64,7 @@ std::string formatFindingChanges(const diagnosis::ClusterStatus& before,
 }
 
 std::string FindingFeed::update(const diagnosis::ClusterStatusRef& status, const WallAnchor& at) {
-    const WallAnchor now = m_wall.stabilize(at);
+    const WallAnchor now = m_wall.removeJitter(at);
     const diagnosis::ClusterStatusRef before = std::exchange(m_status, status);
     return formatFindingChanges(*before, *m_status, now, m_json);
 }
@@ -73,7 +73,7 @@ void FindingFeed::finishRound(const WallAnchor& at,
                               const std::function<void(const std::string&)>& print) {
     if (m_json) {
         printVerdicts(std::exchange(m_lastRound, m_status->members), *m_status,
-                      m_wall.stabilize(at), print);
+                      m_wall.removeJitter(at), print);
     }
 }
 

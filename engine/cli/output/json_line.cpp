@@ -33,14 +33,14 @@ constexpr std::array<bool, 256> kPlainChars = [] {
     return plain;
 }();
 
-bool isPlainChar(char ch) {
+bool isJsonSafeChar(char ch) {
     return kPlainChars[static_cast<std::uint8_t>(ch)];
 }
 
-bool isPlain(std::string_view text) {
+bool needsNoEscaping(std::string_view text) {
     bool plain = true;
     for (const char ch : text) {
-        plain &= isPlainChar(ch);
+        plain &= isJsonSafeChar(ch);
     }
     return plain;
 }
@@ -49,14 +49,15 @@ bool isPlain(std::string_view text) {
 void append(std::string& out, std::string_view text) {
     out += '"';
     // Fast path: most strings need no escaping.
-    if (isPlain(text)) {
+    if (needsNoEscaping(text)) {
         out += text;
         out += '"';
         return;
     }
     const bool latin = base::isLatinSpoof(text);
     while (!text.empty()) {
-        const auto plain = std::find_if_not(text.begin(), text.end(), isPlainChar) - text.begin();
+        const auto plain =
+            std::find_if_not(text.begin(), text.end(), isJsonSafeChar) - text.begin();
         out += text.substr(0, static_cast<std::size_t>(plain));
         text.remove_prefix(static_cast<std::size_t>(plain));
         if (text.empty()) {
@@ -186,7 +187,7 @@ const std::string& MemberLineBuilder::build(std::string_view node,
     m_line.resize(m_prefixLength);
     // Fast path for the common case. IPv6 addresses may contain an interface name that needs
     // escaping.
-    if (isPlain(node) && address && address->ip.isV4()) {
+    if (needsNoEscaping(node) && address && address->ip.isV4()) {
         m_line += node;
         m_line += std::string_view(R"(","address":")");
         address->appendTo(m_line);

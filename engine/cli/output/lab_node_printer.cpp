@@ -44,7 +44,7 @@ const char* reportedStateName(const std::optional<swim::State>& state) {
     return "";
 }
 
-std::uint32_t countVotes(const std::array<std::uint32_t, 4>& votes, swim::State state) {
+std::uint32_t countForState(const std::array<std::uint32_t, 4>& votes, swim::State state) {
     return votes[static_cast<std::size_t>(state)];
 }
 
@@ -106,8 +106,8 @@ std::string LabNodePrinter::formatLine(const session::LabFrame& frame, std::size
         text += now.external ? "external, " : "";
         text += std::string(actualStateName(now.truth)) + ", reported as " +
                 reportedStateName(now.reported);
-        const std::uint32_t dead = countVotes(now.votes, swim::State::Dead);
-        const std::uint32_t suspect = countVotes(now.votes, swim::State::Suspect);
+        const std::uint32_t dead = countForState(now.votes, swim::State::Dead);
+        const std::uint32_t suspect = countForState(now.votes, swim::State::Suspect);
         text += ", suspected by " + std::to_string(suspect) + ", marked dead by " +
                 std::to_string(dead);
         for (const auto& [name, state] : now.nonAlive) {
@@ -123,9 +123,9 @@ std::string LabNodePrinter::formatLine(const session::LabFrame& frame, std::size
         .add("reportedState", reportedStateName(now.reported));
     json.add("incarnation", frame.nodes[index].incarnation);
     json.add("health", frame.nodes[index].health);
-    json.add("suspect", countVotes(now.votes, swim::State::Suspect));
-    json.add("dead", countVotes(now.votes, swim::State::Dead));
-    json.add("left", countVotes(now.votes, swim::State::Left));
+    json.add("suspect", countForState(now.votes, swim::State::Suspect));
+    json.add("dead", countForState(now.votes, swim::State::Dead));
+    json.add("left", countForState(now.votes, swim::State::Left));
     if (now.polled) {
         json.add("notAlive", now.nonAlive);
     }

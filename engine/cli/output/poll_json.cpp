@@ -82,7 +82,7 @@ struct AppStateJsonWriter {
                                 .add("queryClock", state.queryLTime)
                                 .add("left", state.leftMembers)
                                 .finish();
-        for (const apps::SerfEventSlot& slot : apps::recentEvents(state)) {
+        for (const apps::SerfEventSlot& slot : apps::recentUserEvents(state)) {
             for (const apps::SerfSlotEvent& event : slot.events) {
                 lines += beginLine("userEvent", wall)
                              .add("observer", view.observer)
@@ -145,7 +145,7 @@ struct AppStateJsonWriter {
     }
 };
 
-const char* gossipName(poller::GossipKind kind) {
+const char* gossipKindName(poller::GossipKind kind) {
     switch (kind) {
         case poller::GossipKind::Alive:
             return "alive";
@@ -184,7 +184,7 @@ std::string_view diagnosisVerdictName(const diagnosis::EndpointDiagnosis& findin
     }
 }
 
-std::string_view inboundName(diagnosis::InboundStatus inbound) {
+std::string_view inboundStatusName(diagnosis::InboundStatus inbound) {
     switch (inbound) {
         case diagnosis::InboundStatus::NotRequested:
             return "not requested";
@@ -230,7 +230,7 @@ struct PollerEventJsonWriter {
     }
     std::string operator()(const poller::GossipReceived& e) const {
         JsonLine json = beginLine("gossip", wall);
-        json.add("kind", gossipName(e.kind)).add("sender", e.sender);
+        json.add("kind", gossipKindName(e.kind)).add("sender", e.sender);
         if (e.kind != poller::GossipKind::User) {
             json.add("node", e.node).add("incarnation", e.incarnation);
         }
@@ -340,7 +340,7 @@ std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, WallTime 
         .add("evidence", evidence)
         .add("bytes", base::toHex(finding.bytes))
         .add("advice", finding.advice.english())
-        .add("inboundUdp", inboundName(finding.inbound))
+        .add("inboundUdp", inboundStatusName(finding.inbound))
         .add("joinAdvice", finding.joinAdvice.english())
         .finish();
 }

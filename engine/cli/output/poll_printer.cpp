@@ -41,7 +41,7 @@ PollPrinter::PollPrinter(const PollProgramOptions& options)
       m_repeatFilter(options.json) {}
 
 std::string PollPrinter::handle(const events::EventRecord& report) {
-    const WallAnchor now = m_wall.stabilize({report.instant, report.wallTime});
+    const WallAnchor now = m_wall.removeJitter({report.instant, report.wallTime});
     m_lastEvent = now;
     if (const auto* event = std::get_if<poller::PollerEvent>(&report.event)) {
         return onEvent(*event, report);
@@ -135,7 +135,7 @@ std::string PollPrinter::tableText(const PingResults& pings) const {
 
 std::string PollPrinter::finishRound(WallTime wall, base::Instant now) {
     m_roundPrinted = true;
-    m_complete = isComplete();
+    m_complete = isResultComplete();
     std::string text = m_json ? roundJson({now, wall}) : roundText(m_pings);
     if (!m_json) {
         const std::string comparable =
@@ -196,7 +196,7 @@ std::string PollPrinter::formatDiagnosis(const diagnosis::EndpointDiagnosis& fin
 }
 
 /// Returns true if every request of this round got a complete response.
-bool PollPrinter::isComplete() const {
+bool PollPrinter::isResultComplete() const {
     switch (m_subcommand) {
         case PollSubcommand::Members:
             return m_unanswered.empty() &&

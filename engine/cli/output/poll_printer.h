@@ -68,7 +68,7 @@ private:
     std::string roundJson(const WallAnchor& now) const;
     std::string roundText(const PingResults& pings) const;
     std::string tableText(const PingResults& pings) const;
-    bool isComplete() const;
+    bool isResultComplete() const;
 
     const PollSubcommand m_subcommand;
     const bool m_json;

@@ -71,7 +71,7 @@ struct AppStateTextWriter {
                            std::to_string(state.queryLTime) + "; " +
                            pluralize(state.leftMembers.size(), "node") + " marked as left\n";
         std::size_t left = kMaxListedRows;
-        for (const apps::SerfEventSlot& slot : apps::recentEvents(state)) {
+        for (const apps::SerfEventSlot& slot : apps::recentUserEvents(state)) {
             for (const apps::SerfSlotEvent& event : slot.events) {
                 if (left-- == 0) {
                     return text + "  ...\n";

@@ -47,13 +47,13 @@ struct SeriesKeyVisitor {
         return std::visit(*this, event);
     }
     SeriesKey operator()(const apps::AppEvent& event) const { return std::visit(*this, event); }
-    SeriesKey operator()(const swim::Rejected& e) const {
+    SeriesKey operator()(const swim::PeerInputRejected& e) const {
         return {templateKey(e.reason.phrase()), e.from.ip.toString()};
     }
     SeriesKey operator()(const poller::InputRejected& e) const {
         return {templateKey(e.reason.phrase()), e.from.ip.toString()};
     }
-    SeriesKey operator()(const swim::Conflict& e) const {
+    SeriesKey operator()(const swim::NodeNameConflict& e) const {
         return {"conflict", std::string(e.existing.name())};
     }
     /// Groups user messages for rate limiting. Only empty or identical messages count as repeats,
@@ -109,7 +109,7 @@ std::string RepeatFilter::takeDue(Clock::time_point now) {
     return text;
 }
 
-int RepeatFilter::timeout(Clock::time_point now) const {
+int RepeatFilter::waitTimeoutMs(Clock::time_point now) const {
     const auto left = m_next ? std::chrono::ceil<std::chrono::milliseconds>(*m_next - now)
                              : std::chrono::milliseconds(-1);
     return static_cast<int>(m_next ? std::max<long long>(left.count(), 0) : -1);

@@ -44,7 +44,7 @@ private:
         json.add("verdict", verdict.disputed ? "disputed" : state)
             .add("state", state)
             .add("unread", verdict.indirect)
-            .add("since", isoTime(m_now.at(member.since())))
+            .add("since", isoTime(m_now.toWallTime(member.verdictSince())))
             .add("sinceBefore", member.isStartTimeEstimated())
             .add("agree", member.agreeingObserverCount())
             .add("of", member.observerCount())
@@ -108,13 +108,13 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
         .add("evidence", base::english(finding.evidence))
         .add("advice", finding.advice.english())
         .add("nodes", finding.nodes)
-        .add("since", isoTime(now.at(finding.since)))
+        .add("since", isoTime(now.toWallTime(finding.since)))
         .add("sinceBefore", finding.isStartTimeEstimated)
         .add("ageMs", base::toMilliseconds(now.instant - finding.since));
     if (!finding.until) {
         return json.finish();
     }
-    const std::string until = isoTime(now.at(*finding.until));
+    const std::string until = isoTime(now.toWallTime(*finding.until));
     return json.add("until", until).finish() + beginLine("findingResolved", now)
                                                    .add("cause", cause)
                                                    .add("kind", cause)
@@ -134,7 +134,7 @@ std::string changeJson(const diagnosis::Change& change, const WallAnchor& now) {
     }
     JsonLine json = beginLine("change", now);
     json.add("kind", diagnosis::changeName(change.kind))
-        .add("occurredAt", isoTime(now.at(change.at)))
+        .add("occurredAt", isoTime(now.toWallTime(change.at)))
         .add("severity", diagnosis::severityName(change.severity));
     addIfNotEmpty(json, "node", change.node);
     return json.add("text", change.text.english()).finish();

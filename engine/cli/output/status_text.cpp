@@ -74,7 +74,7 @@ std::vector<std::string> makeRow(const diagnosis::MemberStatus& member, const Wa
         verdictText(member.nodeVerdict()),
         std::to_string(member.agreeingObserverCount()) + "/" +
             std::to_string(member.observerCount()),
-        now ? formatSinceTime(member.since(), member.isStartTimeEstimated(), *now) : "",
+        now ? formatSinceTime(member.verdictSince(), member.isStartTimeEstimated(), *now) : "",
         member.wasEverListed() ? metadataText(member.identity()->meta(), member.ringTags()) : ""};
 }
 
@@ -102,7 +102,8 @@ std::string disagreementText(const diagnosis::ViewMatrix& views, std::size_t mem
 }  // namespace
 
 std::string formatSinceTime(base::Instant since, bool isUpperBound, const WallAnchor& now) {
-    return (isUpperBound ? "since before " : "since ") + timeOfDay(now.at(since)).substr(0, 8);
+    return (isUpperBound ? "since before " : "since ") +
+           timeOfDay(now.toWallTime(since)).substr(0, 8);
 }
 
 std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor& now,

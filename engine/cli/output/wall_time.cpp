@@ -18,7 +18,7 @@ std::time_t toTimeT(std::chrono::system_clock::time_point wall) {
     return std::chrono::system_clock::to_time_t(std::chrono::floor<std::chrono::seconds>(wall));
 }
 
-std::string format(const std::tm& parts, const char* pattern) {
+std::string formatCalendarTime(const std::tm& parts, const char* pattern) {
     std::array<char, 64> buffer{};
     const std::size_t size = std::strftime(buffer.data(), buffer.size(), pattern, &parts);
     return std::string(buffer.data(), size);
@@ -32,12 +32,13 @@ std::string formatFraction(std::chrono::system_clock::time_point wall) {
 
 }  // namespace
 
-WallAnchor WallClockMapper::stabilize(const WallAnchor& reading) {
+WallAnchor WallClockMapper::removeJitter(const WallAnchor& reading) {
     constexpr auto kMinJump = std::chrono::seconds(1);
-    if (!m_first || std::chrono::abs(m_first->at(reading.instant) - reading.wall) > kMinJump) {
+    if (!m_first ||
+        std::chrono::abs(m_first->toWallTime(reading.instant) - reading.wall) > kMinJump) {
         m_first = reading;
     }
-    return {reading.instant, m_first->at(reading.instant)};
+    return {reading.instant, m_first->toWallTime(reading.instant)};
 }
 
 /// Formats the digits directly, because every line has a timestamp and the C library would double
@@ -67,7 +68,7 @@ std::string timeOfDay(std::chrono::system_clock::time_point wall) {
     const std::time_t seconds = toTimeT(wall);
     std::tm parts{};
     localtime_r(&seconds, &parts);
-    return format(parts, "%H:%M:%S") + formatFraction(wall);
+    return formatCalendarTime(parts, "%H:%M:%S") + formatFraction(wall);
 }
 
 }  // namespace swimscope::cli

@@ -19,7 +19,7 @@ struct WallAnchor {
     base::Instant instant{};
     std::chrono::system_clock::time_point wall;
 
-    std::chrono::system_clock::time_point at(base::Instant when) const {
+    std::chrono::system_clock::time_point toWallTime(base::Instant when) const {
         return wall +
                std::chrono::duration_cast<std::chrono::system_clock::duration>(when - instant);
     }
@@ -29,7 +29,7 @@ struct WallAnchor {
 /// reading until the wall clock jumps, so that an instant always prints as the same time.
 class WallClockMapper {
 public:
-    WallAnchor stabilize(const WallAnchor& reading);
+    WallAnchor removeJitter(const WallAnchor& reading);
 
 private:
     std::optional<WallAnchor> m_first;

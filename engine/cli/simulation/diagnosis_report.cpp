@@ -26,13 +26,13 @@ std::string formatNumber(double value) {
 std::vector<std::string> scoreCells(const std::string& name, const sim::DiagnosisScore& score) {
     return {name,
             std::to_string(score.incidents),
-            formatPercent(score.fraction(score.rankedFirst)),
-            formatPercent(score.fraction(score.identified)),
-            formatPercent(score.fraction(score.withFalseFindings)),
+            formatPercent(score.fractionOfIncidents(score.rankedFirst)),
+            formatPercent(score.fractionOfIncidents(score.identified)),
+            formatPercent(score.fractionOfIncidents(score.withFalseFindings)),
             std::to_string(score.harmfulAdvice),
             std::to_string(score.missed),
             formatPercent(score.verdictAccuracy()),
-            formatPercent(score.affectedAccuracy())};
+            formatPercent(score.affectedNodeAccuracy())};
 }
 
 std::string causeTable(const sim::DiagnosisStudy& study) {
@@ -67,13 +67,13 @@ std::string joinCauseNames(const std::vector<diagnosis::CauseCode>& causes) {
 
 void addScore(JsonLine& line, const sim::DiagnosisScore& score) {
     line.add("incidents", std::uint64_t{score.incidents})
-        .add("rankedFirst", score.fraction(score.rankedFirst))
-        .add("identified", score.fraction(score.identified))
-        .add("noisy", score.fraction(score.withFalseFindings))
+        .add("rankedFirst", score.fractionOfIncidents(score.rankedFirst))
+        .add("identified", score.fractionOfIncidents(score.identified))
+        .add("noisy", score.fractionOfIncidents(score.withFalseFindings))
         .add("harmfulAdvice", std::uint64_t{score.harmfulAdvice})
         .add("missed", std::uint64_t{score.missed})
         .add("verdictAccuracy", score.verdictAccuracy())
-        .add("affectedAccuracy", score.affectedAccuracy());
+        .add("affectedAccuracy", score.affectedNodeAccuracy());
 }
 
 /// Returns the JSON object without its trailing newline.
@@ -169,7 +169,7 @@ std::string incidentText(const sim::IncidentResult& result,
     return text + "False findings: " + std::to_string(result.falseFindings) +
            ", harmful advice: " + std::to_string(result.harmfulAdvice) +
            ", verdict accuracy: " + formatPercent(score.verdictAccuracy()) +
-           ", for affected nodes: " + formatPercent(score.affectedAccuracy()) + "\n";
+           ", for affected nodes: " + formatPercent(score.affectedNodeAccuracy()) + "\n";
 }
 
 }  // namespace swimscope::cli

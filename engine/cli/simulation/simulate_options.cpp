@@ -13,7 +13,7 @@
 namespace swimscope::cli {
 
 ParsedSimulateOptions parseSimulateOptions(std::vector<std::string> arguments) {
-    CLI::App app(kSimulate.description, kSimulate.program());
+    CLI::App app(kSimulate.description, kSimulate.programName());
     SimulateOptions options;
     std::string duration;
     app.add_option("--nodes", options.nodes,

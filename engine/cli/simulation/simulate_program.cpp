@@ -109,8 +109,9 @@ int runScript(const SimulateOptions& options, int output, int errors) {
     for (const sim::Violation& violation : checker->violations().stored()) {
         result.problems.push_back(sim::InvariantChecker::describe(cluster.truth(), violation));
     }
-    return exitCodeAfter(writeText(output, options.json ? resultJson(result) : resultText(result)),
-                         errors, result.problems.empty() ? 0 : 1);
+    return exitCodeAfterWrite(
+        writeText(output, options.json ? resultJson(result) : resultText(result)), errors,
+        result.problems.empty() ? 0 : 1);
 }
 
 base::Result<sim::SavedRun> loadSavedRun(const std::string& path) {
@@ -139,7 +140,7 @@ int replay(const SimulateOptions& options, int output, int errors) {
     ProgressBar bar(errors);
     const double total = std::max(base::toSeconds(saved->end.at.time_since_epoch()), 1e-9);
     constexpr std::uint64_t kEventsPerUpdate = 20'000;
-    while (!execution.advance(sim::RunGoal::at(saved->end), kEventsPerUpdate)) {
+    while (!execution.advance(sim::RunGoal::fromPosition(saved->end), kEventsPerUpdate)) {
         const double now = base::toSeconds(execution.position().at.time_since_epoch());
         char text[48];
         std::snprintf(text, sizeof text, "%.1f of %.1f virtual seconds", now, total);
@@ -157,10 +158,10 @@ int replay(const SimulateOptions& options, int output, int errors) {
     }
     std::string text = options.json ? resultJson(result) : resultText(result);
     text += same && !options.json ? "The replay matches the saved run.\n" : "";
-    return exitCodeAfter(writeText(output, text), errors, result.problems.empty() ? 0 : 1);
+    return exitCodeAfterWrite(writeText(output, text), errors, result.problems.empty() ? 0 : 1);
 }
 
-std::string failureText(const sim::ChaosResult& result) {
+std::string chaosFailureText(const sim::ChaosResult& result) {
     std::string text;
     for (const std::string& problem : result.problems) {
         text += "seed " + std::to_string(result.seed) + " failed: " + problem + "\n";
@@ -185,7 +186,7 @@ int runChaos(const SimulateOptions& options, int output, int errors) {
         if (!result.ok()) {
             ++failed;
             bar.finish();
-            writeText(output, failureText(result));
+            writeText(output, chaosFailureText(result));
             total.problems.push_back("seed " + std::to_string(result.seed));
         }
         bar.show(static_cast<double>(i + 1) / static_cast<double>(options.runs),
@@ -199,7 +200,7 @@ int runChaos(const SimulateOptions& options, int output, int errors) {
             ? resultJson(total)
             : "seeds " + std::to_string(first) + " to " + std::to_string(first + options.runs - 1) +
                   ": " + std::to_string(failed) + " failed, hash " + hashText(total.hash) + "\n";
-    return exitCodeAfter(writeText(output, text), errors, failed == 0 ? 0 : 1);
+    return exitCodeAfterWrite(writeText(output, text), errors, failed == 0 ? 0 : 1);
 }
 
 }  // namespace

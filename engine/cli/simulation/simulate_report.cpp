@@ -47,7 +47,7 @@ SimulationResult collectResult(const sim::Cluster& cluster) {
     result.messagesPerNode = static_cast<double>(metrics.messages()) / nodes;
     result.bytesPerNode = static_cast<double>(metrics.bytes()) / nodes;
     result.events = cluster.reportedEventCount();
-    result.steps = cluster.steps();
+    result.steps = cluster.stepCount();
     return result;
 }
 

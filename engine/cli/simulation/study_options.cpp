@@ -84,7 +84,7 @@ base::Status readDiagnosisOptions(const RawDiagnosisOptions& raw, StudyCommand& 
 }  // namespace
 
 ParsedStudyCommand parseStudyCommand(std::vector<std::string> arguments) {
-    CLI::App app(kStudy.description, kStudy.program());
+    CLI::App app(kStudy.description, kStudy.programName());
     StudyCommand command;
     std::string kind;
     bool json = false;

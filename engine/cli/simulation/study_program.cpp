@@ -75,7 +75,7 @@ int learnLikelihoods(const sim::DiagnosisStudyOptions& options, int output, int 
         }
     }
     bar.finish();
-    return exitCodeAfter(writeText(output, likelihoodTable(counts)), errors, 0);
+    return exitCodeAfterWrite(writeText(output, likelihoodTable(counts)), errors, 0);
 }
 
 /// Returns 1 if the diagnosis gave harmful advice or reported a faulty cluster as healthy.
@@ -94,8 +94,8 @@ int runDiagnosisCommand(const StudyCommand& command, int output, int errors) {
     const int writeError =
         writeText(output, command.format == StudyCommand::Format::Json ? diagnosisJson(study)
                                                                        : diagnosisText(study));
-    return exitCodeAfter(writeError, errors,
-                         study.all.harmfulAdvice + study.all.missed > 0 ? 1 : 0);
+    return exitCodeAfterWrite(writeError, errors,
+                              study.all.harmfulAdvice + study.all.missed > 0 ? 1 : 0);
 }
 
 }  // namespace
@@ -131,7 +131,7 @@ int runStudy(const StudyCommand& command, int output, int errors) {
             return 1;
         }
     }
-    return exitCodeAfter(writeError, errors, 0);
+    return exitCodeAfterWrite(writeError, errors, 0);
 }
 
 }  // namespace swimscope::cli

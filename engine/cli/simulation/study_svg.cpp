@@ -54,7 +54,7 @@ class Axis {
 public:
     explicit Axis(bool logarithmic) : m_logarithmic(logarithmic) {}
 
-    void include(double value) {
+    void extendRange(double value) {
         if (m_logarithmic && value <= 0) {
             return;
         }
@@ -125,8 +125,8 @@ public:
         : m_chart(chart), m_top(top), m_x(chart.logarithmicX), m_y(chart.logarithmicY) {
         for (const auto& line : chart.lines) {
             for (const auto& [x, y] : line.points) {
-                m_x.include(x);
-                m_y.include(y);
+                m_x.extendRange(x);
+                m_y.extendRange(y);
             }
         }
         m_x.finalize();

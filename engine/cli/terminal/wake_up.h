@@ -11,7 +11,7 @@
 namespace swimscope::cli {
 
 /// Returns `result`, or throws std::system_error for errno if the system call `call` failed.
-inline int checkCall(int result, const char* call) {
+inline int checkSystemCall(int result, const char* call) {
     if (result < 0) {
         throw std::system_error(errno, std::generic_category(), call);
     }
@@ -21,12 +21,12 @@ inline int checkCall(int result, const char* call) {
 /// Calls poll(). Returns false if a signal interrupted it and throws on any other failure.
 inline bool pollOrThrow(std::span<pollfd> fds, int timeoutMs) {
     const int ready = ::poll(fds.data(), fds.size(), timeoutMs);
-    return !(ready < 0 && errno == EINTR) && checkCall(ready, "poll") >= 0;
+    return !(ready < 0 && errno == EINTR) && checkSystemCall(ready, "poll") >= 0;
 }
 
 /// Owns an eventfd through which the engine thread wakes the main loop.
 struct WakeUp {
-    const int fd = checkCall(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK), "eventfd");
+    const int fd = checkSystemCall(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK), "eventfd");
     WakeUp() = default;
     WakeUp(const WakeUp&) = delete;
     WakeUp& operator=(const WakeUp&) = delete;

@@ -24,7 +24,7 @@ int writeText(int descriptor, std::string_view text) {
     return 0;
 }
 
-int exitCodeAfter(int error, int errors, int code) {
+int exitCodeAfterWrite(int error, int errors, int code) {
     if (error == 0) {
         return code;
     }

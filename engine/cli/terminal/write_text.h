@@ -10,6 +10,6 @@ int writeText(int descriptor, std::string_view text);
 
 /// Returns `code` if `error` is 0. Otherwise prints the write error to the `errors` descriptor and
 /// returns 1.
-int exitCodeAfter(int error, int errors, int code);
+int exitCodeAfterWrite(int error, int errors, int code);
 
 }  // namespace swimscope::cli

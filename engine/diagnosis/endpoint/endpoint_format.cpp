@@ -139,7 +139,7 @@ std::vector<Phrase> formatEvidence(const EndpointCheckResult& check) {
                                    check.self.toString(), check.reversePing.sent));
     }
     if (check.rows > 0) {
-        Phrase rows = base::counted(check.rows, "{0} node", "{0} nodes");
+        Phrase rows = base::countPhrase(check.rows, "{0} node", "{0} nodes");
         out.push_back(check.namesAtAddress.empty()
                           ? phrase("Member list: {0}, none at this address", rows)
                           : phrase("Member list: {0}, including {1} at this address", rows,

@@ -162,7 +162,7 @@ EndpointObservations collectObservations(const EndpointCheckResult& check) {
     signs.add(EndpointObservation::VersionConflict, check.versionConflict.has_value());
     signs.add(EndpointObservation::LocalVersionRejected, check.localVersionConflict.has_value());
     const auto port = apps::findProductPort(check.address.port);
-    signs.add(EndpointObservation::OtherPort, port && port->use != apps::PortUse::Gossip);
+    signs.add(EndpointObservation::OtherPort, port && port->use != apps::PortService::Gossip);
     return signs;
 }
 

@@ -44,7 +44,7 @@ const CheckResponse& findResponse(const EndpointCheckResult& check,
 /// port.
 Phrase formatGossipPortAdvice(const EndpointCheckResult& check) {
     const auto port = apps::findProductPort(check.address.port);
-    return port && port->use != apps::PortUse::Gossip
+    return port && port->use != apps::PortService::Gossip
                ? phrase("Use the {0} gossip port (default: {1}).", port->product, port->gossip)
                : phrase(
                      "Use the gossip port (defaults: Serf 7946, Consul 8301 and 8302, Nomad 4648, "
@@ -82,7 +82,7 @@ EndpointMessage describeTcpBlocked(const EndpointCheckResult& check) {
             phrase("Allow TCP on the same port. memberlist requires both TCP and UDP."), &first};
 }
 
-EndpointMessage describeRefused(const EndpointCheckResult& check) {
+EndpointMessage describeConnectionRefused(const EndpointCheckResult& check) {
     return {phrase("Connection refused at {0}.", formatAddress(check)),
             phrase("Check that the node is running and listening on this port (defaults: Serf "
                    "7946, Consul 8301 and 8302, Nomad 4648, Alertmanager 9094)."),
@@ -123,7 +123,7 @@ EndpointMessage describeGossipStalled(const EndpointCheckResult& check) {
 EndpointMessage describeNonGossipPort(const EndpointCheckResult& check) {
     const auto port = apps::findProductPort(check.address.port);
     const std::string product(port ? port->product : "");
-    return {port && port->use == apps::PortUse::Commands
+    return {port && port->use == apps::PortService::Commands
                 ? phrase("{0} appears to be the {1} RPC port, not the gossip port.",
                          formatAddress(check), product)
                 : phrase("{0} appears to be a {1} port, but not the gossip port.",
@@ -154,7 +154,7 @@ EndpointMessage describeCustomTransport(const EndpointCheckResult& check) {
             check.find(CheckKind::Dskit)};
 }
 
-EndpointMessage describeHung(const EndpointCheckResult& check) {
+EndpointMessage describeHungProcess(const EndpointCheckResult& check) {
     return {phrase("{0} accepts TCP connections but sends no data and does not respond to pings. "
                    "It may be a hung process or a proxy with no backend.",
                    formatAddress(check)),
@@ -163,7 +163,7 @@ EndpointMessage describeHung(const EndpointCheckResult& check) {
             &firstResponse(check)};
 }
 
-EndpointMessage describeBusy(const EndpointCheckResult& check) {
+EndpointMessage describePushPullLimit(const EndpointCheckResult& check) {
     return {phrase("The node at {0} responds to pings but has reached its limit of concurrent "
                    "push/pull requests.",
                    formatAddress(check)),
@@ -250,7 +250,7 @@ EndpointMessage describePartlyEncrypted(const EndpointCheckResult& check) {
         &firstResponse(check)};
 }
 
-EndpointMessage describeTruncated(const EndpointCheckResult& check) {
+EndpointMessage describeTruncatedResponse(const EndpointCheckResult& check) {
     const CheckResponse& first = firstResponse(check);
     return {first.detail.empty()
                 ? phrase("The response from {0} was truncated after {1} bytes.",
@@ -271,7 +271,7 @@ EndpointMessage describeUnknownProtocol(const EndpointCheckResult& check) {
             formatGossipPortAdvice(check), &first};
 }
 
-EndpointMessage describeClosed(const EndpointCheckResult& check) {
+EndpointMessage describeConnectionClosed(const EndpointCheckResult& check) {
     return {phrase("{0} closes every TCP connection without a response. It may be a proxy with no "
                    "backend, or a different service.",
                    formatAddress(check)),
@@ -391,7 +391,7 @@ constexpr std::array kCauses{
                  {},
                  {Refused, NoAck},
                  {UdpAck, Forbidden},
-                 describeRefused},
+                 describeConnectionRefused},
     EndpointRule{CauseCode::NoRoute,
                  {},
                  {NoRoute, NoNetwork},
@@ -425,7 +425,7 @@ constexpr std::array kCauses{
                  {Closed, NoAck},
                  {UdpAck, TcpAck},
                  describeLabelMismatch},
-    EndpointRule{CauseCode::Busy, {Closed, TcpAck}, {}, {Closed, NoAck}, {}, describeBusy},
+    EndpointRule{CauseCode::Busy, {Closed, TcpAck}, {}, {Closed, NoAck}, {}, describePushPullLimit},
     EndpointRule{CauseCode::GossipStalled,
                  {Unresponsive, TcpAck},
                  {},
@@ -443,7 +443,7 @@ constexpr std::array kCauses{
                  {},
                  {Unresponsive, NoAck},
                  {UdpAck, TcpAck, Forbidden, Http, Tls, Dskit},
-                 describeHung},
+                 describeHungProcess},
     EndpointRule{CauseCode::NoKey,
                  {},
                  {Encrypted, KeyRequired},
@@ -474,7 +474,8 @@ constexpr std::array kCauses{
                  {Plaintext, NoAck},
                  {},
                  describePartlyEncrypted},
-    EndpointRule{CauseCode::BrokenOff, {Truncated}, {}, {Truncated, NoAck}, {}, describeTruncated},
+    EndpointRule{
+        CauseCode::BrokenOff, {Truncated}, {}, {Truncated, NoAck}, {}, describeTruncatedResponse},
     EndpointRule{CauseCode::NotMemberlist,
                  {UnknownProtocol},
                  {},
@@ -486,7 +487,7 @@ constexpr std::array kCauses{
                  {},
                  {Closed, NoAck},
                  {UdpAck, TcpAck, LabelMismatch, LabelNotExpected, Http, Tls, Dskit},
-                 describeClosed},
+                 describeConnectionClosed},
     EndpointRule{CauseCode::SwappedAddresses,
                  {UnexpectedName, Swapped},
                  {},
@@ -556,7 +557,7 @@ const EndpointRule* findBestRule(EndpointObservations signs) {
 
 EndpointMessage describeHealthy(const EndpointCheckResult& check) {
     const std::string nodeName = poller::lookUpName(check).name;
-    Phrase rows = base::counted(check.rows, "{0} node", "{0} nodes");
+    Phrase rows = base::countPhrase(check.rows, "{0} node", "{0} nodes");
     return {nodeName.empty() ? phrase("The node at {0} responds over TCP and UDP and lists {1}.",
                                       formatAddress(check), rows)
                              : phrase("{0} at {1} responds over TCP and UDP and lists {2}.",

@@ -296,7 +296,7 @@ FindingBuilder& FindingBuilder::since(base::Instant since, bool isStartTimeEstim
     return *this;
 }
 
-FindingBuilder& FindingBuilder::lowerStartTime(base::Instant since) {
+FindingBuilder& FindingBuilder::setStartTimeIfEarlier(base::Instant since) {
     if (m_finding.since == base::Instant{} || since < m_finding.since) {
         this->since(since);
     }

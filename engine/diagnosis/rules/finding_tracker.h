@@ -75,7 +75,7 @@ public:
     FindingBuilder& nodes(const std::vector<std::string>& names);
     FindingBuilder& since(base::Instant since, bool isStartTimeEstimated = false);
     /// Sets the start time unless an earlier one is already set.
-    FindingBuilder& lowerStartTime(base::Instant since);
+    FindingBuilder& setStartTimeIfEarlier(base::Instant since);
     /// Marks the finding as one that advises removing a node. Use this only if the node is proven
     /// to be gone.
     FindingBuilder& markRemovalAdvised();

@@ -47,7 +47,7 @@ private:
         const bool left = status.verdict() == Verdict::Left && !status.nodeVerdict().disputed;
         if (left || (tally.alive == tally.total() && tally.total() > 0) ||
             isDisputedOnlyBySwimscope(tally)) {
-            return checkGossip(status);
+            return checkGossipSuspicions(status);
         }
         if (tally.listedCount() == 0) {
             return checkReaped(status);
@@ -74,7 +74,7 @@ private:
                               formatObserverCount(tally.total())),
                        ensureFirstReportTimes()[m_member].suspect, by);
         } else if (tally.dead == 0) {
-            checkGossip(status);
+            checkGossipSuspicions(status);
         }
         if (tally.dead == 0 && tally.left + tally.absent > 0) {
             const ObserversByState sides = m_snapshot.observersByState(m_member);
@@ -152,11 +152,11 @@ private:
                    status.serfStatus() == "failed"
                        ? phrase("{0} failed and was reaped from all member lists", status.name())
                        : phrase("{0} is no longer listed by any node", status.name()),
-                   status.since());
+                   status.verdictSince());
     }
 
     /// Adds a symptom for a suspicion that is gossiped but not yet in any member list.
-    void checkGossip(const MemberStatus& status) {
+    void checkGossipSuspicions(const MemberStatus& status) {
         if (!m_context.suspicions.isSuspectedInGossip(m_snapshot, status.name())) {
             return;
         }
@@ -215,7 +215,7 @@ private:
         // With periodic polling, ignore fetch failures that predate the node's current state, such
         // as those from an outage that has ended.
         if (reach->isFetchFailing() &&
-            (m_snapshot.isOneShot() || reach->lastFailureAt >= status.since())) {
+            (m_snapshot.isOneShot() || reach->lastFailureAt >= status.verdictSince())) {
             const bool isConfirmed = m_snapshot.isOneShot() ||
                                      (reach->failures >= kMinFailures &&
                                       m_snapshot.now() >= *reach->failedSince + kMinFailureTime) ||

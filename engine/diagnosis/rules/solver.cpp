@@ -162,7 +162,7 @@ Finding buildFindingWithEvidence(const Hypothesis& hypothesis,
     for (const std::size_t symptom : explains) {
         finding.evidence(symptoms[symptom].text);
         finding.node(symptoms[symptom].node);
-        finding.lowerStartTime(symptoms[symptom].since);
+        finding.setStartTimeIfEarlier(symptoms[symptom].since);
     }
     return finding.build();
 }

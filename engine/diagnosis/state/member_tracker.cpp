@@ -97,7 +97,7 @@ const MemberStatuses& MemberTracker::evaluate(const Inputs& inputs) {
     const EvaluationSettings mode{inputs.self, inputs.isPolling, inputs.hasCompletedRound,
                                   inputs.serfKnown, m_hasBaseline};
     const bool sameMode = std::exchange(m_settings, mode) == mode;
-    std::vector<std::size_t> rows = rowsWithExtraData(inputs);
+    std::vector<std::size_t> rows = rowsWithOtherEvidence(inputs);
     m_hasExtraData.assign(inputs.matrix.members().size(), false);
     for (const std::size_t row : rows) {
         m_hasExtraData[row] = true;
@@ -135,8 +135,9 @@ void MemberTracker::evaluateAll(const Inputs& inputs, bool sameMode) {
             inputs.matrix.members().identity(soon).prefetch();
         }
         const bool wasStable = m_tracking[row] && m_tracking[row]->stable;
-        const bool done = (sameMode && wasStable && isStable(inputs, row, m_members[row])) ||
-                          (cached && reuseEvaluation(inputs, row, *cached));
+        const bool done =
+            (sameMode && wasStable && isStillTriviallyAlive(inputs, row, m_members[row])) ||
+            (cached && reuseEvaluation(inputs, row, *cached));
         if (!done) {
             CachedResult next{row, m_tracking[row]};
             evaluate(inputs, row);
@@ -166,7 +167,7 @@ void MemberTracker::updateNontrivialRows(const std::vector<std::size_t>& evaluat
                std::back_inserter(m_nontrivialRows));
 }
 
-std::vector<std::size_t> MemberTracker::rowsWithExtraData(const Inputs& inputs) {
+std::vector<std::size_t> MemberTracker::rowsWithOtherEvidence(const Inputs& inputs) {
     std::vector<std::size_t> rows;
     const auto add = [&](std::string_view name) {
         if (const auto row = inputs.matrix.findMember(name)) {
@@ -284,7 +285,7 @@ void MemberTracker::evaluate(const Inputs& inputs, std::size_t row) {
     // Later evaluations can skip a member that is marked stable. Mark the member only if this
     // evaluation changed nothing. A new member also qualifies, because evaluating it again would
     // give the same result.
-    tracking.stable = (same || isNew) && isStable(inputs, row, m_members[row]);
+    tracking.stable = (same || isNew) && isStillTriviallyAlive(inputs, row, m_members[row]);
     if (!tracking.stable) {
         m_unstableRows.push_back(row);
     }
@@ -310,13 +311,13 @@ bool MemberTracker::reuseEvaluation(const Inputs& inputs, std::size_t row,
     }
     if (cached.before) {
         if (m_members[row].evaluation() != other.evaluation() ||
-            !isStable(inputs, row, m_members[row])) {
+            !isStillTriviallyAlive(inputs, row, m_members[row])) {
             return false;
         }
     } else {
         MemberStatus status(newest->identity, other.evaluation());
         if (!base::equal(newest->identity->meta(), other.identity()->meta()) ||
-            !isStable(inputs, row, status)) {
+            !isStillTriviallyAlive(inputs, row, status)) {
             return false;
         }
         emitJoin(inputs.now, status);
@@ -336,7 +337,7 @@ void MemberTracker::checkExpiry(const Inputs& inputs, RowUpdate& update) {
     const bool answers = column && inputs.matrix.isResponding(*column);
     const bool left = now.verdict() == Verdict::Left && now.reapedSince && !answers &&
                       inputs.now > *now.reapedSince + kLeftRetention;
-    const bool serfReaped = checkSerfReap(inputs, unlisted, update);
+    const bool serfReaped = updateSerfReapState(inputs, unlisted, update);
     if (serfReaped) {
         addChange(Change::Kind::Left, Severity::Info, inputs.now, update.name,
                   phrase("Failed node {0} was reaped by all agents", update.name));
@@ -349,7 +350,7 @@ void MemberTracker::checkExpiry(const Inputs& inputs, RowUpdate& update) {
 /// Tracks how long a failed member has been missing from all Serf member lists, and returns true
 /// once that exceeds kLeftRetention. Serf keeps failed nodes for a day, so an earlier removal means
 /// that an operator pruned the node or all agents restarted.
-bool MemberTracker::checkSerfReap(const Inputs& inputs, bool unlisted, RowUpdate& update) {
+bool MemberTracker::updateSerfReapState(const Inputs& inputs, bool unlisted, RowUpdate& update) {
     TrackingState& tracking = update.tracking;
     tracking.wasFailedInSerf = tracking.wasFailedInSerf || update.evaluation.serfStatus == "failed";
     if (!unlisted || !tracking.wasFailedInSerf || update.evaluation.verdict() != Verdict::Dead) {
@@ -360,8 +361,8 @@ bool MemberTracker::checkSerfReap(const Inputs& inputs, bool unlisted, RowUpdate
     return inputs.hasCompletedRound && inputs.now > *tracking.serfReapedSince + kLeftRetention;
 }
 
-bool MemberTracker::isStable(const Inputs& inputs, std::size_t row,
-                             const MemberStatus& status) const {
+bool MemberTracker::isStillTriviallyAlive(const Inputs& inputs, std::size_t row,
+                                          const MemberStatus& status) const {
     const Tally tally = inputs.matrix.tally(row);
     const poller::ViewRow* newest = inputs.matrix.newestEntry(row);
     return newest && isSameIdentity(newest->identity, status.identity()) &&
@@ -459,7 +460,7 @@ VerdictInputs MemberTracker::collectVerdictInputs(const Inputs& inputs, RowUpdat
     VerdictInputs votes;
     votes.tally = inputs.matrix.tally(row);
     if (reach) {
-        const auto last = reach->lastResponse();
+        const auto last = reach->lastResponseTime();
         votes.responds = last && *last >= inputs.freshnessCutoff && !reach->isUnresponsive();
     }
     votes.responds = votes.responds || (!name.empty() && name == inputs.self);
@@ -558,7 +559,7 @@ void MemberTracker::computeEvaluation(const Inputs& inputs, RowUpdate& update) {
             longer ? before->isReapTimeEstimated : isStartTimeUnknown(inputs.now, update);
     }
     if (update.reach) {
-        now.lastResponse = update.reach->lastResponse();
+        now.lastResponse = update.reach->lastResponseTime();
         now.lossRate = update.reach->lossRate();
     }
     now.isSwimscopeNode =
@@ -586,16 +587,17 @@ void MemberTracker::updateAbsence(const Inputs& inputs, const RowUpdate& update,
     // The member left and rejoined. Only a higher incarnation overrides a leave.
     if (before && before->verdict() == Verdict::Left && now.verdict() == Verdict::Alive &&
         now.incarnation > before->incarnation()) {
-        appendBounded(history.absences,
-                      Absence{before->since(), inputs.now, /*refused=*/true, /*graceful=*/true},
-                      kMaxAbsences);
+        appendBounded(
+            history.absences,
+            Absence{before->verdictSince(), inputs.now, /*refused=*/true, /*graceful=*/true},
+            kMaxAbsences);
         return;
     }
     // Failed polls count as downtime only for a member that has responded before. Exclude a member
     // that responded at an address that it does not advertise, because its later polls are expected
     // to fail even while it runs.
-    const bool silent =
-        reach && reach->lastResponse() && reach->isUnresponsive() && !reach->unadvertisedAddress;
+    const bool silent = reach && reach->lastResponseTime() && reach->isUnresponsive() &&
+                        !reach->unadvertisedAddress;
     const bool isUnknown = now.verdict() == Verdict::Unknown;
     if (now.verdict() == Verdict::Dead || (silent && !isUnknown)) {
         history.currentAbsence = history.currentAbsence.value_or(
@@ -788,22 +790,22 @@ void MemberTracker::emitVerdictChange(Verdict before, const MemberStatus& now) {
         case Verdict::Unknown:
             break;
         case Verdict::Alive:
-            addChange(Change::Kind::Returned, Severity::Info, now.since(), now.name(),
+            addChange(Change::Kind::Returned, Severity::Info, now.verdictSince(), now.name(),
                       phrase("{0} recovered (was {1})", now.name(), formatVerdict(before)));
             break;
         case Verdict::Suspect:
-            addChange(Change::Kind::Suspected, Severity::Warning, now.since(), now.name(),
+            addChange(Change::Kind::Suspected, Severity::Warning, now.verdictSince(), now.name(),
                       now.suspectedBy().empty() ? phrase("{0} is suspected", now.name())
                                                 : phrase("{0} is suspected by {1}", now.name(),
                                                          formatList(now.suspectedBy())));
             break;
         case Verdict::Dead:
-            addChange(Change::Kind::Died, Severity::Critical, now.since(), now.name(),
+            addChange(Change::Kind::Died, Severity::Critical, now.verdictSince(), now.name(),
                       phrase("{0} was marked dead by {1} of {2} nodes", now.name(),
                              now.agreeingObserverCount(), now.observerCount()));
             break;
         case Verdict::Left:
-            addChange(Change::Kind::Left, Severity::Info, now.since(), now.name(),
+            addChange(Change::Kind::Left, Severity::Info, now.verdictSince(), now.name(),
                       phrase("{0} left", now.name()));
             break;
     }

@@ -154,11 +154,12 @@ private:
     /// Returns true if all observers still report the member alive and nothing else is known about
     /// it, so reevaluating it would give the same result. This holds for nearly all members of a
     /// large cluster.
-    bool isStable(const Inputs& inputs, std::size_t row, const MemberStatus& status) const;
-    static bool checkSerfReap(const Inputs& inputs, bool unlisted, RowUpdate& update);
+    bool isStillTriviallyAlive(const Inputs& inputs, std::size_t row,
+                               const MemberStatus& status) const;
+    static bool updateSerfReapState(const Inputs& inputs, bool unlisted, RowUpdate& update);
     /// Returns the rows of the members about which something is known from a source other than the
     /// member lists. May contain duplicates.
-    static std::vector<std::size_t> rowsWithExtraData(const Inputs& inputs);
+    static std::vector<std::size_t> rowsWithOtherEvidence(const Inputs& inputs);
     void syncRows(const MemberNames& names);
     void insertRestoredMembers(const ViewMatrix& matrix);
     std::optional<std::size_t> findRow(std::string_view member) const;

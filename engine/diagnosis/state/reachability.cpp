@@ -73,7 +73,7 @@ std::uint64_t clearDowntimeRuns(std::uint64_t lost) {
 
 }  // namespace
 
-std::optional<base::Instant> Reachability::lastResponse() const {
+std::optional<base::Instant> Reachability::lastResponseTime() const {
     // Take the latest of the three response times. std::max ignores unset ones, because an empty
     // optional compares less than any time.
     const auto last = std::max({fetchedAt, udpAckAt, tcpAckAt});
@@ -192,7 +192,7 @@ std::vector<const ReachabilityTracker::Entry*> ReachabilityTracker::referenceNod
         all.push_back(&entry);
         if (!isOnThisHost(entry.second)) {
             remote.push_back(&entry);
-            answered = answered || entry.second.lastResponse();
+            answered = answered || entry.second.lastResponseTime();
         }
     }
     return answered ? remote : all;

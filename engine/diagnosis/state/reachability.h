@@ -78,7 +78,7 @@ struct Reachability {
 
     /// Returns the time of the last response of any kind. Returns nullopt if there is none, or if
     /// another node has since responded at this node's address.
-    std::optional<base::Instant> lastResponse() const;
+    std::optional<base::Instant> lastResponseTime() const;
     /// Returns true if the last member list fetch failed.
     bool isFetchFailing() const { return failures > 0; }
     /// Returns true if the last failure shows that the host is up, such as a refused connection, a

@@ -15,7 +15,7 @@ void SerfStatusTracker::handleView(const poller::MemberView& view,
         return row && (row->state == poller::ReportedState::Alive ||
                        row->state == poller::ReportedState::Suspect);
     };
-    DepartedList departed;
+    DepartedMembers departed;
     for (apps::SerfListEntry& member : apps::buildSerfMemberList(state, isLive)) {
         const bool isDeparted =
             member.status == apps::SerfStatus::Failed || member.status == apps::SerfStatus::Left;
@@ -41,7 +41,7 @@ void SerfStatusTracker::remove(std::string_view agent) {
 
 SerfStatusTracker::StatusCounts SerfStatusTracker::statusCounts(
     const std::function<bool(const std::string& agent)>& isResponding) const {
-    std::map<const DepartedList*, std::uint32_t> reporters;
+    std::map<const DepartedMembers*, std::uint32_t> reporters;
     for (const auto& [agent, list] : m_agents) {
         if (isResponding(agent)) {
             ++reporters[list];

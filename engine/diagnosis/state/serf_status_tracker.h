@@ -37,10 +37,10 @@ public:
 
 private:
     /// The names and statuses of the failed and left nodes.
-    using DepartedList = std::vector<std::pair<std::string, apps::SerfStatus>>;
+    using DepartedMembers = std::vector<std::pair<std::string, apps::SerfStatus>>;
 
-    std::map<DepartedList, std::size_t> m_lists;
-    std::map<std::string, const DepartedList*, std::less<>> m_agents;
+    std::map<DepartedMembers, std::size_t> m_lists;
+    std::map<std::string, const DepartedMembers*, std::less<>> m_agents;
 };
 
 }  // namespace swimscope::diagnosis

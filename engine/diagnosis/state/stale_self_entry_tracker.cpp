@@ -12,7 +12,7 @@ namespace {
 /// to some cluster. If only Serf or another application lists the name, there is no address to
 /// compare. The cluster must then contain one of the node's former peers, to rule out an unrelated
 /// node with the same name.
-bool isListed(const UnconfirmedLeave& node, const ViewMatrix& matrix) {
+bool isListedInCluster(const UnconfirmedLeave& node, const ViewMatrix& matrix) {
     const auto row = matrix.findMember(node.node.name);
     const poller::ViewRow* reported = row ? matrix.newestEntry(*row) : nullptr;
     if (!reported) {
@@ -37,7 +37,7 @@ bool isSameCluster(const UnconfirmedLeave& node, const ViewMatrix& matrix) {
 void StaleSelfEntryTracker::update(const ViewMatrix& matrix) {
     m_listed.clear();
     for (const Entry& entry : m_all) {
-        if (isListed(entry.leave, matrix)) {
+        if (isListedInCluster(entry.leave, matrix)) {
             m_listed.emplace(entry.leave.node.name, &entry);
         }
     }

@@ -53,7 +53,7 @@ bool isPersistentlySuspected(const ClusterSnapshot& snapshot, std::size_t member
 /// Returns true if `member` has responded after `at` and its polls are not failing.
 bool hasRespondedSince(const ClusterSnapshot& snapshot, std::string_view member, base::Instant at) {
     const Reachability* reach = snapshot.reachability().find(member);
-    const auto last = reach ? reach->lastResponse() : std::nullopt;
+    const auto last = reach ? reach->lastResponseTime() : std::nullopt;
     return last && *last > at && !reach->isFetchFailing();
 }
 
@@ -122,8 +122,8 @@ SuspicionTracker::TargetState* SuspicionTracker::findOrAddTarget(std::string_vie
     return &m_targets[std::string(target)];
 }
 
-void SuspicionTracker::openSuspicion(std::string_view target, TargetState& entry,
-                                     std::uint32_t incarnation) {
+void SuspicionTracker::beginSuspicion(std::string_view target, TargetState& entry,
+                                      std::uint32_t incarnation) {
     if (!entry.open || incarnation > entry.incarnation) {
         m_changed.emplace(target);
         entry.first.reset();
@@ -145,7 +145,7 @@ bool SuspicionTracker::handleAlive(std::string_view target, std::uint32_t incarn
     return wasOpen;
 }
 
-void SuspicionTracker::closeSuspicion(const std::string& target, TargetState& entry) {
+void SuspicionTracker::endSuspicion(const std::string& target, TargetState& entry) {
     if (std::exchange(entry.open, false)) {
         m_changed.insert(target);
     }
@@ -158,7 +158,7 @@ void SuspicionTracker::closeAsRefuted(const std::string& target, TargetState& en
         }
         entry.refuted.push_back(*entry.first);
     }
-    closeSuspicion(target, entry);
+    endSuspicion(target, entry);
 }
 
 void SuspicionTracker::handleGossip(base::Instant now, const poller::GossipReceived& gossip) {
@@ -179,7 +179,7 @@ void SuspicionTracker::handleGossip(base::Instant now, const poller::GossipRecei
             ? SuspicionSource::PushPull
         : gossip.from == gossip.sender ? SuspicionSource::Direct
                                        : SuspicionSource::Relayed;
-    openSuspicion(gossip.node, *entry, gossip.incarnation);
+    beginSuspicion(gossip.node, *entry, gossip.incarnation);
     entry->dead = entry->dead || dead;
     entry->lastGossipAt = now;
     // Decide which node raised the suspicion first. If a node's member list showed the suspicion
@@ -223,7 +223,7 @@ void SuspicionTracker::handleView(const ViewMatrix& matrix, const poller::Member
         if (!entry || !member || row.incarnation < entry->incarnation) {
             continue;
         }
-        openSuspicion(row.name(), *entry, row.incarnation);
+        beginSuspicion(row.name(), *entry, row.incarnation);
         entry->dead = entry->dead || row.state == poller::ReportedState::Dead;
         const bool hasChanged = matrix.hasEntryChanged(*member, *column);
         if (!entry->first && !entry->isStartTimeUnknown) {
@@ -250,7 +250,7 @@ void SuspicionTracker::handleView(const ViewMatrix& matrix, const poller::Member
             // All nodes have reaped the suspected node. Reset the recorded incarnation, because the
             // next node with this name starts at incarnation 1.
             entry.listed = false;
-            closeSuspicion(target, entry);
+            endSuspicion(target, entry);
             entry.incarnation = 0;
         }
     }
@@ -280,7 +280,7 @@ void SuspicionTracker::withdrawSuspicions(const ViewMatrix& matrix, const std::s
             isOpen || (row && isSuspectOrDead(row->state) && row->incarnation >= entry.incarnation);
     }
     if (!isOpen) {
-        closeSuspicion(target, entry);
+        endSuspicion(target, entry);
     }
 }
 

@@ -100,8 +100,8 @@ private:
     };
 
     TargetState* findOrAddTarget(std::string_view target);
-    void openSuspicion(std::string_view target, TargetState& entry, std::uint32_t incarnation);
-    void closeSuspicion(const std::string& target, TargetState& entry);
+    void beginSuspicion(std::string_view target, TargetState& entry, std::uint32_t incarnation);
+    void endSuspicion(const std::string& target, TargetState& entry);
     /// Closes the suspicion and records that it was false.
     void closeAsRefuted(const std::string& target, TargetState& entry);
     /// Withdraws the suspicions that `suspecter` raised before `until`.

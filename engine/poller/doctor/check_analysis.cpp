@@ -282,7 +282,7 @@ std::optional<CheckRequest> nextNameGuess(const EndpointCheckResult& result) {
 }
 
 /// Returns true if the member list shows `name` at the dialed address.
-bool isListedAtAddress(const EndpointCheckResult& result, const std::string& name) {
+bool isListedAtDialedAddress(const EndpointCheckResult& result, const std::string& name) {
     return std::find(result.namesAtAddress.begin(), result.namesAtAddress.end(), name) !=
            result.namesAtAddress.end();
 }
@@ -300,7 +300,7 @@ std::optional<CheckRequest> nextRequestAfterMemberList(const EndpointCheckResult
     if (lookup.name.empty()) {
         return nextNameGuess(result);
     }
-    if (!result.namesAtAddress.empty() && !isListedAtAddress(result, lookup.name)) {
+    if (!result.namesAtAddress.empty() && !isListedAtDialedAddress(result, lookup.name)) {
         return makeAddressSwapRequest(result, lookup.name);
     }
     // If no node or several nodes advertise the address, it may belong to a load balancer. Repeat

@@ -86,9 +86,9 @@ void EndpointCheck::cancel() {
     m_done = true;
 }
 
-bool EndpointCheck::handleResolved(base::Instant now, io::ResolveId id,
-                                   std::span<const base::Endpoint> addresses,
-                                   const base::LocalizedText& reason) {
+bool EndpointCheck::handleHostResolved(base::Instant now, io::ResolveId id,
+                                       std::span<const base::Endpoint> addresses,
+                                       const base::LocalizedText& reason) {
     if (m_resolving != id) {
         return false;
     }
@@ -137,7 +137,7 @@ void EndpointCheck::startPings(base::Instant now) {
     }
 }
 
-void EndpointCheck::sendPing(base::Instant now, Pinger& pinger, PingResult& pings) {
+void EndpointCheck::sendPing(base::Instant now, PingAttempts& pinger, PingResult& pings) {
     const std::uint32_t seqNo = m_context.sender.nextSeqNo();
     if (pinger.reverse) {
         m_context.probeLimiter.recordRequest(now, m_result.address);
@@ -155,7 +155,7 @@ void EndpointCheck::sendPing(base::Instant now, Pinger& pinger, PingResult& ping
     pinger.done = false;
 }
 
-void EndpointCheck::retryPing(base::Instant now, Pinger& pinger, PingResult& pings) {
+void EndpointCheck::retryPing(base::Instant now, PingAttempts& pinger, PingResult& pings) {
     if (pinger.done || now < pinger.due) {
         return;
     }
@@ -166,7 +166,7 @@ void EndpointCheck::retryPing(base::Instant now, Pinger& pinger, PingResult& pin
     }
 }
 
-bool EndpointCheck::recordReply(base::Instant now, const Pinger& pinger, PingResult& pings,
+bool EndpointCheck::recordReply(base::Instant now, const PingAttempts& pinger, PingResult& pings,
                                 std::uint32_t seqNo) {
     const auto found = std::find(pinger.seqNos.begin(), pinger.seqNos.end(), seqNo);
     if (found == pinger.seqNos.end()) {
@@ -263,7 +263,7 @@ void EndpointCheck::sendRequest(const CheckRequest& request) {
     }
 }
 
-bool EndpointCheck::handleOpened(base::Instant now, io::ExchangeId id) {
+bool EndpointCheck::handleStreamOpened(base::Instant now, io::ExchangeId id) {
     if (!isCurrentStream(id)) {
         return false;
     }
@@ -276,7 +276,7 @@ bool EndpointCheck::handleOpened(base::Instant now, io::ExchangeId id) {
     return true;
 }
 
-bool EndpointCheck::handleData(base::Instant now, io::ExchangeId id, base::BytesView bytes) {
+bool EndpointCheck::handleStreamData(base::Instant now, io::ExchangeId id, base::BytesView bytes) {
     if (!isCurrentStream(id)) {
         return false;
     }
@@ -295,7 +295,7 @@ bool EndpointCheck::handleData(base::Instant now, io::ExchangeId id, base::Bytes
         case wire::StreamDecoder::Progress::Failed:
             connection.decoderDone = true;
             connection.raw.fault = connection.decoder->fault();
-            connection.raw.reason = connection.decoder->reason();
+            connection.raw.reason = connection.decoder->faultReason();
             connection.due = now + kDrainTime;
             return true;
         case wire::StreamDecoder::Progress::NeedMore:
@@ -318,14 +318,14 @@ bool EndpointCheck::handleStreamEnded(base::Instant now, io::ExchangeId id) {
     if (!connection.decoderDone && connection.raw.received > 0 &&
         connection.decoder->endOfInput() == wire::StreamDecoder::Progress::Failed) {
         connection.raw.fault = connection.decoder->fault();
-        connection.raw.reason = connection.decoder->reason();
+        connection.raw.reason = connection.decoder->faultReason();
     }
     finishRequest(now, RawCheckResponse::End::Closed);
     return true;
 }
 
-bool EndpointCheck::handleFailed(base::Instant now, io::ExchangeId id,
-                                 const io::NetworkError& error) {
+bool EndpointCheck::handleStreamFailed(base::Instant now, io::ExchangeId id,
+                                       const io::NetworkError& error) {
     if (!isCurrentStream(id)) {
         return false;
     }
@@ -451,7 +451,7 @@ void EndpointCheck::expire(base::Instant now) {
     if (m_connection && now >= m_connection->due) {
         Connection& connection = *m_connection;
         if (connection.open && !connection.raw.followUpSent && connection.raw.received == 0) {
-            sendFollowUp(now);
+            sendFollowUpBytes(now);
         } else {
             if (!connection.open) {
                 connection.raw.reason = base::phrase("timed out");
@@ -466,7 +466,7 @@ void EndpointCheck::expire(base::Instant now) {
     advance(now);
 }
 
-void EndpointCheck::sendFollowUp(base::Instant now) {
+void EndpointCheck::sendFollowUpBytes(base::Instant now) {
     m_connection->raw.followUpSent = true;
     m_connection->due = now + stepTimeout() / 2;
     if (m_connection->request.kind == CheckKind::PartialLabel) {

@@ -28,13 +28,13 @@ public:
     bool handleAck(base::Instant now, const wire::Ack& ack);
     bool handleSendError(base::Instant now, const base::Endpoint& to,
                          const io::NetworkError& error);
-    bool handleOpened(base::Instant now, io::ExchangeId id);
-    bool handleData(base::Instant now, io::ExchangeId id, base::BytesView bytes);
+    bool handleStreamOpened(base::Instant now, io::ExchangeId id);
+    bool handleStreamData(base::Instant now, io::ExchangeId id, base::BytesView bytes);
     bool handleStreamEnded(base::Instant now, io::ExchangeId id);
-    bool handleFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error);
-    bool handleResolved(base::Instant now, io::ResolveId id,
-                        std::span<const base::Endpoint> addresses,
-                        const base::LocalizedText& reason);
+    bool handleStreamFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error);
+    bool handleHostResolved(base::Instant now, io::ResolveId id,
+                            std::span<const base::Endpoint> addresses,
+                            const base::LocalizedText& reason);
     void expire(base::Instant now);
     std::optional<base::Instant> deadline() const;
 
@@ -55,7 +55,7 @@ private:
         RawCheckResponse raw;
         std::unique_ptr<wire::StreamDecoder> decoder;
     };
-    struct Pinger {
+    struct PingAttempts {
         std::vector<std::uint32_t> seqNos;
         std::vector<base::Instant> sentAt;
         std::string name;
@@ -69,16 +69,16 @@ private:
     const wire::Security& selectSecurity(CheckKind kind) const;
     void startWithAddresses(base::Instant now, std::vector<base::Endpoint> addresses);
     void startPings(base::Instant now);
-    void sendPing(base::Instant now, Pinger& pinger, PingResult& pings);
-    void retryPing(base::Instant now, Pinger& pinger, PingResult& pings);
-    bool recordReply(base::Instant now, const Pinger& pinger, PingResult& pings,
+    void sendPing(base::Instant now, PingAttempts& pinger, PingResult& pings);
+    void retryPing(base::Instant now, PingAttempts& pinger, PingResult& pings);
+    bool recordReply(base::Instant now, const PingAttempts& pinger, PingResult& pings,
                      std::uint32_t seqNo);
     void open(base::Instant now, CheckRequest request);
     void sendRequest(const CheckRequest& request);
     /// Sends more bytes to a peer that has not responded and may be waiting for more input. These
     /// are the rest of a partly sent label header, or otherwise line terminators for a text-based
     /// server.
-    void sendFollowUp(base::Instant now);
+    void sendFollowUpBytes(base::Instant now);
     void finishRequest(base::Instant now, RawCheckResponse::End end);
     void readMemberList(const wire::PushPull& table);
     void addLiveMember(ListedMember member);
@@ -99,9 +99,9 @@ private:
     std::vector<base::Endpoint> m_addresses;
     std::size_t m_address = 0;
     std::optional<Connection> m_connection;
-    Pinger m_unnamed;
-    Pinger m_named;
-    Pinger m_reverse;
+    PingAttempts m_unnamed;
+    PingAttempts m_named;
+    PingAttempts m_reverse;
     bool m_done = false;
 };
 

@@ -71,28 +71,29 @@ bool EndpointChecker::handleSendError(base::Instant now, const base::Endpoint& t
     return dispatch([&](EndpointCheck& check) { return check.handleSendError(now, to, error); });
 }
 
-bool EndpointChecker::handleOpened(base::Instant now, io::ExchangeId id) {
-    return dispatch([&](EndpointCheck& check) { return check.handleOpened(now, id); });
+bool EndpointChecker::handleStreamOpened(base::Instant now, io::ExchangeId id) {
+    return dispatch([&](EndpointCheck& check) { return check.handleStreamOpened(now, id); });
 }
 
-bool EndpointChecker::handleData(base::Instant now, io::ExchangeId id, base::BytesView bytes) {
-    return dispatch([&](EndpointCheck& check) { return check.handleData(now, id, bytes); });
+bool EndpointChecker::handleStreamData(base::Instant now, io::ExchangeId id,
+                                       base::BytesView bytes) {
+    return dispatch([&](EndpointCheck& check) { return check.handleStreamData(now, id, bytes); });
 }
 
 bool EndpointChecker::handleStreamEnded(base::Instant now, io::ExchangeId id) {
     return dispatch([&](EndpointCheck& check) { return check.handleStreamEnded(now, id); });
 }
 
-bool EndpointChecker::handleFailed(base::Instant now, io::ExchangeId id,
-                                   const io::NetworkError& error) {
-    return dispatch([&](EndpointCheck& check) { return check.handleFailed(now, id, error); });
+bool EndpointChecker::handleStreamFailed(base::Instant now, io::ExchangeId id,
+                                         const io::NetworkError& error) {
+    return dispatch([&](EndpointCheck& check) { return check.handleStreamFailed(now, id, error); });
 }
 
-bool EndpointChecker::handleResolved(base::Instant now, io::ResolveId id,
-                                     std::span<const base::Endpoint> addresses,
-                                     const base::LocalizedText& reason) {
+bool EndpointChecker::handleHostResolved(base::Instant now, io::ResolveId id,
+                                         std::span<const base::Endpoint> addresses,
+                                         const base::LocalizedText& reason) {
     return dispatch(
-        [&](EndpointCheck& check) { return check.handleResolved(now, id, addresses, reason); });
+        [&](EndpointCheck& check) { return check.handleHostResolved(now, id, addresses, reason); });
 }
 
 void EndpointChecker::expire(base::Instant now) {

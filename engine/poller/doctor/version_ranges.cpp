@@ -13,7 +13,7 @@ namespace {
 constexpr std::size_t kVersions = 6;
 /// Offsets of a protocol's minimum, maximum and current version in the version bytes (protocol.md
 /// 1.2).
-struct VersionLayout {
+struct VersionOffsets {
     std::size_t min;
     std::size_t max;
     std::size_t cur;
@@ -21,7 +21,7 @@ struct VersionLayout {
     /// peers' range.
     base::Template<3> mismatchText;
 };
-constexpr VersionLayout kVersionLayouts[] = {
+constexpr VersionOffsets kVersionLayouts[] = {
     {0, 1, 2,
      base::Template<3>(
          "uses protocol version {0} and supports {1}, but the other nodes support {2}")},
@@ -32,7 +32,7 @@ constexpr VersionLayout kVersionLayouts[] = {
 using Vsn = std::array<std::uint8_t, kVersions>;
 
 /// Nodes with identical version bytes. Only groups of alive nodes constrain the supported range.
-struct Group {
+struct VersionGroup {
     Vsn vsn{};
     bool setsRange = false;
     std::vector<const ViewRow*> rows;
@@ -44,7 +44,7 @@ struct Range {
     bool contains(unsigned version) const { return min <= version && version <= max; }
 };
 
-std::vector<Group> groupByVersion(std::span<const ViewRow> rows) {
+std::vector<VersionGroup> groupByVersion(std::span<const ViewRow> rows) {
     std::map<std::pair<Vsn, bool>, std::vector<const ViewRow*>> found;
     for (const ViewRow& row : rows) {
         const base::BytesView bytes = row.identity->versionBytes();
@@ -55,20 +55,21 @@ std::vector<Group> groupByVersion(std::span<const ViewRow> rows) {
         const bool setsRange = row.state == ReportedState::Alive && bytes.size() + 1 >= kVersions;
         found[{vsn, setsRange}].push_back(&row);
     }
-    std::vector<Group> groups;
+    std::vector<VersionGroup> groups;
     groups.reserve(found.size());
     for (auto& [key, members] : found) {
         groups.push_back({key.first, key.second, std::move(members)});
     }
-    std::stable_sort(groups.begin(), groups.end(),
-                     [](const Group& a, const Group& b) { return a.rows.size() < b.rows.size(); });
+    std::stable_sort(
+        groups.begin(), groups.end(),
+        [](const VersionGroup& a, const VersionGroup& b) { return a.rows.size() < b.rows.size(); });
     return groups;
 }
 
-Range commonRange(const std::vector<Group>& groups, const VersionLayout& layout,
-                  const Group* excluded) {
+Range commonRange(const std::vector<VersionGroup>& groups, const VersionOffsets& layout,
+                  const VersionGroup* excluded) {
     Range range;
-    for (const Group& group : groups) {
+    for (const VersionGroup& group : groups) {
         if (group.setsRange && &group != excluded) {
             range.min = std::max<unsigned>(range.min, group.vsn[layout.min]);
             range.max = std::min<unsigned>(range.max, group.vsn[layout.max]);
@@ -77,11 +78,11 @@ Range commonRange(const std::vector<Group>& groups, const VersionLayout& layout,
     return range;
 }
 
-bool areCompatible(const std::vector<Group>& groups, const Group* excluded) {
+bool areCompatible(const std::vector<VersionGroup>& groups, const VersionGroup* excluded) {
     return std::all_of(
-        std::begin(kVersionLayouts), std::end(kVersionLayouts), [&](const VersionLayout& layout) {
+        std::begin(kVersionLayouts), std::end(kVersionLayouts), [&](const VersionOffsets& layout) {
             const Range range = commonRange(groups, layout, excluded);
-            return std::all_of(groups.begin(), groups.end(), [&](const Group& group) {
+            return std::all_of(groups.begin(), groups.end(), [&](const VersionGroup& group) {
                 return &group == excluded || range.contains(group.vsn[layout.cur]);
             });
         });
@@ -91,11 +92,11 @@ base::Phrase formatRange(unsigned min, unsigned max) {
     return min == max ? base::phrase("{0}", min) : base::phrase("{0} to {1}", min, max);
 }
 
-base::Phrase describe(const std::vector<Group>& groups, const Group& outlier) {
+base::Phrase describe(const std::vector<VersionGroup>& groups, const VersionGroup& outlier) {
     if (std::all_of(outlier.vsn.begin(), outlier.vsn.end(), [](auto byte) { return byte == 0; })) {
         return base::phrase("advertises no protocol version");
     }
-    for (const VersionLayout& layout : kVersionLayouts) {
+    for (const VersionOffsets& layout : kVersionLayouts) {
         const Range peerRange = commonRange(groups, layout, &outlier);
         const Range nodeRange{outlier.vsn[layout.min], outlier.vsn[layout.max]};
         const unsigned current = outlier.vsn[layout.cur];
@@ -113,12 +114,12 @@ base::Phrase describe(const std::vector<Group>& groups, const Group& outlier) {
 }  // namespace
 
 std::optional<VersionConflict> findVersionConflict(std::span<const ViewRow> rows) {
-    const std::vector<Group> groups = groupByVersion(rows);
+    const std::vector<VersionGroup> groups = groupByVersion(rows);
     if (areCompatible(groups, nullptr)) {
         return std::nullopt;
     }
     VersionConflict conflict;
-    const auto outlier = std::find_if(groups.begin(), groups.end(), [&](const Group& group) {
+    const auto outlier = std::find_if(groups.begin(), groups.end(), [&](const VersionGroup& group) {
         return areCompatible(groups, &group);
     });
     if (outlier == groups.end()) {
@@ -140,13 +141,14 @@ std::optional<base::Phrase> findJoinVersionConflict(std::span<const ViewRow> row
     }
     std::vector<ViewRow> all(rows.begin(), rows.end());
     all.push_back({wire::Identity::create({}, {}, {}, versions), 0, ReportedState::Alive});
-    const std::vector<Group> groups = groupByVersion(all);
+    const std::vector<VersionGroup> groups = groupByVersion(all);
     if (areCompatible(groups, nullptr)) {
         return std::nullopt;
     }
-    const auto newcomer = std::find_if(groups.begin(), groups.end(), [&all](const Group& group) {
-        return std::find(group.rows.begin(), group.rows.end(), &all.back()) != group.rows.end();
-    });
+    const auto newcomer =
+        std::find_if(groups.begin(), groups.end(), [&all](const VersionGroup& group) {
+            return std::find(group.rows.begin(), group.rows.end(), &all.back()) != group.rows.end();
+        });
     return describe(groups, *newcomer);
 }
 

@@ -86,7 +86,7 @@ void FetchScheduler::process(base::Instant now) {
         }
         running.fetch->expire(now);
         dispatchUpdates(now, running);
-        if (running.hasSlot && now >= running.fetch->idleStartTime()) {
+        if (running.hasSlot && now >= running.fetch->idleDeadline()) {
             running.hasSlot = false;
             m_throttle.release();
         }
@@ -103,7 +103,7 @@ void FetchScheduler::process(base::Instant now) {
 
 base::Instant FetchScheduler::nextDeadline(const ActiveFetch& running) {
     const base::Instant due = running.fetch->deadline();
-    return running.hasSlot ? std::min(due, running.fetch->idleStartTime()) : due;
+    return running.hasSlot ? std::min(due, running.fetch->idleDeadline()) : due;
 }
 
 void FetchScheduler::dispatchUpdates(base::Instant now, ActiveFetch& running) {
@@ -156,8 +156,9 @@ void FetchScheduler::startQueuedFetches(base::Instant now) {
     // Nodes that no member list reports as live are polled only to confirm that they are down.
     // Start those fetches only while fewer than half of the concurrency slots are in use, which
     // leaves capacity for the live nodes in the next round.
-    while (!m_ready.empty() || (!m_presumedDown.empty() &&
-                                2 * m_throttle.active() < m_context.options.maxConcurrentFetches)) {
+    while (!m_ready.empty() ||
+           (!m_presumedDown.empty() &&
+            2 * m_throttle.activeCount() < m_context.options.maxConcurrentFetches)) {
         const auto slot = m_throttle.nextSlotTime(now);
         if (!slot ||
             m_running.size() >= m_context.options.maxConcurrentFetches + kMaxStalledFetches) {
@@ -189,7 +190,7 @@ void FetchScheduler::schedule(base::Instant now, Request request) {
             // A fetch from this node is still pending. Let the new poll round wait for its result
             // instead of starting a second fetch.
             busy.inRound = true;
-            busy.fetch->rearmFailureReport(now);
+            busy.fetch->allowNewFailureReport(now);
             dispatchUpdates(now, busy);
             busy.due = nextDeadline(busy);
         } else if (!request.presumedDown) {
@@ -235,7 +236,7 @@ void FetchScheduler::enforceBufferLimit(base::Instant now) {
         }
     }
     if (total > kMaxBufferedBytes) {
-        longest->fetch->truncate(
+        longest->fetch->finishWithPartialView(
             now, base::phrase("aborted because pending responses exceed the buffer limit"));
         longest->due = base::Instant::min();
     }

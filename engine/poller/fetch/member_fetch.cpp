@@ -119,7 +119,7 @@ bool isSoleAdvertiser(const MemberView& view, const std::string& name) {
 }
 
 MemberFetch::FailureInfo makeTimeoutFailure(const TcpRequest& request, base::Duration waited) {
-    return request.isAccepted()
+    return request.isConnectionAccepted()
                ? MemberFetch::FailureInfo{FetchError::Unresponsive,
                                           base::phrase("connected, but no response within {0}",
                                                        formatTimeout(waited))}
@@ -178,7 +178,7 @@ bool MemberFetch::handleAck(base::Instant now, const wire::Ack& ack) {
     // The node acked a UDP ping while the TCP connection is still not established. The host is up,
     // so the SYN was probably lost. Reconnect instead of waiting for the kernel's exponential
     // backoff.
-    if (isWaiting() && !pendingRequest().isAccepted()) {
+    if (isWaiting() && !pendingRequest().isConnectionAccepted()) {
         dial(now);
     }
     return true;
@@ -241,7 +241,7 @@ void MemberFetch::handleNamePingDone(base::Instant now) {
     }
     if (ping->timedOut()) {
         return fail(now, makeTimeoutFailure(*ping, m_context.options.streamTimeout),
-                    ping->isAccepted());
+                    ping->isConnectionAccepted());
     }
     m_nameBefore = ping->rtt() ? ping->name() : std::string();
     startFetch(now);
@@ -257,8 +257,10 @@ void MemberFetch::handleFetchDone(base::Instant now) {
     const std::unique_ptr<PushPullRequest> request = std::move(m_request);
     if (!request->view()) {
         if (!tryOtherTransport(now, *request)) {
-            fail(now, m_firstFailure.value_or(FailureInfo{request->errorKind(), request->reason()}),
-                 request->isAccepted());
+            fail(now,
+                 m_firstFailure.value_or(
+                     FailureInfo{request->errorKind(), request->failureReason()}),
+                 request->isConnectionAccepted());
         }
         return;
     }
@@ -273,7 +275,7 @@ void MemberFetch::handleFetchDone(base::Instant now) {
 /// either memberlist's standard one or that of dskit (Loki, Mimir). Retries once with that framing,
 /// unless an earlier fetch found that the peer rejects both.
 bool MemberFetch::tryOtherTransport(base::Instant now, const PushPullRequest& request) {
-    const bool closed = request.isAccepted() && request.errorKind() == FetchError::Closed;
+    const bool closed = request.isConnectionAccepted() && request.errorKind() == FetchError::Closed;
     if (!m_firstFailure && (!closed || m_task.responder.closesOnBothTransports)) {
         return false;
     }
@@ -282,7 +284,7 @@ bool MemberFetch::tryOtherTransport(base::Instant now, const PushPullRequest& re
         m_task.responder.closesOnBothTransports = true;
         return false;
     }
-    m_firstFailure = {request.errorKind(), request.reason()};
+    m_firstFailure = {request.errorKind(), request.failureReason()};
     startFetch(now);
     return true;
 }
@@ -314,7 +316,7 @@ void MemberFetch::handleNameSearchDone() {
     view.nameBefore = search->nameBeforeFetch();
     view.nameAfter = search->nameAfterFetch();
     view.observer = view.nameBefore == view.nameAfter ? view.nameAfter : std::string();
-    if (search->ignoresNames()) {
+    if (search->peerIgnoresPingNames()) {
         view.observer = soleNameAtAddress(view);
     }
     m_task.responder.update(view, search->lastTriedName());
@@ -334,7 +336,7 @@ base::Instant MemberFetch::lastActivity() const {
     return std::max(m_requestedAt, pendingRequest().lastReceivedAt());
 }
 
-base::Instant MemberFetch::idleStartTime() const {
+base::Instant MemberFetch::idleDeadline() const {
     if (isWaiting()) {
         return lastActivity() + kIdleTimeout;
     }
@@ -347,7 +349,7 @@ void MemberFetch::checkTimeouts(base::Instant now) {
     if (!m_check && silent >= timeouts.udpPingAfter) {
         startPresenceCheck(now);
     }
-    if (m_check && !m_check->hasTcpPing() && pendingRequest().isAccepted() &&
+    if (m_check && !m_check->hasTcpPing() && pendingRequest().isConnectionAccepted() &&
         silent >= timeouts.tcpPingAfter) {
         m_check->startTcpPing(now);
     }
@@ -378,7 +380,7 @@ base::Instant MemberFetch::deadline() const {
     consider(pendingRequest().deadline());
     if (!m_check) {
         consider(lastActive + timeouts.udpPingAfter);
-    } else if (!m_check->hasTcpPing() && pendingRequest().isAccepted()) {
+    } else if (!m_check->hasTcpPing() && pendingRequest().isConnectionAccepted()) {
         consider(lastActive + timeouts.tcpPingAfter);
     }
     if (!m_failure) {
@@ -387,7 +389,7 @@ base::Instant MemberFetch::deadline() const {
     return due;
 }
 
-void MemberFetch::rearmFailureReport(base::Instant now) {
+void MemberFetch::allowNewFailureReport(base::Instant now) {
     if (m_failure) {
         m_failure.reset();
         if (m_check && m_check->isDone()) {
@@ -397,9 +399,9 @@ void MemberFetch::rearmFailureReport(base::Instant now) {
     }
 }
 
-void MemberFetch::truncate(base::Instant now, const base::LocalizedText& reason) {
+void MemberFetch::finishWithPartialView(base::Instant now, const base::LocalizedText& reason) {
     if (m_request) {
-        m_request->truncate(now, reason);
+        m_request->finishWithPartialView(now, reason);
         advance(now);
     }
 }

@@ -61,12 +61,12 @@ public:
     base::Instant deadline() const;
     /// A stalled fetch reports its failure once and keeps waiting. This function allows the failure
     /// to be reported again, so that a new poll round that reuses the fetch also gets a result.
-    void rearmFailureReport(base::Instant now);
+    void allowNewFailureReport(base::Instant now);
 
     /// Returns the number of bytes buffered for an incomplete response.
     std::size_t bufferedBytes() const { return m_request ? m_request->bufferedBytes() : 0; }
     /// Ends the fetch and reports the data received so far as a partial view.
-    void truncate(base::Instant now, const base::LocalizedText& reason);
+    void finishWithPartialView(base::Instant now, const base::LocalizedText& reason);
 
     Updates takeUpdates();
     /// Returns true if a member list was reported, or if a failure was reported and the pings that
@@ -76,7 +76,7 @@ public:
     }
     /// Returns the time at which the fetch counts as idle and gives up its concurrency slot, unless
     /// more data arrives.
-    base::Instant idleStartTime() const;
+    base::Instant idleDeadline() const;
     /// Returns true while the member list is still expected.
     bool isWaiting() const { return m_step == Step::VerifyingName || m_step == Step::Fetching; }
     /// Returns true if the fetch ended without a member list.

@@ -38,7 +38,7 @@ void NameSearch::expire(base::Instant now) {
         }
         const bool acked = m_ping->rtt().has_value();
         const bool connectFailed = m_ping->connectError().has_value();
-        m_ignoresNames = m_ignoresNames || m_ping->ignoresNames();
+        m_ignoresNames = m_ignoresNames || m_ping->peerIgnoresPingNames();
         m_ping.reset();
         if (connectFailed) {
             m_params.names.clear();
@@ -60,7 +60,7 @@ void NameSearch::handlePingResult(base::Instant now, bool acked) {
             m_nameAfterFetch.clear();
         }
     } else if (acked) {
-        handleMatch(now);
+        handleNameMatch(now);
     } else if (!m_params.names.empty() && now < m_end) {
         std::string next = std::move(m_params.names.front());
         m_params.names.pop_front();
@@ -70,7 +70,7 @@ void NameSearch::handlePingResult(base::Instant now, bool acked) {
     }
 }
 
-void NameSearch::handleMatch(base::Instant now) {
+void NameSearch::handleNameMatch(base::Instant now) {
     std::string& before = m_params.nameBeforeFetch;
     m_nameAfterFetch = m_lastTriedName;
     if (before != m_nameAfterFetch && m_params.isFromEarlierRound) {

@@ -45,14 +45,14 @@ public:
     /// Returns true if the peer replied to a TCP ping with a push/pull instead of an ack. Pings
     /// cannot identify such a peer, so its name must be taken from the member list entry for its
     /// address.
-    bool ignoresNames() const { return m_ignoresNames; }
+    bool peerIgnoresPingNames() const { return m_ignoresNames; }
     /// Returns the last name that was pinged.
     const std::string& lastTriedName() const { return m_lastTriedName; }
 
 private:
     void sendPing(base::Instant now, std::string name);
     void handlePingResult(base::Instant now, bool acked);
-    void handleMatch(base::Instant now);
+    void handleNameMatch(base::Instant now);
 
     PollerContext& m_context;
     Params m_params;

@@ -35,8 +35,8 @@ base::Phrase formatFetchResult(const MemberView& view) {
 PollProgress PollActivity::ActivePoll::progress(base::Instant now,
                                                 const KnownMembers& knownMembers) const {
     PollProgress progress = round->progress(now);
-    progress.skipped =
-        knownMembers.skippedCount() - std::min(knownMembers.skippedCount(), outsideHostsPolled);
+    progress.skipped = knownMembers.skippedMemberCount() -
+                       std::min(knownMembers.skippedMemberCount(), outsideHostsPolled);
     return progress;
 }
 
@@ -136,7 +136,7 @@ void PollActivity::startRound(base::Instant now) {
     for (const std::string& seed : poll.command.seeds) {
         addSeed(seed);
     }
-    m_former.add(now, knownMembers.takeReaped());
+    m_former.add(now, knownMembers.takeReapedMembers());
     m_former.prune(now, knownMembers);
     if (poll.rounds == 1) {
         return;
@@ -181,9 +181,9 @@ void PollActivity::addSeed(const std::string& text) {
     }
 }
 
-bool PollActivity::handleResolved(base::Instant now, io::ResolveId id,
-                                  std::span<const base::Endpoint> addresses,
-                                  const base::LocalizedText& reason) {
+bool PollActivity::handleHostResolved(base::Instant now, io::ResolveId id,
+                                      std::span<const base::Endpoint> addresses,
+                                      const base::LocalizedText& reason) {
     const auto found = m_lookups.find(id);
     if (found == m_lookups.end()) {
         return false;
@@ -230,19 +230,19 @@ bool PollActivity::handleSendError(base::Instant now, const base::Endpoint& to,
     return handled;
 }
 
-bool PollActivity::handleOpened(base::Instant now, io::ExchangeId id) {
+bool PollActivity::handleStreamOpened(base::Instant now, io::ExchangeId id) {
     TcpRequest* request = m_scheduler.findRequest(id);
     if (request != nullptr) {
-        request->handleOpened(now);
+        request->handleStreamOpened(now);
         advance(now);
     }
     return request != nullptr;
 }
 
-bool PollActivity::handleData(base::Instant now, io::ExchangeId id, base::BytesView bytes) {
+bool PollActivity::handleStreamData(base::Instant now, io::ExchangeId id, base::BytesView bytes) {
     TcpRequest* request = m_scheduler.findRequest(id);
     if (request != nullptr) {
-        request->handleData(now, bytes);
+        request->handleStreamData(now, bytes);
         m_scheduler.enforceBufferLimit(now);
         advance(now);
     }
@@ -258,11 +258,11 @@ bool PollActivity::handleStreamEnded(base::Instant now, io::ExchangeId id) {
     return request != nullptr;
 }
 
-bool PollActivity::handleFailed(base::Instant now, io::ExchangeId id,
-                                const io::NetworkError& error) {
+bool PollActivity::handleStreamFailed(base::Instant now, io::ExchangeId id,
+                                      const io::NetworkError& error) {
     TcpRequest* request = m_scheduler.findRequest(id);
     if (request != nullptr) {
-        request->handleFailed(now, error);
+        request->handleStreamFailed(now, error);
         advance(now);
     }
     return request != nullptr;
@@ -294,9 +294,9 @@ void PollActivity::advance(base::Instant now) {
 bool PollActivity::queueRoundTargets() {
     bool any = false;
     PollTarget target;
-    while (m_poll && m_poll->round && m_poll->round->next(target)) {
+    while (m_poll && m_poll->round && m_poll->round->takeNextTarget(target)) {
         if (!context().knownMembers.canPoll(target.address)) {
-            m_poll->round->skip(target);
+            m_poll->round->skipTarget(target);
             continue;
         }
         m_poll->outsideHostsPolled +=
@@ -359,7 +359,7 @@ void PollActivity::endRoundIfComplete(base::Instant now) {
     }
     ActivePoll& poll = *m_poll;
     PollProgress done = poll.progress(now, context().knownMembers);
-    const auto before = std::exchange(poll.membersVersion, context().knownMembers.version());
+    const auto before = std::exchange(poll.membersVersion, context().knownMembers.revision());
     const bool quiet = before == poll.membersVersion && done.failed == 0;
     const bool backOff = poll.command.idleBackoff && context().localNode.read && quiet;
     poll.quietRounds = backOff ? std::min(poll.quietRounds + 1, kBackoffFactors.size() - 1) : 0;

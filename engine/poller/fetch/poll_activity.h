@@ -29,13 +29,14 @@ public:
     bool handleAck(base::Instant now, const base::Endpoint& from, const wire::Ack& ack) override;
     bool handleSendError(base::Instant now, const base::Endpoint& to,
                          const io::NetworkError& error) override;
-    bool handleOpened(base::Instant now, io::ExchangeId id) override;
-    bool handleData(base::Instant now, io::ExchangeId id, base::BytesView bytes) override;
+    bool handleStreamOpened(base::Instant now, io::ExchangeId id) override;
+    bool handleStreamData(base::Instant now, io::ExchangeId id, base::BytesView bytes) override;
     bool handleStreamEnded(base::Instant now, io::ExchangeId id) override;
-    bool handleFailed(base::Instant now, io::ExchangeId id, const io::NetworkError& error) override;
-    bool handleResolved(base::Instant now, io::ResolveId id,
-                        std::span<const base::Endpoint> addresses,
-                        const base::LocalizedText& reason) override;
+    bool handleStreamFailed(base::Instant now, io::ExchangeId id,
+                            const io::NetworkError& error) override;
+    bool handleHostResolved(base::Instant now, io::ResolveId id,
+                            std::span<const base::Endpoint> addresses,
+                            const base::LocalizedText& reason) override;
     void expire(base::Instant now) override;
     std::optional<base::Instant> deadline() const override;
 

@@ -95,7 +95,7 @@ void PollRound::addUnusable(std::string_view seed, const base::LocalizedText& re
     m_failures.emplace(seed, reason);
 }
 
-bool PollRound::next(PollTarget& out) {
+bool PollRound::takeNextTarget(PollTarget& out) {
     if (m_waiting.empty()) {
         return false;
     }
@@ -229,7 +229,7 @@ void PollRound::recordFailure(const PollTarget& target, const base::LocalizedTex
     }
 }
 
-void PollRound::skip(const PollTarget& target) {
+void PollRound::skipTarget(const PollTarget& target) {
     m_addresses[target.address] = AddressState::Unusable;
     --m_progress.known;
     --m_progress.requested;

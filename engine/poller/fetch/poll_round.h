@@ -50,14 +50,14 @@ public:
     void addUnusable(std::string_view seed, const base::LocalizedText& reason);
 
     /// Takes the next queued target. Returns false if the queue is empty.
-    bool next(PollTarget& out);
+    bool takeNextTarget(PollTarget& out);
     /// Records a response, even from an unscheduled target, and queues the nodes that it lists.
     /// Nodes with unusable addresses are appended to `unusable`.
     void recordResponse(const PollTarget& target, const MemberView& view,
                         std::vector<FetchFailed>& unusable);
     void recordFailure(const PollTarget& target, const base::LocalizedText& reason);
     /// Removes a target returned by next() from the round without polling it.
-    void skip(const PollTarget& target);
+    void skipTarget(const PollTarget& target);
 
     /// Returns true once every target has responded or failed.
     bool isComplete() const {

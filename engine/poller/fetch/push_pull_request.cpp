@@ -85,7 +85,7 @@ void PushPullRequest::handleProgress(base::Instant now, Progress progress) {
         return;
     }
     if (progress == Progress::Failed) {
-        return finishResponse(now, faultKind(), faultText());
+        return finishResponse(now, decodeErrorKind(), decodeErrorText());
     }
     if (const auto* err = std::get_if<wire::Err>(&m_decoder->message())) {
         return fail(FetchError::InvalidResponse,
@@ -126,7 +126,7 @@ void PushPullRequest::expire(base::Instant now) {
                    base::phrase("response incomplete after {0}", formatTimeout(m_timeout)));
 }
 
-void PushPullRequest::truncate(base::Instant now, const base::LocalizedText& reason) {
+void PushPullRequest::finishWithPartialView(base::Instant now, const base::LocalizedText& reason) {
     if (m_decoder && !isDone()) {
         finishResponse(now, FetchError::Truncated, reason);
     }
@@ -171,7 +171,7 @@ void PushPullRequest::fail(FetchError errorKind, base::LocalizedText reason) {
 }
 
 /// Returns a description of the decoder fault (protocol.md 2.4).
-base::Phrase PushPullRequest::faultText() const {
+base::Phrase PushPullRequest::decodeErrorText() const {
     switch (m_decoder->fault()) {
         case wire::StreamFault::Undecryptable:
             return base::phrase("none of the configured gossip keys decrypts the response");
@@ -185,7 +185,7 @@ base::Phrase PushPullRequest::faultText() const {
                     "connection closed without a response (missing or wrong label, busy node, or "
                     "not a memberlist port)");
             }
-            return base::phrase("truncated response: {0}", m_decoder->reason());
+            return base::phrase("truncated response: {0}", m_decoder->faultReason());
         case wire::StreamFault::TooLarge:
         case wire::StreamFault::BadCompress:
         case wire::StreamFault::BadMessage:
@@ -193,10 +193,10 @@ base::Phrase PushPullRequest::faultText() const {
         case wire::StreamFault::BadLabel:
             break;
     }
-    return base::phrase("invalid response: {0}", m_decoder->reason());
+    return base::phrase("invalid response: {0}", m_decoder->faultReason());
 }
 
-FetchError PushPullRequest::faultKind() const {
+FetchError PushPullRequest::decodeErrorKind() const {
     switch (m_decoder->fault()) {
         case wire::StreamFault::Undecryptable:
         case wire::StreamFault::NotEncrypted:

@@ -32,13 +32,13 @@ public:
         return m_decoder && !isDone() ? m_decoder->bytesReceived() : 0;
     }
     /// Ends the request and returns the data received so far as a partial view.
-    void truncate(base::Instant now, const base::LocalizedText& reason);
+    void finishWithPartialView(base::Instant now, const base::LocalizedText& reason);
 
     /// Returns the fetched member list once the request is done. Its `observer` field is empty,
     /// because a push/pull response does not name its sender. On failure, returns nullopt; see
     /// reason().
     std::optional<MemberView>& view() { return m_view; }
-    const base::LocalizedText& reason() const { return m_reason; }
+    const base::LocalizedText& failureReason() const { return m_reason; }
     FetchError errorKind() const { return m_errorKind; }
 
 private:
@@ -50,8 +50,8 @@ private:
     void finishResponse(base::Instant now, FetchError errorKind,
                         const base::LocalizedText& truncationReason);
     void fail(FetchError errorKind, base::LocalizedText reason);
-    base::Phrase faultText() const;
-    FetchError faultKind() const;
+    base::Phrase decodeErrorText() const;
+    FetchError decodeErrorKind() const;
 
     IdentityCache& m_identities;
     base::Endpoint m_address;

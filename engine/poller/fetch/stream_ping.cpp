@@ -36,7 +36,7 @@ void StreamPing::read(base::Instant now, base::BytesView bytes) {
 }
 
 void StreamPing::handleError(base::Instant, const io::NetworkError& error) {
-    if (!isAccepted()) {
+    if (!isConnectionAccepted()) {
         m_connectError = error;
     }
     finish();

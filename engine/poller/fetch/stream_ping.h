@@ -27,7 +27,7 @@ public:
     const std::optional<base::Duration>& rtt() const { return m_rtt; }
     /// Returns true if the peer replied to the ping with a push/pull instead of an ack. Such a peer
     /// cannot be identified by pinging candidate names.
-    bool ignoresNames() const { return m_ignoresNames; }
+    bool peerIgnoresPingNames() const { return m_ignoresNames; }
     /// Returns true if the peer neither responded nor closed the connection in time.
     bool timedOut() const { return m_timedOut; }
     /// Returns the error if the connection could not be established.

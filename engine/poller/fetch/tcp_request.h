@@ -27,14 +27,14 @@ public:
 
     io::ExchangeId stream() const { return m_stream; }
     /// Returns true if the peer accepted the connection.
-    bool isAccepted() const { return m_accepted; }
+    bool isConnectionAccepted() const { return m_accepted; }
     bool isDone() const { return m_done; }
     /// Returns true if the request uses dskit's TCP transport.
     bool isTcpOnly() const { return m_tcpOnly; }
     /// Returns the time at which data last arrived, or Instant::min() if none has.
     base::Instant lastReceivedAt() const { return m_lastReceivedAt; }
 
-    void handleOpened(base::Instant now) {
+    void handleStreamOpened(base::Instant now) {
         if (m_accepted || m_done) {
             return;
         }
@@ -45,7 +45,7 @@ public:
         m_context.sender.sendLabel(m_stream);
         sendRequest(now);
     }
-    void handleData(base::Instant now, base::BytesView bytes) {
+    void handleStreamData(base::Instant now, base::BytesView bytes) {
         if (m_accepted && !m_done) {
             m_lastReceivedAt = now;
             read(now, bytes);
@@ -53,7 +53,7 @@ public:
     }
     virtual void handleStreamEnded(base::Instant now) = 0;
     /// Handles a connection failure.
-    void handleFailed(base::Instant now, const io::NetworkError& error) {
+    void handleStreamFailed(base::Instant now, const io::NetworkError& error) {
         m_open = false;
         handleError(now, error);
     }

@@ -36,7 +36,7 @@ public:
     /// Blocks further fetches from `host` for PollerOptions::minInterval.
     void startCooldown(base::Instant now, const base::Endpoint& host);
 
-    std::size_t active() const { return m_active; }
+    std::size_t activeCount() const { return m_active; }
 
 private:
     double rate() const;

@@ -17,8 +17,8 @@ constexpr base::Duration kMemberRecheckInterval = std::chrono::seconds(1);
 constexpr std::size_t kMaxDeferredTasks = 256;
 constexpr const char* kToken = "swimscope-link-";
 
-std::optional<base::Instant> earlier(std::optional<base::Instant> a,
-                                     std::optional<base::Instant> b) {
+std::optional<base::Instant> earlierOf(std::optional<base::Instant> a,
+                                       std::optional<base::Instant> b) {
     if (!a || !b) {
         return a ? a : b;
     }
@@ -176,10 +176,10 @@ std::optional<LinkTask> ConnectivityActivity::takeReadyTask(base::Instant now) {
     return std::nullopt;
 }
 
-std::optional<base::Instant> ConnectivityActivity::readyAt(base::Instant now) const {
+std::optional<base::Instant> ConnectivityActivity::nextProbeTime(base::Instant now) const {
     std::optional<base::Instant> first;
     const auto consider = [&](std::size_t helper) {
-        first = earlier(first, context().probeLimiter.readyAt(now, m_members[helper].address));
+        first = earlierOf(first, context().probeLimiter.readyAt(now, m_members[helper].address));
     };
     for (const LinkTask& task : m_tasks) {
         consider(task.helper());
@@ -406,9 +406,9 @@ std::optional<base::Instant> ConnectivityActivity::deadline() const {
         case Phase::OneWayTests:
             break;
     }
-    return earlier(m_pending.deadline(), m_pending.size() < kMaxPendingAcks
-                                             ? readyAt(base::Instant::min())
-                                             : std::nullopt);
+    return earlierOf(m_pending.deadline(), m_pending.size() < kMaxPendingAcks
+                                               ? nextProbeTime(base::Instant::min())
+                                               : std::nullopt);
 }
 
 }  // namespace swimscope::poller

@@ -47,7 +47,7 @@ private:
         std::string token;
         bool pingReceived = false;
     };
-    struct Counts {
+    struct LinkVerdictCounts {
         std::size_t reachable = 0;
         std::size_t unreachable = 0;
         std::size_t unresponsive = 0;
@@ -62,7 +62,7 @@ private:
     /// takeReadyTask() removes the first task that the rate limit allows now. readyAt() returns the
     /// time at which one will be allowed.
     std::optional<LinkTask> takeReadyTask(base::Instant now);
-    std::optional<base::Instant> readyAt(base::Instant now) const;
+    std::optional<base::Instant> nextProbeTime(base::Instant now) const;
     void sendReadyProbes(base::Instant now);
     void sendProbe(base::Instant now, const LinkTask& task);
     void sendOneWayProbe(base::Instant now, const LinkTask& task);
@@ -87,13 +87,13 @@ private:
     /// Retries, deferred probes and one-way tests.
     std::deque<LinkTask> m_tasks;
     PendingAcks<PendingProbe> m_pending;
-    using Pair = std::pair<std::size_t, std::size_t>;
+    using NodeIndexPair = std::pair<std::size_t, std::size_t>;
     /// Failed links of this round, at most kMaxFailedLinks.
-    std::map<Pair, LinkProbed> m_failed;
+    std::map<NodeIndexPair, LinkProbed> m_failed;
     /// Node pairs whose two directions are already scheduled to be tested separately. The lower
     /// node index comes first.
-    std::set<Pair> m_planned;
-    Counts m_counts;
+    std::set<NodeIndexPair> m_planned;
+    LinkVerdictCounts m_counts;
 };
 
 }  // namespace swimscope::poller

@@ -107,14 +107,14 @@ bool ReverseProbeActivity::handlePing(base::Instant now, const base::Endpoint& f
         ping.sourcePort};
     result.source = from;
     result.seqNo = ping.seqNo;
-    compareWithPrevious(now, number, *pending);
+    compareWithPreviousProbe(now, number, *pending);
     return true;
 }
 
 /// Compares the sequence number of the member's ping with that of its previous ping to this host.
 /// The increase gives the member's probe rate, and a decrease indicates a restart.
-void ReverseProbeActivity::compareWithPrevious(base::Instant now, std::uint32_t number,
-                                               PendingProbe& pending) {
+void ReverseProbeActivity::compareWithPreviousProbe(base::Instant now, std::uint32_t number,
+                                                    PendingProbe& pending) {
     ReverseProbeReceived& result = pending.result;
     const auto found = m_last.find(pending.name);
     if (found != m_last.end()) {

@@ -45,7 +45,7 @@ private:
     };
 
     void sendNextProbe(base::Instant now);
-    void compareWithPrevious(base::Instant now, std::uint32_t number, PendingProbe& pending);
+    void compareWithPreviousProbe(base::Instant now, std::uint32_t number, PendingProbe& pending);
     void finish(const PendingProbe& pending);
 
     std::optional<PollerCommandId> m_id;

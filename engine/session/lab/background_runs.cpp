@@ -60,7 +60,7 @@ void BackgroundRuns::runTimeSlice(const sim::Timeline& timeline, net::Loop& loop
     m_busy = false;
     const auto advance = [&](auto& backgroundRun) {
         const base::Instant begin = loop.now();
-        backgroundRun.sync(timeline);
+        backgroundRun.syncWithTimeline(timeline);
         bool done = false;
         do {
             done = backgroundRun.advance(kBackgroundBudget);

@@ -35,7 +35,7 @@ public:
     bool isBusy() const { return m_busy; }
     /// Returns true if the results of the background simulations have changed since they were last
     /// copied for display.
-    bool isStale() const { return m_stale; }
+    bool hasNewResults() const { return m_stale; }
     /// Copies the results of the background simulations into `frame`, the lab's snapshot for
     /// display. Outdated results are rebuilt periodically and when all work has finished.
     void fillFrame(const sim::Timeline& timeline, base::Instant wall, sim::LabFrame& frame);

@@ -56,7 +56,7 @@ base::Status ExternalNodeMonitor::bind(const base::IpAddress& address) {
     }
     m_address = address;
     poller::PollerOptions options;
-    options.self = (*sockets)->local();
+    options.self = (*sockets)->localEndpoint();
     m_poller = std::make_unique<poller::Poller>(
         options, m_world.options().security.toWireSecurity(), randomSeed());
     m_driver = std::make_unique<net::Driver>(m_loop, *std::move(sockets), *m_poller,
@@ -136,7 +136,7 @@ void ExternalNodeMonitor::drainEvents() {
     m_poller->takeEvents(m_events);
     for (const poller::PollerEvent& event : std::exchange(m_events, {})) {
         if (const auto* answered = std::get_if<poller::FetchSucceeded>(&event)) {
-            onView(answered->view);
+            onMemberView(answered->view);
         } else if (const auto* link = std::get_if<poller::LinkProbed>(&event)) {
             if (link->verdict != poller::LinkProbed::Verdict::HelperUnresponsive) {
                 m_links[{link->from, link->to}] =
@@ -150,7 +150,7 @@ void ExternalNodeMonitor::drainEvents() {
     }
 }
 
-void ExternalNodeMonitor::onView(const poller::MemberViewRef& view) {
+void ExternalNodeMonitor::onMemberView(const poller::MemberViewRef& view) {
     for (auto& [id, node] : m_pollStates) {
         const bool matches = view->observer.empty()
                                  ? m_world.addressOf(id) == view->address

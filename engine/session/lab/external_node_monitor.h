@@ -51,7 +51,7 @@ private:
     void measureConnectivity();
     void submit(poller::PollerCommand command);
     void drainEvents();
-    void onView(const poller::MemberViewRef& view);
+    void onMemberView(const poller::MemberViewRef& view);
     void publishSnapshot();
     void detectClientIsolation(sim::LabExternalNodes& snapshot) const;
     bool areOnSeparateHosts(const std::string& from, const std::string& to) const;

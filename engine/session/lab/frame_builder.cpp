@@ -91,7 +91,7 @@ void fillCombinedView(const sim::LabWorld& world, const std::vector<LabReportedS
             keepEarlierSuspicion(
                 nodes[sim::indexOf(entry.subject)].suspicion,
                 findSuspicion(observer->table(),
-                              sim::findSlot(world, observer->table(), entry.subject)));
+                              sim::findMemberSlot(world, observer->table(), entry.subject)));
         }
     }
 }
@@ -120,7 +120,7 @@ void fillNodes(const sim::LabWorld& world, const sim::LabJournal& journal, LabFr
             fillProbeState(*hostNode, findHost, node);
         }
         if (viewed != nullptr) {
-            fillReportedState(viewed->table(), sim::findSlot(world, viewed->table(), node.id),
+            fillReportedState(viewed->table(), sim::findMemberSlot(world, viewed->table(), node.id),
                               node);
         }
     }
@@ -139,8 +139,8 @@ void fillMessages(const sim::LabWorld& world, LabFrame& frame) {
 void fillMetrics(const sim::LabWorld& world, const sim::LabJournal& journal, LabFrame& frame) {
     frame.now = world.now();
     frame.end = frame.now;
-    frame.steps = world.steps();
-    frame.counts = journal.counts();
+    frame.steps = world.stepCount();
+    frame.counts = journal.messageCounts();
     frame.traffic = world.traffic();
     frame.falseDeaths = world.statistics().falseDeaths();
     frame.suspicions = world.statistics().suspicions();
@@ -222,7 +222,7 @@ std::shared_ptr<LabFrame> LabFrameBuilder::build(const sim::LabWorld& world,
 
 void LabFrameBuilder::fillKeys(const sim::LabWorld& world, const sim::LabJournal& journal,
                                LabFrame& frame) {
-    m_keys.merge(journal.keys());
+    m_keys.merge(journal.keyNumbers());
     for (LabNode& node : frame.nodes) {
         if (const swim::Node* hostNode = world.node(node.id)) {
             node.keys = m_keys.assignNumbers(hostNode->security().keyring);
@@ -251,11 +251,11 @@ void LabFrameBuilder::updateIdentities(const sim::LabWorld& world) {
 
 void LabFrameBuilder::updateReportedStates(const sim::LabJournal& journal, std::size_t hosts) {
     const sim::StateTally& tally = journal.stateTally();
-    if (m_states == nullptr || m_stateChanges != tally.changes()) {
+    if (m_states == nullptr || m_stateChanges != tally.revision()) {
         const ReportedStateList list = listReportedStates(tally, hosts);
         m_states = list.states;
         m_statesTruncated = list.truncated;
-        m_stateChanges = tally.changes();
+        m_stateChanges = tally.revision();
     }
 }
 

@@ -45,7 +45,7 @@ std::optional<sim::LabSuspicion> findSuspicion(const swim::MemberTable& table, s
         return std::nullopt;
     }
     return sim::LabSuspicion{suspicion->start(),         suspicion->deadline(),
-                             suspicion->confirmations(), suspicion->expected(),
+                             suspicion->confirmations(), suspicion->expectedConfirmationCount(),
                              suspicion->minTimeout(),    suspicion->maxTimeout()};
 }
 
@@ -80,7 +80,7 @@ diagnosis::NodeVerdict VerdictCalculator::computeNodeVerdict(sim::HostId subject
         votes.previous = diagnosis::Verdict::Alive;
         return diagnosis::computeVerdict(votes);
     }
-    const sim::TimelineMark* last = lastMark(subject);
+    const sim::TimelineMark* last = lastTimelineMark(subject);
     if (last != nullptr && last->kind == sim::TimelineMarkKind::Left) {
         votes.previous = diagnosis::Verdict::Left;
         votes.hasLeft = true;
@@ -90,7 +90,7 @@ diagnosis::NodeVerdict VerdictCalculator::computeNodeVerdict(sim::HostId subject
     return diagnosis::computeVerdict(votes);
 }
 
-const sim::TimelineMark* VerdictCalculator::lastMark(sim::HostId host) {
+const sim::TimelineMark* VerdictCalculator::lastTimelineMark(sim::HostId host) {
     if (m_lastMarks.empty()) {
         m_lastMarks.resize(1);
         for (const sim::TimelineMark& mark : m_marks) {

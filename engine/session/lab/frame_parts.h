@@ -54,7 +54,7 @@ public:
 private:
     /// Returns the most recent event that the lab's timeline shows for `host`, or null if there is
     /// none.
-    const sim::TimelineMark* lastMark(sim::HostId host);
+    const sim::TimelineMark* lastTimelineMark(sim::HostId host);
 
     const sim::StateTally& m_states;
     const std::vector<sim::TimelineMark>& m_marks;

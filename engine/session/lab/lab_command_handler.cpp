@@ -125,8 +125,8 @@ void LabCommandHandler::reportMembers() {
     events::MemberListing all = m_engine.memberListing();
     const std::size_t count = all.members.size();
     all.id = m_id;
-    m_engine.report(std::move(all));
-    reply(true, base::counted(count, "{0} node", "{0} nodes"));
+    m_engine.reportEvent(std::move(all));
+    reply(true, base::countPhrase(count, "{0} node", "{0} nodes"));
 }
 
 void LabCommandHandler::reportHealth() {

@@ -91,7 +91,7 @@ base::Status LabEngine::bind() {
 void LabEngine::start() {
     m_run->createWorld();
     publishFrame();
-    report(makeStartedEvent(m_config.settings, world()));
+    reportEvent(makeStartedEvent(m_config.settings, world()));
     m_run->start();
     announceViewpoint({});
     tick();
@@ -109,7 +109,7 @@ void LabEngine::execute(swim::CommandId id, const LabCommand& command) {
 }
 
 void LabEngine::finish(const std::function<void()>& done) {
-    report(events::SessionEnded{base::phrase("the lab was closed")});
+    reportEvent(events::SessionEnded{base::phrase("the lab was closed")});
     m_self.reset();
     m_run->close();
     done();
@@ -135,7 +135,7 @@ void LabEngine::emitEvent(sim::HostId observer, events::SessionEvent event) {
     m_sink({observer, world().now(), m_run->wallClockTime(), std::move(event)});
 }
 
-void LabEngine::report(events::SessionEvent event) {
+void LabEngine::reportEvent(events::SessionEvent event) {
     emitEvent(/*observer=*/0, std::move(event));
 }
 
@@ -147,7 +147,7 @@ void LabEngine::reply(swim::CommandId id, bool ok, base::LocalizedText text) {
         checkViewpointRestart();
         publishFrame();
     }
-    report(swim::Event(swim::CommandResult{id, /*final=*/true, ok, std::move(text), {}}));
+    reportEvent(swim::Event(swim::CommandResult{id, /*final=*/true, ok, std::move(text), {}}));
 }
 
 void LabEngine::onSeek(base::Instant undoneFrom) {
@@ -165,7 +165,7 @@ void LabEngine::onSeek(base::Instant undoneFrom) {
 
 void LabEngine::refresh() {
     m_dirty = true;
-    const bool changed = m_reported.stateChanges != m_run->journal().stateTally().changes() ||
+    const bool changed = m_reported.stateChanges != m_run->journal().stateTally().revision() ||
                          m_reported.hosts != world().truth().size();
     // When the user views the lab from one node, that node's events keep the displayed member list
     // up to date. The list combined from all nodes has no such events, so report it again in full.
@@ -197,7 +197,7 @@ void LabEngine::announceViewpoint(events::ViewpointChanged change) {
     }
     m_reported.generation = viewpointGeneration();
     m_decisionLog.assign(m_run->journal().decisions().forObserver(m_viewpoint));
-    report(std::move(change));
+    reportEvent(std::move(change));
     reportMemberList();
     reportMetrics();
 }
@@ -205,8 +205,8 @@ void LabEngine::announceViewpoint(events::ViewpointChanged change) {
 void LabEngine::reportMemberList() {
     events::MemberListing all = memberListing();
     all.resync = true;
-    report(std::move(all));
-    m_reported.stateChanges = m_run->journal().stateTally().changes();
+    reportEvent(std::move(all));
+    m_reported.stateChanges = m_run->journal().stateTally().revision();
     m_reported.hosts = world().truth().size();
 }
 
@@ -220,7 +220,7 @@ void LabEngine::reportMetrics(swim::CommandId id) {
         metrics.id = id;
         metrics.encrypted = node->security().encryptionEnabled();
         metrics.payloadLimits = nodePayloadLimits(*node);
-        report(metrics);
+        reportEvent(metrics);
     }
 }
 

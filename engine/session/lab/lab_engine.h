@@ -55,7 +55,7 @@ private:
     };
 
     void onNodeEvent(sim::HostId observer, const events::SessionEvent& event) override;
-    void report(events::SessionEvent event) override;
+    void reportEvent(events::SessionEvent event) override;
     void reply(swim::CommandId id, bool ok, base::LocalizedText text) override;
     void onSeek(base::Instant undoneFrom) override;
     void refresh() override;

@@ -17,7 +17,7 @@ public:
     virtual ~LabRunListener() = default;
     /// Called for each event that a node emits.
     virtual void onNodeEvent(sim::HostId observer, const events::SessionEvent& event) = 0;
-    virtual void report(events::SessionEvent event) = 0;
+    virtual void reportEvent(events::SessionEvent event) = 0;
     virtual void reply(swim::CommandId id, bool ok, base::LocalizedText text) = 0;
     void reply(swim::CommandId id, const base::Status& status, base::LocalizedText successText) {
         reply(id, static_cast<bool>(status),

@@ -124,7 +124,7 @@ void LiveCluster::onEvent(sim::HostId id, base::Instant now, apps::AppNode::AnyE
     if (const auto* swimEvent = std::get_if<swim::Event>(&event)) {
         const auto* result = std::get_if<swim::CommandResult>(swimEvent);
         if (result != nullptr && result->id >= sim::kInternalCommandId) {
-            return onInternalResult(id, *result);
+            return onInternalCommandResult(id, *result);
         }
         onSwimEvent(id, now, *swimEvent);
     }
@@ -168,7 +168,7 @@ void LiveCluster::trackMember(const swim::Member& member) {
     }
 }
 
-void LiveCluster::onInternalResult(sim::HostId id, const swim::CommandResult& result) {
+void LiveCluster::onInternalCommandResult(sim::HostId id, const swim::CommandResult& result) {
     const std::uint32_t generation = findLabHost(id)->generation();
     if (result.id == sim::kInternalLeaveId && result.final) {
         const base::Instant deadline = m_loop.now() + kExitDrain;

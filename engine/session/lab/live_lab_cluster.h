@@ -55,7 +55,7 @@ public:
     void close();
 
     base::Instant now() const override { return m_loop.now(); }
-    std::uint64_t steps() const override { return m_events; }
+    std::uint64_t stepCount() const override { return m_events; }
     const sim::ClusterOptions& options() const override { return m_options.cluster; }
     const sim::GroundTruth& truth() const override { return m_truth; }
     const swim::Node* node(sim::HostId id) const override;
@@ -97,7 +97,7 @@ private:
     base::Status bindFreePort(LiveHost& host);
     void onEvent(sim::HostId id, base::Instant now, apps::AppNode::AnyEvent event);
     void onSwimEvent(sim::HostId id, base::Instant now, const swim::Event& event);
-    void onInternalResult(sim::HostId id, const swim::CommandResult& result);
+    void onInternalCommandResult(sim::HostId id, const swim::CommandResult& result);
     void onInitialJoin();
     void trackMember(const swim::Member& member);
     void stopAfterLeave(sim::HostId id, std::uint32_t generation, base::Instant end);

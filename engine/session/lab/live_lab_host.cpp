@@ -41,7 +41,7 @@ base::Status LiveHost::bind(const base::Endpoint& endpoint) {
         return base::Error{sockets.error()};
     }
     m_sockets = *std::move(sockets);
-    m_address = m_sockets->local();
+    m_address = m_sockets->localEndpoint();
     m_portHolder.reset();
     return {};
 }
@@ -120,7 +120,7 @@ void LiveHost::setProcessingDelay(const sim::Latency& delay) {
 }
 
 bool LiveHost::dropMessage(std::uint64_t serial) {
-    const bool found = m_process != nullptr && m_process->gated.drop(serial);
+    const bool found = m_process != nullptr && m_process->gated.dropDelayedPacket(serial);
     if (found) {
         flush();
     }
@@ -128,7 +128,7 @@ bool LiveHost::dropMessage(std::uint64_t serial) {
 }
 
 bool LiveHost::delayMessage(std::uint64_t serial, base::Duration by) {
-    const bool found = m_process != nullptr && m_process->gated.delay(serial, by);
+    const bool found = m_process != nullptr && m_process->gated.postponeDelayedPacket(serial, by);
     if (found) {
         flush();
     }

@@ -47,8 +47,8 @@ LiveRun::LiveRun(net::Loop& loop, const LabConfig& settings, LabRunListener& lis
                 }),
       m_externalMonitor(loop, m_cluster, [this](bool isolated, base::Phrase text) {
           using Severity = events::SessionNotice::Severity;
-          m_listener.report(events::SessionNotice{isolated ? Severity::Warning : Severity::Info,
-                                                  std::move(text)});
+          m_listener.reportEvent(events::SessionNotice{
+              isolated ? Severity::Warning : Severity::Info, std::move(text)});
       }) {}
 
 LiveRun::~LiveRun() = default;
@@ -67,7 +67,7 @@ base::Status LiveRun::bind() {
 }
 
 void LiveRun::start() {
-    m_listener.report(
+    m_listener.reportEvent(
         events::SessionNotice{events::SessionNotice::Severity::Info,
                               formatJoinInstructions(*m_joinInfo, m_config.settings.app)});
     m_cluster.start();
@@ -84,7 +84,7 @@ void LiveRun::onNodeEvent(sim::HostId host, apps::AppNode::AnyEvent event) {
     if (swimEvent != nullptr && std::holds_alternative<swim::CommandResult>(*swimEvent)) {
         // The cluster does not forward the results of commands that it issues itself. This result
         // therefore belongs to a user command and must be reported.
-        return m_listener.report(*swimEvent);
+        return m_listener.reportEvent(*swimEvent);
     }
     // Skip raw user messages, because the application protocol reports them in decoded form.
     if (swimEvent == nullptr || !std::holds_alternative<swim::MessageReceived>(*swimEvent)) {

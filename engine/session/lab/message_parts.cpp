@@ -78,7 +78,7 @@ Fields describeFields(const wire::Alive& alive) {
 
 class PartCollector final : public wire::PacketSink {
 public:
-    void message(wire::MessageType type, base::BytesView body) override {
+    void onMessage(wire::MessageType type, base::BytesView body) override {
         switch (type) {
             case wire::MessageType::Ping:
                 return add(type, wire::decodePing(body, m_scratch));
@@ -99,8 +99,8 @@ public:
                         {{phrase("payload"), verbatim(payloadText(body))}}});
         }
     }
-    void fault(wire::PacketFault fault, const base::LocalizedText& reason,
-               base::BytesView) override {
+    void onPacketFault(wire::PacketFault fault, const base::LocalizedText& reason,
+                       base::BytesView) override {
         append({phrase("malformed"), {{verbatim(wire::packetFaultName(fault)), reason.phrase()}}});
     }
 

@@ -7,7 +7,7 @@ namespace swimscope::session {
 
 namespace {
 
-base::Duration scaled(base::Duration duration, double factor) {
+base::Duration scaleDuration(base::Duration duration, double factor) {
     return base::Duration(std::llround(static_cast<double>(duration.count()) * factor));
 }
 
@@ -24,15 +24,15 @@ void Pacer::setAnchor(base::Instant wall, base::Instant virtualNow) {
 }
 
 base::Instant Pacer::targetTime(base::Instant wall) const {
-    return m_virtual + scaled(std::max(wall - m_wall, base::Duration{}), m_speed);
+    return m_virtual + scaleDuration(std::max(wall - m_wall, base::Duration{}), m_speed);
 }
 
 base::Instant Pacer::toWallTime(base::Instant virtualAt) const {
-    return m_wall + scaled(std::max(virtualAt - m_virtual, base::Duration{}), 1 / m_speed);
+    return m_wall + scaleDuration(std::max(virtualAt - m_virtual, base::Duration{}), 1 / m_speed);
 }
 
 void Pacer::limitLag(base::Instant wall, base::Instant virtualNow) {
-    if (targetTime(wall) - virtualNow > scaled(kMaxLag, m_speed)) {
+    if (targetTime(wall) - virtualNow > scaleDuration(kMaxLag, m_speed)) {
         setAnchor(wall, virtualNow);
     }
 }

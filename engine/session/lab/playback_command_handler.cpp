@@ -38,7 +38,7 @@ void PlaybackCommandHandler::operator()(const StepPlayback& step) {
     sim::RunGoal goal;
     switch (step.unit) {
         case StepPlayback::Unit::Event:
-            goal.steps = cluster().steps() + count;
+            goal.steps = cluster().stepCount() + count;
             break;
         case StepPlayback::Unit::ProbePeriod:
             goal.until = cluster().now() + options.probeInterval * count;
@@ -81,13 +81,13 @@ void PlaybackCommandHandler::operator()(const SwitchBranch& to) {
         return reply(false, base::phrase("branch {0} does not exist", to.branch));
     }
     const sim::Branch& branch = branches[to.branch - 1];
-    m_run.seekTo(m_id, to.branch, sim::RunGoal::at(branch.end),
+    m_run.seekTo(m_id, to.branch, sim::RunGoal::fromPosition(branch.end),
                  base::phrase("switched to branch \"{0}\"", branch.name));
 }
 
 void PlaybackCommandHandler::operator()(const RenameBranch& rename) {
     const base::Status status = timeline().rename(rename.branch, rename.name);
-    m_run.invalidateBranches();
+    m_run.invalidateTimelineCache();
     reply(status, base::phrase("branch renamed to \"{0}\"", rename.name));
 }
 

@@ -37,7 +37,7 @@ void SimulatedRun::start() {
     if (m_config.settings.savedRun.empty()) {
         return setRunning(m_config.settings.running);
     }
-    seekTo(0, 1, sim::RunGoal::at(m_config.run.end), {});
+    seekTo(0, 1, sim::RunGoal::fromPosition(m_config.run.end), {});
     if (m_task) {
         m_task->hash = m_config.run.hash;
     }
@@ -51,7 +51,7 @@ std::chrono::system_clock::time_point SimulatedRun::wallClockTime() const {
 base::Status SimulatedRun::applyAction(const sim::LabAction& action) {
     cancelTask();
     base::Status status = m_timeline->applyAction(action);
-    invalidateBranches();
+    invalidateTimelineCache();
     return status;
 }
 
@@ -76,7 +76,7 @@ void SimulatedRun::sendToNode(swim::CommandId id, sim::HostId host, const Sessio
 }
 
 bool SimulatedRun::needsNewFrame() const {
-    return m_task || m_running || m_background.isBusy() || m_background.isStale();
+    return m_task || m_running || m_background.isBusy() || m_background.hasNewResults();
 }
 
 bool SimulatedRun::isBusy() const {
@@ -118,12 +118,12 @@ void SimulatedRun::finishTask() {
     }
     const std::uint64_t hash = m_timeline->run().cluster().traceHash();
     if (task.hash && *task.hash != hash) {
-        m_listener.report(events::SessionNotice{
+        m_listener.reportEvent(events::SessionNotice{
             events::SessionNotice::Severity::Error,
             base::phrase("The replay differs from the saved run: expected trace hash {0}, got {1}.",
                          sim::formatHash(*task.hash), sim::formatHash(hash))});
     } else if (task.hash) {
-        m_listener.report(
+        m_listener.reportEvent(
             events::SessionNotice{events::SessionNotice::Severity::Info,
                                   base::phrase("The replay matches the saved run (trace hash {0}).",
                                                sim::formatHash(hash))});
@@ -149,7 +149,7 @@ void SimulatedRun::cancelTask() {
 
 /// Notifies the listener when a seek has completed or was canceled.
 void SimulatedRun::finishSeek(const Task& task) {
-    invalidateBranches();
+    invalidateTimelineCache();
     const auto& previousActions = m_timeline->branches()[task.from - 1].actions;
     const base::Instant divergence =
         sim::divergenceTime(previousActions, m_timeline->branch().actions);
@@ -171,7 +171,7 @@ void SimulatedRun::startSeekTask(swim::CommandId id, const base::Status& status,
     }
     m_task = Task{
         id, goal, /*isSeek=*/true, std::move(resultText), m_timeline->branch().id, std::nullopt};
-    invalidateBranches();
+    invalidateTimelineCache();
 }
 
 void SimulatedRun::setRunning(bool running) {
@@ -193,7 +193,7 @@ void SimulatedRun::measureSpeed() {
                      speed < m_pacer.speed() * kTolerance ? std::optional(speed) : std::nullopt};
 }
 
-void SimulatedRun::invalidateBranches() {
+void SimulatedRun::invalidateTimelineCache() {
     m_marks = nullptr;
     m_branches = nullptr;
 }
@@ -212,7 +212,7 @@ void SimulatedRun::fillFrame(LabFrame& frame) {
     frame.canUndo = m_timeline->canUndo();
     frame.canRedo = m_timeline->canRedo();
     frame.end = std::max(branch.end.at, now());
-    frame.recent = run.log().recent().all();
+    frame.recent = run.log().recentMessages().all();
     frame.lost = run.log().recentlyLost().all();
     frame.taskDone = run.player().isTaskDone();
     frame.problems = run.player().failures();

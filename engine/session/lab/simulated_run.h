@@ -77,7 +77,7 @@ private:
     void measureSpeed();
     /// Discards the cached timeline markers and branch list. Call this when the playback position,
     /// a branch name or the recorded actions change.
-    void invalidateBranches();
+    void invalidateTimelineCache();
 
     net::Loop& m_loop;
     const LabConfig& m_config;

@@ -86,7 +86,7 @@ base::Status ClusterMonitor::bind() {
     if (!security) {
         return base::Error{security.error()};
     }
-    m_bound = (*sockets)->local();
+    m_bound = (*sockets)->localEndpoint();
     m_self = selectSelfAddress(m_bound);
     poller::PollerOptions options;
     options.self = m_self;
@@ -176,7 +176,7 @@ void ClusterMonitor::setMode(AccessMode mode) {
     m_tcpFallback = false;
     m_lookupEnabled = m_settings.settings.lookUpFailed || mode != AccessMode::ObserveTcp;
     if (mode == AccessMode::Observe && m_hasResponse) {
-        startSampling();
+        startGossipSampling();
     } else if (!wasTcpOnly && mode != AccessMode::Observe) {
         // Only Observe mode pings nodes to collect their piggybacked gossip, so stop those pings.
         // StopPolling ends all poller activity, so restart the regular member list polling
@@ -218,7 +218,7 @@ void ClusterMonitor::reportConnectionState() {
     m_report(std::move(state));
 }
 
-void ClusterMonitor::startSampling() {
+void ClusterMonitor::startGossipSampling() {
     submitInternal(m_sampling.value_or(poller::SampleGossip{}));
     submitInternal(poller::RunReverseProbes{});
 }
@@ -244,7 +244,7 @@ void ClusterMonitor::resumeUdp() {
         return;
     }
     m_modeSince = m_loop.now();
-    startSampling();
+    startGossipSampling();
     m_report(events::SessionNotice{
         events::SessionNotice::Severity::Info,
         base::phrase("Nodes respond over UDP again, so Swimscope resumed measuring RTT.")});
@@ -389,13 +389,13 @@ void ClusterMonitor::drainEvents(base::Instant now) {
     }
     m_poller->takeEvents(m_events);
     for (poller::PollerEvent& event : std::exchange(m_events, {})) {
-        onEvent(now, std::move(event));
+        onPollerEvent(now, std::move(event));
     }
 }
 
-void ClusterMonitor::onEvent(base::Instant now, poller::PollerEvent event) {
+void ClusterMonitor::onPollerEvent(base::Instant now, poller::PollerEvent event) {
     if (const auto* result = std::get_if<poller::PollerResult>(&event)) {
-        return onResult(*result);
+        return onCommandResult(*result);
     }
     if (const auto* checked = std::get_if<poller::EndpointChecked>(&event)) {
         return onEndpointChecked(*checked);
@@ -429,7 +429,7 @@ void ClusterMonitor::onEvent(base::Instant now, poller::PollerEvent event) {
     } else if (const auto* silent = std::get_if<poller::FetchFailed>(&event)) {
         onFetchFailed(silent->address);
     } else if (const auto* progress = std::get_if<poller::PollProgress>(&event)) {
-        onProgress(*progress);
+        onPollProgress(*progress);
     } else if (m_tcpFallback && m_sampling && pinged != nullptr && pinged->rtt && !pinged->viaTcp) {
         schedule({}, [](ClusterMonitor& self) { self.resumeUdp(); });
     } else if (const auto* link = std::get_if<poller::LinkProbed>(&event);
@@ -479,7 +479,7 @@ void ClusterMonitor::switchKey() {
     }
 }
 
-void ClusterMonitor::onResult(const poller::PollerResult& result) {
+void ClusterMonitor::onCommandResult(const poller::PollerResult& result) {
     if (m_pendingChecks.erase(result.id) > 0 && m_pendingChecks.empty() && m_keyMismatch) {
         switchKey();
     }
@@ -546,7 +546,7 @@ void ClusterMonitor::onFetchSucceeded(const poller::MemberView& view) {
     }
     const bool first = !std::exchange(m_hasResponse, true);
     if (first && m_settings.settings.mode == AccessMode::Observe && m_settings.settings.autoStart) {
-        schedule({}, [](ClusterMonitor& self) { self.startSampling(); });
+        schedule({}, [](ClusterMonitor& self) { self.startGossipSampling(); });
     }
 }
 
@@ -570,7 +570,7 @@ void ClusterMonitor::onFetchFailed(const base::Endpoint& at) {
 /// progress is reported. If no node responded, the seeds given by host name are checked for the
 /// cause. A seed given by IP address is checked as soon as its own request fails, but a failure
 /// carries only the resolved address and cannot be matched to a host name.
-void ClusterMonitor::onProgress(const poller::PollProgress& progress) {
+void ClusterMonitor::onPollProgress(const poller::PollProgress& progress) {
     m_hasBacklog = !progress.done && progress.requested < progress.known;
     if (!progress.done) {
         return;
@@ -620,9 +620,9 @@ base::Phrase ClusterMonitor::enableAddressLookup() {
     lookUpAddresses();
     return m_addressLookup.count() == 0
                ? base::phrase("No failed node has an unknown address")
-               : base::counted(m_addressLookup.count(),
-                               "Querying agents for the address of {0} node",
-                               "Querying agents for the addresses of {0} nodes");
+               : base::countPhrase(m_addressLookup.count(),
+                                   "Querying agents for the address of {0} node",
+                                   "Querying agents for the addresses of {0} nodes");
 }
 
 void ClusterMonitor::lookUpAddresses() {

@@ -100,18 +100,18 @@ private:
     void addRestoredSeeds();
     void restartPolling();
     void startPolling();
-    void startSampling();
+    void startGossipSampling();
     void fallBackToTcp();
     void resumeUdp();
     void drainEvents(base::Instant now);
-    void onEvent(base::Instant now, poller::PollerEvent event);
+    void onPollerEvent(base::Instant now, poller::PollerEvent event);
     void onEndpointChecked(const poller::EndpointChecked& checked);
     void switchKey();
-    void onResult(const poller::PollerResult& result);
+    void onCommandResult(const poller::PollerResult& result);
     void onFetchSucceeded(const poller::MemberView& view);
     bool isForeignCluster(const poller::MemberView& view) const;
     void onFetchFailed(const base::Endpoint& at);
-    void onProgress(const poller::PollProgress& progress);
+    void onPollProgress(const poller::PollProgress& progress);
     void reportTraffic();
     /// Asks the nodes to ping each other when a finding suggests link problems. The results show
     /// which nodes' member lists are reliable.

@@ -98,7 +98,7 @@ void CommandRunner::operator()(const MembersCommand&) {
     events::MemberListing listing = m_engine.memberListing();
     listing.id = m_id;
     const base::Phrase text = summarizeMembers(listing.members);
-    m_engine.report(std::move(listing));
+    m_engine.reportEvent(std::move(listing));
     reply(true, text);
 }
 
@@ -214,7 +214,7 @@ void CommandRunner::sendBroadcast(base::Result<swim::Broadcast> broadcast) {
 }
 
 void CommandRunner::reportProgress(base::Phrase text) {
-    m_engine.report(
+    m_engine.reportEvent(
         swim::Event(swim::CommandResult{m_id, /*final=*/false, /*ok=*/true, std::move(text), {}}));
 }
 
@@ -345,7 +345,7 @@ void CommandRunner::operator()(const HealthCommand&) {
     const std::uint32_t maxScore = node.options().awarenessMaxMultiplier - 1;
     events::NodeMetrics metrics = m_engine.collectMetrics();
     metrics.id = m_id;
-    m_engine.report(metrics);
+    m_engine.reportEvent(metrics);
     reply(true, score == 0 ? base::phrase("Health score: 0 (healthy)")
                            : base::phrase("Health score: {0} of {1} (degraded: the local node is "
                                           "missing acks and has increased its timeouts)",
@@ -370,7 +370,7 @@ void CommandRunner::operator()(const KeysCommand& keys) {
 }
 
 void CommandRunner::operator()(const SetVerificationCommand& verify) {
-    sendToNode(swim::SetVerify{verify.incoming, verify.outgoing});
+    sendToNode(swim::SetGossipVerify{verify.incoming, verify.outgoing});
 }
 
 void CommandRunner::listKeys() {
@@ -379,8 +379,8 @@ void CommandRunner::listKeys() {
     if (count == 0) {
         reply(true, base::phrase("No keys installed. Traffic is not encrypted."));
     } else {
-        reply(true, base::counted(count, "{0} key installed. The first key is the primary key.",
-                                  "{0} keys installed. The first key is the primary key."));
+        reply(true, base::countPhrase(count, "{0} key installed. The first key is the primary key.",
+                                      "{0} keys installed. The first key is the primary key."));
     }
 }
 

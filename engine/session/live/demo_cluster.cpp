@@ -51,11 +51,11 @@ base::Status DemoCluster::startNodes() {
 
 void DemoCluster::reportNodes() {
     for (sim::HostId id = 1; id <= m_cluster.truth().size(); ++id) {
-        report(id);
+        reportNode(id);
     }
 }
 
-void DemoCluster::report(sim::HostId id) {
+void DemoCluster::reportNode(sim::HostId id) {
     const sim::ActualHostState& host = m_cluster.truth().host(id);
     m_onChange({host.name, m_cluster.addressOf(id), host.running});
 }
@@ -77,7 +77,7 @@ base::Status DemoCluster::kill(const std::string& name) {
         return base::Error{base::phrase("{0} is not running", name)};
     }
     base::Status status = m_cluster.applyAction(sim::Fault(sim::Kill{*id}));
-    report(*id);
+    reportNode(*id);
     return status;
 }
 
@@ -90,7 +90,7 @@ base::Status DemoCluster::restart(const std::string& name) {
         return base::Error{base::phrase("{0} is already running", name)};
     }
     base::Status status = m_cluster.applyAction(sim::Fault(sim::Restart{*id}));
-    report(*id);
+    reportNode(*id);
     return status;
 }
 

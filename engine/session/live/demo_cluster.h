@@ -25,7 +25,7 @@ public:
     /// Reports every node to the `onChange` callback.
     void reportNodes();
     /// Returns the address through which other nodes can join.
-    std::string seed() const { return m_cluster.addressOf(1).toString(); }
+    std::string seedAddress() const { return m_cluster.addressOf(1).toString(); }
     bool contains(const std::string& name) const { return static_cast<bool>(find(name)); }
     /// Kills a node without a graceful leave. Fails if no running node has this name.
     base::Status kill(const std::string& name);
@@ -34,7 +34,7 @@ public:
 
 private:
     base::Result<sim::HostId> find(const std::string& name) const;
-    void report(sim::HostId id);
+    void reportNode(sim::HostId id);
 
     net::Loop& m_loop;
     LiveCluster m_cluster;

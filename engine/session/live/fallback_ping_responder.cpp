@@ -98,8 +98,8 @@ struct FallbackPingResponder::Impl final : wire::PacketSink {
     bool isEngineHung() const;
     bool receivePacket();
     void forwardToEngine(const base::Endpoint& endpoint, base::BytesView bytes);
-    void message(wire::MessageType type, base::BytesView body) override;
-    void fault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {}
+    void onMessage(wire::MessageType type, base::BytesView body) override;
+    void onPacketFault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {}
     void sendAck(const base::Endpoint& to, std::uint32_t seqNo);
 
     net::Loop& loop;
@@ -185,7 +185,7 @@ void FallbackPingResponder::Impl::forwardToEngine(const base::Endpoint& endpoint
         });
 }
 
-void FallbackPingResponder::Impl::message(wire::MessageType type, base::BytesView body) {
+void FallbackPingResponder::Impl::onMessage(wire::MessageType type, base::BytesView body) {
     if (type != wire::MessageType::Ping) {
         return;
     }

@@ -56,10 +56,10 @@ JoinController::JoinController(net::Loop& loop, const SessionConfig& settings, H
 JoinController::~JoinController() = default;
 
 base::Status JoinController::bind() {
-    return makeHost(m_settings.listen);
+    return createNodeHost(m_settings.listen);
 }
 
-base::Status JoinController::makeHost(std::vector<base::Endpoint> listen) {
+base::Status JoinController::createNodeHost(std::vector<base::Endpoint> listen) {
     const LiveSettings& settings = m_settings.settings;
     auto sockets = net::Sockets::bind(m_loop, listen);
     if (!sockets && (settings.bind.empty() || m_bound.port != 0)) {
@@ -71,7 +71,7 @@ base::Status JoinController::makeHost(std::vector<base::Endpoint> listen) {
     if (!sockets) {
         return base::Error{sockets.error()};
     }
-    m_bound = (*sockets)->local();
+    m_bound = (*sockets)->localEndpoint();
     AddressChoice address = selectAddress();
     // Keep advertising the old address, which the peers know, in two cases. The first is while the
     // network is down. The second is after an address change, because the node must leave under the
@@ -81,7 +81,7 @@ base::Status JoinController::makeHost(std::vector<base::Endpoint> listen) {
     if (m_host != nullptr || !m_joinStarted || !keepAddress) {
         m_address = std::move(address);
     }
-    m_warnings = SetupWarnings(m_address.address);
+    m_warnings = SetupWarningDetector(m_address.address);
     auto options = makeOptions(settings);
     if (!options) {
         return base::Error{options.error()};
@@ -190,7 +190,7 @@ void JoinController::handleView(const poller::MemberView& view) {
         }
     }
     if (view.observer != name && !m_joinStarted) {
-        compareSeeds(view);
+        compareSeedClusters(view);
     }
     const bool canResume =
         m_pendingJoin && (view.observer != name || elsewhere) &&
@@ -322,7 +322,7 @@ void JoinController::restartNode(std::vector<base::Endpoint> listen) {
         self.m_nameTaken = false;
         self.m_unrefutable = false;
         self.m_host.reset();
-        if (const base::Status status = self.makeHost(listen); !status) {
+        if (const base::Status status = self.createNodeHost(listen); !status) {
             const auto onLost = self.m_hooks.onLost;
             return onLost(status.error());
         }
@@ -343,7 +343,7 @@ void JoinController::join() {
     }
     if (!std::exchange(m_joinStarted, true) && m_staleEntry) {
         if (*m_staleEntry != m_address.address) {
-            return rejoinAtStaleAddress();
+            return rejoinAtPreviousAddress();
         }
         // An earlier local node exited without an acknowledged leave, and peers list it as failed.
         // It had the same address as the new node, so the join replaces that entry and the leave
@@ -383,7 +383,7 @@ void JoinController::onReverseProbe() {
 void JoinController::forceJoin() {
     // The user is forcing the join. If it was refused because another node has the local node's
     // name, override only that check. The other checks before a join still apply.
-    if (!isUnreachable() && m_nameCheck.refusalReason(m_loop.now())) {
+    if (!isUnreachableOverUdp() && m_nameCheck.refusalReason(m_loop.now())) {
         m_nameCheck.allowName();
         if (!m_joinStarted) {
             m_bound.port = m_settings.listen.front().port;
@@ -470,8 +470,8 @@ bool JoinController::isForeignCluster(const poller::MemberView& view) const {
            });
 }
 
-void JoinController::compareSeeds(const poller::MemberView& view) {
-    const bool waited = m_seedClusters.isWaiting(m_loop.now());
+void JoinController::compareSeedClusters(const poller::MemberView& view) {
+    const bool waited = m_seedClusters.isAwaitingSeeds(m_loop.now());
     m_seedClusters.handleView(view, m_settings.settings.name);
     if (std::exchange(m_mergeBlocked, m_mergeBlocked && m_seedClusters.hasMultipleClusters()) &&
         !m_mergeBlocked) {
@@ -479,7 +479,7 @@ void JoinController::compareSeeds(const poller::MemberView& view) {
         m_refusal.reset();
         m_inbound = InboundCheck::Unknown;
         joinIfReachable();
-    } else if (waited && !m_seedClusters.isWaiting(m_loop.now()) &&
+    } else if (waited && !m_seedClusters.isAwaitingSeeds(m_loop.now()) &&
                m_inbound == InboundCheck::Passed) {
         join();
     }
@@ -491,8 +491,8 @@ bool JoinController::checkMergeRisk() {
     if (m_inbound == InboundCheck::Overridden) {
         return false;
     }
-    if (m_seedClusters.isWaiting(m_loop.now()) || !m_seedClusters.hasMultipleClusters()) {
-        return m_seedClusters.isWaiting(m_loop.now());
+    if (m_seedClusters.isAwaitingSeeds(m_loop.now()) || !m_seedClusters.hasMultipleClusters()) {
+        return m_seedClusters.isAwaitingSeeds(m_loop.now());
     }
     m_mergeBlocked = true;
     m_refusal = base::phrase(
@@ -532,7 +532,7 @@ bool JoinController::leave(swim::CommandId id, const diagnosis::ClusterStatus& s
     // Notify remote peers first. A peer on this host acknowledges the leave even when the network
     // is down, so its acknowledgment does not show that the leave reached the cluster.
     std::stable_partition(leave.priorityPeers.begin(), leave.priorityPeers.end(),
-                          [this](const base::Endpoint& at) { return !isColocated(at.ip); });
+                          [this](const base::Endpoint& at) { return !isOnThisHost(at.ip); });
     m_host->submitCommand(id, std::move(leave));
     return true;
 }
@@ -562,7 +562,7 @@ void JoinController::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent even
     const auto* exchange = swimEvent ? std::get_if<swim::PushPullDone>(swimEvent) : nullptr;
     const bool nodeHasLeft = std::as_const(*m_host).appNode().node().hasLeft();
     m_leaveAcked = m_leaveAcked || (exchange && exchange->initiated && nodeHasLeft &&
-                                    !(m_hadRemotePeers && isColocated(exchange->peer.ip)));
+                                    !(m_hadRemotePeers && isOnThisHost(exchange->peer.ip)));
     if (result && result->final && m_leaving == result->id) {
         // `elapsed` is unset if there was no peer to notify. In that case there is no
         // acknowledgment to wait for.
@@ -675,7 +675,7 @@ void JoinController::onSeedsDiagnosed(const diagnosis::EndpointDiagnoses& findin
 }
 
 bool JoinController::isRespondingPeer(const diagnosis::MemberStatus& member) const {
-    return member.verdict() == diagnosis::Verdict::Alive && member.lastResponse() &&
+    return member.verdict() == diagnosis::Verdict::Alive && member.lastResponseTime() &&
            member.name() != m_settings.settings.name;
 }
 
@@ -697,7 +697,7 @@ void JoinController::updateLastKnownPeers() {
         if (table.state(row) == swim::State::Alive && table.name(row) != m_settings.settings.name) {
             const base::Endpoint address = table.identity(row).address();
             alive.push_back(address.toString());
-            m_hadRemotePeers = m_hadRemotePeers || !isColocated(address.ip);
+            m_hadRemotePeers = m_hadRemotePeers || !isOnThisHost(address.ip);
         }
     }
     if (!alive.empty()) {
@@ -717,11 +717,11 @@ std::size_t JoinController::livePeerCount() const {
     return static_cast<std::size_t>(std::count_if(rows.begin(), rows.end(), [&](swim::Slot row) {
         return table.state(row) == swim::State::Alive &&
                table.name(row) != m_settings.settings.name &&
-               !isColocated(table.identity(row).address().ip);
+               !isOnThisHost(table.identity(row).address().ip);
     }));
 }
 
-bool JoinController::isColocated(const base::IpAddress& ip) const {
+bool JoinController::isOnThisHost(const base::IpAddress& ip) const {
     return ip.isLoopback() || ip == m_address.address.ip ||
            isLocalAddress(interfaceAddresses(), ip);
 }
@@ -739,7 +739,8 @@ bool JoinController::isOnline() const {
     });
 }
 
-JoinStateInputs JoinController::collectInputs(const diagnosis::ClusterStatus& status) const {
+JoinStateInputs JoinController::collectJoinStateInputs(
+    const diagnosis::ClusterStatus& status) const {
     JoinStateInputs inputs;
     inputs.online = isOnline();
     inputs.leaving = m_leaving.has_value();
@@ -793,7 +794,7 @@ void JoinController::tick(const diagnosis::ClusterStatus& status) {
     if (const base::Status started = m_host->startFallbackResponder(); !started) {
         reportNotice(SessionNotice::Severity::Warning, started.error().phrase());
     }
-    const JoinStateInputs inputs = collectInputs(status);
+    const JoinStateInputs inputs = collectJoinStateInputs(status);
     if (inputs.livePeers > 0) {
         updateLastKnownPeers();
     }
@@ -862,7 +863,7 @@ namespace {
 
 /// Counts received acks and gossip. Pings are excluded because the session's own poller also pings
 /// the local node.
-std::uint64_t countReceived(const swim::Counters& counters) {
+std::uint64_t countReceivedMessages(const swim::Counters& counters) {
     using wire::MessageType;
     std::uint64_t received = 0;
     for (const auto type : {MessageType::Ack, MessageType::Suspect, MessageType::Alive,
@@ -883,7 +884,7 @@ void JoinController::pingRespondingPeers(const diagnosis::ClusterStatus& status,
     const base::Duration quiet =
         std::max<base::Duration>(kIsolationTimeout / 2, 2 * node.options().probeInterval);
     if (inputs.listedBy == 0 || node.liveCount() <= 2 * (inputs.observers + 1) ||
-        countReceived(node.counters()) != m_receivedCount ||
+        countReceivedMessages(node.counters()) != m_receivedCount ||
         m_loop.now() < m_lastReceived + quiet) {
         return;
     }
@@ -903,7 +904,7 @@ void JoinController::pingRespondingPeers(const diagnosis::ClusterStatus& status,
 
 void JoinController::restartIfIsolated(const JoinStateInputs& inputs) {
     const swim::Node& node = std::as_const(*m_host).appNode().node();
-    const std::uint64_t received = countReceived(node.counters());
+    const std::uint64_t received = countReceivedMessages(node.counters());
     // Restart the timer that detects isolation if a packet has arrived. Also restart it while no
     // peer lists the local node, because no traffic is expected then.
     if (received != m_receivedCount || (received == 0 && inputs.listedBy == 0)) {
@@ -984,7 +985,7 @@ void JoinController::pingNameOwner() {
     }
 }
 
-void JoinController::rejoinAtStaleAddress() {
+void JoinController::rejoinAtPreviousAddress() {
     m_addressChangePhase = AddressChangePhase::Rejoining;
     m_addressChangeStart = m_loop.now();
     m_address.address = *m_staleEntry;
@@ -1052,7 +1053,7 @@ events::PayloadLimitsByKind JoinController::payloadLimits() const {
     return {limits, appNode.protocol().payloadLimit(limits, "application/octet-stream")};
 }
 
-void JoinController::checkWarnings(const swim::Counters& counters) {
+void JoinController::reportSetupWarnings(const swim::Counters& counters) {
     if (const auto warning = m_warnings.onMetrics(counters, m_host->datagramsLost())) {
         reportNotice(SessionNotice::Severity::Warning, *warning);
     }

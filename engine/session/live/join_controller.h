@@ -99,7 +99,7 @@ public:
     void joinViaSeeds(swim::CommandId id, std::vector<std::string> seeds, bool allowsMerge);
     /// Returns true if the node has not joined because members respond over TCP but their UDP pings
     /// do not reach this host. Peers would constantly suspect such a node.
-    bool isUnreachable() const { return m_inbound == InboundCheck::Unreachable; }
+    bool isUnreachableOverUdp() const { return m_inbound == InboundCheck::Unreachable; }
     /// Returns true if the node has left or is leaving and no peer on another host has acknowledged
     /// the leave.
     bool isLeaveUnacked() const {
@@ -130,7 +130,7 @@ public:
     const base::Endpoint& boundAddress() const { return m_bound; }
     events::PayloadLimitsByKind payloadLimits() const;
     /// Reports likely configuration problems of the local node, once per kind.
-    void checkWarnings(const swim::Counters& counters);
+    void reportSetupWarnings(const swim::Counters& counters);
 
 private:
     /// State of the check that peers can ping this host over UDP, which must pass before a join. In
@@ -159,7 +159,7 @@ private:
     static constexpr swim::CommandId kSwitchKey = LocalNodeHost::kInternalIds + 4;
     static constexpr swim::CommandId kConflictPing = LocalNodeHost::kInternalIds + 5;
 
-    base::Status makeHost(std::vector<base::Endpoint> listen);
+    base::Status createNodeHost(std::vector<base::Endpoint> listen);
     void reportStarted();
     /// Calls reportStarted() and reports any warning or note about the advertise address.
     void reportIdentity();
@@ -182,7 +182,7 @@ private:
     /// Returns true if the join must wait because the seeds may belong to different clusters and
     /// the user has not confirmed a merge.
     bool checkMergeRisk();
-    void compareSeeds(const poller::MemberView& view);
+    void compareSeedClusters(const poller::MemberView& view);
     /// Detects the application that the cluster runs, such as Serf, from a fetched member list.
     /// Returns true if the local node is restarted to switch to that application's protocol.
     bool detectApp(const poller::MemberView& view);
@@ -195,12 +195,12 @@ private:
     bool isAlternateLocalAddress(const base::Endpoint& address) const;
     void updateLastKnownPeers();
     bool isRespondingPeer(const diagnosis::MemberStatus& member) const;
-    bool isColocated(const base::IpAddress& ip) const;
+    bool isOnThisHost(const base::IpAddress& ip) const;
     /// Returns the number of peers that the local node considers alive. If the node has ever had a
     /// peer on another host, peers on this host are not counted. Otherwise, nodes on this host that
     /// lose the network together would keep each other as live peers and never rejoin.
     std::size_t livePeerCount() const;
-    JoinStateInputs collectInputs(const diagnosis::ClusterStatus& status) const;
+    JoinStateInputs collectJoinStateInputs(const diagnosis::ClusterStatus& status) const;
     /// Polls early after a join to confirm that peers list the local node, instead of waiting for
     /// the next round.
     void pollUntilListed();
@@ -210,7 +210,7 @@ private:
     /// Restarts the node under the address of an earlier local node whose leave never reached the
     /// peers, so that they still list it as failed. The node can then send the missing leave for
     /// that entry.
-    void rejoinAtStaleAddress();
+    void rejoinAtPreviousAddress();
     /// During an address change, leaves under the old address once peers have seen the node alive
     /// there. The leave frees the name for the new address.
     void leaveIfRejoined(bool hasLivePeers);
@@ -239,7 +239,7 @@ private:
     /// Address of an earlier local node that peers still list as failed because its leave never
     /// reached them. Cleared once the node has rejoined under that address and left again.
     std::optional<base::Endpoint> m_staleEntry;
-    SetupWarnings m_warnings{{}};
+    SetupWarningDetector m_warnings{{}};
     std::unique_ptr<LocalNodeHost> m_host;
     std::vector<std::string> m_seeds;
     /// Addresses of the most recently seen live peers.

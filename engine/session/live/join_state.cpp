@@ -111,8 +111,8 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs
                              "peer's member list is available.")
                        : base::phrase("The local node is listed as alive by {0} of {1}.",
                                       inputs.listedBy,
-                                      base::counted(inputs.observers, "{0} polled node",
-                                                    "{0} polled nodes"));
+                                      base::countPhrase(inputs.observers, "{0} polled node",
+                                                        "{0} polled nodes"));
         case Kind::Refused:
             if (inputs.inboundBlocked) {
                 return base::phrase(

@@ -58,7 +58,7 @@ void LiveAnalyzer::evaluate() {
     const base::Duration before = threadCpuTime();
     diagnosis::ClusterStatusRef status = m_analyzer.evaluate(syncClocks(m_loop.now()));
     std::vector<diagnosis::Change> changes = m_analyzer.takeChanges();
-    std::vector<diagnosis::SuspectedNode> suspicions = m_analyzer.takeSuspectedNodes();
+    std::vector<diagnosis::SuspectedNode> suspicions = m_analyzer.takeSuspicionChanges();
     const bool idle = std::exchange(m_changed, false) && changes.empty() && suspicions.empty();
     m_delay = idle ? std::min(2 * m_delay, kTickInterval) : kEvaluateDelay;
     for (diagnosis::Change& change : changes) {

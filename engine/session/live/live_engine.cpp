@@ -33,7 +33,7 @@ bool isMembershipEvent(const swim::Event& event) {
     return !std::holds_alternative<swim::ProbeAnswered>(event) &&
            !std::holds_alternative<swim::ProbeFailed>(event) &&
            !std::holds_alternative<swim::MessageReceived>(event) &&
-           !std::holds_alternative<swim::Rejected>(event) &&
+           !std::holds_alternative<swim::PeerInputRejected>(event) &&
            !std::holds_alternative<swim::HealthChanged>(event) &&
            !std::holds_alternative<swim::UdpBlocked>(event) &&
            !std::holds_alternative<swim::PushPullDone>(event) &&
@@ -41,7 +41,7 @@ bool isMembershipEvent(const swim::Event& event) {
 }
 
 /// Returns true for events that a healthy node produces continuously.
-bool isRoutine(const swim::Event* event) {
+bool isRoutineEvent(const swim::Event* event) {
     const auto* probe = std::get_if<swim::ProbeAnswered>(event);
     return (probe != nullptr && probe->kind == swim::ProbeKind::Direct) ||
            std::get_if<swim::PushPullDone>(event) != nullptr;
@@ -82,11 +82,11 @@ base::Status LiveEngine::bind() {
 }
 
 base::Status LiveEngine::createDemo() {
-    m_demo = std::make_unique<DemoCluster>(m_loop, m_settings.settings,
-                                           [this](const events::DemoNode& node) { report(node); });
+    m_demo = std::make_unique<DemoCluster>(
+        m_loop, m_settings.settings, [this](const events::DemoNode& node) { reportEvent(node); });
     base::Status status = m_demo->startNodes();
     if (status) {
-        m_settings.settings.seeds.push_back(m_demo->seed());
+        m_settings.settings.seeds.push_back(m_demo->seedAddress());
     }
     return status;
 }
@@ -150,8 +150,9 @@ void LiveEngine::start() {
 
 void LiveEngine::warnAboutTags() {
     if (auto warning = consulCatalogWarning(m_settings.settings)) {
-        report(events::SessionNotice{events::SessionNotice::Severity::Warning, *std::move(warning),
-                                     /*persistent=*/true});
+        reportEvent(events::SessionNotice{events::SessionNotice::Severity::Warning,
+                                          *std::move(warning),
+                                          /*persistent=*/true});
     }
 }
 
@@ -194,7 +195,7 @@ void LiveEngine::onControllerEvent(events::SessionEvent event) {
         m_monitor->onLocalNodeMoved(m_settings.settings.name, m_controller->boundAddress(),
                                     m_controller->address());
     }
-    report(std::move(event));
+    reportEvent(std::move(event));
     // Defer this, because the event may have been emitted while the analyzer's status is in use.
     schedule({}, [](LiveEngine& self) {
         if (self.m_controller && self.isAdmitted() != self.m_monitor->hasLocalNode()) {
@@ -205,7 +206,7 @@ void LiveEngine::onControllerEvent(events::SessionEvent event) {
 }
 
 bool LiveEngine::isAdmitted() const {
-    return m_controller && !m_controller->isUnreachable() &&
+    return m_controller && !m_controller->isUnreachableOverUdp() &&
            m_connection.kind != events::ConnectionState::Kind::Refused;
 }
 
@@ -215,7 +216,7 @@ void LiveEngine::reportObserverStarted() {
     started.app = m_settings.settings.app;
     started.label = m_settings.settings.label;
     started.encrypted = !m_settings.settings.keys.empty();
-    report(std::move(started));
+    reportEvent(std::move(started));
     m_monitor->reportConnectionState();
 }
 
@@ -279,7 +280,7 @@ base::Status LiveEngine::enterJoinMode(const std::optional<base::Endpoint>& owne
     status = status ? createLocalNode() : status;
     if (!status) {
         m_settings.settings.mode = before;
-        report(events::SessionNotice{
+        reportEvent(events::SessionNotice{
             events::SessionNotice::Severity::Error,
             base::phrase("Cannot join, observing instead: {0}", status.error())});
         return status;
@@ -321,7 +322,7 @@ base::Status LiveEngine::pickFreeName(const base::Endpoint& owner) {
                          name, owner.toString())};
     }
     const std::string free = findFreeName();
-    report(events::SessionNotice{
+    reportEvent(events::SessionNotice{
         events::SessionNotice::Severity::Info,
         base::phrase("The name {0} is in use by the node at {1}. Joining as {2} instead.", name,
                      owner.toString(), free)});
@@ -356,7 +357,7 @@ void LiveEngine::renameAfterConflict(const base::Endpoint& claimant) {
     }
     LiveSettings& settings = m_settings.settings;
     const std::string free = findFreeName();
-    report(events::SessionNotice{
+    reportEvent(events::SessionNotice{
         events::SessionNotice::Severity::Warning,
         base::phrase("Name conflict: the agent at {1} also uses the name {0}. The local node is "
                      "rejoining as {2}. Check that agent: if it has stopped gossiping, restart it "
@@ -409,7 +410,7 @@ void LiveEngine::retryUnackedLeave() {
         m_pendingLeave.reset();
         return;
     }
-    report(
+    reportEvent(
         events::SessionNotice{events::SessionNotice::Severity::Info,
                               base::phrase("Peers did not receive the leave message and still list "
                                            "the local node. Rejoining briefly to resend it.")});
@@ -440,7 +441,7 @@ void LiveEngine::finishModeChange() {
 }
 
 void LiveEngine::onLocalNodeLost(const base::LocalizedText& reason) {
-    report(events::SessionNotice{
+    reportEvent(events::SessionNotice{
         events::SessionNotice::Severity::Error,
         base::phrase("The local node stopped, and Swimscope switched to Observe mode: {0}",
                      reason.phrase())});
@@ -500,8 +501,8 @@ void LiveEngine::leaveAndSwitchMode(AccessMode mode, swim::CommandId id) {
     m_pendingMode = mode;
     m_afterLeave = [this] {
         if (const base::Status saved = saveUnackedLeave(); !saved) {
-            report(events::SessionNotice{events::SessionNotice::Severity::Warning,
-                                         saved.error().phrase()});
+            reportEvent(events::SessionNotice{events::SessionNotice::Severity::Warning,
+                                              saved.error().phrase()});
         }
         if (m_controller->isLeaveUnacked()) {
             m_pendingLeave =
@@ -590,11 +591,11 @@ void LiveEngine::onMonitorEvent(events::SessionEvent event) {
         (answered != nullptr || std::holds_alternative<poller::FetchFailed>(*pollerEvent))) {
         return;
     }
-    report(std::move(event));
+    reportEvent(std::move(event));
 }
 
 void LiveEngine::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event) {
-    if (!isRoutine(std::get_if<swim::Event>(&event))) {
+    if (!isRoutineEvent(std::get_if<swim::Event>(&event))) {
         m_lastActivity = now;
     }
     if (auto* appEvent = std::get_if<apps::AppEvent>(&event)) {
@@ -611,7 +612,7 @@ void LiveEngine::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event) {
             });
         }
         const auto* sent = std::get_if<apps::UserEvent>(appEvent);
-        return !sent || m_once.userEvents.add(*sent) ? report(std::move(*appEvent)) : void();
+        return !sent || m_once.userEvents.add(*sent) ? reportEvent(std::move(*appEvent)) : void();
     }
     swim::Event& swimEvent = std::get<swim::Event>(event);
     if (isMembershipEvent(swimEvent)) {
@@ -629,10 +630,10 @@ void LiveEngine::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event) {
     if (const auto* result = std::get_if<swim::CommandResult>(&swimEvent)) {
         const swim::CommandResult copy = *result;
         if (copy.id != 0 && copy.id < LocalNodeHost::kInternalIds) {
-            report(std::move(swimEvent));
+            reportEvent(std::move(swimEvent));
         }
         if (copy.final && m_controller->hasLeft()) {
-            onLeft(copy);
+            onLeaveCompleted(copy);
         }
         return;
     }
@@ -646,18 +647,18 @@ void LiveEngine::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event) {
     const bool isNameConflict = answered != nullptr && answered->node == m_settings.settings.name;
     if (!isOwnPoll && !isNameConflict &&
         !std::holds_alternative<swim::MessageReceived>(swimEvent)) {
-        report(std::move(swimEvent));
+        reportEvent(std::move(swimEvent));
     }
 }
 
-void LiveEngine::onLeft(const swim::CommandResult& result) {
+void LiveEngine::onLeaveCompleted(const swim::CommandResult& result) {
     if (!m_pendingMode && !m_ended) {
         m_ended = true;
         const base::LocalizedText done =
             m_controller->isAwaitingAdmission()
                 ? base::phrase("Session ended without joining a cluster.")
                 : base::phrase("Left the cluster.");
-        report(events::SessionEnded{result.ok ? done : result.text});
+        reportEvent(events::SessionEnded{result.ok ? done : result.text});
     }
     // Defer this, because it runs inside a callback of the local node.
     schedule({},
@@ -672,7 +673,7 @@ void LiveEngine::batchJoins(std::vector<swim::Member> members) {
     std::move(members.begin(), members.end(), std::back_inserter(m_pendingJoins));
 }
 
-events::EventRecord LiveEngine::makeRecord(events::SessionEvent event) const {
+events::EventRecord LiveEngine::makeEventRecord(events::SessionEvent event) const {
     return {0, m_loop.now(), std::chrono::system_clock::now(), std::move(event)};
 }
 
@@ -687,27 +688,27 @@ void LiveEngine::flushJoins() {
     flushDeferredEvents();
     std::vector<swim::Member> members = std::exchange(m_pendingJoins, {});
     if (members.size() >= kMinJoinBatch) {
-        return m_sink(makeRecord(swim::Event(swim::NodeJoinBatch{std::move(members)})));
+        return m_sink(makeEventRecord(swim::Event(swim::NodeJoinBatch{std::move(members)})));
     }
     for (swim::Member& member : members) {
-        m_sink(makeRecord(swim::Event(swim::NodeJoined{std::move(member)})));
+        m_sink(makeEventRecord(swim::Event(swim::NodeJoined{std::move(member)})));
     }
 }
 
-void LiveEngine::report(events::SessionEvent event) {
-    if (isRoutine(std::get_if<swim::Event>(&event)) && isIdle() &&
+void LiveEngine::reportEvent(events::SessionEvent event) {
+    if (isRoutineEvent(std::get_if<swim::Event>(&event)) && isIdle() &&
         m_deferred.size() < kMaxDeferredEvents) {
-        return m_deferred.push_back(makeRecord(std::move(event)));
+        return m_deferred.push_back(makeEventRecord(std::move(event)));
     }
     flushJoins();
     if (const auto* state = std::get_if<events::ConnectionState>(&event)) {
         m_connection = *state;
     }
-    m_sink(makeRecord(std::move(event)));
+    m_sink(makeEventRecord(std::move(event)));
 }
 
 void LiveEngine::reply(swim::CommandId id, bool ok, base::LocalizedText text) {
-    report(swim::Event(swim::CommandResult{id, /*final=*/true, ok, std::move(text), {}}));
+    reportEvent(swim::Event(swim::CommandResult{id, /*final=*/true, ok, std::move(text), {}}));
 }
 
 events::NodeMetrics LiveEngine::collectMetrics() const {
@@ -745,21 +746,21 @@ void LiveEngine::refresh() {
     joinIfNameFree();
     retryUnackedLeave();
     pruneAckedLeaves();
-    m_monitor->analyzer().setUdpReachable(
-        !m_controller || !(m_controller->isUnreachable() || m_controller->isInboundUdpBlocked()));
+    m_monitor->analyzer().setUdpReachable(!m_controller || !(m_controller->isUnreachableOverUdp() ||
+                                                             m_controller->isInboundUdpBlocked()));
     if (m_controller) {
         if (!m_controller->hasLeft()) {
             m_localView.publish(m_loop.now(), m_controller->host().appNode(), *m_monitor);
         }
         m_controller->tick(*m_monitor->analyzer().sharedStatus());
-        m_controller->checkWarnings(
+        m_controller->reportSetupWarnings(
             std::as_const(*m_controller).host().appNode().node().counters());
         if (m_settings.settings.emitMetrics) {
             const events::NodeMetrics now = collectMetrics();
             if (!(now.counters == m_lastMetrics.counters) || now.lost != m_lastMetrics.lost ||
                 !(now.payloadLimits == m_lastMetrics.payloadLimits)) {
                 m_lastMetrics = now;
-                report(now);
+                reportEvent(now);
             }
         }
     }

@@ -93,16 +93,16 @@ private:
     base::Status enterJoinMode(const std::optional<base::Endpoint>& owner);
     void onMonitorEvent(events::SessionEvent event);
     void onNodeEvent(base::Instant now, apps::AppNode::AnyEvent event);
-    void onLeft(const swim::CommandResult& result);
+    void onLeaveCompleted(const swim::CommandResult& result);
     void beginLeave(swim::CommandId id);
     void leaveAndSwitchMode(AccessMode mode, swim::CommandId id);
     void reportObserverStarted();
-    void report(events::SessionEvent event);
+    void reportEvent(events::SessionEvent event);
     void batchJoins(std::vector<swim::Member> members);
     /// Reports the batched joins. Called before any other event is reported, to preserve the order.
     void flushJoins();
     void flushDeferredEvents();
-    events::EventRecord makeRecord(events::SessionEvent event) const;
+    events::EventRecord makeEventRecord(events::SessionEvent event) const;
     void reply(swim::CommandId id, bool ok, base::LocalizedText text);
     events::NodeMetrics collectMetrics() const;
     /// Returns true if polling has backed off and there has been no recent command or non-routine

@@ -27,7 +27,7 @@ public:
     SeedClusterCheck(const std::vector<std::string>& seeds, base::Instant deadline);
 
     void handleView(const poller::MemberView& view, const std::string& self);
-    bool isWaiting(base::Instant now) const { return !m_pending.empty() && now < m_deadline; }
+    bool isAwaitingSeeds(base::Instant now) const { return !m_pending.empty() && now < m_deadline; }
     /// Returns true if the member lists of two seeds have no member in common.
     bool hasMultipleClusters() const { return !m_foreignSeeds.empty(); }
 

@@ -17,7 +17,7 @@ constexpr std::size_t kMaxUnrefutable = 64;
 
 }  // namespace
 
-std::optional<base::Phrase> SetupWarnings::onEvent(const swim::Event& event) {
+std::optional<base::Phrase> SetupWarningDetector::onEvent(const swim::Event& event) {
     if (const auto* joined = std::get_if<swim::NodeJoined>(&event)) {
         return onMember(joined->member);
     }
@@ -44,7 +44,7 @@ std::optional<base::Phrase> SetupWarnings::onEvent(const swim::Event& event) {
                      swim::kMaxIncarnation);
 }
 
-std::optional<base::Phrase> SetupWarnings::onSuspicion(const swim::Member& member) {
+std::optional<base::Phrase> SetupWarningDetector::onSuspicion(const swim::Member& member) {
     if (member.incarnation != swim::kMaxIncarnation || m_unrefutable.size() >= kMaxUnrefutable ||
         !m_unrefutable.emplace(member.name()).second) {
         return std::nullopt;
@@ -55,7 +55,7 @@ std::optional<base::Phrase> SetupWarnings::onSuspicion(const swim::Member& membe
         member.name(), swim::kMaxIncarnation);
 }
 
-std::optional<base::Phrase> SetupWarnings::onMember(const swim::Member& member) {
+std::optional<base::Phrase> SetupWarningDetector::onMember(const swim::Member& member) {
     const base::IpAddress peerIp = member.identity->address().ip;
     if (member.identity->address() == m_advertised) {
         return std::nullopt;
@@ -89,8 +89,8 @@ std::optional<base::Phrase> SetupWarnings::onMember(const swim::Member& member) 
     return std::nullopt;
 }
 
-std::optional<base::Phrase> SetupWarnings::onMetrics(const swim::Counters& counters,
-                                                     std::uint64_t lost) {
+std::optional<base::Phrase> SetupWarningDetector::onMetrics(const swim::Counters& counters,
+                                                            std::uint64_t lost) {
     const std::uint64_t size = std::max(counters.sizeLocal, counters.sizeRemote);
     if (size > wire::kMaxEncryptedStream * kStateWarnPercent / 100 &&
         !std::exchange(m_warnedSize, true)) {

@@ -13,10 +13,10 @@ namespace swimscope::session {
 
 /// Detects configuration problems while the local node is running. Each kind is reported once, so
 /// that many members with the same problem cause a single warning.
-class SetupWarnings {
+class SetupWarningDetector {
 public:
     /// `advertised` is the local node's advertise address.
-    explicit SetupWarnings(base::Endpoint advertised) : m_advertised(advertised) {}
+    explicit SetupWarningDetector(base::Endpoint advertised) : m_advertised(advertised) {}
 
     /// Checks a node event for addresses that cannot work across hosts and for suspicions that
     /// cannot be refuted.

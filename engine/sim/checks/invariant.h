@@ -81,8 +81,9 @@ public:
     virtual void onFaultApplied(const GroundTruth&, base::Instant, const Fault&, Violations&) {}
     /// Compares a node's full member list with the entries reconstructed from its events. Both are
     /// sorted by name.
-    virtual void audit(const GroundTruth&, HostId, base::Instant, std::span<const swim::Member>,
-                       std::span<const std::optional<TrackedRow>>, Violations&) {}
+    virtual void auditMemberList(const GroundTruth&, HostId, base::Instant,
+                                 std::span<const swim::Member>,
+                                 std::span<const std::optional<TrackedRow>>, Violations&) {}
     /// Called once at the end of the run.
     virtual void onRunEnded(const GroundTruth&, base::Instant, Violations&) {}
 };

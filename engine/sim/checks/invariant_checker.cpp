@@ -20,22 +20,28 @@ struct RowUpdate {
     bool reaped = false;
 };
 
-RowUpdate makeUpdate(const swim::Member& member) {
+RowUpdate makeRowUpdate(const swim::Member& member) {
     return {member.name(), &member, false};
 }
 
 struct RowUpdateVisitor {
-    RowUpdate operator()(const swim::NodeJoined& event) const { return makeUpdate(event.member); }
+    RowUpdate operator()(const swim::NodeJoined& event) const {
+        return makeRowUpdate(event.member);
+    }
     RowUpdate operator()(const swim::NodeSuspected& event) const {
-        return makeUpdate(event.member);
+        return makeRowUpdate(event.member);
     }
     RowUpdate operator()(const swim::SuspicionConfirmed& event) const {
-        return makeUpdate(event.member);
+        return makeRowUpdate(event.member);
     }
-    RowUpdate operator()(const swim::NodeRefuted& event) const { return makeUpdate(event.member); }
-    RowUpdate operator()(const swim::NodeDied& event) const { return makeUpdate(event.member); }
-    RowUpdate operator()(const swim::NodeLeft& event) const { return makeUpdate(event.member); }
-    RowUpdate operator()(const swim::NodeUpdated& event) const { return makeUpdate(event.member); }
+    RowUpdate operator()(const swim::NodeRefuted& event) const {
+        return makeRowUpdate(event.member);
+    }
+    RowUpdate operator()(const swim::NodeDied& event) const { return makeRowUpdate(event.member); }
+    RowUpdate operator()(const swim::NodeLeft& event) const { return makeRowUpdate(event.member); }
+    RowUpdate operator()(const swim::NodeUpdated& event) const {
+        return makeRowUpdate(event.member);
+    }
     RowUpdate operator()(const swim::NodeReaped& event) const {
         return {event.name, nullptr, true};
     }
@@ -115,7 +121,7 @@ void InvariantChecker::onFaultApplied(const GroundTruth& truth, base::Instant no
     }
 }
 
-void InvariantChecker::audit(const Cluster& cluster) {
+void InvariantChecker::auditMemberList(const Cluster& cluster) {
     for (HostId id = 1; id <= cluster.size(); ++id) {
         if (!cluster.host(id).isRunning()) {
             continue;
@@ -131,7 +137,8 @@ void InvariantChecker::audit(const Cluster& cluster) {
             expected.push_back(hasHistory ? seen.row : makeRow(member));
         }
         for (const auto& invariant : m_invariants) {
-            invariant->audit(cluster.truth(), id, cluster.now(), members, expected, m_violations);
+            invariant->auditMemberList(cluster.truth(), id, cluster.now(), members, expected,
+                                       m_violations);
         }
     }
 }
@@ -139,7 +146,7 @@ void InvariantChecker::audit(const Cluster& cluster) {
 void InvariantChecker::finish(const Cluster& cluster) {
     constexpr std::size_t kMaxAuditedNodes = 300;
     if (cluster.size() <= kMaxAuditedNodes) {
-        audit(cluster);
+        auditMemberList(cluster);
     }
     for (const auto& invariant : m_invariants) {
         invariant->onRunEnded(cluster.truth(), cluster.now(), m_violations);

@@ -29,7 +29,7 @@ public:
 
     /// Compares the member list of each running node with the entries reconstructed from its
     /// events.
-    void audit(const Cluster& cluster);
+    void auditMemberList(const Cluster& cluster);
     /// Runs the final checks at the end of the run.
     void finish(const Cluster& cluster);
 

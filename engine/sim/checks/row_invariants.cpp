@@ -120,10 +120,10 @@ void OneEventPerChange::onEvent(const RowChange& change, Violations& violations)
     }
 }
 
-void OneEventPerChange::audit(const GroundTruth&, HostId observer, base::Instant now,
-                              std::span<const swim::Member> table,
-                              std::span<const std::optional<TrackedRow>> expected,
-                              Violations& violations) {
+void OneEventPerChange::auditMemberList(const GroundTruth&, HostId observer, base::Instant now,
+                                        std::span<const swim::Member> table,
+                                        std::span<const std::optional<TrackedRow>> expected,
+                                        Violations& violations) {
     for (std::size_t i = 0; i < table.size() && i < expected.size(); ++i) {
         if (!expected[i] || expected[i]->state != table[i].state) {
             violations.add({name(), observer, now,

@@ -48,10 +48,10 @@ class OneEventPerChange : public Invariant {
 public:
     const char* name() const override { return "one event per change"; }
     void onEvent(const RowChange& change, Violations& violations) override;
-    void audit(const GroundTruth& truth, HostId observer, base::Instant now,
-               std::span<const swim::Member> table,
-               std::span<const std::optional<TrackedRow>> expected,
-               Violations& violations) override;
+    void auditMemberList(const GroundTruth& truth, HostId observer, base::Instant now,
+                         std::span<const swim::Member> table,
+                         std::span<const std::optional<TrackedRow>> expected,
+                         Violations& violations) override;
 };
 
 }  // namespace swimscope::sim

@@ -23,7 +23,7 @@ void AttachedMachines::drainActions(HostId id) {
     std::vector<io::Action> actions;
     machine.takeActions(actions);
     for (io::Action& action : actions) {
-        m_transport.perform(id, action);
+        m_transport.performAction(id, action);
     }
     Attachment& attachment = at(id);
     const auto due = machine.deadline();

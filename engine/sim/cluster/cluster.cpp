@@ -50,7 +50,7 @@ void Cluster::dispatch(const ScheduledEvent& event) {
     prefetchUpcoming();
     switch (event.kind) {
         case ScheduledEventKind::Deadline:
-            return isAttached(event.index)
+            return isAttachedMachine(event.index)
                        ? m_attached.expire(event.index, event.sequence)
                        : m_hosts.runner().handleDeadline(m_hosts.at(event.index), event.sequence);
         case ScheduledEventKind::Datagram:
@@ -71,7 +71,7 @@ void Cluster::handleArrival(const ScheduledEvent& event) {
     if (!packet) {
         return;
     }
-    if (!isAttached(packet->to)) {
+    if (!isAttachedMachine(packet->to)) {
         Host& receiver = m_hosts.at(packet->to);
         return m_hosts.runner().handleArrival(receiver, *std::move(packet));
     }
@@ -88,7 +88,7 @@ const Host* Cluster::targetHost(const ScheduledEvent& event) const {
     } else if (event.kind == ScheduledEventKind::Datagram) {
         host = m_transport.receiver(event);
     }
-    return host == kNoHost || isAttached(host) ? nullptr : &m_hosts.at(host);
+    return host == kNoHost || isAttachedMachine(host) ? nullptr : &m_hosts.at(host);
 }
 
 void Cluster::prefetchUpcoming() const {
@@ -114,11 +114,11 @@ swim::CommandId Cluster::sendCommand(HostId host, swim::Command command) {
 
 HostId Cluster::findSender(const base::Endpoint& from) const {
     const HostId host = network().hostAt({from.ip, kSimPort});
-    return isAttached(host) ? kNoHost : host;
+    return isAttachedMachine(host) ? kNoHost : host;
 }
 
 void Cluster::deliver(HostId to, Input input) {
-    if (isAttached(to)) {
+    if (isAttachedMachine(to)) {
         return m_attached.deliver(to, std::move(input));
     }
     const auto* stream = std::get_if<StreamInput>(&input);
@@ -130,19 +130,20 @@ void Cluster::deliver(HostId to, Input input) {
 }
 
 std::uint32_t Cluster::generationOf(HostId id) const {
-    return isAttached(id) ? 1 : m_hosts.generationOf(id);
+    return isAttachedMachine(id) ? 1 : m_hosts.generationOf(id);
 }
 
 io::ExchangeId Cluster::allocateInboundId(HostId id) {
-    return isAttached(id) ? m_attached.allocateInboundId(id) : m_hosts.at(id).allocateInboundId();
+    return isAttachedMachine(id) ? m_attached.allocateInboundId(id)
+                                 : m_hosts.at(id).allocateInboundId();
 }
 
 const base::Endpoint& Cluster::addressOf(HostId id) const {
-    return isAttached(id) ? m_attached.addressOf(id) : host(id).address();
+    return isAttachedMachine(id) ? m_attached.addressOf(id) : host(id).address();
 }
 
 bool Cluster::canPerform(HostId from, const io::Action& action) const {
-    return isAttached(from) || host(from).disabled == Disable::Subsystem::None ||
+    return isAttachedMachine(from) || host(from).disabled == Disable::Subsystem::None ||
            sim::canPerform(host(from), action);
 }
 

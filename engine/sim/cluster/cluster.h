@@ -44,7 +44,7 @@ public:
     /// expires first.
     bool runUntil(const std::function<bool()>& done, base::Duration timeout);
     /// Returns the number of events processed so far.
-    std::uint64_t steps() const override { return m_clock.steps(); }
+    std::uint64_t stepCount() const override { return m_clock.stepCount(); }
 
     /// Applies a fault immediately. On error, the cluster is unchanged.
     base::Status apply(const Fault& fault) { return m_faults.apply(fault); }

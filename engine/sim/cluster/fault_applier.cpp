@@ -30,15 +30,15 @@ base::Status FaultApplier::applyAction(const LabAction& action) {
     return m_hosts.delayMessage(delay.serial, delay.delay);
 }
 
-base::Status FaultApplier::checkKnown(HostId id) const {
+base::Status FaultApplier::requireKnownHost(HostId id) const {
     if (id == kNoHost || id > m_truth.size()) {
         return base::Error{base::phrase("node {0} does not exist", id)};
     }
     return {};
 }
 
-base::Status FaultApplier::checkManaged(HostId id) const {
-    if (auto status = checkKnown(id); !status) {
+base::Status FaultApplier::requireManagedHost(HostId id) const {
+    if (auto status = requireKnownHost(id); !status) {
         return status;
     }
     if (m_truth.host(id).external) {
@@ -50,8 +50,8 @@ base::Status FaultApplier::checkManaged(HostId id) const {
     return {};
 }
 
-base::Status FaultApplier::checkRunning(HostId id) const {
-    if (auto status = checkManaged(id); !status) {
+base::Status FaultApplier::requireRunningHost(HostId id) const {
+    if (auto status = requireManagedHost(id); !status) {
         return status;
     }
     if (!m_truth.host(id).running) {
@@ -60,8 +60,8 @@ base::Status FaultApplier::checkRunning(HostId id) const {
     return {};
 }
 
-base::Status FaultApplier::checkNotPaused(HostId id) const {
-    if (auto status = checkRunning(id); !status) {
+base::Status FaultApplier::requireUnpausedHost(HostId id) const {
+    if (auto status = requireRunningHost(id); !status) {
         return status;
     }
     if (m_truth.host(id).paused) {
@@ -81,7 +81,7 @@ void FaultApplier::markAllAffected() {
 }
 
 base::Status FaultApplier::operator()(const Kill& fault) {
-    if (auto status = checkRunning(fault.host); !status) {
+    if (auto status = requireRunningHost(fault.host); !status) {
         return status;
     }
     markAffected(fault.host);
@@ -90,7 +90,7 @@ base::Status FaultApplier::operator()(const Kill& fault) {
 }
 
 base::Status FaultApplier::operator()(const Pause& fault) {
-    if (auto status = checkRunning(fault.host); !status) {
+    if (auto status = requireRunningHost(fault.host); !status) {
         return status;
     }
     markAffected(fault.host);
@@ -100,7 +100,7 @@ base::Status FaultApplier::operator()(const Pause& fault) {
 }
 
 base::Status FaultApplier::operator()(const Resume& fault) {
-    if (auto status = checkRunning(fault.host); !status) {
+    if (auto status = requireRunningHost(fault.host); !status) {
         return status;
     }
     m_hosts.setPaused(fault.host, false);
@@ -108,7 +108,7 @@ base::Status FaultApplier::operator()(const Resume& fault) {
 }
 
 base::Status FaultApplier::operator()(const Restart& fault) {
-    if (auto status = checkManaged(fault.host); !status) {
+    if (auto status = requireManagedHost(fault.host); !status) {
         return status;
     }
     markAffected(fault.host);
@@ -124,7 +124,7 @@ base::Status FaultApplier::operator()(const Restart& fault) {
 }
 
 base::Status FaultApplier::operator()(const LeaveGracefully& fault) {
-    if (auto status = checkNotPaused(fault.host); !status) {
+    if (auto status = requireUnpausedHost(fault.host); !status) {
         return status;
     }
     markAffected(fault.host);
@@ -135,7 +135,7 @@ base::Status FaultApplier::operator()(const LeaveGracefully& fault) {
 }
 
 base::Status FaultApplier::operator()(const Slow& fault) {
-    if (auto status = checkManaged(fault.host); !status) {
+    if (auto status = requireManagedHost(fault.host); !status) {
         return status;
     }
     markAffected(fault.host);
@@ -145,7 +145,7 @@ base::Status FaultApplier::operator()(const Slow& fault) {
 }
 
 base::Status FaultApplier::operator()(const Stutter& fault) {
-    if (auto status = checkManaged(fault.host); !status) {
+    if (auto status = requireManagedHost(fault.host); !status) {
         return status;
     }
     markAffected(fault.host);
@@ -175,7 +175,7 @@ void FaultApplier::advanceStutter(const Stutter& fault, std::uint64_t run, bool 
 
 base::Status FaultApplier::operator()(const Cut& fault) {
     for (const HostId id : {fault.from, fault.to}) {
-        if (auto status = checkKnown(id); !status) {
+        if (auto status = requireKnownHost(id); !status) {
             return status;
         }
     }
@@ -203,7 +203,7 @@ base::Status FaultApplier::operator()(const RestoreLink& fault) {
 base::Status FaultApplier::operator()(const Partition& fault) {
     for (const auto& group : fault.groups) {
         for (const HostId id : group) {
-            if (auto status = checkKnown(id); !status) {
+            if (auto status = requireKnownHost(id); !status) {
                 return status;
             }
         }
@@ -216,10 +216,10 @@ base::Status FaultApplier::operator()(const Partition& fault) {
 
 base::Status FaultApplier::operator()(const Block& fault) {
     for (const HostId id : {fault.links.from, fault.links.to}) {
-        if (id == kNoHost || isAttached(id)) {
+        if (id == kNoHost || isAttachedMachine(id)) {
             continue;
         }
-        if (auto status = checkKnown(id); !status) {
+        if (auto status = requireKnownHost(id); !status) {
             return status;
         }
         markAffected(id);
@@ -234,7 +234,7 @@ base::Status FaultApplier::operator()(const Block& fault) {
 }
 
 base::Status FaultApplier::operator()(const Disable& fault) {
-    if (auto status = checkNotPaused(fault.host); !status) {
+    if (auto status = requireUnpausedHost(fault.host); !status) {
         return status;
     }
     markAffected(fault.host);
@@ -270,7 +270,7 @@ base::Status FaultApplier::changeLinks(const LinkSelector& where,
         m_truth.lossy = link.loss > 0;
         return {};
     }
-    if (auto status = checkKnown(where.from); !status) {
+    if (auto status = requireKnownHost(where.from); !status) {
         return status;
     }
     markAffected(where.from);
@@ -280,7 +280,7 @@ base::Status FaultApplier::changeLinks(const LinkSelector& where,
         m_network.setHostLink(where.from, link);
         return {};
     }
-    if (auto status = checkKnown(where.to); !status) {
+    if (auto status = requireKnownHost(where.to); !status) {
         return status;
     }
     markAffected(where.to);
@@ -318,7 +318,7 @@ base::Status FaultApplier::operator()(const AddHost& fault) {
     }
     std::string nodeName;
     if (fault.duplicateNameOf != kNoHost) {
-        if (auto status = checkKnown(fault.duplicateNameOf); !status) {
+        if (auto status = requireKnownHost(fault.duplicateNameOf); !status) {
             return status;
         }
         nodeName = m_truth.host(fault.duplicateNameOf).name;
@@ -340,12 +340,12 @@ base::Status FaultApplier::operator()(const AddHost& fault) {
 }
 
 base::Status FaultApplier::operator()(const JoinHosts& fault) {
-    if (auto status = checkNotPaused(fault.host); !status) {
+    if (auto status = requireUnpausedHost(fault.host); !status) {
         return status;
     }
     swim::Join join;
     for (const HostId seed : fault.seeds) {
-        if (auto status = checkKnown(seed); !status) {
+        if (auto status = requireKnownHost(seed); !status) {
             return status;
         }
         join.seeds.push_back(m_world.addressOf(seed).toString());
@@ -362,7 +362,7 @@ base::Status FaultApplier::operator()(const JoinHosts& fault) {
 }
 
 base::Status FaultApplier::operator()(const BroadcastText& fault) {
-    if (auto status = checkNotPaused(fault.host); !status) {
+    if (auto status = requireUnpausedHost(fault.host); !status) {
         return status;
     }
     auto broadcast = m_hosts.encodeBroadcast(fault);
@@ -374,10 +374,10 @@ base::Status FaultApplier::operator()(const BroadcastText& fault) {
 }
 
 base::Status FaultApplier::operator()(const SendText& fault) {
-    if (auto status = checkNotPaused(fault.host); !status) {
+    if (auto status = requireUnpausedHost(fault.host); !status) {
         return status;
     }
-    if (auto status = checkKnown(fault.to); !status) {
+    if (auto status = requireKnownHost(fault.to); !status) {
         return status;
     }
     auto bytes = m_hosts.encodeMessage(fault);
@@ -396,7 +396,7 @@ base::Status FaultApplier::operator()(const SendText& fault) {
 }
 
 base::Status FaultApplier::operator()(const SetMeta& fault) {
-    if (auto status = checkNotPaused(fault.host); !status) {
+    if (auto status = requireUnpausedHost(fault.host); !status) {
         return status;
     }
     if (auto status = m_hosts.setMeta(fault.host, fault.meta); !status) {
@@ -407,7 +407,7 @@ base::Status FaultApplier::operator()(const SetMeta& fault) {
 }
 
 base::Status FaultApplier::operator()(const RotateKey& fault) {
-    if (auto status = checkNotPaused(fault.host); !status) {
+    if (auto status = requireUnpausedHost(fault.host); !status) {
         return status;
     }
     switch (fault.step) {
@@ -421,11 +421,11 @@ base::Status FaultApplier::operator()(const RotateKey& fault) {
             m_hosts.sendCommand(fault.host, swim::KeyRemove{fault.key}, kInternalCommandId);
             break;
     }
-    checkKeyMismatch(fault.host);
+    markAffectedIfKeysMismatch(fault.host);
     return {};
 }
 
-void FaultApplier::checkKeyMismatch(HostId id) {
+void FaultApplier::markAffectedIfKeysMismatch(HostId id) {
     const auto hasKey = [](const swim::Node& node, base::BytesView key) {
         const auto keys = node.security().keyring.keys();
         return std::any_of(keys.begin(), keys.end(), [key](const base::Bytes& item) {

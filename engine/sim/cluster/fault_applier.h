@@ -48,14 +48,14 @@ private:
     base::Status operator()(const SetMeta& fault);
     base::Status operator()(const RotateKey& fault);
 
-    base::Status checkKnown(HostId id) const;
+    base::Status requireKnownHost(HostId id) const;
     /// Returns an error if the host is an external node (a user's own program), which the lab
     /// cannot control.
-    base::Status checkManaged(HostId id) const;
-    base::Status checkRunning(HostId id) const;
+    base::Status requireManagedHost(HostId id) const;
+    base::Status requireRunningHost(HostId id) const;
     /// Like checkRunning(), but also fails if the process is paused, because a paused process
     /// cannot handle commands.
-    base::Status checkNotPaused(HostId id) const;
+    base::Status requireUnpausedHost(HostId id) const;
 
     void markAffected(HostId id);
     void markAllAffected();
@@ -64,7 +64,7 @@ private:
     /// Marks the host as affected by a fault if the host or one of its peers lacks the other's
     /// primary key. Such a mismatch is equivalent to a cut link. A correctly ordered key rotation
     /// never causes one.
-    void checkKeyMismatch(HostId id);
+    void markAffectedIfKeysMismatch(HostId id);
 
     const LabWorld& m_world;
     HostControl& m_hosts;

@@ -11,7 +11,7 @@ namespace swimscope::sim {
 namespace {
 
 /// Derives a well-separated random seed for each process from the cluster seed.
-std::uint64_t processSeed(std::uint64_t seed, HostId host, std::uint32_t generation) {
+std::uint64_t deriveProcessSeed(std::uint64_t seed, HostId host, std::uint32_t generation) {
     base::Random random(seed ^ (std::uint64_t{host} << 32) ^
                         (std::uint64_t{generation} * 0x9e3779b9u));
     return random.next();
@@ -47,7 +47,7 @@ void HostManager::start() {
 Host& HostManager::createProcess(HostId id) {
     Host& host = at(id);
     m_transport.network().attach(id, host.address());
-    host.boot(processSeed(m_options.seed, id, host.generation() + 1), m_pools);
+    host.boot(deriveProcessSeed(m_options.seed, id, host.generation() + 1), m_pools);
     m_truth.host(id).markStarted();
     m_truth.host(id).nodeName = host.config().nodeName;
     m_truth.hasRenamedNodes = m_truth.hasRenamedNodes || !host.config().nodeName.empty();
@@ -161,7 +161,7 @@ void HostManager::joinAnyPeer(HostId id) {
 void HostManager::sendCommand(HostId id, swim::Command command, swim::CommandId commandId) {
     Host& host = at(id);
     if (host.isRunning()) {
-        host.node().command(m_clock.now(), commandId, std::move(command));
+        host.node().submitCommand(m_clock.now(), commandId, std::move(command));
         m_runner.drainOutput(host);
     }
 }
@@ -194,7 +194,7 @@ void HostManager::setBlocked(HostId id, bool blocked) {
         std::vector<io::Action> actions;
         actions.swap(host.outbox());
         for (io::Action& action : actions) {
-            m_transport.perform(id, action);
+            m_transport.performAction(id, action);
         }
         m_runner.processInbox(host);
     }
@@ -270,7 +270,7 @@ void HostManager::onNodeEvent(Host& host, swim::Event& event) {
     }
     if (const auto* result = std::get_if<swim::CommandResult>(&event);
         result != nullptr && result->id >= kInternalCommandId) {
-        return handleInternalResult(host.id(), *result);
+        return handleInternalCommandResult(host.id(), *result);
     }
     m_monitor.publishEvent(m_clock.now(), host.id(), std::move(event));
 }
@@ -288,7 +288,7 @@ void HostManager::relayBroadcast(HostId id, const swim::MessageReceived& message
     });
 }
 
-void HostManager::handleInternalResult(HostId id, const swim::CommandResult& result) {
+void HostManager::handleInternalCommandResult(HostId id, const swim::CommandResult& result) {
     const std::uint32_t generation = at(id).generation();
     if (result.id == kInternalLeaveId && result.final) {
         m_clock.scheduleAt(m_clock.now(), [this, id, generation] {

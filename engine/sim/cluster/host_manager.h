@@ -62,7 +62,7 @@ private:
     void startConverged();
     void onNodeEvent(Host& host, swim::Event& event) override;
     void relayBroadcast(HostId id, const swim::MessageReceived& message);
-    void handleInternalResult(HostId id, const swim::CommandResult& result);
+    void handleInternalCommandResult(HostId id, const swim::CommandResult& result);
 
     const ClusterOptions& m_options;
     VirtualClock& m_clock;

@@ -24,7 +24,7 @@ public:
     /// Returns the current time: virtual in a simulation, real in a live lab.
     virtual base::Instant now() const = 0;
     /// Returns the number of events processed so far.
-    virtual std::uint64_t steps() const = 0;
+    virtual std::uint64_t stepCount() const = 0;
 
     /// Returns the options that the cluster was created with.
     virtual const ClusterOptions& options() const = 0;

@@ -67,7 +67,7 @@ void NodeRunner::handleDeadline(Host& host, std::uint64_t sequence) {
 void NodeRunner::runExpiredTimers(Host& host) {
     host.node().expire(m_clock.now());
     drainOutput(host);
-    m_monitor.onTimersExpired(m_clock.now(), m_clock.steps(), host);
+    m_monitor.onTimersExpired(m_clock.now(), m_clock.stepCount(), host);
 }
 
 void NodeRunner::drainOutput(Host& host) {
@@ -76,7 +76,7 @@ void NodeRunner::drainOutput(Host& host) {
         std::move(m_actions.begin(), m_actions.end(), std::back_inserter(host.outbox()));
     } else {
         for (io::Action& action : m_actions) {
-            m_transport.perform(host.id(), action);
+            m_transport.performAction(host.id(), action);
         }
     }
     m_actions.clear();

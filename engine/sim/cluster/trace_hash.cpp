@@ -8,7 +8,7 @@ namespace swimscope::sim {
 
 namespace {
 
-std::uint64_t mix(std::uint64_t state, std::uint64_t word) {
+std::uint64_t mixWord(std::uint64_t state, std::uint64_t word) {
     state = (state ^ word) * 0x9e3779b97f4a7c15u;
     return state ^ (state >> 32);
 }
@@ -36,9 +36,9 @@ std::uint64_t readLittleEndian(const std::uint8_t* data, std::size_t size) {
 std::uint64_t mixBytes(std::uint64_t state, const std::uint8_t* data, std::size_t size) {
     std::size_t i = 0;
     for (; i + 8 <= size; i += 8) {
-        state = mix(state, readLittleEndian(data + i, 8));
+        state = mixWord(state, readLittleEndian(data + i, 8));
     }
-    return mix(mix(state, readLittleEndian(data + i, size - i)), size);
+    return mixWord(mixWord(state, readLittleEndian(data + i, size - i)), size);
 }
 
 /// Hashes the fields of node events. Each event type has its own overload, which also hashes a
@@ -49,7 +49,7 @@ public:
     explicit EventHasher(std::uint64_t state) : m_state(state) {}
     std::uint64_t state() const { return m_state; }
 
-    void addWord(std::uint64_t value) { m_state = mix(m_state, value); }
+    void addWord(std::uint64_t value) { m_state = mixWord(m_state, value); }
     void addTime(base::Duration value) { addWord(static_cast<std::uint64_t>(value.count())); }
     void addBytes(base::BytesView value) {
         m_state = mixBytes(m_state, value.data(), value.size());
@@ -109,7 +109,7 @@ public:
         addWord(7);
         addMemberWithIdentity(event.member);
     }
-    void operator()(const swim::Conflict& event) {
+    void operator()(const swim::NodeNameConflict& event) {
         addWord(8);
         addMember(event.existing);
         addEndpoint(event.other);
@@ -160,7 +160,7 @@ public:
         addWord(event.nodes);
         addWord(event.userStateBytes);
     }
-    void operator()(const swim::Rejected& event) {
+    void operator()(const swim::PeerInputRejected& event) {
         addWord(18);
         addEndpoint(event.from);
     }

@@ -16,7 +16,7 @@ class VirtualClock {
 public:
     base::Instant now() const { return m_now; }
     /// Returns the number of events processed so far.
-    std::uint64_t steps() const { return m_steps; }
+    std::uint64_t stepCount() const { return m_steps; }
     Scheduler& scheduler() { return m_scheduler; }
     const Scheduler& scheduler() const { return m_scheduler; }
     /// Returns the time of the next event, or nullopt if none is scheduled.

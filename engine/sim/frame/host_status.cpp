@@ -62,7 +62,7 @@ HostId resolveHost(const LabWorld& world, std::string_view name, const base::End
     return truth.find(name);
 }
 
-swim::Slot findSlot(const LabWorld& world, const swim::MemberTable& table, HostId host) {
+swim::Slot findMemberSlot(const LabWorld& world, const swim::MemberTable& table, HostId host) {
     const ActualHostState& truth = world.truth().host(host);
     const std::string& name = truth.nodeName.empty() ? truth.name : truth.nodeName;
     const swim::Slot slot = table.find(name);

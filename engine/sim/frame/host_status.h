@@ -23,6 +23,6 @@ HostStatus hostStatus(const LabWorld& world, HostId host);
 HostId resolveHost(const LabWorld& world, std::string_view name, const base::Endpoint& address);
 /// Returns the slot of a host in a node's member table, or swim::MemberTable::kNone if it is not
 /// listed.
-swim::Slot findSlot(const LabWorld& world, const swim::MemberTable& table, HostId host);
+swim::Slot findMemberSlot(const LabWorld& world, const swim::MemberTable& table, HostId host);
 
 }  // namespace swimscope::sim

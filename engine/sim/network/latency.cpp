@@ -42,7 +42,7 @@ base::Duration Latency::draw(base::Random& random) const {
                                           65536;
             // Working in units of 1024 ns keeps the product well within 64 bits.
             const auto median = static_cast<std::uint64_t>(m_low.count());
-            const std::uint64_t factor = powerOfTwo(exponent);
+            const std::uint64_t factor = fixedPointExp2(exponent);
             const std::uint64_t drawn = (median >> 10) * factor / 64;
             return base::Duration(static_cast<std::int64_t>(drawn));
         }
@@ -61,7 +61,7 @@ std::int64_t drawNormal(base::Random& random) {
     return sum - 6 * 65535;
 }
 
-std::uint64_t powerOfTwo(std::int64_t exponent) {
+std::uint64_t fixedPointExp2(std::int64_t exponent) {
     exponent = std::clamp<std::int64_t>(exponent, -16 * 65536, 16 * 65536);
     const std::int64_t whole = exponent >> 16;
     const auto part = static_cast<std::uint64_t>(exponent & 0xffff);

@@ -46,6 +46,6 @@ std::int64_t drawNormal(base::Random& random);
 
 /// Returns 2 to the power of `exponent` / 65536, in units of 1/65536. The real exponent is clamped
 /// to the range -16 to 16.
-std::uint64_t powerOfTwo(std::int64_t exponent);
+std::uint64_t fixedPointExp2(std::int64_t exponent);
 
 }  // namespace swimscope::sim

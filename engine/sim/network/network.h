@@ -77,7 +77,7 @@ public:
     /// cluster's hosts, so a non-member on the simulated network, such as a poller, can reach every
     /// group.
     bool canReach(HostId from, HostId to) const {
-        return (m_groups.empty() || isAttached(from) || isAttached(to) ||
+        return (m_groups.empty() || isAttachedMachine(from) || isAttachedMachine(to) ||
                 groupOf(from) == groupOf(to)) &&
                (m_cuts.empty() || !m_cuts.contains({from, to}));
     }

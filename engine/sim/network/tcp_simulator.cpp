@@ -77,10 +77,10 @@ void TcpSimulator::scheduleStep(std::uint32_t index, base::Instant at, Step step
 }
 
 base::Random& TcpSimulator::randomFor(HostId from, HostId to) {
-    return isAttached(from) || isAttached(to) ? m_attachedRandom : m_random;
+    return isAttachedMachine(from) || isAttachedMachine(to) ? m_attachedRandom : m_random;
 }
 
-bool TcpSimulator::drawDelivered(HostId from, HostId to) {
+bool TcpSimulator::drawSegmentDelivery(HostId from, HostId to) {
     return m_network.canReach(from, to, Transport::Stream) &&
            !drawChance(m_network.link(from, to).loss, randomFor(from, to));
 }
@@ -108,7 +108,7 @@ void TcpSimulator::dial(base::Instant now, std::uint32_t index) {
     Connection& connection = m_connections[index];
     const HostId from = connection.ends[0].host;
     const HostId to = m_network.hostAt(connection.to);
-    if (to != kNoHost && drawDelivered(from, to) && drawDelivered(to, from)) {
+    if (to != kNoHost && drawSegmentDelivery(from, to) && drawSegmentDelivery(to, from)) {
         return scheduleStep(index, now + latency(from, to), SynArrives);
     }
     const base::Instant next = now + kFirstRedial * (std::int64_t{1} << connection.dialTries++);
@@ -219,7 +219,7 @@ void TcpSimulator::reset(base::Instant now, std::uint32_t index, std::uint8_t si
     end.stalled = false;
     const HostId to = m_connections[index].ends[1u - side].host;
     // A reset is not retransmitted. If it is lost, the peer finds out on its next write.
-    if (end.established && to != kNoHost && drawDelivered(end.host, to)) {
+    if (end.established && to != kNoHost && drawSegmentDelivery(end.host, to)) {
         sendSegment(now, index, side, PendingSegment{{}, false, true});
     }
 }
@@ -227,7 +227,7 @@ void TcpSimulator::reset(base::Instant now, std::uint32_t index, std::uint8_t si
 void TcpSimulator::transmit(base::Instant now, std::uint32_t index, std::uint8_t side) {
     End& end = m_connections[index].ends[side];
     while (end.established && !end.stalled && !end.sendQueue.empty()) {
-        if (!drawDelivered(end.host, m_connections[index].ends[1u - side].host)) {
+        if (!drawSegmentDelivery(end.host, m_connections[index].ends[1u - side].host)) {
             return stall(now, index, side);
         }
         end.tries = 0;

@@ -145,7 +145,7 @@ private:
     void releaseIfDone(std::uint32_t index);
     void scheduleStep(std::uint32_t index, base::Instant at, Step step);
     base::Random& randomFor(HostId from, HostId to);
-    bool drawDelivered(HostId from, HostId to);
+    bool drawSegmentDelivery(HostId from, HostId to);
     base::Duration latency(HostId from, HostId to);
     void runStep(base::Instant now, std::uint32_t index, Step step);
     void dial(base::Instant now, std::uint32_t index);

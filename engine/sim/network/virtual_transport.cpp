@@ -8,7 +8,7 @@ namespace {
 
 constexpr base::Duration kResolveTime = std::chrono::milliseconds(1);
 
-MessageView makeView(const InFlightPacket& packet) {
+MessageView makeMessageView(const InFlightPacket& packet) {
     return {packet.serial,  classifyPacket(packet.bytes), packet.from, packet.to, packet.sent,
             packet.arrival, packet.bytes.size(),          packet.bytes};
 }
@@ -30,7 +30,7 @@ VirtualTransport::VirtualTransport(VirtualClock& clock, const GroundTruth& truth
       m_network(defaultLink),
       m_streams(clock.scheduler(), m_network, random, handler) {}
 
-void VirtualTransport::perform(HostId from, io::Action& action) {
+void VirtualTransport::performAction(HostId from, io::Action& action) {
     if (checkCanSend(from, action)) {
         std::visit([this, from](auto& item) { (*this)(from, item); }, action);
     }
@@ -49,7 +49,8 @@ void VirtualTransport::operator()(HostId from, io::SendDatagram& action) {
     if (packet.to == kNoHost || !m_network.canReach(packet.from, packet.to, Transport::Datagram)) {
         return recordLoss(packet);
     }
-    base::Random& random = isAttached(from) || isAttached(packet.to) ? m_attachedRandom : m_random;
+    base::Random& random =
+        isAttachedMachine(from) || isAttachedMachine(packet.to) ? m_attachedRandom : m_random;
     const PacketDelivery delivery = drawDelivery(m_network.link(packet.from, packet.to), random);
     if (delivery.lost) {
         return recordLoss(packet);
@@ -72,7 +73,7 @@ void VirtualTransport::schedulePacket(InFlightPacket packet) {
     m_clock.scheduler().schedule(arrival, ScheduledEventKind::Datagram, slot,
                                  static_cast<std::uint32_t>(launched.serial));
     for (RunListener* listener : m_monitor.listeners()) {
-        listener->onMessageSent(makeView(launched));
+        listener->onMessageSent(makeMessageView(launched));
     }
 }
 
@@ -89,14 +90,14 @@ std::optional<InFlightPacket> VirtualTransport::takeArrivedPacket(const Schedule
 
 void VirtualTransport::recordArrival(const InFlightPacket& packet) {
     for (RunListener* listener : m_monitor.listeners()) {
-        listener->onMessageArrived(makeView(packet));
+        listener->onMessageArrived(makeMessageView(packet));
     }
 }
 
 void VirtualTransport::recordLoss(const InFlightPacket& packet) {
     ++m_traffic.datagramsLost;
     for (RunListener* listener : m_monitor.listeners()) {
-        listener->onMessageLost(makeView(packet));
+        listener->onMessageLost(makeMessageView(packet));
     }
 }
 
@@ -142,7 +143,7 @@ bool VirtualTransport::checkCanSend(HostId from, const io::Action& action) {
         input.id = dial->id;
         input.failure = error.kind;
         deliverLater(from, {}, std::move(input));
-    } else if (datagram != nullptr && isAttached(from)) {
+    } else if (datagram != nullptr && isAttachedMachine(from)) {
         // Report the UDP send error only to non-members, such as a poller. A cluster node would
         // ignore the error.
         m_clock.scheduleAt(m_clock.now(), [this, from, error, to = datagram->to] {
@@ -164,7 +165,7 @@ void VirtualTransport::forEachMessage(
     const std::function<void(const MessageView&)>& visitor) const {
     for (const InFlightPacket& packet : m_packets.slots()) {
         if (packet.serial != 0 && !packet.dropped) {
-            visitor(makeView(packet));
+            visitor(makeMessageView(packet));
         }
     }
     for (const TcpSimulator::Segment& segment : m_streams.segments()) {

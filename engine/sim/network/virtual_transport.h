@@ -45,7 +45,7 @@ public:
     TcpSimulator& streams() { return m_streams; }
     Traffic traffic() const;
 
-    void perform(HostId from, io::Action& action);
+    void performAction(HostId from, io::Action& action);
 
     /// Removes and returns the packet of an arrival event. Returns nullopt if the packet was
     /// dropped or delayed after the event was scheduled.

@@ -95,8 +95,8 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
     if (count <= assertion.count) {
         return std::nullopt;
     }
-    return base::counted(count, "running nodes were declared dead {0} time",
-                         "running nodes were declared dead {0} times");
+    return base::countPhrase(count, "running nodes were declared dead {0} time",
+                             "running nodes were declared dead {0} times");
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
@@ -105,8 +105,8 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
     if (count >= assertion.count) {
         return std::nullopt;
     }
-    return base::counted(count, "running nodes were declared dead only {0} time",
-                         "running nodes were declared dead only {0} times");
+    return base::countPhrase(count, "running nodes were declared dead only {0} time",
+                             "running nodes were declared dead only {0} times");
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,

@@ -207,7 +207,7 @@ private:
         } else if (first.word == "explanation") {
             readExplanation(reader, first.language);
         } else if (first.word == "predicts") {
-            readPredicts(line, reader);
+            readChoiceAssertion(line, reader);
         } else if (first.word == "answer") {
             readAnswer(reader);
         } else if (first.word == "option") {
@@ -356,7 +356,7 @@ private:
         }
     }
 
-    void readPredicts(const SourceLine& line, TokenReader& reader) {
+    void readChoiceAssertion(const SourceLine& line, TokenReader& reader) {
         if (Prediction::Choice* choice = lastChoice(reader)) {
             choice->assertion = readAssertion(reader);
             choice->line = line.number;

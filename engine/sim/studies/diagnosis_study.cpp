@@ -103,8 +103,9 @@ IncidentResult runObservableIncident(Incident incident) {
 void sortWorstFirst(std::vector<DiagnosisStudy::Cause>& causes) {
     const auto rank = [](const DiagnosisStudy::Cause& item) {
         const DiagnosisScore& score = item.score;
-        return std::tuple(score.harmfulAdvice == 0, score.fraction(score.rankedFirst),
-                          -score.fraction(score.missed), -score.fraction(score.withFalseFindings));
+        return std::tuple(score.harmfulAdvice == 0, score.fractionOfIncidents(score.rankedFirst),
+                          -score.fractionOfIncidents(score.missed),
+                          -score.fractionOfIncidents(score.withFalseFindings));
     };
     std::stable_sort(causes.begin(), causes.end(),
                      [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
@@ -125,7 +126,7 @@ void DiagnosisScore::add(const IncidentResult& result) {
     affectedCorrectSeconds += result.affectedCorrectSeconds;
 }
 
-double DiagnosisScore::fraction(std::size_t count) const {
+double DiagnosisScore::fractionOfIncidents(std::size_t count) const {
     return incidents == 0 ? 0 : static_cast<double>(count) / static_cast<double>(incidents);
 }
 

@@ -42,9 +42,9 @@ struct DiagnosisScore {
 
     void add(const IncidentResult& result);
     /// Returns `count` as a fraction of all incidents, or 0 if there are none.
-    double fraction(std::size_t count) const;
+    double fractionOfIncidents(std::size_t count) const;
     double verdictAccuracy() const { return seconds > 0 ? correctSeconds / seconds : 1; }
-    double affectedAccuracy() const {
+    double affectedNodeAccuracy() const {
         return affectedSeconds > 0 ? affectedCorrectSeconds / affectedSeconds : 1;
     }
 };

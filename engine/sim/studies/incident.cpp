@@ -40,7 +40,7 @@ base::Duration randomDuration(base::Duration from, base::Duration to, base::Rand
 
 /// Returns the time after which nearly all members have detected a failure: several probe
 /// intervals, plus a suspicion timeout shortened by two confirmations.
-base::Duration detectionTime(const swim::Options& node, std::size_t members) {
+base::Duration expectedDetectionTime(const swim::Options& node, std::size_t members) {
     return 6 * node.probeInterval +
            2 * swim::suspicionTimeout(node.suspicionMult, members, node.probeInterval);
 }
@@ -138,7 +138,7 @@ public:
           m_options(incident.training && m_scenario != nullptr
                         ? drawTrainingCluster(*m_scenario, m_random)
                         : drawCluster(m_scenario, m_random)),
-          m_detection(detectionTime(m_options.node, m_options.nodes)),
+          m_detection(expectedDetectionTime(m_options.node, m_options.nodes)),
           m_poller(pollerOptions(), localSecurity(m_options.security), m_random.next()),
           m_env(m_options, m_random.next()),
           m_oracle(m_env, incident.mode, m_detection + 2 * kPollRoundTime) {
@@ -175,7 +175,7 @@ private:
         }
     }
     void scheduleFault();
-    void drawSeeds();
+    void pickSeedNodes();
     void scheduleRoutineActivity();
     void applyRoutineAction(std::uint64_t kind);
     void addSwimscopeNode(const std::string& name);
@@ -190,7 +190,7 @@ private:
     void scoreCause(const std::vector<Finding>& findings);
     void scoreVerdicts(const diagnosis::ClusterStatus& status);
     void countSymptoms();
-    bool matchesCause(const Finding& finding) const;
+    bool matchesInjectedCause(const Finding& finding) const;
     void finalizeResult();
 
     std::vector<std::string>* m_log;
@@ -225,8 +225,8 @@ void IncidentRunner::scheduleFault() {
         m_scenario->setUp(m_env);
     }
     if (m_scenario != nullptr && m_scenario->configure != nullptr) {
-        m_env.reserve(kPreparedHost);
-        m_env.reserve(kPreparedHost + 1);
+        m_env.reserveHost(kPreparedHost);
+        m_env.reserveHost(kPreparedHost + 1);
     }
     const bool late =
         m_scenario != nullptr && !m_scenario->needsEarlyPolling && m_random.nextBelow(3) == 0;
@@ -234,7 +234,7 @@ void IncidentRunner::scheduleFault() {
     m_pollStart = late ? m_injectAt + randomDuration(5s, 60s, m_random)
                        : base::Instant{} + randomDuration(1s, 10s, m_random);
     if (m_env.seeds.empty()) {
-        drawSeeds();
+        pickSeedNodes();
     }
     if (m_scenario == nullptr) {
         m_endAt = m_pollStart + kHealthyRunTime;
@@ -252,7 +252,7 @@ void IncidentRunner::scheduleFault() {
 
 /// Picks the nodes that the poller contacts first. The first seed is excluded from injected faults,
 /// so that the poller has a working entry point. The other seeds may be affected.
-void IncidentRunner::drawSeeds() {
+void IncidentRunner::pickSeedNodes() {
     std::vector<HostId> seeds{m_env.pickHost()};
     for (std::uint64_t more = m_random.nextBelow(3); more > 0; --more) {
         seeds.push_back(static_cast<HostId>(1 + m_random.nextBelow(m_env.cluster().size())));
@@ -331,7 +331,7 @@ void IncidentRunner::addSwimscopeNode(const std::string& name) {
     }
     m_env.applyFault(AddHost{name, kNoHost});
     const auto added = static_cast<HostId>(m_env.cluster().size());
-    m_env.reserve(added);
+    m_env.reserveHost(added);
     m_env.applyFault(SetMeta{added, encodeTags({{std::string(apps::kSwimscopeTag), "1.0"}})});
 }
 
@@ -360,10 +360,10 @@ void IncidentRunner::onEvent(const events::EventRecord& record) {
     }
 }
 
-bool IncidentRunner::matchesCause(const Finding& finding) const {
+bool IncidentRunner::matchesInjectedCause(const Finding& finding) const {
     const auto names = acceptedCauses(m_scenario->cause, m_result.incident.mode);
     return std::find(names.begin(), names.end(), finding.cause) != names.end() &&
-           m_oracle.isAccurate(finding);
+           m_oracle.isFindingAccurate(finding);
 }
 
 void IncidentRunner::scoreFindings(const std::vector<Finding>& findings) {
@@ -371,7 +371,7 @@ void IncidentRunner::scoreFindings(const std::vector<Finding>& findings) {
     for (const Finding& finding : findings) {
         const std::string key = findingKey(finding);
         active.insert(key);
-        const bool isTrue = m_oracle.isAccurate(finding);
+        const bool isTrue = m_oracle.isFindingAccurate(finding);
         const bool isNew = !m_activeFindings.contains(key);
         if (isNew) {
             logLine(std::string("finding:    ") + (isTrue ? "" : "FALSE ") +
@@ -410,12 +410,13 @@ void IncidentRunner::scoreCause(const std::vector<Finding>& findings) {
     if (m_scenario == nullptr || now() < m_injectAt) {
         return;
     }
-    m_result.identified = m_result.identified ||
-                          std::any_of(findings.begin(), findings.end(),
-                                      [this](const Finding& item) { return matchesCause(item); });
+    m_result.identified = m_result.identified || std::any_of(findings.begin(), findings.end(),
+                                                             [this](const Finding& item) {
+                                                                 return matchesInjectedCause(item);
+                                                             });
     // Postpone scoring while no polled member list has contained the affected members, because the
     // diagnosis cannot know about the fault yet.
-    if (m_oracle.isUnobservable()) {
+    if (m_oracle.isFaultUnobservable()) {
         m_scoringStart = std::max(m_scoringStart, now() + 2 * kPollRoundTime);
     }
     if (now() < m_scoringStart) {
@@ -428,7 +429,7 @@ void IncidentRunner::scoreCause(const std::vector<Finding>& findings) {
         }
         m_result.missed = true;
         ++m_topFindingCounts["none"];
-    } else if (matchesCause(findings.front())) {
+    } else if (matchesInjectedCause(findings.front())) {
         ++m_correctTicks;
     } else {
         ++m_topFindingCounts[std::string(causeName(findings.front().cause))];

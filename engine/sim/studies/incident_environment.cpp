@@ -41,11 +41,11 @@ HostId IncidentEnvironment::pickHost() {
     const auto hosts = availableHosts();
     const HostId picked = hosts.empty() ? static_cast<HostId>(m_cluster.size())
                                         : hosts[m_random.nextBelow(hosts.size())];
-    reserve(picked);
+    reserveHost(picked);
     return picked;
 }
 
-void IncidentEnvironment::reserve(HostId host) {
+void IncidentEnvironment::reserveHost(HostId host) {
     m_reserved.push_back(host);
 }
 

@@ -38,7 +38,7 @@ public:
     RunLog& log() { return m_log; }
     /// Returns the host's name, or "poller" for an attached machine.
     std::string name(HostId host) const {
-        return isAttached(host) ? "poller" : m_cluster.host(host).name();
+        return isAttachedMachine(host) ? "poller" : m_cluster.host(host).name();
     }
 
     /// Logs and applies a fault.
@@ -52,7 +52,7 @@ public:
     /// picked for another fault. Returns the last host if all are reserved.
     HostId pickHost();
     /// Excludes a host from pickHost().
-    void reserve(HostId host);
+    void reserveHost(HostId host);
     /// Returns the hosts that are running and neither paused nor leaving.
     std::vector<HostId> runningHosts() const;
 

@@ -21,7 +21,7 @@ std::span<const std::string> blamedNodes(const diagnosis::Finding& finding) {
 }
 
 /// Returns the name of the member in a Suspected or Died event, or nullopt for other events.
-std::optional<std::string_view> suspectedOrDeadName(const swim::Event& event) {
+std::optional<std::string_view> suspectedOrDeadMemberName(const swim::Event& event) {
     if (const auto* suspected = std::get_if<swim::NodeSuspected>(&event)) {
         return suspected->member.name();
     }
@@ -35,7 +35,7 @@ std::optional<std::string_view> suspectedOrDeadName(const swim::Event& event) {
 
 void IncidentOracle::onEvent(const events::EventRecord& record) {
     const auto* event = std::get_if<swim::Event>(&record.event);
-    const auto subjectName = event == nullptr ? std::nullopt : suspectedOrDeadName(*event);
+    const auto subjectName = event == nullptr ? std::nullopt : suspectedOrDeadMemberName(*event);
     const HostId host = subjectName ? m_env.cluster().find(*subjectName) : kNoHost;
     if (host != kNoHost && host <= m_hosts.size()) {
         m_hosts[indexOf(host)].lastSuspected = record.instant;
@@ -90,7 +90,7 @@ bool IncidentOracle::isMissing(const HostHistory& history) const {
         return !m_env.cluster().host(other).node().find(name);
     });
     history.lastUnlisted = missing ? m_env.cluster().now() : history.lastUnlisted;
-    return isRecent(history.lastUnlisted);
+    return isWithinGracePeriod(history.lastUnlisted);
 }
 
 HostId IncidentOracle::idOf(const HostHistory& history) const {
@@ -102,7 +102,8 @@ HostId IncidentOracle::idOf(const HostHistory& history) const {
 bool IncidentOracle::hasPacketLoss(const HostHistory& history) const {
     const HostId host = idOf(history);
     const auto partners = std::count_if(m_cut.begin(), m_cut.end(), [&](const auto& cut) {
-        return (cut.first.first == host || cut.first.second == host) && isRecent(cut.second);
+        return (cut.first.first == host || cut.first.second == host) &&
+               isWithinGracePeriod(cut.second);
     });
     return m_env.isAffected(host) && partners > 1;
 }
@@ -134,7 +135,7 @@ bool IncidentOracle::isLinkCut(const diagnosis::Finding& finding) const {
     const HostId a = m_env.cluster().find(finding.nodes[0]);
     const HostId b = m_env.cluster().find(finding.nodes[1]);
     const auto cut = m_cut.find(std::minmax(a, b));
-    return cut != m_cut.end() && isRecent(cut->second);
+    return cut != m_cut.end() && isWithinGracePeriod(cut->second);
 }
 
 void IncidentOracle::tick() {
@@ -171,7 +172,7 @@ void IncidentOracle::tick() {
     }
 }
 
-bool IncidentOracle::isRecent(base::Instant time) const {
+bool IncidentOracle::isWithinGracePeriod(base::Instant time) const {
     return time != base::Instant{} && m_env.cluster().now() - time <= m_grace;
 }
 
@@ -180,11 +181,11 @@ const IncidentOracle::HostHistory* IncidentOracle::find(const std::string& name)
     return host == kNoHost || host > m_hosts.size() ? nullptr : &m_hosts[indexOf(host)];
 }
 
-bool IncidentOracle::matches(const InjectedCondition& condition,
-                             const diagnosis::Finding& finding) const {
+bool IncidentOracle::matchesCondition(const InjectedCondition& condition,
+                                      const diagnosis::Finding& finding) const {
     const auto right = acceptedCauses(condition.cause, m_mode);
     if (std::find(right.begin(), right.end(), finding.cause) == right.end() ||
-        (condition.until && !isRecent(*condition.until))) {
+        (condition.until && !isWithinGracePeriod(*condition.until))) {
         return false;
     }
     const auto named = blamedNodes(finding);
@@ -199,36 +200,36 @@ bool IncidentOracle::isCauseAccurate(CauseCode cause, const HostHistory& history
     switch (cause) {
         case CauseCode::Dead:
         case CauseCode::NothingListens:
-            return isRecent(history.lastDead);
+            return isWithinGracePeriod(history.lastDead);
         case CauseCode::Unreachable:
-            return isRecent(history.lastUnreachable) || m_env.isAffected(idOf(history));
+            return isWithinGracePeriod(history.lastUnreachable) || m_env.isAffected(idOf(history));
         case CauseCode::Suspected:
-            return isRecent(history.lastSuspected) || isMissing(history);
+            return isWithinGracePeriod(history.lastSuspected) || isMissing(history);
         case CauseCode::FalseSuspicions:
-            return isRecent(history.lastFalseSuspicion);
+            return isWithinGracePeriod(history.lastFalseSuspicion);
         // The following causes can be side effects of a different injected fault. A finding that
         // reports one of them counts as correct if the host actually showed that effect.
         case CauseCode::PacketLoss:
             return hasPacketLoss(history);
         case CauseCode::Isolated:
-            return isRecent(history.lastMajorityDown) || hasPacketLoss(history);
+            return isWithinGracePeriod(history.lastMajorityDown) || hasPacketLoss(history);
         case CauseCode::Flapping:
             return history.downCount > 1;
         case CauseCode::BehindNat:
         case CauseCode::AnotherName:
             return m_env.isAffected(idOf(history));
         case CauseCode::StaleMember:
-            return isRecent(history.lastStaleAlive);
+            return isWithinGracePeriod(history.lastStaleAlive);
         case CauseCode::Restarting:
-            return isRecent(history.lastRestart);
+            return isWithinGracePeriod(history.lastRestart);
         default:
             return false;
     }
 }
 
-bool IncidentOracle::isAccurate(const diagnosis::Finding& finding) const {
+bool IncidentOracle::isFindingAccurate(const diagnosis::Finding& finding) const {
     for (const InjectedCondition& condition : m_env.conditions()) {
-        if (matches(condition, finding)) {
+        if (matchesCondition(condition, finding)) {
             return true;
         }
     }
@@ -262,7 +263,7 @@ bool IncidentOracle::isAccurate(const diagnosis::Finding& finding) const {
     });
 }
 
-bool IncidentOracle::isUnobservable() const {
+bool IncidentOracle::isFaultUnobservable() const {
     const std::vector<HostId>& side = m_env.partitionGroup;
     std::vector<HostId> affected;
     std::vector<HostId> otherGroup;
@@ -295,7 +296,7 @@ bool IncidentOracle::isRunning(const std::string& name) const {
 IncidentOracle::Score IncidentOracle::scoreVerdict(
     HostId host, const diagnosis::MemberStatus* reportedStatus) const {
     const HostHistory& history = m_hosts[indexOf(host)];
-    if (history.state == ActualState::NotCounted || isRecent(history.since) ||
+    if (history.state == ActualState::NotCounted || isWithinGracePeriod(history.since) ||
         !m_observedNames.contains(m_env.name(host))) {
         return Score::NotCounted;
     }
@@ -309,7 +310,7 @@ IncidentOracle::Score IncidentOracle::scoreVerdict(
 
 bool IncidentOracle::isVerdictCorrect(const HostHistory& history,
                                       const diagnosis::NodeVerdict& reportedStatus) const {
-    const bool recentlySuspected = isRecent(history.lastSuspected);
+    const bool recentlySuspected = isWithinGracePeriod(history.lastSuspected);
     switch (history.state) {
         case ActualState::Alive:
             return reportedStatus.disputed ? recentlySuspected

@@ -27,9 +27,9 @@ public:
     void markObserved(const std::string& name) { m_observedNames.insert(name); }
     /// Returns true if no polled member list has contained an affected member, for example because
     /// it was reaped before polling started.
-    bool isUnobservable() const;
+    bool isFaultUnobservable() const;
 
-    bool isAccurate(const diagnosis::Finding& finding) const;
+    bool isFindingAccurate(const diagnosis::Finding& finding) const;
     /// Returns true if the member's process is running, so it must not be removed.
     bool isRunning(const std::string& name) const;
 
@@ -83,7 +83,7 @@ private:
     ActualState actualState(HostId host) const;
     bool isVerdictCorrect(const HostHistory& history,
                           const diagnosis::NodeVerdict& reportedStatus) const;
-    bool isRecent(base::Instant time) const;
+    bool isWithinGracePeriod(base::Instant time) const;
     bool isSuspected(HostId host) const;
     bool suspectsLiveNode(HostId host) const;
     void updateCutLinks();
@@ -93,7 +93,8 @@ private:
     bool isDownForMajority(HostId host) const;
     bool isReportedAlive(HostId subject) const;
     bool isMissing(const HostHistory& history) const;
-    bool matches(const InjectedCondition& condition, const diagnosis::Finding& finding) const;
+    bool matchesCondition(const InjectedCondition& condition,
+                          const diagnosis::Finding& finding) const;
     bool isCauseAccurate(diagnosis::CauseCode cause, const HostHistory& history) const;
     const HostHistory* find(const std::string& name) const;
 

@@ -43,7 +43,7 @@ void partitionCluster(IncidentEnvironment& env) {
     std::erase(hosts, env.cluster().find(std::string(kLocalNodeName)));
     env.random().shuffle(std::span(hosts));
     for (const HostId pinned : {hosts[0], hosts[1], hosts.end()[-1], hosts.end()[-2]}) {
-        env.reserve(pinned);
+        env.reserveHost(pinned);
     }
     for (const HostId host : hosts) {
         env.markAffected(host);
@@ -112,7 +112,7 @@ void causeFalseSuspicions(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::UdpBlocked, {kPreparedHost});
 }
 
-void cutPair(IncidentEnvironment& env, bool oneWay) {
+void cutRandomLink(IncidentEnvironment& env, bool oneWay) {
     const HostId from = env.pickHost();
     const HostId to = env.pickHost();
     env.markAffected(from);
@@ -121,10 +121,10 @@ void cutPair(IncidentEnvironment& env, bool oneWay) {
     env.beginCondition(oneWay ? CauseCode::LinkOneWay : CauseCode::LinkBroken, {from, to});
 }
 void breakLink(IncidentEnvironment& env) {
-    cutPair(env, /*oneWay=*/false);
+    cutRandomLink(env, /*oneWay=*/false);
 }
 void breakLinkOneWay(IncidentEnvironment& env) {
-    cutPair(env, /*oneWay=*/true);
+    cutRandomLink(env, /*oneWay=*/true);
 }
 
 void addLinkLatency(IncidentEnvironment& env) {
@@ -144,7 +144,7 @@ void addDuplicateName(IncidentEnvironment& env) {
     env.markAffected(target);
     env.applyFault(AddHost{"impostor", target});
     const auto impostor = static_cast<HostId>(env.cluster().size());
-    env.reserve(impostor);
+    env.reserveHost(impostor);
     env.seeds = {env.cluster().host(env.pickHost()).address().toString(),
                  env.cluster().host(impostor).address().toString()};
 }
@@ -158,7 +158,7 @@ void addSimilarName(IncidentEnvironment& env) {
     name[0] = 'N';
     env.applyFault(AddHost{name, kNoHost});
     const auto added = static_cast<HostId>(env.cluster().size());
-    env.reserve(added);
+    env.reserveHost(added);
     env.markAffected(target);
     env.markAffected(added);
     env.beginCondition(CauseCode::SimilarNames, {target, added});
@@ -187,7 +187,7 @@ void enableEncryption(ClusterOptions& options, base::Random&) {
     options.security.keys = {base::Bytes(16, 1)};
 }
 /// Rotates all nodes except one to a new primary key.
-void skipNodeInRotation(IncidentEnvironment& env) {
+void rotateKeyOnAllButOneNode(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
     for (const RotateKey::Step step : {RotateKey::Step::Add, RotateKey::Step::Use}) {
@@ -210,7 +210,7 @@ void startEncryptionRollout(ClusterOptions& options, base::Random& random) {
 void sendPlaintext(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
-    env.cluster().sendCommand(target, swim::SetVerify{std::nullopt, /*outgoing=*/false});
+    env.cluster().sendCommand(target, swim::SetGossipVerify{std::nullopt, /*outgoing=*/false});
     env.beginCondition(CauseCode::PartlyEncrypted, {target});
 }
 
@@ -226,7 +226,7 @@ void addStaleLeaveIntent(IncidentEnvironment& env) {
     for (const HostId host : env.availableHosts()) {
         if (holders > 0) {
             env.cluster().host(host).application().agent->addLeaveIntent(env.name(target));
-            env.reserve(host);
+            env.reserveHost(host);
             --holders;
         }
     }
@@ -309,11 +309,11 @@ void restartWithAdvertiseAddress(IncidentEnvironment& env, HostId host,
 }
 
 /// Forwards TCP connections for one address to each of two hosts in turn.
-void alternateForwarding(IncidentEnvironment& env, base::Endpoint address, HostId current,
-                         HostId other) {
+void alternatePortForwarding(IncidentEnvironment& env, base::Endpoint address, HostId current,
+                             HostId other) {
     env.cluster().forwardPort(address, current);
     env.schedule(Latency::uniform(2s, 6s).draw(env.random()), [&env, address, current, other] {
-        alternateForwarding(env, address, other, current);
+        alternatePortForwarding(env, address, other, current);
     });
 }
 void shareAddress(IncidentEnvironment& env) {
@@ -322,14 +322,14 @@ void shareAddress(IncidentEnvironment& env) {
     const base::Endpoint address = env.cluster().host(target).address();
     env.markAffected(target);
     restartWithAdvertiseAddress(env, other, address);
-    alternateForwarding(env, address, other, target);
+    alternatePortForwarding(env, address, other, target);
     env.beginCondition(CauseCode::DuplicateAddress, {target, other});
 }
 
 /// Gives the poller a seed address that alternates between two members.
 void addLoadBalancer(IncidentEnvironment& env) {
     const base::Endpoint frontend{base::IpAddress::v4(192, 0, 2, 50), kSimPort};
-    alternateForwarding(env, frontend, env.pickHost(), env.pickHost());
+    alternatePortForwarding(env, frontend, env.pickHost(), env.pickHost());
     env.seeds = {frontend.toString()};
 }
 void injectLoadBalancer(IncidentEnvironment& env) {
@@ -379,7 +379,7 @@ void injectDuplicateId(IncidentEnvironment& env) {
 
 /// Starts the nodes with empty member lists, so that the scenario can keep half of them from
 /// joining the first host and form two separate clusters.
-void startSeparately(ClusterOptions& options, base::Random&) {
+void configureUnjoinedNodes(ClusterOptions& options, base::Random&) {
     options.converged = false;
 }
 /// Joins one host to another, retrying in case of packet loss.
@@ -400,8 +400,8 @@ void formTwoClusters(IncidentEnvironment& env) {
     // size. The diagnosis reports a group as a separate cluster only if it has three or more nodes,
     // because two nodes could have been started manually.
     for (HostId nth = 0; nth < 3; ++nth) {
-        env.reserve(1 + nth);
-        env.reserve(second.back() - nth);
+        env.reserveHost(1 + nth);
+        env.reserveHost(second.back() - nth);
     }
     env.partitionGroup = second;
     env.applyFault(makeIsolatingPartition(second));
@@ -480,7 +480,7 @@ constexpr EquivalentCause kEquivalents[] = {
 void startRollingRestart(IncidentEnvironment& env) {
     const std::vector<HostId> hosts = env.availableHosts();
     for (const HostId host : hosts) {
-        env.reserve(host);
+        env.reserveHost(host);
         env.markAffected(host);
     }
     const auto turns = static_cast<std::int64_t>(std::max<std::size_t>(1, hosts.size()));
@@ -574,7 +574,7 @@ const std::vector<Scenario>& scenarios() {
         {.cause = CauseCode::Merged,
          .inject = mergeClusters,
          .minNodes = 6,
-         .configure = startSeparately,
+         .configure = configureUnjoinedNodes,
          .setUp = formTwoClusters,
          .needsEarlyPolling = true},
         {.cause = CauseCode::StaleMember,
@@ -599,7 +599,7 @@ const std::vector<Scenario>& scenarios() {
          .configure = enableSerf,
          .extraDelay = 10s},
         {.cause = CauseCode::KeyMismatch,
-         .inject = skipNodeInRotation,
+         .inject = rotateKeyOnAllButOneNode,
          .minNodes = 5,
          .configure = enableEncryption},
         {.cause = CauseCode::SettingDiffers,

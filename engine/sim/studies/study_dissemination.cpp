@@ -53,7 +53,7 @@ struct DisseminationTrials {
     std::vector<DisseminationTrial> all;
 
     template <typename Metric>
-    std::vector<double> collect(Metric metric) const {
+    std::vector<double> metricValues(Metric metric) const {
         std::vector<double> values;
         for (const DisseminationTrial& item : all) {
             values.push_back(metric(item));
@@ -61,15 +61,16 @@ struct DisseminationTrials {
         return values;
     }
     std::vector<double> timesToCoverage(double target) const {
-        return collect(
+        return metricValues(
             [target](const DisseminationTrial& item) { return item.timeToCoverage(target); });
     }
     double coverage(double after) const {
         return computeMean(
-            collect([after](const DisseminationTrial& item) { return item.coverage(after); }));
+            metricValues([after](const DisseminationTrial& item) { return item.coverage(after); }));
     }
-    double messages() const {
-        return computeMean(collect([](const DisseminationTrial& item) { return item.messages; }));
+    double meanMessageCount() const {
+        return computeMean(
+            metricValues([](const DisseminationTrial& item) { return item.messages; }));
     }
 };
 
@@ -158,7 +159,8 @@ StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgre
                                   computeQuantile(trials.timesToCoverage(0.5), 0.5),
                                   formulaTime(nodes, loss, 0.5), computeQuantile(most, 0.5),
                                   formulaTime(nodes, loss, 0.99), 100 * trials.coverage(1e9),
-                                  trials.messages(), *std::min_element(most.begin(), most.end()),
+                                  trials.meanMessageCount(),
+                                  *std::min_element(most.begin(), most.end()),
                                   *std::max_element(most.begin(), most.end())});
             if (loss > 0) {
                 continue;
@@ -185,7 +187,7 @@ StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgre
         limits.rows.push_back({static_cast<double>(multiplier),
                                static_cast<double>(swim::retransmitLimit(multiplier, middle)),
                                100 * clean.coverage(1e9), 100 * lossy.coverage(1e9),
-                               clean.messages()});
+                               clean.meanMessageCount()});
     }
     const auto& last = table.rows[table.rows.size() - losses.size()];
     result.metrics = {{"secondsTo99OfLargest", last[4]}, {"formulaSecondsTo99OfLargest", last[5]}};

@@ -12,19 +12,19 @@ namespace {
 using namespace std::chrono_literals;
 
 /// Selects which Lifeguard components are enabled.
-struct Variant {
+struct LifeguardVariant {
     const char* name;
     bool probe;
     bool suspicion;
     bool buddy;
 };
-constexpr Variant kVariants[] = {
+constexpr LifeguardVariant kVariants[] = {
     {"SWIM", false, false, false},         {"LHA-Probe", true, false, false},
     {"LHA-Suspicion", false, true, false}, {"Buddy", false, false, true},
     {"Lifeguard", true, true, true},
 };
 
-swim::Options makeOptions(const Variant& variant) {
+swim::Options makeOptions(const LifeguardVariant& variant) {
     swim::Options options = ClusterOptions::defaultNodeOptions(swim::Timing::Lan);
     options.suspicionMult = 5;
     options.suspicionMaxTimeoutMult = variant.suspicion ? 6 : 1;
@@ -83,7 +83,7 @@ struct SlowNodeResult {
     std::vector<double> lastSeconds;
 };
 
-SlowNodeResult runExperiment(const Variant& variant, const SlowNodeConfig& setting,
+SlowNodeResult runExperiment(const LifeguardVariant& variant, const SlowNodeConfig& setting,
                              std::uint64_t seed) {
     ClusterOptions options;
     options.nodes = setting.members;
@@ -129,7 +129,7 @@ void accumulate(SlowNodeResult& sum, const SlowNodeResult& item) {
 
 /// Returns the experiment settings in which members block and resume repeatedly, like an overloaded
 /// host.
-std::vector<SlowNodeConfig> intervalSettings(bool quick) {
+std::vector<SlowNodeConfig> repeatedStallConfigs(bool quick) {
     if (quick) {
         return {{32, 2, 16s, 1ms, 60s}, {32, 4, 16s, 1ms, 60s}, {32, 8, 16s, 1ms, 60s}};
     }
@@ -147,7 +147,7 @@ std::vector<SlowNodeConfig> intervalSettings(bool quick) {
 
 /// Returns the experiment settings in which members block once, for longer than the maximum
 /// suspicion timeout.
-std::vector<SlowNodeConfig> thresholdSettings(bool quick) {
+std::vector<SlowNodeConfig> singleStallConfigs(bool quick) {
     if (quick) {
         return {{32, 4, 60s, 1h, 60s}};
     }
@@ -161,8 +161,8 @@ double percentage(double part, double whole) {
 }  // namespace
 
 StudyResult runLifeguardStudy(const StudyOptions& options, const StudyProgress& progress) {
-    const auto intervals = intervalSettings(options.quick);
-    const auto thresholds = thresholdSettings(options.quick);
+    const auto intervals = repeatedStallConfigs(options.quick);
+    const auto thresholds = singleStallConfigs(options.quick);
     const std::uint64_t repeats = options.quick ? 1 : 2;
     const double steps = static_cast<double>(std::size(kVariants) * repeats *
                                              (intervals.size() + thresholds.size()));
@@ -170,7 +170,7 @@ StudyResult runLifeguardStudy(const StudyOptions& options, const StudyProgress& 
     std::map<std::size_t, std::vector<double>> bySlow;
     std::vector<SlowNodeResult> totals;
     std::vector<SlowNodeResult> latencies;
-    for (const Variant& variant : kVariants) {
+    for (const LifeguardVariant& variant : kVariants) {
         SlowNodeResult total;
         SlowNodeResult latency;
         std::map<std::size_t, double> slowCounts;

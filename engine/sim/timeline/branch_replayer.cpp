@@ -27,7 +27,7 @@ bool BranchReplayer::isConsistentWith(const Branch& branch) const {
             !(branchActions[m_appliedCount].position < m_position));
 }
 
-bool BranchReplayer::sync(const Timeline& timeline) {
+bool BranchReplayer::syncWithTimeline(const Timeline& timeline) {
     const Branch& branch = timeline.branch();
     if (branch.id != m_branch || branch.actions.size() != m_actions.size()) {
         if (!isConsistentWith(branch)) {

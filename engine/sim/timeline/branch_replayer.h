@@ -22,7 +22,7 @@ public:
     /// Updates knownEnd(), the furthest simulated position, from the timeline. Returns false if the
     /// timeline has switched to a branch whose history differs from the part already replayed.
     /// restart() is then required.
-    bool sync(const Timeline& timeline);
+    bool syncWithTimeline(const Timeline& timeline);
     /// Frees the replay's simulation but keeps its position and actions, so that sync() can still
     /// detect a switch to a branch with a different history.
     void releaseRun() { m_run = nullptr; }
@@ -34,7 +34,7 @@ public:
     /// Returns the current position, or the last one if the run was released.
     const RunPosition& position() const { return m_position; }
     /// Returns the furthest position that has been simulated on the branch.
-    const RunPosition& knownEnd() const { return m_knownEnd; }
+    const RunPosition& furthestSimulatedPosition() const { return m_knownEnd; }
 
 private:
     bool isConsistentWith(const Branch& branch) const;

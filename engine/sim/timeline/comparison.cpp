@@ -52,7 +52,7 @@ std::vector<OptionDifference> diffOptions(const Script& baseline, const Script& 
     return differences;
 }
 
-ComparisonSide makeSide(const Execution& run) {
+ComparisonSide makeComparisonSide(const Execution& run) {
     return {run.curve().currentPoint(), std::make_shared<const Curve>(run.curve().points()),
             run.curve().detections()};
 }
@@ -88,7 +88,7 @@ Comparison::Comparison(std::shared_ptr<const Script> variant, const OptionMap& o
     m_snapshot.options.assign(options.begin(), options.end());
     m_snapshot.differences = diffOptions(*timeline.script(), *m_script);
     restart();
-    sync(timeline);
+    syncWithTimeline(timeline);
 }
 
 void Comparison::restart() {
@@ -108,7 +108,7 @@ bool Comparison::isConsistentWith(const Timeline& timeline) const {
            std::equal(m_actions.begin(), m_actions.end(), run.actions().begin(), isSameAction);
 }
 
-void Comparison::sync(const Timeline& timeline) {
+void Comparison::syncWithTimeline(const Timeline& timeline) {
     if (!isConsistentWith(timeline)) {
         restart();
     }
@@ -142,8 +142,8 @@ void Comparison::applyToVariant(const LabAction& action) {
 
 std::shared_ptr<const LabComparison> Comparison::snapshot(const Timeline& timeline) {
     ++m_snapshot.revision;
-    m_snapshot.baseline = makeSide(timeline.run());
-    m_snapshot.variant = makeSide(*m_variant);
+    m_snapshot.baseline = makeComparisonSide(timeline.run());
+    m_snapshot.variant = makeComparisonSide(*m_variant);
     m_snapshot.nodes = timeline.run().cluster().size();
     m_snapshot.lag =
         std::max(base::Duration{}, timeline.run().position().at - m_variant->position().at);

@@ -31,7 +31,7 @@ public:
                const Timeline& timeline);
 
     /// Updates the target position and actions from the timeline's current run.
-    void sync(const Timeline& timeline);
+    void syncWithTimeline(const Timeline& timeline);
     /// Advances the variant within the event budget. Returns true once it has caught up.
     bool advance(std::uint64_t budget);
     /// Returns true if any option differs from the current run.

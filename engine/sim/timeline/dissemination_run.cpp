@@ -80,15 +80,16 @@ void DisseminationRun::restart(const Timeline& timeline) {
     m_replayer.run()->addListener(m_tracker.get());
 }
 
-void DisseminationRun::sync(const Timeline& timeline) {
-    if (!m_replayer.sync(timeline)) {
+void DisseminationRun::syncWithTimeline(const Timeline& timeline) {
+    if (!m_replayer.syncWithTimeline(timeline)) {
         restart(timeline);
     }
 }
 
 bool DisseminationRun::advance(std::uint64_t budget) {
     for (std::uint64_t i = 0; m_replayer.run() != nullptr && i < budget; ++i) {
-        const bool reached = m_replayer.advance(RunGoal::at(m_replayer.knownEnd()), 1);
+        const bool reached =
+            m_replayer.advance(RunGoal::fromPosition(m_replayer.furthestSimulatedPosition()), 1);
         updateTracking();
         if (reached) {
             // The replay has reached the end of the current timeline branch. It may not have found

@@ -22,7 +22,7 @@ public:
     /// Updates how far the timeline's current branch has been simulated. The measurement uses a
     /// private replay of that branch, which is restarted if the timeline has switched to a branch
     /// with a different history.
-    void sync(const Timeline& timeline);
+    void syncWithTimeline(const Timeline& timeline);
     /// Processes up to `budget` events. Returns true if there is currently nothing left to do.
     bool advance(std::uint64_t budget);
     std::shared_ptr<const LabDissemination> snapshot();

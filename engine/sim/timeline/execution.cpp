@@ -41,7 +41,7 @@ Execution::~Execution() = default;
 std::optional<base::Instant> Execution::nextEventTime() const {
     auto next = m_cluster.nextEventTime();
     if (m_appliedCount < m_actions.size() &&
-        m_actions[m_appliedCount].position.steps == m_cluster.steps()) {
+        m_actions[m_appliedCount].position.steps == m_cluster.stepCount()) {
         const base::Instant at = m_actions[m_appliedCount].position.at;
         next = next ? std::min(*next, at) : at;
     }
@@ -60,8 +60,8 @@ bool Execution::isActionDue(const RunGoal& goal) const {
         return false;
     }
     const RunPosition& position = m_actions[m_appliedCount].position;
-    const bool waits = goal.until == base::Instant::max() && m_cluster.steps() >= goal.steps;
-    return position.steps <= m_cluster.steps() && position.at <= goal.until && !waits;
+    const bool waits = goal.until == base::Instant::max() && m_cluster.stepCount() >= goal.steps;
+    return position.steps <= m_cluster.stepCount() && position.at <= goal.until && !waits;
 }
 
 void Execution::replayAction() {
@@ -90,7 +90,7 @@ void Execution::finishScript(const RunGoal& goal, const std::optional<base::Inst
         return;
     }
     m_finished = true;
-    if (m_cluster.now() <= end && goal.steps > m_cluster.steps()) {
+    if (m_cluster.now() <= end && goal.steps > m_cluster.stepCount()) {
         m_cluster.runUntil(end);
     }
     m_player.finish();
@@ -107,7 +107,7 @@ bool Execution::advance(const RunGoal& goal, std::uint64_t budget) {
         const auto event = m_cluster.nextEventTime();
         finishScript(goal, event);
         const bool quiet = !event || *event > goal.until;
-        if (m_cluster.steps() >= goal.steps || quiet) {
+        if (m_cluster.stepCount() >= goal.steps || quiet) {
             if (quiet && goal.until != base::Instant::max()) {
                 m_cluster.runUntil(goal.until);
                 m_curve.update();

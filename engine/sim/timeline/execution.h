@@ -25,7 +25,9 @@ struct RunGoal {
     base::Instant until = base::Instant::max();
     std::uint64_t steps = UINT64_MAX;
 
-    static RunGoal at(const RunPosition& position) { return {position.at, position.steps}; }
+    static RunGoal fromPosition(const RunPosition& position) {
+        return {position.at, position.steps};
+    }
 };
 
 /// Runs a simulation script and replays the user's recorded lab actions at their recorded
@@ -44,7 +46,7 @@ public:
     const RunLog& log() const { return m_log; }
     const RunCurve& curve() const { return m_curve; }
     const ScriptPlayer& player() const { return m_player; }
-    RunPosition position() const { return {m_cluster.steps(), m_cluster.now()}; }
+    RunPosition position() const { return {m_cluster.stepCount(), m_cluster.now()}; }
     /// Returns the time of the next event or action, or nullopt if there is none.
     std::optional<base::Instant> nextEventTime() const;
 

@@ -9,7 +9,7 @@ namespace swimscope::sim {
 
 namespace {
 
-bool isPast(const RunPosition& position, const RunGoal& goal) {
+bool isPastGoal(const RunPosition& position, const RunGoal& goal) {
     return position.at > goal.until || position.steps > goal.steps;
 }
 
@@ -57,7 +57,7 @@ void Timeline::updateBranch() {
 }
 
 bool Timeline::canSeekWithoutReplay(BranchId branch, const RunGoal& goal) const {
-    return branch == m_branch && !isPast(m_run->position(), goal);
+    return branch == m_branch && !isPastGoal(m_run->position(), goal);
 }
 
 base::Status Timeline::seek(BranchId branch, const RunGoal& goal) {
@@ -182,7 +182,7 @@ base::Status Timeline::undo() {
         at(without).end = undone.position;
     }
     m_undone.emplace_back(m_branch, undone.position);
-    return seek(without, RunGoal::at(undone.position));
+    return seek(without, RunGoal::fromPosition(undone.position));
 }
 
 base::Status Timeline::redo() {
@@ -192,7 +192,7 @@ base::Status Timeline::redo() {
     }
     const auto [branch, position] = m_undone.back();
     m_undone.pop_back();
-    return seek(branch, RunGoal::at(position));
+    return seek(branch, RunGoal::fromPosition(position));
 }
 
 base::Status Timeline::rename(BranchId branch, std::string name) {

@@ -20,8 +20,8 @@ void TraceRecorder::restart(const Timeline& timeline) {
     m_done = false;
 }
 
-void TraceRecorder::sync(const Timeline& timeline) {
-    if (!m_replayer.sync(timeline)) {
+void TraceRecorder::syncWithTimeline(const Timeline& timeline) {
+    if (!m_replayer.syncWithTimeline(timeline)) {
         restart(timeline);
     }
 }
@@ -44,7 +44,7 @@ void TraceRecorder::setWindow(const Timeline& timeline, const TraceWindow& windo
         const base::Duration margin = std::max(window.to - window.from, kTraceLead);
         m_collector->discardBefore(subtractClamped(window.from, margin));
     }
-    sync(timeline);
+    syncWithTimeline(timeline);
 }
 
 base::Instant TraceRecorder::recordingStart() const {
@@ -52,13 +52,14 @@ base::Instant TraceRecorder::recordingStart() const {
 }
 
 RunGoal TraceRecorder::goal() const {
-    return m_replayer.knownEnd().at <= m_window.to ? RunGoal::at(m_replayer.knownEnd())
-                                                   : RunGoal{m_window.to};
+    return m_replayer.furthestSimulatedPosition().at <= m_window.to
+               ? RunGoal::fromPosition(m_replayer.furthestSimulatedPosition())
+               : RunGoal{m_window.to};
 }
 
 bool TraceRecorder::advance(std::uint64_t budget) {
     if (m_collector == nullptr) {
-        const RunGoal start{std::min(recordingStart(), m_replayer.knownEnd().at)};
+        const RunGoal start{std::min(recordingStart(), m_replayer.furthestSimulatedPosition().at)};
         if (!m_replayer.advance(start, budget)) {
             return false;
         }
@@ -80,7 +81,7 @@ bool TraceRecorder::advance(std::uint64_t budget) {
 
 std::shared_ptr<const MessageTrace> TraceRecorder::snapshot() {
     if (m_done && m_snapshot != nullptr && !m_snapshot->progress &&
-        m_snapshotChanges == m_collector->changes() &&
+        m_snapshotChanges == m_collector->revision() &&
         m_snapshot->until == std::min(m_replayer.position().at, m_window.to)) {
         return m_snapshot;
     }
@@ -90,10 +91,11 @@ std::shared_ptr<const MessageTrace> TraceRecorder::snapshot() {
     if (m_done) {
         result->until = std::min(m_replayer.position().at, m_window.to);
         m_collector->fillTrace(*result);
-        m_snapshotChanges = m_collector->changes();
+        m_snapshotChanges = m_collector->revision();
     } else {
         const double whole = base::toSeconds(
-            std::min(m_window.to, std::max(m_replayer.knownEnd().at, base::Instant{}))
+            std::min(m_window.to,
+                     std::max(m_replayer.furthestSimulatedPosition().at, base::Instant{}))
                 .time_since_epoch());
         const double done = base::toSeconds(m_replayer.position().at.time_since_epoch());
         result->progress = whole <= 0 ? 1 : std::clamp(done / whole, 0.0, 1.0);

@@ -25,7 +25,7 @@ public:
     /// Updates how far the timeline's current branch has been simulated. The trace is recorded in a
     /// private replay of that branch, which is restarted if the timeline has switched to a branch
     /// with a different history.
-    void sync(const Timeline& timeline);
+    void syncWithTimeline(const Timeline& timeline);
     /// Processes up to `budget` events. Returns true if there is currently nothing left to do.
     bool advance(std::uint64_t budget);
     /// Returns the trace. The same object is returned until the trace changes.

@@ -18,7 +18,7 @@ public:
                  std::string_view text)
         : m_kind(kind), m_name(name), m_incarnation(incarnation), m_text(text) {}
 
-    void message(wire::MessageType type, base::BytesView body) override {
+    void onMessage(wire::MessageType type, base::BytesView body) override {
         switch (type) {
             case wire::MessageType::User:
                 found |= m_kind == UpdateKind::Text && base::asText(body) == m_text;
@@ -38,7 +38,7 @@ public:
                 break;
         }
     }
-    void fault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {}
+    void onPacketFault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {}
 
     bool found = false;
 
@@ -69,8 +69,8 @@ DisseminationTracker::DisseminationTracker(const Cluster& cluster, const Timelin
     m_readable = options.security.keys.empty() && !options.node.enableCompression;
 }
 
-bool DisseminationTracker::isAtMark() const {
-    return m_cluster.steps() == m_mark.steps && m_cluster.now() == m_mark.at;
+bool DisseminationTracker::isAtTimelineMark() const {
+    return m_cluster.stepCount() == m_mark.steps && m_cluster.now() == m_mark.at;
 }
 
 void DisseminationTracker::beginTracking(UpdateKind kind, HostId origin,
@@ -93,7 +93,7 @@ void DisseminationTracker::beginTracking(UpdateKind kind, HostId origin,
 
 void DisseminationTracker::onFaultApplied(base::Instant, const Fault& fault) {
     m_recount = m_tracking;
-    if (m_updateFound || m_mark.kind != TimelineMarkKind::OtherFault || !isAtMark()) {
+    if (m_updateFound || m_mark.kind != TimelineMarkKind::OtherFault || !isAtTimelineMark()) {
         return;
     }
     if (const auto* broadcast = std::get_if<BroadcastText>(&fault)) {
@@ -118,7 +118,7 @@ void DisseminationTracker::onEvent(const events::EventRecord& record) {
         return;
     }
     if (!m_updateFound) {
-        detectStart(record.observer, *event);
+        detectUpdateStart(record.observer, *event);
     }
     if (!m_tracking) {
         return;
@@ -134,11 +134,11 @@ void DisseminationTracker::onEvent(const events::EventRecord& record) {
     }
 }
 
-void DisseminationTracker::detectStart(HostId observer, const swim::Event& event) {
+void DisseminationTracker::detectUpdateStart(HostId observer, const swim::Event& event) {
     if (m_mark.kind == TimelineMarkKind::Refuted) {
         return detectRefutationStart(observer, event);
     }
-    if (!isAtMark()) {
+    if (!isAtTimelineMark()) {
         return;
     }
     const auto is = [&](const swim::Member& member, HostId expectedObserver) {
@@ -169,7 +169,7 @@ void DisseminationTracker::detectRefutationStart(HostId observer, const swim::Ev
     if (answer != nullptr && observer == m_mark.host && m_cluster.now() <= m_mark.at) {
         beginTracking(UpdateKind::Alive, observer, answer->incarnation);
     }
-    if (!isAtMark() || observer != m_mark.observer) {
+    if (!isAtTimelineMark() || observer != m_mark.observer) {
         return;
     }
     const auto* refuted = std::get_if<swim::NodeRefuted>(&event);

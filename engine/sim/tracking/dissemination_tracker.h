@@ -53,9 +53,9 @@ public:
 private:
     enum class UpdateStatus : std::uint8_t { Missing, Received, Superseded };
 
-    bool isAtMark() const;
+    bool isAtTimelineMark() const;
     void beginTracking(UpdateKind kind, HostId origin, std::uint32_t incarnation);
-    void detectStart(HostId observer, const swim::Event& event);
+    void detectUpdateStart(HostId observer, const swim::Event& event);
     void detectRefutationStart(HostId observer, const swim::Event& event);
     UpdateStatus lookUpStatus(HostId host) const;
     UpdateStatus classifyEntry(HostId host, swim::State state, std::uint32_t incarnation) const;

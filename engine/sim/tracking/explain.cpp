@@ -53,7 +53,7 @@ struct Explainer {
 
     /// Describes why the node itself raised a suspicion: a failed probe, or an entry received in a
     /// push/pull.
-    Phrase describeLocalCause(std::string_view node) const {
+    Phrase describeLocalSuspicionCause(std::string_view node) const {
         if (!context.indirectProbes) {
             return phrase("{0} suspects {1}, which a peer listed as suspect or dead in a push/pull",
                           context.name, node);
@@ -76,7 +76,7 @@ struct Explainer {
     MaybeExplanation operator()(const swim::NodeSuspected& event) const {
         const std::string_view node = event.member.name();
         Phrase cause = isSelf(event.from)
-                           ? describeLocalCause(node)
+                           ? describeLocalSuspicionCause(node)
                            : phrase("{0} suspects {1} based on a suspect message from {2}",
                                     context.name, node, event.from);
         return Explanation{ProtocolRule::Suspicion,
@@ -146,7 +146,7 @@ struct Explainer {
                                phrase("{0} received new metadata for {1} at incarnation {2}.",
                                       context.name, event.member.name(), event.member.incarnation));
     }
-    MaybeExplanation operator()(const swim::Conflict& event) const {
+    MaybeExplanation operator()(const swim::NodeNameConflict& event) const {
         if (isSelf(event.existing.name())) {
             return makeExplanation(
                 ProtocolRule::Conflict,

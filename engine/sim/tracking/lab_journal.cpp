@@ -26,7 +26,7 @@ LabJournal::LabJournal(const LabWorld& world) : m_world(world), m_decisions(worl
 
 void LabJournal::handleEvent(HostId observer, const swim::Event& event) {
     if (isDecision(event)) {
-        m_decisions.keep(makeDecision(m_world, observer, event));
+        m_decisions.addDecision(makeDecision(m_world, observer, event));
     }
     // Ignore the states reported by a node that is leaving.
     if (m_world.truth().host(observer).leaving) {
@@ -130,7 +130,7 @@ void LabJournal::handleFault(const Fault& fault) {
 
 void LabJournal::addMark(TimelineMarkKind kind, HostId host, HostId observer) {
     if (m_marks.size() < kMaxMarks) {
-        m_marks.push_back({m_world.now(), m_world.steps(), kind, host, observer});
+        m_marks.push_back({m_world.now(), m_world.stepCount(), kind, host, observer});
     }
 }
 

@@ -37,11 +37,11 @@ public:
 
     const std::vector<TimelineMark>& marks() const { return m_marks; }
     const StateTally& stateTally() const { return m_stateTally; }
-    const MessageKindCounts& counts() const { return m_counts; }
+    const MessageKindCounts& messageCounts() const { return m_counts; }
     const RecentDecisions& decisions() const { return m_decisions; }
     /// Returns the numbers (1, 2, ...) that are displayed in place of the gossip encryption keys.
     /// They cover the initial keys and all keys installed later by key rotation.
-    const KeyNumbers& keys() const { return m_keys; }
+    const KeyNumbers& keyNumbers() const { return m_keys; }
 
     void handleEvent(HostId observer, const swim::Event& event);
     void handleFault(const Fault& fault);

@@ -37,7 +37,7 @@ struct SubjectFinder {
     template <typename AboutNode>
     requires requires(const AboutNode& event) { std::string(event.node); }
     Subjects operator()(const AboutNode& event) const { return {resolveName(event.node)}; }
-    Subjects operator()(const swim::Conflict& event) const {
+    Subjects operator()(const swim::NodeNameConflict& event) const {
         return {resolveMember(event.existing), world.findSender(event.other)};
     }
     Subjects operator()(const swim::NodeReaped& event) const {
@@ -66,7 +66,7 @@ bool isRoutine(const swim::Event& event) {
 bool isDecision(const swim::Event& event) {
     return !std::holds_alternative<swim::MessageReceived>(event) &&
            !std::holds_alternative<swim::CommandResult>(event) &&
-           !std::holds_alternative<swim::Rejected>(event);
+           !std::holds_alternative<swim::PeerInputRejected>(event);
 }
 
 std::optional<std::uint32_t> indirectProbeCount(const Decision* before, const Decision& now) {
@@ -85,9 +85,9 @@ RecentDecisions::RecentDecisions(std::size_t hosts)
       m_maxRare(std::clamp<std::size_t>(kMaxDecisions / std::max<std::size_t>(hosts, 1), 2,
                                         kMaxDecisionsPerNode)) {}
 
-void RecentDecisions::keep(Decision decision) {
+void RecentDecisions::addDecision(Decision decision) {
     const HostId observer = decision.observer;
-    if (observer == kNoHost || isAttached(observer) || !isDecision(decision.event)) {
+    if (observer == kNoHost || isAttachedMachine(observer) || !isDecision(decision.event)) {
         return;
     }
     if (m_histories.size() <= indexOf(observer)) {

@@ -58,7 +58,7 @@ public:
 
     /// Assigns a sequence number to a protocol event and stores it. Events that no protocol rule
     /// explains, such as user messages and command results, are ignored.
-    void keep(Decision decision);
+    void addDecision(Decision decision);
     /// Returns the stored protocol events of one node, or of all nodes for kNoHost, oldest first.
     std::vector<Decision> forObserver(HostId observer) const;
 

@@ -39,7 +39,7 @@ public:
     const std::set<HostId>& unlistedMembers(HostId observer) const;
     std::size_t size() const { return m_size; }
     /// Returns a counter that increases with every change.
-    std::uint64_t changes() const { return m_changes; }
+    std::uint64_t revision() const { return m_changes; }
     /// Returns true if an entry was dropped because the size limit was reached.
     bool hasOverflowed() const { return m_overflowed; }
 

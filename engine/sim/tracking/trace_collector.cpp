@@ -14,7 +14,7 @@ class PacketSummary final : public wire::PacketSink {
 public:
     explicit PacketSummary(std::string_view name) : m_name(name) {}
 
-    void message(wire::MessageType type, base::BytesView body) override {
+    void onMessage(wire::MessageType type, base::BytesView body) override {
         wire::Scratch scratch;
         switch (type) {
             case wire::MessageType::Ping:
@@ -36,7 +36,7 @@ public:
                 return;
         }
     }
-    void fault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {}
+    void onPacketFault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {}
 
     std::optional<MessageKind> kind;
     std::uint32_t seqNo = 0;
@@ -112,7 +112,7 @@ TraceCollector::TraceCollector(const Cluster& cluster, HostId subject)
       m_security(cluster.options().security.toWireSecurity()) {
     resolveSubjectName();
     cluster.forEachMessage([this](const MessageView& message) { onMessageSent(message); });
-    updateStatuses();
+    recordHostStatusChanges();
     updateAllStates();
 }
 
@@ -164,7 +164,7 @@ void TraceCollector::readDatagram(const MessageView& view, TraceMessage& message
     }
 }
 
-void TraceCollector::store(TraceMessage message) {
+void TraceCollector::storeMessage(TraceMessage message) {
     ++m_changes;
     const bool about = message.aboutSubject || message.update.has_value();
     MessageBuffer& buffer = about ? m_subjectMessages : m_otherMessages;
@@ -191,7 +191,7 @@ TraceMessage* TraceCollector::takeInFlight(std::uint64_t serial) {
 }
 
 void TraceCollector::onMessageSent(const MessageView& message) {
-    store(makeTraceMessage(message));
+    storeMessage(makeTraceMessage(message));
 }
 
 void TraceCollector::onMessageLost(const MessageView& view) {
@@ -200,7 +200,7 @@ void TraceCollector::onMessageLost(const MessageView& view) {
         TraceMessage message = makeTraceMessage(view);
         message.arrival.reset();
         message.lost = true;
-        return store(message);
+        return storeMessage(message);
     }
     if (TraceMessage* message = takeInFlight(view.serial)) {
         message->arrival = m_cluster.now();
@@ -221,25 +221,25 @@ void TraceCollector::onEvent(const events::EventRecord& record) {
 }
 
 void TraceCollector::onFaultApplied(base::Instant, const Fault&) {
-    updateStatuses();
+    recordHostStatusChanges();
     updateAllStates();
 }
 
 void TraceCollector::update() {
     for (const HostId host : m_dirty) {
-        if (!isAttached(host)) {
+        if (!isAttachedMachine(host)) {
             updateState(host);
         }
     }
     m_dirty.clear();
-    collectSegments();
+    collectTcpSegments();
     if (m_cluster.now() >= m_nextFullScan) {
-        updateStatuses();
+        recordHostStatusChanges();
         updateAllStates();
     }
 }
 
-void TraceCollector::collectSegments() {
+void TraceCollector::collectTcpSegments() {
     const std::uint64_t segments = m_cluster.traffic().streamMessages;
     if (segments == m_segmentCount) {
         return;
@@ -261,13 +261,13 @@ void TraceCollector::collectSegments() {
             return;
         }
         m_currentSegments.push_back(message);
-        store(message);
+        storeMessage(message);
     });
 }
 
 TraceStateChange TraceCollector::lookUpState(HostId id) const {
     TraceStateChange entry{m_cluster.now(), id, std::nullopt, 0};
-    if (isAttached(id) || !m_cluster.host(id).isRunning()) {
+    if (isAttachedMachine(id) || !m_cluster.host(id).isRunning()) {
         return entry;
     }
     const swim::MemberTable& table = m_cluster.host(id).node().table();
@@ -302,7 +302,7 @@ void TraceCollector::updateAllStates() {
     }
 }
 
-void TraceCollector::updateStatuses() {
+void TraceCollector::recordHostStatusChanges() {
     for (std::size_t i = 0; i < m_cluster.size(); ++i) {
         const auto host = static_cast<HostId>(i + 1);
         const HostStatus now = hostStatus(m_cluster, host);

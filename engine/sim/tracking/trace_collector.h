@@ -28,7 +28,7 @@ public:
     /// Returns the time from which data is available.
     base::Instant startedAt() const { return m_startedAt; }
     /// Returns a counter that increases with every recorded change.
-    std::uint64_t changes() const { return m_changes; }
+    std::uint64_t revision() const { return m_changes; }
     /// Discards data older than `when`.
     void discardBefore(base::Instant when);
     /// Fills `trace` with the data in its window, up to `trace.until`.
@@ -55,15 +55,15 @@ private:
 
     void resolveSubjectName();
     TraceMessage makeTraceMessage(const MessageView& message);
-    void store(TraceMessage message);
+    void storeMessage(TraceMessage message);
     TraceMessage* takeInFlight(std::uint64_t serial);
     void readDatagram(const MessageView& view, TraceMessage& message);
     /// Scans the messages in flight for new TCP segments, which are not reported to listeners.
-    void collectSegments();
+    void collectTcpSegments();
     TraceStateChange lookUpState(HostId host) const;
     void updateState(HostId host);
     void updateAllStates();
-    void updateStatuses();
+    void recordHostStatusChanges();
 
     const Cluster& m_cluster;
     HostId m_subject;

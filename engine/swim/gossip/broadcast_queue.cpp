@@ -105,7 +105,7 @@ BroadcastBucket& BroadcastQueue::ensureBucket(std::size_t transmits) {
     return m_buckets[transmits];
 }
 
-void BroadcastQueue::subtractTotals(std::size_t entries, std::size_t bytes) {
+void BroadcastQueue::subtractFromTotals(std::size_t entries, std::size_t bytes) {
     m_bytes -= bytes;
     m_size -= entries;
     if (m_size == 0) {
@@ -119,18 +119,18 @@ void BroadcastQueue::subtractTotals(std::size_t entries, std::size_t bytes) {
 void BroadcastQueue::erase(std::uint32_t slot) {
     const std::size_t length = messageLength(slot);
     m_buckets[m_states[slot].transmitCount].remove(length, {m_entries[slot].id, slot});
-    subtractTotals(1, length);
+    subtractFromTotals(1, length);
 }
 
-void BroadcastQueue::recordUpdate(std::uint32_t slot, bool finished, bool replaced) {
+void BroadcastQueue::recordTicketUpdate(std::uint32_t slot, bool finished, bool replaced) {
     if (m_states[slot].hasTicket != 0) {
         m_updates.push_back(
             TicketUpdate{m_tickets.at(slot), m_states[slot].transmitCount, finished, replaced});
     }
 }
 
-void BroadcastQueue::finish(std::uint32_t slot, bool replaced) {
-    recordUpdate(slot, /*finished=*/true, replaced);
+void BroadcastQueue::retireEntry(std::uint32_t slot, bool replaced) {
+    recordTicketUpdate(slot, /*finished=*/true, replaced);
     drop(slot);
 }
 
@@ -153,7 +153,7 @@ void BroadcastQueue::queue(Subject subject, SharedBytes bytes, std::size_t lengt
         // Reuse the slot of the broadcast that is being replaced.
         slot = m_bySubject[subject] - 1;
         erase(slot);
-        recordUpdate(slot, /*finished=*/true, /*replaced=*/true);
+        recordTicketUpdate(slot, /*finished=*/true, /*replaced=*/true);
         m_entries[slot].id = id;
     } else {
         slot = allocate(Entry{id, subject});
@@ -179,7 +179,7 @@ void BroadcastQueue::queuePlain(SharedBytes bytes, const InvalidationPredicate& 
         }
         for (const std::uint32_t slot : invalidated) {
             erase(slot);
-            finish(slot, /*replaced=*/true);
+            retireEntry(slot, /*replaced=*/true);
         }
     }
     ++m_plainEntries;
@@ -208,7 +208,7 @@ void BroadcastQueue::markTransmitted(std::span<const BroadcastBucket::Item> run,
             out.emplace_back(bytes);
         }
         m_states[item.slot].transmitCount = m_states[item.slot].transmitCount + 1;
-        recordUpdate(item.slot, isLastTransmit, /*replaced=*/false);
+        recordTicketUpdate(item.slot, isLastTransmit, /*replaced=*/false);
         if (isLastTransmit) {
             m_retired.push_back(std::move(m_messages[item.slot]));
             drop(item.slot);
@@ -244,7 +244,7 @@ void BroadcastQueue::takeForTransmit(std::size_t overhead, std::size_t limit,
             continue;
         }
         used += run.count * (overhead + run.length);
-        subtractTotals(run.count, run.count * run.length);
+        subtractFromTotals(run.count, run.count * run.length);
         const bool isLastTransmit = transmits + 1 >= transmitLimit;
         markTransmitted(std::span(taken).subspan(begin), isLastTransmit, out);
         if (!isLastTransmit) {
@@ -268,7 +268,7 @@ void BroadcastQueue::dropOversized(std::size_t length) {
         while (!bucket.empty() && messageLength(bucket.longestEntrySlot()) > length) {
             const std::uint32_t slot = bucket.longestEntrySlot();
             erase(slot);
-            finish(slot, /*replaced=*/true);
+            retireEntry(slot, /*replaced=*/true);
         }
     }
 }
@@ -280,7 +280,7 @@ void BroadcastQueue::prune(std::size_t max, std::size_t maxBytes) {
         }
         const std::uint32_t slot = m_buckets.back().lastSlot();
         erase(slot);
-        finish(slot, /*replaced=*/true);
+        retireEntry(slot, /*replaced=*/true);
     }
 }
 

@@ -123,9 +123,9 @@ private:
                          std::vector<base::BytesView>& out);
     void erase(std::uint32_t slot);
     /// Updates the totals after entries were removed from their bucket.
-    void subtractTotals(std::size_t entries, std::size_t bytes);
-    void finish(std::uint32_t slot, bool replaced);
-    void recordUpdate(std::uint32_t slot, bool finished, bool replaced);
+    void subtractFromTotals(std::size_t entries, std::size_t bytes);
+    void retireEntry(std::uint32_t slot, bool replaced);
+    void recordTicketUpdate(std::uint32_t slot, bool finished, bool replaced);
 
     Encoder m_encoder;
     // Parallel arrays indexed by slot, which keep the frequently used fields contiguous.

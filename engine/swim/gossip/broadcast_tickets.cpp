@@ -29,7 +29,7 @@ base::Phrase describeCoverage(const BroadcastCoverage& coverage) {
         return base::phrase("No peers to send to");
     }
     return coverage.sentTo == coverage.peers
-               ? base::counted(coverage.peers, "Sent to {0} peer", "Sent to all {0} peers")
+               ? base::countPhrase(coverage.peers, "Sent to {0} peer", "Sent to all {0} peers")
                : base::phrase("Sent to {0} of {1} peers", coverage.sentTo, coverage.peers);
 }
 

@@ -178,7 +178,8 @@ void Gossip::runRound() {
             case State::Suspect:
                 return true;
             case State::Dead:
-                return m_core.now - m_core.table.since(row) <= m_core.options.gossipToTheDeadTime;
+                return m_core.now - m_core.table.stateChangedAt(row) <=
+                       m_core.options.gossipToTheDeadTime;
             case State::Left:
                 return false;
         }

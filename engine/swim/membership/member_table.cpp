@@ -100,8 +100,8 @@ void MemberTable::removeFromTotals(const Entry& entry) {
 }
 
 template <typename Change>
-void MemberTable::modify(Slot slot, Change modify) {
-    Entry& entry = edit(slot);
+void MemberTable::modifyAndUpdateTotals(Slot slot, Change modify) {
+    Entry& entry = mutableEntry(slot);
     removeFromTotals(entry);
     modify(entry);
     addToTotals(entry);
@@ -119,7 +119,7 @@ Slot MemberTable::insert(const IdentityView& identity, std::uint32_t incarnation
     pool.retain(id);
     const Slot slot = pool.nameId(id);
     m_rows.grow(slot + std::size_t{1});
-    Entry& entry = edit(slot);
+    Entry& entry = mutableEntry(slot);
     base::check(entry.identity == 0);
     entry.identity = id + 1;
     entry.incarnation = incarnation;
@@ -140,13 +140,13 @@ void MemberTable::setIdentity(Slot slot, const IdentityView& identity) {
         return;
     }
     pool.retain(after);
-    modify(slot, [after](Entry& entry) { entry.identity = after + 1; });
+    modifyAndUpdateTotals(slot, [after](Entry& entry) { entry.identity = after + 1; });
     pool.release(before);
 }
 
 void MemberTable::setIncarnation(Slot slot, std::uint32_t incarnation) {
     if (m_rows[slot].incarnation != incarnation) {
-        Entry& entry = edit(slot);
+        Entry& entry = mutableEntry(slot);
         m_wireSize += encodedUintSize(incarnation);
         m_wireSize -= encodedUintSize(entry.incarnation);
         entry.incarnation = incarnation;
@@ -154,7 +154,7 @@ void MemberTable::setIncarnation(Slot slot, std::uint32_t incarnation) {
 }
 
 void MemberTable::setState(Slot slot, State state, base::Instant now) {
-    Entry& entry = edit(slot);
+    Entry& entry = mutableEntry(slot);
     base::check(entry.identity != 0);
     const bool wasAlive = static_cast<State>(entry.state) == State::Alive;
     if (const bool isAlive = state == State::Alive; wasAlive != isAlive) {
@@ -193,14 +193,14 @@ Slot MemberTable::nextProbeTarget(base::Random& random) {
 
 void MemberTable::release(Slot slot) {
     m_suspicions.erase(slot);
-    Entry& entry = edit(slot);
+    Entry& entry = mutableEntry(slot);
     removeFromTotals(entry);
     const std::uint32_t identity = entry.identity - 1;
     entry = Entry{};
     m_pools->identities.release(identity);
 }
 
-bool MemberTable::mayChangeRow(const Entry& remote, Slot slot) const {
+bool MemberTable::canMergeChangeRow(const Entry& remote, Slot slot) const {
     if (slot >= m_rows.size() || static_cast<State>(remote.state) != State::Alive) {
         return true;
     }

@@ -64,7 +64,7 @@ public:
 
     State state(Slot slot) const { return static_cast<State>(m_rows[slot].state); }
     std::uint32_t incarnation(Slot slot) const { return m_rows[slot].incarnation; }
-    base::Instant since(Slot slot) const { return toInstant(m_rows[slot].since); }
+    base::Instant stateChangedAt(Slot slot) const { return toInstant(m_rows[slot].since); }
     /// Returns the ID under which the member's name, address, metadata and versions are interned in
     /// the IdentityPool.
     std::uint32_t identityId(Slot slot) const { return m_rows[slot].identity - 1; }
@@ -74,10 +74,10 @@ public:
     const Identity& identity(Slot slot) const { return *identityRef(slot); }
     std::string_view name(Slot slot) const { return identity(slot).name(); }
     MemberRef view(Slot slot) const {
-        return {&identity(slot), incarnation(slot), state(slot), since(slot)};
+        return {&identity(slot), incarnation(slot), state(slot), stateChangedAt(slot)};
     }
     Member member(Slot slot) const {
-        return {identityRef(slot), incarnation(slot), state(slot), since(slot)};
+        return {identityRef(slot), incarnation(slot), state(slot), stateChangedAt(slot)};
     }
 
     /// Prefetches the table of row blocks.
@@ -181,7 +181,7 @@ public:
     void forEachDifference(const MemberTable& remote, Visit visit) const {
         for (Slot slot = 0; slot < remote.m_rows.size(); ++slot) {
             if (remote.m_rows[slot].identity != kNoIdentity &&
-                mayChangeRow(remote.m_rows[slot], slot)) {
+                canMergeChangeRow(remote.m_rows[slot], slot)) {
                 visit(slot);
             }
         }
@@ -205,7 +205,7 @@ private:
     Slot findRowByNameId(Slot name) const { return contains(name) ? name : kNone; }
     static base::Instant toInstant(std::int64_t since);
     /// Returns a row for writing and gives the table a new revision number.
-    Entry& edit(Slot slot) {
+    Entry& mutableEntry(Slot slot) {
         m_revision = ++m_pools->lastRevision;
         return m_rows.edit(slot);
     }
@@ -217,8 +217,8 @@ private:
     void release(Slot slot);
     /// Applies `change` to a row and updates the totals.
     template <typename Change>
-    void modify(Slot slot, Change modify);
-    bool mayChangeRow(const Entry& remote, Slot slot) const;
+    void modifyAndUpdateTotals(Slot slot, Change modify);
+    bool canMergeChangeRow(const Entry& remote, Slot slot) const;
 
     std::shared_ptr<SharedPools> m_pools;
     Rows m_rows;

@@ -51,7 +51,7 @@ void StateUpdater::handleAlive(Slot row, const AliveUpdate& update, const base::
         return;
     }
     if (!areVersionsValid(update.vsn)) {
-        return m_core.reject(
+        return m_core.emitRejection(
             source, base::phrase("alive message for \"{0}\" has invalid protocol versions ({1})",
                                  update.node, base::toHex(update.vsn)));
     }
@@ -63,7 +63,8 @@ void StateUpdater::handleAlive(Slot row, const AliveUpdate& update, const base::
         case AliveAction::Ignore:
             return;
         case AliveAction::Conflict:
-            return m_core.emit(Conflict{m_core.table.member(row), {update.addr, update.port}});
+            return m_core.emit(
+                NodeNameConflict{m_core.table.member(row), {update.addr, update.port}});
         case AliveAction::Refute:
             endSuspicion(row);
             return refute(row, update.incarnation, {});
@@ -90,9 +91,9 @@ bool StateUpdater::checkSizeLimits(const AliveUpdate& update, Slot row,
         return true;
     }
     const auto refused = [&](const base::Phrase& reason) {
-        m_core.reject(source,
-                      base::phrase("node \"{0}\" rejected: {1}",
-                                   base::truncateText(update.node, kMaxLoggedName), reason));
+        m_core.emitRejection(source,
+                             base::phrase("node \"{0}\" rejected: {1}",
+                                          base::truncateText(update.node, kMaxLoggedName), reason));
         return false;
     };
     if (update.node.size() > kMaxNameBytes) {
@@ -125,7 +126,8 @@ bool StateUpdater::isVetoed(const AliveUpdate& update, const base::Endpoint& sou
         reason = base::verbatim(*veto);
     }
     if (reason) {
-        m_core.reject(source, base::phrase("node \"{0}\" rejected: {1}", update.node, *reason));
+        m_core.emitRejection(source,
+                             base::phrase("node \"{0}\" rejected: {1}", update.node, *reason));
     }
     return reason.has_value();
 }
@@ -142,15 +144,15 @@ bool StateUpdater::checkAddressAllowed(AliveAction verdict, const AliveUpdate& u
         m_core.table.identity(row).address().isSameAddress({update.addr, update.port})) {
         return true;
     }
-    m_core.reject(source, base::phrase("node \"{0}\" rejected: {1} is not in the allowlist",
-                                       update.node, update.addr.toString()));
+    m_core.emitRejection(source, base::phrase("node \"{0}\" rejected: {1} is not in the allowlist",
+                                              update.node, update.addr.toString()));
     return false;
 }
 
 Slot StateUpdater::insertRow(const AliveUpdate& update, const base::Endpoint& source) {
     if (m_core.table.size() >= kMaxMembers) {
-        m_core.reject(source,
-                      base::phrase("node \"{0}\" rejected: the member list is full", update.node));
+        m_core.emitRejection(
+            source, base::phrase("node \"{0}\" rejected: the member list is full", update.node));
         return MemberTable::kNone;
     }
     const Slot row = m_core.table.insert(makeIdentityView(update, parseVersions(update.vsn)),
@@ -247,7 +249,7 @@ bool StateUpdater::checkSuspecterName(std::string_view node, std::string_view fr
     if (from.size() <= kMaxNameBytes) {
         return true;
     }
-    m_core.reject(
+    m_core.emitRejection(
         m_core.source,
         base::phrase(
             "suspect or dead message for \"{0}\" dropped: sender name too long ({1} bytes)",
@@ -357,7 +359,7 @@ void StateUpdater::reap() {
     const auto isExpired = [this](Slot row) {
         const State state = m_core.table.state(row);
         return (state == State::Dead || state == State::Left) &&
-               m_core.now - m_core.table.since(row) > m_core.options.gossipToTheDeadTime;
+               m_core.now - m_core.table.stateChangedAt(row) > m_core.options.gossipToTheDeadTime;
     };
     const auto removed = [this](Slot row) {
         endSuspicion(row);

@@ -32,7 +32,7 @@ public:
     base::Instant deadline() const { return m_deadline; }
     base::Instant start() const { return m_start; }
     /// Returns the number of confirmations needed to reach the minimum timeout.
-    std::uint32_t expected() const { return m_expected; }
+    std::uint32_t expectedConfirmationCount() const { return m_expected; }
     std::uint32_t confirmations() const { return m_confirmations; }
     /// Returns the timeout with all expected confirmations. maxTimeout() is the timeout with none.
     base::Duration minTimeout() const { return m_min; }

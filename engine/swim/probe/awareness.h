@@ -14,11 +14,11 @@ public:
         : m_max(static_cast<std::int64_t>(maxMultiplier)) {}
 
     /// Adds `delta` to the score. Returns true if the score changed.
-    bool apply(std::int64_t delta);
+    bool applyDelta(std::int64_t delta);
     std::uint32_t score() const { return static_cast<std::uint32_t>(m_score); }
     /// Multiplies a duration by the score plus one. Applies to the probe interval, but not to the
     /// probe timeout.
-    base::Duration scale(base::Duration duration) const { return duration * (m_score + 1); }
+    base::Duration scaleTimeout(base::Duration duration) const { return duration * (m_score + 1); }
 
 private:
     std::int64_t m_max;

@@ -26,7 +26,7 @@ public:
           m_sentAt(sentAt),
           m_deadline(deadline) {}
 
-    const std::string& node() const { return m_node; }
+    const std::string& targetName() const { return m_node; }
     std::uint32_t incarnation() const { return m_incarnation; }
     std::uint32_t seqNo() const { return m_seqNo; }
     base::Instant sentAt() const { return m_sentAt; }

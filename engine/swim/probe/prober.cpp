@@ -54,7 +54,7 @@ void Prober::startProbe() {
     ++m_core.counters.probes;
     m_target = destinationAddress(*member.identity);
     m_probe.emplace(std::string(member.name()), member.incarnation, m_core.nextSeqNo(), m_core.now,
-                    m_core.now + m_core.awareness.scale(m_core.options.probeInterval));
+                    m_core.now + m_core.awareness.scaleTimeout(m_core.options.probeInterval));
     if (m_core.awareness.score() > 0) {
         ++m_core.counters.probesDegraded;
     }
@@ -80,7 +80,7 @@ void Prober::probeIndirectly() {
     }
     m_core.timers.cancel({TimerKind::ProbeTimeout, 0});
     m_probe->startIndirect();
-    const Slot row = m_core.table.find(m_probe->node());
+    const Slot row = m_core.table.find(m_probe->targetName());
     if (row == MemberTable::kNone) {
         return;
     }
@@ -96,7 +96,7 @@ void Prober::probeIndirectly() {
         request.seqNo = m_probe->seqNo();
         request.target = target.ipBytes();
         request.port = target.address().port;
-        request.node = m_probe->node();
+        request.node = m_probe->targetName();
         request.nack = helper.versions().pMax >= 4;
         request.sourceAddr = m_core.options.advertise.ip.bytes();
         request.sourcePort = m_core.options.advertise.port;
@@ -112,7 +112,8 @@ void Prober::probeIndirectly() {
 }
 
 void Prober::handleProbeAck(base::BytesView payload) {
-    ProbeAnswered event{m_probe->node(), ProbeKind::Direct, m_probe->roundTrip(m_core.now), {}};
+    ProbeAnswered event{
+        m_probe->targetName(), ProbeKind::Direct, m_probe->roundTrip(m_core.now), {}};
     if (m_probe->step() == Probe::Step::Direct) {
         event.payload = base::toBytes(payload);
     } else {
@@ -146,14 +147,14 @@ void Prober::handleDeadline() {
     probeIndirectly();
     const Probe probe = *m_probe;
     if (probe.hasStreamAck()) {
-        m_core.emit(ProbeAnswered{probe.node(), ProbeKind::Stream, std::nullopt, {}});
-        m_core.emit(UdpBlocked{probe.node()});
+        m_core.emit(ProbeAnswered{probe.targetName(), ProbeKind::Stream, std::nullopt, {}});
+        m_core.emit(UdpBlocked{probe.targetName()});
         m_core.applyHealthDelta(-1);
         return finishProbe();
     }
     ++m_core.counters.probesFailed;
-    m_core.emit(ProbeFailed{probe.node(), probe.nacksExpected(), probe.nacksReceived()});
-    m_updater.handleSuspect(probe.incarnation(), probe.node(), m_core.options.name);
+    m_core.emit(ProbeFailed{probe.targetName(), probe.nacksExpected(), probe.nacksReceived()});
+    m_updater.handleSuspect(probe.incarnation(), probe.targetName(), m_core.options.name);
     m_core.applyHealthDelta(probe.healthPenalty());
     finishProbe();
 }
@@ -164,7 +165,7 @@ void Prober::ping(CommandId id, const SendPing& command) {
         return;
     }
     const std::uint32_t seqNo = m_core.nextSeqNo();
-    m_appPings.insert_or_assign(seqNo, AppPing{id, command.node, *to, m_core.now});
+    m_appPings.insert_or_assign(seqNo, RequestedPing{id, command.node, *to, m_core.now});
     m_core.timers.set({TimerKind::AppPing, seqNo}, m_core.now + m_core.options.probeTimeout);
     m_gossip.sendWithPiggyback(*to, encodePing(seqNo, command.node));
 }
@@ -182,28 +183,29 @@ base::Bytes Prober::encodePing(std::uint32_t seqNo, std::string_view node) const
 void Prober::sendTcpPing() {
     const auto& disabled = m_core.options.disableTcpPingsFor;
     const base::Duration remaining = m_probe->deadline() - m_core.now;
-    if (m_core.options.disableTcpPings || (disabled && disabled(m_probe->node())) ||
+    if (m_core.options.disableTcpPings || (disabled && disabled(m_probe->targetName())) ||
         remaining <= base::Duration{}) {
         return;
     }
-    m_probe->setStream(m_exchanges.ping(m_target, m_probe->seqNo(), m_probe->node(),
-                                        encodePing(m_probe->seqNo(), m_probe->node()), remaining));
+    m_probe->setStream(m_exchanges.ping(m_target, m_probe->seqNo(), m_probe->targetName(),
+                                        encodePing(m_probe->seqNo(), m_probe->targetName()),
+                                        remaining));
 }
 
 void Prober::handlePingTimeout(std::uint32_t seqNo) {
     const auto found = m_appPings.find(seqNo);
     if (found != m_appPings.end()) {
-        const AppPing ping = std::move(found->second);
+        const RequestedPing ping = std::move(found->second);
         m_appPings.erase(found);
         m_core.emitResult(ping.command, false, base::phrase("No response from {0}", ping.node));
     }
 }
 
-void Prober::relay(const wire::IndirectPing& request, const base::Endpoint& target,
-                   const base::Endpoint& requester) {
+void Prober::relayPing(const wire::IndirectPing& request, const base::Endpoint& target,
+                       const base::Endpoint& requester) {
     if (m_relays.size() >= kMaxRelays) {
-        return m_core.reject(m_core.source,
-                             base::phrase("indirect ping dropped: too many pending requests"));
+        return m_core.emitRejection(
+            m_core.source, base::phrase("indirect ping dropped: too many pending requests"));
     }
     const std::uint32_t seqNo = m_core.nextSeqNo();
     m_relays.insert_or_assign(seqNo, Relay{requester, request.seqNo, request.nack});
@@ -228,7 +230,7 @@ void Prober::handleAck(std::uint32_t seqNo, base::BytesView payload) {
         return handleProbeAck(payload);
     }
     if (const auto found = m_appPings.find(seqNo); found != m_appPings.end()) {
-        const AppPing ping = std::move(found->second);
+        const RequestedPing ping = std::move(found->second);
         m_appPings.erase(found);
         m_core.timers.cancel({TimerKind::AppPing, seqNo});
         const base::Duration elapsed = m_core.now - ping.sentAt;

@@ -34,8 +34,8 @@ public:
     void ping(CommandId id, const SendPing& command);
     void handlePingTimeout(std::uint32_t seqNo);
     /// Pings `target` on behalf of the node at `requester`.
-    void relay(const wire::IndirectPing& request, const base::Endpoint& target,
-               const base::Endpoint& requester);
+    void relayPing(const wire::IndirectPing& request, const base::Endpoint& target,
+                   const base::Endpoint& requester);
     void handleRelayTimeout(std::uint32_t seqNo);
 
     void handleAck(std::uint32_t seqNo, base::BytesView payload);
@@ -55,7 +55,7 @@ private:
         bool nack = false;
     };
     /// A pending ping that was requested with the SendPing command.
-    struct AppPing {
+    struct RequestedPing {
         CommandId command = 0;
         std::string node;
         base::Endpoint to;
@@ -80,7 +80,7 @@ private:
     bool m_tickPending = false;
     base::Instant m_tickAt{};
     std::map<std::uint32_t, Relay> m_relays;
-    std::map<std::uint32_t, AppPing> m_appPings;
+    std::map<std::uint32_t, RequestedPing> m_appPings;
 };
 
 }  // namespace swimscope::swim

@@ -72,7 +72,7 @@ base::Phrase Exchange::describeFault() const {
         case wire::StreamFault::TooLarge:
             break;
     }
-    return base::phrase("invalid message from {0}: {1}", peer, m_decoder->reason());
+    return base::phrase("invalid message from {0}: {1}", peer, m_decoder->faultReason());
 }
 
 base::Phrase Exchange::describeConnectionError(const base::LocalizedText& reason) const {

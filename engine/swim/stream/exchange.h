@@ -36,12 +36,12 @@ public:
     io::ExchangeId id() const { return m_id; }
     Kind kind() const { return m_kind; }
     const base::Endpoint& peer() const { return m_peer; }
-    CommandId command() const { return m_command; }
-    std::uint64_t join() const { return m_join; }
+    CommandId commandId() const { return m_command; }
+    std::uint64_t joinId() const { return m_join; }
     std::uint32_t seqNo() const { return m_seqNo; }
     /// Returns the expected name of the peer, or an empty string if it is unknown.
-    const std::string& node() const { return m_node; }
-    Exchange&& withNode(std::string_view node) && {
+    const std::string& peerName() const { return m_node; }
+    Exchange&& withPeerName(std::string_view node) && {
         m_node = std::string(node);
         return std::move(*this);
     }

@@ -27,7 +27,7 @@ PushPullSize measurePushPull(const TableState& state) {
 io::ExchangeId ExchangeManager::pushPull(const base::Endpoint& to, std::uint64_t join,
                                          std::string_view node) {
     const auto id = nextId();
-    open(Exchange::pushPull(id, to, join, m_core.security).withNode(node),
+    open(Exchange::pushPull(id, to, join, m_core.security).withPeerName(node),
          m_core.options.tcpTimeout);
     return id;
 }
@@ -36,7 +36,7 @@ io::ExchangeId ExchangeManager::ping(const base::Endpoint& to, std::uint32_t seq
                                      std::string_view node, base::Bytes request,
                                      base::Duration timeout) {
     const auto id = nextId();
-    open(Exchange::tcpPing(id, to, seqNo, std::move(request), m_core.security).withNode(node),
+    open(Exchange::tcpPing(id, to, seqNo, std::move(request), m_core.security).withPeerName(node),
          timeout);
     return id;
 }
@@ -56,7 +56,7 @@ Exchange* ExchangeManager::find(io::ExchangeId id) {
 void ExchangeManager::open(Exchange exchange, base::Duration timeout) {
     const auto id = exchange.id();
     ++m_core.counters.streamsOut;
-    m_core.actions.emplace_back(io::OpenStream{id, exchange.peer(), timeout, exchange.node()});
+    m_core.actions.emplace_back(io::OpenStream{id, exchange.peer(), timeout, exchange.peerName()});
     // The driver enforces the dial timeout. This timer is only a safety net.
     m_core.timers.set({TimerKind::Exchange, id.value},
                       m_core.now + timeout + m_core.options.tcpTimeout);
@@ -64,22 +64,22 @@ void ExchangeManager::open(Exchange exchange, base::Duration timeout) {
     m_exchanges.emplace(id, std::move(exchange));
 }
 
-void ExchangeManager::send(io::ExchangeId id, base::Bytes bytes) {
+void ExchangeManager::sendBytes(io::ExchangeId id, base::Bytes bytes) {
     m_core.counters.streamBytesOut += bytes.size();
     m_core.actions.emplace_back(io::SendOnStream{id, std::move(bytes)});
 }
 
-void ExchangeManager::write(const Exchange& exchange, base::BytesView message) {
-    send(exchange.id(),
-         wire::encodeStream(message, m_core.security, m_core.options.enableCompression,
-                            m_core.generateNonce()));
+void ExchangeManager::encodeAndSend(const Exchange& exchange, base::BytesView message) {
+    sendBytes(exchange.id(),
+              wire::encodeStream(message, m_core.security, m_core.options.enableCompression,
+                                 m_core.generateNonce()));
 }
 
 void ExchangeManager::writeState(const Exchange& exchange, bool join) {
     base::Bytes bytes =
         wire::sealStream(m_state.encodeLocalState(join), m_core.security, m_core.generateNonce());
     m_core.counters.sizeLocal = bytes.size();
-    send(exchange.id(), std::move(bytes));
+    sendBytes(exchange.id(), std::move(bytes));
 }
 
 void ExchangeManager::remove(io::ExchangeId id) {
@@ -110,10 +110,10 @@ void ExchangeManager::handleAccepted(io::ExchangeId id, const base::Endpoint& fr
     ++m_core.counters.streamsIn;
     if (!m_core.started || m_inbound >= kMaxInboundStreams) {
         m_core.actions.emplace_back(io::CloseStream{id});
-        m_core.reject(from,
-                      m_core.started
-                          ? base::phrase("TCP connection closed: too many open connections")
-                          : base::phrase("TCP connection closed: the node has not been started"));
+        m_core.emitRejection(
+            from, m_core.started
+                      ? base::phrase("TCP connection closed: too many open connections")
+                      : base::phrase("TCP connection closed: the node has not been started"));
     } else {
         ++m_inbound;
         m_exchanges.emplace(id, Exchange::inbound(id, from, m_core.security));
@@ -133,13 +133,13 @@ void ExchangeManager::handleOpened(io::ExchangeId id) {
         m_core.timers.set({TimerKind::Exchange, id.value}, m_core.now + m_core.options.tcpTimeout);
     }
     if (!m_core.security.label.empty()) {
-        send(id, wire::encodeLabelHeader(m_core.security));
+        sendBytes(id, wire::encodeLabelHeader(m_core.security));
     }
     if (exchange->kind() == Exchange::Kind::PushPull) {
-        const bool join = exchange->join() != 0;
+        const bool join = exchange->joinId() != 0;
         return m_state.canExchangeTables() ? sendTable(id, join) : writeState(*exchange, join);
     }
-    write(*exchange, exchange->request());
+    encodeAndSend(*exchange, exchange->request());
 }
 
 void ExchangeManager::handleData(io::ExchangeId id, base::BytesView bytes) {
@@ -154,7 +154,7 @@ void ExchangeManager::handleData(io::ExchangeId id, base::BytesView bytes) {
     if (exchange->kind() == Exchange::Kind::Inbound) {
         m_inboundBytes += exchange->decoder().bytesReceived() - before;
         if (m_inboundBytes > kMaxInboundBytes && progress == Progress::NeedMore) {
-            m_core.reject(
+            m_core.emitRejection(
                 exchange->peer(),
                 base::phrase("TCP connection closed: incomplete messages exceed the buffer limit"));
             return close(id);
@@ -163,7 +163,7 @@ void ExchangeManager::handleData(io::ExchangeId id, base::BytesView bytes) {
             return close(id);
         }
     }
-    handleProgress(*exchange, progress);
+    handleDecodeProgress(*exchange, progress);
 }
 
 bool ExchangeManager::admitPushPull(Exchange& exchange) {
@@ -184,7 +184,7 @@ bool ExchangeManager::admitPushPull(Exchange& exchange) {
     }
     if (m_inboundPushPulls >= kMaxInboundPushPulls) {
         ++m_core.counters.pushPullsRefused;
-        m_core.reject(
+        m_core.emitRejection(
             exchange.peer(),
             base::phrase("push/pull rejected: {0} are already in progress", m_inboundPushPulls));
         return false;
@@ -206,11 +206,11 @@ void ExchangeManager::handleStreamEnded(io::ExchangeId id) {
             base::phrase("Sent to {0} (TCP, {1} B)", exchange->node(), exchange->length()));
         close(id);
     } else {
-        handleProgress(*exchange, exchange->decoder().endOfInput());
+        handleDecodeProgress(*exchange, exchange->decoder().endOfInput());
     }
 }
 
-void ExchangeManager::handleProgress(Exchange& exchange, Progress progress) {
+void ExchangeManager::handleDecodeProgress(Exchange& exchange, Progress progress) {
     switch (progress) {
         case Progress::NeedMore:
             return;
@@ -234,17 +234,18 @@ void ExchangeManager::handleRequest(Exchange& exchange) {
         mergeRequest(exchange, *request, join, measurePushPull(exchange, *request));
     } else if (const auto* user = std::get_if<wire::UserMessage>(&message)) {
         if (!user->bytes.empty()) {
-            m_core.emit(MessageReceived{exchange.peer(), Via::Stream, base::toBytes(user->bytes)});
+            m_core.emit(MessageReceived{exchange.peer(), MessageTransport::Stream,
+                                        base::toBytes(user->bytes)});
         }
     } else if (const auto* ping = std::get_if<wire::Ping>(&message)) {
         if (ping->node.empty() || m_core.isSelf(ping->node)) {
-            write(exchange, wire::encoded(wire::Ack{ping->seqNo, std::nullopt}));
+            encodeAndSend(exchange, wire::encoded(wire::Ack{ping->seqNo, std::nullopt}));
         } else {
             ++m_core.counters.misdirectedPings;
         }
     } else {
-        m_core.reject(exchange.peer(),
-                      base::phrase("unexpected message type on an inbound TCP connection"));
+        m_core.emitRejection(exchange.peer(),
+                             base::phrase("unexpected message type on an inbound TCP connection"));
     }
     close(exchange.id());
 }
@@ -280,15 +281,15 @@ void ExchangeManager::handleDecodeFailure(Exchange& exchange) {
     if (exchange.kind() != Exchange::Kind::Inbound) {
         failOutbound(exchange, exchange.describeFault());
     } else if (decoder.fault() != wire::StreamFault::Truncated || decoder.bytesReceived() > 0) {
-        m_core.reject(exchange.peer(), exchange.describeFault());
+        m_core.emitRejection(exchange.peer(), exchange.describeFault());
         if (decoder.needsErrResponse()) {
-            write(exchange, wire::encoded(wire::Err{decoder.reason()}));
+            encodeAndSend(exchange, wire::encoded(wire::Err{decoder.faultReason()}));
         }
     }
     close(id);
 }
 
-void ExchangeManager::handleFailed(io::ExchangeId id, const io::NetworkError& error) {
+void ExchangeManager::handleNetworkError(io::ExchangeId id, const io::NetworkError& error) {
     Exchange* exchange = find(id);
     if (exchange == nullptr) {
         return;
@@ -312,7 +313,7 @@ void ExchangeManager::handleTimeout(io::ExchangeId id) {
                                " ms";
     if (exchange->kind() == Exchange::Kind::Inbound) {
         ++m_core.counters.streamFaults;
-        m_core.reject(
+        m_core.emitRejection(
             exchange->peer(),
             base::phrase("TCP connection closed: no complete message within {0}", waited));
     } else if (exchange->kind() == Exchange::Kind::UserMessage && exchange->isOpened()) {
@@ -335,13 +336,13 @@ void ExchangeManager::failOutbound(Exchange& exchange, const base::LocalizedText
             return;
         case Exchange::Kind::UserMessage:
             return m_core.emitResult(
-                exchange.command(), false,
-                base::phrase("Cannot send to {0}: {1}", exchange.node(), reason));
+                exchange.commandId(), false,
+                base::phrase("Cannot send to {0}: {1}", exchange.peerName(), reason));
         case Exchange::Kind::PushPull:
-            if (exchange.join() != 0) {
-                return m_listener.onJoinFailed(exchange.join(), reason);
+            if (exchange.joinId() != 0) {
+                return m_listener.onJoinFailed(exchange.joinId(), reason);
             }
-            return m_core.reject(exchange.peer(), reason);
+            return m_core.emitRejection(exchange.peer(), reason);
     }
 }
 
@@ -361,8 +362,9 @@ void ExchangeManager::handlePayload(io::ExchangeId id, const io::PayloadRef& pay
     }
     m_core.counters.streamBytesIn += state->size();
     if (!m_state.canExchangeTables() || state->table.pools() != m_core.table.pools()) {
-        m_core.reject(exchange->peer(), base::phrase("TCP connection closed: received an in-memory "
-                                                     "member list instead of encoded data"));
+        m_core.emitRejection(exchange->peer(),
+                             base::phrase("TCP connection closed: received an in-memory "
+                                          "member list instead of encoded data"));
     } else if (exchange->kind() == Exchange::Kind::Inbound) {
         sendTable(id, state->join);
         mergeRequest(*exchange, *state, state->join, measurePushPull(*state));
@@ -379,8 +381,8 @@ void ExchangeManager::mergeRequest(Exchange& exchange, const State& remote, bool
                                    const PushPullSize& size) {
     m_core.counters.sizeRemote = size.wire;
     if (const auto status = m_state.merge(remote, join, exchange.peer()); !status) {
-        return m_core.reject(exchange.peer(),
-                             base::phrase("push/pull rejected: {0}", status.error().phrase()));
+        return m_core.emitRejection(
+            exchange.peer(), base::phrase("push/pull rejected: {0}", status.error().phrase()));
     }
     m_core.emit(
         PushPullDone{exchange.peer(), /*initiated=*/false, join, size.nodes, size.userState});
@@ -389,7 +391,7 @@ void ExchangeManager::mergeRequest(Exchange& exchange, const State& remote, bool
 template <typename State>
 void ExchangeManager::mergeResponse(Exchange& exchange, const State& remote,
                                     const PushPullSize& size) {
-    const std::uint64_t join = exchange.join();
+    const std::uint64_t join = exchange.joinId();
     m_core.counters.sizeRemote = size.wire;
     if (const auto status = m_state.merge(remote, join != 0, exchange.peer()); !status) {
         return failOutbound(

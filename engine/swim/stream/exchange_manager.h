@@ -42,7 +42,7 @@ public:
     void handleData(io::ExchangeId id, base::BytesView bytes);
     void handlePayload(io::ExchangeId id, const io::PayloadRef& payload);
     void handleStreamEnded(io::ExchangeId id);
-    void handleFailed(io::ExchangeId id, const io::NetworkError& error);
+    void handleNetworkError(io::ExchangeId id, const io::NetworkError& error);
     void handleTimeout(io::ExchangeId id);
     /// Removes the exchange and closes its stream. Does nothing if it is already closed.
     void close(io::ExchangeId id);
@@ -52,13 +52,13 @@ private:
     io::ExchangeId nextId() { return {m_lastId += 2}; }
     Exchange* find(io::ExchangeId id);
     void open(Exchange exchange, base::Duration timeout);
-    void send(io::ExchangeId id, base::Bytes bytes);
-    void write(const Exchange& exchange, base::BytesView message);
+    void sendBytes(io::ExchangeId id, base::Bytes bytes);
+    void encodeAndSend(const Exchange& exchange, base::BytesView message);
     void writeState(const Exchange& exchange, bool join);
     void sendTable(io::ExchangeId id, bool join);
     void remove(io::ExchangeId id);
 
-    void handleProgress(Exchange& exchange, wire::StreamDecoder::Progress progress);
+    void handleDecodeProgress(Exchange& exchange, wire::StreamDecoder::Progress progress);
     /// Counts an inbound stream once it is identified as a push/pull. Returns false if the limit is
     /// reached.
     bool admitPushPull(Exchange& exchange);

@@ -26,7 +26,7 @@ void JoinManager::handleResolved(io::ResolveId id, std::span<const base::Endpoin
     const std::uint64_t join = found->second;
     m_lookups.erase(found);
     if (const auto joining = m_active.find(join); joining != m_active.end()) {
-        joining->second.plan.resolved(addresses, reason);
+        joining->second.plan.lookupFinished(addresses, reason);
         advance(join);
     }
 }

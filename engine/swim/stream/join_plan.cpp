@@ -89,8 +89,8 @@ void JoinPlan::dialFailed(base::LocalizedText reason) {
     m_currentError = std::move(reason);
 }
 
-void JoinPlan::resolved(std::span<const base::Endpoint> addresses,
-                        const base::LocalizedText& reason) {
+void JoinPlan::lookupFinished(std::span<const base::Endpoint> addresses,
+                              const base::LocalizedText& reason) {
     if (addresses.empty()) {
         m_currentError =
             reason.empty() ? base::phrase("the host name did not resolve to an address") : reason;
@@ -124,7 +124,7 @@ base::Phrase JoinPlan::summary() const {
         seedList += (seedList.empty() ? "" : ", ") + answered;
     }
     const base::Phrase joined = base::phrase("Joined through {0} (member list has {1})", seedList,
-                                             base::counted(m_nodes, "{0} node", "{0} nodes"));
+                                             base::countPhrase(m_nodes, "{0} node", "{0} nodes"));
     return failures.empty() ? joined : base::phrase("{0}. Failed seeds: {1}", joined, failures);
 }
 

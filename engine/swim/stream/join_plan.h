@@ -39,7 +39,8 @@ public:
     void dialSucceeded(std::size_t nodes);
     void dialFailed(base::LocalizedText reason);
     /// Reports the result of the last Lookup step.
-    void resolved(std::span<const base::Endpoint> addresses, const base::LocalizedText& reason);
+    void lookupFinished(std::span<const base::Endpoint> addresses,
+                        const base::LocalizedText& reason);
 
     bool ok() const { return m_succeeded > 0; }
     /// Returns a sentence that lists the seeds that responded and the reason for each failure.

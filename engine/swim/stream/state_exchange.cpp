@@ -127,7 +127,7 @@ void StateExchange::mergeRow(const wire::PushNodeState& row, const base::Endpoin
         case static_cast<int>(wire::NodeState::Alive): {
             const auto ip = base::IpAddress::fromBytes(row.addr);
             if (!ip) {
-                return m_core.reject(
+                return m_core.emitRejection(
                     peer, base::phrase("node \"{0}\" has an invalid address length ({1} bytes)",
                                        row.name, row.addr.size()));
             }

@@ -149,7 +149,7 @@ void ConnectionController::openDialog(ClusterProfile cluster, const QString& fai
     QString problem = failure;
     for (bool started = false; !started;) {
         ConnectionDialog dialog(m_store, m_keyStore, &m_window);
-        connectDialog(dialog);
+        connectDialogSignals(dialog);
         dialog.editProfile(cluster);
         dialog.showConnectionError(problem);
         if (dialog.exec() != QDialog::Accepted) {
@@ -176,10 +176,10 @@ void ConnectionController::openDialog(ClusterProfile cluster, const QString& fai
     }
 }
 
-void ConnectionController::connectDialog(ConnectionDialog& dialog) {
+void ConnectionController::connectDialogSignals(ConnectionDialog& dialog) {
     m_dialog = &dialog;
     connect(&dialog, &ConnectionDialog::testRequested, &dialog, [this, &dialog] {
-        const QString error = m_testDoctor.check(dialog.settings());
+        const QString error = m_testDoctor.checkSeeds(dialog.settings());
         if (!error.isEmpty()) {
             dialog.showTestError(error);
         }
@@ -248,7 +248,7 @@ bool ConnectionController::confirmMeasurement() {
 }
 
 void ConnectionController::diagnose() {
-    const QString error = m_sessionDoctor.check(m_cluster.settings);
+    const QString error = m_sessionDoctor.checkSeeds(m_cluster.settings);
     if (error.isEmpty()) {
         Q_EMIT diagnosingChanged(true);
     }

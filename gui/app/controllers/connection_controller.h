@@ -26,7 +26,7 @@ public:
                          QWidget& window);
 
     /// Returns the profile of the latest session, or a default profile before the first.
-    const ClusterProfile& cluster() const { return m_cluster; }
+    const ClusterProfile& clusterProfile() const { return m_cluster; }
     /// Returns the profile's name, falling back to its label or first seed.
     QString clusterName() const;
     /// Returns the details of the current cluster that confirmation dialogs show.
@@ -66,7 +66,7 @@ Q_SIGNALS:
     void diagnosingChanged(bool diagnosing);
 
 private:
-    void connectDialog(ConnectionDialog& dialog);
+    void connectDialogSignals(ConnectionDialog& dialog);
     void onKeysFetched(const QString& id, const QVector<QByteArray>& keys);
     void startOrOpenDialog(const ClusterProfile& cluster);
 

@@ -72,7 +72,7 @@ void LabController::startOrShowError(const LabRequest& request) {
     }
 }
 
-void LabController::startWithNodes(int nodes) {
+void LabController::startWithNodeCount(int nodes) {
     LabRequest request;
     request.nodes = nodes;
     startOrShowError(request);
@@ -114,7 +114,7 @@ QString LabController::title() const {
 }
 
 void LabController::openNewLabDialog() {
-    runNewLabDialog(m_request);
+    execNewLabDialog(m_request);
 }
 
 void LabController::openNetworkLabDialog() {
@@ -122,10 +122,10 @@ void LabController::openNetworkLabDialog() {
     request.live = true;
     const QList<LabNetwork> networks = listLocalNetworks();
     request.bind = networks.isEmpty() ? request.bind : networks.first().address;
-    runNewLabDialog(request);
+    execNewLabDialog(request);
 }
 
-void LabController::runNewLabDialog(const LabRequest& initial) {
+void LabController::execNewLabDialog(const LabRequest& initial) {
     NewLabDialog dialog(listLocalNetworks(), &m_window);
     dialog.setRequest(initial);
     if (dialog.exec() == QDialog::Accepted) {

@@ -29,7 +29,7 @@ public:
     QString start(const LabRequest& request);
     /// Starts a lab and shows any error in a message box.
     void startOrShowError(const LabRequest& request);
-    void startWithNodes(int nodes);
+    void startWithNodeCount(int nodes);
     /// Starts the lesson with this index in the library.
     void startLesson(int lessonIndex);
     /// Returns the index of the lesson after the current one, or nullopt if there is none.
@@ -59,7 +59,7 @@ Q_SIGNALS:
     void statusMessage(const QString& message);
 
 private:
-    void runNewLabDialog(const LabRequest& initial);
+    void execNewLabDialog(const LabRequest& initial);
     void writeSavedRun(const QByteArray& text);
     /// Returns true on success. On failure, shows the error in a message box.
     bool writeFile(const QString& path, const QByteArray& bytes);

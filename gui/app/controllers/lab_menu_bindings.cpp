@@ -35,7 +35,7 @@ LabMenuBindings::LabMenuBindings(LabModel& lab, LabController& labs, const Lesso
 
 void LabMenuBindings::connectWelcomeView() {
     const WelcomePage* welcome = m_widgets.welcome;
-    connect(welcome, &WelcomePage::labRequested, &m_labs, &LabController::startWithNodes);
+    connect(welcome, &WelcomePage::labRequested, &m_labs, &LabController::startWithNodeCount);
     connect(welcome, &WelcomePage::openSavedRunRequested, &m_labs, [this] { m_labs.open(); });
     connect(welcome, &WelcomePage::newLabRequested, &m_labs, &LabController::openNewLabDialog);
     connect(welcome, &WelcomePage::lessonRequested, &m_labs, &LabController::startLesson);

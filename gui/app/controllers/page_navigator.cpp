@@ -58,11 +58,11 @@ void PageNavigator::connectPages() {
             [this](const QString& name) { showReportedState(name, name); });
     connect(&pages.rowMenu(), &RowMenu::messageRequested, this, &PageNavigator::composeMessage);
     connect(&pages.rowMenu(), &RowMenu::acknowledgeRequested, &m_bridge,
-            &SessionBridge::acknowledge);
+            &SessionBridge::setNodesAcknowledged);
     connect(&pages.findings(), &FindingsPage::acknowledgeRequested, &m_bridge,
-            &SessionBridge::acknowledge);
+            &SessionBridge::setNodesAcknowledged);
     connect(m_widgets.headline, &HeadlineBar::acknowledgeRequested, &m_bridge,
-            &SessionBridge::acknowledge);
+            &SessionBridge::setNodesAcknowledged);
     connect(m_widgets.details, &NodeDetailsView::messageRequested, this,
             &PageNavigator::composeMessage);
     connect(m_widgets.details, &NodeDetailsView::memberViewRequested, this,
@@ -161,7 +161,7 @@ void PageNavigator::composeMessage(const QString& nodeName) {
 void PageNavigator::showHeadlinePage() {
     using TargetPage = diagnosis::Headline::Page;
     const ClusterHeadline& headline = m_bridge.findings().headline();
-    const QStringList nodes = headline.nodes();
+    const QStringList nodes = headline.affectedNodes();
     const QString first = nodes.value(0);
     switch (headline.targetPage()) {
         case TargetPage::MemberViews:

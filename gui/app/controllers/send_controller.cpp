@@ -70,7 +70,8 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
     connect(&composer, &MessageComposer::unlockRequested, this,
             &SendController::promptToEnableSending);
     connect(parts.console, &ConsoleView::lineEntered, this, &SendController::submitLine);
-    parts.console->setCompleter([&bridge](const QString& line) { return bridge.complete(line); });
+    parts.console->setCompleter(
+        [&bridge](const QString& line) { return bridge.completionsForLine(line); });
     connect(parts.banner, &ConnectionBanner::sendingAllowedChanged, this,
             &SendController::onSendingAllowedChanged);
     connect(&bridge.nodes(), &NodeTableModel::countsChanged, this,
@@ -149,7 +150,7 @@ void SendController::updateRecipients() {
         return record == nullptr || record->state() == MemberState::Left || record->reapedAt;
     });
     const bool serf = m_bridge.status().rawPayloadLimits().broadcastIsUserEvent;
-    MessageComposer::Applications applications;
+    MessageComposer::NodeApplicationMap applications;
     for (const QString& name : std::as_const(peers)) {
         applications.insert(name, detectNodeApplication(*m_bridge.nodes().record(name), serf));
     }

@@ -47,8 +47,8 @@ DesktopAlerts::DesktopAlerts(const FindingsModel& findings, const SessionStatus&
         }
     });
     connect(&m_notifier, &DesktopNotifier::activated, this, [this] { raiseWindow(m_notifiedKey); });
-    connect(&findings, &FindingsModel::statusUpdated, this, &DesktopAlerts::evaluate);
-    connect(&m_timer, &QTimer::timeout, this, &DesktopAlerts::evaluate);
+    connect(&findings, &FindingsModel::statusUpdated, this, &DesktopAlerts::evaluateAlerts);
+    connect(&m_timer, &QTimer::timeout, this, &DesktopAlerts::evaluateAlerts);
     m_timer.setInterval(kEvaluateIntervalMs);
     m_clock.start();
 }
@@ -85,7 +85,7 @@ QString DesktopAlerts::title() const {
                                  .arg(brief, m_cluster());
 }
 
-void DesktopAlerts::evaluate() {
+void DesktopAlerts::evaluateAlerts() {
     if (isLabOrDemo() || !m_findings.status()) {
         return;
     }

@@ -43,7 +43,7 @@ Q_SIGNALS:
 
 private:
     bool isLabOrDemo() const;
-    void evaluate();
+    void evaluateAlerts();
     void updateTray();
     void raiseWindow(const QString& findingKey);
     QString title() const;

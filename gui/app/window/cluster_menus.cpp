@@ -18,8 +18,8 @@ struct ClusterMenus {
     Q_DECLARE_TR_FUNCTIONS(ClusterMenus)
 };
 
-void addClusters(QMenu& menu, ConnectionController& controller,
-                 const QList<RecentCluster>& clusters) {
+void addClusterActions(QMenu& menu, ConnectionController& controller,
+                       const QList<RecentCluster>& clusters) {
     for (const RecentCluster& cluster : clusters) {
         const QString name = QString(cluster.name).replace(QLatin1Char('&'), QLatin1String("&&"));
         const QString title =
@@ -39,7 +39,7 @@ void addClusters(QMenu& menu, ConnectionController& controller,
 void setupRecentMenu(QMenu& menu, ConnectionController& controller) {
     QObject::connect(&menu, &QMenu::aboutToShow, &controller, [&menu, &controller] {
         menu.clear();
-        addClusters(menu, controller, controller.recents().list(kMaxMenuEntries));
+        addClusterActions(menu, controller, controller.recents().list(kMaxMenuEntries));
     });
 }
 
@@ -47,7 +47,7 @@ void setupProfilesMenu(QMenu& menu, ConnectionController& controller) {
     QObject::connect(&menu, &QMenu::aboutToShow, &controller, [&menu, &controller] {
         const QList<RecentCluster> saved = controller.recents().savedClusters();
         menu.clear();
-        addClusters(menu, controller, saved.mid(0, kMaxMenuEntries));
+        addClusterActions(menu, controller, saved.mid(0, kMaxMenuEntries));
         menu.addSeparator();
         menu.addAction(icon(QStringLiteral("plus")), ClusterMenus::tr("&New connection…"),
                        &controller, [&controller] { controller.openDialog(); });

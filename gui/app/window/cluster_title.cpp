@@ -72,7 +72,7 @@ void ClusterTitle::refresh() {
     refreshButton();
     refreshLabSummary();
     const SessionStatus& status = m_bridge.status();
-    const ClusterProfile& cluster = m_connections.cluster();
+    const ClusterProfile& cluster = m_connections.clusterProfile();
     const bool isLocalCluster = status.isDemo() || status.labKind() != LabKind::None;
     const bool production = cluster.production && !isLocalCluster;
     m_widgets.banner->setClusterStyle(isLocalCluster ? QString() : cluster.color, production);
@@ -90,7 +90,7 @@ void ClusterTitle::refreshButton() {
     const SessionStatus& status = m_bridge.status();
     const bool lab = status.labKind() != LabKind::None;
     const QColor color =
-        status.isDemo() || lab ? theme().s3 : clusterColor(m_connections.cluster().color);
+        status.isDemo() || lab ? theme().s3 : clusterColor(m_connections.clusterProfile().color);
     QPushButton& button = *m_widgets.cluster;
     button.setText(name());
     button.setIcon(QIcon(clusterSwatch(color, kButtonSwatch)));

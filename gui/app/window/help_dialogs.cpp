@@ -27,7 +27,7 @@ struct HelpDialogs {
 };
 
 QVBoxLayout* initDialog(QDialog& dialog, const QString& objectName, const QString& title) {
-    setWidgetNames(dialog, objectName, title);
+    setObjectAndAccessibleNames(dialog, objectName, title);
     dialog.setWindowTitle(title);
     auto* column = new QVBoxLayout(&dialog);
     column->setContentsMargins(20, 16, 20, 16);
@@ -43,7 +43,7 @@ QString stripMnemonic(const QAction& action) {
 
 void addCloseButton(QDialog& dialog, QVBoxLayout& column) {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, &dialog);
-    setWidgetNames(*buttons, QStringLiteral("closeButtons"), HelpDialogs::tr("Close"));
+    setObjectAndAccessibleNames(*buttons, QStringLiteral("closeButtons"), HelpDialogs::tr("Close"));
     QObject::connect(buttons, &QDialogButtonBox::rejected, &dialog, &QDialog::reject);
     column.addWidget(buttons);
 }

@@ -60,7 +60,7 @@ HelpWindow::HelpWindow(QWidget* parent) : QDialog(parent) {
     column->setSpacing(8);
     column->addWidget(m_search);
     column->addWidget(m_contents, 1);
-    auto* sides = makeRow(this);
+    auto* sides = makeRowLayout(this);
     sides->addWidget(side);
     sides->addWidget(m_text, 1);
     connect(m_search, &QLineEdit::textChanged, this, &HelpWindow::refresh);

@@ -156,7 +156,7 @@ void MainWindow::connectNodeActions() {
             [this, kill] { kill(m_navigator.selectedNode()); });
     connect(m_menus.restart, &QAction::triggered, this,
             [this, run] { run(m_navigator.selectedNode()); });
-    connect(menu, &RowMenu::fetchRequested, this, [this](const QString& name) {
+    connect(menu, &RowMenu::fetchMemberListRequested, this, [this](const QString& name) {
         if (const NodeRecord* node = m_bridge.nodes().record(name)) {
             // The result is printed in the console.
             m_bridge.submitLine(QStringLiteral("fetch ") + node->address);
@@ -317,7 +317,7 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
 
 /// Updates everything that depends on the session state.
 void MainWindow::refresh() {
-    m_widgets.pages->nodes().table().setMode(m_bridge.status().connectionState().mode);
+    m_widgets.pages->nodes().table().setAccessMode(m_bridge.status().connectionState().mode);
     m_title.refresh();
     m_sending.refresh();
     m_actionEnabler.refresh();

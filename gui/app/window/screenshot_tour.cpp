@@ -266,7 +266,7 @@ QString ScreenshotTour::summary(SessionBridge& bridge) {
     const SessionStatus& status = bridge.status();
     QString text = formatField(QStringLiteral("local node"),
                                status.nodeName() + QStringLiteral(" at ") + status.address());
-    text += formatField(QStringLiteral("application"), status.app());
+    text += formatField(QStringLiteral("application"), status.applicationName());
     text += formatField(QStringLiteral("encrypted"),
                         status.isEncrypted() ? QStringLiteral("yes") : QStringLiteral("no"));
     text += formatField(QStringLiteral("health score"), QString::number(status.healthScore()));

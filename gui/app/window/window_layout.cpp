@@ -57,7 +57,7 @@ void WindowLayout::connectMenus(const WindowMenus& menus) {
 void WindowLayout::connectDocks() {
     connect(m_widgets.detailsDock, &QDockWidget::visibilityChanged, this, [this] {
         m_menus.details->setChecked(m_widgets.detailsDock->isVisible());
-        updateSummary();
+        updateSelectionSummary();
     });
     connect(m_widgets.consoleDock, &QDockWidget::visibilityChanged, this, [this] {
         m_menus.console->setChecked(m_widgets.consoleDock->isVisible());
@@ -82,7 +82,7 @@ void WindowLayout::setSessionVisible(bool visible) {
 
 void WindowLayout::updateDocks() {
     m_widgets.detailsDock->setVisible(m_sessionVisible && shouldShowDetails());
-    updateSummary();
+    updateSelectionSummary();
 }
 
 bool WindowLayout::shouldShowDetails() const {
@@ -93,7 +93,7 @@ bool WindowLayout::shouldShowDetails() const {
 }
 
 /// Shows the one-line summary of the selected node unless the page already shows that information.
-void WindowLayout::updateSummary() {
+void WindowLayout::updateSelectionSummary() {
     const int view = m_widgets.pages->currentIndex();
     m_widgets.pages->selectionSummary().setDetailsOpen(
         m_zoomBeforeProjector || m_widgets.detailsDock->isVisible() || view == SideBar::Lab ||

@@ -50,7 +50,7 @@ private:
     void connectDocks();
     void reset();
     bool shouldShowDetails() const;
-    void updateSummary();
+    void updateSelectionSummary();
 
     const WindowWidgets& m_widgets;
     const WindowMenus& m_menus;

@@ -34,7 +34,7 @@ namespace {
 
 constexpr int kToolBarHeight = 44;
 
-QToolBar* makeBar(QMainWindow& window, Qt::ToolBarArea area, const QString& objectName) {
+QToolBar* makeFixedToolBar(QMainWindow& window, Qt::ToolBarArea area, const QString& objectName) {
     auto* bar = new QToolBar(&window);
     bar->setObjectName(objectName);
     bar->setMovable(false);
@@ -83,7 +83,7 @@ WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge, const W
 
 void WindowWidgets::makeMainToolBar(QMainWindow& window, SessionBridge& bridge,
                                     const WindowMenus& menus, ConnectionController& connections) {
-    toolBar = makeBar(window, Qt::TopToolBarArea, QStringLiteral("mainToolBar"));
+    toolBar = makeFixedToolBar(window, Qt::TopToolBarArea, QStringLiteral("mainToolBar"));
     auto* row = new QFrame(toolBar);
     row->setObjectName(QStringLiteral("toolRow"));
     setScaledHeight(*row, kToolBarHeight);
@@ -114,18 +114,18 @@ void WindowWidgets::makeMainToolBar(QMainWindow& window, SessionBridge& bridge,
 
 void WindowWidgets::makeWindowBars(QMainWindow& window, SessionBridge& bridge) {
     window.addToolBarBreak(Qt::TopToolBarArea);
-    bannerBar = makeBar(window, Qt::TopToolBarArea, QStringLiteral("stripBar"));
+    bannerBar = makeFixedToolBar(window, Qt::TopToolBarArea, QStringLiteral("stripBar"));
     banner = new ConnectionBanner(bridge.status(), bannerBar);
     banner->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     auto* container = new QWidget(bannerBar);
     container->setObjectName(QStringLiteral("modeBars"));
     container->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     headline = new HeadlineBar(bridge.findings(), container);
-    auto* column = makeColumn(container);
+    auto* column = makeColumnLayout(container);
     column->addWidget(banner);
     column->addWidget(headline);
     bannerBar->addWidget(container);
-    sideToolBar = makeBar(window, Qt::LeftToolBarArea, QStringLiteral("sideBarMenu"));
+    sideToolBar = makeFixedToolBar(window, Qt::LeftToolBarArea, QStringLiteral("sideBarMenu"));
     sideBar = new SideBar(sideToolBar);
     sideBar->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Expanding);
     sideToolBar->addWidget(sideBar);

@@ -175,14 +175,14 @@ void LessonCard::refresh() {
     m_prediction->refresh();
     updatePredictionWidth();
     updateProblems();
-    const std::pair last(m_guide->step(), isPaused);
+    const std::pair last(m_guide->reachedStepCount(), isPaused);
     if (std::exchange(m_lastStep, last) != last) {
         Q_EMIT stepChanged();
     }
 }
 
 void LessonCard::updateCaption() {
-    const auto step = static_cast<int>(m_guide->step());
+    const auto step = static_cast<int>(m_guide->reachedStepCount());
     const auto steps = static_cast<int>(m_guide->stepCount());
     m_step->setText(m_guide->isFinished() ? tr("Lesson complete")
                                           : tr("Step %1 of %2").arg(std::max(1, step)).arg(steps));

@@ -62,9 +62,9 @@ void LessonCues::onFrame() {
     // a seek. When the seek ends, set the playback speed that the script specifies for the new
     // time.
     if (std::exchange(m_seeking, frame.seekProgress.has_value()) && !m_seeking) {
-        playAt(scriptedSpeed());
+        playAtSpeed(scriptedSpeed());
     }
-    if (hasReachedTarget()) {
+    if (hasReachedSeekTarget()) {
         m_pendingSeek.reset();
         return applyLatestCues();
     }
@@ -90,7 +90,7 @@ void LessonCues::applyCue(const sim::Cue& cue) {
     } else if (const auto* view = std::get_if<sim::ShowViewCue>(&cue)) {
         Q_EMIT viewRequested(view->view);
     } else if (const auto* play = std::get_if<sim::SpeedCue>(&cue)) {
-        playAt(play->speed);
+        playAtSpeed(play->speed);
     } else if (const auto* mark = std::get_if<sim::HighlightCue>(&cue)) {
         highlightInformedNodes(mark->subject);
     } else {
@@ -103,7 +103,7 @@ void LessonCues::seekTo(base::Instant at) {
     m_model.requestCommand(sim::SeekTime{at});
 }
 
-bool LessonCues::hasReachedTarget() const {
+bool LessonCues::hasReachedSeekTarget() const {
     return m_pendingSeek && !m_seeking &&
            (m_pendingSeek->to < m_pendingSeek->from ? m_lastTime < m_pendingSeek->from
                                                     : m_lastTime >= m_pendingSeek->to);
@@ -124,7 +124,7 @@ void LessonCues::applyLatestCues() {
     }
 }
 
-void LessonCues::playAt(double speed) {
+void LessonCues::playAtSpeed(double speed) {
     if (m_model.frame().speed == m_speed && speed != m_speed) {
         m_speed = speed;
         m_model.requestCommand(sim::SetSpeed{speed});

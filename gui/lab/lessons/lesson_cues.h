@@ -33,12 +33,12 @@ private:
     void onFrame();
     void loadScript();
     void applyCue(const sim::Cue& cue);
-    bool hasReachedTarget() const;
+    bool hasReachedSeekTarget() const;
     /// Restores the presentation that the lesson script sets for the current time, by applying its
     /// most recent command (cue) of each kind. Cues that change the speed or pause the run are
     /// skipped.
     void applyLatestCues();
-    void playAt(double speed);
+    void playAtSpeed(double speed);
     /// Returns the playback speed that the script sets for the current time.
     double scriptedSpeed() const;
     void highlightInformedNodes(sim::HostId subject);

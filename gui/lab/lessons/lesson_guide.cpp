@@ -112,7 +112,8 @@ bool LessonGuide::isAtPausePoint() const {
     }
     const sim::ScriptEntry* prediction = questionEntry();
     return prediction != nullptr &&
-           (isAwaitingAnswer() ? m_steps[step() - 1].at == prediction->at : isAnswerRevealed());
+           (isAwaitingAnswer() ? m_steps[reachedStepCount() - 1].at == prediction->at
+                               : isAnswerRevealed());
 }
 
 void LessonGuide::startPause(const Pause& pause) {
@@ -144,7 +145,7 @@ const sim::Task* LessonGuide::task() const {
     return isFinished() && m_script->task ? &*m_script->task : nullptr;
 }
 
-std::size_t LessonGuide::step() const {
+std::size_t LessonGuide::reachedStepCount() const {
     const auto now = m_model.frame().now;
     const auto later = std::find_if(m_steps.begin(), m_steps.end(),
                                     [now](const LessonStep& step) { return step.at > now; });
@@ -170,7 +171,7 @@ void LessonGuide::clearAnswersAfter(base::Instant now) {
 }
 
 const sim::Caption* LessonGuide::caption() const {
-    for (std::size_t i = step(); i > 0; --i) {
+    for (std::size_t i = reachedStepCount(); i > 0; --i) {
         if (const auto* caption = std::get_if<sim::Caption>(&m_steps[i - 1].entry->content)) {
             return caption;
         }
@@ -179,7 +180,7 @@ const sim::Caption* LessonGuide::caption() const {
 }
 
 const sim::ScriptEntry* LessonGuide::questionEntry() const {
-    for (std::size_t i = step(); i > 0; --i) {
+    for (std::size_t i = reachedStepCount(); i > 0; --i) {
         if (std::holds_alternative<sim::Prediction>(m_steps[i - 1].entry->content)) {
             return m_steps[i - 1].entry;
         }

@@ -27,7 +27,7 @@ public:
     /// Returns true if the script has captions or questions.
     bool hasSteps() const { return !m_steps.empty(); }
     /// Returns the number of steps (captions and questions) reached so far.
-    std::size_t step() const;
+    std::size_t reachedStepCount() const;
     std::size_t stepCount() const { return m_steps.size(); }
     /// Returns the time of a step, or nullopt if the step is triggered by an event that has not
     /// occurred yet.

@@ -24,7 +24,7 @@ void MapFlights::clear() {
     m_omitted = 0;
 }
 
-bool MapFlights::isPreferred(const sim::LabMessage& message) const {
+bool MapFlights::involvesPreferredHost(const sim::LabMessage& message) const {
     const auto touches = [&](sim::HostId host) {
         return host != sim::kNoHost && (message.from == host || message.to == host);
     };
@@ -117,7 +117,7 @@ void MapFlights::addFlight(const sim::LabMessage& message, double wallMs, bool l
                                                  : 0;
     flight.lost = lost;
     flight.stopsAt = lost ? kLostAt : 1;
-    const std::size_t capacity = isPreferred(message) ? kMaxVisible : m_capacity;
+    const std::size_t capacity = involvesPreferredHost(message) ? kMaxVisible : m_capacity;
     if (m_flights.size() < capacity) {
         m_flights.push_back(flight);
     } else if (m_skipped.size() < kMaxSkipped) {
@@ -172,7 +172,7 @@ void MapFlights::showPausedFrame(const sim::LabFrame& frame) {
     m_visible.clear();
     for (int round = 0; round < 2; ++round) {
         for (const sim::LabMessage& message : frame.messages) {
-            if (m_visible.size() < kMaxVisible && isPreferred(message) == (round == 0)) {
+            if (m_visible.size() < kMaxVisible && involvesPreferredHost(message) == (round == 0)) {
                 m_visible.push_back({message, flightProgress(message, frame.now), 0});
             }
         }

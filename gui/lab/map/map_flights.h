@@ -59,7 +59,7 @@ private:
         double stopsAt = 1;
     };
 
-    bool isPreferred(const sim::LabMessage& message) const;
+    bool involvesPreferredHost(const sim::LabMessage& message) const;
     void addNewMessages(const sim::LabFrame& frame, base::Instant since, double wallMs);
     /// Returns the maximum number of message animations that may be active once this frame
     /// (simulation snapshot) is processed. Under heavy traffic, one frame may add only a share of

@@ -31,7 +31,7 @@ constexpr int kZoomMargin = 10;
 MapView::MapView(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("mapView"));
     m_map = new LabMap(model, this);
-    auto* column = makeColumn(this);
+    auto* column = makeColumnLayout(this);
     column->addWidget(makeToolBar());
     column->addWidget(m_map, 1);
     makeZoomButtons();

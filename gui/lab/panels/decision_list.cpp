@@ -38,7 +38,7 @@ QLabel* makeWrappingLabel(QWidget* parent, const QString& name, FontRole role) {
 
 DecisionList::DecisionList(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("decisionList"));
-    auto* column = makeColumn(this);
+    auto* column = makeColumnLayout(this);
     column->addWidget(makeHeader());
     column->addWidget(makeDecisionRows(), 1);
     m_throttle = new RefreshThrottle(

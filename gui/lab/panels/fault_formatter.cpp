@@ -129,7 +129,7 @@ public:
                                        : tr("no reordering"));
     }
     QString operator()(const sim::AddHost& fault) const {
-        const QString name = TextFormat::text(fault.name);
+        const QString name = TextFormat::escapeForDisplay(fault.name);
         return name.isEmpty() ? tr("node added") : tr("%1 added").arg(name);
     }
     QString operator()(const sim::JoinHosts& fault) const {

@@ -42,7 +42,7 @@ const sim::LabMessage* findInFlight(const sim::LabFrame& frame, const sim::LabMe
 MessagePanel::MessagePanel(LabModel& model, QWidget* parent) : QFrame(parent), m_model(model) {
     setObjectName(QStringLiteral("messagePanel"));
     setProperty("panel", QStringLiteral("surface"));
-    auto* column = makeColumn(this);
+    auto* column = makeColumnLayout(this);
     column->addWidget(makeHeader());
     column->addWidget(makeContent(), 1);
     column->addWidget(makeButtons());
@@ -129,7 +129,7 @@ void MessagePanel::onFrame() {
 void MessagePanel::showContent() {
     m_inspection = m_model.frame().inspection;
     setVisible(m_inspection != nullptr);
-    Q_EMIT opened(m_inspection != nullptr);
+    Q_EMIT openChanged(m_inspection != nullptr);
     if (m_inspection == nullptr) {
         return;
     }

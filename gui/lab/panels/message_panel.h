@@ -24,7 +24,7 @@ public:
 Q_SIGNALS:
     /// Emitted when the panel opens or closes, so that the page can hide or restore the other side
     /// panels.
-    void opened(bool open);
+    void openChanged(bool open);
 
 private:
     QWidget* makeHeader();

@@ -43,7 +43,7 @@ const char* severityForState(MemberState state) {
 }
 
 /// Returns true if the node's process is not running.
-bool isDown(const sim::LabNode& node) {
+bool isProcessStopped(const sim::LabNode& node) {
     return node.truth == sim::HostStatus::Killed || node.truth == sim::HostStatus::Left ||
            node.truth == sim::HostStatus::NotStarted;
 }
@@ -66,7 +66,7 @@ NodePanel::NodePanel(LabModel& model, QWidget* parent) : QWidget(parent), m_mode
     foot->addWidget(m_links);
     foot->addWidget(m_deadline);
     foot->addWidget(m_health);
-    auto* column = makeColumn(this);
+    auto* column = makeColumnLayout(this);
     column->addWidget(makeHeader());
     column->addWidget(m_decisions, 1);
     column->addLayout(foot);
@@ -190,7 +190,7 @@ NodePanel::ButtonSpec NodePanel::makeFaultAction(int kind, const QString& text,
 }
 
 NodePanel::ButtonSpec NodePanel::primaryAction(const sim::LabNode& node) {
-    if (isDown(node)) {
+    if (isProcessStopped(node)) {
         return makeFaultAction(ProcessFault::Restart, tr("Restart"), QStringLiteral("restart"));
     }
     if (node.truth == sim::HostStatus::Paused) {
@@ -204,8 +204,9 @@ NodePanel::ButtonSpec NodePanel::primaryAction(const sim::LabNode& node) {
 }
 
 NodePanel::ButtonSpec NodePanel::secondaryAction(const sim::LabNode& node) {
-    return isDown(node) ? ButtonSpec{}
-                        : makeFaultAction(ProcessFault::Kill, tr("Kill"), QStringLiteral("kill"));
+    return isProcessStopped(node)
+               ? ButtonSpec{}
+               : makeFaultAction(ProcessFault::Kill, tr("Kill"), QStringLiteral("kill"));
 }
 
 void NodePanel::configureButton(QPushButton& button, const ButtonSpec& spec) {
@@ -236,7 +237,7 @@ void NodePanel::showButtons(const sim::LabNode* node) {
     m_secondHandler = second.handler;
     configureButton(*m_first, first);
     configureButton(*m_second, second);
-    m_cut->setVisible(!isDown(*node));
+    m_cut->setVisible(!isProcessStopped(*node));
 }
 
 void NodePanel::showLinkFaults(sim::HostId host) {
@@ -248,7 +249,8 @@ void NodePanel::showLinkFaults(sim::HostId host) {
 }
 
 void NodePanel::showHealth(const sim::LabNode* node) {
-    const bool isRunning = node != nullptr && !isDown(*node) && m_model.selection().size() <= 1;
+    const bool isRunning =
+        node != nullptr && !isProcessStopped(*node) && m_model.selection().size() <= 1;
     m_health->setVisible(isRunning);
     if (!isRunning) {
         return;

@@ -6,7 +6,7 @@ namespace swimscope::gui {
 
 namespace {
 
-bool isUp(sim::HostStatus state) {
+bool hasLiveProcess(sim::HostStatus state) {
     return state != sim::HostStatus::NotStarted && state != sim::HostStatus::Killed &&
            state != sim::HostStatus::Left;
 }
@@ -29,7 +29,7 @@ QString ProcessFault::unavailableReason(Kind kind, const LabModel& model, sim::H
     }
     const bool paused = node->truth == sim::HostStatus::Paused;
     const bool restarts = kind == Restart || kind == RestartAtNewAddress;
-    if (!restarts && !isUp(node->truth)) {
+    if (!restarts && !hasLiveProcess(node->truth)) {
         return tr("%1 is not running.").arg(name);
     }
     if (kind == Resume && !paused) {

@@ -41,7 +41,7 @@ CompareView::CompareView(LabModel& model, QWidget* parent) : QWidget(parent), m_
     m_stack->setObjectName(QStringLiteral("compareStack"));
     m_stack->addWidget(makeEmptyState());
     m_stack->addWidget(makeContent());
-    auto* column = makeColumn(this);
+    auto* column = makeColumnLayout(this);
     column->addWidget(bar);
     column->addWidget(m_stack, 1);
     connect(&model, &LabModel::frameChanged, this, &CompareView::onFrame);
@@ -62,7 +62,7 @@ QWidget* CompareView::makeEmptyState() {
         label->setMaximumWidth(scaled(560));
     }
     m_example = makeButton(empty, QStringLiteral("compareExample"), "primary");
-    connect(m_example, &QPushButton::clicked, this, &CompareView::startExample);
+    connect(m_example, &QPushButton::clicked, this, &CompareView::startExampleComparison);
     auto* column = new QVBoxLayout(empty);
     column->setContentsMargins(24, 24, 24, 24);
     column->setSpacing(10);
@@ -168,7 +168,7 @@ void CompareView::arrangeCharts() {
 
 /// Starts the classic Lifeguard experiment. A few nodes stall periodically, and the current run is
 /// compared with a run that has Lifeguard disabled.
-void CompareView::startExample() {
+void CompareView::startExampleComparison() {
     constexpr int kStallSeconds = 6;
     constexpr std::size_t kMaxStalledNodes = 4;
     const OptionOverrides options = ComparisonFormatter::presets().front().options;
@@ -251,7 +251,7 @@ void CompareView::showMetrics(const sim::LabComparison& comparison) {
 }
 
 void CompareView::showCharts(const sim::LabComparison& comparison) {
-    const auto charts = ComparisonFormatter::charts();
+    const auto charts = ComparisonFormatter::chartSpecs();
     const QString variantName =
         ComparisonFormatter::formatOverrides(ComparisonFormatter::extractOverrides(comparison));
     const double end =

@@ -38,7 +38,7 @@ private:
     QWidget* makeMetricsTable(QWidget* parent);
     QWidget* makeCharts(QWidget* parent);
     void arrangeCharts();
-    void startExample();
+    void startExampleComparison();
     void onFrame();
     void showComparison(const sim::LabComparison& comparison);
     void showMetrics(const sim::LabComparison& comparison);

@@ -322,7 +322,7 @@ QString ComparisonFormatter::comparabilityWarning(const sim::LabComparison& comp
     return parts.join(QLatin1Char(' '));
 }
 
-std::vector<ComparisonFormatter::ChartSpec> ComparisonFormatter::charts() {
+std::vector<ComparisonFormatter::ChartSpec> ComparisonFormatter::chartSpecs() {
     const auto whole = [](double value) {
         return value == std::floor(value) ? formatCount(static_cast<std::uint64_t>(value))
                                           : QLocale().toString(value, 'g', 3);

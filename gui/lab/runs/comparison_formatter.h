@@ -62,7 +62,7 @@ public:
         /// Extracts the chart's points from one run.
         std::function<std::vector<RunChart::Point>(const sim::ComparisonSide&)> points;
     };
-    static std::vector<ChartSpec> charts();
+    static std::vector<ChartSpec> chartSpecs();
 
 private:
     static QString validateValue(const QString& name, const QString& value,

@@ -82,8 +82,8 @@ QString DetectionTable::formatFullDetectionTime(const sim::KillDetection& detect
                : tr("%1 of %2").arg(detection.detectedBy).arg(detection.peerCount);
 }
 
-QString DetectionTable::formatPair(std::optional<base::Duration> baseline,
-                                   std::optional<base::Duration> variant) const {
+QString DetectionTable::formatBaselineVsVariant(std::optional<base::Duration> baseline,
+                                                std::optional<base::Duration> variant) const {
     return tr("%1 vs. %2").arg(formatTime(baseline), formatTime(variant));
 }
 
@@ -103,8 +103,8 @@ void DetectionTable::showDetections(const LabModel& model, const sim::LabCompari
         const QStringList texts = {
             model.nodeName(baseline.host),
             TimeText::formatPreciseDuration(baseline.killed.time_since_epoch()),
-            formatPair(baseline.suspected, variant.suspected),
-            formatPair(baseline.firstDead, variant.firstDead),
+            formatBaselineVsVariant(baseline.suspected, variant.suspected),
+            formatBaselineVsVariant(baseline.firstDead, variant.firstDead),
             tr("%1 vs. %2")
                 .arg(formatFullDetectionTime(baseline),
                      other ? formatFullDetectionTime(variant) : TextFormat::placeholder()),

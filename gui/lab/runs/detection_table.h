@@ -20,8 +20,8 @@ public:
 
 private:
     void retranslate();
-    QString formatPair(std::optional<base::Duration> baseline,
-                       std::optional<base::Duration> variant) const;
+    QString formatBaselineVsVariant(std::optional<base::Duration> baseline,
+                                    std::optional<base::Duration> variant) const;
     QString formatFullDetectionTime(const sim::KillDetection& detection) const;
 
     std::vector<sim::KillDetection> m_baseline;

@@ -70,7 +70,7 @@ QString DisseminationFormatter::title(const LabModel& model,
                                       const sim::LabDissemination& dissemination) {
     const QString subject = model.nodeName(dissemination.subject);
     const QString origin = model.nodeName(dissemination.origin);
-    const QString text = TextFormat::text(dissemination.text);
+    const QString text = TextFormat::escapeForDisplay(dissemination.text);
     switch (dissemination.kind) {
         case sim::UpdateKind::Alive:
             return tr("%1 is alive (incarnation %2)").arg(subject).arg(dissemination.incarnation);
@@ -108,7 +108,8 @@ QString DisseminationFormatter::formatProgress(const sim::LabDissemination& diss
                : informed;
 }
 
-QString DisseminationFormatter::formatFormula(const sim::LabDissemination& dissemination) {
+QString DisseminationFormatter::formatPredictionFormula(
+    const sim::LabDissemination& dissemination) {
     const sim::DisseminationPrediction& theory = dissemination.prediction;
     const QString rate =
         theory.loss > 0

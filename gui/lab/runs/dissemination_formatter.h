@@ -32,7 +32,7 @@ public:
     static QString formatProgress(const sim::LabDissemination& dissemination);
     /// Describes the theoretical curve, for example "1 / (1 + 49 e^(-3 t / 0.2 s))". Adds an
     /// explanation if the update was transmitted more often than the retransmit limit predicts.
-    static QString formatFormula(const sim::LabDissemination& dissemination);
+    static QString formatPredictionFormula(const sim::LabDissemination& dissemination);
 
     struct MetricRow {
         QString name;

@@ -43,7 +43,7 @@ QVariant DisseminationListModel::data(const QModelIndex& index, int role) const 
     if (!index.isValid() || index.row() >= rowCount()) {
         return {};
     }
-    const sim::TimelineMark& entry = mark(index.row());
+    const sim::TimelineMark& entry = timelineMarkAt(index.row());
     if (role == Qt::DisplayRole) {
         return DisseminationFormatter::formatTime(entry.at) + QStringLiteral("  ") +
                DisseminationFormatter::describeUpdate(m_model, entry, payloadText(entry));
@@ -88,7 +88,7 @@ QString DisseminationListModel::payloadText(const sim::TimelineMark& mark) const
                : QString();
 }
 
-bool DisseminationListModel::isGossipOrigin(const sim::TimelineMark& mark) const {
+bool DisseminationListModel::triggersGossip(const sim::TimelineMark& mark) const {
     switch (mark.kind) {
         case sim::TimelineMarkKind::Started:
         case sim::TimelineMarkKind::Suspected:
@@ -121,7 +121,7 @@ void DisseminationListModel::refresh() {
     std::vector<sim::TimelineMark> rows;
     for (auto it = m_marks ? m_marks->rbegin() : decltype(m_marks->rbegin()){};
          m_marks && it != m_marks->rend() && rows.size() < kMaxRows; ++it) {
-        if (isGossipOrigin(*it)) {
+        if (triggersGossip(*it)) {
             rows.push_back(*it);
         }
     }
@@ -186,7 +186,7 @@ void DisseminationList::selectTrackedUpdate() {
 void DisseminationList::currentChanged(const QModelIndex& current, const QModelIndex& previous) {
     QListView::currentChanged(current, previous);
     if (!m_refreshing && current.isValid()) {
-        Q_EMIT markSelected(sim::TimelineMark(m_updates->mark(current.row())));
+        Q_EMIT updateSelected(sim::TimelineMark(m_updates->timelineMarkAt(current.row())));
     }
 }
 

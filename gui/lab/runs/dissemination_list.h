@@ -26,7 +26,9 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
 
     void refresh();
-    const sim::TimelineMark& mark(int row) const { return m_rows[static_cast<std::size_t>(row)]; }
+    const sim::TimelineMark& timelineMarkAt(int row) const {
+        return m_rows[static_cast<std::size_t>(row)];
+    }
     /// Returns the row of `mark`, or -1 if it is not listed.
     int findRow(const sim::TimelineMark& mark) const;
     void retranslate();
@@ -37,7 +39,7 @@ private:
     void collectPayloads();
     void addPayload(base::Instant at, const sim::Fault& fault);
     QString payloadText(const sim::TimelineMark& mark) const;
-    bool isGossipOrigin(const sim::TimelineMark& mark) const;
+    bool triggersGossip(const sim::TimelineMark& mark) const;
 
     LabModel& m_model;
     std::vector<sim::TimelineMark> m_rows;
@@ -53,11 +55,11 @@ class DisseminationList final : public QListView {
 
 public:
     explicit DisseminationList(LabModel& model, QWidget* parent = nullptr);
-    DisseminationListModel& updates() { return *m_updates; }
+    DisseminationListModel& listModel() { return *m_updates; }
     void refresh();
 
 Q_SIGNALS:
-    void markSelected(const swimscope::sim::TimelineMark& mark);
+    void updateSelected(const swimscope::sim::TimelineMark& mark);
 
 protected:
     void currentChanged(const QModelIndex& current, const QModelIndex& previous) override;

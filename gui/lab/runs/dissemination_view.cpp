@@ -41,7 +41,7 @@ DisseminationView::DisseminationView(LabModel& model, QWidget* parent)
     row->setSpacing(0);
     row->addWidget(makeUpdateList());
     row->addWidget(m_stack, 1);
-    auto* column = makeColumn(this);
+    auto* column = makeColumnLayout(this);
     column->addWidget(makeToolBar());
     column->addLayout(row, 1);
     connect(&model, &LabModel::frameChanged, this, &DisseminationView::onFrame);
@@ -80,9 +80,10 @@ QWidget* DisseminationView::makeUpdateList() {
     column->setSpacing(0);
     column->addWidget(m_listTitle);
     column->addWidget(m_list, 1);
-    connect(m_list, &DisseminationList::markSelected, this, [this](const sim::TimelineMark& mark) {
-        m_model.requestCommand(sim::TrackDissemination{mark});
-    });
+    connect(m_list, &DisseminationList::updateSelected, this,
+            [this](const sim::TimelineMark& mark) {
+                m_model.requestCommand(sim::TrackDissemination{mark});
+            });
     return chooser;
 }
 
@@ -215,7 +216,8 @@ void DisseminationView::showDissemination(const sim::LabDissemination& dissemina
                            : DisseminationFormatter::describeUpdate(m_model, dissemination.mark,
                                                                     tr("user message")));
     m_progress->setText(DisseminationFormatter::formatProgress(dissemination));
-    m_formula->setText(found ? DisseminationFormatter::formatFormula(dissemination) : QString());
+    m_formula->setText(found ? DisseminationFormatter::formatPredictionFormula(dissemination)
+                             : QString());
     double end = 1;
     auto lines = DisseminationFormatter::chartLines(dissemination, end);
     m_chart->setLines(std::move(lines), 0, end);

@@ -87,8 +87,8 @@ OptionPanel::OptionPanel(LabModel& model, QWidget* parent) : QWidget(parent), m_
     column->addWidget(m_errorLabel);
     connect(m_presets, &QComboBox::activated, this, &OptionPanel::onPresetSelected);
     connect(m_options, &QLineEdit::textEdited, this, &OptionPanel::onTextEdited);
-    connect(m_options, &QLineEdit::returnPressed, this, &OptionPanel::compareCustomOptions);
-    connect(m_compare, &QPushButton::clicked, this, &OptionPanel::compareCustomOptions);
+    connect(m_options, &QLineEdit::returnPressed, this, &OptionPanel::compareWithCustomOptions);
+    connect(m_compare, &QPushButton::clicked, this, &OptionPanel::compareWithCustomOptions);
     connect(m_stop, &QPushButton::clicked, this,
             [this] { m_model.requestCommand(sim::StopComparison{}); });
     connect(&model, &LabModel::frameChanged, this, &OptionPanel::onFrame);
@@ -128,7 +128,7 @@ void OptionPanel::onTextEdited() {
     showError({});
 }
 
-void OptionPanel::compareCustomOptions() {
+void OptionPanel::compareWithCustomOptions() {
     QString error;
     const auto& known = m_model.frame().options;
     const OptionOverrides options = ComparisonFormatter::parseOverrides(
@@ -200,7 +200,8 @@ void OptionPanel::retranslate() {
     m_baselineLabel->setText(tr("This run"));
     m_variantLabel->setText(tr("vs."));
     m_presets->setAccessibleName(tr("Comparison preset"));
-    setWidgetNames(*m_options, m_options->objectName(), tr("Options for the other run"));
+    setObjectAndAccessibleNames(*m_options, m_options->objectName(),
+                                tr("Options for the other run"));
     m_options->setPlaceholderText(tr("suspicionMult 6, gossipNodes 2"));
     m_compare->setText(tr("Compare"));
     m_compare->setAccessibleName(tr("Compare with these options"));

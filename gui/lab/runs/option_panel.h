@@ -25,7 +25,7 @@ public:
 private:
     void onPresetSelected(int row);
     void onTextEdited();
-    void compareCustomOptions();
+    void compareWithCustomOptions();
     void onFrame();
     void populatePresets();
     void showOptions(const OptionOverrides& options);

@@ -86,7 +86,7 @@ void SpaceTimeChart::rebuildTraceLayout() {
     Q_EMIT traceLayoutChanged();
 }
 
-void SpaceTimeChart::setStyleVisible(MessageStyle style, bool state) {
+void SpaceTimeChart::setMessageStyleVisible(MessageStyle style, bool state) {
     if (state) {
         m_hidden.erase(style);
     } else {
@@ -111,7 +111,7 @@ double SpaceTimeChart::nameColumnWidth() const {
     return std::min(space, double(scaled(kMaxNameColumnWidth)));
 }
 
-QRectF SpaceTimeChart::area() const {
+QRectF SpaceTimeChart::plotRect() const {
     const double left = nameColumnWidth();
     return {left, double(scaled(kAxisHeight)), viewport()->width() - left - kDiagramRightMargin,
             viewport()->height() - double(scaled(kAxisHeight)) - 8};
@@ -119,13 +119,13 @@ QRectF SpaceTimeChart::area() const {
 
 double SpaceTimeChart::laneHeight() const {
     const auto lanes = static_cast<int>(m_traceLayout.lanes.size());
-    const double space = area().height() - scaled(kFirstLane) - scaled(kBelowLanes);
+    const double space = plotRect().height() - scaled(kFirstLane) - scaled(kBelowLanes);
     return std::clamp(space / std::max(1, lanes - 1), double(scaled(kMinLaneHeight)),
                       double(scaled(kMaxLaneHeight)));
 }
 
 SpaceTimeScale SpaceTimeChart::scale() const {
-    const QRectF box = area();
+    const QRectF box = plotRect();
     return {m_windowStart,
             m_windowDuration,
             box.left(),
@@ -138,7 +138,7 @@ void SpaceTimeChart::updateScrollBar() {
     const double contentHeight =
         scaled(kFirstLane) + scaled(kBelowLanes) +
         laneHeight() * (static_cast<double>(m_traceLayout.lanes.size()) - 1);
-    const double space = area().height();
+    const double space = plotRect().height();
     verticalScrollBar()->setRange(0,
                                   std::max(0, static_cast<int>(std::ceil(contentHeight - space))));
     verticalScrollBar()->setPageStep(static_cast<int>(space));
@@ -154,17 +154,17 @@ void SpaceTimeChart::invalidateCache() {
     viewport()->update();
 }
 
-void SpaceTimeChart::paintCache() {
+void SpaceTimeChart::renderStaticLayerCache() {
     m_cache = QPixmap(viewport()->size() * devicePixelRatioF());
     m_cache.setDevicePixelRatio(devicePixelRatioF());
     QPainter painter(&m_cache);
-    paintStatic(painter);
+    paintStaticLayer(painter);
 }
 
-void SpaceTimeChart::paintStatic(QPainter& painter) const {
+void SpaceTimeChart::paintStaticLayer(QPainter& painter) const {
     painter.fillRect(viewport()->rect(), theme().surface);
     painter.setRenderHint(QPainter::Antialiasing);
-    const QRectF box = area();
+    const QRectF box = plotRect();
     const SpaceTimeScene state = scene();
     SpaceTimePainter paint(painter, state, box);
     paint.paintAxis(scaled(8));
@@ -179,16 +179,16 @@ void SpaceTimeChart::paintStatic(QPainter& painter) const {
 void SpaceTimeChart::paintEvent(QPaintEvent*) {
     QPainter painter(viewport());
     if (isVectorPainter(painter)) {
-        paintStatic(painter);
+        paintStaticLayer(painter);
         painter.setClipping(false);
     } else {
         if (m_cache.isNull()) {
-            paintCache();
+            renderStaticLayerCache();
         }
         painter.drawPixmap(0, 0, m_cache);
     }
     painter.setRenderHint(QPainter::Antialiasing);
-    const QRectF box = area();
+    const QRectF box = plotRect();
     const SpaceTimeScene state = scene();
     SpaceTimePainter paint(painter, state, box);
     painter.setClipRect(box.adjusted(-3, 0, 3, 0));
@@ -233,7 +233,7 @@ void SpaceTimeChart::zoomAround(double x, double factor) {
     const base::Instant fixed = scale().xToTime(x);
     const base::Duration width =
         std::clamp(scaleDuration(m_windowDuration, factor), kMinWindow, kMaxWindow);
-    const double fraction = (x - area().left()) / std::max(area().width(), 1.0);
+    const double fraction = (x - plotRect().left()) / std::max(plotRect().width(), 1.0);
     const base::Duration before = scaleDuration(width, fraction);
     requestWindow(fixed.time_since_epoch() < before ? base::Instant{} : fixed - before, width);
 }
@@ -267,7 +267,7 @@ void SpaceTimeChart::setCurrentArrow(int arrow) {
 }
 
 void SpaceTimeChart::updateHover(const QPointF& point) {
-    const bool onAxis = point.y() < area().top();
+    const bool onAxis = point.y() < plotRect().top();
     setCurrentArrow(onAxis ? -1 : arrowAt(point));
     viewport()->setCursor(onAxis ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
@@ -276,7 +276,7 @@ void SpaceTimeChart::mousePressEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton) {
         return;
     }
-    m_onAxis = event->position().y() < area().top();
+    m_onAxis = event->position().y() < plotRect().top();
     m_dragStart = event->position();
     m_dragStartTime = m_windowStart;
 }
@@ -286,7 +286,7 @@ void SpaceTimeChart::mouseMoveEvent(QMouseEvent* event) {
         return updateHover(event->position());
     }
     const double fraction =
-        (m_dragStart->x() - event->position().x()) / std::max(area().width(), 1.0);
+        (m_dragStart->x() - event->position().x()) / std::max(plotRect().width(), 1.0);
     const base::Duration by = scaleDuration(m_windowDuration, fraction);
     const base::Duration begin = m_dragStartTime.time_since_epoch() + by;
     requestWindow(base::Instant{std::max(begin, base::Duration{})}, m_windowDuration);
@@ -317,7 +317,8 @@ void SpaceTimeChart::wheelEvent(QWheelEvent* event) {
 void SpaceTimeChart::setCurrentLane(int lane) {
     m_lane = lane >= 0 && lane < static_cast<int>(m_traceLayout.lanes.size()) ? lane : -1;
     if (m_lane >= 0) {
-        const QRectF box = area().adjusted(0, scaled(kMinLaneHeight), 0, -scaled(kMinLaneHeight));
+        const QRectF box =
+            plotRect().adjusted(0, scaled(kMinLaneHeight), 0, -scaled(kMinLaneHeight));
         const double y = scale().laneToY(m_lane);
         const double hidden = y < box.top()      ? y - box.top()
                               : y > box.bottom() ? y - box.bottom()
@@ -345,13 +346,13 @@ bool SpaceTimeChart::handleKey(int key) {
             return true;
         case Qt::Key_Plus:
         case Qt::Key_Equal:
-            zoomAround(area().center().x(), 1 / kChartKeyZoom);
+            zoomAround(plotRect().center().x(), 1 / kChartKeyZoom);
             return true;
         case Qt::Key_Minus:
-            zoomAround(area().center().x(), kChartKeyZoom);
+            zoomAround(plotRect().center().x(), kChartKeyZoom);
             return true;
         case Qt::Key_Home:
-            Q_EMIT currentTimeRequested();
+            Q_EMIT goToCurrentTimeRequested();
             return true;
         case Qt::Key_Up:
             setCurrentLane(std::max(0, m_lane - 1));
@@ -374,7 +375,7 @@ bool SpaceTimeChart::viewportEvent(QEvent* event) {
     if (event->type() == QEvent::ToolTip) {
         const auto* help = static_cast<QHelpEvent*>(event);
         const int arrow = arrowAt(help->pos());
-        if (arrow < 0 || help->pos().y() < area().top()) {
+        if (arrow < 0 || help->pos().y() < plotRect().top()) {
             QToolTip::hideText();
         } else {
             const auto& at = m_traceLayout.arrows[static_cast<std::size_t>(arrow)];

@@ -29,8 +29,8 @@ public:
     const TraceLayout& traceLayout() const { return m_traceLayout; }
     void setLaneFilter(LaneFilter choice);
     LaneFilter laneFilter() const { return m_laneFilter; }
-    void setStyleVisible(MessageStyle style, bool state);
-    bool isStyleVisible(MessageStyle style) const { return !m_hidden.contains(style); }
+    void setMessageStyleVisible(MessageStyle style, bool state);
+    bool isMessageStyleVisible(MessageStyle style) const { return !m_hidden.contains(style); }
     void setWindow(base::Instant from, base::Duration width);
     base::Instant windowStart() const { return m_windowStart; }
     base::Duration windowDuration() const { return m_windowDuration; }
@@ -51,7 +51,7 @@ Q_SIGNALS:
     /// Emitted when the user pans or zooms to another time window.
     void windowRequested(swimscope::base::Instant from, swimscope::base::Duration width);
     /// Emitted when the user asks to return to the run's current time.
-    void currentTimeRequested();
+    void goToCurrentTimeRequested();
     void traceLayoutChanged();
 
 protected:
@@ -71,10 +71,10 @@ private:
     /// Discards the cached pixmap, which holds everything except the playhead and the highlighted
     /// arrow.
     void invalidateCache();
-    void paintCache();
-    void paintStatic(QPainter& painter) const;
+    void renderStaticLayerCache();
+    void paintStaticLayer(QPainter& painter) const;
     SpaceTimeScene scene() const;
-    QRectF area() const;
+    QRectF plotRect() const;
     double nameColumnWidth() const;
     double laneHeight() const;
     void rebuildTraceLayout();

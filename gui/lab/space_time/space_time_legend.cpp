@@ -40,7 +40,7 @@ void paintLegendArrow(QPainter& painter, double y, std::optional<swim::State> st
                /*strong=*/true);
 }
 
-void paintSample(QPainter& painter, LegendRow row, double y) {
+void paintLegendSymbol(QPainter& painter, LegendRow row, double y) {
     const double right = scaled(kLegendSampleWidth);
     switch (row) {
         case LegendRow::Alive:
@@ -106,7 +106,7 @@ void SpaceTimeLegend::paintEvent(QPaintEvent*) {
     for (int row = 0; row < all.size(); ++row) {
         const double top = double(height()) / kLegendRows * row;
         const double middle = top + double(height()) / kLegendRows / 2;
-        paintSample(painter, static_cast<LegendRow>(row), middle);
+        paintLegendSymbol(painter, static_cast<LegendRow>(row), middle);
         painter.setFont(font);
         painter.setPen(theme().text);
         const int left = scaled(kLegendSampleWidth) + 10;

@@ -67,7 +67,7 @@ SpaceTimeSidePanel::SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, Q
     outer->setContentsMargins(0, 0, 0, 0);
     outer->addWidget(scroll);
     connect(m_lastSuspicionButton, &QPushButton::clicked, this,
-            &SpaceTimeSidePanel::lastSuspicionRequested);
+            &SpaceTimeSidePanel::goToLastSuspicionRequested);
     connect(m_list, &QListWidget::currentRowChanged, this, [this](int row) {
         m_chart.setCurrentArrow(row < 0 ? -1 : m_eventRows[static_cast<std::size_t>(row)].arrow);
     });
@@ -157,7 +157,7 @@ void SpaceTimeSidePanel::onTraceLayoutChanged() {
 }
 
 void SpaceTimeSidePanel::onFrame() {
-    m_suspicionChart->setNow(m_model.frame().now);
+    m_suspicionChart->setCurrentTime(m_model.frame().now);
     const auto suspicion = lastSuspicionTime();
     m_lastSuspicionButton->setVisible(
         suspicion && (*suspicion < m_chart.windowStart() ||

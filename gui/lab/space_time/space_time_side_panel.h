@@ -36,7 +36,7 @@ public:
 
 Q_SIGNALS:
     /// Emitted when the user asks to jump to the last suspicion.
-    void lastSuspicionRequested();
+    void goToLastSuspicionRequested();
 
 private:
     /// One row of the event list.

@@ -54,13 +54,13 @@ SpaceTimeView::SpaceTimeView(LabModel& model, QWidget* parent) : QWidget(parent)
     left->setSpacing(0);
     left->addWidget(m_chart, 1);
     left->addWidget(m_status);
-    auto* row = makeRow(content);
+    auto* row = makeRowLayout(content);
     row->addLayout(left, 1);
     row->addWidget(m_side);
     m_stack = new QStackedWidget(this);
     m_stack->addWidget(content);
     m_stack->addWidget(makeEmptyState());
-    auto* column = makeColumn(this);
+    auto* column = makeColumnLayout(this);
     column->addWidget(makeToolBar());
     column->addWidget(m_stack, 1);
     m_requestTimer.setSingleShot(true);
@@ -69,10 +69,11 @@ SpaceTimeView::SpaceTimeView(LabModel& model, QWidget* parent) : QWidget(parent)
     connect(&model, &LabModel::nodesChanged, this, &SpaceTimeView::populateSubjects);
     connect(&model, &LabModel::selectionChanged, this, &SpaceTimeView::onSelectionChanged);
     connect(m_chart, &SpaceTimeChart::windowRequested, this, &SpaceTimeView::onWindowRequested);
-    connect(m_chart, &SpaceTimeChart::currentTimeRequested, this, &SpaceTimeView::goToCurrentTime);
+    connect(m_chart, &SpaceTimeChart::goToCurrentTimeRequested, this,
+            &SpaceTimeView::goToCurrentTime);
     connect(m_chart, &SpaceTimeChart::traceLayoutChanged, this,
             &SpaceTimeView::onTraceLayoutChanged);
-    connect(m_side, &SpaceTimeSidePanel::lastSuspicionRequested, this,
+    connect(m_side, &SpaceTimeSidePanel::goToLastSuspicionRequested, this,
             &SpaceTimeView::goToLastSuspicion);
     onLanguageChange(*this, [this] { retranslate(); });
     populateSubjects();
@@ -106,10 +107,11 @@ QWidget* SpaceTimeView::makeToolBar() {
     row->addSpacing(4);
     auto* filter = new SpaceTimeFilter(bar);
     row->addWidget(filter);
-    connect(filter, &SpaceTimeFilter::visibilityChanged, m_chart, &SpaceTimeChart::setStyleVisible);
+    connect(filter, &SpaceTimeFilter::visibilityChanged, m_chart,
+            &SpaceTimeChart::setMessageStyleVisible);
     row->addStretch(1);
-    connect(m_subjects, &QComboBox::activated, this, &SpaceTimeView::chooseSubject);
-    connect(m_windows, &QComboBox::activated, this, &SpaceTimeView::chooseWindow);
+    connect(m_subjects, &QComboBox::activated, this, &SpaceTimeView::onSubjectSelected);
+    connect(m_windows, &QComboBox::activated, this, &SpaceTimeView::onWindowDurationSelected);
     connect(m_present, &QToolButton::clicked, this, &SpaceTimeView::goToCurrentTime);
     connect(m_lanes, &QComboBox::activated, m_chart,
             [this](int choice) { m_chart->setLaneFilter(static_cast<LaneFilter>(choice)); });
@@ -161,11 +163,11 @@ void SpaceTimeView::onSelectionChanged() {
     m_subjects->setCurrentIndex(m_subjects->findData(m_subject));
 }
 
-void SpaceTimeView::chooseSubject(int row) {
+void SpaceTimeView::onSubjectSelected(int row) {
     m_model.select({m_subjects->itemData(row).toUInt()});
 }
 
-void SpaceTimeView::chooseWindow(int row) {
+void SpaceTimeView::onWindowDurationSelected(int row) {
     const base::Instant middle = windowStart() + m_width / 2;
     m_width = secondsToDuration(m_windows->itemData(row).toDouble());
     m_from = middle.time_since_epoch() < m_width / 2 ? base::Instant{} : middle - m_width / 2;

@@ -41,8 +41,8 @@ private:
     QWidget* makeToolBar();
     QWidget* makeEmptyState();
     void populateSubjects();
-    void chooseSubject(int row);
-    void chooseWindow(int row);
+    void onSubjectSelected(int row);
+    void onWindowDurationSelected(int row);
     void onFrame();
     void onSelectionChanged();
     void onWindowRequested(base::Instant from, base::Duration width);

@@ -46,7 +46,7 @@ void SuspicionChart::setCounts(std::vector<SuspicionCount> counts, base::Instant
     update();
 }
 
-void SuspicionChart::setNow(base::Instant now) {
+void SuspicionChart::setCurrentTime(base::Instant now) {
     if (m_now != now) {
         m_now = now;
         update();

@@ -16,7 +16,7 @@ public:
     /// Sets the counts and the time window. The data ends at `until`, which may be before `to`.
     void setCounts(std::vector<SuspicionCount> counts, base::Instant from, base::Instant to,
                    base::Instant until);
-    void setNow(base::Instant now);
+    void setCurrentTime(base::Instant now);
     /// Returns the highest suspect or dead count in the window.
     int peakCount() const;
 

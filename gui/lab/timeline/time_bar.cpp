@@ -70,13 +70,14 @@ void TimeBar::makePlaybackControls() {
         m_unit->addItem(QString(), static_cast<int>(each));
     }
     m_slider = new TimeSlider(m_model, this);
-    connect(m_back, &QToolButton::clicked, this, [this] { m_requests.stepBack(unit()); });
+    connect(m_back, &QToolButton::clicked, this, [this] { m_requests.stepBack(stepUnit()); });
     connect(m_run, &QPushButton::clicked, this, [this] { m_requests.toggleRunning(); });
-    connect(m_forward, &QToolButton::clicked, this, [this] { m_requests.stepForward(unit()); });
-    connect(m_unit, &QComboBox::currentIndexChanged, this, [this] { m_slider->setUnit(unit()); });
+    connect(m_forward, &QToolButton::clicked, this, [this] { m_requests.stepForward(stepUnit()); });
+    connect(m_unit, &QComboBox::currentIndexChanged, this,
+            [this] { m_slider->setUnit(stepUnit()); });
 }
 
-TimeRequests::Unit TimeBar::unit() const {
+TimeRequests::Unit TimeBar::stepUnit() const {
     return static_cast<TimeRequests::Unit>(m_unit->currentData().toInt());
 }
 

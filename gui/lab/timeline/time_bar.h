@@ -45,7 +45,7 @@ private:
     void showSpeed();
     void showBranches();
     void updateEnabledState();
-    TimeRequests::Unit unit() const;
+    TimeRequests::Unit stepUnit() const;
     /// Describes the action that the next undo would revert. Returns an empty string if there is
     /// none.
     QString lastActionText() const;

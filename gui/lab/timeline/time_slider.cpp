@@ -36,7 +36,7 @@ constexpr double kTickSpacing = 64;
 constexpr double kHandleRadius = 6.5;
 constexpr std::size_t kMaxToolTipMarks = 6;
 
-void paintMarkKind(QPainter& painter, const QRectF& rect, sim::TimelineMarkKind kind) {
+void paintMarkGlyph(QPainter& painter, const QRectF& rect, sim::TimelineMarkKind kind) {
     switch (kind) {
         case sim::TimelineMarkKind::Started:
             return paintGlyph(painter, rect, Glyph::Alive);
@@ -177,7 +177,7 @@ void TimeSlider::paintMarks(QPainter& painter) const {
     for (std::size_t i = 0; i < m_clusters.size(); ++i) {
         const MarkCluster& cluster = m_clusters[i];
         const QRectF box(cluster.x - size / 2, scaled(1) * kMarkY - size / 2, size, size);
-        paintMarkKind(painter, box, cluster.mark.kind);
+        paintMarkGlyph(painter, box, cluster.mark.kind);
         const double next = i + 1 < m_clusters.size() ? m_clusters[i + 1].x - size / 2
                                                       : static_cast<double>(width());
         const QString count = QStringLiteral("%1").arg(cluster.count);

@@ -24,7 +24,7 @@ public:
     /// Sets the step unit for the arrow keys.
     void setUnit(TimeRequests::Unit unit) { m_unit = unit; }
     const TimeScale& scale() const { return m_scale; }
-    const std::vector<MarkCluster>& clusters() const { return m_clusters; }
+    const std::vector<MarkCluster>& markClusters() const { return m_clusters; }
     LabModel& model() const { return m_model; }
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;

@@ -74,8 +74,9 @@ QString translatePhrase(const base::Phrase& phrase) {
         const auto number = static_cast<std::size_t>(pattern.at(at + 1).digitValue());
         if (number < arguments.size()) {
             const base::Argument& argument = arguments[number];
-            appendWithCjkSpacing(text, argument.nested.empty() ? TextFormat::text(argument.text)
-                                                               : translatePhrase(argument.nested));
+            appendWithCjkSpacing(text, argument.nested.empty()
+                                           ? TextFormat::escapeForDisplay(argument.text)
+                                           : translatePhrase(argument.nested));
         }
         done = at + 3;
     }
@@ -100,7 +101,7 @@ QString translateCapitalized(const base::Phrase& phrase) {
 }
 
 QString englishText(const base::Phrase& phrase) {
-    return TextFormat::text(phrase.english());
+    return TextFormat::escapeForDisplay(phrase.english());
 }
 
 QStringList englishText(const std::vector<base::Phrase>& lines) {

@@ -164,7 +164,7 @@ QString TextFormat::metadata(base::BytesView meta, int maxChars) {
     return preview(apps::displayableMeta(meta), maxChars);
 }
 
-QString TextFormat::text(const std::string& raw) {
+QString TextFormat::escapeForDisplay(const std::string& raw) {
     std::string visible;
     for (std::size_t at = 0; at <= raw.size();) {
         const std::size_t end = std::min(raw.find('\n', at), raw.size());
@@ -255,7 +255,7 @@ QString TextFormat::tags(const apps::Tags& tags) {
         if (!line.isEmpty()) {
             line += QLatin1Char(' ');
         }
-        line += text(key) + QLatin1Char('=') + text(value);
+        line += escapeForDisplay(key) + QLatin1Char('=') + escapeForDisplay(value);
     }
     return line;
 }

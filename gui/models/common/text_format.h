@@ -63,10 +63,10 @@ public:
 
     /// Converts untrusted text for display. Invalid UTF-8 and invisible characters are escaped, as
     /// in "\xff". Line breaks are preserved.
-    static QString text(const std::string& raw);
+    static QString escapeForDisplay(const std::string& raw);
     /// Deleted to prevent translatable engine messages from being displayed untranslated. Use
     /// translatePhrase() for them.
-    static QString text(const base::LocalizedText& localized) = delete;
+    static QString escapeForDisplay(const base::LocalizedText& localized) = delete;
     /// Returns the display name of a node, with unprintable bytes escaped as in "\xff". Different
     /// node names always have different display names, so the GUI also uses the display name as a
     /// lookup key.

@@ -169,7 +169,7 @@ bool ConnectivityModel::updateAvailability(const WallClock& clock,
         if (member.history()->currentAbsence || ended) {
             nodeInfo.downSince = clock.toWallTime(member.history()->currentAbsence
                                                       ? member.history()->currentAbsence->from
-                                                      : member.since());
+                                                      : member.verdictSince());
         }
         if (status.connectionLostSince) {
             nodeInfo.failuresValidFrom = std::numeric_limits<qint64>::max();
@@ -302,7 +302,7 @@ void ConnectivityModel::updateAnomaly(std::uint32_t from, std::uint32_t to) {
         m_anomalyByPair.erase(before);
     }
     const auto findCurrent = [this](std::uint32_t one, std::uint32_t other) {
-        const LinkMeasurement* link = find(one, other);
+        const LinkMeasurement* link = findLink(one, other);
         return link && freshness(one, other, *link) == LinkFreshness::Current ? link : nullptr;
     };
     const LinkMeasurement* forward = findCurrent(from, to);
@@ -331,12 +331,12 @@ bool LinkAnomaly::operator<(const LinkAnomaly& other) const {
     return std::tie(kind, from, to) < std::tie(other.kind, other.from, other.to);
 }
 
-const LinkMeasurement* ConnectivityModel::find(std::uint32_t from, std::uint32_t to) const {
+const LinkMeasurement* ConnectivityModel::findLink(std::uint32_t from, std::uint32_t to) const {
     const auto found = m_links.find(pairKey(from, to));
     return found == m_links.end() ? nullptr : &found->second;
 }
 
-QString ConnectivityModel::name(int at) const {
+QString ConnectivityModel::nodeNameAt(int at) const {
     return TextFormat::nodeName(m_names[m_order[static_cast<std::size_t>(at)]]);
 }
 
@@ -350,7 +350,7 @@ int ConnectivityModel::indexOf(const QString& name) const {
 }
 
 const LinkMeasurement* ConnectivityModel::link(int from, int to) const {
-    return find(m_order[static_cast<std::size_t>(from)], m_order[static_cast<std::size_t>(to)]);
+    return findLink(m_order[static_cast<std::size_t>(from)], m_order[static_cast<std::size_t>(to)]);
 }
 
 int ConnectivityModel::heatLevel(double rttMs) const {
@@ -366,9 +366,9 @@ ExportTable ConnectivityModel::exportRows(const QList<int>& from) const {
     };
     std::vector<Pair> pairs;
     for (const int row : from) {
-        for (int to = 0; to < count(); ++to) {
+        for (int to = 0; to < nodeCount(); ++to) {
             if (const LinkMeasurement* measured = link(row, to)) {
-                pairs.push_back({name(row), name(to), *measured});
+                pairs.push_back({nodeNameAt(row), nodeNameAt(to), *measured});
             }
         }
     }

@@ -68,10 +68,10 @@ public:
     void abortMeasurement();
     bool isMeasuring() const { return m_commandId.has_value(); }
     /// Returns the reason why the last measurement failed as a whole, or an empty phrase.
-    const base::Phrase& failure() const { return m_failure; }
+    const base::Phrase& failureReason() const { return m_failure; }
 
-    int count() const { return static_cast<int>(m_order.size()); }
-    QString name(int at) const;
+    int nodeCount() const { return static_cast<int>(m_order.size()); }
+    QString nodeNameAt(int at) const;
     int indexOf(const QString& name) const;
     /// Returns null if the pair has not been measured.
     const LinkMeasurement* link(int from, int to) const;
@@ -114,7 +114,7 @@ private:
                             const LinkMeasurement& link) const;
     void updateAnomaly(std::uint32_t from, std::uint32_t to);
     void rebuildDisplayData();
-    const LinkMeasurement* find(std::uint32_t from, std::uint32_t to) const;
+    const LinkMeasurement* findLink(std::uint32_t from, std::uint32_t to) const;
 
     std::vector<std::string> m_names;
     std::unordered_map<std::string, std::uint32_t> m_ids;

@@ -97,7 +97,7 @@ QVariant makeNumberCell(std::optional<double> value) {
 QVariant makePrintableCell(base::BytesView bytes) {
     return bytes.empty() || !base::isPrintableUtf8(bytes)
                ? QVariant()
-               : TextFormat::text(std::string(base::asText(bytes)));
+               : TextFormat::escapeForDisplay(std::string(base::asText(bytes)));
 }
 
 QVariant makeHexCell(base::BytesView bytes) {

@@ -63,16 +63,16 @@ NodeField makeCountField(const char* name, std::uint32_t diagnosis::NodeEvaluati
 /// members`.
 NodeField makeRoleField(const char* name, std::string apps::MemberRole::*part) {
     return {name, [part](const NodeExportRow& node) {
-                return node.memberStatus
-                           ? makeTextCell(TextFormat::text((*node.memberStatus->role()).*part))
-                           : QVariant();
+                return node.memberStatus ? makeTextCell(TextFormat::escapeForDisplay(
+                                               (*node.memberStatus->role()).*part))
+                                         : QVariant();
             }};
 }
 
 QVariant makeTagsCell(const apps::Tags& tags) {
     QVariantMap plain;
     for (const auto& [key, value] : tags) {
-        plain.insert(TextFormat::text(key), TextFormat::text(value));
+        plain.insert(TextFormat::escapeForDisplay(key), TextFormat::escapeForDisplay(value));
     }
     return plain.isEmpty() ? QVariant() : plain;
 }

@@ -218,7 +218,7 @@ private:
         }
         for (const TextField& field : kTextFields) {
             if (token.field == QLatin1String(field.name)) {
-                return requireValid(token, makeTextTerm(token, field.read));
+                return requireSupportedOperator(token, makeTextTerm(token, field.read));
             }
         }
         return fail(FilterText::tr("Unknown field “%1”. Valid fields: %2")
@@ -227,7 +227,7 @@ private:
 
     Predicate parseState(const FilterToken& token) {
         if (token.comparison != QLatin1String(":") && token.comparison != QLatin1String("=")) {
-            return requireValid(token, {});
+            return requireSupportedOperator(token, {});
         }
         // State names are never translated, so that filters can be shared between users.
         for (const MemberState state : kMemberStates) {
@@ -248,11 +248,11 @@ private:
 
     Predicate parseTag(const FilterToken& token) {
         const QString key = token.field.mid(4);
-        return requireValid(
+        return requireSupportedOperator(
             token, makeTextTerm(token, [key](const NodeRecord& record) {
                 for (const auto& [name, value] : record.tags) {
-                    if (TextFormat::text(name).compare(key, Qt::CaseInsensitive) == 0) {
-                        return TextFormat::text(value);
+                    if (TextFormat::escapeForDisplay(name).compare(key, Qt::CaseInsensitive) == 0) {
+                        return TextFormat::escapeForDisplay(value);
                     }
                 }
                 return QString();
@@ -269,7 +269,8 @@ private:
             const QString error = message.arg(token.field, QLatin1String(field.example));
             return isIncompleteValue(token) ? failExpectingMoreInput(error) : fail(error);
         }
-        return requireValid(token, makeNumberTerm(token.comparison, *value, field.read));
+        return requireSupportedOperator(token,
+                                        makeNumberTerm(token.comparison, *value, field.read));
     }
 
     /// Returns true if more typing could make the value valid: it is empty or a prefix of a
@@ -303,7 +304,7 @@ private:
         const bool isSubstring = token.comparison == QLatin1String("~");
         if (!isSubstring && token.comparison != QLatin1String(":") &&
             token.comparison != QLatin1String("=")) {
-            return requireValid(token, {});
+            return requireSupportedOperator(token, {});
         }
         return [=](const NodeRecord& record, qint64) {
             return std::any_of(record.suspectedBy.begin(), record.suspectedBy.end(),
@@ -315,7 +316,7 @@ private:
         };
     }
 
-    Predicate requireValid(const FilterToken& token, const Predicate& predicate) {
+    Predicate requireSupportedOperator(const FilterToken& token, const Predicate& predicate) {
         return predicate ? predicate
                          : fail(FilterText::tr("Field “%1” does not support the “%2” operator")
                                     .arg(token.field, token.comparison));

@@ -104,7 +104,7 @@ bool LabMemberViews::isObserver(const sim::LabFrame& frame, const sim::LabNode& 
     return true;
 }
 
-LabMemberViews::Selection LabMemberViews::selectNodes(const sim::LabFrame& frame) const {
+LabMemberViews::SelectedHosts LabMemberViews::selectNodes(const sim::LabFrame& frame) const {
     const bool all = frame.nodes.size() <= kMaxNodes;
     std::vector<bool> dissents(frame.nodes.size() + 1, false);
     std::vector<bool> disputed(frame.nodes.size() + 1, false);
@@ -114,7 +114,7 @@ LabMemberViews::Selection LabMemberViews::selectNodes(const sim::LabFrame& frame
             disputed[entry.subject] = true;
         }
     }
-    Selection selection;
+    SelectedHosts selection;
     std::vector<HostId> agreeing;
     for (const sim::LabNode& node : frame.nodes) {
         if (isObserver(frame, node)) {
@@ -131,7 +131,7 @@ LabMemberViews::Selection LabMemberViews::selectNodes(const sim::LabFrame& frame
     return selection;
 }
 
-void LabMemberViews::resetIfNeeded(const sim::LabFrame& frame, const Selection& selection) {
+void LabMemberViews::discardStaleViews(const sim::LabFrame& frame, const SelectedHosts& selection) {
     const bool observerRemoved =
         !std::includes(selection.observers.begin(), selection.observers.end(), m_observers.begin(),
                        m_observers.end());
@@ -159,7 +159,7 @@ void LabMemberViews::updateIdentities(const sim::LabFrame& frame) {
     }
 }
 
-void LabMemberViews::updateViews(const sim::LabFrame& frame, const Selection& selection) {
+void LabMemberViews::updateViews(const sim::LabFrame& frame, const SelectedHosts& selection) {
     const std::vector<sim::LabReportedState> states = sortStatesByObserver(frame);
     // Member lists must be sorted by name.
     std::vector<std::pair<wire::IdentityRef, HostId>> records;
@@ -193,7 +193,7 @@ void LabMemberViews::updateViews(const sim::LabFrame& frame, const Selection& se
 }
 
 diagnosis::ClusterStatusRef LabMemberViews::buildStatus(const sim::LabFrame& frame,
-                                                        const Selection& selection) const {
+                                                        const SelectedHosts& selection) const {
     auto status = std::make_shared<diagnosis::ClusterStatus>();
     status->at = frame.now;
     status->matrix = m_matrix;
@@ -228,8 +228,8 @@ diagnosis::ClusterStatusRef LabMemberViews::buildStatus(const sim::LabFrame& fra
 
 std::shared_ptr<const MemberViewsSnapshot> LabMemberViews::buildSnapshot(
     const sim::LabFrame& frame, std::chrono::system_clock::time_point wall) {
-    const Selection selection = selectNodes(frame);
-    resetIfNeeded(frame, selection);
+    const SelectedHosts selection = selectNodes(frame);
+    discardStaleViews(frame, selection);
     updateIdentities(frame);
     updateViews(frame, selection);
     const auto now = std::chrono::duration_cast<std::chrono::milliseconds>(wall.time_since_epoch());

@@ -28,15 +28,15 @@ public:
     static bool isObserver(const sim::LabFrame& frame, const sim::LabNode& node);
 
 private:
-    struct Selection {
+    struct SelectedHosts {
         std::vector<sim::HostId> observers;
         std::vector<sim::HostId> observed;
     };
-    Selection selectNodes(const sim::LabFrame& frame) const;
+    SelectedHosts selectNodes(const sim::LabFrame& frame) const;
     /// Discards the stored member lists if they no longer apply: the simulation was rewound or
     /// switched to another timeline branch, or one of the observers was removed.
-    void resetIfNeeded(const sim::LabFrame& frame, const Selection& selection);
-    void updateViews(const sim::LabFrame& frame, const Selection& selection);
+    void discardStaleViews(const sim::LabFrame& frame, const SelectedHosts& selection);
+    void updateViews(const sim::LabFrame& frame, const SelectedHosts& selection);
     /// Caches one identity object per host. The objects are reused until a node is added or
     /// changes, because member lists that share these objects are faster to compare.
     void updateIdentities(const sim::LabFrame& frame);
@@ -47,7 +47,7 @@ private:
     std::shared_ptr<const std::vector<sim::LabIdentity>> m_identities;
     std::vector<wire::IdentityRef> m_records;
     diagnosis::ClusterStatusRef buildStatus(const sim::LabFrame& frame,
-                                            const Selection& selection) const;
+                                            const SelectedHosts& selection) const;
 
     diagnosis::ViewMatrix m_matrix;
     std::vector<sim::HostId> m_observers;

@@ -40,10 +40,10 @@ public:
         : m_trace(trace), m_filter(filter) {}
 
     TraceLayout build() {
-        scanStates();
-        scanMessages();
+        collectStateActivity();
+        collectMessageActivity();
         chooseLanes();
-        fillLanes();
+        buildLaneSpans();
         buildArrows();
         buildAnnotations();
         countSuspicions();
@@ -55,7 +55,7 @@ private:
     sim::HostId subject() const { return m_trace.window.subject; }
     base::Instant startTime() const { return m_trace.window.from; }
 
-    void scanStates() {
+    void collectStateActivity() {
         std::map<sim::HostId, std::optional<swim::State>> before;
         for (const sim::TraceStateChange& report : m_trace.stateChanges) {
             HostActivity& activity = m_activity[report.observer];
@@ -78,7 +78,7 @@ private:
         }
     }
 
-    void scanMessages() {
+    void collectMessageActivity() {
         for (const sim::TraceMessage& message : m_trace.messages) {
             if (message.arrival && !message.lost) {
                 m_delays.push_back(*message.arrival - message.sent);
@@ -145,7 +145,7 @@ private:
         return found == m_laneByHost.end() ? -1 : found->second;
     }
 
-    void fillLanes() {
+    void buildLaneSpans() {
         const base::Instant until = m_trace.until;
         for (const sim::TraceStateChange& report : m_trace.stateChanges) {
             if (const int lane = laneIndex(report.observer); lane >= 0) {
@@ -276,20 +276,23 @@ private:
             const int lane = laneIndex(report.observer);
             if (report.observer == subject()) {
                 if (report.state && ownIncarnation && report.incarnation > *ownIncarnation) {
-                    annotate(TraceAnnotation::Kind::Refutes, lane, report.at, report.incarnation);
+                    addAnnotation(TraceAnnotation::Kind::Refutes, lane, report.at,
+                                  report.incarnation);
                 }
                 ownIncarnation = report.state ? std::optional(report.incarnation) : ownIncarnation;
             } else if (isNotAlive(report.state) && report.at > startTime() &&
                        annotated.insert(*report.state).second) {
-                annotate(*report.state == swim::State::Suspect ? TraceAnnotation::Kind::Suspects
-                         : *report.state == swim::State::Dead  ? TraceAnnotation::Kind::Dies
-                                                               : TraceAnnotation::Kind::Leaves,
-                         lane, report.at, 0);
+                addAnnotation(*report.state == swim::State::Suspect
+                                  ? TraceAnnotation::Kind::Suspects
+                              : *report.state == swim::State::Dead ? TraceAnnotation::Kind::Dies
+                                                                   : TraceAnnotation::Kind::Leaves,
+                              lane, report.at, 0);
             }
         }
     }
 
-    void annotate(TraceAnnotation::Kind kind, int lane, base::Instant at, std::uint32_t number) {
+    void addAnnotation(TraceAnnotation::Kind kind, int lane, base::Instant at,
+                       std::uint32_t number) {
         m_layout.annotations.push_back({kind, lane, at, number, {}, 0});
     }
 

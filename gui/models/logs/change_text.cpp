@@ -81,7 +81,7 @@ EventLogModel::Severity toLogSeverity(diagnosis::Severity severity) {
     return EventLogModel::Info;
 }
 
-bool isFinding(ChangeKind kind) {
+bool isFindingOrConnectionChange(ChangeKind kind) {
     return kind == ChangeKind::FindingBegan || kind == ChangeKind::FindingEnded ||
            kind == ChangeKind::ConnectionLost || kind == ChangeKind::ConnectionRestored;
 }
@@ -106,7 +106,8 @@ EventLine makeChangeLine(const events::EventRecord& report, const diagnosis::Cha
     line.source = ChangeText::tr("diagnosis", "event source: derived from all member views");
     line.severity = toLogSeverity(change.severity);
     line.state = resultingState(change.kind);
-    line.group = isFinding(change.kind) ? EventLogModel::Findings : EventLogModel::Members;
+    line.group =
+        isFindingOrConnectionChange(change.kind) ? EventLogModel::Findings : EventLogModel::Members;
     return line;
 }
 

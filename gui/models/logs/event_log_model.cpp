@@ -69,7 +69,7 @@ std::vector<ExportField<EventLine>> eventFields(bool simulated) {
 EventLogModel::EventLogModel(QObject* parent) : QAbstractTableModel(parent) {
     m_log = std::make_unique<FilteredLog<EventLine>>(
         static_cast<std::size_t>(kMaxRows), kMaxBytes,
-        FilteredLog<EventLine>::Hooks{
+        FilteredLog<EventLine>::RowChangeCallbacks{
             [this](int first, int last) { beginInsertRows({}, first, last); },
             [this] { endInsertRows(); },
             [this](int first, int last) { beginRemoveRows({}, first, last); },
@@ -105,7 +105,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
         case GroupRole:
             return line.group;
         case NumberRole:
-            return QVariant::fromValue<quint64>(m_log->numberAt(index.row()));
+            return QVariant::fromValue<quint64>(m_log->lineNumberAt(index.row()));
         case Qt::ToolTipRole:
             return TextFormat::toolTip(index.column() == Node   ? line.node
                                        : index.column() != Time ? line.detail
@@ -241,13 +241,13 @@ bool EventLogModel::mergeRepeatedLine(EventLine& line, std::vector<EventLine>& b
         line.convertToOverflowLine();
         found = m_repeatGroups.find({line.source, line.detail});
     }
-    const RepeatGroup first{m_log->nextNumber(batch.size()), line.at, batch.size()};
+    const RepeatGroup first{m_log->nextLineNumber(batch.size()), line.at, batch.size()};
     if (found == m_repeatGroups.end()) {
         m_repeatGroups[{line.source, line.detail}] = first;
         return false;
     }
     const auto [number, since, batchIndex] = found->second;
-    const bool isInBatch = number >= m_log->nextNumber();
+    const bool isInBatch = number >= m_log->nextLineNumber();
     EventLine* earlier = isInBatch ? &batch[batchIndex] : m_log->find(number);
     if (earlier == nullptr) {
         found->second = first;

@@ -50,16 +50,16 @@ std::shared_ptr<const events::EventRecord> makeTrimmedCopy(events::EventRecord r
     return std::make_shared<const events::EventRecord>(std::move(report));
 }
 
-QString text(const std::string& raw) {
-    return TextFormat::text(raw);
+QString escapeForDisplay(const std::string& raw) {
+    return TextFormat::escapeForDisplay(raw);
 }
 
 QString displayName(std::string_view raw) {
     return TextFormat::nodeName(raw);
 }
 
-QString text(const base::Endpoint& endpoint) {
-    return TextFormat::text(endpoint.toString());
+QString escapeForDisplay(const base::Endpoint& endpoint) {
+    return TextFormat::escapeForDisplay(endpoint.toString());
 }
 
 /// Builds the log line for an event. Event types without a handle() overload produce no line. Kept
@@ -122,7 +122,7 @@ private:
         }
         m_line.isMergeable = true;
         return setLine(tr("poll failed"), displayName(event.name), Log::Warning,
-                       text(event.address), translatePhrase(event.reason));
+                       escapeForDisplay(event.address), translatePhrase(event.reason));
     }
     bool handle(const poller::GossipReceived& event) {
         if (!event.isFirst) {
@@ -156,38 +156,38 @@ private:
     }
 
     bool handle(const swim::NodeJoined& event) {
-        return setMemberLine(
-            event.member, tr("join"), Log::Info, localSource(),
-            tr("%1 is alive at %2 (incarnation %3)")
-                .arg(displayName(event.member.name()), text(event.member.identity->address()),
-                     TextFormat::number(event.member.incarnation)));
+        return setMemberLine(event.member, tr("join"), Log::Info, localSourceLabel(),
+                             tr("%1 is alive at %2 (incarnation %3)")
+                                 .arg(displayName(event.member.name()),
+                                      escapeForDisplay(event.member.identity->address()),
+                                      TextFormat::number(event.member.incarnation)));
     }
     bool handle(const swim::NodeSuspected& event) {
         return setMemberLine(
-            event.member, tr("suspect"), Log::Warning, gossipSource(event.from),
+            event.member, tr("suspect"), Log::Warning, gossipSourceLabel(event.from),
             tr("Suspected by %1; will be declared dead in %2 unless refuted")
                 .arg(displayName(event.from), formatTimeRemaining(event.deadline)));
     }
     bool handle(const swim::SuspicionConfirmed& event) {
         return setMemberLine(
-            event.member, tr("confirm"), Log::Notice, gossipSource(event.from),
+            event.member, tr("confirm"), Log::Notice, gossipSourceLabel(event.from),
             tr("Suspicion confirmed by %1 (confirmation %2); times out in %3")
                 .arg(displayName(event.from), TextFormat::number(event.confirmations),
                      formatTimeRemaining(event.deadline)));
     }
     bool handle(const swim::NodeRefuted& event) {
-        return setMemberLine(event.member, tr("refute"), Log::Notice, localSource(),
+        return setMemberLine(event.member, tr("refute"), Log::Notice, localSourceLabel(),
                              tr("Refuted the suspicion with incarnation %1")
                                  .arg(TextFormat::number(event.member.incarnation)));
     }
     bool handle(const swim::NodeDied& event) {
-        return setMemberLine(event.member, tr("dead"), Log::Warning, gossipSource(event.from),
+        return setMemberLine(event.member, tr("dead"), Log::Warning, gossipSourceLabel(event.from),
                              event.from.empty()
                                  ? tr("Declared dead")
                                  : tr("Declared dead by %1").arg(displayName(event.from)));
     }
     bool handle(const swim::NodeLeft& event) {
-        return setMemberLine(event.member, tr("leave"), Log::Info, localSource(),
+        return setMemberLine(event.member, tr("leave"), Log::Info, localSourceLabel(),
                              tr("Left gracefully"));
     }
     bool handle(const swim::NodeUpdated& event) {
@@ -196,26 +196,27 @@ private:
             tags.empty() ? TextFormat::metadata(event.member.identity->meta(), kEventPreviewChars)
                          : TextFormat::tags(tags);
         setMemberLine(
-            event.member, tr("update"), Log::Info, localSource(),
+            event.member, tr("update"), Log::Info, localSourceLabel(),
             metaText.isEmpty() ? tr("Metadata removed") : tr("Metadata updated: %1").arg(metaText));
         m_line.state.reset();
         return true;
     }
-    bool handle(const swim::Conflict& event) {
-        setMemberLine(event.existing, tr("conflict"), Log::Error, localSource(),
+    bool handle(const swim::NodeNameConflict& event) {
+        setMemberLine(event.existing, tr("conflict"), Log::Error, localSourceLabel(),
                       tr("Name conflict: claimed by %1 but already in use at %2")
-                          .arg(text(event.other), text(event.existing.identity->address())));
+                          .arg(escapeForDisplay(event.other),
+                               escapeForDisplay(event.existing.identity->address())));
         m_line.state.reset();
         return true;
     }
     bool handle(const swim::NodeReaped& event) {
-        return setLine(tr("reap"), displayName(event.name), Log::Info, localSource(),
+        return setLine(tr("reap"), displayName(event.name), Log::Info, localSourceLabel(),
                        tr("Reaped from the local node's member list"));
     }
     bool handle(const swim::SelfRefuted& event) {
         if (event.incarnation == 0) {
             return setLine(
-                tr("suspected"), m_reporter, Log::Error, gossipSource(event.suspectedBy),
+                tr("suspected"), m_reporter, Log::Error, gossipSourceLabel(event.suspectedBy),
                 event.suspectedBy.empty()
                     ? tr("Cannot refute: an entry for the local node has the maximum incarnation, "
                          "so peers will ignore the local node's updates")
@@ -224,7 +225,7 @@ private:
                           .arg(displayName(event.suspectedBy)));
         }
         return setLine(
-            tr("suspected"), m_reporter, Log::Notice, gossipSource(event.suspectedBy),
+            tr("suspected"), m_reporter, Log::Notice, gossipSourceLabel(event.suspectedBy),
             event.suspectedBy.empty()
                 ? tr("The local node refuted an incorrect report of its state (new incarnation: "
                      "%1)")
@@ -234,13 +235,13 @@ private:
     }
     bool handle(const swim::NameTaken& event) {
         if (event.holder == base::Endpoint{}) {
-            return setLine(tr("conflict"), m_reporter, Log::Notice, localSource(),
+            return setLine(tr("conflict"), m_reporter, Log::Notice, localSourceLabel(),
                            tr("Name conflict resolved"));
         }
-        return setLine(tr("conflict"), m_reporter, Log::Error, localSource(),
+        return setLine(tr("conflict"), m_reporter, Log::Error, localSourceLabel(),
                        tr("Peers still list the local node's name at %1. The join cannot complete "
                           "until that entry is reaped.")
-                           .arg(text(event.holder)));
+                           .arg(escapeForDisplay(event.holder)));
     }
     bool handle(const swim::ProbeFailed& event) {
         const QString detail =
@@ -257,11 +258,12 @@ private:
                        tr("Responded only to the TCP fallback ping; UDP may be blocked"));
     }
     bool handle(const swim::HealthChanged& event) {
-        return setLine(
-            tr("health"), m_reporter, event.score == 0 ? Log::Info : Log::Notice, localSource(),
-            event.score == 0 ? tr("Local health score is 0 (healthy)")
-                             : tr("Local health score is %1 (degraded); probing is less frequent")
-                                   .arg(TextFormat::number(event.score)));
+        return setLine(tr("health"), m_reporter, event.score == 0 ? Log::Info : Log::Notice,
+                       localSourceLabel(),
+                       event.score == 0
+                           ? tr("Local health score is 0 (healthy)")
+                           : tr("Local health score is %1 (degraded); probing is less frequent")
+                                 .arg(TextFormat::number(event.score)));
     }
     bool handle(const swim::PushPullDone& event) {
         // Do not log an incoming push/pull that lists no nodes. It comes from a client that only
@@ -274,12 +276,12 @@ private:
                                         nullptr, static_cast<int>(event.nodes))
                                    : tr("Push/pull with %1 completed (%n node(s) received)",
                                         nullptr, static_cast<int>(event.nodes));
-        return setLine(tr("push/pull"), {}, Log::Info, text(event.peer),
-                       detail.arg(text(event.peer)));
+        return setLine(tr("push/pull"), {}, Log::Info, escapeForDisplay(event.peer),
+                       detail.arg(escapeForDisplay(event.peer)));
     }
-    bool handle(const swim::Rejected& event) {
+    bool handle(const swim::PeerInputRejected& event) {
         m_line.isMergeable = true;
-        return setLine(tr("rejected"), {}, Log::Warning, text(event.from),
+        return setLine(tr("rejected"), {}, Log::Warning, escapeForDisplay(event.from),
                        translatePhrase(event.reason));
     }
     bool handle(const swim::CommandResult& event) {
@@ -289,8 +291,9 @@ private:
     }
 
     bool handle(const apps::AppMessage& event) {
-        const QString sender = event.sender.empty() ? text(event.from) : displayName(event.sender);
-        const QString kindText = event.kind.empty() ? tr("message") : text(event.kind);
+        const QString sender =
+            event.sender.empty() ? escapeForDisplay(event.from) : displayName(event.sender);
+        const QString kindText = event.kind.empty() ? tr("message") : escapeForDisplay(event.kind);
         m_line.isMergeable = event.bytes.empty() && event.omitted == 0;
         return setLine(tr("message"), displayName(event.sender), Log::Info, sender,
                        tr("%1, %2: %3")
@@ -301,24 +304,25 @@ private:
     }
     bool handle(const apps::UserEvent& event) {
         const QString content = tr("%1: %2").arg(
-            text(event.name), TextFormat::preview(event.payload, kEventPreviewChars));
+            escapeForDisplay(event.name), TextFormat::preview(event.payload, kEventPreviewChars));
         return setLine(
             tr("user event"), {}, Log::Info, tr("gossip"),
             event.historical ? tr("%1 (sent before this session)").arg(content) : content);
     }
     bool handle(const apps::QueryReceived& event) {
-        return setLine(tr("query"), displayName(event.from), Log::Info, tr("gossip"),
-                       tr("%1: %2").arg(text(event.name), text(event.summary)));
+        return setLine(
+            tr("query"), displayName(event.from), Log::Info, tr("gossip"),
+            tr("%1: %2").arg(escapeForDisplay(event.name), escapeForDisplay(event.summary)));
     }
     bool handle(const apps::StatusChanged& event) {
         const bool failed = event.status == "failed";
         return setLine(tr("status"), displayName(event.node), failed ? Log::Notice : Log::Info,
-                       tr("Serf"), tr("Serf status: %1").arg(text(event.status)));
+                       tr("Serf"), tr("Serf status: %1").arg(escapeForDisplay(event.status)));
     }
 
     bool handle(const events::SessionStarted& event) {
         return setLine(tr("session"), displayName(event.name), Log::Info, tr("session"),
-                       tr("Started on %1").arg(text(event.address)));
+                       tr("Started on %1").arg(escapeForDisplay(event.address)));
     }
     bool handle(const events::SessionNotice& event) {
         return setLine(tr("notice"), {}, toLogSeverity(event.severity), tr("session"),
@@ -337,7 +341,7 @@ private:
         }
         const diagnosis::EndpointDiagnosis& finding = *event.finding;
         return setLine(tr("diagnosis"), {}, finding.isHealthy() ? Log::Info : Log::Error,
-                       text(finding.address), translatePhrase(finding.text));
+                       escapeForDisplay(finding.address), translatePhrase(finding.text));
     }
     bool handle(const events::ViewpointChanged& event) {
         if (event.reason == events::ViewpointChanged::Reason::Jump) {
@@ -353,7 +357,7 @@ private:
     }
     bool handle(const events::DemoNode& event) {
         return setLine(tr("demo"), displayName(event.name), Log::Info, tr("session"),
-                       event.running ? tr("Started on %1").arg(text(event.address))
+                       event.running ? tr("Started on %1").arg(escapeForDisplay(event.address))
                                      : tr("Stopped without a graceful leave"));
     }
     bool handle(const events::SessionEnded& event) {
@@ -388,12 +392,12 @@ private:
         m_line.detail = detail;
         return true;
     }
-    QString gossipSource(const std::string& from) const {
+    QString gossipSourceLabel(const std::string& from) const {
         const QString name = displayName(from);
         return name.isEmpty() || name == m_reporter ? tr("local probe")
                                                     : tr("gossip from %1").arg(name);
     }
-    QString localSource() const { return tr("local node"); }
+    QString localSourceLabel() const { return tr("local node"); }
     /// Formats the time from the current event until `deadline`.
     QString formatTimeRemaining(base::Instant deadline) const {
         const auto wait =

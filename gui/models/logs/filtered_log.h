@@ -20,25 +20,27 @@ public:
     using Predicate = std::function<bool(const Line&)>;
     /// Callbacks through which the owning table model signals row changes. The arguments are the
     /// first and last row.
-    struct Hooks {
+    struct RowChangeCallbacks {
         std::function<void(int, int)> beginInsert;
         std::function<void()> endInsert;
         std::function<void(int, int)> beginRemove;
         std::function<void()> endRemove;
     };
 
-    FilteredLog(std::size_t maxLines, std::size_t maxBytes, Hooks hooks)
+    FilteredLog(std::size_t maxLines, std::size_t maxBytes, RowChangeCallbacks hooks)
         : m_maxLines(maxLines), m_maxBytes(maxBytes), m_hooks(std::move(hooks)) {}
 
     int rowCount() const { return static_cast<int>(m_filter ? m_matching.size() : m_lines.size()); }
     /// Returns the number of stored lines, including those hidden by the filter.
     std::size_t size() const { return m_lines.size(); }
-    std::size_t bytes() const { return m_bytes; }
+    std::size_t memoryUsage() const { return m_bytes; }
     /// Returns true if old lines were dropped to stay within the limits.
     bool hasDroppedLines() const { return m_hasDroppedLines; }
     /// Returns the number that the line at `index` of the next appended batch will get.
-    std::uint64_t nextNumber(std::size_t index = 0) const { return m_nextNumber + index * kStep; }
-    std::uint64_t numberAt(int row) const {
+    std::uint64_t nextLineNumber(std::size_t index = 0) const {
+        return m_nextNumber + index * kStep;
+    }
+    std::uint64_t lineNumberAt(int row) const {
         const auto index = static_cast<std::size_t>(row);
         return m_filter ? m_matching[index] : m_lines[index].number;
     }
@@ -50,7 +52,7 @@ public:
     /// line's size through the pointer, the log's byte total is not updated.
     Line* find(std::uint64_t number) {
         const std::size_t index = lowerBound(number);
-        return hasNumberAt(index, number) ? &m_lines[index].line : nullptr;
+        return hasLineNumberAt(index, number) ? &m_lines[index].line : nullptr;
     }
     /// Applies `update` to every line, oldest first, and recomputes the total size. The filter is
     /// not reevaluated until the next setFilter().
@@ -66,7 +68,7 @@ public:
     int findRow(std::uint64_t number) const {
         if (!m_filter) {
             const std::size_t index = lowerBound(number);
-            return hasNumberAt(index, number) ? static_cast<int>(index) : -1;
+            return hasLineNumberAt(index, number) ? static_cast<int>(index) : -1;
         }
         const auto found = std::lower_bound(m_matching.begin(), m_matching.end(), number);
         return found != m_matching.end() && *found == number
@@ -79,8 +81,8 @@ public:
         dropOldest(countLinesToEvict(lines));
         trimOversizedBatch(lines);
         const std::uint64_t first = m_nextNumber;
-        m_nextNumber = nextNumber(lines.size());
-        insertNumbered(m_lines.size(), first, kStep, lines.begin(), lines.end());
+        m_nextNumber = nextLineNumber(lines.size());
+        insertNumberedLines(m_lines.size(), first, kStep, lines.begin(), lines.end());
     }
 
     /// Inserts a sorted batch of lines that arrived late. Starting at the end of the log, each new
@@ -174,7 +176,7 @@ private:
             [](const Entry& entry, std::uint64_t target) { return entry.number < target; });
         return static_cast<std::size_t>(found - m_lines.begin());
     }
-    bool hasNumberAt(std::size_t index, std::uint64_t number) const {
+    bool hasLineNumberAt(std::size_t index, std::uint64_t number) const {
         return index < m_lines.size() && m_lines[index].number == number;
     }
 
@@ -188,16 +190,16 @@ private:
                 index > 0 ? m_lines[index - 1].number : after - std::min(after, kStep);
             if (const std::uint64_t step = std::min(kLateStep, (after - before) / parts);
                 step > 0) {
-                return insertNumbered(index, before + step, step, begin, end);
+                return insertNumberedLines(index, before + step, step, begin, end);
             }
         }
         const std::uint64_t first = m_nextNumber;
-        m_nextNumber = nextNumber(static_cast<std::size_t>(end - begin));
-        insertNumbered(index, first, kStep, begin, end);
+        m_nextNumber = nextLineNumber(static_cast<std::size_t>(end - begin));
+        insertNumberedLines(index, first, kStep, begin, end);
     }
 
-    void insertNumbered(std::size_t index, std::uint64_t first, std::uint64_t step,
-                        LineIterator begin, LineIterator end) {
+    void insertNumberedLines(std::size_t index, std::uint64_t first, std::uint64_t step,
+                             LineIterator begin, LineIterator end) {
         std::vector<Entry> incoming;
         std::vector<std::uint64_t> visible;
         for (auto line = begin; line != end; ++line, first += step) {
@@ -255,7 +257,7 @@ private:
         }
         const std::size_t skipped = lines.size() - retained;
         m_hasDroppedLines = m_hasDroppedLines || skipped > 0;
-        m_nextNumber = nextNumber(skipped);
+        m_nextNumber = nextLineNumber(skipped);
         lines.erase(lines.begin(), lines.begin() + static_cast<std::ptrdiff_t>(skipped));
     }
 
@@ -281,7 +283,7 @@ private:
 
     const std::size_t m_maxLines;
     const std::size_t m_maxBytes;
-    const Hooks m_hooks;
+    const RowChangeCallbacks m_hooks;
     std::deque<Entry> m_lines;
     Predicate m_filter;
     /// Numbers of the lines that match the filter. Unused while no filter is set.

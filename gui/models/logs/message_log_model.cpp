@@ -75,7 +75,7 @@ QVariant MessageLogModel::data(const QModelIndex& index, int role) const {
         case ReceiverRole:
             return message.receiver;
         case NumberRole:
-            return QVariant::fromValue<quint64>(m_log.numberAt(index.row()));
+            return QVariant::fromValue<quint64>(m_log.lineNumberAt(index.row()));
         case TruncatedRole:
             return message.payload.size() < message.size;
         default:
@@ -125,8 +125,8 @@ void MessageLogModel::addSentMessage(swim::CommandId id, const QString& peer, bo
     addOutgoing(id, std::move(message));
 }
 
-void MessageLogModel::addSentEvent(swim::CommandId id, const QString& name,
-                                   const QByteArray& payload) {
+void MessageLogModel::addSentUserEvent(swim::CommandId id, const QString& name,
+                                       const QByteArray& payload) {
     Message message;
     message.delivery = DeliveryKind::Event;
     message.title = name;
@@ -139,7 +139,7 @@ void MessageLogModel::addOutgoing(swim::CommandId id, Message message) {
     message.instant = m_instant;
     message.outgoing = true;
     message.result = tr("sending");
-    m_pending.insert(id, m_log.nextNumber());
+    m_pending.insert(id, m_log.nextLineNumber());
     std::vector<Message> batch;
     batch.push_back(std::move(message));
     m_log.append(std::move(batch));
@@ -186,23 +186,23 @@ std::optional<MessageLogModel::Message> MessageLogModel::toMessage(
             // Empty messages have nothing to display. The event log counts them instead.
             return std::nullopt;
         }
-        row.peer = message->sender.empty() ? TextFormat::text(message->from.toString())
+        row.peer = message->sender.empty() ? TextFormat::escapeForDisplay(message->from.toString())
                                            : TextFormat::nodeName(message->sender);
-        row.delivery =
-            message->via == swim::Via::Stream ? DeliveryKind::Stream : DeliveryKind::Packet;
+        row.delivery = message->via == swim::MessageTransport::Stream ? DeliveryKind::Stream
+                                                                      : DeliveryKind::Packet;
         row.setPayload(message->bytes, message->omitted);
-        row.title = message->hasEnvelope ? QString() : TextFormat::text(message->kind);
+        row.title = message->hasEnvelope ? QString() : TextFormat::escapeForDisplay(message->kind);
         return row;
     }
     if (const auto* user = std::get_if<apps::UserEvent>(event)) {
         row.delivery = DeliveryKind::Event;
         row.setPayload(user->payload, user->omitted);
-        row.title = TextFormat::text(user->name);
+        row.title = TextFormat::escapeForDisplay(user->name);
         if (user->historical) {
             row.result = tr("sent before this session");
         } else if (user->consul) {
             row.result = tr("Consul event %1")
-                             .arg(TextFormat::text(user->consul->formatFilters()))
+                             .arg(TextFormat::escapeForDisplay(user->consul->formatFilters()))
                              .trimmed();
         }
         return row;

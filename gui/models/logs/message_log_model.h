@@ -54,7 +54,7 @@ public:
     void addSentMessage(swim::CommandId id, const QString& peer, bool reliable,
                         const QByteArray& payload, bool envelope = false);
     /// Logs an outgoing Serf user event. `id` identifies the command that sent it.
-    void addSentEvent(swim::CommandId id, const QString& name, const QByteArray& payload);
+    void addSentUserEvent(swim::CommandId id, const QString& name, const QByteArray& payload);
     /// Sets the function that maps an observer ID to its name, for labs in which all nodes report
     /// events.
     void setObserverNameResolver(ObserverNameResolver names);

@@ -82,7 +82,7 @@ MemberViewsModel::MemberViewsModel(QObject* parent)
       m_labViews(std::make_shared<LabMemberViews>()) {
     m_timer.setSingleShot(true);
     m_timer.setInterval(kMinRefreshIntervalMs);
-    connect(&m_timer, &QTimer::timeout, this, &MemberViewsModel::refresh);
+    connect(&m_timer, &QTimer::timeout, this, &MemberViewsModel::startPendingBuild);
 }
 
 MemberViewsModel::~MemberViewsModel() = default;
@@ -161,7 +161,7 @@ void MemberViewsModel::clear() {
     Q_EMIT pollingChanged();
 }
 
-void MemberViewsModel::refresh() {
+void MemberViewsModel::startPendingBuild() {
     m_timer.stop();
     if (!m_pending.build || m_building) {
         return;
@@ -253,7 +253,7 @@ bool MemberViewsModel::isSelf(int row, int column) const {
     return m_snapshot->observerNodeIndices[static_cast<std::size_t>(column)] == nodeAt(row);
 }
 
-bool MemberViewsModel::hasChanged(int row, int column) const {
+bool MemberViewsModel::hasEntryChanged(int row, int column) const {
     return matrix().hasEntryChanged(nodeAt(row), observerAt(column));
 }
 
@@ -294,7 +294,7 @@ ViewCellDetails MemberViewsModel::cellDetails(int row, int column) const {
     if (const auto selfIndex = matrix().findObserver(raw)) {
         details.selfReported = matrix().cell(observed, *selfIndex);
     }
-    const diagnosis::MemberStatus& status = member(row);
+    const diagnosis::MemberStatus& status = memberStatus(row);
     details.partialResponseReason = partialResponseReason(column);
     details.agreeing = static_cast<int>(status.agreeingObserverCount());
     details.observers = static_cast<int>(status.observerCount());

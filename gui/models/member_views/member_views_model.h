@@ -70,7 +70,7 @@ public:
     void clear();
     /// Starts the pending snapshot build without waiting for the timer, unless a build is already
     /// running.
-    void refresh();
+    void startPendingBuild();
     void setDisagreementsOnly(bool only);
 
     int rowCount() const;
@@ -86,14 +86,14 @@ public:
     const poller::ViewRow* entry(int row, int column) const;
     bool isSelf(int row, int column) const;
     /// Returns true if the entry differs from the observer's previous member list.
-    bool hasChanged(int row, int column) const;
+    bool hasEntryChanged(int row, int column) const;
     /// Returns the reason why the observer's response is incomplete, or an empty string.
     QString partialResponseReason(int column) const;
-    bool isPartial(int column) const { return matrix().view(observerAt(column))->partial; }
+    bool isPartialResponse(int column) const { return matrix().view(observerAt(column))->partial; }
     /// Returns true if the column's observer has stopped responding, so its view no longer counts.
     bool isStale(int column) const { return !matrix().isResponding(observerAt(column)); }
     /// Returns the aggregated status of the row's node.
-    const diagnosis::MemberStatus& member(int row) const {
+    const diagnosis::MemberStatus& memberStatus(int row) const {
         return m_snapshot->status->members[nodeAt(row)];
     }
     /// Returns the time of the observer's last response, in milliseconds since the epoch.
@@ -104,7 +104,7 @@ public:
     qint64 referenceTime(qint64 wall) const;
     ViewCellDetails cellDetails(int row, int column) const;
     /// Returns the partition groups: two or more, or none if the cluster is not partitioned.
-    const std::vector<PartitionBlock>& groups() const { return m_snapshot->groups; }
+    const std::vector<PartitionBlock>& partitionBlocks() const { return m_snapshot->groups; }
     /// Returns the number of leading rows on which observers disagree.
     int disputedRowCount() const { return m_snapshot->disputedRowCount; }
     /// Returns the number of cells that differ from the majority state.

@@ -26,7 +26,7 @@ QString MemberViewsText::describeCell(const diagnosis::ViewCell& cell) {
                : tr("not listed");
 }
 
-QString MemberViewsText::explainCell(const ViewCellDetails& details) {
+QString MemberViewsText::stateExplanation(const ViewCellDetails& details) {
     if (!details.cell.listed) {
         return tr("%2 is not in the member list of %1. It either was never added or has been "
                   "reaped.")

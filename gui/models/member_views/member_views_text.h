@@ -17,7 +17,7 @@ public:
     static QString describeCell(const diagnosis::ViewCell& cell);
     /// Explains what the reported state means and what will happen next. May return an empty
     /// string.
-    static QString explainCell(const ViewCellDetails& details);
+    static QString stateExplanation(const ViewCellDetails& details);
     /// Returns which node first reported the failure, how and when. Empty if the transition was not
     /// observed.
     static QString describeFirstReport(const ViewCellDetails& details);

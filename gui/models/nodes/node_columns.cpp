@@ -110,7 +110,8 @@ int flapCount(const Node& node) {
 /// node's metadata lacks the field.
 template <std::string apps::MemberRole::*Part>
 QString roleText(const Node& node, qint64) {
-    return node.memberStatus ? TextFormat::text((*node.memberStatus->role()).*Part) : QString();
+    return node.memberStatus ? TextFormat::escapeForDisplay((*node.memberStatus->role()).*Part)
+                             : QString();
 }
 
 QString makeEqualsTerm(const char* field, const QString& value) {

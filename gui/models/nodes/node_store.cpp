@@ -321,7 +321,7 @@ void NodeStore::addSample(const std::string& node, qint64 at, std::optional<base
 
 void NodeStore::handle(const events::EventRecord&, const apps::StatusChanged& event) {
     if (NodeRecord* record = hasClusterStatus() ? nullptr : findForUpdate(event.node)) {
-        record->serfStatus = TextFormat::text(event.status);
+        record->serfStatus = TextFormat::escapeForDisplay(event.status);
     }
 }
 
@@ -372,7 +372,7 @@ NodeRecord* NodeStore::upsertMember(const swim::Member& member, qint64 at) {
 }
 
 void NodeStore::copyMemberFields(NodeRecord& record, const swim::Member& member) {
-    const QString address = TextFormat::text(member.identity->address().toString());
+    const QString address = TextFormat::escapeForDisplay(member.identity->address().toString());
     const bool isNew = record.address.isEmpty();
     if (!isNew && record.address != address) {
         markChanged(record, Address);
@@ -491,7 +491,7 @@ void NodeStore::handle(const events::EventRecord&, const events::StatusUpdated& 
         dropUntil(status.name());
         old += old < recordIndices.size() && before->members[old].name() == status.name() ? 1 : 0;
         NodeRecord& record =
-            findOrCreate(status.name(), status.nodeVerdict(), toWallTime(status.since()));
+            findOrCreate(status.name(), status.nodeVerdict(), toWallTime(status.verdictSince()));
         m_recordIndices.push_back(static_cast<int>(&record - m_records.data()));
         // Do not let the cluster status change whether the local node is shown as left. Only the
         // local node's own events decide that, because peers may still list it as left after it has
@@ -521,7 +521,7 @@ void NodeStore::applyStatus(NodeRecord& record, const diagnosis::MemberStatus& s
         std::exchange(record.memberStatus, status);
     record.isPolled = m_localName.isEmpty();
     record.isLocal = isLocalNode(record);
-    record.serfStatus = TextFormat::text(std::string(status.serfStatus()));
+    record.serfStatus = TextFormat::escapeForDisplay(std::string(status.serfStatus()));
     const bool same = before && before->identity() == status.identity() &&
                       before->incarnation() == status.incarnation();
     if (status.wasEverListed() && !same) {
@@ -529,8 +529,9 @@ void NodeStore::applyStatus(NodeRecord& record, const diagnosis::MemberStatus& s
                                                       poller::ReportedState::Unknown},
                                                      poller::ReportedState::Unknown));
     } else if (!status.wasEverListed()) {
-        record.address =
-            status.address().ip.empty() ? QString() : TextFormat::text(status.address().toString());
+        record.address = status.address().ip.empty()
+                             ? QString()
+                             : TextFormat::escapeForDisplay(status.address().toString());
         record.incarnation = status.incarnation();
     }
     if (!(status.ringTags() == (before ? before->ringTags() : base::Shared<apps::Tags>()))) {
@@ -544,8 +545,8 @@ void NodeStore::applyStatus(NodeRecord& record, const diagnosis::MemberStatus& s
     record.reapedAt =
         status.reapedSince() ? std::optional(toWallTime(*status.reapedSince())) : std::nullopt;
     record.isReapTimeEstimated = status.isReapTimeEstimated();
-    if (status.lastResponse()) {
-        const qint64 at = toWallTime(*status.lastResponse());
+    if (status.lastResponseTime()) {
+        const qint64 at = toWallTime(*status.lastResponseTime());
         record.lastSeen = std::max(record.lastSeen.value_or(at), at);
     }
     // Highlight only if the number of dissenting observers changes.
@@ -553,8 +554,8 @@ void NodeStore::applyStatus(NodeRecord& record, const diagnosis::MemberStatus& s
                       status.observerCount() - status.agreeingObserverCount()) {
         markChanged(record, Agreement);
     }
-    setVerdict(record, status.nodeVerdict(), toWallTime(status.since()));
-    record.since = toWallTime(status.since());
+    setVerdict(record, status.nodeVerdict(), toWallTime(status.verdictSince()));
+    record.since = toWallTime(status.verdictSince());
     record.isStartTimeEstimated = status.isStartTimeEstimated();
     updateSuspecters(record);
 }

@@ -31,9 +31,9 @@ FilterVocabulary collectFilterVocabulary(const NodeStore& store) {
         const NodeRecord& record = store.at(i);
         vocabulary.names << record.name;
         for (const auto& [key, value] : record.tags) {
-            auto& values = tags[TextFormat::text(key)];
+            auto& values = tags[TextFormat::escapeForDisplay(key)];
             if (values.size() < kVocabularyValues) {
-                values.insert(TextFormat::text(value));
+                values.insert(TextFormat::escapeForDisplay(value));
             }
         }
     }

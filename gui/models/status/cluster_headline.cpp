@@ -20,7 +20,7 @@ DeadNodes findDeadNodes(const std::vector<std::string>& nodes,
 }
 
 ClusterHeadline::Level ClusterHeadline::level() const {
-    if (!isKnown()) {
+    if (!isAvailable()) {
         return Level::Unknown;
     }
     if (headline().healthy && !m_status->connectionLostSince) {
@@ -54,11 +54,11 @@ QString ClusterHeadline::levelLabel() const {
 }
 
 QString ClusterHeadline::text() const {
-    return isKnown() ? translateCapitalized(headline().text) : QString();
+    return isAvailable() ? translateCapitalized(headline().text) : QString();
 }
 
 QString ClusterHeadline::timeText() const {
-    if (!isKnown()) {
+    if (!isAvailable()) {
         return {};
     }
     if (m_status->connectionLostSince) {
@@ -102,19 +102,19 @@ QString ClusterHeadline::shortText() const {
 }
 
 diagnosis::Headline::Page ClusterHeadline::targetPage() const {
-    return isKnown() ? headline().page : diagnosis::Headline::Page::Findings;
+    return isAvailable() ? headline().page : diagnosis::Headline::Page::Findings;
 }
 
-QStringList ClusterHeadline::nodes() const {
+QStringList ClusterHeadline::affectedNodes() const {
     QStringList names;
-    for (const std::string& node : isKnown() ? headline().nodes : std::vector<std::string>{}) {
+    for (const std::string& node : isAvailable() ? headline().nodes : std::vector<std::string>{}) {
         names << TextFormat::nodeName(node);
     }
     return names;
 }
 
 DeadNodes ClusterHeadline::deadNodes() const {
-    return isKnown() && !m_ended ? findDeadNodes(headline().nodes, *m_status) : DeadNodes();
+    return isAvailable() && !m_ended ? findDeadNodes(headline().nodes, *m_status) : DeadNodes();
 }
 
 }  // namespace swimscope::gui

@@ -34,7 +34,7 @@ public:
         : m_status(std::move(status)), m_clock(clock) {}
 
     /// Returns false before the first status update and in sessions that run no diagnosis.
-    bool isKnown() const { return m_status && !m_status->headline.text.empty(); }
+    bool isAvailable() const { return m_status && !m_status->headline.text.empty(); }
     Level level() const;
     /// Returns the translated name of level(), such as "Warning", to describe the status icon.
     QString levelLabel() const;
@@ -47,7 +47,7 @@ public:
     /// Returns a short form for the window title, such as "2 dead". Empty if there is no problem.
     QString shortText() const;
     diagnosis::Headline::Page targetPage() const;
-    QStringList nodes() const;
+    QStringList affectedNodes() const;
     /// Returns the dead nodes among nodes(); none after the session has ended.
     DeadNodes deadNodes() const;
 

@@ -43,7 +43,7 @@ QString SessionStatus::address() const {
     return m_address;
 }
 
-QString SessionStatus::app() const {
+QString SessionStatus::applicationName() const {
     return m_app;
 }
 
@@ -169,13 +169,13 @@ bool SessionStatus::handle(const events::EventRecord&, const events::SessionStar
     // In Observe mode, the session counts as connected only after a node has responded.
     advancePhase(isObserving() ? Phase::Starting : Phase::Joined);
     m_name = TextFormat::nodeName(event.name);
-    m_address = TextFormat::text(event.address.toString());
+    m_address = TextFormat::escapeForDisplay(event.address.toString());
     // After a switch from Join mode to Observe mode, the session reports the cluster's application
     // as "auto". Keep the application that was already detected, such as Serf.
     if (event.app != "auto" || m_app.isEmpty()) {
-        m_app = TextFormat::text(event.app);
+        m_app = TextFormat::escapeForDisplay(event.app);
     }
-    m_label = TextFormat::text(event.label);
+    m_label = TextFormat::escapeForDisplay(event.label);
     m_encrypted = event.encrypted;
     m_payloadLimits = event.payloadLimits;
     return true;
@@ -223,7 +223,8 @@ bool SessionStatus::handle(const events::EventRecord&, const events::SessionNoti
 
 bool SessionStatus::handle(const events::EventRecord&, const events::ViewpointChanged& event) {
     m_name = event.name.empty() ? QString() : TextFormat::nodeName(event.name);
-    m_address = event.name.empty() ? QString() : TextFormat::text(event.address.toString());
+    m_address =
+        event.name.empty() ? QString() : TextFormat::escapeForDisplay(event.address.toString());
     m_traffic.clear();
     m_health = 0;
     return true;
@@ -274,7 +275,7 @@ bool SessionStatus::handle(const events::EventRecord&, const swim::NameTaken& ev
         return true;
     }
     setNotice(
-        [holder = TextFormat::text(event.holder.toString())] {
+        [holder = TextFormat::escapeForDisplay(event.holder.toString())] {
             return tr("Peers still list the local node's name at %1. The join cannot complete "
                       "until that entry is reaped.")
                 .arg(holder);

@@ -51,7 +51,7 @@ public:
     qint64 oldestResponseTime() const;
     QString nodeName() const;
     QString address() const;
-    QString app() const;
+    QString applicationName() const;
     QString label() const;
     bool isEncrypted() const;
     /// Returns true if the cluster uses only TCP, as Loki does, so UDP measurements are

@@ -34,7 +34,7 @@ ConnectionCheck::ConnectionCheck(const ConnectionForm& form, QWidget* parent)
     });
     connect(m_stopButton, &QPushButton::clicked, this, &ConnectionCheck::reset);
     connect(m_fixButton, &QPushButton::clicked, this, [this] {
-        QLineEdit& field = fieldToFix();
+        QLineEdit& field = fieldCausingFailure();
         field.setFocus();
         field.selectAll();
         Q_EMIT scrollRequested(&field);
@@ -83,7 +83,7 @@ void ConnectionCheck::showDiagnoses(const diagnosis::EndpointDiagnoses& findings
         }
     }
     m_statusLabel->setText(notes.join(QLatin1Char('\n')));
-    const QLineEdit& field = fieldToFix();
+    const QLineEdit& field = fieldCausingFailure();
     const bool keys = &field == &m_form.lineEdit(ConnectionForm::Field::Keys);
     m_fixButton->setText(keys ? tr("Edit keys")
                          : &field == &m_form.lineEdit(ConnectionForm::Field::Label)
@@ -139,7 +139,7 @@ void ConnectionCheck::updateButton() {
     }
 }
 
-QLineEdit& ConnectionCheck::fieldToFix() const {
+QLineEdit& ConnectionCheck::fieldCausingFailure() const {
     using diagnosis::CauseCode;
     for (const CauseCode keys : {CauseCode::NoKey, CauseCode::WrongKey, CauseCode::KeyOrder,
                                  CauseCode::NotEncrypted, CauseCode::PartlyEncrypted}) {

@@ -44,7 +44,7 @@ Q_SIGNALS:
 
 private:
     void endProgress();
-    QLineEdit& fieldToFix() const;
+    QLineEdit& fieldCausingFailure() const;
 
     const ConnectionForm& m_form;
     DiagnosisPanel* m_panel;

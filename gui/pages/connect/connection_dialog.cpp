@@ -36,7 +36,7 @@ ConnectionDialog::ConnectionDialog(ProfileStore& store, KeyStore& keyStore, QWid
     sides->setSpacing(0);
     sides->addWidget(m_profiles);
     sides->addWidget(m_scroll, 1);
-    auto* column = makeColumn(this);
+    auto* column = makeColumnLayout(this);
     column->addLayout(sides, 1);
     column->addWidget(makeFooter());
     connectSignals();

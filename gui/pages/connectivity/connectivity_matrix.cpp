@@ -52,24 +52,24 @@ ConnectivityMatrix::ConnectivityMatrix(const ConnectivityModel& model, QWidget* 
     : MatrixView(parent), m_model(model) {
     setObjectName(QStringLiteral("linksMatrix"));
     connect(this, &MatrixView::cellSelected, this, [this](int row, int column) {
-        m_from = m_model.name(row);
-        m_to = m_model.name(column);
+        m_from = m_model.nodeNameAt(row);
+        m_to = m_model.nodeNameAt(column);
     });
 }
 
 void ConnectivityMatrix::syncWithModel() {
     rebuild();
     if (!m_from.isEmpty()) {
-        setSelected(m_model.indexOf(m_from), m_model.indexOf(m_to));
+        setSelectedCell(m_model.indexOf(m_from), m_model.indexOf(m_to));
     }
 }
 
 QString ConnectivityMatrix::cellText(int row, int column) const {
     if (row == column) {
-        return m_model.name(row);
+        return m_model.nodeNameAt(row);
     }
     return tr("%1 to %2: %3")
-        .arg(m_model.name(row), m_model.name(column), describeLink(row, column));
+        .arg(m_model.nodeNameAt(row), m_model.nodeNameAt(column), describeLink(row, column));
 }
 
 void ConnectivityMatrix::paintCell(QPainter& painter, const QRect& cell, int row, int column) {

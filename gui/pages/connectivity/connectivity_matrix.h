@@ -19,10 +19,10 @@ public:
     QString describeLink(int from, int to) const;
 
 protected:
-    int rows() const override { return m_model.count(); }
-    int columns() const override { return m_model.count(); }
-    QString rowName(int row) const override { return m_model.name(row); }
-    QString columnName(int column) const override { return m_model.name(column); }
+    int rows() const override { return m_model.nodeCount(); }
+    int columns() const override { return m_model.nodeCount(); }
+    QString rowName(int row) const override { return m_model.nodeNameAt(row); }
+    QString columnName(int column) const override { return m_model.nodeNameAt(column); }
     void paintCell(QPainter& painter, const QRect& cell, int row, int column) override;
 
 private:

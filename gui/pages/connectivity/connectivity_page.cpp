@@ -111,11 +111,11 @@ ConnectivityPage::ConnectivityPage(ConnectivityModel& model, QWidget* parent)
     m_stack->setObjectName(QStringLiteral("linksStack"));
     m_stack->addWidget(makeEmptyView());
     m_stack->addWidget(m_matrix);
-    auto* column = makeColumn(left);
+    auto* column = makeColumnLayout(left);
     column->addWidget(makeToolBar());
     column->addWidget(m_stack, 1);
     column->addWidget(makeLegend());
-    auto* row = makeRow(this);
+    auto* row = makeRowLayout(this);
     row->addWidget(left, 1);
     row->addWidget(makeSidePanel());
     connect(&model, &ConnectivityModel::changed, this, &ConnectivityPage::refresh);
@@ -230,7 +230,7 @@ void ConnectivityPage::selectPair(const QString& from, const QString& to) {
     const int row = m_model.indexOf(from);
     const int column = m_model.indexOf(to);
     if (row >= 0 && column >= 0) {
-        m_matrix->setSelected(row, column);
+        m_matrix->setSelectedCell(row, column);
         Q_EMIT m_matrix->cellSelected(row, column);
     }
 }
@@ -264,25 +264,25 @@ void ConnectivityPage::updateMeasureButtons() {
     m_measure->setEnabled(reason.isEmpty());
     m_measure->setToolTip(reason.isEmpty() ? m_measure->accessibleName() : reason);
     m_emptyMeasure->setVisible(reason.isEmpty());
-    m_empty->setText(emptyText());
+    m_empty->setText(emptyStateText());
 }
 
-QString ConnectivityPage::emptyText() const {
+QString ConnectivityPage::emptyStateText() const {
     if (m_model.isMeasuring()) {
         return tr("Measuring connectivity between all nodes…");
     }
     if (!m_unavailableReason.isEmpty()) {
         return m_unavailableReason;
     }
-    return m_model.failure().empty()
+    return m_model.failureReason().empty()
                ? tr("Connectivity has not been measured yet. Swimscope uses indirect probes to "
                     "have each node ping every other node. Measuring does not change cluster "
                     "membership.")
-               : translateCapitalized(m_model.failure());
+               : translateCapitalized(m_model.failureReason());
 }
 
 QString ConnectivityPage::progressText() const {
-    const qint64 names = m_model.count();
+    const qint64 names = m_model.nodeCount();
     const QString pairs = tr("%1 of %2 pairs")
                               .arg(TextFormat::number(m_model.measuredPairCount()),
                                    TextFormat::number(names * (names - 1)));
@@ -309,7 +309,7 @@ void ConnectivityPage::refresh() {
         return;
     }
     m_now = QDateTime::currentMSecsSinceEpoch();
-    const bool any = m_model.count() > 0 && m_model.failure().empty();
+    const bool any = m_model.nodeCount() > 0 && m_model.failureReason().empty();
     m_stack->setCurrentIndex(any ? 1 : 0);
     QWidget* legend = m_legendTitle->parentWidget();
     legend->setVisible(any);
@@ -354,12 +354,12 @@ void ConnectivityPage::showLinkDetails() {
     const int column = m_matrix->selectedColumn();
     m_grid->setVisible(row >= 0 && row != column);
     if (row < 0 || row == column) {
-        m_pair->setText(row < 0 ? QString() : m_model.name(row));
+        m_pair->setText(row < 0 ? QString() : m_model.nodeNameAt(row));
         m_summary->setText(tr("Select a cell for details."));
         return;
     }
     const LinkMeasurement* forward = m_model.link(row, column);
-    m_pair->setText(tr("%1 to %2").arg(m_model.name(row), m_model.name(column)));
+    m_pair->setText(tr("%1 to %2").arg(m_model.nodeNameAt(row), m_model.nodeNameAt(column)));
     m_summary->setText(tr("Status: %1").arg(m_matrix->describeLink(row, column)));
     m_grid->setRow(Forward, tr("Forward"), m_matrix->describeLink(row, column));
     m_grid->setRow(Reverse, tr("Reverse"), m_matrix->describeLink(column, row));

@@ -46,7 +46,7 @@ private:
     QWidget* makeLegend();
     void refresh();
     /// Returns the text that explains why no matrix is shown.
-    QString emptyText() const;
+    QString emptyStateText() const;
     /// Returns the progress text: how many pairs were measured and how many could not be.
     QString progressText() const;
     void updateMeasureButtons();

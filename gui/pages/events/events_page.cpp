@@ -97,7 +97,7 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
     m_newEventsButton = makeButton(this, QStringLiteral("newEventsButton"), nullptr,
                                    QStringLiteral("chevron-down"));
     m_newEventsButton->hide();
-    auto* layout = makeColumn(this);
+    auto* layout = makeColumnLayout(this);
     layout->addWidget(m_filter);
     layout->addWidget(m_table, 1);
 
@@ -105,7 +105,7 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
         m_model.setFilter(text);
         refresh();
     });
-    connect(m_filter, &FilterBar::exitRequested, m_table, qOverload<>(&QWidget::setFocus));
+    connect(m_filter, &FilterBar::escapePressed, m_table, qOverload<>(&QWidget::setFocus));
     connect(&model, &QAbstractItemModel::rowsAboutToBeInserted, this,
             [this] { m_inserting = true; });
     connect(&model, &QAbstractItemModel::rowsInserted, this,
@@ -135,7 +135,7 @@ EventsPage::~EventsPage() {
 void EventsPage::addCategoryButtons() {
     auto* groups = new QWidget(m_filter);
     groups->setObjectName(QStringLiteral("eventGroups"));
-    auto* row = makeRow(groups);
+    auto* row = makeRowLayout(groups);
     m_groups = makeSegmentButtons(groups, QStringLiteral("eventGroup"), 4);
     for (int group = 0; group < m_groups.size(); ++group) {
         row->addWidget(m_groups[group]);
@@ -146,7 +146,7 @@ void EventsPage::addCategoryButtons() {
             }
         });
     }
-    m_filter->addTool(groups);
+    m_filter->addTrailingWidget(groups);
 }
 
 void EventsPage::focusFilter() {
@@ -200,12 +200,12 @@ void EventsPage::refresh() {
     const int visibleCount = m_model.rowCount();
     const int total = m_model.totalCount();
     const bool hasAllEvents = !m_model.hasDroppedLines();
-    m_filter->setCount(visibleCount != total
-                           ? (hasAllEvents ? tr("%1 of %n event(s)", nullptr, total)
-                                           : tr("%1 of the last %n event(s)", nullptr, total))
-                                 .arg(visibleCount)
-                       : hasAllEvents ? tr("%n event(s)", nullptr, total)
-                                      : tr("Last %n event(s)", nullptr, total));
+    m_filter->setCountText(visibleCount != total
+                               ? (hasAllEvents ? tr("%1 of %n event(s)", nullptr, total)
+                                               : tr("%1 of the last %n event(s)", nullptr, total))
+                                     .arg(visibleCount)
+                           : hasAllEvents ? tr("%n event(s)", nullptr, total)
+                                          : tr("Last %n event(s)", nullptr, total));
     m_empty->setText(total == 0 ? tr("No events yet.") : tr("No events match the filter."));
     m_empty->setVisible(visibleCount == 0);
     m_newEventsButton->setText(tr("%n new", nullptr, m_unseen));

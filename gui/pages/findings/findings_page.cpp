@@ -140,7 +140,7 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     row->addWidget(m_list);
     row->addWidget(m_card, 1);
     row->addWidget(m_empty, 1);
-    auto* column = makeColumn(this);
+    auto* column = makeColumnLayout(this);
     column->addWidget(makeToolBar());
     column->addLayout(row, 1);
     connect(&model, &FindingsModel::statusUpdated, this, &FindingsPage::refresh);

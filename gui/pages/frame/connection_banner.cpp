@@ -119,7 +119,7 @@ void ConnectionBanner::setLabDescription(const QString& note) {
 
 void ConnectionBanner::tick() {
     if (m_status.isObserving()) {
-        m_health->setText(responseSummary());
+        m_health->setText(pollResponseSummary());
     }
 }
 
@@ -172,7 +172,7 @@ bool ConnectionBanner::isJoined() const {
     return m_status.connectionState().kind == events::ConnectionState::Kind::Joined;
 }
 
-QString ConnectionBanner::responseSummary() const {
+QString ConnectionBanner::pollResponseSummary() const {
     if (const qint64 since = m_status.connectionLostSince(); since > 0) {
         return tr("No response since %1")
             .arg(QStringLiteral("<b>%1</b>").arg(TextFormat::shortTime(since)));
@@ -282,7 +282,7 @@ QString ConnectionBanner::metricsText() const {
     switch (mode()) {
         case Mode::ObserveTcp:
         case Mode::Observe:
-            return responseSummary();
+            return pollResponseSummary();
         case Mode::Simulation:
         case Mode::LiveLab:
             return m_labDescription;

@@ -53,7 +53,7 @@ private:
     /// dropping whole words.
     void fitDescription();
     QString modeLabel() const;
-    QString responseSummary() const;
+    QString pollResponseSummary() const;
     QString joinStateLabel() const;
     /// Returns whether peers list the local node as a member.
     bool isJoined() const;

@@ -90,7 +90,7 @@ ConsoleView::ConsoleView(ConsoleModel& model, QWidget* parent) : QFrame(parent),
     line->addWidget(m_input, 1);
     m_candidates->setContentsMargins(30, 0, 12, 0);
     m_candidates->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    auto* column = makeColumn(this);
+    auto* column = makeColumnLayout(this);
     column->addWidget(m_log, 1);
     column->addWidget(m_candidates);
     column->addLayout(line);
@@ -113,7 +113,7 @@ bool ConsoleView::eventFilter(QObject* watched, QEvent* event) {
     }
     auto* key = static_cast<QKeyEvent*>(event);
     if (watched == m_input) {
-        return key->modifiers() == Qt::NoModifier && onInputKey(key->key());
+        return key->modifiers() == Qt::NoModifier && handleInputKey(key->key());
     }
     const bool isPrintable = !key->text().isEmpty() && key->text().at(0).isPrint() &&
                              !(key->modifiers() & (Qt::ControlModifier | Qt::AltModifier));
@@ -125,7 +125,7 @@ bool ConsoleView::eventFilter(QObject* watched, QEvent* event) {
     return QFrame::eventFilter(watched, event);
 }
 
-bool ConsoleView::onInputKey(int key) {
+bool ConsoleView::handleInputKey(int key) {
     switch (key) {
         case Qt::Key_Up:
             navigateHistory(1);

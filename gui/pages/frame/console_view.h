@@ -32,7 +32,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    bool onInputKey(int key);
+    bool handleInputKey(int key);
     void navigateHistory(int step);
     void complete();
     void submitLine();

@@ -112,13 +112,13 @@ void HeadlineBar::refresh() {
     const ClusterHeadline& headline = m_model.headline();
     const QString fullText =
         QStringList{headline.text(), headline.timeText()}.join(QLatin1Char(' '));
-    setVisible(headline.isKnown());
+    setVisible(headline.isAvailable());
     // The headline of a healthy cluster already starts with its level.
     const QString labeled =
         fullText.startsWith(headline.levelLabel())
             ? fullText.trimmed()
             : tr("%1: %2", "severity, headline").arg(headline.levelLabel(), fullText.trimmed());
-    setAccessibleName(headline.isKnown() ? labeled : tr("No cluster data yet"));
+    setAccessibleName(headline.isAvailable() ? labeled : tr("No cluster data yet"));
     setAccessibleDescription(tr("Open the %1 page").arg(targetPageName()));
     setToolTip(
         TextFormat::toolTip(fullText.trimmed() + QLatin1Char('\n') + accessibleDescription()));
@@ -130,12 +130,12 @@ void HeadlineBar::refresh() {
 void HeadlineBar::placeAcknowledgeButton() {
     RowMenu::updateAcknowledgeButton(*m_acknowledge, m_model.headline().deadNodes());
     const QSize size = m_acknowledge->sizeHint();
-    m_acknowledge->setGeometry(width() - targetLinkWidth() - size.width(),
+    m_acknowledge->setGeometry(width() - pageLinkWidth() - size.width(),
                                (scaled(kHeadlineHeight) - size.height()) / 2, size.width(),
                                size.height());
 }
 
-int HeadlineBar::targetLinkWidth() const {
+int HeadlineBar::pageLinkWidth() const {
     return kHeadlineRight +
            QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(targetPageName()) + 6 +
            kHeadlineMark + kHeadlineGap;
@@ -144,13 +144,13 @@ int HeadlineBar::targetLinkWidth() const {
 QRect HeadlineBar::textRect() const {
     const QFontMetrics body(fontForRole(FontRole::Body));
     const QString when = m_model.headline().timeText();
-    const int right = targetLinkWidth() +
+    const int right = pageLinkWidth() +
                       (m_acknowledge->isHidden() ? 0 : m_acknowledge->width() + kHeadlineGap) +
                       (when.isEmpty() ? 0 : body.horizontalAdvance(when) + kHeadlineGap);
     return rect().adjusted(kHeadlineTextLeft, 0, -right, 0);
 }
 
-QStringList HeadlineBar::lines() const {
+QStringList HeadlineBar::elidedLines() const {
     const ClusterHeadline& headline = m_model.headline();
     const QFont font = headlineFont(headline.level());
     const QFontMetrics metrics(font);
@@ -169,7 +169,8 @@ QStringList HeadlineBar::lines() const {
 }
 
 void HeadlineBar::fitHeight() {
-    const int more = lines().size() > 1 ? QFontMetrics(fontForRole(FontRole::Body)).height() : 0;
+    const int more =
+        elidedLines().size() > 1 ? QFontMetrics(fontForRole(FontRole::Body)).height() : 0;
     const int height = scaled(kHeadlineHeight) + more;
     if (height != minimumHeight() || height != maximumHeight()) {
         setFixedHeight(height);
@@ -188,7 +189,7 @@ void HeadlineBar::paintEvent(QPaintEvent*) {
                       kHeadlineMark, kHeadlineMark),
                severityGlyph(headline.level()));
 
-    const QStringList textLines = lines();
+    const QStringList textLines = elidedLines();
     const QFontMetrics metrics(headlineFont(headline.level()));
     const QRect available = textRect();
     const int top = (height() - metrics.height() * static_cast<int>(textLines.size())) / 2;

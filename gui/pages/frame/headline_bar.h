@@ -22,7 +22,7 @@ public:
     explicit HeadlineBar(const FindingsModel& model, QWidget* parent = nullptr);
     QSize sizeHint() const override;
     /// Returns the lines of the summary as painted. Text that does not fit is elided.
-    QStringList lines() const;
+    QStringList elidedLines() const;
 
 Q_SIGNALS:
     void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
@@ -39,7 +39,7 @@ private:
     QRect textRect() const;
     QString targetPageName() const;
     /// Returns the width of the page link at the right edge.
-    int targetLinkWidth() const;
+    int pageLinkWidth() const;
 
     const FindingsModel& m_model;
     QPushButton* m_acknowledge;

@@ -75,7 +75,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_stack->addWidget(m_findings);
     m_stack->addWidget(m_events);
     m_stack->addWidget(m_messages);
-    auto* column = makeColumn(this);
+    auto* column = makeColumnLayout(this);
     column->addWidget(m_failureBanner);
     column->addWidget(new NoticeBanner(models.status, this));
     column->addWidget(m_stack, 1);

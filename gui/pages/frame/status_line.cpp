@@ -129,13 +129,13 @@ QString StatusLine::clusterText() const {
         return tr("No response yet");
     }
     QStringList parts;
-    if (m_status.app() == QLatin1String("serf")) {
+    if (m_status.applicationName() == QLatin1String("serf")) {
         parts << tr("Serf");
-    } else if (m_status.app() == QLatin1String("alertmanager")) {
+    } else if (m_status.applicationName() == QLatin1String("alertmanager")) {
         parts << tr("Alertmanager");
-    } else if (m_status.app() == QLatin1String("dskit")) {
+    } else if (m_status.applicationName() == QLatin1String("dskit")) {
         parts << tr("dskit (e.g. Loki, Mimir)");
-    } else if (m_status.app() != QLatin1String("auto")) {
+    } else if (m_status.applicationName() != QLatin1String("auto")) {
         parts << tr("Plain memberlist");
     }
     parts << (m_status.label().isEmpty() ? tr("no label") : tr("label “%1”").arg(m_status.label()));

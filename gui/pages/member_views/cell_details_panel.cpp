@@ -208,7 +208,7 @@ void CellDetailsPanel::showDetails() {
     m_grid->setRow(Agree, tr("Agreement"),
                    tr("%1 of %2").arg(details.agreeing).arg(details.observers));
     m_grid->setRow(Partial, tr("Partial"), details.partialResponseReason);
-    m_explanation->setText(MemberViewsText::explainCell(details));
+    m_explanation->setText(MemberViewsText::stateExplanation(details));
     m_banner->setVisible(!m_explanation->text().isEmpty());
 }
 

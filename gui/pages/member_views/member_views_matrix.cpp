@@ -62,7 +62,7 @@ void MemberViewsMatrix::tick(qint64 now) {
 void MemberViewsMatrix::syncWithModel() {
     std::vector<int> rowBreaks;
     std::vector<int> columnBreaks;
-    for (const PartitionBlock& group : m_model.groups()) {
+    for (const PartitionBlock& group : m_model.partitionBlocks()) {
         if (group.rows > 0) {
             // Insert a gap above every partition group, including the first, because the group's
             // title is drawn in that gap.
@@ -75,7 +75,7 @@ void MemberViewsMatrix::syncWithModel() {
         }
     }
     rowBreaks.push_back(m_model.disputedRowCount());
-    const bool titled = !m_model.groups().empty();
+    const bool titled = !m_model.partitionBlocks().empty();
     const auto normalize = [](std::vector<int>& breaks, int minimum, int count) {
         std::sort(breaks.begin(), breaks.end());
         breaks.erase(std::unique(breaks.begin(), breaks.end()), breaks.end());
@@ -83,11 +83,11 @@ void MemberViewsMatrix::syncWithModel() {
     };
     normalize(rowBreaks, titled ? 0 : 1, rows());
     normalize(columnBreaks, 1, columns());
-    setBreaks(std::move(rowBreaks), std::move(columnBreaks),
-              titled ? scaled(kGroupTitleHeight) : 0);
+    setGroupBreaks(std::move(rowBreaks), std::move(columnBreaks),
+                   titled ? scaled(kGroupTitleHeight) : 0);
     rebuild();
     if (!m_row.isEmpty()) {
-        setSelected(m_model.findRow(m_row), m_model.findColumn(m_column));
+        setSelectedCell(m_model.findRow(m_row), m_model.findColumn(m_column));
     }
 }
 
@@ -95,7 +95,7 @@ QString MemberViewsMatrix::cellText(int row, int column) const {
     QString text = tr("%2 as reported by %1: %3")
                        .arg(m_model.columnName(column), m_model.rowName(row),
                             MemberViewsText::describeCell(m_model.cell(row, column)));
-    if (m_model.hasChanged(row, column)) {
+    if (m_model.hasEntryChanged(row, column)) {
         text += QLatin1Char('\n') + tr("Changed since the previous response");
     }
     if (const QString reason = m_model.partialResponseReason(column); !reason.isEmpty()) {
@@ -182,7 +182,7 @@ void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row
     const poller::ViewRow* reported = m_model.entry(row, column);
     if (reported == nullptr) {
         painter.setPen(theme().text3);
-        if (m_model.isPartial(column)) {
+        if (m_model.isPartialResponse(column)) {
             // Draw a question mark. The observer's response was incomplete, so the node may be in
             // its member list even though the response omitted it.
             painter.setFont(fontForRole(FontRole::Tiny));
@@ -203,11 +203,11 @@ void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row
         return;
     }
     paintState(painter, cell, *reported, m_model.isSelf(row, column),
-               m_model.hasChanged(row, column));
+               m_model.hasEntryChanged(row, column));
 }
 
 QString MemberViewsMatrix::rowNote(int row) const {
-    const diagnosis::MemberStatus& member = m_model.member(row);
+    const diagnosis::MemberStatus& member = m_model.memberStatus(row);
     return tr("%1 %2/%3", "verdict, agreeing observers, total observers")
         .arg(TextFormat::stateLabel(toMemberState(member.nodeVerdict())))
         .arg(member.agreeingObserverCount())
@@ -215,12 +215,12 @@ QString MemberViewsMatrix::rowNote(int row) const {
 }
 
 QColor MemberViewsMatrix::rowNoteColor(int row) const {
-    return stateColors(toMemberState(m_model.member(row).nodeVerdict())).text;
+    return stateColors(toMemberState(m_model.memberStatus(row).nodeVerdict())).text;
 }
 
 QString MemberViewsMatrix::columnNote(int column) const {
     const QString age = MemberViewsText::formatShortAge(m_now - m_model.responseTime(column));
-    return m_model.isPartial(column) ? age + QLatin1Char('*') : age;
+    return m_model.isPartialResponse(column) ? age + QLatin1Char('*') : age;
 }
 
 void MemberViewsMatrix::paintOverlay(QPainter& painter) {
@@ -229,7 +229,7 @@ void MemberViewsMatrix::paintOverlay(QPainter& painter) {
     painter.setBrush(Qt::NoBrush);
     painter.setFont(fontForRole(FontRole::SmallStrong));
     int number = 0;
-    for (const PartitionBlock& group : m_model.groups()) {
+    for (const PartitionBlock& group : m_model.partitionBlocks()) {
         ++number;
         if (group.rows == 0 || group.columns == 0) {
             continue;

@@ -33,7 +33,7 @@ MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
     m_stack->setObjectName(QStringLiteral("memberViewsStack"));
     m_stack->addWidget(makeEmptyView());
     m_stack->addWidget(m_matrix);
-    auto* column = makeColumn(left);
+    auto* column = makeColumnLayout(left);
     column->addWidget(makeToolBar());
     column->addWidget(m_stack, 1);
     m_caption = makeLabel(left, QStringLiteral("memberViewsCaption"), FontRole::Title);
@@ -48,7 +48,7 @@ MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
     line->addWidget(m_progress);
     column->addWidget(footer);
     m_panel = new CellDetailsPanel(this);
-    auto* row = makeRow(this);
+    auto* row = makeRowLayout(this);
     row->addWidget(left, 1);
     row->addWidget(m_panel);
     connect(&model, &MemberViewsModel::changed, this, &MemberViewsPage::refresh);
@@ -116,12 +116,12 @@ void MemberViewsPage::selectNode(const QString& name) {
             break;
         }
     }
-    m_matrix->setSelected(row, column);
+    m_matrix->setSelectedCell(row, column);
     Q_EMIT m_matrix->cellSelected(row, column);
 }
 
 void MemberViewsPage::selectCell(const QString& node, const QString& observer) {
-    m_model.refresh();
+    m_model.startPendingBuild();
     if (m_model.findRow(node) < 0) {
         m_disagreementsOnly->setChecked(false);
     }
@@ -131,7 +131,7 @@ void MemberViewsPage::selectCell(const QString& node, const QString& observer) {
         selectNode(node);
         return;
     }
-    m_matrix->setSelected(row, column);
+    m_matrix->setSelectedCell(row, column);
     Q_EMIT m_matrix->cellSelected(row, column);
 }
 

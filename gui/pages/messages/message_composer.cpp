@@ -177,7 +177,7 @@ QWidget* MessageComposer::makePayloadBox() {
     return editor;
 }
 
-void MessageComposer::setNodes(const QStringList& names, const Applications& applications) {
+void MessageComposer::setNodes(const QStringList& names, const NodeApplicationMap& applications) {
     const bool sameApplications = std::exchange(m_applications, applications) == applications;
     const QString selected = m_nodes->currentText();
     QStringList present;
@@ -208,7 +208,7 @@ void MessageComposer::setTarget(const QString& node, const QString& event) {
     refresh();
 }
 
-void MessageComposer::setContent(const QByteArray& bytes) {
+void MessageComposer::setPayload(const QByteArray& bytes) {
     m_format[0]->setChecked(true);
     m_text->setPlainText(QString::fromUtf8(bytes));
     // Switch to hex if the bytes are not printable or the editor altered them. The editor
@@ -261,12 +261,13 @@ void MessageComposer::adaptToHeight(int pageHeight) {
 
 MessageComposer::DeliveryMode MessageComposer::deliveryMode() const {
     if (m_toAll->isChecked()) {
-        return limits().broadcastIsUserEvent ? DeliveryMode::Event : DeliveryMode::Gossip;
+        return activePayloadLimits().broadcastIsUserEvent ? DeliveryMode::Event
+                                                          : DeliveryMode::Gossip;
     }
     return m_deliveryButtons[0]->isChecked() ? DeliveryMode::Stream : DeliveryMode::Packet;
 }
 
-const MessageSizeLimits& MessageComposer::limits() const {
+const MessageSizeLimits& MessageComposer::activePayloadLimits() const {
     return m_envelope->isChecked() ? m_envelopeLimits : m_rawLimits;
 }
 
@@ -330,15 +331,15 @@ int MessageComposer::encodedSize(const QByteArray& payload) const {
 int MessageComposer::sizeLimit() const {
     switch (deliveryMode()) {
         case DeliveryMode::Gossip:
-            return limits().broadcast;
+            return activePayloadLimits().broadcast;
         case DeliveryMode::Event:
             return static_cast<int>(apps::kUserEventLimit);
         case DeliveryMode::Packet:
-            return limits().bestEffort;
+            return activePayloadLimits().bestEffort;
         case DeliveryMode::Stream:
             break;
     }
-    return limits().reliable;
+    return activePayloadLimits().reliable;
 }
 
 QString MessageComposer::validationError() const {
@@ -389,14 +390,14 @@ QString MessageComposer::formatSize(int bytes) const {
         return tr("%1 of %2 B (including name and header)")
             .arg(size, QLocale().toString(sizeLimit()));
     }
-    if (limits().bestEffort == 0) {
+    if (activePayloadLimits().bestEffort == 0) {
         return tr("%1 B").arg(size);
     }
     if (delivery == DeliveryMode::Packet || delivery == DeliveryMode::Gossip) {
         return tr("%1 of %2 B (one packet)").arg(size, QLocale().toString(sizeLimit()));
     }
-    const QString maximum = QLocale().toString(limits().bestEffort);
-    return bytes <= limits().bestEffort
+    const QString maximum = QLocale().toString(activePayloadLimits().bestEffort);
+    return bytes <= activePayloadLimits().bestEffort
                ? tr("%1 B (UDP limit: %2 B)").arg(size, maximum)
                : tr("%1 B (exceeds the UDP limit of %2 B)").arg(size, maximum);
 }
@@ -438,8 +439,9 @@ void MessageComposer::refresh() {
     m_unlock->setText(m_sendLock ? m_sendLock->unlockLabel : tr("Send user event…"));
     m_unlock->setAccessibleName(m_unlock->text());
     m_unlock->setAccessibleDescription(error);
-    m_unlock->setVisible(m_sendLock ? !m_sendLock->unlockLabel.isEmpty()
-                                    : refused && !everyone && limits().broadcastIsUserEvent);
+    m_unlock->setVisible(m_sendLock
+                             ? !m_sendLock->unlockLabel.isEmpty()
+                             : refused && !everyone && activePayloadLimits().broadcastIsUserEvent);
     m_size->setText(formatSize(size));
     // Do not style the text as an error if the user has not typed anything yet or sending is
     // locked.

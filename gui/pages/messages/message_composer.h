@@ -37,15 +37,15 @@ class MessageComposer final : public QFrame {
 public:
     /// The application protocol of each node, by node name. A missing node counts as
     /// Application::Unknown.
-    using Applications = QHash<QString, apps::Application>;
+    using NodeApplicationMap = QHash<QString, apps::Application>;
 
     explicit MessageComposer(QWidget* parent = nullptr);
     /// Sets the possible recipients. The selected node stays selected if it is among them.
-    void setNodes(const QStringList& names, const Applications& applications = {});
+    void setNodes(const QStringList& names, const NodeApplicationMap& applications = {});
     /// Sets the recipient. An empty `node` selects a broadcast. `event` is the name of a user
     /// event, which is always broadcast.
     void setTarget(const QString& node, const QString& event = {});
-    void setContent(const QByteArray& payload);
+    void setPayload(const QByteArray& payload);
     /// Enables or disables sending. `reason` explains why sending is disabled: either it is locked
     /// in the connection banner, or there is no session. `unlockLabel` is the text of the button
     /// that enables sending. An empty label hides the button.
@@ -83,7 +83,7 @@ private:
     /// Returns why a recipient would discard or misread the message, or an empty string.
     QString recipientError() const;
     bool isConsulEvent() const;
-    const MessageSizeLimits& limits() const;
+    const MessageSizeLimits& activePayloadLimits() const;
     std::optional<QByteArray> payload() const;
     /// Returns the encoded size of the message in bytes, for comparison with sizeLimit().
     int encodedSize(const QByteArray& payload) const;
@@ -112,7 +112,7 @@ private:
 
     MessageSizeLimits m_rawLimits;
     MessageSizeLimits m_envelopeLimits;
-    Applications m_applications;
+    NodeApplicationMap m_applications;
     bool m_wasReliable = true;
     std::optional<SendLock> m_sendLock = SendLock();
 };

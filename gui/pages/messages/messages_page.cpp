@@ -47,7 +47,7 @@ protected:
             case MessageLogModel::Bytes:
                 return paintRunsRightAligned(painter, content, {{text, theme().text, body}});
             case MessageLogModel::Result:
-                return paintResult(painter, content, index, text);
+                return paintDeliveryResult(painter, content, index, text);
             case MessageLogModel::Preview:
                 return paintRuns(painter, content,
                                  {{text, theme().text2, fontForRole(FontRole::Mono)}});
@@ -59,8 +59,8 @@ protected:
     }
 
 private:
-    static void paintResult(QPainter& painter, const QRect& content, const QModelIndex& index,
-                            const QString& text) {
+    static void paintDeliveryResult(QPainter& painter, const QRect& content,
+                                    const QModelIndex& index, const QString& text) {
         if (!index.data(MessageLogModel::FailedRole).toBool()) {
             return paintRuns(painter, content,
                              {{text, theme().text2, fontForRole(FontRole::Body)}});
@@ -94,7 +94,7 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     // In a short window, let the message history table shrink before the composer does.
     m_table->setMinimumHeight(1);
     m_empty = makePlaceholderLabel(*m_table, QStringLiteral("messagesEmpty"));
-    auto* layout = makeColumn(this);
+    auto* layout = makeColumnLayout(this);
     layout->addWidget(m_composer);
     layout->addWidget(makeHistoryBar());
     layout->addWidget(m_table, 1);
@@ -169,7 +169,7 @@ void MessagesPage::editAsNewMessage() {
     }
     m_composer->setTarget(index.data(MessageLogModel::PeerRole).toString(),
                           index.data(MessageLogModel::EventNameRole).toString());
-    m_composer->setContent(index.data(MessageLogModel::PayloadRole).toByteArray());
+    m_composer->setPayload(index.data(MessageLogModel::PayloadRole).toByteArray());
     m_composer->focusPayload();
 }
 

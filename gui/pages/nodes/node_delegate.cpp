@@ -36,7 +36,7 @@ bool isFaded(Record record) {
     return record.reapedAt || record.isAcknowledged() || record.state() == MemberState::Left;
 }
 
-QColor bodyColor(Record record) {
+QColor bodyTextColor(Record record) {
     return isFaded(record) ? theme().text3 : theme().text;
 }
 
@@ -54,7 +54,7 @@ void paintName(QPainter& painter, const QRect& content, Record record) {
     const QFont font = fontForRole(FontRole::BodyStrong);
     const int starWidth = record.isLocal ? kGlyphSize + kGlyphGap : 0;
     const QString text = elideMiddle(record.name, font, content.width() - starWidth);
-    paintRuns(painter, content, {{text, bodyColor(record), font}});
+    paintRuns(painter, content, {{text, bodyTextColor(record), font}});
     if (record.isLocal) {
         const int left = content.left() + QFontMetrics(font).horizontalAdvance(text) + kGlyphGap;
         paintGlyph(painter,
@@ -198,8 +198,8 @@ void paintTags(QPainter& painter, const QRect& content, Record record) {
     int left = content.left();
     std::size_t paintedCount = 0;
     for (const auto& [key, value] : record.tags) {
-        QString k = TextFormat::text(key) + QLatin1Char(' ');
-        const QString v = TextFormat::text(value);
+        QString k = TextFormat::escapeForDisplay(key) + QLatin1Char(' ');
+        const QString v = TextFormat::escapeForDisplay(value);
         const bool isLast = paintedCount + 1 == record.tags.size();
         const int overflowWidth = isLast ? 0 : metrics.horizontalAdvance(QStringLiteral("+99"));
         const auto fits = [&] { return left + chipWidth(k, v) + overflowWidth <= content.right(); };

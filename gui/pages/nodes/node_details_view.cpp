@@ -60,7 +60,7 @@ NodeDetailsView::NodeDetailsView(const NodeTableModel& model, QWidget* parent)
     m_empty = makeLabel(this, QStringLiteral("nodeDetailsEmpty"), FontRole::Body, "secondary");
     m_empty->setWordWrap(true);
     m_empty->setContentsMargins(12, 12, 12, 12);
-    auto* column = makeColumn(this);
+    auto* column = makeColumnLayout(this);
     column->addWidget(m_empty);
     column->addWidget(scroll, 1);
     column->addWidget(makeFooter());
@@ -194,7 +194,7 @@ void NodeDetailsView::showRecord(const NodeRecord& record) {
         summary << tr("as of %1 (connection lost)").arg(TextFormat::shortTime(*lostSince));
     }
     m_summary->setText(summary.join(QStringLiteral("  ·  ")));
-    showBanner(record);
+    showStatusBanner(record);
     m_roundTrip->showNode(record, m_now);
     m_historyBar->setHistory(record.history, m_now);
     // Count only the suspect periods shown in the history bar. A suspicion reported by only one of
@@ -203,7 +203,7 @@ void NodeDetailsView::showRecord(const NodeRecord& record) {
     m_historyNumbers->setText(suspicions > 0 ? tr("%n suspicion(s)", nullptr, suspicions)
                                              : QString());
     m_properties->showRecord(record);
-    m_reportedStates->setReports(reports, m_now);
+    m_reportedStates->setReportedStates(reports, m_now);
     // Screen readers read a label's accessible name instead of its text, so set the name to the
     // text.
     for (QLabel* label : {m_name, m_summary}) {
@@ -229,7 +229,7 @@ void NodeDetailsView::showRecord(const NodeRecord& record) {
                                              : tr("Restart this demo node"));
 }
 
-void NodeDetailsView::showBanner(const NodeRecord& record) {
+void NodeDetailsView::showStatusBanner(const NodeRecord& record) {
     const QString text = nodeStatusText(record, m_now);
     setStyleProperty(*m_statusText->parentWidget(), "banner",
                      QString::fromLatin1(memberStateName(record.state())));

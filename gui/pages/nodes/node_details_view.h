@@ -47,7 +47,7 @@ private:
     QWidget* makeHistorySection();
     QWidget* makeFooter();
     void showRecord(const NodeRecord& record);
-    void showBanner(const NodeRecord& record);
+    void showStatusBanner(const NodeRecord& record);
     void retranslate();
 
     const NodeTableModel& m_model;

@@ -29,7 +29,7 @@ QString undecodedStateText(const NodeRecord& record) {
             const QString size = TextFormat::byteSize(static_cast<qint64>(part.size));
             lines << (part.name.empty() ? size
                                         : NodeProperties::tr("%1, %2", "part name, size")
-                                              .arg(TextFormat::text(part.name), size));
+                                              .arg(TextFormat::escapeForDisplay(part.name), size));
         }
     }
     return lines.join(QLatin1Char('\n'));
@@ -105,8 +105,8 @@ void NodeProperties::showMetadata(const NodeRecord& record) {
     QStringList lines;
     for (const auto& [key, value] : record.tags) {
         lines << QStringLiteral("%1 <b>%2</b>")
-                     .arg(TextFormat::text(key).toHtmlEscaped(),
-                          TextFormat::text(value).toHtmlEscaped());
+                     .arg(TextFormat::escapeForDisplay(key).toHtmlEscaped(),
+                          TextFormat::escapeForDisplay(value).toHtmlEscaped());
     }
     if (lines.isEmpty()) {
         lines << metadataText(record).toHtmlEscaped();

@@ -25,7 +25,7 @@ QString formatSuspecters(const NodeRecord& record) {
     return more > 0 ? NodeStatusText::tr("%1 and %n more", nullptr, more).arg(all) : all;
 }
 
-QString describeSuspect(const NodeRecord& record, qint64 now) {
+QString describeSuspectNode(const NodeRecord& record, qint64 now) {
     QString text = bold(NodeStatusText::tr("Suspect for %1.")
                             .arg(TextFormat::age(now - record.since, record.isStartTimeEstimated)));
     if (record.suspicionDeadline && *record.suspicionDeadline > now) {
@@ -40,7 +40,7 @@ QString describeSuspect(const NodeRecord& record, qint64 now) {
     return text;
 }
 
-QString describeDisputed(const NodeRecord& record, qint64 now) {
+QString describeDisputedNode(const NodeRecord& record, qint64 now) {
     const QString age = TextFormat::age(now - record.since, record.isStartTimeEstimated);
     const bool answers =
         record.verdict.verdict == diagnosis::Verdict::Alive && !record.verdict.indirect;
@@ -55,7 +55,7 @@ QString describeDisputed(const NodeRecord& record, qint64 now) {
                           .arg(TextFormat::stateLabel(toMemberState({record.verdict.verdict}))));
 }
 
-QString describeDead(const NodeRecord& record, qint64 now) {
+QString describeDeadNode(const NodeRecord& record, qint64 now) {
     // A record without `memberStatus` comes from a lab, which uses simulated time. Show a duration
     // for it instead of a time of day.
     const QString since =
@@ -81,16 +81,16 @@ QString describeDead(const NodeRecord& record, qint64 now) {
 QString describeState(const NodeRecord& record, qint64 now) {
     switch (record.state()) {
         case MemberState::Suspect:
-            return describeSuspect(record, now);
+            return describeSuspectNode(record, now);
         case MemberState::Dead:
-            return describeDead(record, now);
+            return describeDeadNode(record, now);
         case MemberState::Left:
             return bold(
                        NodeStatusText::tr("Left %1 ago.")
                            .arg(TextFormat::age(now - record.since, record.isStartTimeEstimated))) +
                    NodeStatusText::tr("The node left gracefully and is no longer probed.");
         case MemberState::Disputed:
-            return describeDisputed(record, now);
+            return describeDisputedNode(record, now);
         case MemberState::Unknown:
             return bold(NodeStatusText::tr("Unknown.")) +
                    NodeStatusText::tr("No responding node reports a state for this node.");
@@ -124,8 +124,9 @@ QString nodeStatusText(const NodeRecord& record, qint64 now) {
             : NodeStatusText::tr(
                   "Reaped from all member lists as of %1, but 'serf members' still lists the node "
                   "as %2.")
-                  .arg(since(), TextFormat::text(std::string(record.memberStatus->serfStatus()))
-                                    .toHtmlEscaped());
+                  .arg(since(),
+                       TextFormat::escapeForDisplay(std::string(record.memberStatus->serfStatus()))
+                           .toHtmlEscaped());
     return text.isEmpty() ? reaped : text.trimmed() + QLatin1Char(' ') + reaped;
 }
 

@@ -92,7 +92,7 @@ void NodeTableView::setNodeModel(NodeTableModel* model) {
             m_highlightTimer.start();
         }
     });
-    connect(model, &NodeTableModel::countsChanged, this, &NodeTableView::updateProductColumns);
+    connect(model, &NodeTableModel::countsChanged, this, &NodeTableView::updateAppSpecificColumns);
     connect(model, &QAbstractItemModel::modelReset, this, &NodeTableView::restoreSelection);
     connect(model, &QAbstractItemModel::layoutChanged, this, &NodeTableView::restoreSelection);
     connect(model, &QAbstractItemModel::rowsInserted, this, &NodeTableView::restoreSelection);
@@ -160,7 +160,7 @@ QString NodeTableView::ColumnLayoutId::userResizedKey() const {
     return key() + QStringLiteral("-accusers");
 }
 
-void NodeTableView::updateProductColumns() {
+void NodeTableView::updateAppSpecificColumns() {
     const bool product = m_model->hasColumnData(NodeTableModel::Type);
     if (product != m_columnLayoutId.product) {
         m_columnStates[m_columnLayoutId.key()] = horizontalHeader()->saveState();
@@ -169,7 +169,7 @@ void NodeTableView::updateProductColumns() {
     }
 }
 
-void NodeTableView::setMode(AccessMode mode) {
+void NodeTableView::setAccessMode(AccessMode mode) {
     if (mode == m_columnLayoutId.mode) {
         return;
     }

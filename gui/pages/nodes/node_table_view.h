@@ -21,7 +21,7 @@ public:
 
     /// Sets the access mode. Column visibility, widths and order are stored per mode, because each
     /// mode provides data for different columns.
-    void setMode(AccessMode mode);
+    void setAccessMode(AccessMode mode);
     /// Returns the column layout for saving in the settings: one header state per mode, plus the
     /// user's manual adjustments.
     QVariantMap columnStates() const;
@@ -57,7 +57,7 @@ private:
     void fitColumns();
     /// Switches to or from the extra columns of Consul and Nomad clusters, whose layout is stored
     /// separately.
-    void updateProductColumns();
+    void updateAppSpecificColumns();
     void restoreColumns();
     void restoreSelection();
     void retranslate();

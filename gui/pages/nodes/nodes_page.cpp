@@ -21,7 +21,7 @@ NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : QWidget(parent), 
     m_notAlive = m_filter->addChip(QStringLiteral("chipNotAlive"), QStringLiteral("!state:alive"));
     m_suspects = m_filter->addChip(QStringLiteral("chipSuspect"), QStringLiteral("state:suspect"));
     m_columns = makeIconButton(this, QStringLiteral("columnsButton"), QStringLiteral("columns"));
-    m_filter->addTool(m_columns);
+    m_filter->addTrailingWidget(m_columns);
     m_table = new NodeTableView(this);
     m_table->setNodeModel(&model);
 
@@ -36,7 +36,7 @@ NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : QWidget(parent), 
     line->addWidget(m_clearFilter);
     line->addStretch(1);
 
-    auto* column = makeColumn(this);
+    auto* column = makeColumnLayout(this);
     column->addWidget(m_filter);
     column->addWidget(m_table, 1);
 
@@ -44,7 +44,7 @@ NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : QWidget(parent), 
         return completeFilter(upToCursor, m_model.filterVocabulary());
     });
     connect(m_filter, &FilterBar::filterChanged, this, &NodesPage::applyFilter);
-    connect(m_filter, &FilterBar::exitRequested, m_table, qOverload<>(&QWidget::setFocus));
+    connect(m_filter, &FilterBar::escapePressed, m_table, qOverload<>(&QWidget::setFocus));
     connect(m_clearFilter, &QPushButton::clicked, this, [this] { m_filter->setText({}); });
     connect(m_columns, &QToolButton::clicked, this, [this] {
         m_table->showColumnMenu(m_columns->mapToGlobal(QPoint(0, m_columns->height())));
@@ -119,9 +119,9 @@ void NodesPage::applyFilter(const QString& text) {
 void NodesPage::refresh() {
     const int total = m_model.totalCount();
     const int visibleCount = m_model.rowCount();
-    m_filter->setCount(visibleCount == total
-                           ? tr("%n node(s)", nullptr, total)
-                           : tr("%1 of %n node(s)", nullptr, total).arg(visibleCount));
+    m_filter->setCountText(visibleCount == total
+                               ? tr("%n node(s)", nullptr, total)
+                               : tr("%1 of %n node(s)", nullptr, total).arg(visibleCount));
     const int suspects = m_model.countByState(MemberState::Suspect);
     const int notAlive = total - m_model.countByState(MemberState::Alive);
     m_notAlive->setText(tr("Not alive (%1)").arg(notAlive));

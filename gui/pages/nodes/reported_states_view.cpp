@@ -131,7 +131,7 @@ ReportedStatesView::ReportedStatesView(QWidget* parent) : QWidget(parent) {
     onLanguageChange(*this, [this] { retranslate(); });
 }
 
-void ReportedStatesView::setReports(std::vector<ReportedStateRow> reports, qint64 now) {
+void ReportedStatesView::setReportedStates(std::vector<ReportedStateRow> reports, qint64 now) {
     m_model.setEntries(std::move(reports), now);
     const int rows = m_model.rowCount();
     setVisible(rows > 0);

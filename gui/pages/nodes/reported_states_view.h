@@ -19,7 +19,7 @@ class ReportedStatesView final : public QWidget {
 public:
     explicit ReportedStatesView(QWidget* parent = nullptr);
     /// Sets the rows. The list hides itself if there are none.
-    void setReports(std::vector<ReportedStateRow> reports, qint64 now);
+    void setReportedStates(std::vector<ReportedStateRow> reports, qint64 now);
 
 Q_SIGNALS:
     /// Emitted when a row is activated. An empty `observer` requests all observers.

@@ -23,13 +23,13 @@ constexpr int kBottomMargin = 16;
 constexpr int kGridLines = 2;
 
 /// Formats short spans in seconds, which read better than "1 min 00 s".
-QString spanText(qint64 span) {
+QString formatTimeSpan(qint64 span) {
     return span < 2 * kMinSpan ? RttChart::tr("%1 s").arg(span / 1000) : TextFormat::duration(span);
 }
 
 /// Formats an axis label in milliseconds. Round trips take at most a few seconds, so six
 /// significant digits are enough to avoid scientific notation.
-QString axisText(double milliseconds) {
+QString formatAxisLabel(double milliseconds) {
     constexpr int kDigits = 6;
     return QLocale().toString(milliseconds, 'g', kDigits);
 }
@@ -74,9 +74,9 @@ void RttChart::setSamples(const std::vector<RttSample>& samples, qint64 now) {
     m_samples.assign(first, samples.end());
     m_axisMax = roundUpAxisMax(maxRtt(m_samples));
     const QFontMetrics metrics(fontForRole(FontRole::Tiny));
-    m_axisWidth = std::max({scaled(kLeftMargin) - kAxisGap,
-                            1 + metrics.horizontalAdvance(axisText(m_axisMax)),
-                            1 + metrics.horizontalAdvance(axisText(m_axisMax / kGridLines))});
+    m_axisWidth = std::max(
+        {scaled(kLeftMargin) - kAxisGap, 1 + metrics.horizontalAdvance(formatAxisLabel(m_axisMax)),
+         1 + metrics.horizontalAdvance(formatAxisLabel(m_axisMax / kGridLines))});
     updateAccessibleText();
     update();
 }
@@ -94,7 +94,7 @@ QString RttChart::accessibleSummary() const {
     const QString value = last.rttMs < 0 ? tr("no response") : TextFormat::rtt(last.rttMs);
     const QString first =
         tr("%n sample(s) in %1. Latest: %3 (%2 ago).", nullptr, static_cast<int>(m_samples.size()))
-            .arg(spanText(m_span), TextFormat::duration(m_now - last.at), value);
+            .arg(formatTimeSpan(m_span), TextFormat::duration(m_now - last.at), value);
     return record.lastRtt()
                ? first + QLatin1Char('\n') +
                      tr("Min %1, median %2, p99 %3.")
@@ -139,10 +139,11 @@ void RttChart::paintAxes(QPainter& painter) const {
         painter.drawLine(QPointF(area.left(), y), QPointF(area.right(), y));
         painter.setPen(theme().axis);
         painter.drawText(QRectF(0, y - scaled(8), m_axisWidth, scaled(16)),
-                         Qt::AlignRight | Qt::AlignVCenter, axisText(value));
+                         Qt::AlignRight | Qt::AlignVCenter, formatAxisLabel(value));
     }
     const QRectF footer(area.left(), area.bottom() + 3, area.width(), scaled(kBottomMargin));
-    painter.drawText(footer, Qt::AlignLeft | Qt::AlignTop, tr("%1 ago").arg(spanText(m_span)));
+    painter.drawText(footer, Qt::AlignLeft | Qt::AlignTop,
+                     tr("%1 ago").arg(formatTimeSpan(m_span)));
     painter.drawText(footer, Qt::AlignRight | Qt::AlignTop, tr("now"));
 }
 

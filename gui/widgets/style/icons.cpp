@@ -14,7 +14,7 @@ namespace {
 /// Larger icons are requested only once, by the desktop, so caching them would waste memory.
 constexpr int kMaxCachedSize = 48;
 
-QByteArray iconBytes(const QString& name) {
+QByteArray readIconSvg(const QString& name) {
     QFile file(QStringLiteral(":/swimscope/icons/%1.svg").arg(name));
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
@@ -99,7 +99,7 @@ QPixmap iconPixmap(const QString& name, const QColor& color, int size, qreal dev
     const int pixels = qMax(1, qRound(size * devicePixelRatio));
     pixmap = QPixmap(pixels, pixels);
     pixmap.fill(Qt::transparent);
-    QByteArray bytes = iconBytes(name);
+    QByteArray bytes = readIconSvg(name);
     if (!bytes.isEmpty()) {
         bytes.replace("currentColor", color.name().toLatin1());
         QSvgRenderer renderer(bytes);

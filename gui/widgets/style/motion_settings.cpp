@@ -56,7 +56,7 @@ void MotionSettings::setPreference(Preference preference) {
     updateSettings(preference, m_systemReduced);
 }
 
-void MotionSettings::setSystemReduced(bool isReduced) {
+void MotionSettings::setSystemReducedMotion(bool isReduced) {
     updateSettings(m_preference, isReduced);
 }
 

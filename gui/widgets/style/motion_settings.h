@@ -17,7 +17,7 @@ public:
     Preference preference() const { return m_preference; }
     void setPreference(Preference preference);
     /// Overrides the detected system setting. Used in tests and at startup.
-    void setSystemReduced(bool isReduced);
+    void setSystemReducedMotion(bool isReduced);
     /// Parses "system", "full" or "reduced". Any other text gives System.
     static Preference parsePreference(const QString& name);
     static QString preferenceName(Preference preference);

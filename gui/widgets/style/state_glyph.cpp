@@ -52,7 +52,7 @@ const QPolygonF& diamondShape() {
     return shape;
 }
 
-void setPaint(QPainter& painter, const GlyphPaint& paint, double width) {
+void setPenAndBrush(QPainter& painter, const GlyphPaint& paint, double width) {
     painter.setBrush(paint.fill.isValid() ? QBrush(paint.fill) : QBrush(Qt::NoBrush));
     painter.setPen(QPen(paint.outline, width, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
 }
@@ -77,7 +77,8 @@ void paintExclamationMark(QPainter& painter, const QPointF& c, double r, const Q
 void paintState(QPainter& painter, const QPointF& c, double r, Glyph glyph, bool stale) {
     const Theme& t = theme();
     const auto mark = [&](const QColor& fill, const QColor& outline, double width) {
-        setPaint(painter, stale ? GlyphPaint{t.leftB, t.leftO} : GlyphPaint{fill, outline}, width);
+        setPenAndBrush(painter, stale ? GlyphPaint{t.leftB, t.leftO} : GlyphPaint{fill, outline},
+                       width);
     };
     switch (glyph) {
         case Glyph::Alive:
@@ -93,7 +94,7 @@ void paintState(QPainter& painter, const QPointF& c, double r, Glyph glyph, bool
             painter.drawPolygon(placeShape(crossShape(), c, r * 0.92));
             return;
         case Glyph::Left:
-            setPaint(painter, {QColor(), t.leftO}, 1.5);
+            setPenAndBrush(painter, {QColor(), t.leftO}, 1.5);
             painter.drawRect(QRectF(c - QPointF(r, r) * 0.76, QSizeF(2, 2) * (r * 0.76)));
             return;
         case Glyph::Disputed: {
@@ -106,7 +107,7 @@ void paintState(QPainter& painter, const QPointF& c, double r, Glyph glyph, bool
             return;
         }
         case Glyph::Self:
-            setPaint(painter, {QColor(), t.text}, 1.2);
+            setPenAndBrush(painter, {QColor(), t.text}, 1.2);
             painter.drawPolygon(placeShape(starShape(1.05, 0.48), c, r));
             return;
         default: {
@@ -123,21 +124,21 @@ void paintSeverity(QPainter& painter, const QPointF& c, double r, Glyph glyph) {
     const Theme& t = theme();
     switch (glyph) {
         case Glyph::Notice:
-            setPaint(painter, {QColor(), t.notice}, 1.2);
+            setPenAndBrush(painter, {QColor(), t.notice}, 1.2);
             painter.drawEllipse(c, r * 0.45, r * 0.45);
             return;
         case Glyph::Warning:
-            setPaint(painter, {t.warnB, t.warn}, 1.2);
+            setPenAndBrush(painter, {t.warnB, t.warn}, 1.2);
             painter.drawPolygon(placeShape(diamondShape(), c, r));
             paintExclamationMark(painter, c, r, t.warn, /*dotOnTop=*/false);
             return;
         case Glyph::Error:
-            setPaint(painter, {t.danger, t.danger}, 1.0);
+            setPenAndBrush(painter, {t.danger, t.danger}, 1.0);
             painter.drawPolygon(placeShape(octagonShape(), c, r));
             paintExclamationMark(painter, c, r, t.onAccent, /*dotOnTop=*/false);
             return;
         default:
-            setPaint(painter, {QColor(), t.info}, 1.2);
+            setPenAndBrush(painter, {QColor(), t.info}, 1.2);
             painter.drawEllipse(c, r * 0.92, r * 0.92);
             paintExclamationMark(painter, c, r, t.info, /*dotOnTop=*/true);
     }

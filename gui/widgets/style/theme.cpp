@@ -238,7 +238,7 @@ ThemeNotifier::ThemeNotifier() : m_probe(&isDesktopDark) {
     });
 }
 
-void ThemeNotifier::setDesktopProbe(std::function<bool()> probe) {
+void ThemeNotifier::setDarkDesktopDetector(std::function<bool()> probe) {
     m_probe = probe ? std::move(probe) : std::function<bool()>(&isDesktopDark);
 }
 

@@ -133,7 +133,7 @@ public:
     /// Checks whether the desktop's theme has changed. Call this on QEvent::ThemeChange.
     void refreshDesktopTheme();
     /// For tests: replaces the function that detects whether the desktop is dark.
-    void setDesktopProbe(std::function<bool()> probe);
+    void setDarkDesktopDetector(std::function<bool()> probe);
     ThemeChoice choice() const { return m_choice; }
     /// Turns high contrast on or off, independently of the theme choice.
     void setHighContrast(bool enabled);

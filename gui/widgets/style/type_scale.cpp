@@ -23,7 +23,7 @@ constexpr char16_t kFirstIdeograph = 0x2E80;
 
 /// Returns whether a token is probably a name, address or key. Such a token is long and contains a
 /// non-letter. The first and last characters are ignored because they may be punctuation.
-bool isLikelyName(QStringView token) {
+bool looksLikeIdentifier(QStringView token) {
     return token.size() > kNameLetters &&
            std::any_of(token.begin() + 1, token.end() - 1, [](QChar c) { return !c.isLetter(); });
 }
@@ -124,18 +124,18 @@ QString elideText(const QString& text, const QFont& font, int width) {
     if (tokens.size() < 2) {
         return elideMiddle(text, font, width);
     }
-    auto names = std::count_if(tokens.begin(), tokens.end(), &isLikelyName);
+    auto names = std::count_if(tokens.begin(), tokens.end(), &looksLikeIdentifier);
     if (names == 0) {
         return metrics.elidedText(text, Qt::ElideRight, width);
     }
     int left = width;
     for (const QString& token : std::as_const(tokens)) {
-        left -= isLikelyName(token) ? 0 : metrics.horizontalAdvance(token);
+        left -= looksLikeIdentifier(token) ? 0 : metrics.horizontalAdvance(token);
     }
     // The first names in a sentence identify its subject. Keep at least kNameLetters characters of
     // them, even if the end of the sentence must then be cut off.
     for (QString& token : tokens) {
-        if (isLikelyName(token)) {
+        if (looksLikeIdentifier(token)) {
             const int minimum =
                 (names > 1 ? kNameLetters : kMinNameLetters) * metrics.averageCharWidth();
             // NOLINTNEXTLINE(clang-analyzer-core.DivideZero): names includes this word.

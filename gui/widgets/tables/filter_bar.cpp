@@ -101,7 +101,7 @@ void FilterBar::setError(const QString& message, ErrorKind kind) {
     m_error->setVisible(!message.isEmpty());
 }
 
-void FilterBar::setCount(const QString& text) {
+void FilterBar::setCountText(const QString& text) {
     m_count->setText(text);
 }
 
@@ -120,7 +120,7 @@ QToolButton* FilterBar::addChip(const QString& objectName, const QString& filter
     return chip;
 }
 
-void FilterBar::addTool(QWidget* tool) {
+void FilterBar::addTrailingWidget(QWidget* tool) {
     m_row->addWidget(tool);
 }
 
@@ -179,7 +179,7 @@ bool FilterBar::eventFilter(QObject* watched, QEvent* event) {
     if (watched == m_field && event->type() == QEvent::KeyPress) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key == Qt::Key_Escape) {
-            m_field->text().isEmpty() ? Q_EMIT exitRequested() : m_field->clear();
+            m_field->text().isEmpty() ? Q_EMIT escapePressed() : m_field->clear();
             return true;
         }
         if (key == Qt::Key_Down) {

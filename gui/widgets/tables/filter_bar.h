@@ -39,17 +39,17 @@ public:
     /// Returns the recently used valid filters, newest first.
     QStringList history() const { return m_history; }
     void setHistory(const QStringList& filters) { m_history = filters.mid(0, kMaxHistory); }
-    void setCount(const QString& text);
+    void setCountText(const QString& text);
     /// Adds a checkable chip that puts `filter` into the field.
     QToolButton* addChip(const QString& objectName, const QString& filter);
     /// Adds a widget at the right end of the bar.
-    void addTool(QWidget* tool);
+    void addTrailingWidget(QWidget* tool);
     void focusField();
 
 Q_SIGNALS:
     void filterChanged(const QString& text);
     /// Emitted when Esc is pressed in an empty field, to return the focus to the table.
-    void exitRequested();
+    void escapePressed();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -50,7 +50,8 @@ QColor MatrixView::rowNoteColor(int) const {
     return theme().text2;
 }
 
-void MatrixView::setBreaks(std::vector<int> rowBreaks, std::vector<int> columnBreaks, int rowGap) {
+void MatrixView::setGroupBreaks(std::vector<int> rowBreaks, std::vector<int> columnBreaks,
+                                int rowGap) {
     m_rows.breaks = std::move(rowBreaks);
     m_rows.gap = std::max(rowGap, kBreakGap);
     m_columns.breaks = std::move(columnBreaks);
@@ -102,17 +103,17 @@ void MatrixView::updateMetrics() {
         m_margins.headers += static_cast<int>(std::min(header, scaled(kMaxHeaderWidth)) *
                                               std::sin(kHeaderAngle * M_PI / 180));
     }
-    const int availableHeight = viewport()->height() - origin().y() - kMargin;
+    const int availableHeight = viewport()->height() - gridOrigin().y() - kMargin;
     m_rows.pitch = fitPitch(availableHeight, m_rows, rows(), minimum.height(), maximum.height());
 }
 
-QPoint MatrixView::origin() const {
+QPoint MatrixView::gridOrigin() const {
     const int note = columnNoteTitle().isEmpty() ? 4 : scaled(kNoteHeight);
     return {kMargin + m_margins.names, kMargin + m_margins.headers + note};
 }
 
 QRect MatrixView::cellsArea() const {
-    const QPoint start = origin();
+    const QPoint start = gridOrigin();
     return {start.x() - 3, start.y() - 3, viewport()->width() - start.x() + 3 - m_margins.notes,
             viewport()->height() - start.y() + 3};
 }
@@ -143,7 +144,7 @@ QRect MatrixView::cellRect(int row, int column) const {
     const QSize size = cellSize();
     return {QPoint(m_columns.offsetOf(column) - horizontalScrollBar()->value(),
                    m_rows.offsetOf(row) - verticalScrollBar()->value()) +
-                origin(),
+                gridOrigin(),
             size};
 }
 
@@ -152,7 +153,7 @@ QPoint MatrixView::cellAt(const QPoint& pos) const {
         return {-1, -1};
     }
     const QPoint inside =
-        pos - origin() + QPoint(horizontalScrollBar()->value(), verticalScrollBar()->value());
+        pos - gridOrigin() + QPoint(horizontalScrollBar()->value(), verticalScrollBar()->value());
     const int column = m_columns.indexAt(inside.x(), columns());
     const int row = m_rows.indexAt(inside.y(), rows());
     return row < 0 || column < 0 ? QPoint(-1, -1) : QPoint(column, row);
@@ -274,7 +275,7 @@ void MatrixView::paintRowNames(QPainter& painter, int first, int last) const {
     painter.restore();
     painter.setFont(fontForRole(FontRole::Small));
     painter.setPen(theme().text2);
-    const int line = origin().y() - scaled(kNoteHeight) - 2;
+    const int line = gridOrigin().y() - scaled(kNoteHeight) - 2;
     painter.drawText(QRect(kMargin, line, m_margins.names - 8, scaled(kNoteHeight)),
                      Qt::AlignRight | Qt::AlignVCenter, columnNoteTitle());
     painter.drawText(QRect(noteLeft, line, m_margins.notes - 8, scaled(kNoteHeight)),
@@ -285,7 +286,7 @@ void MatrixView::paintColumnHeaders(QPainter& painter, int first, int last) cons
     const QRect area = cellsArea();
     const int note = columnNoteTitle().isEmpty() ? 0 : scaled(kNoteHeight);
     painter.save();
-    painter.setClipRect(QRect(area.left(), 0, viewport()->width() - area.left(), origin().y()));
+    painter.setClipRect(QRect(area.left(), 0, viewport()->width() - area.left(), gridOrigin().y()));
     painter.setRenderHint(QPainter::TextAntialiasing);
     for (int column = first; column <= last; ++column) {
         const QRect cell = cellRect(0, column);
@@ -298,7 +299,7 @@ void MatrixView::paintColumnHeaders(QPainter& painter, int first, int last) cons
             painter.setFont(fontForRole(FontRole::Tiny));
             painter.setPen(theme().text2);
             painter.drawText(
-                QRect(cell.left() - 4, origin().y() - note - 2, cell.width() + 8, note),
+                QRect(cell.left() - 4, gridOrigin().y() - note - 2, cell.width() + 8, note),
                 Qt::AlignCenter, columnNote(column));
         }
         painter.setFont(font);
@@ -309,7 +310,7 @@ void MatrixView::paintColumnHeaders(QPainter& painter, int first, int last) cons
             continue;
         }
         painter.save();
-        painter.translate(cell.center().x() + 4, origin().y() - note - 5);
+        painter.translate(cell.center().x() + 4, gridOrigin().y() - note - 5);
         painter.rotate(-kHeaderAngle);
         painter.drawText(0, 0, elideMiddle(columnName(column), font, scaled(kMaxHeaderWidth)));
         painter.restore();
@@ -317,7 +318,7 @@ void MatrixView::paintColumnHeaders(QPainter& painter, int first, int last) cons
     painter.restore();
 }
 
-void MatrixView::setSelected(int row, int column) {
+void MatrixView::setSelectedCell(int row, int column) {
     const bool valid = row >= 0 && column >= 0 && row < rows() && column < columns();
     m_selected = valid ? QPoint(column, row) : QPoint(-1, -1);
     updateAccessibleDescription();
@@ -336,7 +337,7 @@ QString MatrixView::nameAt(const QPoint& pos) const {
         return {};
     }
     // A slanted header is offset horizontally from its column.
-    const int footer = origin().y() - (columnNoteTitle().isEmpty() ? 0 : scaled(kNoteHeight));
+    const int footer = gridOrigin().y() - (columnNoteTitle().isEmpty() ? 0 : scaled(kNoteHeight));
     const double overhang =
         m_margins.upright ? 0 : (footer - pos.y()) / std::tan(kHeaderAngle * M_PI / 180);
     const int column = m_columns.indexAt(inCells.x() - static_cast<int>(overhang), columns());
@@ -353,7 +354,7 @@ void MatrixView::selectCell(int row, int column) {
     if (rows() == 0 || columns() == 0) {
         return;
     }
-    setSelected(std::clamp(row, 0, rows() - 1), std::clamp(column, 0, columns() - 1));
+    setSelectedCell(std::clamp(row, 0, rows() - 1), std::clamp(column, 0, columns() - 1));
     scrollToCell(m_selected.y(), m_selected.x());
     if (QAccessible::isActive() && hasFocus()) {
         const QRect visible = visibleCells();

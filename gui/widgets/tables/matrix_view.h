@@ -21,7 +21,7 @@ public:
     /// Recomputes the layout. Call this after the content has changed.
     void rebuild();
     /// Selects a cell without emitting cellSelected(). (-1, -1) clears the selection.
-    void setSelected(int row, int column);
+    void setSelectedCell(int row, int column);
     int selectedRow() const { return m_selected.y(); }
     int selectedColumn() const { return m_selected.x(); }
     /// Returns a cell's rectangle in viewport coordinates.
@@ -64,7 +64,7 @@ protected:
 
     /// Inserts a gap before each listed row and column. `rowGap` is the height of the row gaps; 0
     /// selects the default.
-    void setBreaks(std::vector<int> rowBreaks, std::vector<int> columnBreaks, int rowGap = 0);
+    void setGroupBreaks(std::vector<int> rowBreaks, std::vector<int> columnBreaks, int rowGap = 0);
     QSize cellSize() const { return {m_columns.pitch, m_rows.pitch}; }
 
     void paintEvent(QPaintEvent* event) override;
@@ -88,7 +88,7 @@ private:
 
     void updateMetrics();
     /// Returns the position of the first cell, ignoring scrolling.
-    QPoint origin() const;
+    QPoint gridOrigin() const;
     QRect cellsArea() const;
     QString nameAt(const QPoint& pos) const;
     void selectCell(int row, int column);

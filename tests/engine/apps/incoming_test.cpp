@@ -23,7 +23,7 @@ apps::Envelope makeIncomingEnvelope(bool rebroadcast) {
 
 AppOutput receiveMessage(const base::Bytes& bytes, SeenIds& seen) {
     AppOutput out;
-    handleUserMessage({kPeer, swim::Via::Packet, bytes}, seen, out);
+    handleUserMessage({kPeer, swim::MessageTransport::Packet, bytes}, seen, out);
     return out;
 }
 

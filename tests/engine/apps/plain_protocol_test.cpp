@@ -19,7 +19,8 @@ AppOptions plainOptions(const std::string& name, std::uint64_t seed = 1) {
 
 AppOutput deliverToPlain(PlainProtocol& plain, const base::Bytes& bytes) {
     AppOutput out;
-    plain.handleEvent({}, swim::Event(swim::MessageReceived{{}, swim::Via::Packet, bytes}), out);
+    plain.handleEvent(
+        {}, swim::Event(swim::MessageReceived{{}, swim::MessageTransport::Packet, bytes}), out);
     return out;
 }
 

@@ -9,7 +9,7 @@ TEST(ProductPort, MapsRpcPortToGossipPort) {
     const auto serf = findProductPort(7373);
     ASSERT_TRUE(serf);
     EXPECT_EQ(serf->product, "Serf");
-    EXPECT_EQ(serf->use, PortUse::Commands);
+    EXPECT_EQ(serf->use, PortService::Commands);
     EXPECT_EQ(serf->gossip, 7946);
 }
 
@@ -18,7 +18,7 @@ TEST(ProductPort, EveryGossipPortIsListed) {
         if (const auto known = findProductPort(static_cast<std::uint16_t>(port))) {
             const auto gossip = findProductPort(known->gossip);
             ASSERT_TRUE(gossip) << port;
-            EXPECT_EQ(gossip->use, PortUse::Gossip) << port;
+            EXPECT_EQ(gossip->use, PortService::Gossip) << port;
         }
     }
 }

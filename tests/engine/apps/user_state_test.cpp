@@ -34,7 +34,7 @@ TEST(UserState, DetectsSerfState) {
 
 TEST(UserState, SortsEventsNewestFirst) {
     const UserState state = decodeUserState(serfState(), "serf");
-    const auto events = recentEvents(std::get<SerfPushPull>(state));
+    const auto events = recentUserEvents(std::get<SerfPushPull>(state));
     ASSERT_EQ(events.size(), 2u);
     EXPECT_EQ(events[0].ltime, 2u);
     EXPECT_EQ(base::asText(events[0].events[0].payload), "v42");

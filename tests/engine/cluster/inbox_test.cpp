@@ -72,7 +72,7 @@ TEST(Inbox, CountsDroppedMessages) {
     Inbox inbox;
     const base::Bytes large(kMaxQueuedBytes / 4, 0);
     for (int i = 0; i < 7; ++i) {
-        inbox.put(swim::MessageReceived{{}, swim::Via::Stream, large});
+        inbox.put(swim::MessageReceived{{}, swim::MessageTransport::Stream, large});
     }
     EXPECT_EQ(inbox.size(), 4u);
     const auto first = inbox.next();
@@ -82,7 +82,7 @@ TEST(Inbox, CountsDroppedMessages) {
     EXPECT_EQ(notice->text.find("3 messages"), 0u) << notice->text;
     // Taking a message frees capacity for another.
     inbox.next();
-    inbox.put(swim::MessageReceived{{}, swim::Via::Stream, large});
+    inbox.put(swim::MessageReceived{{}, swim::MessageTransport::Stream, large});
     EXPECT_EQ(inbox.size(), 4u);
 }
 

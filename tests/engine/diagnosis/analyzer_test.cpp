@@ -55,7 +55,7 @@ TEST(Analyzer, StableMemberBecomesSuspectImmediately) {
         EXPECT_EQ(verdictWhen(poller::ReportedState::Alive), Verdict::Alive);
     }
     EXPECT_EQ(verdictWhen(poller::ReportedState::Suspect), Verdict::Suspect);
-    EXPECT_GT(scenario.status().find("b")->since(), scenario.now() - 1s);
+    EXPECT_GT(scenario.status().find("b")->verdictSince(), scenario.now() - 1s);
     EXPECT_EQ(verdictWhen(poller::ReportedState::Alive), Verdict::Alive);
 }
 
@@ -79,7 +79,7 @@ TEST(Analyzer, UpdatesSingleMemberInLargeStableCluster) {
     scenario.feed(test::suspectGossip("m-20", "m-50", "m-20"));
     EXPECT_EQ(scenario.status().find("m-50")->suspectedBy(), std::vector<std::string>{"m-20"});
     scenario.feed(poller::PingCompleted{"m-60", test::addressForName("m-60"), 1ms, {}});
-    EXPECT_TRUE(scenario.status().find("m-60")->lastResponse());
+    EXPECT_TRUE(scenario.status().find("m-60")->lastResponseTime());
     scenario.wait(5s).pollRound({"us"}, [&](ViewBuilder& view) {
         listAll(view);
         view.row("m-70", poller::ReportedState::Suspect, 1).alive("new");
@@ -932,7 +932,7 @@ TEST(Analyzer, RestoresMembersFromEarlierRun) {
          {"a-03", test::addressForName("a-03"), Verdict::Alive, now - 2h, now - 1h}});
     const base::Instant begun = scenario.now();
     scenario.pollRound(memberNames("a", 2));
-    EXPECT_GE(scenario.status().find("a-02")->since(), begun)
+    EXPECT_GE(scenario.status().find("a-02")->verdictSince(), begun)
         << "the node was not observed earlier";
     EXPECT_TRUE(scenario.status().find("a-02")->isStartTimeEstimated());
     ASSERT_NE(scenario.status().find("a-03"), nullptr);
@@ -974,7 +974,7 @@ TEST(Analyzer, InitialStateHasUnknownOnset) {
         const MemberStatus& found = *scenario.status().find("a-04");
         ASSERT_EQ(found.verdict(), Verdict::Dead) << i;
         EXPECT_TRUE(found.isStartTimeEstimated()) << i;
-        EXPECT_EQ(found.since(), scenario.status().find("a-01")->since()) << i;
+        EXPECT_EQ(found.verdictSince(), scenario.status().find("a-01")->verdictSince()) << i;
         EXPECT_TRUE(scenario.status().find("a-01")->isStartTimeEstimated()) << i;
         ASSERT_FALSE(scenario.findings().empty()) << i;
         EXPECT_TRUE(scenario.findings()[0].isStartTimeEstimated) << i;
@@ -993,7 +993,7 @@ TEST(Analyzer, ObservedChangeHasExactOnset) {
             .pollRound(rest, [](ViewBuilder& view) { view.dead("a-04"); });
         const MemberStatus& dead = *scenario.status().find("a-04");
         EXPECT_FALSE(dead.isStartTimeEstimated()) << i;
-        EXPECT_LT(dead.since(), died + 1s) << i;
+        EXPECT_LT(dead.verdictSince(), died + 1s) << i;
         EXPECT_FALSE(scenario.status().headline.isStartTimeEstimated) << i;
         scenario.wait(5s);
     }
@@ -1034,7 +1034,7 @@ TEST(Analyzer, RestoresOnsetFromEarlierRun) {
             {{"a-03", test::addressForName("a-03"), Verdict::Dead, now - 2h, now - 1h, before}});
         const base::Instant died = scenario.now() - 2h;
         scenario.pollRound(memberNames("a", 2), [](ViewBuilder& view) { view.dead("a-03"); });
-        EXPECT_EQ(scenario.status().find("a-03")->since(), died);
+        EXPECT_EQ(scenario.status().find("a-03")->verdictSince(), died);
         EXPECT_EQ(scenario.status().find("a-03")->isStartTimeEstimated(), before);
         EXPECT_EQ(scenario.status().headline.since, died);
         EXPECT_EQ(scenario.status().headline.isStartTimeEstimated, before);

@@ -75,20 +75,20 @@ std::string formatSuspicions(const SuspectedNode& suspected) {
 TEST(SuspicionTracker, ReportsChangedSuspicionsDirectFirst) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 4)).wait(1s);
-    EXPECT_TRUE(scenario.analyzer().takeSuspectedNodes().empty());
+    EXPECT_TRUE(scenario.analyzer().takeSuspicionChanges().empty());
     scenario.feed(suspectGossip("a-03", "a-04", "a-01"));
     scenario.feed(suspectGossip("a-02", "a-04", "a-02"));
-    auto suspected = scenario.analyzer().takeSuspectedNodes();
+    auto suspected = scenario.analyzer().takeSuspicionChanges();
     ASSERT_EQ(suspected.size(), 1u);
     EXPECT_EQ(formatSuspicions(suspected[0]), "a-04: a-02 direct a-03 relayed");
     scenario.feed(suspectGossip("a-02", "a-04", "a-01"));
-    EXPECT_TRUE(scenario.analyzer().takeSuspectedNodes().empty());
+    EXPECT_TRUE(scenario.analyzer().takeSuspicionChanges().empty());
     scenario.feed(deadGossip("a-03", "a-04", "a-03"));
-    suspected = scenario.analyzer().takeSuspectedNodes();
+    suspected = scenario.analyzer().takeSuspicionChanges();
     ASSERT_EQ(suspected.size(), 1u);
     EXPECT_EQ(formatSuspicions(suspected[0]), "a-04: a-03 direct dead a-02 direct");
     scenario.feed(aliveGossip("a-04", "a-01", 2));
-    suspected = scenario.analyzer().takeSuspectedNodes();
+    suspected = scenario.analyzer().takeSuspicionChanges();
     ASSERT_EQ(suspected.size(), 1u);
     EXPECT_EQ(formatSuspicions(suspected[0]), "a-04:");
 }

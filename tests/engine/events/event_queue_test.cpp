@@ -93,7 +93,7 @@ TEST(EventQueue, DropsSamplesFirst) {
     ASSERT_EQ(batch.records.size(), 10u);
     EXPECT_EQ(noticeText(batch.records[0]), "0");
     EXPECT_EQ(batch.dropped, 8u);
-    EXPECT_EQ(queue.dropped(), 8u);
+    EXPECT_EQ(queue.droppedCount(), 8u);
 }
 
 TEST(EventQueue, ResyncsOnOverflow) {
@@ -165,7 +165,7 @@ TEST(EventQueue, DropsRejectionsFirst) {
     EventQueue queue(16, kBytes, makeListing, [] {});
     queue.put(notice("kept"));
     for (int i = 0; i < 1000; ++i) {
-        queue.put({0, {}, {}, swim::Event(swim::Rejected{{}, base::verbatim("garbage")})});
+        queue.put({0, {}, {}, swim::Event(swim::PeerInputRejected{{}, base::verbatim("garbage")})});
     }
     queue.put(notice("too"));
     EventBatch batch;

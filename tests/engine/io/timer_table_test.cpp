@@ -16,12 +16,12 @@ TEST(TimerTable, FiresInDeadlineOrder) {
     timers.set(1, at(30ms));
     timers.set(2, at(10ms));
     timers.set(3, at(20ms));
-    EXPECT_EQ(timers.next(), at(10ms));
+    EXPECT_EQ(timers.nextDeadline(), at(10ms));
     EXPECT_EQ(timers.takeDue(at(30ms)), 2);
     EXPECT_EQ(timers.takeDue(at(30ms)), 3);
     EXPECT_EQ(timers.takeDue(at(30ms)), 1);
     EXPECT_EQ(timers.takeDue(at(30ms)), std::nullopt);
-    EXPECT_EQ(timers.next(), std::nullopt);
+    EXPECT_EQ(timers.nextDeadline(), std::nullopt);
 }
 
 TEST(TimerTable, NeverFiresEarly) {
@@ -46,7 +46,7 @@ TEST(TimerTable, SetReplacesExistingTimer) {
     timers.set(1, at(5ms));
     timers.set(1, at(50ms));
     EXPECT_EQ(timers.size(), 1u);
-    EXPECT_EQ(timers.next(), at(50ms));
+    EXPECT_EQ(timers.nextDeadline(), at(50ms));
 }
 
 TEST(TimerTable, CancelIsIdempotent) {

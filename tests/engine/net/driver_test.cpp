@@ -72,7 +72,7 @@ struct Host {
     explicit Host(Loop& loop, const base::Endpoint& at = kAnyLoopbackPort) {
         auto sockets = Sockets::bind(loop, at);
         EXPECT_TRUE(sockets);
-        address = (*sockets)->local();
+        address = (*sockets)->localEndpoint();
         driver = std::make_unique<Driver>(loop, *std::move(sockets), machine,
                                           [this](base::Instant) { ++drained; });
         driver->start();

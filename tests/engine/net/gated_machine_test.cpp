@@ -58,9 +58,9 @@ TEST_F(GatedMachineTest, DeliversDuplicates) {
 TEST_F(GatedMachineTest, DropsHeldPacketByTicket) {
     gate.decision = {false, milliseconds(30), std::nullopt, /*ticket=*/7};
     perform(makePacket("out"));
-    EXPECT_FALSE(machine.drop(8));
-    EXPECT_TRUE(machine.drop(7));
-    EXPECT_FALSE(machine.drop(7));
+    EXPECT_FALSE(machine.dropDelayedPacket(8));
+    EXPECT_TRUE(machine.dropDelayedPacket(7));
+    EXPECT_FALSE(machine.dropDelayedPacket(7));
     advance(milliseconds(100));
     EXPECT_TRUE(sockets.empty());
 }
@@ -68,8 +68,8 @@ TEST_F(GatedMachineTest, DropsHeldPacketByTicket) {
 TEST_F(GatedMachineTest, ExtendsDelayOfHeldPacket) {
     gate.decision = {false, milliseconds(30), std::nullopt, /*ticket=*/7};
     datagram("in");
-    EXPECT_TRUE(machine.delay(7, milliseconds(50)));
-    EXPECT_FALSE(machine.delay(8, milliseconds(50)));
+    EXPECT_TRUE(machine.postponeDelayedPacket(7, milliseconds(50)));
+    EXPECT_FALSE(machine.postponeDelayedPacket(8, milliseconds(50)));
     advance(milliseconds(79));
     EXPECT_TRUE(inner.inputs.empty());
     advance(milliseconds(1));

@@ -14,7 +14,7 @@ TEST(PortHolder, ReservesPortUntilDestroyed) {
     Loop loop;
     auto sockets = Sockets::bind(loop, kAnyLoopbackPort);
     ASSERT_TRUE(sockets);
-    const base::Endpoint at = (*sockets)->local();
+    const base::Endpoint at = (*sockets)->localEndpoint();
     sockets->reset();
     std::optional<PortHolder> holder(std::in_place, loop, at);
     const auto taken = Sockets::bind(loop, at);
@@ -28,8 +28,8 @@ TEST(PortHolder, IgnoresPortInUse) {
     Loop loop;
     const auto sockets = Sockets::bind(loop, kAnyLoopbackPort);
     ASSERT_TRUE(sockets);
-    const PortHolder holder(loop, (*sockets)->local());
-    EXPECT_FALSE(Sockets::bind(loop, (*sockets)->local()));
+    const PortHolder holder(loop, (*sockets)->localEndpoint());
+    EXPECT_FALSE(Sockets::bind(loop, (*sockets)->localEndpoint()));
 }
 
 }  // namespace

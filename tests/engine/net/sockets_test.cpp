@@ -17,7 +17,7 @@ TEST_F(SocketsTest, BindsTcpAndUdpToSamePort) {
     const auto sockets = Sockets::bind(loop, kAnyLoopbackPort);
     ASSERT_TRUE(sockets);
     const BoundSocket& bound = (*sockets)->boundSockets().front();
-    EXPECT_NE((*sockets)->local().port, 0);
+    EXPECT_NE((*sockets)->localEndpoint().port, 0);
     EXPECT_EQ(bound.acceptor.local_endpoint().port(), bound.udp.local_endpoint().port());
 }
 
@@ -36,11 +36,12 @@ TEST_F(SocketsTest, LaterAddressesShareFirstPort) {
 TEST_F(SocketsTest, FailsIfAnyAddressFails) {
     const auto first = Sockets::bind(loop, kAnyLoopbackPort);
     ASSERT_TRUE(first);
-    const base::Endpoint addresses[] = {{base::IpAddress::v4(127, 0, 0, 9), 0}, (*first)->local()};
+    const base::Endpoint addresses[] = {{base::IpAddress::v4(127, 0, 0, 9), 0},
+                                        (*first)->localEndpoint()};
     const auto second = Sockets::bind(loop, addresses);
     ASSERT_FALSE(second);
-    EXPECT_EQ(second.error(),
-              "Cannot listen on " + (*first)->local().toString() + ": address already in use");
+    EXPECT_EQ(second.error(), "Cannot listen on " + (*first)->localEndpoint().toString() +
+                                  ": address already in use");
     EXPECT_FALSE(Sockets::bind(loop, std::span<const base::Endpoint>{}));
 }
 

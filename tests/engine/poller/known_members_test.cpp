@@ -146,11 +146,11 @@ TEST(KnownMembers, NextPingableWrapsAround) {
 TEST(KnownMembers, VersionIncreasesOnlyOnChange) {
     KnownMembers members(7946);
     members.addView(view("a", {row("a", 1, ReportedState::Alive)}));
-    const auto version = members.version();
+    const auto version = members.revision();
     members.addView(view("a", {row("a", 1, ReportedState::Alive)}));
-    EXPECT_EQ(members.version(), version);
+    EXPECT_EQ(members.revision(), version);
     members.addView(view("a", {row("a", 9, ReportedState::Alive)}));
-    EXPECT_GT(members.version(), version);
+    EXPECT_GT(members.revision(), version);
 }
 
 TEST(KnownMembers, PollsOutsideHostsOnlyWithinLimit) {
@@ -185,13 +185,13 @@ TEST(KnownMembers, UpdatesSubnetFlagOnMoveOrNewSeed) {
     members.setOutsideHostLimit(0);
     members.addSeedSubnet(nodeAddress(1).ip);
     members.addView(view("a", {row("a", 1, ReportedState::Alive)}));
-    EXPECT_EQ(members.skippedCount(), 0u);
+    EXPECT_EQ(members.skippedMemberCount(), 0u);
     const base::Endpoint far{base::IpAddress::v4(10, 9, 9, 9), 7946};
     members.addView(view("a", {test::makeRow("a", far, ReportedState::Alive, /*incarnation=*/2)}));
-    EXPECT_EQ(members.skippedCount(), 1u);
+    EXPECT_EQ(members.skippedMemberCount(), 1u);
     EXPECT_FALSE(members.canPoll(*members.find("a")));
     members.addSeedSubnet(far.ip);
-    EXPECT_EQ(members.skippedCount(), 0u);
+    EXPECT_EQ(members.skippedMemberCount(), 0u);
     EXPECT_TRUE(members.canPoll(*members.find("a")));
 }
 

@@ -47,7 +47,7 @@ public:
         }
     }
 
-    void message(wire::MessageType type, base::BytesView body) override {
+    void onMessage(wire::MessageType type, base::BytesView body) override {
         ++m_messages;
         wire::Scratch scratch;
         if (type == wire::MessageType::Ping) {
@@ -59,7 +59,8 @@ public:
             ++indirectPings;
         }
     }
-    void fault(wire::PacketFault, const base::LocalizedText& reason, base::BytesView) override {
+    void onPacketFault(wire::PacketFault, const base::LocalizedText& reason,
+                       base::BytesView) override {
         ADD_FAILURE() << "undecodable packet: " << reason;
     }
 
@@ -135,7 +136,7 @@ public:
     void onEvent(const events::EventRecord& record) override {
         const auto* event = std::get_if<swim::Event>(&record.event);
         if (event == nullptr || std::holds_alternative<swim::PushPullDone>(*event) ||
-            std::holds_alternative<swim::Rejected>(*event)) {
+            std::holds_alternative<swim::PeerInputRejected>(*event)) {
             return;
         }
         hash.add(record.instant, record.observer, *event);

@@ -73,8 +73,8 @@ TEST(Exchange, StoresRequestDetails) {
     const wire::Security local;
     const Exchange message = Exchange::userMessage({3}, kPeer, "x", 9, 5, {1, 2}, local);
     EXPECT_EQ(message.kind(), Exchange::Kind::UserMessage);
-    EXPECT_EQ(message.command(), 9u);
-    EXPECT_EQ(message.node(), "x");
+    EXPECT_EQ(message.commandId(), 9u);
+    EXPECT_EQ(message.peerName(), "x");
     EXPECT_EQ(message.length(), 5u);
     const Exchange ping = Exchange::tcpPing({5}, kPeer, 77, {1}, local);
     EXPECT_EQ(ping.seqNo(), 77u);

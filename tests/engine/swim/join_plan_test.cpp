@@ -30,7 +30,7 @@ TEST(JoinPlan, ListsAllReasonsWhenAllSeedsFail) {
     dial(config);
     config.dialFailed(base::verbatim("timed out"));
     while (!std::holds_alternative<JoinPlan::Finished>(config.next())) {
-        config.resolved({}, base::verbatim("host not found"));
+        config.lookupFinished({}, base::verbatim("host not found"));
     }
     EXPECT_FALSE(config.ok());
     const std::string text = config.summary().english();
@@ -48,7 +48,7 @@ TEST(JoinPlan, TriesEveryResolvedAddress) {
     EXPECT_EQ(lookup->host, "web");
     const base::Endpoint addresses[] = {{base::IpAddress::v4(10, 0, 0, 1), 7946},
                                         {base::IpAddress::v4(10, 0, 0, 2), 7946}};
-    config.resolved(addresses, {});
+    config.lookupFinished(addresses, {});
     dial(config);
     config.dialFailed(base::verbatim("refused"));
     dial(config);

@@ -246,15 +246,15 @@ TEST(Keys, EnablesEncryptionInRunningCluster) {
             group.network.run(3s);
         }
     };
-    runOnAll(SetVerify{false, false});
+    runOnAll(SetGossipVerify{false, false});
     runOnAll(KeyAdd{base::Bytes(16, 1)});
-    runOnAll(SetVerify{std::nullopt, true});
-    runOnAll(SetVerify{true, std::nullopt});
+    runOnAll(SetGossipVerify{std::nullopt, true});
+    runOnAll(SetGossipVerify{true, std::nullopt});
     group.network.run(20s);
     EXPECT_TRUE(group.network.converged(3));
     for (Host* host : group.hosts) {
         EXPECT_FALSE(host->hasEvent<NodeSuspected>());
-        EXPECT_FALSE(host->hasEvent<Rejected>());
+        EXPECT_FALSE(host->hasEvent<PeerInputRejected>());
         EXPECT_TRUE(host->node->security().verifyIncoming);
     }
     // Plaintext is now rejected.
@@ -286,7 +286,7 @@ TEST(RequiredNames, IgnoresPingWithoutSourceName) {
     ping.seqNo = 3;
     network.inject(a, kExternalAddress, wire::encoded(ping));
     EXPECT_EQ(a.node->counters().packetsOut, 0u);
-    EXPECT_TRUE(a.hasEvent<Rejected>());
+    EXPECT_TRUE(a.hasEvent<PeerInputRejected>());
     ping.sourceNode = "x";
     network.inject(a, kExternalAddress, wire::encoded(ping));
     EXPECT_EQ(a.node->counters().packetsOut, 1u);
@@ -298,7 +298,7 @@ TEST(Sending, SendsReliablyToNonMemberAddress) {
     Host& b = network.add(namedConfig("b"));
     network.submit(a, SendReliable{"b", base::Bytes{5}, b.address});
     network.run(1s);
-    EXPECT_EQ(b.all<MessageReceived>().at(0).via, Via::Stream);
+    EXPECT_EQ(b.all<MessageReceived>().at(0).via, MessageTransport::Stream);
 }
 
 TEST(ApplicationPing, ReachesNonMemberAddress) {

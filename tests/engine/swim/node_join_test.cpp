@@ -80,7 +80,7 @@ TEST(Joining, SucceedsPartiallyAndListsFailedSeeds) {
 TEST(Joining, PassesNameHintToTransport) {
     VirtualNetwork network;
     Host& a = network.add(namedConfig("a"));
-    a.node->command(network.now(), 1, Join{{"n7/10.0.0.9:1"}});
+    a.node->submitCommand(network.now(), 1, Join{{"n7/10.0.0.9:1"}});
     std::vector<io::Action> actions;
     a.node->takeActions(actions);
     ASSERT_EQ(actions.size(), 1u);

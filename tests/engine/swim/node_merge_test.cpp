@@ -53,8 +53,8 @@ TEST(PushPull, MergeVetoAppliesNothing) {
     network.join(b, a);
     network.run(500ms);
     EXPECT_FALSE(a.node->find("b"));
-    ASSERT_TRUE(a.hasEvent<Rejected>());
-    EXPECT_NE(a.all<Rejected>().front().reason.find("merge vetoed"), std::string::npos);
+    ASSERT_TRUE(a.hasEvent<PeerInputRejected>());
+    EXPECT_NE(a.all<PeerInputRejected>().front().reason.find("merge vetoed"), std::string::npos);
 }
 
 TEST(PushPull, AliveVetoAppliesDuringMerge) {
@@ -185,7 +185,7 @@ TEST(Restart, NewPortConflictsUntilNameIsReaped) {
     pair.network.join(second, pair.a());
     ASSERT_TRUE(pair.runUntil([&] { return second.hasEvent<NameTaken>(); }));
     EXPECT_EQ(second.all<NameTaken>().front().holder, pair.b().address);
-    EXPECT_TRUE(pair.a().hasEvent<Conflict>());
+    EXPECT_TRUE(pair.a().hasEvent<NodeNameConflict>());
     EXPECT_TRUE(pair.runUntil([&] { return pair.a().stateOf("b") == State::Alive; }, 120s));
     EXPECT_EQ(pair.a().node->find("b")->identity->address().port, 7999);
 }

@@ -35,10 +35,10 @@ public:
         }
         return nullptr;
     }
-    void message(wire::MessageType type, base::BytesView body) override {
+    void onMessage(wire::MessageType type, base::BytesView body) override {
         messages.push_back({m_to, type, base::toBytes(body)});
     }
-    void fault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {
+    void onPacketFault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {
         ++faults;
     }
 
@@ -126,8 +126,8 @@ TEST(Packets, CompoundEqualsIndividualMessages) {
     EXPECT_EQ(together.node->counters().duplicates, 2u);
     EXPECT_EQ(single.node->counters().duplicates, 2u);
     EXPECT_EQ(together.node->counters().rejected, single.node->counters().rejected);
-    EXPECT_TRUE(together.hasEvent<Conflict>());
-    EXPECT_TRUE(single.hasEvent<Conflict>());
+    EXPECT_TRUE(together.hasEvent<NodeNameConflict>());
+    EXPECT_TRUE(single.hasEvent<NodeNameConflict>());
 }
 
 TEST(Packets, AcksPingAtPacketSource) {
@@ -251,7 +251,7 @@ TEST(Packets, DeliversUserMessageUnchanged) {
     const auto received = a.all<MessageReceived>();
     ASSERT_EQ(received.size(), 1u);
     EXPECT_EQ(received[0].from, kExternalAddress);
-    EXPECT_EQ(received[0].via, Via::Packet);
+    EXPECT_EQ(received[0].via, MessageTransport::Packet);
     EXPECT_EQ(base::asText(received[0].bytes), "hi");
 }
 

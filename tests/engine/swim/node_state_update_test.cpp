@@ -69,7 +69,7 @@ TEST(StateUpdates, DifferentAddressEmitsConflict) {
     PassiveNode passive;
     const auto other = base::IpAddress::v4(10, 1, 1, 1);
     passive.receive(alive("x", 1)).receive(alive("x", 9, {}, other));
-    const auto conflicts = passive.host->all<Conflict>();
+    const auto conflicts = passive.host->all<NodeNameConflict>();
     ASSERT_EQ(conflicts.size(), 1u);
     EXPECT_EQ(conflicts[0].other.ip, other);
     EXPECT_EQ(passive.host->node->find("x")->incarnation, 1u);
@@ -131,12 +131,12 @@ TEST(AllowedAddresses, DropsAliveFromOrAboutDisallowedAddress) {
     passive.network.inject(self, outside, alive("x", 1));
     passive.receive(alive("x", 1, {}, outside.ip));
     EXPECT_EQ(self.stateOf("x"), std::nullopt);
-    EXPECT_EQ(self.all<Rejected>().size(), 2u);
+    EXPECT_EQ(self.all<PeerInputRejected>().size(), 2u);
     passive.receive(alive("x", 1));
     EXPECT_EQ(self.stateOf("x"), State::Alive);
     // An address change is checked against the allow list before conflict detection.
     passive.receive(alive("x", 2, {}, outside.ip));
-    EXPECT_FALSE(self.hasEvent<Conflict>());
+    EXPECT_FALSE(self.hasEvent<NodeNameConflict>());
 }
 
 TEST(AllowedAddresses, AcceptsOtherMessagesFromDisallowedAddress) {
@@ -213,8 +213,9 @@ TEST(StateUpdates, DelegateCanVetoAlive) {
     self.delegate.aliveVeto = "wrong datacenter";
     passive.receive(alive("x", 1));
     EXPECT_FALSE(self.node->find("x"));
-    ASSERT_TRUE(self.hasEvent<Rejected>());
-    EXPECT_NE(self.all<Rejected>().front().reason.find("wrong datacenter"), std::string::npos);
+    ASSERT_TRUE(self.hasEvent<PeerInputRejected>());
+    EXPECT_NE(self.all<PeerInputRejected>().front().reason.find("wrong datacenter"),
+              std::string::npos);
     self.delegate.aliveVeto.reset();
     passive.receive(alive("x", 1));
     EXPECT_EQ(self.stateOf("x"), State::Alive);
@@ -252,9 +253,9 @@ TEST(StateUpdates, RejectsOversizedNamesAndMetadata) {
         .receive(suspect("x", 1, longName))
         .receive(dead("x", 1, longName));
     EXPECT_EQ(self.stateOf("x"), State::Alive);
-    const auto rejections = self.all<Rejected>();
+    const auto rejections = self.all<PeerInputRejected>();
     ASSERT_EQ(rejections.size(), 4u);
-    for (const Rejected& rejected : rejections) {
+    for (const PeerInputRejected& rejected : rejections) {
         EXPECT_LE(rejected.reason.text().size(), kMaxReasonBytes + 3);
     }
 }
@@ -279,7 +280,7 @@ TEST(StateUpdates, EnforcesTableByteLimit) {
         bytes += member.name().size() + member.identity->meta().size();
     }
     EXPECT_LE(bytes, kMaxTableBytes);
-    EXPECT_TRUE(self.hasEvent<Rejected>());
+    EXPECT_TRUE(self.hasEvent<PeerInputRejected>());
     // Shrinking a row frees space for a new one.
     passive.receive(alive("n0", 2, "small")).receive(alive("late", 1, "small"));
     EXPECT_TRUE(self.node->find("late"));

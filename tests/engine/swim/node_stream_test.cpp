@@ -100,7 +100,7 @@ TEST(Streams, EncryptedNodeSendsErrForPlaintext) {
     const auto answer = network.exchange(a, kExternalAddress, wire::encodePushPull(false, {}, {}));
     ASSERT_FALSE(answer.empty());
     EXPECT_EQ(answer[0], 10);
-    EXPECT_TRUE(a.hasEvent<Rejected>());
+    EXPECT_TRUE(a.hasEvent<PeerInputRejected>());
     EXPECT_EQ(a.node->counters().streamFaults, 1u);
 }
 
@@ -117,8 +117,8 @@ TEST(Streams, ClosesIdleStreamAfterTcpTimeout) {
     Host& a = network.add(namedConfig("a"));
     a.node->streamAccepted(network.now(), {1000}, kExternalAddress);
     network.run(2s);
-    ASSERT_TRUE(a.hasEvent<Rejected>());
-    EXPECT_NE(a.all<Rejected>().back().reason.find("1000 ms"), std::string::npos);
+    ASSERT_TRUE(a.hasEvent<PeerInputRejected>());
+    EXPECT_NE(a.all<PeerInputRejected>().back().reason.find("1000 ms"), std::string::npos);
 }
 
 TEST(Streams, LimitsInboundStreams) {
@@ -203,7 +203,7 @@ TEST(Reliable, SucceedsAfterCleanClose) {
         EXPECT_EQ(result->text.find("Sent to b (TCP, " + std::to_string(length) + " B)"), 0u);
         ASSERT_TRUE(pair.b().hasEvent<MessageReceived>());
         EXPECT_EQ(pair.b().all<MessageReceived>().back().bytes, bytes);
-        EXPECT_EQ(pair.b().all<MessageReceived>().back().via, Via::Stream);
+        EXPECT_EQ(pair.b().all<MessageReceived>().back().via, MessageTransport::Stream);
     }
 }
 
@@ -236,7 +236,7 @@ TEST(Streams, RejectsStreamsBeforeStart) {
     std::vector<Event> events;
     node.takeEvents(events);
     ASSERT_EQ(events.size(), 1u);
-    EXPECT_EQ(std::get<Rejected>(events[0]).reason,
+    EXPECT_EQ(std::get<PeerInputRejected>(events[0]).reason,
               "TCP connection closed: the node has not been started");
 }
 

@@ -89,7 +89,7 @@ TEST(NodeTables, MergeVetoRejectsTable) {
     two.network.join(*two.a, *two.b);
     // Run only until node "b" rejects the merge. Node "a" has accepted the response and starts to
     // gossip, so a longer run would add "a" to the member list of "b" anyway.
-    two.network.runUntil([&] { return two.b->hasEvent<Rejected>(); }, 30s);
+    two.network.runUntil([&] { return two.b->hasEvent<PeerInputRejected>(); }, 30s);
     EXPECT_EQ(two.b->delegate.mergeCheckCount, 1);
     EXPECT_FALSE(two.b->node->find("a"));
 }
@@ -119,7 +119,7 @@ TEST(NodeTables, LabelsAndKeysFallBackToBytes) {
     second.keys = {base::Bytes(16, 1)};
     TwoNodes keyed(namedConfig("a"), second);
     EXPECT_FALSE(keyed.joined());
-    EXPECT_TRUE(keyed.b->hasEvent<Rejected>());
+    EXPECT_TRUE(keyed.b->hasEvent<PeerInputRejected>());
 }
 
 TEST(NodeTables, ReportsNameConflict) {
@@ -157,7 +157,7 @@ TEST(NodeTables, StartsFromExistingTable) {
     ASSERT_EQ(events.size(), 1u);
     EXPECT_EQ(std::get<NodeJoined>(events[0]).member.name(), "b");
     EXPECT_EQ(node.counters().queued, 0u);
-    node.command(base::Instant(6s), 1, UpdateNode{});
+    node.submitCommand(base::Instant(6s), 1, UpdateNode{});
     EXPECT_EQ(node.find("b")->incarnation, 4u);
 }
 

@@ -69,7 +69,7 @@ TEST(Node, TruncatesAndReportsOversizedMetadata) {
     big.meta = std::string(600, 'm');
     Host& a = network.add(big);
     EXPECT_EQ(a.node->find("a")->identity->meta().size(), 512u);
-    EXPECT_TRUE(a.hasEvent<Rejected>());
+    EXPECT_TRUE(a.hasEvent<PeerInputRejected>());
 }
 
 TEST(Node, SameSeedGivesIdenticalTraffic) {

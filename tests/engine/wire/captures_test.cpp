@@ -73,8 +73,8 @@ void expectSamePushPull(const base::Bytes& stream, const base::Bytes& peeled,
     const Security none;
     StreamDecoder whole(security, Role::Acceptor);
     StreamDecoder bare(none, Role::Acceptor);
-    ASSERT_EQ(whole.feed(stream), StreamDecoder::Progress::Done) << whole.reason();
-    ASSERT_EQ(bare.feed(peeled), StreamDecoder::Progress::Done) << bare.reason();
+    ASSERT_EQ(whole.feed(stream), StreamDecoder::Progress::Done) << whole.faultReason();
+    ASSERT_EQ(bare.feed(peeled), StreamDecoder::Progress::Done) << bare.faultReason();
     const auto& a = std::get<PushPull>(whole.message());
     const auto& b = std::get<PushPull>(bare.message());
     EXPECT_EQ(a.header, b.header);

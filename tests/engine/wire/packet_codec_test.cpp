@@ -49,8 +49,8 @@ public:
     void prefetchMessages(std::span<const base::BytesView> parts) override {
         steps.push_back("ahead " + std::to_string(parts.size()));
     }
-    void message(MessageType type, base::BytesView body) override {
-        PacketRecorder::message(type, body);
+    void onMessage(MessageType type, base::BytesView body) override {
+        PacketRecorder::onMessage(type, body);
         steps.push_back("message");
     }
 
@@ -276,7 +276,7 @@ TEST(PacketCodec, LimitsNestingDepth) {
 
 /// Records the reason of the last fault.
 struct ReasonRecorder : test::PacketRecorder {
-    void fault(PacketFault, const base::LocalizedText& text, base::BytesView) override {
+    void onPacketFault(PacketFault, const base::LocalizedText& text, base::BytesView) override {
         lastReason = text.text();
     }
     std::string lastReason;
@@ -293,7 +293,7 @@ TEST(PacketCodec, IdentifiesForeignProtocols) {
                       "received " + std::string(name) + " instead of memberlist traffic");
             StreamDecoder stream(security, StreamDecoder::Role::Acceptor);
             EXPECT_EQ(stream.feed(base::asBytes(bytes)), StreamDecoder::Progress::Failed);
-            EXPECT_EQ(stream.reason(), reason.lastReason);
+            EXPECT_EQ(stream.faultReason(), reason.lastReason);
         }
     }
 }

@@ -44,7 +44,7 @@ TEST(PushPullReader, ReadsCompleteMessageWithAllLayers) {
         for (const bool compress : {false, true}) {
             const base::Bytes stream = encodeStream(bigPushPull(), *security, compress, Nonce{});
             StreamDecoder decoder(*security, Role::Dialer, Nodes::Deferred);
-            ASSERT_EQ(decoder.feed(stream), StreamDecoder::Progress::Done) << decoder.reason();
+            ASSERT_EQ(decoder.feed(stream), StreamDecoder::Progress::Done) << decoder.faultReason();
             EXPECT_EQ(decoder.wasCompressed(), compress);
             PushPullReader reader(decoder.partialPushPull());
             ASSERT_TRUE(reader.hasHeader());

@@ -94,7 +94,7 @@ TEST_P(StreamVectors, DecodesVectorsInAnyChunkSize) {
         const base::Bytes stream = hexBytes(vector.at("stream_hex"));
         for (const std::size_t piece : {std::size_t{1}, std::size_t{7}, stream.size()}) {
             const auto decoder = decodeStream(readerRole(vector), stream, security, piece);
-            ASSERT_TRUE(isDone(*decoder)) << decoder->reason();
+            ASSERT_TRUE(isDone(*decoder)) << decoder->faultReason();
             EXPECT_EQ(decoder->keyIndex().has_value(), security.encryptionEnabled());
             EXPECT_EQ(decoder->bytesReceived(), stream.size());
             expectContent(vector, decoder->message());
@@ -326,7 +326,7 @@ TEST(StreamCodec, RoundTripsLargePushPullWithAllLayers) {
         for (const bool compress : {false, true}) {
             const base::Bytes stream = encodeStream(message, *security, compress, Nonce{});
             const auto decoder = decodeStream(Role::Acceptor, stream, *security, 1000);
-            ASSERT_TRUE(isDone(*decoder)) << decoder->reason();
+            ASSERT_TRUE(isDone(*decoder)) << decoder->faultReason();
             const auto& pushPull = std::get<PushPull>(decoder->message());
             EXPECT_EQ(pushPull.nodes.size(), 5000u);
             EXPECT_EQ(pushPull.nodes[4999].name, "some-node");

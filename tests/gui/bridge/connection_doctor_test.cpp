@@ -25,7 +25,7 @@ class ConnectionDoctorTest : public QObject {
     static diagnosis::EndpointDiagnoses runCheck(const ConnectionSettings& settings) {
         ConnectionDoctor doctor;
         QSignalSpy finished(&doctor, &ConnectionDoctor::finished);
-        if (!doctor.check(settings).isEmpty() ||
+        if (!doctor.checkSeeds(settings).isEmpty() ||
             (finished.isEmpty() && !finished.wait(kTimeoutMs))) {
             return {};
         }
@@ -58,10 +58,10 @@ private Q_SLOTS:
 
     void rejectsInvalidSettings() {
         ConnectionDoctor doctor;
-        QVERIFY(!doctor.check(makeSettings({})).isEmpty());
+        QVERIFY(!doctor.checkSeeds(makeSettings({})).isEmpty());
         ConnectionSettings wrong = makeSettings({"127.0.0.1:1"});
         wrong.keys = {QByteArray(7, 'k')};
-        QVERIFY(!doctor.check(wrong).isEmpty());
+        QVERIFY(!doctor.checkSeeds(wrong).isEmpty());
         QVERIFY(!doctor.isBusy());
     }
 
@@ -69,7 +69,7 @@ private Q_SLOTS:
         ConnectionDoctor doctor;
         QSignalSpy finished(&doctor, &ConnectionDoctor::finished);
         QSignalSpy progress(&doctor, &ConnectionDoctor::progress);
-        QCOMPARE(doctor.check(makeSettings({closedAddress(1)})), QString());
+        QCOMPARE(doctor.checkSeeds(makeSettings({closedAddress(1)})), QString());
         QCOMPARE(progress.count(), 1);
         QVERIFY(doctor.isBusy());
         doctor.cancel();

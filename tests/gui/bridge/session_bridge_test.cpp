@@ -137,7 +137,7 @@ private Q_SLOTS:
         QSignalSpy quit(m_bridge.get(), &SessionBridge::quitRequested);
         m_bridge->submitLine("quit");
         QCOMPARE(quit.count(), 1);
-        QVERIFY(m_bridge->complete("mem").candidates.contains("members"));
+        QVERIFY(m_bridge->completionsForLine("mem").candidates.contains("members"));
     }
 
     void ignoresRequestsWithoutSession() {
@@ -192,7 +192,8 @@ private Q_SLOTS:
         settings.name = "my scope";
         QCOMPARE(m_bridge->start(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
-        const ConsoleCompletion found = m_bridge->complete(QString::fromUtf8("ping \"my"));
+        const ConsoleCompletion found =
+            m_bridge->completionsForLine(QString::fromUtf8("ping \"my"));
         QCOMPARE(found.from, 5);
         QCOMPARE(found.candidates, QStringList{"\"my scope\""});
     }

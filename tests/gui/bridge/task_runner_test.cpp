@@ -115,7 +115,7 @@ private Q_SLOTS:
         };
         start();
         model.apply(reports);
-        model.refresh();
+        model.startPendingBuild();
         QDeadlineTimer deadline(60000);
         while (model.columnCount() < 100 && !deadline.hasExpired()) {
             turn();

@@ -52,7 +52,7 @@ class RowMenuTest : public QObject {
         const auto reports = builder.take();
         m_window->nodes.apply(reports);
         m_window->memberViews.apply(reports);
-        m_window->memberViews.refresh();
+        m_window->memberViews.startPendingBuild();
         m_window->findings.apply(reports);
         m_window->events.apply(reports);
     }
@@ -228,7 +228,7 @@ private Q_SLOTS:
         applyEvents(addPollRound(m_builder, partitionedCluster()));
         m_window->pages.setCurrentIndex(SideBar::MemberViews);
         m_window->pages.memberViews().selectCell("d", "a");
-        QSignalSpy fetched(&m_window->pages.rowMenu(), &RowMenu::fetchRequested);
+        QSignalSpy fetched(&m_window->pages.rowMenu(), &RowMenu::fetchMemberListRequested);
         QVERIFY(withMenu(rightClick(m_window->pages.memberViews().matrix()), [](QMenu& menu) {
             QVERIFY(findAction(menu, "d")->menu() != nullptr);
             const QMenu& observer = *findAction(menu, "a")->menu();

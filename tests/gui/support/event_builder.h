@@ -101,7 +101,7 @@ public:
         return addAppEvent(apps::StatusChanged{node, statusText});
     }
     EventBuilder& message(const std::string& sender, const std::string& text,
-                          swim::Via via = swim::Via::Stream) {
+                          swim::MessageTransport via = swim::MessageTransport::Stream) {
         apps::AppMessage event;
         event.from = {base::IpAddress::v4(10, 0, 0, 7), 7946};
         event.via = via;

@@ -79,7 +79,7 @@ inline diagnosis::MemberStatus memberStatus(const diagnosis::ClusterStatus& befo
     }
     const diagnosis::MemberStatus* previous = before.find(name);
     member.since =
-        previous && previous->nodeVerdict() == member.nodeVerdict ? previous->since() : now;
+        previous && previous->nodeVerdict() == member.nodeVerdict ? previous->verdictSince() : now;
     if (previous && *previous->identity() == *identity && *previous->evaluation() == member) {
         return *previous;
     }

@@ -19,7 +19,7 @@ class WidgetKitTest : public QObject {
 private Q_SLOTS:
     void setsObjectAndAccessibleName() {
         QWidget widget;
-        setWidgetNames(widget, "thing", "A thing");
+        setObjectAndAccessibleNames(widget, "thing", "A thing");
         QCOMPARE(widget.objectName(), QStringLiteral("thing"));
         QCOMPARE(widget.accessibleName(), QStringLiteral("A thing"));
     }
@@ -69,7 +69,7 @@ private Q_SLOTS:
         grid->addWidget(makeButton(bar, "below"), 1, 0);
         grid->addWidget(makeButton(bar, "right"), 0, 1);
         grid->addWidget(makeButton(bar, "left"), 0, 0);
-        auto* column = makeColumn(&page);
+        auto* column = makeColumnLayout(&page);
         column->addWidget(bar);
         column->addWidget(last);
         setTabOrderFromLayout(page);

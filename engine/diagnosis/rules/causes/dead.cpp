@@ -56,8 +56,8 @@ std::string detectProduct(const ClusterSnapshot& snapshot, const MemberStatus& s
 }
 
 /// Adds the advice. Removal is advised only if the node is proven to be gone.
-void addAdvice(const ClusterSnapshot& snapshot, const MemberStatus& status,
-               const Reachability* reach, const Tally& tally, FindingBuilder& finding) {
+void addDeadNodeAdvice(const ClusterSnapshot& snapshot, const MemberStatus& status,
+                       const Reachability* reach, const Tally& tally, FindingBuilder& finding) {
     const bool isProvenDead = isConnectionRefused(reach) && tally.liveCount() == 0;
     const std::string command =
         isProvenDead ? apps::forceLeaveCommand(detectProduct(snapshot, status), status.name(),
@@ -151,12 +151,12 @@ void detectDeadNodes(const RuleContext& context, Hypotheses& out) {
         FindingBuilder finding(CauseCode::Dead, Severity::Critical, status.name());
         finding.text(describeDeadNode(status, reach, tally)).culprit(status.name());
         if (status.verdict() == Verdict::Dead) {
-            finding.since(status.since(), status.isStartTimeEstimated());
+            finding.since(status.verdictSince(), status.isStartTimeEstimated());
         }
         for (const SuspicionRecord& suspicion : context.suspicions.openSuspicions(status.name())) {
             finding.evidence(formatEvidence(suspicion, context.self));
         }
-        addAdvice(snapshot, status, reach, tally, finding);
+        addDeadNodeAdvice(snapshot, status, reach, tally, finding);
         out.addCandidate(finding.build());
     }
 }

@@ -115,12 +115,12 @@ void detectFalseSuspicions(const RuleContext& context, Hypotheses& out) {
         FindingBuilder finding(CauseCode::FalseSuspicions, severity, name);
         finding
             .text(many ? phrase("False suspicions: {0} has suspected {1}", name,
-                                counted(targets.size(), "{0} live node", "{0} live nodes"))
+                                countPhrase(targets.size(), "{0} live node", "{0} live nodes"))
                        : phrase("False suspicion: {0} suspects {1} (still responding)", name,
                                 formatList(targets)))
             .evidence(phrase(
                 "This node raised {0} of {1}", suspecter.suspicionCount,
-                counted(suspecter.totalCount, "{0} false suspicion", "{0} false suspicions")))
+                countPhrase(suspecter.totalCount, "{0} false suspicion", "{0} false suspicions")))
             .evidence(phrase("Suspected nodes: {0}", formatList(targets, 12)))
             .advice(phrase("Check {0} for CPU overload, a full receive buffer or network problems. "
                            "Any of these can make it suspect healthy peers.",

@@ -450,11 +450,12 @@ void detectRunningAfterLeave(const ClusterSnapshot& snapshot, Hypotheses& out) {
             selfEntry && reportsLeft) {
             leftReporters.push_back(*selfEntry);
         }
-        base::Instant since = status.verdict() == Verdict::Left ? status.since() : snapshot.now();
+        base::Instant since =
+            status.verdict() == Verdict::Left ? status.verdictSince() : snapshot.now();
         for (const std::size_t responder : leftReporters) {
             since = std::min(since, snapshot.reportStartTime(member, responder));
         }
-        const base::Instant last = reach->lastResponse().value_or(base::Instant{});
+        const base::Instant last = reach->lastResponseTime().value_or(base::Instant{});
         const bool answers = last > base::Instant{} && snapshot.now() < last + kMaxResponseAge;
         if (answers && last <= since + kLeaveGrace) {
             snapshot.requestRecheck(since + kLeaveGrace);

@@ -52,8 +52,8 @@ void detectKeyChange(const ClusterSnapshot& snapshot, Hypotheses& out) {
     }
     FindingBuilder finding(CauseCode::WrongKey, Severity::Critical, "");
     finding.text(phrase("Wrong gossip key: cannot decrypt responses from the cluster"))
-        .evidence(counted(names.size(), "{0} node responds with an unknown key",
-                          "{0} nodes respond with an unknown key"))
+        .evidence(countPhrase(names.size(), "{0} node responds with an unknown key",
+                              "{0} nodes respond with an unknown key"))
         .advice(phrase("Enter the cluster's new gossip key. The data shown is from the last "
                        "response that could be decrypted."))
         .nodes(names);
@@ -70,7 +70,7 @@ void detectConnectionLoss(const ClusterSnapshot& snapshot, Hypotheses& out) {
             return;
         }
         silent.push_back(name);
-        last = std::max(last, reach.lastResponse().value_or(base::Instant{}));
+        last = std::max(last, reach.lastResponseTime().value_or(base::Instant{}));
     }
     if (!findNodesByFetchError(snapshot, {poller::FetchError::Forbidden}).empty()) {
         return;
@@ -86,8 +86,8 @@ void detectConnectionLoss(const ClusterSnapshot& snapshot, Hypotheses& out) {
     finding
         .text(noNetwork ? phrase("Connection lost: this host has no network")
                         : phrase("Connection lost: this host is probably cut off from the cluster"))
-        .evidence(counted(silent.size(), "No response from {0} polled node",
-                          "No response from {0} polled nodes"))
+        .evidence(countPhrase(silent.size(), "No response from {0} polled node",
+                              "No response from {0} polled nodes"))
         .advice(phrase("Check this host's network, VPN and firewall first. The data shown is from "
                        "the last response."))
         .nodes(silent);

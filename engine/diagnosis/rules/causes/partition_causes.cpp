@@ -164,7 +164,7 @@ bool detectConfirmedPartition(const RuleContext& context, Hypotheses& out) {
     }
     finding.text(isSingleNode
                      ? phrase("Node isolated: {0} (cut off from {1})", isolatedName,
-                              counted(groups[0].size(), "{0} other node", "{0} other nodes"))
+                              countPhrase(groups[0].size(), "{0} other node", "{0} other nodes"))
                      : formatPartition(named));
     if (isSingleNode) {
         finding.evidence(phrase(
@@ -290,8 +290,8 @@ void detectOneSidedPartition(const RuleContext& context, Hypotheses& out) {
         // A node that appears only in Serf's member list has no address.
         const bool hasAddress = status.address().ip.isV4() || status.address().ip.isV6();
         hasAddress ? void(addresses.insert(status.address())) : void(++withoutAddress);
-        first = std::min(first, status.since());
-        last = std::max(last, status.since());
+        first = std::min(first, status.verdictSince());
+        last = std::max(last, status.verdictSince());
     }
     // Require at least two nodes that died at about the same time. Count addresses instead of
     // names, because a node that restarted under new names would otherwise count several times.

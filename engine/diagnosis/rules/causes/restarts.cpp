@@ -212,7 +212,7 @@ void detectCrashLoops(const RuleContext& context, Hypotheses& out) {
             .advice(
                 phrase("Check the logs of {0} for errors that preceded each exit.", status.name()))
             .culprit(status.name())
-            .lowerStartTime(status.history()->absences.front().from);
+            .setStartTimeIfEarlier(status.history()->absences.front().from);
         out.addConfirmed(finding.build());
     }
 }

@@ -52,10 +52,10 @@ Finding makeUnreachableFinding(const ClusterSnapshot& snapshot,
         names.push_back(symptom.node);
     }
     FindingBuilder finding(CauseCode::Unreachable, Severity::Warning, "");
-    finding.text(phrase("Cannot poll {0}: {1}", counted(names.size(), "{0} node", "{0} nodes"),
+    finding.text(phrase("Cannot poll {0}: {1}", countPhrase(names.size(), "{0} node", "{0} nodes"),
                         formatList(names)));
     for (const Symptom& symptom : symptoms) {
-        finding.culprit(symptom.node).evidence(symptom.text).lowerStartTime(symptom.since);
+        finding.culprit(symptom.node).evidence(symptom.text).setStartTimeIfEarlier(symptom.since);
     }
     finding.advice(formatUnreachableAdvice(snapshot, symptoms));
     return finding.build();
@@ -64,7 +64,7 @@ Finding makeUnreachableFinding(const ClusterSnapshot& snapshot,
 Phrase formatSymptomAdvice(const ClusterSnapshot& snapshot, const Symptom& symptom) {
     // A response that predates the symptom does not show that the node is running.
     const Reachability* reach = snapshot.reachability().find(symptom.node);
-    const auto last = reach ? reach->lastResponse() : std::nullopt;
+    const auto last = reach ? reach->lastResponseTime() : std::nullopt;
     const bool isRunning = last && *last > symptom.since && !reach->isFetchFailing();
     switch (symptom.kind) {
         case SymptomKind::ReportedSuspect:
@@ -110,7 +110,7 @@ void reportIncompleteMemberLists(std::vector<Symptom>& symptoms, std::vector<Fin
         finding.culprit(nodeName);
         for (const Symptom& symptom : all) {
             names.push_back(symptom.node);
-            finding.node(symptom.node).evidence(symptom.text).lowerStartTime(symptom.since);
+            finding.node(symptom.node).evidence(symptom.text).setStartTimeIfEarlier(symptom.since);
         }
         finding
             .text(phrase("Incomplete member list: {0} does not list {1}", nodeName,
@@ -160,7 +160,7 @@ std::vector<Finding> reportUnexplainedSymptoms(const ClusterSnapshot& snapshot,
         finding.text(all.front()->text).advice(formatSymptomAdvice(snapshot, *all.front()));
         finding.culprit(key.first);
         for (const Symptom* symptom : all) {
-            finding.evidence(symptom->text).lowerStartTime(symptom->since);
+            finding.evidence(symptom->text).setStartTimeIfEarlier(symptom->since);
             if (!symptom->other.empty()) {
                 finding.node(symptom->other);
             }

@@ -332,7 +332,7 @@ Finding LinkChecker::makeIsolationFinding(const ClusterSnapshot& snapshot, std::
     const std::string& name = m_names[id];
     const Reachability* reach = snapshot.reachability().find(name);
     const bool isSilentHelper = m_unresponsiveHelpers.contains(id);
-    const Phrase members = counted(peerCount, "{0} node", "{0} nodes");
+    const Phrase members = countPhrase(peerCount, "{0} node", "{0} nodes");
     if (isSilentHelper && reach && reach->fetchedAt && !reach->isFetchFailing() &&
         !(reach->udpAckAt >= since)) {
         return makeUdpBlockedFinding(name)

@@ -212,7 +212,8 @@ void ReplicaChecker::detectDisjointReplicas(const ClusterSnapshot& snapshot,
     out.push_back(finding.build());
 }
 
-std::string ReplicaChecker::findOrganization(const RecordKind& kind, const std::string& id) const {
+std::string ReplicaChecker::findRecordOrganization(const RecordKind& kind,
+                                                   const std::string& id) const {
     for (const auto& [name, replica] : m_replicas) {
         const auto found = (replica.*kind.store).current.find(id);
         if (found != (replica.*kind.store).current.end()) {
@@ -226,7 +227,7 @@ std::string ReplicaChecker::findOrganization(const RecordKind& kind, const std::
 /// latest polls.
 bool ReplicaChecker::hasRecordDiverged(const ClusterSnapshot& snapshot, const RecordKind& kind,
                                        const std::string& id) const {
-    const std::string organization = findOrganization(kind, id);
+    const std::string organization = findRecordOrganization(kind, id);
     std::set<std::string> variants;
     for (const auto& [name, replica] : m_replicas) {
         const auto found = (replica.*kind.store).current.find(id);
@@ -240,7 +241,7 @@ bool ReplicaChecker::hasRecordDiverged(const ClusterSnapshot& snapshot, const Re
 
 std::optional<ReplicaChecker::RecordVariants> ReplicaChecker::collectVariants(
     const ClusterSnapshot& snapshot, const RecordKind& kind, const std::string& id) const {
-    const std::string organization = findOrganization(kind, id);
+    const std::string organization = findRecordOrganization(kind, id);
     RecordVariants variants;
     variants.id = id;
     base::Instant reportedAt{};

@@ -85,7 +85,7 @@ private:
     void detectDisjointReplicas(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
     void detectDivergedRecords(const ClusterSnapshot& snapshot, const RecordKind& kind,
                                std::vector<Finding>& out) const;
-    std::string findOrganization(const RecordKind& kind, const std::string& id) const;
+    std::string findRecordOrganization(const RecordKind& kind, const std::string& id) const;
     bool hasRecordDiverged(const ClusterSnapshot& snapshot, const RecordKind& kind,
                            const std::string& id) const;
     std::optional<RecordVariants> collectVariants(const ClusterSnapshot& snapshot,

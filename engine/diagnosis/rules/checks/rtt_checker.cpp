@@ -45,8 +45,8 @@ std::string unorderedPairKey(const std::string& a, const std::string& b) {
 }
 
 Phrase formatSampleCount(std::uint32_t samples) {
-    return counted(std::min(samples, 2 * kSamples), "RTT is based on {0} measurement",
-                   "RTT is the minimum of the last {0} measurements");
+    return countPhrase(std::min(samples, 2 * kSamples), "RTT is based on {0} measurement",
+                       "RTT is the minimum of the last {0} measurements");
 }
 
 }  // namespace
@@ -229,7 +229,7 @@ void RttChecker::reportEstimateMismatch(const Link& link, base::Duration estimat
     out.push_back(finding.build());
 }
 
-base::Duration RttChecker::clusterMedian(const MedianRtts& typical) {
+base::Duration RttChecker::clusterMedianRtt(const MedianRtts& typical) {
     std::vector<base::Duration> known;
     for (const auto& entry : typical) {
         known.push_back(entry.second);
@@ -241,7 +241,7 @@ base::Duration RttChecker::clusterMedian(const MedianRtts& typical) {
 base::Duration RttChecker::slowThreshold(const MedianRtts& typical) {
     return typical.size() <= kMinLinksPerNode
                ? base::Duration::max()
-               : kSlowNodeFactor * clusterMedian(typical) + kMinNodeExcess;
+               : kSlowNodeFactor * clusterMedianRtt(typical) + kMinNodeExcess;
 }
 
 void RttChecker::detectSlowNodes(const MedianRtts& typical, std::vector<Finding>& out) const {
@@ -249,7 +249,7 @@ void RttChecker::detectSlowNodes(const MedianRtts& typical, std::vector<Finding>
     if (slow == base::Duration::max()) {
         return;
     }
-    const base::Duration group = clusterMedian(typical);
+    const base::Duration group = clusterMedianRtt(typical);
     for (const auto& [name, value] : typical) {
         if (value > slow) {
             FindingBuilder finding(CauseCode::SlowLink, Severity::Warning, name);
@@ -287,8 +287,8 @@ std::set<std::string> RttChecker::detectSlowPings(std::vector<Finding>& out) con
         finding
             .text(phrase("High latency from this host: {0} (RTT {1}, median {2})", name,
                          formatDuration(pings.value()), formatDuration(group)))
-            .evidence(counted(std::min(pings.samples, 2 * kSamples), "RTT is based on {0} ping",
-                              "RTT is the minimum of the last {0} pings"))
+            .evidence(countPhrase(std::min(pings.samples, 2 * kSamples), "RTT is based on {0} ping",
+                                  "RTT is the minimum of the last {0} pings"))
             .advice(phrase("Measure connectivity to check whether peers also see high latency. The "
                            "node is either distant or overloaded."))
             .node(name);

@@ -49,7 +49,7 @@ private:
     /// The median round-trip time of each node that has enough measured links.
     using MedianRtts = std::map<std::string, base::Duration>;
 
-    static base::Duration clusterMedian(const MedianRtts& typical);
+    static base::Duration clusterMedianRtt(const MedianRtts& typical);
     static base::Duration slowThreshold(const MedianRtts& typical);
     std::vector<Link> measuredLinks() const;
     MedianRtts computeMedianRtts(const std::vector<Link>& links) const;

@@ -69,15 +69,15 @@ void SerfStateChecker::collectFindings(const ClusterSnapshot& snapshot,
 /// Records the agent's clock value and returns how far the agent lags behind. The lag is measured
 /// against the highest clock value that is old enough to have reached the agent by gossip before
 /// the poll.
-SerfStateChecker::Lag SerfStateChecker::measureLag(std::size_t clockIndex, std::uint64_t clock,
-                                                   const poller::MemberView& view) {
-    std::deque<ClockPeak>& peaks = m_peaks[clockIndex];
+SerfStateChecker::ClockLag SerfStateChecker::measureLag(std::size_t clockIndex, std::uint64_t clock,
+                                                        const poller::MemberView& view) {
+    std::deque<LamportClockPeak>& peaks = m_peaks[clockIndex];
     const base::Instant reportedAt =
         view.requestedAt - ClusterSnapshot::estimateGossipPropagationTime(view.rows.size());
-    const auto known =
-        std::find_if(peaks.rbegin(), peaks.rend(),
-                     [reportedAt](const ClockPeak& entry) { return entry.since <= reportedAt; });
-    Lag lag{0, clock, {}};
+    const auto known = std::find_if(
+        peaks.rbegin(), peaks.rend(),
+        [reportedAt](const LamportClockPeak& entry) { return entry.since <= reportedAt; });
+    ClockLag lag{0, clock, {}};
     if (known != peaks.rend() && known->clock > clock) {
         lag.ticks = known->clock - clock;
         lag.leader = known->agent;
@@ -92,9 +92,9 @@ SerfStateChecker::Lag SerfStateChecker::measureLag(std::size_t clockIndex, std::
         peaks.back() = {peaks.back().since, m_responseCount, clock, view.observer};
     } else if (peaks.empty() || peaks.back().clock < clock) {
         peaks.push_back({view.receivedAt, m_responseCount, clock, view.observer});
-    } else if (const auto confirmed =
-                   std::find_if(peaks.rbegin(), peaks.rend(),
-                                [clock](const ClockPeak& entry) { return entry.clock <= clock; });
+    } else if (const auto confirmed = std::find_if(
+                   peaks.rbegin(), peaks.rend(),
+                   [clock](const LamportClockPeak& entry) { return entry.clock <= clock; });
                confirmed != peaks.rend()) {
         confirmed->seen = m_responseCount;
     }
@@ -131,9 +131,10 @@ void SerfStateChecker::detectLaggingClocks(const ClusterSnapshot& snapshot,
         }
         for (std::size_t clockIndex = 0; clockIndex < kClocks; ++clockIndex) {
             const ClockDescription& kind = kClockKinds[clockIndex];
-            const Lag& lag = agent.lags[clockIndex].ticks <= agent.previousLags[clockIndex].ticks
-                                 ? agent.lags[clockIndex]
-                                 : agent.previousLags[clockIndex];
+            const ClockLag& lag =
+                agent.lags[clockIndex].ticks <= agent.previousLags[clockIndex].ticks
+                    ? agent.lags[clockIndex]
+                    : agent.previousLags[clockIndex];
             if (lag.ticks < kClockLag ||
                 newest[clockIndex] < agent.lags[clockIndex].clock + kClockLag) {
                 continue;

@@ -35,7 +35,7 @@ private:
     /// The highest value of a Lamport clock on any agent. `since` is when the value was reached,
     /// and `agent` is the first agent that reported it. `seen` is the value of m_responseCount at
     /// the last response that confirmed it.
-    struct ClockPeak {
+    struct LamportClockPeak {
         base::Instant since{};
         std::uint64_t seen = 0;
         std::uint64_t clock = 0;
@@ -43,7 +43,7 @@ private:
     };
     /// The lag of one agent's clock at the time of a poll. `ticks` is the distance to the highest
     /// value on any agent. `clock` is the agent's own value.
-    struct Lag {
+    struct ClockLag {
         std::uint64_t ticks = 0;
         std::uint64_t clock = 0;
         std::string leader;
@@ -53,15 +53,16 @@ private:
         base::Instant polledAt{};
         std::size_t views = 0;
         /// The lags in the latest and in the previous response.
-        std::array<Lag, kClocks> lags;
-        std::array<Lag, kClocks> previousLags;
+        std::array<ClockLag, kClocks> lags;
+        std::array<ClockLag, kClocks> previousLags;
         /// When each member was first seen as left or as failed. Failed means known to Serf, not
         /// left, and not live in the agent's member list.
         FirstSeenMap left;
         FirstSeenMap failed;
     };
 
-    Lag measureLag(std::size_t clockIndex, std::uint64_t clock, const poller::MemberView& view);
+    ClockLag measureLag(std::size_t clockIndex, std::uint64_t clock,
+                        const poller::MemberView& view);
     void detectLaggingClocks(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
     void detectStaleMembers(const ClusterSnapshot& snapshot, std::vector<Finding>& out) const;
     void detectStaleFailedEntry(const ClusterSnapshot& snapshot, const std::string& node,
@@ -76,7 +77,7 @@ private:
     /// Total number of responses from all agents.
     std::uint64_t m_responseCount = 0;
     /// For each clock, its peaks in ascending order of time and value.
-    std::array<std::deque<ClockPeak>, kClocks> m_peaks;
+    std::array<std::deque<LamportClockPeak>, kClocks> m_peaks;
 };
 
 }  // namespace swimscope::diagnosis

@@ -81,7 +81,7 @@ Phrase formatVersions(base::BytesView vsn) {
 }
 
 Phrase formatPeerCount(std::size_t count) {
-    return counted(count, "{0} other node", "{0} other nodes");
+    return countPhrase(count, "{0} other node", "{0} other nodes");
 }
 
 /// Returns true if `other` uses the same versions as `typical` and accepts at least the same
@@ -230,9 +230,9 @@ void SettingsChecker::checkTiming(const ClusterSnapshot& snapshot,
                              formatPeerCount(majority->size), majority->value))
                 .evidence(
                     phrase("Probe timeout of {0}: {1}", name, formatDuration(*probeTimeout(name))))
-                .evidence(counted(m_timings.find(name)->second.nacks,
-                                  "Estimated from {0} indirect probe nack",
-                                  "Estimated from {0} indirect probe nacks"))
+                .evidence(countPhrase(m_timings.find(name)->second.nacks,
+                                      "Estimated from {0} indirect probe nack",
+                                      "Estimated from {0} indirect probe nacks"))
                 .advice(phrase(
                     "Set the same timing preset on all nodes. Mixed timing causes flapping."))
                 .node(name);

@@ -25,7 +25,7 @@ constexpr std::size_t kMaxSmoothTails = 120;
 constexpr int kPathSegments = 12;
 constexpr int kTailSegments = 4;
 
-QColor faded(QColor color, double opacity) {
+QColor withOpacity(QColor color, double opacity) {
     color.setAlphaF(static_cast<float>(opacity));
     return color;
 }
@@ -42,7 +42,8 @@ void drawPathSegment(QPainter& painter, const MessagePath& chord, double from, d
 /// Paints the cross that marks where a message was lost.
 void paintCross(QPainter& painter, const QPointF& at, double size, double opacity) {
     const double arm = 4.5 * size;
-    painter.setPen(QPen(faded(theme().error, opacity), 2 * size, Qt::SolidLine, Qt::RoundCap));
+    painter.setPen(
+        QPen(withOpacity(theme().error, opacity), 2 * size, Qt::SolidLine, Qt::RoundCap));
     painter.drawLine(at - QPointF(arm, arm), at + QPointF(arm, arm));
     painter.drawLine(at - QPointF(arm, -arm), at + QPointF(arm, -arm));
 }
@@ -101,14 +102,14 @@ void paintMessages(QPainter& painter, const MapScene& scene, MapSprites& stamps,
     painter.setRenderHint(QPainter::Antialiasing, drawn.size() <= kMaxSmoothTails);
     if (drawn.size() <= kMaxFullPaths) {
         for (const DrawnMessage& message : drawn) {
-            painter.setPen(QPen(faded(messageColor(message.style), 0.2), 1));
+            painter.setPen(QPen(withOpacity(messageColor(message.style), 0.2), 1));
             drawPathSegment(painter, message.chord, 0, 1, kPathSegments);
         }
     }
     const bool smooth = drawn.size() <= kMaxSmoothTails;
     for (const DrawnMessage& message : drawn) {
         painter.setPen(
-            QPen(faded(messageColor(message.style), smooth ? 0.6 : 0.35), smooth ? 1.6 : 0));
+            QPen(withOpacity(messageColor(message.style), smooth ? 0.6 : 0.35), smooth ? 1.6 : 0));
         drawPathSegment(painter, message.chord, std::max(0.0, message.progress - kTail),
                         message.progress, scene.isRing() && smooth ? kTailSegments : 1);
     }

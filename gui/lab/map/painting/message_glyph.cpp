@@ -53,7 +53,7 @@ void paintBarredArrow(QPainter& painter, const QColor& color) {
     painter.drawLine(QPointF(-4, -5.4), QPointF(4, 5.4));
 }
 
-void paintBars(QPainter& painter, const QColor& color) {
+void paintDoubleBarGlyph(QPainter& painter, const QColor& color) {
     for (const double x : {-2.6, 2.6}) {
         painter.setPen(QPen(theme().surface, 5.4, Qt::SolidLine, Qt::FlatCap));
         painter.drawLine(QPointF(x, -6.4), QPointF(x, 6.4));
@@ -196,7 +196,7 @@ void paintMessage(QPainter& painter, const QPointF& center, MessageStyle style, 
             break;
         }
         case MessageStyle::PushPull:
-            paintBars(painter, color);
+            paintDoubleBarGlyph(painter, color);
             break;
         case MessageStyle::Opaque:
         case MessageStyle::Count:

@@ -61,7 +61,7 @@ TEST(ConsulEvent, IsDecodedFromGossipAndFromPushPullState) {
         EXPECT_EQ(events[0].name, "deploy");
         EXPECT_EQ(base::asText(events[0].payload), "v1");
     }
-    const auto polled = recentEvents(std::get<SerfPushPull>(decodeUserState(state)));
+    const auto polled = recentUserEvents(std::get<SerfPushPull>(decodeUserState(state)));
     EXPECT_EQ(polled.at(0).events.at(0).name, "deploy");
 }
 

@@ -39,7 +39,7 @@ struct TestAgent {
         return out;
     }
     AppOutput receive(const base::Bytes& message) {
-        return handle(swim::MessageReceived{kQuerySource, swim::Via::Packet, message});
+        return handle(swim::MessageReceived{kQuerySource, swim::MessageTransport::Packet, message});
     }
     /// Returns the broadcasts that the protocol would send in one gossip round. The size limit is
     /// large enough for the whole queue.

@@ -54,8 +54,8 @@ TEST_F(LabLineTest, SelectsExampleProgramByLanguage) {
     invitation.programs = {{"Python", "", ""}, {"C++", "", ""}};
     frame.joinInfo = std::make_shared<const session::LabJoinInfo>(invitation);
     const LabLine result = read("program c++");
-    ASSERT_TRUE(std::holds_alternative<ShowProgram>(result));
-    EXPECT_EQ(std::get<ShowProgram>(result).index, 1u);
+    ASSERT_TRUE(std::holds_alternative<ShowExampleProgram>(result));
+    EXPECT_EQ(std::get<ShowExampleProgram>(result).index, 1u);
     const auto unknown = parseLabLine("program cobol", frame);
     ASSERT_FALSE(unknown);
     EXPECT_NE(unknown.error().find("python, c++"), std::string::npos);

@@ -112,7 +112,7 @@ TEST(EventJson, FormatsPingsResultsAndRejections) {
         9, true, true, base::verbatim("sent"), {}, swim::BroadcastCoverage{12, 99}});
     EXPECT_EQ(sent["sentTo"], 12);
     EXPECT_EQ(sent["peers"], 99);
-    EXPECT_EQ(swimToJson(swim::Rejected{{}, base::verbatim("bad checksum")})["reason"],
+    EXPECT_EQ(swimToJson(swim::PeerInputRejected{{}, base::verbatim("bad checksum")})["reason"],
               "bad checksum");
 }
 

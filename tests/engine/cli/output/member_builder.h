@@ -32,17 +32,18 @@ inline std::vector<events::EventRecord> sampleRecords() {
              swim::NodeJoined{row}, swim::NodeSuspected{row, "n2", {}},
              swim::SuspicionConfirmed{row, "n3", 1, {}}, swim::NodeRefuted{row},
              swim::NodeDied{row, "n2"}, swim::NodeLeft{row}, swim::NodeUpdated{row, row.identity},
-             swim::Conflict{row, peer}, swim::NodeReaped{"n1"}, swim::SelfRefuted{4, "n2"},
-             swim::NameTaken{peer}, swim::MessageReceived{peer, swim::Via::Stream, bytes},
+             swim::NodeNameConflict{row, peer}, swim::NodeReaped{"n1"}, swim::SelfRefuted{4, "n2"},
+             swim::NameTaken{peer},
+             swim::MessageReceived{peer, swim::MessageTransport::Stream, bytes},
              swim::ProbeAnswered{"n1", swim::ProbeKind::Application, ms, {}},
              swim::ProbeFailed{"n1", 3, 1}, swim::UdpBlocked{"n1"}, swim::HealthChanged{2},
              swim::PushPullDone{peer, true, false, 5, 6},
-             swim::Rejected{peer, base::verbatim("bad")},
+             swim::PeerInputRejected{peer, base::verbatim("bad")},
              swim::CommandResult{9, true, true, base::verbatim("sent"), ms}}) {
         reports.push_back(makeRecord(std::move(event)));
     }
     for (apps::AppEvent& event : std::vector<apps::AppEvent>{
-             apps::AppMessage{peer, swim::Via::Packet, true, "id1", "n2",
+             apps::AppMessage{peer, swim::MessageTransport::Packet, true, "id1", "n2",
                               std::chrono::system_clock::time_point(ms), "text/plain", bytes,
                               "text"},
              apps::UserEvent{"deploy", bytes, 7, true}, apps::QueryReceived{"load", "n2", "none"},

@@ -16,7 +16,8 @@ using Clock = RepeatFilter::Clock;
 events::EventRecord rejected(std::uint32_t type, std::uint8_t host = 1) {
     const base::Endpoint from{base::IpAddress::v4(10, 0, 0, host), 7946};
     events::EventRecord report;
-    report.event = swim::Event(swim::Rejected{from, base::phrase("type {0} is unknown", type)});
+    report.event =
+        swim::Event(swim::PeerInputRejected{from, base::phrase("type {0} is unknown", type)});
     return report;
 }
 
@@ -86,8 +87,9 @@ TEST(RepeatFilter, LimitsOutputFromManySources) {
     std::string text;
     for (int host = 0; host < 10'000; ++host) {
         events::EventRecord report = rejected(1);
-        std::get<swim::Rejected>(std::get<swim::Event>(report.event)).from.ip = base::IpAddress::v4(
-            10, 1, static_cast<std::uint8_t>(host / 256), static_cast<std::uint8_t>(host % 256));
+        std::get<swim::PeerInputRejected>(std::get<swim::Event>(report.event)).from.ip =
+            base::IpAddress::v4(10, 1, static_cast<std::uint8_t>(host / 256),
+                                static_cast<std::uint8_t>(host % 256));
         text += log.feed(report);
     }
     EXPECT_LT(std::count(text.begin(), text.end(), '\n'), 300);

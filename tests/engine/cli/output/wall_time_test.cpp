@@ -26,10 +26,10 @@ TEST(WallClockMapper, ExtrapolatesUntilClockJumps) {
     const base::Instant start{};
     const std::chrono::system_clock::time_point noon(std::chrono::hours(12));
     WallClockMapper wall;
-    EXPECT_EQ(wall.stabilize({start, noon}).at(start), noon);
+    EXPECT_EQ(wall.removeJitter({start, noon}).toWallTime(start), noon);
     const base::Instant later = start + milliseconds(500);
-    EXPECT_EQ(wall.stabilize({later, noon + milliseconds(530)}).at(start), noon);
-    EXPECT_EQ(wall.stabilize({later, noon + std::chrono::hours(1)}).at(later),
+    EXPECT_EQ(wall.removeJitter({later, noon + milliseconds(530)}).toWallTime(start), noon);
+    EXPECT_EQ(wall.removeJitter({later, noon + std::chrono::hours(1)}).toWallTime(later),
               noon + std::chrono::hours(1));
 }
 

@@ -54,7 +54,7 @@ TEST(WriteText, ReportsFullDisk) {
     TextPipe pipe;
     const int full = ::open("/dev/full", O_WRONLY);
     ASSERT_GE(full, 0);
-    EXPECT_EQ(exitCodeAfter(writeText(full, "lost"), pipe.ends[1], 0), 1);
+    EXPECT_EQ(exitCodeAfterWrite(writeText(full, "lost"), pipe.ends[1], 0), 1);
     ::close(full);
     char output[256];
     const ssize_t size = ::read(pipe.ends[0], output, sizeof output);

@@ -24,7 +24,7 @@ protected:
     io::ExchangeId openedStream(EndpointCheck& check) {
         for (const io::Action& action : actions()) {
             if (const auto* open = std::get_if<io::OpenStream>(&action)) {
-                check.handleOpened(now, open->id);
+                check.handleStreamOpened(now, open->id);
                 return open->id;
             }
         }
@@ -47,13 +47,13 @@ TEST_F(EndpointCheckTest, StartsTcpRequestAndPingsTogether) {
 TEST_F(EndpointCheckTest, IgnoresUnrelatedInput) {
     EndpointCheck check(context, CheckEndpoint{"10.0.0.1", ""});
     check.begin(now);
-    EXPECT_FALSE(check.handleData(now, {999}, base::asBytes("x")));
+    EXPECT_FALSE(check.handleStreamData(now, {999}, base::asBytes("x")));
     EXPECT_FALSE(check.handleStreamEnded(now, {999}));
-    EXPECT_FALSE(check.handleFailed(now, {999}, {io::Failure::Reset, base::verbatim("x")}));
+    EXPECT_FALSE(check.handleStreamFailed(now, {999}, {io::Failure::Reset, base::verbatim("x")}));
     EXPECT_FALSE(check.handleAck(now, wire::Ack{1, {}}));
     EXPECT_FALSE(check.handleSendError(now, *base::Endpoint::parse("10.0.0.2:7946"),
                                        {io::Failure::Forbidden, base::verbatim("x")}));
-    EXPECT_FALSE(check.handleResolved(now, {7}, {}, base::verbatim("x")));
+    EXPECT_FALSE(check.handleHostResolved(now, {7}, {}, base::verbatim("x")));
 }
 
 TEST_F(EndpointCheckTest, TruncatesOversizedResponse) {
@@ -63,13 +63,13 @@ TEST_F(EndpointCheckTest, TruncatesOversizedResponse) {
     base::Bytes head;
     base::fromHex("0683a44a6f696ec2a54e6f646573ce00100000ac557365725374617465", head);
     head.insert(head.end(), {'L', 'e', 'n', 0});
-    check.handleData(now, id, head);
+    check.handleStreamData(now, id, head);
     base::Bytes node;
     base::fromHex("81a44e616d65da0400", node);
     node.resize(node.size() + 1024, 'x');
     std::size_t sent = 0;
     while (check.result().responses.empty() && sent < 2 * kMaxCheckResponseBytes) {
-        check.handleData(now, id, node);
+        check.handleStreamData(now, id, node);
         sent += node.size();
     }
     ASSERT_EQ(check.result().responses.size(), 1u);

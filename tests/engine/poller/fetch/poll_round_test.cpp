@@ -13,7 +13,7 @@ using test::nodeAddress;
 
 std::vector<PollTarget> takeTargets(PollRound& round) {
     std::vector<PollTarget> targets;
-    for (PollTarget target; round.next(target);) {
+    for (PollTarget target; round.takeNextTarget(target);) {
         targets.push_back(target);
     }
     return targets;

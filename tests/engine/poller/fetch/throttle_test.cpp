@@ -20,7 +20,7 @@ TEST(Throttle, LimitsConcurrency) {
     throttle.acquire(kStart);
     throttle.acquire(kStart);
     EXPECT_FALSE(throttle.nextSlotTime(kStart));
-    EXPECT_EQ(throttle.active(), 2u);
+    EXPECT_EQ(throttle.activeCount(), 2u);
     throttle.release();
     EXPECT_TRUE(throttle.nextSlotTime(kStart + 1s));
 }

@@ -21,7 +21,7 @@ struct BusyNode {
         responder = std::make_unique<FallbackPingResponder>(
             loop, localSockets->boundSockets().front().udp.native_handle(), std::move(node),
             security, [this](const base::Endpoint& from, base::BytesView bytes) {
-                EXPECT_EQ(from, peerSockets->local());
+                EXPECT_EQ(from, peerSockets->localEndpoint());
                 forwarded.push_back(base::toBytes(bytes));
                 if (forwarded.size() == sent) {
                     loop.stop();
@@ -33,8 +33,8 @@ struct BusyNode {
         ++sent;
         const base::BytesView view(message);
         const base::Bytes packet = wire::encodePacket({&view, 1}, security, {});
-        const auto address = net::toAsio(localSockets->local().ip);
-        peer().send_to(asio::buffer(packet), {*address, localSockets->local().port});
+        const auto address = net::toAsio(localSockets->localEndpoint().ip);
+        peer().send_to(asio::buffer(packet), {*address, localSockets->localEndpoint().port});
     }
     void ping(std::uint32_t seqNo, std::string_view node, std::string_view from = {}) {
         wire::Ping ping;

@@ -158,7 +158,7 @@ TEST(JoinSession, EnforcesAllowList) {
     LiveSettings two = withSeed(memberSettings("two"), a);
     two.bind = test::anyPort(2);
     SessionHarness b(two);
-    ASSERT_TRUE(a.awaitEvent<swim::Rejected>([](const swim::Rejected& r) {
+    ASSERT_TRUE(a.awaitEvent<swim::PeerInputRejected>([](const swim::PeerInputRejected& r) {
         return r.reason.find(test::loopbackHost(2) + " is not in the allowlist") !=
                std::string::npos;
     }));
@@ -175,14 +175,14 @@ TEST(JoinSession, DeliversReliableBestEffortAndBroadcastMessages) {
         pair.b.awaitEvent<apps::AppMessage>([](const auto& m) { return isText(m, "over TCP"); });
     ASSERT_TRUE(first);
     EXPECT_FALSE(first->hasEnvelope);
-    EXPECT_EQ(first->via, swim::Via::Stream);
+    EXPECT_EQ(first->via, swim::MessageTransport::Stream);
 
     EXPECT_TRUE(
         pair.b.execute(SendCommand{"one", base::toBytes("over UDP"), "text/plain", false}).ok);
     const auto* second =
         pair.a.awaitEvent<apps::AppMessage>([](const auto& m) { return isText(m, "over UDP"); });
     ASSERT_TRUE(second);
-    EXPECT_EQ(second->via, swim::Via::Packet);
+    EXPECT_EQ(second->via, swim::MessageTransport::Packet);
 
     EXPECT_TRUE(pair.a.execute(BroadcastCommand{base::toBytes("to all")}).ok);
     EXPECT_TRUE(

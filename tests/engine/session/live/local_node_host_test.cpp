@@ -16,7 +16,7 @@ struct Host {
         : loop(eventLoop) {
         auto sockets = net::Sockets::bind(loop, {at, 0});
         EXPECT_TRUE(sockets);
-        address = {base::IpAddress::v4(127, 0, 0, 1), (*sockets)->local().port};
+        address = {base::IpAddress::v4(127, 0, 0, 1), (*sockets)->localEndpoint().port};
         swim::Options options = swim::Options::preset(swim::Timing::Local);
         options.name = name;
         options.advertise = address;

@@ -23,7 +23,7 @@ bool containsText(const std::optional<base::Phrase>& message, std::string_view p
 }
 
 TEST(SetupWarnings, WarnsOnceAboutLocalLoopback) {
-    SetupWarnings warnings(*base::Endpoint::parse("127.0.0.1:7946"));
+    SetupWarningDetector warnings(*base::Endpoint::parse("127.0.0.1:7946"));
     EXPECT_FALSE(warnings.onEvent(joined("a", "127.0.0.2:7946")));
     EXPECT_TRUE(containsText(warnings.onEvent(joined("b", "10.0.0.2:7946")),
                              "cannot reach unless it runs on this host"));
@@ -31,7 +31,7 @@ TEST(SetupWarnings, WarnsOnceAboutLocalLoopback) {
 }
 
 TEST(SetupWarnings, WarnsOnceAboutPeerLoopback) {
-    SetupWarnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
+    SetupWarningDetector warnings(*base::Endpoint::parse("10.0.0.1:7946"));
     EXPECT_FALSE(warnings.onEvent(joined("us", "10.0.0.1:7946")));
     EXPECT_FALSE(warnings.onEvent(joined("a", "10.0.0.2:7946")));
     EXPECT_TRUE(containsText(warnings.onEvent(joined("b", "[::1]:7946")), "loopback address ::1"));
@@ -39,13 +39,13 @@ TEST(SetupWarnings, WarnsOnceAboutPeerLoopback) {
 }
 
 TEST(SetupWarnings, WarnsAboutUnspecifiedAddress) {
-    SetupWarnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
+    SetupWarningDetector warnings(*base::Endpoint::parse("10.0.0.1:7946"));
     EXPECT_TRUE(containsText(warnings.onEvent(joined("b", "0.0.0.0:7946")),
                              "b advertises the wildcard address 0.0.0.0"));
 }
 
 TEST(SetupWarnings, WarnsAboutUnrefutableSuspicion) {
-    SetupWarnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
+    SetupWarningDetector warnings(*base::Endpoint::parse("10.0.0.1:7946"));
     swim::Member member = memberAt("b", "10.0.0.2:7946");
     EXPECT_FALSE(warnings.onEvent(swim::NodeDied{member, "c"}));
     member.incarnation = 4294967295;
@@ -54,13 +54,13 @@ TEST(SetupWarnings, WarnsAboutUnrefutableSuspicion) {
     EXPECT_FALSE(warnings.onEvent(swim::NodeDied{member, "c"})) << "the warning is not repeated";
     EXPECT_FALSE(warnings.onEvent(swim::SelfRefuted{7, "c"}));
     EXPECT_TRUE(containsText(warnings.onEvent(swim::SelfRefuted{0, "c"}), "cannot be refuted"));
-    SetupWarnings forged(*base::Endpoint::parse("10.0.0.1:7946"));
+    SetupWarningDetector forged(*base::Endpoint::parse("10.0.0.1:7946"));
     EXPECT_TRUE(containsText(forged.onEvent(swim::SelfRefuted{0, ""}),
                              "Received an alive message for the local node"));
 }
 
 TEST(SetupWarnings, WarnsOnceAboutLargeState) {
-    SetupWarnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
+    SetupWarningDetector warnings(*base::Endpoint::parse("10.0.0.1:7946"));
     swim::Counters counters;
     counters.sizeLocal = wire::kMaxEncryptedStream / 2;
     EXPECT_FALSE(warnings.onMetrics(counters, 0));
@@ -70,7 +70,7 @@ TEST(SetupWarnings, WarnsOnceAboutLargeState) {
 }
 
 TEST(SetupWarnings, WarnsOnceAboutDroppedPackets) {
-    SetupWarnings warnings(*base::Endpoint::parse("10.0.0.1:7946"));
+    SetupWarningDetector warnings(*base::Endpoint::parse("10.0.0.1:7946"));
     EXPECT_TRUE(containsText(warnings.onMetrics({}, 3), "3 incoming UDP packets"));
     EXPECT_FALSE(warnings.onMetrics({}, 4));
 }

@@ -106,11 +106,12 @@ TEST(RowInvariants, DetectsChangeWithoutEvent) {
     const std::vector<swim::Member> table{simMember("n-0002", 1, State::Dead)};
     const std::vector<std::optional<TrackedRow>> same{TrackedRow{State::Dead, 1, 0}};
     const std::vector<std::optional<TrackedRow>> other{TrackedRow{State::Alive, 1, 0}};
-    rule.audit(truth, 1, {}, table, same, findings);
+    rule.auditMemberList(truth, 1, {}, table, same, findings);
     EXPECT_EQ(findings.count(), 0u);
-    rule.audit(truth, 1, {}, table, other, findings);
+    rule.auditMemberList(truth, 1, {}, table, other, findings);
     EXPECT_EQ(findings.count(), 1u);
-    rule.audit(truth, 1, {}, table, std::vector<std::optional<TrackedRow>>{std::nullopt}, findings);
+    rule.auditMemberList(truth, 1, {}, table, std::vector<std::optional<TrackedRow>>{std::nullopt},
+                         findings);
     EXPECT_EQ(findings.count(), 2u);
 }
 

@@ -75,7 +75,7 @@ std::size_t countMissedDeliveries(std::uint32_t mult, const std::vector<HostId>&
     Violations findings;
     const base::Bytes bytes = base::toBytes(std::string_view("update"));
     rule.onFaultApplied(trial.truth, base::Instant(1s), BroadcastText{2, bytes}, findings);
-    const swim::Event event = swim::MessageReceived{{}, swim::Via::Packet, bytes};
+    const swim::Event event = swim::MessageReceived{{}, swim::MessageTransport::Packet, bytes};
     for (const HostId host : receivers) {
         rule.onEvent({trial.truth, host, {}, event, kNoHost, nullptr, {}, {}, true}, findings);
     }

@@ -189,7 +189,7 @@ TEST(AttachedMachine, DoesNotAffectHosts) {
             });
         }
         cluster.runFor(60s);
-        return std::vector<std::uint64_t>{cluster.statistics().suspicions(), cluster.steps()};
+        return std::vector<std::uint64_t>{cluster.statistics().suspicions(), cluster.stepCount()};
     };
     const auto baseline = run(false);
     const auto observed = run(true);

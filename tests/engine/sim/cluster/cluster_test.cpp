@@ -48,7 +48,7 @@ TEST(Cluster, SteppingMatchesContinuousRun) {
         stepped.step();
     }
     EXPECT_EQ(stepped.traceHash(), whole.traceHash());
-    EXPECT_EQ(stepped.steps(), whole.steps());
+    EXPECT_EQ(stepped.stepCount(), whole.stepCount());
 }
 
 TEST(Cluster, ConvergedStartAgreesImmediately) {

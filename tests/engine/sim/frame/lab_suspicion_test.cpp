@@ -13,8 +13,9 @@ using std::chrono::milliseconds;
 using std::chrono::seconds;
 
 LabSuspicion toLabSuspicion(const swim::Suspicion& suspicion) {
-    return {suspicion.start(),    suspicion.deadline(),   suspicion.confirmations(),
-            suspicion.expected(), suspicion.minTimeout(), suspicion.maxTimeout()};
+    return {suspicion.start(),         suspicion.deadline(),
+            suspicion.confirmations(), suspicion.expectedConfirmationCount(),
+            suspicion.minTimeout(),    suspicion.maxTimeout()};
 }
 
 TEST(LabSuspicion, PredictsDeadlineAfterConfirmation) {

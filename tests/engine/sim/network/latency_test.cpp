@@ -45,7 +45,7 @@ TEST(Latency, LognormalMatchesMedianAndSigma) {
 TEST(Latency, PowerOfTwoMatchesExp2) {
     for (std::int64_t x = -8 * 65536; x <= 8 * 65536; x += 4321) {
         const double expected = std::exp2(static_cast<double>(x) / 65536) * 65536;
-        EXPECT_NEAR(static_cast<double>(powerOfTwo(x)), expected, 1 + expected * 2e-4) << x;
+        EXPECT_NEAR(static_cast<double>(fixedPointExp2(x)), expected, 1 + expected * 2e-4) << x;
     }
 }
 

@@ -49,10 +49,10 @@ TEST(IncidentOracle, DistinguishesTrueAndFalseFindings) {
     env.beginCondition(CauseCode::Dead, {3});
     env.cluster().runFor(1s);
     truth.tick();
-    EXPECT_TRUE(truth.isAccurate(makeFinding(CauseCode::Dead, {"n-0003"})));
-    EXPECT_TRUE(truth.isAccurate(makeFinding(CauseCode::Unreachable, {"n-0003"})));
-    EXPECT_FALSE(truth.isAccurate(makeFinding(CauseCode::Dead, {"n-0002"})));
-    EXPECT_FALSE(truth.isAccurate(makeFinding(CauseCode::Hung, {"n-0003"})));
+    EXPECT_TRUE(truth.isFindingAccurate(makeFinding(CauseCode::Dead, {"n-0003"})));
+    EXPECT_TRUE(truth.isFindingAccurate(makeFinding(CauseCode::Unreachable, {"n-0003"})));
+    EXPECT_FALSE(truth.isFindingAccurate(makeFinding(CauseCode::Dead, {"n-0002"})));
+    EXPECT_FALSE(truth.isFindingAccurate(makeFinding(CauseCode::Hung, {"n-0003"})));
     EXPECT_FALSE(truth.isRunning("n-0003"));
     EXPECT_TRUE(truth.isRunning("n-0002"));
 }

@@ -27,7 +27,7 @@ std::string errorFor(const OptionMap& options) {
 }
 
 void catchUp(Comparison& comparison, const Timeline& timeline) {
-    comparison.sync(timeline);
+    comparison.syncWithTimeline(timeline);
     while (!comparison.advance(1000)) {
     }
 }
@@ -108,7 +108,8 @@ TEST(Comparison, SkipsPacketActions) {
     timeline.advance({atSecond(3)}, kNoLimit);
     std::uint64_t serial = 0;
     while (serial == 0) {
-        timeline.advance({base::Instant::max(), timeline.run().cluster().steps() + 1}, kNoLimit);
+        timeline.advance({base::Instant::max(), timeline.run().cluster().stepCount() + 1},
+                         kNoLimit);
         timeline.run().cluster().forEachMessage(
             [&serial](const MessageView& message) { serial = message.serial; });
     }

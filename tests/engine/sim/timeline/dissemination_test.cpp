@@ -11,7 +11,7 @@ namespace {
 constexpr std::string_view kWideLab = "nodes 40\nseed 7\nstart converged\n";
 
 void runToCompletion(DisseminationRun& dissemination, const Timeline& timeline) {
-    dissemination.sync(timeline);
+    dissemination.syncWithTimeline(timeline);
     while (!dissemination.advance(1000)) {
     }
 }

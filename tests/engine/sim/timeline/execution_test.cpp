@@ -35,11 +35,11 @@ TEST(Execution, ChecksFinalAssertionsOnceAtScriptEnd) {
     ASSERT_TRUE(script) << script.error();
     Execution run(std::make_shared<const Script>(*script), {});
     run.advance({atSecond(3)}, kNoLimit);
-    EXPECT_EQ(run.player().checkedCount(), 0u);
+    EXPECT_EQ(run.player().checkedAssertionCount(), 0u);
     while (!run.advance({atSecond(9)}, 5)) {
     }
     run.advance({atSecond(60)}, kNoLimit);
-    EXPECT_EQ(run.player().checkedCount(), 1u);
+    EXPECT_EQ(run.player().checkedAssertionCount(), 1u);
     // The script's final assertion must fail, because the death had not been detected when the
     // script ended. Detecting it later in the run does not change the result.
     ASSERT_EQ(run.player().failures().size(), 1u);
@@ -82,7 +82,7 @@ TEST(Execution, StepGoalLeavesLaterActionPending) {
     again.advance({base::Instant::max(), position.steps}, kNoLimit);
     EXPECT_EQ(again.appliedCount(), 0u);
     EXPECT_EQ(again.nextEventTime(), position.at);
-    again.advance(RunGoal::at(position), kNoLimit);
+    again.advance(RunGoal::fromPosition(position), kNoLimit);
     EXPECT_EQ(again.appliedCount(), 1u);
     EXPECT_FALSE(again.cluster().host(3).isRunning());
 }

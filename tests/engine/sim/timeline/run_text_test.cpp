@@ -28,7 +28,7 @@ TEST(RunText, ReplaysToSameHash) {
     const auto script = parseSavedScript(*opened);
     ASSERT_TRUE(script) << script.error();
     Execution again(*script, opened->actions);
-    again.advance(RunGoal::at(opened->end), kNoLimit);
+    again.advance(RunGoal::fromPosition(opened->end), kNoLimit);
     EXPECT_EQ(again.cluster().traceHash(), opened->hash);
     EXPECT_EQ(again.position(), opened->end);
 }

@@ -14,7 +14,7 @@ constexpr std::string_view kTenNodes = "nodes 10\nseed 7\ntiming local\nstart co
 
 std::shared_ptr<const MessageTrace> recordToCompletion(TraceRecorder& recorder,
                                                        const Timeline& timeline) {
-    recorder.sync(timeline);
+    recorder.syncWithTimeline(timeline);
     while (!recorder.advance(100)) {
         EXPECT_TRUE(recorder.snapshot()->progress);
     }

@@ -117,10 +117,10 @@ TEST(Explain, NameConflictUsesHostNames) {
             ->text.english();
     };
     const base::Endpoint there = *base::Endpoint::parse("10.0.0.12:7946");
-    EXPECT_EQ(text(swim::Conflict{memberNamed("c"), there}),
+    EXPECT_EQ(text(swim::NodeNameConflict{memberNamed("c"), there}),
               "twin detected a name conflict: copy and first both use the name c. It kept the "
               "entry for first.");
-    EXPECT_EQ(text(swim::Conflict{memberNamed("web"), there}),
+    EXPECT_EQ(text(swim::NodeNameConflict{memberNamed("web"), there}),
               "twin detected a name conflict: copy also uses the name web.");
     EXPECT_EQ(
         text(swim::NameTaken{there}),

@@ -27,9 +27,9 @@ TEST(LabJournal, MarksFirstSuspicionAndCountsAll) {
     journal.handleEvent(1, swim::NodeSuspected{memberWithName("n-0003"), "n-0001", {}});
     journal.handleEvent(2, swim::NodeSuspected{memberWithName("n-0003"), "n-0001", {}});
     ASSERT_EQ(journal.marks().size(), 1u);
-    EXPECT_EQ(journal.marks()[0],
-              (TimelineMark{cluster.now(), cluster.steps(), TimelineMarkKind::Suspected, /*host=*/3,
-                            /*observer=*/1}));
+    EXPECT_EQ(journal.marks()[0], (TimelineMark{cluster.now(), cluster.stepCount(),
+                                                TimelineMarkKind::Suspected, /*host=*/3,
+                                                /*observer=*/1}));
     EXPECT_EQ(journal.stateTally().stateCounts(3)[static_cast<std::size_t>(swim::State::Suspect)],
               2u);
 }

@@ -17,9 +17,9 @@ swim::Event makeProbeAnswered() {
 
 TEST(RecentDecisions, StoresPerObserver) {
     RecentDecisions decisions(3);
-    decisions.keep({0, atSecond(1), 2, 3, swim::HealthChanged{1}});
-    decisions.keep({0, atSecond(2), 1, 3, makeProbeAnswered()});
-    decisions.keep({0, atSecond(3), 2, 3, swim::HealthChanged{0}});
+    decisions.addDecision({0, atSecond(1), 2, 3, swim::HealthChanged{1}});
+    decisions.addDecision({0, atSecond(2), 1, 3, makeProbeAnswered()});
+    decisions.addDecision({0, atSecond(3), 2, 3, swim::HealthChanged{0}});
     EXPECT_EQ(decisions.forObserver(1).size(), 1u);
     EXPECT_EQ(decisions.forObserver(2).size(), 2u);
     EXPECT_TRUE(decisions.forObserver(3).empty());
@@ -47,7 +47,7 @@ TEST(RecentDecisions, DistinguishesHostsWithSameName) {
     twin.duplicateNameOf = 3;
     ASSERT_TRUE(run.applyAction(Fault{twin}));
     run.advance({atSecond(12)}, kNoLimit);
-    EXPECT_EQ(lastSubjects(swim::Conflict{}), both(3, kTwin));
+    EXPECT_EQ(lastSubjects(swim::NodeNameConflict{}), both(3, kTwin));
     ASSERT_TRUE(run.applyAction(Fault{Kill{3}}));
     run.advance({atSecond(90)}, kNoLimit);
     EXPECT_EQ(lastSubjects(swim::NodeReaped{}), both(3, kNoHost));
@@ -56,19 +56,19 @@ TEST(RecentDecisions, DistinguishesHostsWithSameName) {
 
 TEST(RecentDecisions, IgnoresNonDecisionsAndNonHosts) {
     RecentDecisions decisions(3);
-    decisions.keep({0, {}, 1, 3, swim::MessageReceived{}});
-    decisions.keep({0, {}, 1, 3, swim::CommandResult{}});
-    decisions.keep({0, {}, 1, 3, swim::Rejected{}});
-    decisions.keep({0, {}, kNoHost, 3, makeProbeAnswered()});
-    decisions.keep({0, {}, kFirstAttachedId, 3, makeProbeAnswered()});
+    decisions.addDecision({0, {}, 1, 3, swim::MessageReceived{}});
+    decisions.addDecision({0, {}, 1, 3, swim::CommandResult{}});
+    decisions.addDecision({0, {}, 1, 3, swim::PeerInputRejected{}});
+    decisions.addDecision({0, {}, kNoHost, 3, makeProbeAnswered()});
+    decisions.addDecision({0, {}, kFirstAttachedId, 3, makeProbeAnswered()});
     EXPECT_TRUE(decisions.forObserver(kNoHost).empty());
 }
 
 TEST(RecentDecisions, RoutineEventsDoNotEvictRareOnes) {
     RecentDecisions decisions(1);
-    decisions.keep({0, atSecond(0), 1, 3, swim::HealthChanged{1}});
+    decisions.addDecision({0, atSecond(0), 1, 3, swim::HealthChanged{1}});
     for (std::uint32_t i = 1; i <= 500; ++i) {
-        decisions.keep({0, atSecond(i), 1, 3, makeProbeAnswered()});
+        decisions.addDecision({0, atSecond(i), 1, 3, makeProbeAnswered()});
     }
     const auto stored = decisions.forObserver(1);
     EXPECT_EQ(stored.size(), 1 + kMaxDecisionsPerNode / 4);
@@ -80,7 +80,7 @@ TEST(RecentDecisions, StoresFewerPerNodeInLargeClusters) {
     RecentDecisions decisions(10'000);
     for (HostId host = 1; host <= 10'000; ++host) {
         for (std::uint32_t i = 0; i < 20; ++i) {
-            decisions.keep({0, atSecond(i), host, 3, swim::HealthChanged{i}});
+            decisions.addDecision({0, atSecond(i), host, 3, swim::HealthChanged{i}});
         }
     }
     EXPECT_EQ(decisions.forObserver(7).size(), 2u);

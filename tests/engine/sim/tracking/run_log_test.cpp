@@ -57,7 +57,7 @@ TEST(RunLog, MarksLeaveAsLeft) {
 TEST(RunLog, StoresRecentAndLostMessages) {
     Execution run(parseLabScript("nodes 8\ntiming local\nstart converged\nlink loss 20%\n"), {});
     run.advance({atSecond(5)}, kNoLimit);
-    const auto recent = run.log().recent().all();
+    const auto recent = run.log().recentMessages().all();
     const auto lost = run.log().recentlyLost().all();
     ASSERT_FALSE(recent.empty());
     ASSERT_FALSE(lost.empty());
@@ -74,8 +74,8 @@ TEST(RunLog, CountsMatchClusterTraffic) {
     std::uint64_t sent = 0;
     std::uint64_t lost = 0;
     for (std::size_t kind = 0; kind < kMessageKinds; ++kind) {
-        sent += run.log().counts().sent[kind];
-        lost += run.log().counts().lost[kind];
+        sent += run.log().messageCounts().sent[kind];
+        lost += run.log().messageCounts().lost[kind];
     }
     EXPECT_EQ(sent, run.cluster().traffic().datagrams);
     EXPECT_EQ(lost, run.cluster().traffic().datagramsLost);

@@ -24,12 +24,12 @@ TEST(StateTally, ClearsObserver) {
     StateTally tally;
     tally.setState(1, 3, State::Dead);
     tally.setState(1, 2, State::Left);
-    const auto changes = tally.changes();
+    const auto changes = tally.revision();
     tally.clearObserver(1);
     tally.clearObserver(9);
     EXPECT_EQ(tally.size(), 0u);
     EXPECT_EQ(tally.stateCounts(3)[2], 0u);
-    EXPECT_GT(tally.changes(), changes);
+    EXPECT_GT(tally.revision(), changes);
     EXPECT_TRUE(tally.reportedStates(77).empty());
     EXPECT_EQ(tally.stateCounts(77)[0], 0u);
 }

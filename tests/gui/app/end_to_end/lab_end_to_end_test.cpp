@@ -91,7 +91,7 @@ class LabEndToEndTest : public QObject {
         m_fixture->window->showView(gui::SideBar::MemberViews);
         MemberViewsModel& views = m_fixture->bridge->memberViews();
         const int row = views.findRow(lab().nodeName(kKilledNode));
-        const Verdict verdict = row < 0 ? Verdict::Unknown : views.member(row).verdict();
+        const Verdict verdict = row < 0 ? Verdict::Unknown : views.memberStatus(row).verdict();
         m_fixture->window->showView(gui::SideBar::Lab);
         return verdict;
     }
@@ -158,14 +158,16 @@ private Q_SLOTS:
             return suspects;
         };
         QTRY_VERIFY_WITH_TIMEOUT(countNotAlive() >= 20, kTimeoutMs);
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->memberViews().groups().size(), 2, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->memberViews().partitionBlocks().size(), 2,
+                                  kTimeoutMs);
         pause();
         lab().select({1});
         triggerContextMenuEntry(nodeCenter(1), "mapNodeMenu", "faultHeal");
         setMaxSpeed();
         press("labRun");
         QTRY_VERIFY_WITH_TIMEOUT(countNotAlive() == 0, kTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->memberViews().groups().empty(), kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->memberViews().partitionBlocks().empty(),
+                                 kTimeoutMs);
         QVERIFY(lab().frame().problems.empty());
     }
 

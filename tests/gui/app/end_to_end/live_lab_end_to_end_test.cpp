@@ -98,7 +98,7 @@ private Q_SLOTS:
         MemberViewsModel& views = m_fixture->bridge->memberViews();
         QTRY_VERIFY_WITH_TIMEOUT(
             views.findRow(QStringLiteral("pupil")) >= 0 &&
-                views.member(views.findRow(QStringLiteral("pupil"))).verdict() ==
+                views.memberStatus(views.findRow(QStringLiteral("pupil"))).verdict() ==
                     swimscope::diagnosis::Verdict::Dead,
             kTimeoutMs);
     }

@@ -44,7 +44,7 @@ private Q_SLOTS:
     void init() { m_fixture = std::make_unique<WindowFixture>(); }
     void cleanup() {
         m_fixture.reset();
-        ThemeNotifier::instance().setDesktopProbe({});
+        ThemeNotifier::instance().setDarkDesktopDetector({});
         Zoom::instance().setPercent(100);
         ThemeNotifier::instance().apply(ThemeChoice::Light);
     }
@@ -179,7 +179,7 @@ private Q_SLOTS:
     void fetchesMemberListOnRequest() {
         QCOMPARE(m_fixture->startDemo(1), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 2, kTimeoutMs);
-        Q_EMIT m_fixture->find<RowMenu>("rowMenus").fetchRequested(m_fixture->peer());
+        Q_EMIT m_fixture->find<RowMenu>("rowMenus").fetchMemberListRequested(m_fixture->peer());
         QTRY_VERIFY_WITH_TIMEOUT(consoleText().contains("returned 2 nodes"), kTimeoutMs);
     }
 
@@ -224,7 +224,7 @@ private Q_SLOTS:
 
     void followsDesktopThemeChanges() {
         bool dark = false;
-        ThemeNotifier::instance().setDesktopProbe([&] { return dark; });
+        ThemeNotifier::instance().setDarkDesktopDetector([&] { return dark; });
         m_fixture->action("actionThemeSystem").trigger();
         QVERIFY(!theme().isDark);
         const auto desktopChanges = [&](bool toDark) {

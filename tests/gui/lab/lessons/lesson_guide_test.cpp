@@ -37,7 +37,7 @@ private Q_SLOTS:
         QCOMPARE(captionText(guide), QString());
         model.setFrame(lessonFrame(script, 3, false));
         QCOMPARE(captionText(guide), QStringLiteral("Three nodes."));
-        QCOMPARE(guide.step(), std::size_t(1));
+        QCOMPARE(guide.reachedStepCount(), std::size_t(1));
         QCOMPARE(guide.stepCount(), std::size_t(3));
         model.setFrame(lessonFrame(script, 11, false));
         QCOMPARE(captionText(guide), QStringLiteral("It has crashed."));

@@ -87,7 +87,7 @@ private Q_SLOTS:
     void selectingNodeClosesPanel() {
         LabModel model;
         MessagePanel panel(model);
-        QSignalSpy opened(&panel, &MessagePanel::opened);
+        QSignalSpy opened(&panel, &MessagePanel::openChanged);
         model.setFrame(frameWithInspection(true));
         QCOMPARE(opened.at(0).at(0).toBool(), true);
         QSignalSpy requested(&model, &LabModel::commandRequested);

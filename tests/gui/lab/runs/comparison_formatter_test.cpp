@@ -94,12 +94,12 @@ private Q_SLOTS:
 
     void chartsShowPerSecondRates() {
         const auto comparison = test::labComparison(6, 0);
-        for (const auto& chart : ComparisonFormatter::charts()) {
+        for (const auto& chart : ComparisonFormatter::chartSpecs()) {
             const auto points = chart.points(comparison->baseline);
             QVERIFY(points.size() > 50);
             QVERIFY(!chart.format(points.back().high).isEmpty());
         }
-        const auto rates = ComparisonFormatter::charts()[4].points(comparison->baseline);
+        const auto rates = ComparisonFormatter::chartSpecs()[4].points(comparison->baseline);
         QCOMPARE(rates.front().high, 10.0);
         QCOMPARE(rates[30].high, 10.0);
     }

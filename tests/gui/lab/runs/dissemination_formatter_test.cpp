@@ -97,11 +97,11 @@ private Q_SLOTS:
 
     void formulaIncludesParameters() {
         auto dissemination = test::labDissemination();
-        const QString formula = DisseminationFormatter::formatFormula(*dissemination);
+        const QString formula = DisseminationFormatter::formatPredictionFormula(*dissemination);
         QVERIFY(formula.contains(QStringLiteral("1 / (1 + 39 e^(-3 t / 0.2 s))")));
         QVERIFY(!formula.contains(QStringLiteral("exceeds the limit")));
         dissemination->transmissions = 10'000;
-        QVERIFY(DisseminationFormatter::formatFormula(*dissemination)
+        QVERIFY(DisseminationFormatter::formatPredictionFormula(*dissemination)
                     .contains(QStringLiteral("transmissions exceeds the limit")));
     }
 };

@@ -29,8 +29,8 @@ std::shared_ptr<sim::LabFrame> frameWithMarks(const std::vector<sim::TimelineMar
 
 QStringList rowTexts(DisseminationList& list) {
     QStringList rows;
-    for (int row = 0; row < list.updates().rowCount(); ++row) {
-        rows << list.updates().index(row).data().toString();
+    for (int row = 0; row < list.listModel().rowCount(); ++row) {
+        rows << list.listModel().index(row).data().toString();
     }
     return rows;
 }
@@ -42,7 +42,7 @@ private Q_SLOTS:
     void listsOnlyUpdatesNewestFirst() {
         LabModel model;
         DisseminationList list(model);
-        QAbstractItemModelTester tester(&list.updates());
+        QAbstractItemModelTester tester(&list.listModel());
         std::vector<sim::TimelineMark> marks = {makeMark(1, sim::TimelineMarkKind::Killed, 3),
                                                 makeMark(2, sim::TimelineMarkKind::Suspected, 3, 5),
                                                 makeMark(3, sim::TimelineMarkKind::OtherFault, 4)};
@@ -56,7 +56,7 @@ private Q_SLOTS:
                  (QStringList{"4.00 s  n-06 declared n-03 dead", "2.00 s  n-05 suspected n-03"}));
         model.setFrame(frameWithMarks({}));
         list.refresh();
-        QCOMPARE(list.updates().rowCount(), 0);
+        QCOMPARE(list.listModel().rowCount(), 0);
     }
 
     void listsUserAndScriptBroadcasts() {
@@ -88,8 +88,8 @@ private Q_SLOTS:
             makeMark(4, sim::TimelineMarkKind::Died, 3, 6)};
         model.setFrame(frameWithMarks(marks));
         list.refresh();
-        QSignalSpy chosen(&list, &DisseminationList::markSelected);
-        list.setCurrentIndex(list.updates().index(1));
+        QSignalSpy chosen(&list, &DisseminationList::updateSelected);
+        list.setCurrentIndex(list.listModel().index(1));
         QCOMPARE(chosen.count(), 1);
         QCOMPARE(chosen[0][0].value<sim::TimelineMark>(), marks[0]);
         auto frame = frameWithMarks(marks);

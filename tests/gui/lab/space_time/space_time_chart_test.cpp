@@ -70,9 +70,9 @@ private Q_SLOTS:
 
     void hitTestSkipsHiddenArrows() {
         ChartFixture fixture;
-        fixture.chart.setStyleVisible(MessageStyle::Gossip, false);
+        fixture.chart.setMessageStyleVisible(MessageStyle::Gossip, false);
         QCOMPARE(fixture.chart.arrowAt(fixture.arrowMidpoint(ArrowRole::Suspicion)), -1);
-        fixture.chart.setStyleVisible(MessageStyle::Gossip, true);
+        fixture.chart.setMessageStyleVisible(MessageStyle::Gossip, true);
         QVERIFY(fixture.chart.arrowAt(fixture.arrowMidpoint(ArrowRole::Suspicion)) >= 0);
     }
 
@@ -113,7 +113,7 @@ private Q_SLOTS:
         QVERIFY(fixture.chart.accessibleDescription().contains(QStringLiteral("n-02")));
         QTest::keyClick(&fixture.chart, Qt::Key_Return);
         QCOMPARE(fixture.model.currentHost(), sim::HostId{2});
-        QSignalSpy present(&fixture.chart, &SpaceTimeChart::currentTimeRequested);
+        QSignalSpy present(&fixture.chart, &SpaceTimeChart::goToCurrentTimeRequested);
         QTest::keyClick(&fixture.chart, Qt::Key_Home);
         QCOMPARE(present.count(), 1);
     }

@@ -77,7 +77,7 @@ private Q_SLOTS:
         auto* button = side.findChild<QPushButton*>("spaceTimeToSuspicion");
         QVERIFY(button->isVisible());
         QVERIFY(side.lastSuspicionTime() == instantFromSeconds(40));
-        QSignalSpy requested(&side, &SpaceTimeSidePanel::lastSuspicionRequested);
+        QSignalSpy requested(&side, &SpaceTimeSidePanel::goToLastSuspicionRequested);
         QTest::mouseClick(button, Qt::LeftButton);
         QCOMPARE(requested.count(), 1);
     }

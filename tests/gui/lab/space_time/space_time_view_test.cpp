@@ -121,8 +121,8 @@ private Q_SLOTS:
         auto* gossip = view.findChild<QToolButton*>(
             QStringLiteral("spaceTimeKind%1").arg(static_cast<int>(MessageStyle::Gossip)));
         QTest::mouseClick(gossip, Qt::LeftButton);
-        QVERIFY(!view.chart().isStyleVisible(MessageStyle::Gossip));
-        QVERIFY(view.chart().isStyleVisible(MessageStyle::Ping));
+        QVERIFY(!view.chart().isMessageStyleVisible(MessageStyle::Gossip));
+        QVERIFY(view.chart().isMessageStyleVisible(MessageStyle::Ping));
     }
 
     void changingSubjectSelectsNode() {

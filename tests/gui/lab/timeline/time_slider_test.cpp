@@ -105,7 +105,7 @@ private Q_SLOTS:
         const QImage without = grabImage(slider);
         model.setFrame(frame);
         QVERIFY(grabImage(slider) != without);
-        const QPoint at(static_cast<int>(slider.clusters().at(0).x), 10);
+        const QPoint at(static_cast<int>(slider.markClusters().at(0).x), 10);
         QHelpEvent help(QEvent::ToolTip, at, slider.mapToGlobal(at));
         QCoreApplication::sendEvent(&slider, &help);
         QVERIFY(QToolTip::text().contains(QLatin1String("n-02 killed")));

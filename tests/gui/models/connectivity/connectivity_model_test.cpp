@@ -41,15 +41,15 @@ private Q_SLOTS:
         addProbeResult(events, "b", "a", Verdict::Reachable, 4);
         model.apply(events.take());
         QCOMPARE(changed.count(), 1);
-        QCOMPARE(model.count(), 2);
-        QCOMPARE(model.name(0), QStringLiteral("a"));
+        QCOMPARE(model.nodeCount(), 2);
+        QCOMPARE(model.nodeNameAt(0), QStringLiteral("a"));
         QCOMPARE(model.indexOf("b"), 1);
         QCOMPARE(model.indexOf("nobody"), -1);
         QCOMPARE(model.link(1, 0)->rttMs, 4.0);
         QVERIFY(model.link(0, 1) == nullptr);
         QCOMPARE(model.measuredPairCount(), 1);
         model.clear();
-        QCOMPARE(model.count(), 0);
+        QCOMPARE(model.nodeCount(), 0);
     }
 
     void listsOneWayLinksFirst() {
@@ -170,20 +170,20 @@ private Q_SLOTS:
         addProbeResult(events, "a", "b", Verdict::Reachable, 3);
         addProbeResult(events, "gone", "a", Verdict::HelperUnresponsive);
         model.apply(events.take());
-        QCOMPARE(model.count(), 3);
+        QCOMPARE(model.nodeCount(), 3);
         QCOMPARE(model.measuredPairCount(), qint64{1});
         QCOMPARE(model.untestedPairCount(), qint64{1});
         model.beginMeasurement(7);
         QVERIFY(model.isMeasuring());
-        QCOMPARE(model.count(), 0);
+        QCOMPARE(model.nodeCount(), 0);
         addProbeResult(events, "b", "a", Verdict::Reachable, 3);
         model.apply(events.commandResult(6, /*ok=*/true, "stopped").take());
         QVERIFY(model.isMeasuring());
-        QCOMPARE(model.count(), 2);
+        QCOMPARE(model.nodeCount(), 2);
         QCOMPARE(model.untestedPairCount(), qint64{0});
         model.apply(events.commandResult(7, /*ok=*/false, "no node is responding").take());
         QVERIFY(!model.isMeasuring());
-        QVERIFY(!model.failure().empty());
+        QVERIFY(!model.failureReason().empty());
     }
 
     /// Once a node stops responding, its earlier probe results are stale and no longer count as

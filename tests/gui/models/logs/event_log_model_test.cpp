@@ -92,7 +92,8 @@ private Q_SLOTS:
     void cellFilterTextMatchesItsLine() {
         EventBuilder events;
         for (int i = 0; i < 3; ++i) {
-            events.addSwimEvent(swim::Rejected{{}, swimscope::base::phrase("no matching key")});
+            events.addSwimEvent(
+                swim::PeerInputRejected{{}, swimscope::base::phrase("no matching key")});
         }
         applyEvents(events.joined("a"));
         QCOMPARE(m_model->rowCount(), 2);
@@ -169,7 +170,8 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.joined("a"));
         const auto happened = events.after(1000).instant();
-        const auto refused = swim::Rejected{{}, swimscope::base::phrase("no matching key")};
+        const auto refused =
+            swim::PeerInputRejected{{}, swimscope::base::phrase("no matching key")};
         applyEvents(events.after(1000).joined("b").addSwimEvent(refused));
         const auto number = m_model->index(1, 0).data(EventLogModel::NumberRole).toULongLong();
         diagnosis::Change died{diagnosis::Change::Kind::Died, happened, "c",
@@ -256,7 +258,7 @@ private Q_SLOTS:
     void mergesRepeatedRejections() {
         EventBuilder events;
         const auto refuse = [&](std::uint8_t host, const char* reason) {
-            swimscope::swim::Rejected event;
+            swimscope::swim::PeerInputRejected event;
             event.from = {swimscope::base::IpAddress::v4(10, 0, 0, host), 7946};
             event.reason = swimscope::base::verbatim(reason);
             events.addSwimEvent(event);
@@ -286,7 +288,7 @@ private Q_SLOTS:
     void mergesExcessSourcesIntoOneLine() {
         EventBuilder events;
         for (std::uint8_t host = 1; host <= 200; ++host) {
-            swimscope::swim::Rejected event;
+            swimscope::swim::PeerInputRejected event;
             event.from = {swimscope::base::IpAddress::v4(10, 0, 0, host), 7946};
             event.reason = swimscope::base::verbatim("bad checksum");
             events.addSwimEvent(event);
@@ -330,7 +332,7 @@ private Q_SLOTS:
 
     void retranslatesLines() {
         EventBuilder events;
-        swimscope::swim::Rejected event;
+        swimscope::swim::PeerInputRejected event;
         event.reason = swimscope::base::phrase("empty packet");
         applyEvents(events.joined("a").addSwimEvent(event).addSwimEvent(event));
         const auto detail = [&] {

@@ -127,11 +127,12 @@ private Q_SLOTS:
         const auto severity = [](EventBuilder events) {
             return makeEventLine(events.take().front(), QStringLiteral("me"))->severity;
         };
-        QCOMPARE(severity(EventBuilder().addSwimEvent(swim::Conflict{member("a"), other})),
+        QCOMPARE(severity(EventBuilder().addSwimEvent(swim::NodeNameConflict{member("a"), other})),
                  EventLogModel::Error);
         QCOMPARE(severity(EventBuilder().addSwimEvent(swim::NameTaken{other})),
                  EventLogModel::Error);
-        QCOMPARE(severity(EventBuilder().addSwimEvent(swim::Rejected{other, base::verbatim("no")})),
+        QCOMPARE(severity(EventBuilder().addSwimEvent(
+                     swim::PeerInputRejected{other, base::verbatim("no")})),
                  EventLogModel::Warning);
         QCOMPARE(severity(EventBuilder().addSwimEvent(swim::UdpBlocked{"a"})),
                  EventLogModel::Warning);

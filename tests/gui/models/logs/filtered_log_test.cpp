@@ -52,8 +52,8 @@ class FilteredLogTest : public QObject {
 private Q_SLOTS:
     void dropsOldestLines() {
         auto log = makeLog(4, 1000);
-        const std::uint64_t first = log.nextNumber();
-        const std::uint64_t third = log.nextNumber(2);
+        const std::uint64_t first = log.nextLineNumber();
+        const std::uint64_t third = log.nextLineNumber(2);
         log.append(entries(1, 3));
         QVERIFY(!log.hasDroppedLines());
         log.append(entries(4, 6));
@@ -71,7 +71,7 @@ private Q_SLOTS:
         log.append(entries(1, 5, 10));
         log.append(entries(6, 6, 30));
         QCOMPARE(values(log), (QList<int>{4, 5, 6}));
-        QCOMPARE(log.bytes(), std::size_t(50));
+        QCOMPARE(log.memoryUsage(), std::size_t(50));
         log.append(entries(7, 7, 5000));
         QCOMPARE(values(log), QList<int>{7});
         log.append(entries(8, 8, 1));
@@ -80,11 +80,11 @@ private Q_SLOTS:
 
     void numbersLinesOfOversizedBatch() {
         auto log = makeLog(3, 1000);
-        const std::uint64_t eighth = log.nextNumber(7);
+        const std::uint64_t eighth = log.nextLineNumber(7);
         log.append(entries(1, 10));
         QVERIFY(log.hasDroppedLines());
         QCOMPARE(values(log), (QList<int>{8, 9, 10}));
-        QCOMPARE(log.numberAt(0), eighth);
+        QCOMPARE(log.lineNumberAt(0), eighth);
         auto heavy = makeLog(100, 25);
         heavy.append(entries(1, 10, 10));
         QCOMPARE(values(heavy), (QList<int>{9, 10}));
@@ -92,8 +92,8 @@ private Q_SLOTS:
 
     void showsOnlyMatchingLines() {
         auto log = makeLog(4, 1000);
-        const std::uint64_t fifth = log.nextNumber(4);
-        const std::uint64_t sixth = log.nextNumber(5);
+        const std::uint64_t fifth = log.nextLineNumber(4);
+        const std::uint64_t sixth = log.nextLineNumber(5);
         log.append(entries(1, 4));
         log.setFilter(isEven);
         QCOMPARE(values(log), (QList<int>{2, 4}));
@@ -112,13 +112,13 @@ private Q_SLOTS:
     void neverReusesNumbers() {
         auto log = makeLog(4, 1000);
         log.append(entries(1, 2));
-        const std::uint64_t second = log.numberAt(1);
+        const std::uint64_t second = log.lineNumberAt(1);
         log.clear();
         QCOMPARE(log.rowCount(), 0);
-        QCOMPARE(log.bytes(), std::size_t(0));
+        QCOMPARE(log.memoryUsage(), std::size_t(0));
         QVERIFY(!log.hasDroppedLines());
         log.append(entries(3, 3));
-        QVERIFY(log.numberAt(0) > second);
+        QVERIFY(log.lineNumberAt(0) > second);
         QVERIFY(log.find(second) == nullptr);
     }
 
@@ -126,7 +126,7 @@ private Q_SLOTS:
         const auto isLater = [](const Entry& a, const Entry& b) { return a.value > b.value; };
         auto log = makeLog(100, 1000);
         log.append({{10}, {20}, {30}});
-        const std::uint64_t twentieth = log.numberAt(1);
+        const std::uint64_t twentieth = log.lineNumberAt(1);
         m_hookCalls.clear();
         log.insert({{5}, {12}, {14}, {40}}, isLater);
         QCOMPARE(values(log), (QList<int>{5, 10, 12, 14, 20, 30, 40}));

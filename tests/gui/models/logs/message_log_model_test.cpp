@@ -109,7 +109,7 @@ private Q_SLOTS:
         swimscope::apps::AppMessage silence;
         silence.kind = "Alertmanager silence";
         silence.bytes = {0x0a, 0xff};
-        applyEvents(events.message("web-1", "hi", swim::Via::Packet)
+        applyEvents(events.message("web-1", "hi", swim::MessageTransport::Packet)
                         .message("", "raw")
                         .userEvent("deploy", "v42")
                         .addAppEvent(silence));
@@ -190,7 +190,7 @@ private Q_SLOTS:
     }
 
     void showsSentUserEvents() {
-        m_model->addSentEvent(1, "deploy", "v42");
+        m_model->addSentUserEvent(1, "deploy", "v42");
         QCOMPARE(rows(*m_model, {Log::Direction, Log::Peer, Log::Delivery, Log::Preview}),
                  QStringList{"out all nodes event deploy: v42"});
         EventBuilder events;

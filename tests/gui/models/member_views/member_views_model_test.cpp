@@ -17,7 +17,7 @@ class MemberViewsModelTest : public QObject {
 
     static void applyAndRefresh(MemberViewsModel& model, EventBuilder& events) {
         model.apply(events.take());
-        model.refresh();
+        model.startPendingBuild();
     }
     static QStringList rowNames(const MemberViewsModel& model) {
         QStringList names;
@@ -61,13 +61,13 @@ private Q_SLOTS:
         applyAndRefresh(model, events);
         QCOMPARE(rowNames(model), QStringList({"a", "b", "c", "d", "e", "x"}));
         QCOMPARE(model.disputedRowCount(), 5);
-        QCOMPARE(model.groups().size(), std::size_t{2});
-        const PartitionBlock& second = model.groups()[1];
+        QCOMPARE(model.partitionBlocks().size(), std::size_t{2});
+        const PartitionBlock& second = model.partitionBlocks()[1];
         QCOMPARE(second.firstColumn, 3);
         QCOMPARE(second.columns, 2);
         QCOMPARE(second.firstRow, 3);
         QCOMPARE(second.rows, 2);
-        QCOMPARE(model.member(5).agreeingObserverCount(), 5u);
+        QCOMPARE(model.memberStatus(5).agreeingObserverCount(), 5u);
         QVERIFY(model.disagreeingCellCount() > 0);
     }
 
@@ -163,8 +163,8 @@ private Q_SLOTS:
         addPollRound(events, {MemberViewBuilder("a").truncate("truncated response"),
                               MemberViewBuilder("b").add("a").add("b")});
         applyAndRefresh(model, events);
-        QVERIFY(model.isPartial(model.findColumn("a")));
-        QVERIFY(!model.isPartial(model.findColumn("b")));
+        QVERIFY(model.isPartialResponse(model.findColumn("a")));
+        QVERIFY(!model.isPartialResponse(model.findColumn("b")));
         QCOMPARE(model.cellDetails(0, model.findColumn("a")).partialResponseReason,
                  QStringLiteral("truncated response"));
         QVERIFY(toTsv(model.exportRows({0})).contains("truncated response"));
@@ -194,7 +194,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(model.columnCount(), 5, 30000);
         model.clear();
         QCOMPARE(model.columnCount(), 0);
-        QVERIFY(model.groups().empty());
+        QVERIFY(model.partitionBlocks().empty());
     }
 };
 

@@ -17,7 +17,7 @@ private Q_SLOTS:
         ViewCellDetails details;
         details.observer = QStringLiteral("cache-4");
         details.node = QStringLiteral("edge-3");
-        QVERIFY(MemberViewsText::explainCell(details).contains(
+        QVERIFY(MemberViewsText::stateExplanation(details).contains(
             "edge-3 is not in cache-4's member list"));
         details.cell.listed = true;
         details.cell.state = poller::ReportedState::Dead;
@@ -25,11 +25,11 @@ private Q_SLOTS:
         details.selfReported = details.cell;
         details.selfReported->state = poller::ReportedState::Alive;
         details.selfReported->incarnation = 4;
-        QVERIFY(MemberViewsText::explainCell(details).contains(
+        QVERIFY(MemberViewsText::stateExplanation(details).contains(
             "edge-3 reports itself as alive at incarnation 4. That state will override this entry "
             "(dead at incarnation 2)"));
         details.selfReported->incarnation = 2;
-        QVERIFY(MemberViewsText::explainCell(details).contains("will refute"));
+        QVERIFY(MemberViewsText::stateExplanation(details).contains("will refute"));
         QCOMPARE(MemberViewsText::describeCell(details.cell),
                  QStringLiteral("dead at incarnation 2"));
     }

@@ -29,7 +29,7 @@ class ClusterHeadlineTest : public QObject {
 private Q_SLOTS:
     void isEmptyBeforeFirstStatus() {
         const ClusterHeadline headline;
-        QVERIFY(!headline.isKnown());
+        QVERIFY(!headline.isAvailable());
         QCOMPARE(headline.text() + headline.timeText() + headline.shortText(), QString());
     }
 

@@ -81,7 +81,7 @@ private Q_SLOTS:
         model.clear();
         QCOMPARE(model.findRow(key), -1);
         QCOMPARE(model.rowCount(), 0);
-        QVERIFY(!model.headline().isKnown());
+        QVERIFY(!model.headline().isAvailable());
     }
 
     void exportsAsTextAndJson() {

@@ -152,7 +152,7 @@ private Q_SLOTS:
             view->requestedAt = view->receivedAt = events.instant();
             events.add(poller::PollerEvent(poller::FetchSucceeded{std::move(view)}));
             status.apply(events.take());
-            return status.app();
+            return status.applicationName();
         };
         QCOMPARE(detectApp("", /*partial=*/true), QStringLiteral("auto"));
         QCOMPARE(detectApp("custom application state", /*partial=*/false), QStringLiteral("plain"));
@@ -176,7 +176,7 @@ private Q_SLOTS:
         QCOMPARE(status.phase(), Phase::Joined);
         QCOMPARE(status.nodeName(), QStringLiteral("me-2"));
         QCOMPARE(status.address(), QStringLiteral("127.0.0.1:7946"));
-        QCOMPARE(status.app(), QStringLiteral("serf"));
+        QCOMPARE(status.applicationName(), QStringLiteral("serf"));
         QCOMPARE(status.label(), QStringLiteral("eu"));
         QVERIFY(status.isEncrypted());
         status.setLeaving();

@@ -90,8 +90,8 @@ private Q_SLOTS:
         applyStatus(StatusBuilder().headline(Severity::Critical,
                                              base::phrase("network partition: {0}", names)));
         QVERIFY(m_bar->height() > singleLine);
-        QCOMPARE(m_bar->lines().size(), 2);
-        QVERIFY(m_bar->lines().last().endsWith(QStringLiteral("…")));
+        QCOMPARE(m_bar->elidedLines().size(), 2);
+        QVERIFY(m_bar->elidedLines().last().endsWith(QStringLiteral("…")));
         QVERIFY(m_bar->accessibleName().contains("db-59"));
     }
 

@@ -20,7 +20,7 @@ class MemberViewsMatrixTest : public QObject {
     void applyViews(const std::vector<MemberViewBuilder>& tables) {
         addPollRound(m_builder, tables);
         m_model.apply(m_builder.take());
-        m_model.refresh();
+        m_model.startPendingBuild();
     }
 
 private Q_SLOTS:
@@ -66,7 +66,7 @@ private Q_SLOTS:
                     MemberViewBuilder("b").add("a").add("b").add("c")});
         matrix.syncWithModel();
         Q_EMIT matrix.cellSelected(m_model.findRow("c"), m_model.findColumn("a"));
-        matrix.setSelected(m_model.findRow("c"), m_model.findColumn("a"));
+        matrix.setSelectedCell(m_model.findRow("c"), m_model.findColumn("a"));
         m_builder.after(1000);
         applyViews(
             {MemberViewBuilder("a").add("a").add("b").add("c", poller::ReportedState::Dead)});

@@ -35,7 +35,7 @@ class MemberViewsPageTest : public QObject {
         progress.elapsed = std::chrono::milliseconds(1900);
         m_builder.add(poller::PollerEvent{progress});
         m_model->apply(m_builder.take());
-        m_model->refresh();
+        m_model->startPendingBuild();
     }
 
 private Q_SLOTS:

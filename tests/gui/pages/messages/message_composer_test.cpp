@@ -90,7 +90,7 @@ private Q_SLOTS:
     void preservesWhitespace() {
         for (const QByteArray bytes : {" a\xc2\xa0z\n\t", "a\r\nz"}) {
             QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
-            m_composer->setContent(bytes);
+            m_composer->setPayload(bytes);
             pressCtrlEnter();
             QCOMPARE(first(sent).payload, bytes);
         }
@@ -289,10 +289,10 @@ private Q_SLOTS:
     }
 
     void showsBinaryPayloadAsHex() {
-        m_composer->setContent(QByteArray("\x01\xff", 2));
+        m_composer->setPayload(QByteArray("\x01\xff", 2));
         QCOMPARE(editor().toPlainText(), QStringLiteral("01 ff"));
         QVERIFY(m_composer->findChild<QToolButton*>("format1")->isChecked());
-        m_composer->setContent("plain");
+        m_composer->setPayload("plain");
         QCOMPARE(editor().toPlainText(), QStringLiteral("plain"));
     }
 

@@ -60,14 +60,14 @@ private Q_SLOTS:
     void storesColumnsPerMode() {
         using Model = NodeTableModel;
         QVERIFY(m_view->isColumnHidden(Model::Agreement) && !m_view->isColumnHidden(Model::Rtt));
-        m_view->setMode(AccessMode::ObserveTcp);
+        m_view->setAccessMode(AccessMode::ObserveTcp);
         QVERIFY(!m_view->isColumnHidden(Model::Agreement) && m_view->isColumnHidden(Model::Rtt));
         QVERIFY(!m_view->isColumnHidden(Model::SuspectedBy));
         QVERIFY(!m_view->isColumnHidden(Model::LastSeen));
         m_view->setColumnHidden(Model::Agreement, true);
-        m_view->setMode(AccessMode::Observe);
+        m_view->setAccessMode(AccessMode::Observe);
         QVERIFY(!m_view->isColumnHidden(Model::Agreement) && !m_view->isColumnHidden(Model::Rtt));
-        m_view->setMode(AccessMode::ObserveTcp);
+        m_view->setAccessMode(AccessMode::ObserveTcp);
         QVERIFY(m_view->isColumnHidden(Model::Agreement));
     }
 
@@ -76,16 +76,16 @@ private Q_SLOTS:
         const int otherWidth = m_view->horizontalHeader()->length() - m_view->columnWidth(last);
         NodeTableView view;
         view.setNodeModel(m_model.get());
-        view.setMode(AccessMode::Observe);
+        view.setAccessMode(AccessMode::Observe);
         view.resize(otherWidth + 50, 300);
         view.show();
-        view.setMode(AccessMode::Join);
+        view.setAccessMode(AccessMode::Join);
         QCOMPARE(view.columnWidth(last), 50);
         QTRY_COMPARE(view.horizontalScrollBar()->maximum(), 0);
     }
 
     void suspectedByColumnUsesSpareWidth() {
-        m_view->setMode(AccessMode::ObserveTcp);
+        m_view->setAccessMode(AccessMode::ObserveTcp);
         const int narrow = m_view->columnWidth(NodeTableModel::SuspectedBy);
         m_view->resize(1400, 300);
         QVERIFY(m_view->columnWidth(NodeTableModel::SuspectedBy) > 2 * narrow);
@@ -96,7 +96,7 @@ private Q_SLOTS:
 
     void keepsUserColumnWidth() {
         constexpr int kSuspectedBy = NodeTableModel::SuspectedBy;
-        m_view->setMode(AccessMode::ObserveTcp);
+        m_view->setAccessMode(AccessMode::ObserveTcp);
         const QHeaderView& header = *m_view->horizontalHeader();
         const auto edge = [&] {
             const int right =
@@ -119,7 +119,7 @@ private Q_SLOTS:
         NodeTableView next;
         next.setNodeModel(m_model.get());
         next.setColumnStates(m_view->columnStates());
-        next.setMode(AccessMode::ObserveTcp);
+        next.setAccessMode(AccessMode::ObserveTcp);
         next.resize(1400, 300);
         next.show();
         QCOMPARE(next.columnWidth(kSuspectedBy), resized);
@@ -131,14 +131,14 @@ private Q_SLOTS:
     }
 
     void savesAndRestoresColumns() {
-        m_view->setMode(AccessMode::ObserveTcp);
+        m_view->setAccessMode(AccessMode::ObserveTcp);
         m_view->setColumnHidden(NodeTableModel::Tags, true);
         const QVariantMap states = m_view->columnStates();
         NodeTableView other;
         other.setNodeModel(m_model.get());
         other.setColumnStates(states);
         QVERIFY(!other.isColumnHidden(NodeTableModel::Tags));
-        other.setMode(AccessMode::ObserveTcp);
+        other.setAccessMode(AccessMode::ObserveTcp);
         QVERIFY(other.isColumnHidden(NodeTableModel::Tags));
     }
 

@@ -32,9 +32,9 @@ class ReportedStatesViewTest : public QObject {
 private Q_SLOTS:
     void isHiddenWithoutReports() {
         ReportedStatesView list;
-        list.setReports({}, 0);
+        list.setReportedStates({}, 0);
         QVERIFY(list.isHidden());
-        list.setReports(makeReports(3), 0);
+        list.setReportedStates(makeReports(3), 0);
         QVERIFY(!list.isHidden());
         QCOMPARE(list.findChild<QLabel*>("reportedByCount")->text(),
                  QStringLiteral("1 of 3 node(s) disagree with the majority"));
@@ -42,10 +42,10 @@ private Q_SLOTS:
 
     void limitsVisibleRows() {
         ReportedStatesView list;
-        list.setReports(makeReports(4), 0);
+        list.setReportedStates(makeReports(4), 0);
         const auto* view = list.findChild<QListView*>("reportedByList");
         const int four = view->height();
-        list.setReports(makeReports(200), 0);
+        list.setReportedStates(makeReports(200), 0);
         QCOMPARE(view->height(), four * 2);
         QCOMPARE(view->model()->rowCount(), 200);
     }
@@ -54,7 +54,7 @@ private Q_SLOTS:
         ReportedStatesView list;
         list.resize(300, 260);
         list.setVisible(true);
-        list.setReports(makeReports(3), 0);
+        list.setReportedStates(makeReports(3), 0);
         QSignalSpy selected(&list, &ReportedStatesView::observerSelected);
         auto* view = list.findChild<QListView*>("reportedByList");
         const QRect second = view->visualRect(view->model()->index(1, 0));
@@ -73,7 +73,7 @@ private Q_SLOTS:
         std::vector<ReportedStateRow> some = makeReports(3);
         some[1].listed = false;
         some[2].metadataDiffers = true;
-        list.setReports(some, 5000);
+        list.setReportedStates(some, 5000);
         QVERIFY(!list.grab().isNull());
     }
 };

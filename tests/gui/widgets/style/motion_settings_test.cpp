@@ -16,16 +16,16 @@ class MotionSettingsTest : public QObject {
 private Q_SLOTS:
     void init() {
         MotionSettings::instance().setPreference(MotionSettings::Preference::System);
-        MotionSettings::instance().setSystemReduced(false);
+        MotionSettings::instance().setSystemReducedMotion(false);
     }
 
     void preferenceOverridesSystemSetting() {
         QVERIFY(!isMotionReduced());
-        MotionSettings::instance().setSystemReduced(true);
+        MotionSettings::instance().setSystemReducedMotion(true);
         QVERIFY(isMotionReduced());
         MotionSettings::instance().setPreference(MotionSettings::Preference::Full);
         QVERIFY(!isMotionReduced());
-        MotionSettings::instance().setSystemReduced(false);
+        MotionSettings::instance().setSystemReducedMotion(false);
         MotionSettings::instance().setPreference(MotionSettings::Preference::Reduced);
         QVERIFY(isMotionReduced());
     }

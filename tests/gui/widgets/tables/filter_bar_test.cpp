@@ -115,7 +115,7 @@ private Q_SLOTS:
     }
 
     void escapeClearsThenExits() {
-        QSignalSpy left(m_bar.get(), &FilterBar::exitRequested);
+        QSignalSpy left(m_bar.get(), &FilterBar::escapePressed);
         QSignalSpy changed(m_bar.get(), &FilterBar::filterChanged);
         m_bar->setText("web");
         QTest::keyClick(&field(), Qt::Key_Escape);
@@ -139,7 +139,7 @@ private Q_SLOTS:
     }
 
     void showsACount() {
-        m_bar->setCount("3 of 7 nodes");
+        m_bar->setCountText("3 of 7 nodes");
         QCOMPARE(m_bar->findChild<QLabel*>("filterCount")->text(), QStringLiteral("3 of 7 nodes"));
     }
 

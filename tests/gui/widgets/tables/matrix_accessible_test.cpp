@@ -62,7 +62,7 @@ private Q_SLOTS:
     void reportsSelectedCell() {
         AccessibleTestMatrix matrix(3);
         QCOMPARE(matrix.table()->selectedCellCount(), 0);
-        matrix.setSelected(1, 2);
+        matrix.setSelectedCell(1, 2);
         QCOMPARE(matrix.table()->selectedCellCount(), 1);
         QAccessibleInterface* selected = matrix.table()->selectedCells().value(0);
         QCOMPARE(selected->text(QAccessible::Name), QStringLiteral("2 about 1"));

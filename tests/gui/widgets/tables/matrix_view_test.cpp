@@ -21,7 +21,7 @@ class NumberMatrix final : public MatrixView {
 public:
     explicit NumberMatrix(int edge) : m_edge(edge) {}
     void breakBefore(int at) {
-        setBreaks({at}, {at});
+        setGroupBreaks({at}, {at});
         rebuild();
     }
     std::set<std::pair<int, int>> painted;
@@ -107,7 +107,7 @@ private Q_SLOTS:
               static_cast<double>(timer.nsecsElapsed()) / 1e6, matrix.painted.size());
         QVERIFY(!matrix.painted.empty());
         QVERIFY(matrix.painted.size() < 2000);
-        matrix.setSelected(0, 0);
+        matrix.setSelectedCell(0, 0);
         QTest::keyClick(&matrix, Qt::Key_End);
         matrix.painted.clear();
         grabImage(matrix);
