@@ -66,8 +66,9 @@ base::Status checkMessage(Application application, base::BytesView payload, bool
         case Application::SwimscopeOnSerf:
             if (!envelope && !payload.empty() &&
                 payload.front() <= static_cast<std::uint8_t>(SerfType::Relay)) {
-                return base::Error{base::phrase(
-                    "Cannot send: the first byte is a Serf message type. Use the envelope.")};
+                return base::Error{
+                    base::phrase("Cannot send: the first byte would be read as a Serf message "
+                                 "type. Use the Swimscope envelope (--envelope).")};
             }
             break;
         case Application::Unknown:

@@ -60,7 +60,7 @@ base::Status PlainProtocol::setTags(Tags tags) {
     if (!m_meta.empty() && m_tags.configured.empty()) {
         return base::Error{
             base::phrase("Cannot set tags: they would overwrite the local node's raw metadata. Run "
-                         "\"meta\" to clear it first.")};
+                         "\"meta\" with no arguments to clear the metadata first.")};
     }
     auto meta = encodeTagText(tags);
     if (!meta) {

@@ -99,9 +99,9 @@ Status addKey(std::string_view word, std::size_t number, std::vector<Bytes>& key
         return {};
     }
     return isHex || isBase64
-               ? Error{phrase("gossip key {0} is {1} bytes long (expected 16, 24 or 32)", number,
+               ? Error{phrase("gossip key #{0} is {1} bytes long (expected 16, 24 or 32)", number,
                               isBase64 ? base64.size() : hex.size())}
-               : Error{phrase("gossip key {0} is not valid base64 or hex", number)};
+               : Error{phrase("gossip key #{0} is not valid base64 or hex", number)};
 }
 
 }  // namespace

@@ -150,7 +150,7 @@ Phrase plural(std::uint64_t count, std::type_identity_t<Template<sizeof...(Argum
 }
 
 /// Creates a phrase such as "{0} member" or "{0} members", where {0} is the count.
-inline Phrase countPhrase(std::uint64_t count, Template<1> singular, Template<1> pluralForm) {
+inline Phrase counted(std::uint64_t count, Template<1> singular, Template<1> pluralForm) {
     return plural(count, singular, pluralForm, count);
 }
 

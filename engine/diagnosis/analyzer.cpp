@@ -389,8 +389,8 @@ std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snap
         all.push_back(FindingBuilder(CauseCode::DuplicateName, Severity::Warning, self)
                           .text(base::phrase("Duplicate node name: {0} is already used by {1}",
                                              self, nameConflictAddress.toString()))
-                          .evidence(base::phrase(
-                              "The cluster does not list the local node because of this conflict"))
+                          .evidence(base::phrase("The cluster does not list the local node because "
+                                                 "another node has the same name"))
                           .advice(base::phrase("Join with a different node name."))
                           .culprit(self)
                           .build());

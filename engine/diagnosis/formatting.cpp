@@ -66,7 +66,7 @@ Phrase formatPartition(const std::vector<std::vector<std::string>>& groups) {
 }
 
 Phrase formatObserverCount(std::size_t count) {
-    return countPhrase(count, "{0} node", "{0} nodes");
+    return counted(count, "{0} node", "{0} nodes");
 }
 
 }  // namespace swimscope::diagnosis

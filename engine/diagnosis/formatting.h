@@ -11,7 +11,7 @@
 /// Formatting helpers shared by the texts of findings.
 namespace swimscope::diagnosis {
 
-using base::countPhrase;
+using base::counted;
 using base::formatDuration;
 using base::formatList;
 using base::phrase;

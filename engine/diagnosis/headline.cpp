@@ -155,13 +155,13 @@ Headline summarizeNormalState(const ClusterStatus& status) {
         headline.healthy = responding == expected;
     } else if (!silent.empty()) {
         headline.text = phrase("{0} of {1} responding, no response from {2}", responding,
-                               countPhrase(expected, "{0} node", "{0} nodes"), formatList(silent));
+                               counted(expected, "{0} node", "{0} nodes"), formatList(silent));
     } else if (responding == 0) {
-        headline.text = phrase("{0} discovered, none polled yet",
-                               countPhrase(expected, "{0} node", "{0} nodes"));
+        headline.text =
+            phrase("{0} discovered, none polled yet", counted(expected, "{0} node", "{0} nodes"));
     } else if (responding < expected) {
         headline.text = phrase("{0} of {1} polled, no issues found so far", responding,
-                               countPhrase(expected, "{0} node", "{0} nodes"));
+                               counted(expected, "{0} node", "{0} nodes"));
     } else if (!status.unreachableAddresses.empty()) {
         std::vector<std::string> addresses;
         for (const base::Endpoint& address : status.unreachableAddresses) {
@@ -171,7 +171,7 @@ Headline summarizeNormalState(const ClusterStatus& status) {
             swimscopeCount == expected
                 ? phrase("Cannot poll {0}", formatList(addresses))
                 : phrase("{0}, cannot poll {1}",
-                         countPhrase(expected, "{0} node responding", "{0} nodes responding"),
+                         counted(expected, "{0} node responding", "{0} nodes responding"),
                          formatList(addresses));
     } else {
         headline.healthy = true;

@@ -49,6 +49,8 @@ struct ConnectionState {
     std::uint32_t measuredNodes = 0;
     /// One or two sentences that explain the state and what happens next.
     base::Phrase text;
+    /// True if `mode` is ObserveTcp because no node acks UDP pings, not by the user's choice.
+    bool isTcpFallback = false;
 
     bool operator==(const ConnectionState&) const = default;
 };

@@ -45,8 +45,10 @@ struct SendOptions {
 /// Returns the error for an unknown option, so that a mistyped option is not sent as part of the
 /// message.
 base::Error makeOptionError(Arguments& arguments) {
-    return {base::phrase("Invalid option {0}. Run help to list the options, or quote the text.",
-                         base::truncateText(arguments.takeNext(), kMaxQuotedLength))};
+    return {
+        base::phrase("Invalid option {0}. Run \"help\" to list the options, or put the text in "
+                     "quotes to send it as is.",
+                     base::truncateText(arguments.takeNext(), kMaxQuotedLength))};
 }
 
 SendOptions takeOptions(Arguments& arguments, bool isUnicast) {
@@ -417,7 +419,7 @@ base::Result<ConsoleLine> parseConsoleLine(std::string_view text) {
         return base::Error{tokens.error()};
     }
     if (tokens->empty()) {
-        return base::Error{base::phrase("No command entered. Run help to list the commands.")};
+        return base::Error{base::phrase("No command entered. Run \"help\" to list the commands.")};
     }
     const std::string name = tokens->front().text;
     Arguments arguments(text, *std::move(tokens));
@@ -432,7 +434,7 @@ base::Result<ConsoleLine> parseConsoleLine(std::string_view text) {
             return entry.parse(arguments);
         }
     }
-    return base::Error{base::phrase("Unknown command \"{0}\". Run help to list the commands.",
+    return base::Error{base::phrase("Unknown command \"{0}\". Run \"help\" to list the commands.",
                                     base::truncateText(name, kMaxQuotedLength))};
 }
 

@@ -203,10 +203,9 @@ base::Status CommandHandler::validateKeyChange(bool adding) const {
     if (adding && isSafe) {
         return {};
     }
-    return base::Error{
-        adding ? base::phrase("the cluster is not encrypted, so a key would isolate the local node "
-                              "(disable incoming and outgoing verification first)")
-               : base::phrase("the cluster is not encrypted")};
+    return base::Error{adding ? base::phrase("the cluster is not encrypted, so a key would isolate "
+                                             "the local node (run \"verify both off\" first)")
+                              : base::phrase("the cluster is not encrypted")};
 }
 
 void CommandHandler::perform(CommandId id, const KeyAdd& command) {

@@ -255,11 +255,11 @@ void SessionBridge::submitLine(const QString& line) {
     if (!parsed) {
         // Do not print the parse error if the line may contain an encryption key, because the error
         // quotes the input.
-        m_console.add(
-            ConsoleModel::Failure,
-            ConsoleModel::containsSecret(line)
-                ? tr("Invalid command. Run “help” to see the syntax of the “keys” command.")
-                : translatePhrase(parsed.error().phrase()));
+        m_console.add(ConsoleModel::Failure,
+                      ConsoleModel::containsSecret(line)
+                          ? tr("Invalid command. Details are hidden because the input may contain "
+                               "a key. Run “help” for the syntax.")
+                          : translatePhrase(parsed.error().phrase()));
     } else if (std::holds_alternative<session::HelpRequest>(*parsed)) {
         m_console.add(ConsoleModel::Output, TextFormat::escapeForDisplay(session::helpText()));
     } else if (std::holds_alternative<session::QuitRequest>(*parsed)) {

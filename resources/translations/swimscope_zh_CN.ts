@@ -44,8 +44,8 @@
             <translation>无法发送：dskit 会丢弃所有不是已编码键值对的消息。</translation>
         </message>
         <message>
-            <source>Cannot send: the first byte is a Serf message type. Use the envelope.</source>
-            <translation>无法发送：首字节是 Serf 消息类型。请使用信封。</translation>
+            <source>Cannot send: the first byte would be read as a Serf message type. Use the Swimscope envelope (--envelope).</source>
+            <translation>无法发送：首字节会被解析为 Serf 消息类型。请使用 Swimscope 信封（--envelope）。</translation>
         </message>
         <message>
             <source>Cannot send: the message is empty.</source>
@@ -68,8 +68,8 @@
             <translation>无法发送：用户事件仅适用于 Serf 或 Consul 集群。</translation>
         </message>
         <message>
-            <source>Cannot set tags: they would overwrite the local node&apos;s raw metadata. Run &quot;meta&quot; to clear it first.</source>
-            <translation>无法设置标签：标签会覆盖本地节点的原始元数据。请先运行“meta”将其清空。</translation>
+            <source>Cannot set tags: they would overwrite the local node&apos;s raw metadata. Run &quot;meta&quot; with no arguments to clear the metadata first.</source>
+            <translation>无法设置标签：标签会覆盖本地节点的原始元数据。请先运行不带参数的“meta”清空元数据。</translation>
         </message>
         <message>
             <source>Tags too large: {0} bytes (maximum {1})</source>
@@ -136,11 +136,11 @@
             <translation>CIDR 地址块“{0}”无效：应为 ADDRESS/PREFIX，例如 10.0.0.0/8</translation>
         </message>
         <message>
-            <source>gossip key {0} is {1} bytes long (expected 16, 24 or 32)</source>
+            <source>gossip key #{0} is {1} bytes long (expected 16, 24 or 32)</source>
             <translation>第 {0} 个 Gossip 密钥长度为 {1} 字节（应为 16、24 或 32 字节）</translation>
         </message>
         <message>
-            <source>gossip key {0} is not valid base64 or hex</source>
+            <source>gossip key #{0} is not valid base64 or hex</source>
             <translation>第 {0} 个 Gossip 密钥不是有效的 base64 或十六进制编码</translation>
         </message>
         <message>
@@ -252,8 +252,8 @@
             <translation>{0}；{1}</translation>
         </message>
         <message>
-            <source>Unknown cause &quot;{0}&quot;</source>
-            <translation>未知原因“{0}”</translation>
+            <source>Unknown finding code &quot;{0}&quot;</source>
+            <translation>未知的诊断代码“{0}”</translation>
         </message>
         <message>
             <source>Invalid mode &quot;{0}&quot;: expected observe-tcp, observe or join</source>
@@ -288,8 +288,8 @@
             <translation>节点名称重复：{0} 已被 {1} 使用</translation>
         </message>
         <message>
-            <source>The cluster does not list the local node because of this conflict</source>
-            <translation>由于此冲突，集群未列出本地节点</translation>
+            <source>The cluster does not list the local node because another node has the same name</source>
+            <translation>另一个节点使用了相同的名称，因此集群未列出本地节点</translation>
         </message>
         <message>
             <source>Join with a different node name.</source>
@@ -632,8 +632,8 @@
             <translation>{0} 上的节点通过 TCP 响应，但 UDP 无响应（{1}）。</translation>
         </message>
         <message>
-            <source>Allow UDP on the same port in both directions. This is expected with a TCP port forward, where polling works but pings do not.</source>
-            <translation>请在同一端口双向放行 UDP。使用 TCP 端口转发时这属于正常现象：轮询可用，但 ping 不可用。</translation>
+            <source>Allow UDP on the same port in both directions. A TCP port forward does not carry UDP, so if you use one, polling works but pings do not.</source>
+            <translation>请在同一端口双向放行 UDP。TCP 端口转发不传输 UDP，因此使用端口转发时轮询可用，但 ping 不可用。</translation>
         </message>
         <message>
             <source>The node at {0} responds over TCP and UDP and lists {1}.</source>
@@ -776,7 +776,7 @@
             <translation>到 {0} 的 UDP 反向探测：{1}内收到 ping</translation>
         </message>
         <message>
-            <source>UDP reverse probe to {0}: no ping received ({1} requested)</source>
+            <source>UDP reverse probe to {0}: no ping received (requests sent: {1})</source>
             <translation>到 {0} 的 UDP 反向探测：未收到 ping，已请求 {1} 次</translation>
         </message>
         <message>
@@ -950,12 +950,12 @@
             <translation>该节点曾在本机的 {0} 上运行，退出时没有节点能收到其离开消息，因此被报告为故障</translation>
         </message>
         <message>
-            <source>Join once as {0} so that the node can leave gracefully, or wait for the cluster to reap the entry.</source>
-            <translation>请以 {0} 的名称加入一次，使该节点正常离开，或等待集群清除该条目。</translation>
+            <source>Join the cluster as {0} and then leave gracefully, or wait for the cluster to reap the entry.</source>
+            <translation>请以 {0} 的名称加入集群后正常离开，或等待集群清除该条目。</translation>
         </message>
         <message>
-            <source>Join once as {0} so that the node can leave gracefully, or remove the entry by running: {1}</source>
-            <translation>请以 {0} 的名称加入一次，使该节点正常离开，或运行以下命令移除该条目：{1}</translation>
+            <source>Join the cluster as {0} and then leave gracefully, or remove the entry by running: {1}</source>
+            <translation>请以 {0} 的名称加入集群后正常离开，或运行以下命令移除该条目：{1}</translation>
         </message>
         <message>
             <source>Connectivity failure: some nodes cannot reach each other</source>
@@ -1186,7 +1186,7 @@
             <translation>发往 {0} 的 UDP ping 均无响应</translation>
         </message>
         <message numerus="yes">
-            <source>{0} nodes respond with an unknown key</source>
+            <source>{0} nodes respond with an unknown gossip key</source>
             <translation>
                 <numerusform>{0} 个节点使用未知密钥响应</numerusform>
             </translation>
@@ -1206,8 +1206,8 @@
             <translation>仍存活</translation>
         </message>
         <message>
-            <source>Check the network between the groups. If they belong in one cluster but do not merge once the network is fixed, join one node from each group to another group. Do not join separate clusters or Consul&apos;s LAN and WAN pools.</source>
-            <translation>请检查各组之间的网络。如果它们属于同一个集群且修复后仍未合并，请让每组的一个节点加入另一组。不要让不同的集群或 Consul 的 LAN 池与 WAN 池互相加入。</translation>
+            <source>Check the network between the groups. If they belong in one cluster but do not merge once the network is fixed, join one node from each group to another group. Do not merge clusters that are meant to be separate, such as Consul&apos;s LAN and WAN pools.</source>
+            <translation>请检查各组之间的网络。如果它们属于同一个集群且修复后仍未合并，请让每组的一个节点加入另一组。不要合并本应独立的集群，例如 Consul 的 LAN 池与 WAN 池。</translation>
         </message>
         <message>
             <source>Separate clusters: {0} groups with no nodes in common</source>
@@ -1286,7 +1286,7 @@
             <translation>如果这不是计划内的重启，请立即检查该节点的主机和日志。若数秒内未恢复，该节点将被报告为失效。</translation>
         </message>
         <message>
-            <source>Check the host and logs for {0}, unless this is a planned restart. A node is reported as dead once its downtime is twice that of the earlier restarts.</source>
+            <source>Check the host and logs for {0}, unless this is a planned restart. Swimscope reports a node as dead once it has been down twice as long as the earlier restarts took.</source>
             <translation>如果这不是计划内的重启，请检查 {0} 的主机和日志。节点停机时间达到先前重启耗时的两倍时，将被报告为失效。</translation>
         </message>
         <message>
@@ -1294,8 +1294,8 @@
             <translation>{0} 停止响应（崩溃或重启）</translation>
         </message>
         <message>
-            <source>Rolling restart: {0} completed, waiting for {1}</source>
-            <translation>滚动重启：已完成 {0} 个，正在等待 {1}</translation>
+            <source>Rolling restart: {0} restarted so far, waiting for {1}</source>
+            <translation>滚动重启：已重启 {0} 个节点，正在等待 {1}</translation>
         </message>
         <message>
             <source>Crash loop: {0}</source>
@@ -1364,8 +1364,8 @@
             <translation>过期条目：{2}中有 {1} 个已清除 {0}，但 {3} 尚未清除</translation>
         </message>
         <message>
-            <source>Peers never adopt a dead entry, so this entry cannot spread</source>
-            <translation>其他节点不会采纳失效条目，因此该条目不会扩散</translation>
+            <source>Peers never add a node that is already dead to their member lists, so this entry cannot spread</source>
+            <translation>其他节点不会把已失效的节点加入成员表，因此该条目不会扩散</translation>
         </message>
         <message>
             <source>No action is needed. Reaping may be delayed by a probe round that never completes.</source>
@@ -1384,8 +1384,8 @@
             <translation>请在其他节点清除 {0} 之后（约一分钟）将其重启。incarnation 已达最大值，该节点无法反驳。</translation>
         </message>
         <message>
-            <source>Join {0} to {1}. The node will then learn that it is marked dead and refute the claim.</source>
-            <translation>请让 {0} 加入 {1}。该节点随后会收到自己的失效状态并予以反驳。</translation>
+            <source>Make {0} join the cluster through {1}. It will then learn that it is marked dead and refute the claim.</source>
+            <translation>请让 {0} 通过 {1} 加入集群。该节点随后会收到自己的失效状态并予以反驳。</translation>
         </message>
         <message>
             <source>Name conflict: {0} is rejected at its new address {1}</source>
@@ -1432,8 +1432,8 @@
             <translation>请检查本机与 {0} 之间的网络，先从 UDP 查起。</translation>
         </message>
         <message>
-            <source>Check that {0} is running, and poll the cluster again to see which nodes report this state.</source>
-            <translation>请检查 {0} 是否正在运行，并重新轮询集群，查看哪些节点报告此状态。</translation>
+            <source>Check that {0} is running, and poll the cluster again to see how each node lists it.</source>
+            <translation>请检查 {0} 是否正在运行，并重新轮询集群，查看各节点报告的该节点状态。</translation>
         </message>
         <message>
             <source>Incomplete member list: {0} does not list {1}</source>
@@ -1570,7 +1570,7 @@
             <translation>来自 {0} 的 Gossip</translation>
         </message>
         <message>
-            <source>These agents have a later Lamport time for {0} than the node&apos;s own</source>
+            <source>The Lamport time that these agents have recorded for {0} is later than the node&apos;s own</source>
             <translation>这些 agent 记录的 {0} 的 Lamport 时间晚于该节点自身的记录</translation>
         </message>
         <message>
@@ -1624,8 +1624,8 @@
             <translation>请检查 {0} 的网络，先从 UDP 查起。</translation>
         </message>
         <message>
-            <source>{0} (succeeded earlier)</source>
-            <translation>{0}（此前曾成功）</translation>
+            <source>{0} (this link worked earlier)</source>
+            <translation>{0}（此链路此前正常）</translation>
         </message>
         <message>
             <source>Indirect probe from {0} to {1} failed in {2} consecutive rounds</source>
@@ -1688,7 +1688,7 @@
             <translation>请检查是否有地址被重复使用。如果这些节点应属于不同的集群，请为每个集群设置各自的标签（label）或 Gossip 密钥。</translation>
         </message>
         <message numerus="yes">
-            <source>Two clusters merged: {0} run {1} among {2}</source>
+            <source>Two clusters merged: {0} run {1} in a cluster of {2}</source>
             <translation>
                 <numerusform>两个集群已合并：运行 {1} 的 {0} 出现在 {2}之中</numerusform>
             </translation>
@@ -1724,8 +1724,8 @@
             <translation>副本状态不一致：{1} 缺少 {0} 条静默规则</translation>
         </message>
         <message>
-            <source>Set the silence again on a replica that has the correct version. Replicas with missing records are probably not receiving gossip, or they dropped a large message.</source>
-            <translation>请在版本正确的副本上重新设置该静默规则。缺少记录的副本可能收不到 Gossip，或丢弃了过大的消息。</translation>
+            <source>Re-create the affected silences on a replica that has the correct data. Replicas with missing records are probably not receiving gossip, or they dropped a large message.</source>
+            <translation>请在数据正确的副本上重新创建受影响的静默规则。缺少记录的副本可能收不到 Gossip，或丢弃了过大的消息。</translation>
         </message>
         <message>
             <source>Replica state diverged: {0} notifications missing on {1}</source>
@@ -1804,8 +1804,8 @@
             <translation>请检查该节点的负载，并将其探测超时与此 RTT 比较。该节点距离较远或已过载。</translation>
         </message>
         <message>
-            <source>High latency from this host: {0} (RTT {1}, median {2})</source>
-            <translation>本机到 {0} 的延迟偏高（RTT 为 {1}，中位数为 {2}）</translation>
+            <source>High latency from this host: {0} (RTT {1}, cluster median {2})</source>
+            <translation>本机到 {0} 的延迟偏高（RTT 为 {1}，集群中位数为 {2}）</translation>
         </message>
         <message>
             <source>Measure connectivity to check whether peers also see high latency. The node is either distant or overloaded.</source>
@@ -1840,8 +1840,8 @@
             <translation>该 agent 的 Lamport 时钟为 {0}，在最近两次轮询中均落后</translation>
         </message>
         <message>
-            <source>Check that {0} is receiving gossip. Push/pull alone updates it only occasionally.</source>
-            <translation>请检查 {0} 能否收到 Gossip。仅靠推拉同步只能偶尔更新。</translation>
+            <source>Check that {0} is receiving gossip. Without gossip, the agent is updated only by occasional push/pull syncs.</source>
+            <translation>请检查 {0} 能否收到 Gossip。没有 Gossip 时，该 agent 只能靠偶尔的推拉同步更新。</translation>
         </message>
         <message>
             <source>Listed as left by</source>
@@ -1922,12 +1922,12 @@
             <translation>请先在所有节点上安装 Gossip 密钥，再启用 Gossip 校验。</translation>
         </message>
         <message>
-            <source>Key order mismatch: key 1 is used by {0}, key {2} by {1}</source>
+            <source>Key order mismatch: key #1 is used by {0}, key #{2} by {1}</source>
             <translation>密钥顺序不一致：{0} 使用第 1 个密钥，{1}使用第 {2} 个</translation>
         </message>
         <message>
-            <source>Move the cluster&apos;s primary key to the top of the key list before the other nodes remove key 1.</source>
-            <translation>请在其他节点移除第 1 个密钥之前，将集群的主密钥移到密钥列表首位。</translation>
+            <source>Move the cluster&apos;s primary key to the top of Swimscope&apos;s key list before the other nodes remove the key that is now first.</source>
+            <translation>请在其他节点移除当前的第 1 个密钥之前，将集群的主密钥移到 Swimscope 密钥列表的首位。</translation>
         </message>
         <message>
             <source>Key rotation incomplete: old key on {0}, new key on {1}</source>
@@ -1942,7 +1942,7 @@
             <translation>请在 {0} 上安装集群的主密钥。该节点仍在运行，请勿移除。</translation>
         </message>
         <message>
-            <source>Configured key {0} decrypts responses from {1}</source>
+            <source>Configured key #{0} decrypts responses from {1}</source>
             <translation>已配置的第 {0} 个密钥可解密 {1} 的响应</translation>
         </message>
         <message>
@@ -2144,8 +2144,8 @@
             <translation>{0} 由 {1} 迁移到 {2}</translation>
         </message>
         <message>
-            <source>this host has the same IP address and refused the connection</source>
-            <translation>本机具有相同的 IP 地址，并拒绝了连接</translation>
+            <source>the node&apos;s IP address also belongs to this host, which refused the connection</source>
+            <translation>该节点的 IP 地址也属于本机，而本机拒绝了连接</translation>
         </message>
         <message>
             <source>this host blocks outbound pings</source>
@@ -2566,8 +2566,8 @@
             <translation>连通性测量已停止</translation>
         </message>
         <message>
-            <source>Measuring {1} node pairs ({0} nodes)</source>
-            <translation>正在测量 {1} 个节点对（{0} 个节点）</translation>
+            <source>Measuring connectivity for {1} node pairs ({0} nodes)</source>
+            <translation>正在测量 {1} 个节点对的连通性（{0} 个节点）</translation>
         </message>
         <message>
             <source>Node pairs: {0} reachable, {1} unreachable, {2} unknown (no response from the source node)</source>
@@ -2598,8 +2598,8 @@
             <translation>--hex 载荷无效：应为成对的十六进制数字</translation>
         </message>
         <message>
-            <source>Invalid option {0}. Run help to list the options, or quote the text.</source>
-            <translation>选项 {0} 无效。运行 help 查看选项，或给文本加上引号。</translation>
+            <source>Invalid option {0}. Run &quot;help&quot; to list the options, or put the text in quotes to send it as is.</source>
+            <translation>选项 {0} 无效。运行“help”查看选项，或给文本加上引号以原样发送。</translation>
         </message>
         <message>
             <source>Usage: members</source>
@@ -2674,11 +2674,11 @@
             <translation>用法：keys [list]，或 keys add|use|remove BASE64</translation>
         </message>
         <message>
-            <source>No command entered. Run help to list the commands.</source>
+            <source>No command entered. Run &quot;help&quot; to list the commands.</source>
             <translation>未输入命令。运行 help 查看命令列表。</translation>
         </message>
         <message>
-            <source>Unknown command &quot;{0}&quot;. Run help to list the commands.</source>
+            <source>Unknown command &quot;{0}&quot;. Run &quot;help&quot; to list the commands.</source>
             <translation>未知命令“{0}”。运行 help 查看命令列表。</translation>
         </message>
         <message>
@@ -2994,8 +2994,8 @@
             <translation>未完成即被取消</translation>
         </message>
         <message>
-            <source>Listening on all interfaces and advertising {0}. Set an advertise address to use a different one ({1}).</source>
-            <translation>正在监听所有网络接口，通告地址为 {0}。如需使用其他地址（{1}），请设置通告地址。</translation>
+            <source>Listening on all interfaces and advertising {0}. To advertise a different address, set the advertise address. Other addresses of this host: {1}.</source>
+            <translation>正在监听所有网络接口，通告地址为 {0}。如需通告其他地址，请设置通告地址。本机的其他地址：{1}。</translation>
         </message>
         <message>
             <source>The advertise address {0} is reachable only from this host, although the local node also accepts external connections.</source>
@@ -3042,8 +3042,8 @@
             <translation>已跳过种子节点所在子网之外的 {0} 个节点，因为成员表可能包含任意地址。如需轮询这些节点，请在控制台运行“poll --any-subnet”，或运行“swimscope-node status --any-subnet”。</translation>
         </message>
         <message>
-            <source>No failed node has an unknown address</source>
-            <translation>没有地址未知的失效节点</translation>
+            <source>Nothing to look up: no failed node has an unknown address</source>
+            <translation>无需查找：没有地址未知的失效节点</translation>
         </message>
         <message numerus="yes">
             <source>Querying agents for the addresses of {0} nodes</source>
@@ -3060,7 +3060,7 @@
             <translation>该命令需要“加入”模式。请先运行“mode join”。</translation>
         </message>
         <message>
-            <source>Mode: {0}. State: {1} for {2}. {3}</source>
+            <source>Mode: {0}. State: {1} for the last {2}. {3}</source>
             <translation>模式：{0}。状态：{1}，已持续 {2}。{3}</translation>
         </message>
         <message>
@@ -3076,8 +3076,8 @@
             <translation>无法发送：没有已知的其他节点。</translation>
         </message>
         <message>
-            <source>Encoded as Consul event {0}</source>
-            <translation>已编码为 Consul 事件 {0}</translation>
+            <source>Encoded as a Consul event with ID {0}</source>
+            <translation>已编码为 Consul 事件，ID 为 {0}</translation>
         </message>
         <message>
             <source>Cannot broadcast: UDP is blocked between this host and the cluster. Send the message to a single node over TCP instead.</source>
@@ -3088,8 +3088,8 @@
             <translation>本机与集群之间的 UDP 被阻断。正在通过 TCP 发送给 {0}，由其转发该广播。</translation>
         </message>
         <message>
-            <source>Cannot set tags: Consul discards role=node without dc={0}.</source>
-            <translation>无法设置标签：缺少 dc={0} 时，Consul 会丢弃 role=node。</translation>
+            <source>Cannot set tags: Consul ignores a node tagged role=node unless it is also tagged dc={0}.</source>
+            <translation>无法设置标签：Consul 会忽略带有 role=node 标签但没有 dc={0} 标签的节点。</translation>
         </message>
         <message>
             <source>Cannot remove the swimscope tag. Run &quot;meta TEXT&quot; to replace all metadata.</source>
@@ -3136,8 +3136,8 @@
             <translation>无法撤销：{0} 未被确认</translation>
         </message>
         <message>
-            <source>Measuring connectivity sends {0} UDP packets to {1} nodes, which then ping each other. In Observe (TCP only) mode, run &quot;connectivity --yes&quot; to confirm, or run &quot;mode observe&quot; to skip this confirmation.</source>
-            <translation>测量连通性会向 {1} 个节点发送 {0} 个 UDP 数据包，随后这些节点会互相 ping。在“观察（仅 TCP）”模式下，请运行“connectivity --yes”确认，或运行“mode observe”以跳过此确认。</translation>
+            <source>Measuring connectivity sends {0} UDP packets to {1} nodes, which then ping each other. Run &quot;connectivity --yes&quot; to measure anyway, or run &quot;mode observe&quot; to switch from Observe (TCP only) to Observe mode, which allows UDP.</source>
+            <translation>测量连通性会向 {1} 个节点发送 {0} 个 UDP 数据包，随后这些节点会互相 ping。如仍要测量，请运行“connectivity --yes”；或运行“mode observe”，从“观察（仅 TCP）”切换到允许 UDP 的“观察”模式。</translation>
         </message>
         <message numerus="yes">
             <source>{0} nodes: {1}</source>
@@ -3216,8 +3216,8 @@
             <translation>未收到任何节点的消息。正在重启本地节点，以免其重新加入时传播错误的怀疑。</translation>
         </message>
         <message>
-            <source>The leave message from the previous local node at {0} was not acknowledged. Resending it before joining.</source>
-            <translation>位于 {0} 的上一个本地节点的离开消息未得到确认，将在加入前重新发送。</translation>
+            <source>The local node previously ran at {0}, and its leave message was not acknowledged. Resending the message before joining.</source>
+            <translation>本地节点此前在 {0} 运行，其离开消息未得到确认。将在加入前重新发送该消息。</translation>
         </message>
         <message>
             <source>This host&apos;s address changed from {0} to {1}. Leaving with the old address and rejoining with the new one.</source>
@@ -3252,8 +3252,8 @@
             <translation>{1} 个节点中有 {0} 个将本地节点列为存活，但本地节点拒绝了所有这些节点。{2}</translation>
         </message>
         <message>
-            <source>The local node has joined. This could not be confirmed because no peer&apos;s member list is available.</source>
-            <translation>本地节点已加入，但没有其他节点的成员表可供确认。</translation>
+            <source>The local node has joined, but Swimscope cannot confirm that peers list it because their member lists are unavailable.</source>
+            <translation>本地节点已加入，但无法获取其他节点的成员表，因此无法确认它们已列出本地节点。</translation>
         </message>
         <message>
             <source>The local node is listed as alive by {0} of {1}.</source>
@@ -3378,12 +3378,12 @@
             <translation>该地址属于本地节点</translation>
         </message>
         <message>
-            <source>Cannot join as {0}: the name belongs to the agent last seen at {1}. If that agent restarts, it loses the name conflict and stops gossiping. Set another name, or join again to confirm (CLI: &quot;mode join&quot; or --reuse-name).</source>
-            <translation>无法以 {0} 的名称加入：该名称属于最后出现在 {1} 的 agent。该 agent 重启后会在名称冲突中落败并停止 Gossip。请设置其他名称，或再次选择“加入”以确认（命令行：“mode join”或 --reuse-name）。</translation>
+            <source>Cannot join as {0}: the name belongs to the agent last seen at {1}. If that agent restarts, it will lose the name conflict and stop gossiping. Set another name, or join again to use this name anyway (CLI: &quot;mode join&quot; or --reuse-name).</source>
+            <translation>无法以 {0} 的名称加入：该名称属于最后出现在 {1} 的 agent。该 agent 重启后会在名称冲突中落败并停止 Gossip。请设置其他名称；如仍要使用此名称，请再次选择“加入”（命令行：“mode join”或 --reuse-name）。</translation>
         </message>
         <message>
-            <source>Cannot join as {0}: the cluster lists the name as failed or left, and the UDP query for its owner timed out. Set another name, or join again to confirm (CLI: &quot;mode join&quot; or --reuse-name).</source>
-            <translation>无法以 {0} 的名称加入：集群将该名称列为已失效或已离开，而查询其所有者的 UDP 请求已超时。请设置其他名称，或再次选择“加入”以确认（命令行：“mode join”或 --reuse-name）。</translation>
+            <source>Cannot join as {0}: the cluster lists the name as failed or left, and the UDP query for its owner timed out. Set another name, or join again to use this name anyway (CLI: &quot;mode join&quot; or --reuse-name).</source>
+            <translation>无法以 {0} 的名称加入：集群将该名称列为已失效或已离开，而查询其所有者的 UDP 请求已超时。请设置其他名称；如仍要使用此名称，请再次选择“加入”（命令行：“mode join”或 --reuse-name）。</translation>
         </message>
         <message>
             <source>Cannot write the state file {0}: {1}</source>
@@ -3522,7 +3522,7 @@
             <translation>数据包 {0} 已不在传输中</translation>
         </message>
         <message>
-            <source>{0} of {1} nodes list exactly the running nodes</source>
+            <source>{0} of {1} nodes have a member list that matches the set of running nodes</source>
             <translation>{1} 个节点中有 {0} 个的成员表与正在运行的节点完全一致</translation>
         </message>
         <message>
@@ -3990,11 +3990,11 @@
             <translation>{0} 已清除 {1}：该节点失效或离开已超过 {2}。</translation>
         </message>
         <message>
-            <source>{0} refuted a stale entry for itself with incarnation {1}.</source>
+            <source>{0} refuted a stale entry for itself by raising its incarnation to {1}.</source>
             <translation>{0} 用 incarnation {1} 反驳了关于自身的过期条目。</translation>
         </message>
         <message>
-            <source>{0} refuted a suspicion from {1} with incarnation {2}.</source>
+            <source>{0} refuted a suspicion from {1} by raising its incarnation to {2}.</source>
             <translation>{0} 用 incarnation {2} 反驳了 {1} 的怀疑。</translation>
         </message>
         <message>
@@ -4002,8 +4002,8 @@
             <translation>{0} 在 {2}后收到 {1} 的应答。</translation>
         </message>
         <message>
-            <source>{0} received an ack from {1} during indirect probing, after the {2} timeout.</source>
-            <translation>{0} 在 {2}超时后的间接探测期间收到 {1} 的应答。</translation>
+            <source>{0} received an ack from {1} during indirect probing, after the direct ping timed out ({2}).</source>
+            <translation>{0} 在直接 ping 超时（{2}）后的间接探测期间收到 {1} 的应答。</translation>
         </message>
         <message>
             <source>{0} received an ack from {1} only over TCP, which counts as a successful probe.</source>
@@ -4018,7 +4018,7 @@
             <translation>{0} 的健康分变为 {1}，探测间隔现为 {2}。</translation>
         </message>
         <message numerus="yes">
-            <source>Without a refutation, the suspect will be declared dead in {0}, or in {1} with {2} confirmations.</source>
+            <source>Without a refutation, the suspect will be declared dead in {0}, or in {1} if the suspicion gets {2} confirmations.</source>
             <translation>
                 <numerusform>若无反驳，该可疑节点将在 {0}后被判定失效；获得 {2} 次确认则缩短为 {1}。</numerusform>
             </translation>
@@ -4102,8 +4102,8 @@
             <translation>已排队（尚无其他节点）</translation>
         </message>
         <message>
-            <source>the cluster is not encrypted, so a key would isolate the local node (disable incoming and outgoing verification first)</source>
-            <translation>集群未加密，添加密钥会使本地节点被隔离（请先关闭入站和出站校验）</translation>
+            <source>the cluster is not encrypted, so a key would isolate the local node (run &quot;verify both off&quot; first)</source>
+            <translation>集群未加密，添加密钥会使本地节点被隔离（请先运行“verify both off”）</translation>
         </message>
         <message>
             <source>the cluster is not encrypted</source>
@@ -4182,8 +4182,8 @@
             <translation>已离开集群并通知其他节点</translation>
         </message>
         <message>
-            <source>Update broadcast with incarnation {0}</source>
-            <translation>更新已广播（incarnation {0}）</translation>
+            <source>Metadata updated and broadcast at incarnation {0}</source>
+            <translation>元数据更新已广播（incarnation {0}）</translation>
         </message>
         <message>
             <source>Left the cluster, but timed out before all peers were notified</source>
@@ -4404,7 +4404,7 @@
             <translation>TCP 连接已关闭：未完成的消息超过缓冲区上限</translation>
         </message>
         <message>
-            <source>push/pull rejected: {0} are already in progress</source>
+            <source>push/pull rejected: {0} push/pull syncs are already in progress</source>
             <translation>已拒绝推拉同步：已有 {0} 个正在进行</translation>
         </message>
         <message>
@@ -4464,8 +4464,8 @@
             <translation>必须指定节点名称（请使用 NAME/HOST:PORT 格式）</translation>
         </message>
         <message>
-            <source>no address</source>
-            <translation>没有地址</translation>
+            <source>the seed did not resolve to an address</source>
+            <translation>种子未解析出地址</translation>
         </message>
         <message>
             <source>Cannot join: no seed specified</source>
@@ -4703,12 +4703,12 @@
             <translation>通过此节点观察集群而不加入；可重复指定。</translation>
         </message>
         <message>
-            <source>Start a demo cluster of N nodes in this process (default: 5).</source>
-            <translation>在本进程内启动含 N 个节点的演示集群（默认：5）。</translation>
+            <source>Start a demo cluster of N nodes inside Swimscope (default: 5).</source>
+            <translation>在 Swimscope 内启动包含 N 个节点的演示集群（默认：5）。</translation>
         </message>
         <message>
-            <source>Open a lab with N simulated nodes, a script or a saved run (default: 20).</source>
-            <translation>使用 N 个模拟节点、脚本或已保存的运行打开实验室（默认：20）。</translation>
+            <source>Open a lab with N simulated nodes (default: 20), or open a lab script or saved run.</source>
+            <translation>打开包含 N 个模拟节点的实验室（默认：20），或打开实验室脚本或已保存的运行记录。</translation>
         </message>
         <message>
             <source>Run the lab on loopback sockets so that external nodes can join.</source>
@@ -4743,8 +4743,8 @@
             <translation>从文件读取 Gossip 密钥，主密钥在前：可以是每行一个密钥的文件、Serf 或 Consul 的密钥环，或配置文件。</translation>
         </message>
         <message>
-            <source>Set the cluster&apos;s application; alertmanager requires --observe (default: auto).</source>
-            <translation>设置集群的应用；alertmanager 需与 --observe 一起使用（默认：auto）。</translation>
+            <source>Specify which application the cluster runs; alertmanager requires --observe (default: auto).</source>
+            <translation>指定集群运行的应用；alertmanager 需要 --observe（默认：auto）。</translation>
         </message>
         <message>
             <source>Set the timing preset to match the cluster (default: lan).</source>
@@ -5008,7 +5008,7 @@
             <translation>多个地址</translation>
         </message>
         <message>
-            <source>Additional traffic rejected (too many distinct errors to list)</source>
+            <source>More incoming traffic was rejected (too many distinct errors to list)</source>
             <translation>另有流量被拒绝（错误种类过多，无法逐一列出）</translation>
         </message>
         <message>
@@ -5073,8 +5073,8 @@
             <translation>确认</translation>
         </message>
         <message>
-            <source>Suspicion confirmed by %1 (confirmation %2); times out in %3</source>
-            <translation>%1 确认了怀疑（第 %2 次确认）；%3后超时</translation>
+            <source>Suspicion confirmed by %1 (confirmations: %2); will be declared dead in %3 unless refuted</source>
+            <translation>%1 确认了怀疑（确认次数：%2）；若未反驳，将在 %3 后被判定失效</translation>
         </message>
         <message>
             <source>refute</source>
@@ -5105,8 +5105,8 @@
             <translation>冲突</translation>
         </message>
         <message>
-            <source>Name conflict: claimed by %1 but already in use at %2</source>
-            <translation>名称冲突：%1 声明了 %2 已在使用的名称</translation>
+            <source>Name conflict: the node at %1 claims a name already used by the node at %2</source>
+            <translation>名称冲突：位于 %1 的节点声明的名称已被位于 %2 的节点使用</translation>
         </message>
         <message>
             <source>reap</source>
@@ -5121,8 +5121,8 @@
             <translation>被怀疑</translation>
         </message>
         <message>
-            <source>Cannot refute: an entry for the local node has the maximum incarnation, so peers will ignore the local node&apos;s updates</source>
-            <translation>本地节点的一条记录已达到 incarnation 最大值，无法反驳；其他节点将忽略本地节点的更新</translation>
+            <source>Cannot refute a report about the local node: the report has the maximum incarnation, so peers will ignore the local node&apos;s updates</source>
+            <translation>无法反驳关于本地节点的报告：该报告的 incarnation 已达最大值，其他节点将忽略本地节点的更新</translation>
         </message>
         <message>
             <source>Cannot refute the suspicion from %1: the local node&apos;s incarnation is already at its maximum</source>
@@ -5141,8 +5141,8 @@
             <translation>名称冲突已解决</translation>
         </message>
         <message>
-            <source>Peers still list the local node&apos;s name at %1. The join cannot complete until that entry is reaped.</source>
-            <translation>其他节点仍将本地节点的名称登记在 %1。该记录被清除后才能完成加入。</translation>
+            <source>Peers still list the local node&apos;s name with a different address (%1). The join cannot complete until that entry is reaped.</source>
+            <translation>其他节点仍将本地节点的名称记录在另一个地址（%1）下。该条目被清除后才能完成加入。</translation>
         </message>
         <message>
             <source>Probe failed: no ack received</source>
@@ -5241,8 +5241,8 @@
             <translation>会话</translation>
         </message>
         <message>
-            <source>Started on %1</source>
-            <translation>已在 %1 启动</translation>
+            <source>Started; listening on %1</source>
+            <translation>已启动，正在监听 %1</translation>
         </message>
         <message>
             <source>notice</source>
@@ -5265,16 +5265,16 @@
             <translation>实验室</translation>
         </message>
         <message>
-            <source>Jumped to %1 s; the log continues from this point</source>
-            <translation>已跳转到 %1 秒；日志从此处继续</translation>
+            <source>Jumped to lab time %1 s; the log continues from this point</source>
+            <translation>已跳转到实验室时间 %1 秒；日志从此处继续</translation>
         </message>
         <message>
             <source>Now showing events from all nodes</source>
             <translation>现在显示所有节点的事件</translation>
         </message>
         <message>
-            <source>Now showing events from %1</source>
-            <translation>现在显示 %1 的事件</translation>
+            <source>Now showing events as seen by %1</source>
+            <translation>现在显示 %1 视角下的事件</translation>
         </message>
         <message>
             <source>demo</source>
@@ -5370,8 +5370,8 @@
             <translation>事件（按时间从早到晚排序）</translation>
         </message>
         <message>
-            <source>Empty table message</source>
-            <translation>空表格提示</translation>
+            <source>No rows to show</source>
+            <translation>没有可显示的行</translation>
         </message>
     </context>
     <context>
@@ -5448,8 +5448,8 @@
             <translation>有效状态：%1</translation>
         </message>
         <message>
-            <source>No nodes match “%1”. Matching filter fields: %2</source>
-            <translation>没有与“%1”匹配的节点。匹配的过滤字段：%2</translation>
+            <source>No nodes match “%1”. Filter fields that start with this text: %2</source>
+            <translation>没有节点匹配“%1”。以此文本开头的过滤字段：%2</translation>
         </message>
     </context>
     <context>
@@ -5482,12 +5482,12 @@
             <translation>重做上一个实验室操作</translation>
         </message>
         <message>
-            <source>Selected nodes: kill, pause/resume, restart, leave</source>
-            <translation>所选节点：终止、暂停/继续、重启、离开</translation>
+            <source>Selected lab nodes: kill, pause/resume, restart, leave</source>
+            <translation>所选实验室节点：终止、暂停/继续、重启、离开</translation>
         </message>
         <message>
-            <source>Cut links between selection and viewpoint, restore all links</source>
-            <translation>切断所选节点与视角节点之间的链路、恢复所有链路</translation>
+            <source>Cut links from selected nodes to the “View from” node, heal all</source>
+            <translation>切断所选节点与视角节点之间的链路、全部恢复</translation>
         </message>
         <message>
             <source>Zoom in, zoom out, fit the map to the window</source>
@@ -5522,8 +5522,8 @@
             <translation>实时监控基于 HashiCorp memberlist 的 gossip 集群，包括 Serf、Consul、Nomad、Alertmanager 和自定义应用。</translation>
         </message>
         <message>
-            <source>Protocol version 2 (supports 1 to 5). Qt %1. License: Apache-2.0.</source>
-            <translation>协议版本 2（支持 1 至 5）。Qt %1。许可证：Apache-2.0。</translation>
+            <source>Uses memberlist protocol version 2 (supports 1 to 5). Qt %1. License: Apache-2.0.</source>
+            <translation>使用 memberlist 协议版本 2（支持 1 至 5）。Qt %1。许可证：Apache-2.0。</translation>
         </message>
     </context>
     <context>
@@ -5622,8 +5622,8 @@
             <translation>%1 字节</translation>
         </message>
         <message>
-            <source>%1 of %2 B (one packet)</source>
-            <translation>%1/%2 字节（单个数据包）</translation>
+            <source>%1 of %2 B (packet limit)</source>
+            <translation>%1 / %2 B（数据包上限）</translation>
         </message>
         <message>
             <source>%1 B (UDP limit: %2 B)</source>
@@ -5642,24 +5642,24 @@
             <translation>发送方式</translation>
         </message>
         <message>
-            <source>Not accepted by the recipient</source>
-            <translation>接收方不接受</translation>
+            <source>Not supported by the recipient</source>
+            <translation>接收方不支持</translation>
         </message>
         <message>
-            <source>Sent over TCP. Failures are reported.</source>
-            <translation>通过 TCP 发送，失败时会报告。</translation>
+            <source>Uses TCP. Send failures are reported.</source>
+            <translation>使用 TCP。发送失败时会报告。</translation>
         </message>
         <message>
-            <source>Sent over UDP. Delivery is not confirmed.</source>
-            <translation>通过 UDP 发送，不确认是否送达。</translation>
+            <source>Uses UDP. Delivery is not confirmed.</source>
+            <translation>使用 UDP。不确认是否送达。</translation>
         </message>
         <message>
             <source>Relayed only by Swimscope nodes. May not reach all nodes.</source>
             <translation>仅由 Swimscope 节点转发，可能无法到达所有节点。</translation>
         </message>
         <message>
-            <source>Sent by gossip. Other nodes do not relay it.</source>
-            <translation>通过 Gossip 发送，其他节点不会转发。</translation>
+            <source>Uses gossip. Not relayed by other nodes.</source>
+            <translation>使用 gossip。接收方不会转发此消息。</translation>
         </message>
         <message>
             <source>Send user event…</source>
@@ -5714,8 +5714,8 @@
             <translation>信封</translation>
         </message>
         <message>
-            <source>Add the sender, a timestamp and an ID. Only Swimscope nodes can decode the envelope. Without it, the payload is sent unchanged.</source>
-            <translation>附加发送方、时间戳和 ID。只有 Swimscope 节点能解码信封。不使用信封时，载荷按原样发送。</translation>
+            <source>Wrap the payload in an envelope with the sender, a timestamp and an ID. Only Swimscope nodes can decode it. If unchecked, the payload is sent unchanged.</source>
+            <translation>将载荷封装在包含发送方、时间戳和 ID 的信封中。只有 Swimscope 节点能解码。未勾选时，载荷将原样发送。</translation>
         </message>
         <message>
             <source>Message payload</source>
@@ -5733,7 +5733,7 @@
             <translation>时间</translation>
         </message>
         <message>
-            <source>Dir</source>
+            <source>In/out</source>
             <translation>方向</translation>
         </message>
         <message>
@@ -5941,8 +5941,8 @@
             <translation>选择节点以查看其 RTT、状态历史和元数据。</translation>
         </message>
         <message>
-            <source>Ping now</source>
-            <translation>立即 ping</translation>
+            <source>Ping</source>
+            <translation>Ping</translation>
         </message>
         <message>
             <source>Ping this node now</source>
@@ -6116,8 +6116,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>清除过滤</translation>
         </message>
         <message>
-            <source>Empty table message</source>
-            <translation>空表格提示</translation>
+            <source>No rows to show</source>
+            <translation>没有可显示的行</translation>
         </message>
     </context>
     <context>
@@ -6318,12 +6318,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>使用本机的真实套接字。加入地址：%1</translation>
         </message>
         <message>
-            <source>Not a cluster member. Pings use up a few gossip retransmissions.</source>
-            <translation>未加入集群。每次 ping 都会消耗 Gossip 重传次数。</translation>
+            <source>Not a cluster member. Pings may slightly slow the cluster&apos;s gossip.</source>
+            <translation>不是集群成员。ping 可能会略微减慢集群的 gossip 传播。</translation>
         </message>
         <message>
-            <source>Not a cluster member. Pings only nodes that fail a poll.</source>
-            <translation>未加入集群。仅 ping 轮询失败的节点。</translation>
+            <source>Not a cluster member. Pings a node only if its TCP poll fails.</source>
+            <translation>未加入集群。只有在 TCP 轮询某个节点失败时才会 ping 它。</translation>
         </message>
         <message>
             <source>Local node %1: %2</source>
@@ -6370,8 +6370,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>生产环境</translation>
         </message>
         <message>
-            <source>This profile is marked as production. Sending requires confirmation.</source>
-            <translation>此连接配置已标记为生产环境，发送前需要确认。</translation>
+            <source>This profile is marked as production. Sending messages requires confirmation.</source>
+            <translation>此连接配置已标记为生产环境。发送消息需要确认。</translation>
         </message>
         <message>
             <source>Since %1</source>
@@ -6386,12 +6386,16 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>允许发送</translation>
         </message>
         <message>
-            <source>Sending is unlocked. Click to lock it.</source>
-            <translation>已允许发送。点击可锁定。</translation>
+            <source>Message sending is unlocked. Click to lock it.</source>
+            <translation>消息发送已解锁。点击可锁定。</translation>
         </message>
         <message>
-            <source>Sending is locked. Click to unlock it for this session.</source>
-            <translation>发送已锁定。点击可在本次会话中允许发送。</translation>
+            <source>Message sending is locked. Click to unlock it for this session.</source>
+            <translation>消息发送已锁定。点击可在本次会话中解锁。</translation>
+        </message>
+        <message>
+            <source>No node responds over UDP. Switched to TCP only; retrying UDP.</source>
+            <translation>没有节点通过 UDP 响应，已切换为仅 TCP，正在重试 UDP。</translation>
         </message>
     </context>
     <context>
@@ -6412,8 +6416,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>SessionBridge</name>
         <message>
-            <source>Invalid command. Run “help” to see the syntax of the “keys” command.</source>
-            <translation>命令无效。运行“help”可查看 keys 命令的语法。</translation>
+            <source>Invalid command. Details are hidden because the input may contain a key. Run “help” for the syntax.</source>
+            <translation>命令无效。输入可能包含密钥，因此不显示详情。运行“help”查看语法。</translation>
         </message>
         <message>
             <source>Not connected. Connect to a cluster first.</source>
@@ -6442,8 +6446,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>SessionStatus</name>
         <message>
-            <source>Peers still list the local node&apos;s name at %1. The join cannot complete until that entry is reaped.</source>
-            <translation>其他节点仍将本地节点的名称登记在 %1。该记录被清除后才能完成加入。</translation>
+            <source>Peers still list the local node&apos;s name with a different address (%1). The join cannot complete until that entry is reaped.</source>
+            <translation>其他节点仍将本地节点的名称记录在另一个地址（%1）下。该条目被清除后才能完成加入。</translation>
         </message>
     </context>
     <context>
@@ -6528,8 +6532,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>无网络</translation>
         </message>
         <message>
-            <source>Reproducible with the same random seed</source>
-            <translation>使用相同的随机种子可重现</translation>
+            <source>The same random seed reproduces this run</source>
+            <translation>使用相同的随机种子可重现本次运行</translation>
         </message>
         <message>
             <source>No response yet</source>
@@ -6576,8 +6580,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>收 %1/秒，发 %2/秒</translation>
         </message>
         <message>
-            <source>In %1, out %2 packets/s</source>
-            <translation>收 %1、发 %2 个数据包/秒</translation>
+            <source>Packets/s: %1 in, %2 out</source>
+            <translation>数据包/秒：接收 %1，发送 %2</translation>
         </message>
         <message numerus="yes">
             <source>%n node(s)</source>
@@ -7150,15 +7154,15 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>未列出</translation>
         </message>
         <message>
-            <source>%2 is not in the member list of %1. It either was never added or has been reaped.</source>
-            <translation>%2 不在 %1 的成员表中：从未添加，或已被清除。</translation>
+            <source>%1 does not list %2. The entry was either never added or has been reaped.</source>
+            <translation>%1 的成员表中没有 %2。该条目从未添加或已被清除。</translation>
         </message>
         <message>
             <source>%1 reports itself as alive at incarnation %2. That state will override this entry (%3 at incarnation %4) when the two nodes sync.</source>
             <translation>%1 报告自身存活（incarnation %2）。两个节点同步时，该状态将覆盖此记录（%3，incarnation %4）。</translation>
         </message>
         <message>
-            <source>%1 reports itself as alive. Once it learns that it is marked as suspect or dead, it will refute that with a higher incarnation.</source>
+            <source>%1 reports itself as alive. When it receives this suspect or dead entry, it will refute the entry with a higher incarnation.</source>
             <translation>%1 报告自己存活。它得知自己被标记为可疑或失效后，会用更高的 incarnation 反驳。</translation>
         </message>
         <message>
@@ -7174,8 +7178,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>所有节点一致。</translation>
         </message>
         <message>
-            <source>Most nodes report the same state.</source>
-            <translation>多数节点报告的状态相同。</translation>
+            <source>This entry matches the state that most nodes report.</source>
+            <translation>此条目与多数节点报告的状态一致。</translation>
         </message>
         <message>
             <source>Most nodes report this node as %1.</source>
@@ -7565,8 +7569,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>正在测量：%1</translation>
         </message>
         <message>
-            <source>%1, %2 could not be measured</source>
-            <translation>%1，%2 对无法测量</translation>
+            <source>%1 (%2 could not be measured)</source>
+            <translation>%1（%2 对无法测量）</translation>
         </message>
         <message numerus="yes">
             <source>%1, %n new node(s) not measured</source>
@@ -7764,7 +7768,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>各节点报告的状态</translation>
         </message>
         <message>
-            <source>Click a row to show it on the Member views page</source>
+            <source>Click a row to show that entry on the Member views page</source>
             <translation>点击一行可在“成员视图”页面中显示</translation>
         </message>
     </context>
@@ -7857,7 +7861,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             </translation>
         </message>
         <message>
-            <source>Agents gossip the message to the entire cluster. It cannot be recalled.</source>
+            <source>Agents will gossip the message to the entire cluster. The message cannot be recalled.</source>
             <translation>agent 会通过 gossip 将消息传播到整个集群。消息无法撤回。</translation>
         </message>
         <message>
@@ -7918,15 +7922,15 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>观察</translation>
         </message>
         <message>
-            <source>Polls and pings the nodes. Swimscope does not appear in the member list.</source>
-            <translation>轮询并 ping 各节点。Swimscope 不会出现在成员表中。</translation>
+            <source>Polls and pings the nodes without joining. Swimscope does not appear in member lists.</source>
+            <translation>轮询并 ping 各节点，但不加入集群。Swimscope 不会出现在成员表中。</translation>
         </message>
         <message>
             <source>Join</source>
             <translation>Join</translation>
         </message>
         <message>
-            <source>Joins the cluster as a node that can send messages. Swimscope appears in the member list, and other nodes probe it.</source>
+            <source>Joins the cluster as a node that can send messages. Swimscope appears in member lists, and other nodes probe it.</source>
             <translation>作为节点加入集群，可以发送消息。Swimscope 会出现在成员表中，并被其他节点探测。</translation>
         </message>
         <message>
@@ -7934,8 +7938,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>仅 TCP</translation>
         </message>
         <message>
-            <source>Ping only the nodes that fail a poll. RTT is not measured.</source>
-            <translation>只 ping 轮询失败的节点，不测量 RTT。</translation>
+            <source>Poll over TCP and ping a node over UDP only if its poll fails. RTT is not measured.</source>
+            <translation>通过 TCP 轮询，只有在轮询某个节点失败时才通过 UDP ping 它。不测量 RTT。</translation>
         </message>
     </context>
     <context>
@@ -8316,7 +8320,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>部分故障</translation>
         </message>
         <message>
-            <source>Stall for 4 s at a time</source>
+            <source>Stall repeatedly for 4 s</source>
             <translation>反复停顿，每次 4 秒</translation>
         </message>
         <message>
@@ -8324,12 +8328,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>耗尽文件描述符（TCP 不可用）</translation>
         </message>
         <message>
-            <source>Block a callback (only TCP pings work)</source>
-            <translation>阻塞回调（仅 TCP ping 可用）</translation>
+            <source>Stall gossip (only TCP pings work)</source>
+            <translation>使 Gossip 停滞（仅响应 TCP ping）</translation>
         </message>
         <message>
-            <source>Clear partial failures</source>
-            <translation>清除部分故障</translation>
+            <source>Clear the faults above</source>
+            <translation>清除以上故障</translation>
         </message>
         <message>
             <source>Select two nodes first.</source>
@@ -8372,7 +8376,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>请先在“视角”中选择一个节点。</translation>
         </message>
         <message>
-            <source>Select a node other than the viewpoint.</source>
+            <source>Select a node other than the one chosen in “View from”.</source>
             <translation>请选择视角节点以外的节点。</translation>
         </message>
         <message>
@@ -8412,8 +8416,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>将所选节点与其余节点分区</translation>
         </message>
         <message>
-            <source>Leave at least one node unselected.</source>
-            <translation>请至少保留一个未选中的节点。</translation>
+            <source>Deselect at least one node to form the other side of the partition.</source>
+            <translation>请至少取消选择一个节点，作为分区的另一侧。</translation>
         </message>
         <message>
             <source>None</source>
@@ -8539,8 +8543,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>TimeBar</name>
         <message>
-            <source>actual: %2 of %1</source>
-            <translation>实际 %2，目标 %1</translation>
+            <source>%2 (%1 requested)</source>
+            <translation>%2（设定 %1）</translation>
         </message>
         <message>
             <source>This host can only run the simulation at %2 (%1 requested).</source>
@@ -8621,12 +8625,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>Gossip 间隔</translation>
         </message>
         <message>
-            <source>Seek progress</source>
-            <translation>跳转进度</translation>
+            <source>Progress of the jump to the selected time</source>
+            <translation>跳转到所选时间的进度</translation>
         </message>
         <message>
-            <source>Cancel seek</source>
-            <translation>取消跳转</translation>
+            <source>Cancel the jump to the selected time</source>
+            <translation>取消跳转到所选时间</translation>
         </message>
         <message>
             <source>Speed</source>
@@ -8783,11 +8787,11 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1时被终止</translation>
         </message>
         <message>
-            <source>primary key %1, no other keys installed</source>
+            <source>key %1 is primary, no other keys installed</source>
             <translation>主密钥为 %1 号，未安装其他密钥</translation>
         </message>
         <message>
-            <source>primary key %1, keys %2 and %3 installed</source>
+            <source>key %1 is primary, keys %2 and %3 installed</source>
             <translation>主密钥为 %1 号，已安装 %2 和 %3 号密钥</translation>
         </message>
         <message>
@@ -8827,16 +8831,16 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>；</translation>
         </message>
         <message>
-            <source>primary key n</source>
-            <translation>n 号主密钥</translation>
+            <source>primary key</source>
+            <translation>主密钥</translation>
         </message>
         <message>
-            <source>key n (decrypt only)</source>
-            <translation>n 号密钥（仅解密）</translation>
+            <source>decrypt-only key</source>
+            <translation>仅用于解密的密钥</translation>
         </message>
         <message>
-            <source>%1 more messages in flight</source>
-            <translation>另有 %1 条消息在传输中</translation>
+            <source>%1 in-flight messages not shown</source>
+            <translation>另有 %1 条传输中的消息未显示</translation>
         </message>
     </context>
     <context>
@@ -9005,8 +9009,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>对比不同选项下的运行结果</translation>
         </message>
         <message>
-            <source>Requires at least two nodes</source>
-            <translation>至少需要两个节点</translation>
+            <source>Requires a lab with at least two nodes</source>
+            <translation>实验室中至少需要两个节点</translation>
         </message>
         <message>
             <source>This run</source>
@@ -9237,8 +9241,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>DetectionTable</name>
         <message>
-            <source>never (restarted)</source>
-            <translation>从未（已重启）</translation>
+            <source>restarted first</source>
+            <translation>此前已重启</translation>
         </message>
         <message>
             <source>%1 of %2</source>
@@ -9434,8 +9438,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>当前分支上没有此更新。</translation>
         </message>
         <message>
-            <source>Searching for the start of the update: %1%</source>
-            <translation>正在查找更新的起点：%1%</translation>
+            <source>Searching for the first transmission of the update (%1%)</source>
+            <translation>正在查找该更新首次发送的时间（%1%）</translation>
         </message>
         <message numerus="yes">
             <source>Received by %1 of %n node(s)</source>
@@ -9547,7 +9551,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>标签（label）</translation>
         </message>
         <message>
-            <source>Isolates this lab from other labs on the same network. Serf agents do not use labels.</source>
+            <source>The label isolates this lab from other labs on the same network. Serf agents do not use labels.</source>
             <translation>将本实验室与同一网络中的其他实验室隔离。Serf agent 不使用标签（label）。</translation>
         </message>
         <message>
@@ -9627,7 +9631,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>实时运行真实节点。此网络中的任何人无需密码即可加入并发送消息。加入的节点对所有其他节点可见。</translation>
         </message>
         <message>
-            <source>Runs real nodes in real time on the loopback interface. Other programs on this host can join. Actions cannot be undone.</source>
+            <source>Runs real nodes in real time on the loopback interface. Other programs on this host can join. Undo is not available.</source>
             <translation>在回环接口上实时运行真实节点。本机上的其他程序可以加入。操作无法撤销。</translation>
         </message>
         <message>
@@ -9675,7 +9679,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>发送于 %1，%2 毫秒后到达（%3）</translation>
         </message>
         <message>
-            <source>Individual messages can be dropped or delayed only in a simulation.</source>
+            <source>You can drop or delay individual messages only in a simulation.</source>
             <translation>只有在模拟中才能丢弃或延迟单条消息。</translation>
         </message>
         <message>
@@ -9748,11 +9752,11 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>终止</translation>
         </message>
         <message>
-            <source>Links: %1</source>
-            <translation>链路：%1</translation>
+            <source>Link faults: %1</source>
+            <translation>链路故障：%1</translation>
         </message>
         <message>
-            <source>%1 is running (health score %2) but is not in the viewpoint&apos;s member list.</source>
+            <source>%1 is running (health score %2) but is not in the member list of the node chosen in “View from”.</source>
             <translation>%1 正在运行，健康分为 %2，但不在视角节点的成员表中。</translation>
         </message>
         <message>
@@ -9847,8 +9851,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     <context>
         <name>DecisionList</name>
         <message>
-            <source>No decisions yet.</source>
-            <translation>暂无决策记录。</translation>
+            <source>No protocol decisions logged yet.</source>
+            <translation>尚未记录任何协议决策。</translation>
         </message>
         <message>
             <source>No recent decisions for %1.</source>
@@ -9924,8 +9928,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>自动播放</translation>
         </message>
         <message>
-            <source>Play without pausing at captions</source>
-            <translation>播放时不在每条讲解处暂停</translation>
+            <source>Play the lesson without pausing at each caption</source>
+            <translation>播放课程时不在每条讲解处暂停</translation>
         </message>
         <message>
             <source>Continue</source>
@@ -10026,8 +10030,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1 被怀疑，并以 incarnation %2 反驳。</translation>
         </message>
         <message>
-            <source>%1 probed %2 and received no ack on any path within %3.</source>
-            <translation>%1 探测了 %2，但 %3内未从任何路径收到应答。</translation>
+            <source>%1 probed %2 and received no direct or indirect ack within %3.</source>
+            <translation>%1 探测了 %2，但在 %3 内未收到直接或间接的 ack。</translation>
         </message>
         <message numerus="yes">
             <source>%n node(s) report %1 as dead in this time range.</source>
@@ -10192,8 +10196,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             </translation>
         </message>
         <message>
-            <source>Already following the current time</source>
-            <translation>已在跟随当前时刻</translation>
+            <source>The diagram already shows the current time</source>
+            <translation>时空图已显示当前时间</translation>
         </message>
         <message>
             <source>Go to current time (Home)</source>
@@ -10430,8 +10434,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>所有链路：%1</translation>
         </message>
         <message>
-            <source>Links of %1: %2</source>
-            <translation>%1 的链路：%2</translation>
+            <source>all links of %1: %2</source>
+            <translation>%1 的所有链路：%2</translation>
         </message>
         <message>
             <source>link between %1 and %2: %3</source>
@@ -10721,8 +10725,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1 · 已解决 · 开始时间：%2 · 结束时间：%3 · 持续时间：%4</translation>
         </message>
         <message>
-            <source>Polling is not active</source>
-            <translation>当前未在轮询</translation>
+            <source>Cannot check again because Swimscope is not polling the cluster</source>
+            <translation>无法重新检查：Swimscope 当前未轮询集群</translation>
         </message>
         <message>
             <source>Measure connectivity between all nodes again</source>
@@ -10898,12 +10902,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>短时间内有多个同名事件时，处理程序只收到最后一个</translation>
         </message>
         <message>
-            <source>Sent in Consul&apos;s event format</source>
+            <source>The event will be sent in Consul&apos;s format</source>
             <translation>以 Consul 的事件格式发送</translation>
         </message>
         <message>
-            <source>Agents run matching handlers and relay the event</source>
-            <translation>agent 会运行匹配的处理程序并转发该事件</translation>
+            <source>Each agent runs its handlers for this event and gossips it to other agents</source>
+            <translation>每个 agent 都会运行与此事件匹配的处理程序，并通过 Gossip 转发该事件</translation>
         </message>
     </context>
     <context>
@@ -11131,8 +11135,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>未连接</translation>
         </message>
         <message>
-            <source>Only a running simulation can be saved</source>
-            <translation>只能保存正在运行的模拟实验室</translation>
+            <source>Available only while a simulation is open</source>
+            <translation>仅在打开模拟时可用</translation>
         </message>
         <message>
             <source>Available only while the local node is a cluster member</source>
@@ -11332,7 +11336,7 @@ Samples: %4 (latest %5 ago)</source>
             <translation>尚未收到此节点的直接响应</translation>
         </message>
         <message>
-            <source>Already in this state when first observed (%1)</source>
+            <source>The node was already in this state when Swimscope first observed it (%1)</source>
             <translation>首次观察到时（%1）已处于此状态</translation>
         </message>
         <message>
@@ -11401,8 +11405,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>一致度</translation>
         </message>
         <message>
-            <source>How many of the responding nodes report this state</source>
-            <translation>报告所示状态的节点数／有响应的节点总数</translation>
+            <source>How many of the responding nodes report the state shown in the State column</source>
+            <translation>在有响应的节点中，报告“状态”列所示状态的节点数</translation>
         </message>
         <message>
             <source>Suspected by</source>
@@ -11477,8 +11481,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>练习已完成。</translation>
         </message>
         <message>
-            <source>Make your changes, then resume the simulation.</source>
-            <translation>完成操作后继续运行模拟。</translation>
+            <source>Follow the exercise instructions, then resume the simulation.</source>
+            <translation>请按练习要求操作，然后继续运行模拟。</translation>
         </message>
         <message>
             <source>Answer: %1</source>
@@ -11493,8 +11497,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>回答错误。答案：%1</translation>
         </message>
         <message>
-            <source>The answer will be revealed at %1.</source>
-            <translation>答案将在 %1时揭晓。</translation>
+            <source>The answer will be revealed when the simulation reaches %1.</source>
+            <translation>模拟运行到 %1 时将揭晓答案。</translation>
         </message>
         <message>
             <source>Continue</source>
@@ -11573,8 +11577,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1（第一个为主密钥）</translation>
         </message>
         <message>
-            <source>Show or hide keys</source>
-            <translation>显示或隐藏密钥</translation>
+            <source>Show or hide encryption keys</source>
+            <translation>显示或隐藏加密密钥</translation>
         </message>
         <message>
             <source>Hide advanced settings</source>
@@ -11593,7 +11597,7 @@ Samples: %4 (latest %5 ago)</source>
             <translation>请输入集群中任一节点的地址</translation>
         </message>
         <message>
-            <source>The key for this connection could not be stored on this host. Enter the key again.</source>
+            <source>The encryption key for this connection could not be stored on this host. Enter the key again.</source>
             <translation>此连接的密钥未能保存在本机，请重新输入。</translation>
         </message>
         <message>
@@ -11749,7 +11753,7 @@ Samples: %4 (latest %5 ago)</source>
             <translation>生产环境</translation>
         </message>
         <message>
-            <source>Require additional confirmation before sending to this cluster</source>
+            <source>Require additional confirmation before sending messages to this cluster</source>
             <translation>向此集群发送前需要额外确认</translation>
         </message>
     </context>
@@ -11760,8 +11764,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>分区：%1 | %2</translation>
         </message>
         <message>
-            <source>Not available for TCP segments because TCP would retransmit them.</source>
-            <translation>不适用于 TCP 报文段，因为 TCP 会重传。</translation>
+            <source>TCP segments cannot be dropped or delayed because TCP would retransmit them.</source>
+            <translation>无法丢弃或延迟 TCP 报文段，因为 TCP 会重传。</translation>
         </message>
         <message>
             <source>Drop message</source>
@@ -11889,19 +11893,19 @@ Samples: %4 (latest %5 ago)</source>
             <translation>该节点已正常离开，不再被探测。</translation>
         </message>
         <message>
-            <source>Unknown.</source>
-            <translation>未知。</translation>
+            <source>State unknown.</source>
+            <translation>状态未知。</translation>
         </message>
         <message>
             <source>No responding node reports a state for this node.</source>
             <translation>有响应的节点均未报告该节点的状态。</translation>
         </message>
         <message>
-            <source>Not verified.</source>
-            <translation>未验证。</translation>
+            <source>State not verified.</source>
+            <translation>状态未验证。</translation>
         </message>
         <message>
-            <source>Other nodes report this node as alive, but it was not polled or did not respond.</source>
+            <source>Other nodes report this node as alive, but Swimscope either did not poll it or received no response.</source>
             <translation>其他节点报告该节点存活，但该节点未被轮询或没有响应。</translation>
         </message>
         <message>
@@ -11909,8 +11913,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>已确认。</translation>
         </message>
         <message>
-            <source>Reaped by the local node.</source>
-            <translation>已被本地节点清除。</translation>
+            <source>Reaped from the local node&apos;s member list.</source>
+            <translation>已从本地节点的成员表中清除。</translation>
         </message>
         <message>
             <source>Reaped from all member lists as of %1.</source>
@@ -11982,8 +11986,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>程序已复制到剪贴板。请保存为 %1，并按文件开头的说明运行。</translation>
         </message>
         <message>
-            <source>Join the lab</source>
-            <translation>加入实验室</translation>
+            <source>Join instructions</source>
+            <translation>加入说明</translation>
         </message>
         <message>
             <source>Join address</source>
@@ -12002,7 +12006,7 @@ Samples: %4 (latest %5 ago)</source>
             <translation>此网络中的任何人无需密码即可加入并发送消息。加入的节点对所有其他节点可见。</translation>
         </message>
         <message>
-            <source>Only programs on this host can join.</source>
+            <source>Only programs on this host can join this lab.</source>
             <translation>只有本机上的程序可以加入。</translation>
         </message>
         <message>

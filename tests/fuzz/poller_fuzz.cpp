@@ -102,7 +102,7 @@ private:
         }
     }
     // Validates a message sent by the poller.
-    void message(wire::MessageType type, base::BytesView body) override {
+    void onMessage(wire::MessageType type, base::BytesView body) override {
         wire::Scratch scratch;
         if (type == wire::MessageType::Ping) {
             const auto ping = wire::decodePing(body, scratch);
@@ -115,7 +115,7 @@ private:
         require(static_cast<bool>(ping));
         remember(ping->seqNo, std::string(ping->node));
     }
-    void fault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {
+    void onPacketFault(wire::PacketFault, const base::LocalizedText&, base::BytesView) override {
         require(false);
     }
     void remember(std::uint32_t seqNo, std::string name) {

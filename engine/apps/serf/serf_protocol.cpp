@@ -316,7 +316,7 @@ base::Status SerfProtocol::setTags(Tags tags) {
     if (m_rawMeta && !m_rawMeta->empty()) {
         return base::Error{
             base::phrase("Cannot set tags: they would overwrite the local node's raw metadata. Run "
-                         "\"meta\" to clear it first.")};
+                         "\"meta\" with no arguments to clear the metadata first.")};
     }
     const std::size_t size = encodeTagMap(tags).size();
     if (size > kMaxMetaBytes) {

@@ -69,7 +69,7 @@ base::Status readDiagnosisOptions(const RawDiagnosisOptions& raw, StudyCommand& 
     if (!raw.cause.empty() && !options.healthyOnly) {
         options.cause = diagnosis::parseCauseCode(raw.cause);
         if (!options.cause) {
-            return base::Error{base::phrase("Unknown cause \"{0}\"", raw.cause)};
+            return base::Error{base::phrase("Unknown finding code \"{0}\"", raw.cause)};
         }
     }
     const auto mode = events::parseAccessMode(raw.mode.empty() ? "observe-tcp" : raw.mode);

@@ -131,15 +131,15 @@ std::vector<Phrase> formatEvidence(const EndpointCheckResult& check) {
     appendPingEvidence(check.unnamedPing, phrase("any node"), out);
     appendPingEvidence(check.namedPing, base::verbatim(quoteUntrusted(check.pingedName)), out);
     if (check.reversePing.sent > 0) {
-        out.push_back(check.reversePing.rtt
-                          ? phrase("UDP reverse probe to {0}: ping received in {1}",
-                                   check.self.toString(),
-                                   base::formatMilliseconds(*check.reversePing.rtt))
-                          : phrase("UDP reverse probe to {0}: no ping received ({1} requested)",
-                                   check.self.toString(), check.reversePing.sent));
+        out.push_back(
+            check.reversePing.rtt
+                ? phrase("UDP reverse probe to {0}: ping received in {1}", check.self.toString(),
+                         base::formatMilliseconds(*check.reversePing.rtt))
+                : phrase("UDP reverse probe to {0}: no ping received (requests sent: {1})",
+                         check.self.toString(), check.reversePing.sent));
     }
     if (check.rows > 0) {
-        Phrase rows = base::countPhrase(check.rows, "{0} node", "{0} nodes");
+        Phrase rows = base::counted(check.rows, "{0} node", "{0} nodes");
         out.push_back(check.namesAtAddress.empty()
                           ? phrase("Member list: {0}, none at this address", rows)
                           : phrase("Member list: {0}, including {1} at this address", rows,

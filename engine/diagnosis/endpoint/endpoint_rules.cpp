@@ -367,8 +367,8 @@ EndpointMessage describeUdpBlocked(const EndpointCheckResult& check) {
                              formatAddress(check))
                     : phrase("The node at {0} responds over TCP but not over UDP ({1}).",
                              formatAddress(check), failed->reason),
-            phrase("Allow UDP on the same port in both directions. This is expected with a TCP "
-                   "port forward, where polling works but pings do not."),
+            phrase("Allow UDP on the same port in both directions. A TCP port forward does not "
+                   "carry UDP, so if you use one, polling works but pings do not."),
             &firstResponse(check)};
 }
 
@@ -557,7 +557,7 @@ const EndpointRule* findBestRule(EndpointObservations signs) {
 
 EndpointMessage describeHealthy(const EndpointCheckResult& check) {
     const std::string nodeName = poller::lookUpName(check).name;
-    Phrase rows = base::countPhrase(check.rows, "{0} node", "{0} nodes");
+    Phrase rows = base::counted(check.rows, "{0} node", "{0} nodes");
     return {nodeName.empty() ? phrase("The node at {0} responds over TCP and UDP and lists {1}.",
                                       formatAddress(check), rows)
                              : phrase("{0} at {1} responds over TCP and UDP and lists {2}.",

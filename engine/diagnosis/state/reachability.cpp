@@ -359,7 +359,7 @@ void ReachabilityTracker::handleFetchFailure(base::Instant now,
     if (reach->refusedByThisHost) {
         reach->failureKind = poller::FetchError::Other;
         reach->failureReason =
-            phrase("this host has the same IP address and refused the connection");
+            phrase("the node's IP address also belongs to this host, which refused the connection");
     }
 }
 

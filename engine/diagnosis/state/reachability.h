@@ -170,7 +170,8 @@ public:
 
 private:
     Reachability* findOrAdd(const std::string& member);
-    /// Returns true if a node has responded at its advertised address in the same network as `ip`.
+    /// Returns true if `ip` is in the same subnet (/24 for IPv4, /64 for IPv6) as a node that has
+    /// responded at its advertised address.
     bool isInClusterNetwork(const base::IpAddress& ip) const;
     /// Records a response from a node, which ends any outage of this host.
     void recordResponse(base::Instant now, const std::string& member, const Reachability& reach);

@@ -461,7 +461,7 @@ std::vector<FalseSuspecter> SuspicionTracker::findFalseSuspecters(
         suspecter.name = nodeName;
         suspecter.targets.insert(target);
         if (proven) {
-            suspecter.confirmedTargets.insert(target);
+            suspecter.falselySuspected.insert(target);
         }
         ++suspecter.suspicionCount;
         ++all;

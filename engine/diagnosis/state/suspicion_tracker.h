@@ -20,7 +20,7 @@ struct FalseSuspecter {
     std::set<std::string> targets;
     /// The targets for which the suspicion is known to be false. Each has either refuted it, or
     /// still responds after being suspected for longer than a refutation takes.
-    std::set<std::string> confirmedTargets;
+    std::set<std::string> falselySuspected;
     /// Number of targets that are currently suspected.
     std::size_t openCount = 0;
     /// Number of false suspicions that this node started, out of `totalCount` in the cluster.

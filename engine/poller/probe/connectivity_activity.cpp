@@ -80,9 +80,10 @@ void ConnectivityActivity::beginRound(base::Instant now) {
         m_nextRound = now + kMemberRecheckInterval;
         return;
     }
-    context().emitEvent(PollerResult{*m_id, /*final=*/false, /*ok=*/true,
-                                     base::phrase("Measuring {1} node pairs ({0} nodes)",
-                                                  m_members.size(), m_round.pairCount())});
+    context().emitEvent(
+        PollerResult{*m_id, /*final=*/false, /*ok=*/true,
+                     base::phrase("Measuring connectivity for {1} node pairs ({0} nodes)",
+                                  m_members.size(), m_round.pairCount())});
     m_phase = Phase::Baseline;
     advance(now);
 }

@@ -126,7 +126,7 @@ void LabCommandHandler::reportMembers() {
     const std::size_t count = all.members.size();
     all.id = m_id;
     m_engine.reportEvent(std::move(all));
-    reply(true, base::countPhrase(count, "{0} node", "{0} nodes"));
+    reply(true, base::counted(count, "{0} node", "{0} nodes"));
 }
 
 void LabCommandHandler::reportHealth() {

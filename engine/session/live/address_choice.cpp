@@ -59,8 +59,8 @@ std::optional<base::Phrase> makeAlternativesNote(const base::Endpoint& chosen,
         return std::nullopt;
     }
     return base::phrase(
-        "Listening on all interfaces and advertising {0}. Set an advertise address to use a "
-        "different one ({1}).",
+        "Listening on all interfaces and advertising {0}. To advertise a different address, set "
+        "the advertise address. Other addresses of this host: {1}.",
         chosen.toString(), alternatives);
 }
 

@@ -201,6 +201,7 @@ void ClusterMonitor::reportConnectionState() {
     }
     events::ConnectionState state;
     state.mode = m_tcpFallback ? AccessMode::ObserveTcp : m_settings.settings.mode;
+    state.isTcpFallback = m_tcpFallback;
     state.since = m_modeSince;
     state.measuredNodes = m_measuring ? static_cast<std::uint32_t>(liveCount()) : 0;
     if (m_measuring) {
@@ -619,10 +620,10 @@ base::Phrase ClusterMonitor::enableAddressLookup() {
     m_lookupEnabled = true;
     lookUpAddresses();
     return m_addressLookup.count() == 0
-               ? base::phrase("No failed node has an unknown address")
-               : base::countPhrase(m_addressLookup.count(),
-                                   "Querying agents for the address of {0} node",
-                                   "Querying agents for the addresses of {0} nodes");
+               ? base::phrase("Nothing to look up: no failed node has an unknown address")
+               : base::counted(m_addressLookup.count(),
+                               "Querying agents for the address of {0} node",
+                               "Querying agents for the addresses of {0} nodes");
 }
 
 void ClusterMonitor::lookUpAddresses() {

@@ -66,7 +66,7 @@ void CommandRunner::operator()(const SetModeCommand& set) {
         return m_engine.setMode(m_id, *set.mode);
     }
     const events::ConnectionState& now = m_engine.m_connection;
-    reply(true, base::phrase("Mode: {0}. State: {1} for {2}. {3}",
+    reply(true, base::phrase("Mode: {0}. State: {1} for the last {2}. {3}",
                              base::verbatim(events::accessModeName(now.mode)),
                              base::verbatim(events::connectionStateName(now.kind)),
                              base::formatDuration(m_engine.m_loop.now() - now.since), now.text));
@@ -197,7 +197,7 @@ void CommandRunner::operator()(const UserEventCommand& event) {
         m_engine.m_once.userEvents.recordSent(event.name, event.payload);
     }
     if (wrapped && !consulId.empty()) {
-        reportProgress(base::phrase("Encoded as Consul event {0}", consulId));
+        reportProgress(base::phrase("Encoded as a Consul event with ID {0}", consulId));
     }
     sendBroadcast(std::move(wrapped));
 }
@@ -282,8 +282,10 @@ std::optional<base::Phrase> CommandRunner::checkTags(const apps::Tags& tags) {
     for (const swim::Member& peer : std::as_const(controller()).host().appNode().node().members()) {
         const apps::MemberRole role = apps::describeMember(peer.identity->meta());
         if (role.product == "Consul" && role.datacenter != valueOf("dc")) {
-            return base::phrase("Cannot set tags: Consul discards role=node without dc={0}.",
-                                role.datacenter);
+            return base::phrase(
+                "Cannot set tags: Consul ignores a node tagged role=node unless it is also tagged "
+                "dc={0}.",
+                role.datacenter);
         }
     }
     return std::nullopt;
@@ -379,8 +381,8 @@ void CommandRunner::listKeys() {
     if (count == 0) {
         reply(true, base::phrase("No keys installed. Traffic is not encrypted."));
     } else {
-        reply(true, base::countPhrase(count, "{0} key installed. The first key is the primary key.",
-                                      "{0} keys installed. The first key is the primary key."));
+        reply(true, base::counted(count, "{0} key installed. The first key is the primary key.",
+                                  "{0} keys installed. The first key is the primary key."));
     }
 }
 
@@ -426,10 +428,11 @@ void CommandRunner::operator()(const ConnectivityCommand& measure) {
     if (isTcpOnly && !m_engine.m_once.measurementConfirmed && members > 1) {
         return reply(
             false,
-            base::phrase("Measuring connectivity sends {0} UDP packets to {1} nodes, which then "
-                         "ping each other. In Observe (TCP only) mode, run \"connectivity --yes\" "
-                         "to confirm, or run \"mode observe\" to skip this confirmation.",
-                         events::connectivityPacketCount(members), members));
+            base::phrase(
+                "Measuring connectivity sends {0} UDP packets to {1} nodes, which then ping each "
+                "other. Run \"connectivity --yes\" to measure anyway, or run \"mode observe\" to "
+                "switch from Observe (TCP only) to Observe mode, which allows UDP.",
+                events::connectivityPacketCount(members), members));
     }
     m_engine.m_monitor->submit(m_id, poller::MeasureConnectivity{});
 }

@@ -990,8 +990,8 @@ void JoinController::rejoinAtPreviousAddress() {
     m_addressChangeStart = m_loop.now();
     m_address.address = *m_staleEntry;
     reportNotice(SessionNotice::Severity::Info,
-                 base::phrase("The leave message from the previous local node at {0} was not "
-                              "acknowledged. Resending it before joining.",
+                 base::phrase("The local node previously ran at {0}, and its leave message was not "
+                              "acknowledged. Resending the message before joining.",
                               m_staleEntry->toString()));
     restartNode(m_settings.listen);
 }

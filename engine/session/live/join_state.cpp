@@ -107,12 +107,12 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs
             }
             return inputs.observers == 0
                        ? base::phrase(
-                             "The local node has joined. This could not be confirmed because no "
-                             "peer's member list is available.")
+                             "The local node has joined, but Swimscope cannot confirm that peers "
+                             "list it because their member lists are unavailable.")
                        : base::phrase("The local node is listed as alive by {0} of {1}.",
                                       inputs.listedBy,
-                                      base::countPhrase(inputs.observers, "{0} polled node",
-                                                        "{0} polled nodes"));
+                                      base::counted(inputs.observers, "{0} polled node",
+                                                    "{0} polled nodes"));
         case Kind::Refused:
             if (inputs.inboundBlocked) {
                 return base::phrase(

@@ -33,7 +33,7 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
     if (cluster.convergence().isConverged() == assertion.expected) {
         return std::nullopt;
     }
-    return base::phrase("{0} of {1} nodes list exactly the running nodes",
+    return base::phrase("{0} of {1} nodes have a member list that matches the set of running nodes",
                         cluster.convergence().convergedCount(),
                         cluster.convergence().participantCount());
 }
@@ -95,8 +95,8 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
     if (count <= assertion.count) {
         return std::nullopt;
     }
-    return base::countPhrase(count, "running nodes were declared dead {0} time",
-                             "running nodes were declared dead {0} times");
+    return base::counted(count, "running nodes were declared dead {0} time",
+                         "running nodes were declared dead {0} times");
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
@@ -105,8 +105,8 @@ AssertionFailure check(const Cluster& cluster, const AssertionHistory&,
     if (count >= assertion.count) {
         return std::nullopt;
     }
-    return base::countPhrase(count, "running nodes were declared dead only {0} time",
-                             "running nodes were declared dead only {0} times");
+    return base::counted(count, "running nodes were declared dead only {0} time",
+                         "running nodes were declared dead only {0} times");
 }
 
 AssertionFailure check(const Cluster& cluster, const AssertionHistory&,

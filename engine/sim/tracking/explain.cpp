@@ -44,9 +44,9 @@ struct Explainer {
         }
         return base::plural(confirmations,
                             "Without a refutation, the suspect will be declared dead in {0}, or in "
-                            "{1} with {2} confirmation.",
+                            "{1} if the suspicion gets {2} confirmation.",
                             "Without a refutation, the suspect will be declared dead in {0}, or in "
-                            "{1} with {2} confirmations.",
+                            "{1} if the suspicion gets {2} confirmations.",
                             formatDuration(deadline - context.now), formatDuration(soonest),
                             confirmations);
     }
@@ -182,12 +182,13 @@ struct Explainer {
         if (event.suspectedBy.empty()) {
             return makeExplanation(
                 ProtocolRule::Refutation,
-                phrase("{0} refuted a stale entry for itself with incarnation {1}.", context.name,
-                       event.incarnation));
+                phrase("{0} refuted a stale entry for itself by raising its incarnation to {1}.",
+                       context.name, event.incarnation));
         }
-        return makeExplanation(ProtocolRule::Refutation,
-                               phrase("{0} refuted a suspicion from {1} with incarnation {2}.",
-                                      context.name, event.suspectedBy, event.incarnation));
+        return makeExplanation(
+            ProtocolRule::Refutation,
+            phrase("{0} refuted a suspicion from {1} by raising its incarnation to {2}.",
+                   context.name, event.suspectedBy, event.incarnation));
     }
     MaybeExplanation operator()(const swim::ProbeAnswered& event) const {
         switch (event.kind) {
@@ -199,8 +200,8 @@ struct Explainer {
             case swim::ProbeKind::Indirect:
                 return makeExplanation(
                     ProtocolRule::IndirectProbe,
-                    phrase("{0} received an ack from {1} during indirect probing, after the {2} "
-                           "timeout.",
+                    phrase("{0} received an ack from {1} during indirect probing, after the direct "
+                           "ping timed out ({2}).",
                            context.name, event.node, formatDuration(context.options.probeTimeout)));
             case swim::ProbeKind::Stream:
                 return makeExplanation(ProtocolRule::TcpProbe,

@@ -29,7 +29,7 @@ base::Phrase describeCoverage(const BroadcastCoverage& coverage) {
         return base::phrase("No peers to send to");
     }
     return coverage.sentTo == coverage.peers
-               ? base::countPhrase(coverage.peers, "Sent to {0} peer", "Sent to all {0} peers")
+               ? base::counted(coverage.peers, "Sent to {0} peer", "Sent to all {0} peers")
                : base::phrase("Sent to {0} of {1} peers", coverage.sentTo, coverage.peers);
 }
 
@@ -116,9 +116,10 @@ void BroadcastTickets::finish(const PendingCommand& pending) {
         m_core.emitResult(pending.command, true,
                           base::phrase("Left the cluster and notified peers"), elapsed);
     } else if (pending.purpose == Purpose::Update) {
-        m_core.emitResult(pending.command, true,
-                          base::phrase("Update broadcast with incarnation {0}", m_core.incarnation),
-                          elapsed);
+        m_core.emitResult(
+            pending.command, true,
+            base::phrase("Metadata updated and broadcast at incarnation {0}", m_core.incarnation),
+            elapsed);
     }
 }
 

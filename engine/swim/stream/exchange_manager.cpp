@@ -186,7 +186,8 @@ bool ExchangeManager::admitPushPull(Exchange& exchange) {
         ++m_core.counters.pushPullsRefused;
         m_core.emitRejection(
             exchange.peer(),
-            base::phrase("push/pull rejected: {0} are already in progress", m_inboundPushPulls));
+            base::phrase("push/pull rejected: {0} push/pull syncs are already in progress",
+                         m_inboundPushPulls));
         return false;
     }
     ++m_inboundPushPulls;
@@ -202,8 +203,8 @@ void ExchangeManager::handleStreamEnded(io::ExchangeId id) {
     if (exchange->kind() == Exchange::Kind::UserMessage &&
         exchange->decoder().bytesReceived() == 0) {
         m_core.emitResult(
-            exchange->command(), exchange->isOpened(),
-            base::phrase("Sent to {0} (TCP, {1} B)", exchange->node(), exchange->length()));
+            exchange->commandId(), exchange->isOpened(),
+            base::phrase("Sent to {0} (TCP, {1} B)", exchange->peerName(), exchange->length()));
         close(id);
     } else {
         handleDecodeProgress(*exchange, exchange->decoder().endOfInput());
@@ -317,10 +318,10 @@ void ExchangeManager::handleTimeout(io::ExchangeId id) {
             exchange->peer(),
             base::phrase("TCP connection closed: no complete message within {0}", waited));
     } else if (exchange->kind() == Exchange::Kind::UserMessage && exchange->isOpened()) {
-        m_core.emitResult(exchange->command(), /*ok=*/false,
+        m_core.emitResult(exchange->commandId(), /*ok=*/false,
                           base::phrase("Sent to {0} (TCP, {1} B), but the peer did not close the "
                                        "connection within {2} and may not have read the message",
-                                       exchange->node(), exchange->length(), waited));
+                                       exchange->peerName(), exchange->length(), waited));
     } else {
         failOutbound(*exchange, exchange->describeConnectionError(
                                     base::phrase("no response within {0}", waited)));

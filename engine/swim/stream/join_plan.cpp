@@ -73,7 +73,9 @@ void JoinPlan::finishSeedAttempt() {
         m_answered.push_back(m_current);
     } else {
         m_failures.push_back(
-            {m_current, m_currentError.empty() ? base::phrase("no address") : m_currentError});
+            {m_current, m_currentError.empty()
+                            ? base::phrase("the seed did not resolve to an address")
+                            : m_currentError});
     }
     m_current.clear();
     m_currentError = {};
@@ -124,7 +126,7 @@ base::Phrase JoinPlan::summary() const {
         seedList += (seedList.empty() ? "" : ", ") + answered;
     }
     const base::Phrase joined = base::phrase("Joined through {0} (member list has {1})", seedList,
-                                             base::countPhrase(m_nodes, "{0} node", "{0} nodes"));
+                                             base::counted(m_nodes, "{0} node", "{0} nodes"));
     return failures.empty() ? joined : base::phrase("{0}. Failed seeds: {1}", joined, failures);
 }
 

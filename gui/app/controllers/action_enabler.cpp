@@ -56,7 +56,7 @@ void ActionEnabler::refreshSessionActions() {
     setDisabledReason(*m_menus.saveRun, m_layout.isSessionVisible() && running &&
                                                 status.labKind() == LabKind::Simulation
                                             ? QString()
-                                            : tr("Only a running simulation can be saved"));
+                                            : tr("Available only while a simulation is open"));
     setDisabledReason(*m_menus.copyAddress,
                       running && status.isMember() && status.labKind() != LabKind::Simulation
                           ? QString()

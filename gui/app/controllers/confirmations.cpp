@@ -93,8 +93,8 @@ bool confirmBroadcast(const ConfirmationContext& cluster, QWidget* window) {
          Confirmations::tr("Send this message to %n node(s) in %1?", nullptr, cluster.livePeers)
              .arg(cluster.name),
          cluster.serf
-             ? Confirmations::tr(
-                   "Agents gossip the message to the entire cluster. It cannot be recalled.")
+             ? Confirmations::tr("Agents will gossip the message to the entire cluster. The "
+                                 "message cannot be recalled.")
              : Confirmations::tr("The message may not reach all nodes because memberlist does not "
                                  "relay user messages. It cannot be recalled."),
          Confirmations::tr("Send"), cluster.production ? cluster.name : QString()},

@@ -37,12 +37,12 @@ struct Options {
         CommandLine::tr("Observe the cluster through this node without joining; repeatable."),
         "address"};
     QCommandLineOption demo{
-        "demo", CommandLine::tr("Start a demo cluster of N nodes in this process (default: 5)."),
+        "demo", CommandLine::tr("Start a demo cluster of N nodes inside Swimscope (default: 5)."),
         "N"};
     QCommandLineOption simulate{
         "simulate",
         CommandLine::tr(
-            "Open a lab with N simulated nodes, a script or a saved run (default: 20)."),
+            "Open a lab with N simulated nodes (default: 20), or open a lab script or saved run."),
         "N|file"};
     QCommandLineOption live{
         "live",
@@ -71,11 +71,10 @@ struct Options {
         CommandLine::tr("Read gossip keys from a text file (one per line, primary key first), a "
                         "Serf or Consul keyring, or a configuration file."),
         "file"};
-    QCommandLineOption app{
-        "app",
-        CommandLine::tr(
-            "Set the cluster's application; alertmanager requires --observe (default: auto)."),
-        "auto|plain|serf|alertmanager"};
+    QCommandLineOption app{"app",
+                           CommandLine::tr("Specify which application the cluster runs; "
+                                           "alertmanager requires --observe (default: auto)."),
+                           "auto|plain|serf|alertmanager"};
     QCommandLineOption timing{
         "timing", CommandLine::tr("Set the timing preset to match the cluster (default: lan)."),
         "lan|wan|local"};

@@ -68,9 +68,10 @@ void showShortcuts(const WindowMenus& menus, QWidget* parent) {
     lines.append({QStringLiteral("Ctrl+Z"), HelpDialogs::tr("Undo the last lab action")});
     lines.append({QStringLiteral("Ctrl+Shift+Z"), HelpDialogs::tr("Redo the last lab action")});
     lines.append({QStringLiteral("K, P, R, L"),
-                  HelpDialogs::tr("Selected nodes: kill, pause/resume, restart, leave")});
-    lines.append({QStringLiteral("X, H"),
-                  HelpDialogs::tr("Cut links between selection and viewpoint, restore all links")});
+                  HelpDialogs::tr("Selected lab nodes: kill, pause/resume, restart, leave")});
+    lines.append(
+        {QStringLiteral("X, H"),
+         HelpDialogs::tr("Cut links from selected nodes to the “View from” node, heal all")});
     lines.append({QStringLiteral("+, -, 0"),
                   HelpDialogs::tr("Zoom in, zoom out, fit the map to the window")});
     lines.append({QStringLiteral("Ctrl+Enter"), HelpDialogs::tr("Send the message")});
@@ -115,7 +116,8 @@ void showAbout(QWidget* parent) {
         HelpDialogs::tr("A real-time monitor for gossip clusters based on HashiCorp memberlist, "
                         "including Serf, Consul, Nomad, Alertmanager and custom applications.") +
         QStringLiteral("\n\n") +
-        HelpDialogs::tr("Protocol version 2 (supports 1 to 5). Qt %1. License: Apache-2.0.")
+        HelpDialogs::tr(
+            "Uses memberlist protocol version 2 (supports 1 to 5). Qt %1. License: Apache-2.0.")
             .arg(QString::fromLatin1(qVersion())));
     column->addWidget(mark);
     column->addWidget(name);

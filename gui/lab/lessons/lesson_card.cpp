@@ -249,7 +249,7 @@ void LessonCard::retranslate() {
     m_transcriptButton->setAccessibleName(tr("Show transcript"));
     m_autoPlay->setText(tr("Auto-play"));
     m_autoPlay->setAccessibleName(m_autoPlay->text());
-    m_autoPlay->setToolTip(tr("Play without pausing at captions"));
+    m_autoPlay->setToolTip(tr("Play the lesson without pausing at each caption"));
     m_continueButton->setText(tr("Continue"));
     m_continueButton->setAccessibleName(m_continueButton->text());
     setCollapsed(m_collapsed);

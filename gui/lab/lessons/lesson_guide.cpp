@@ -108,7 +108,7 @@ void LessonGuide::onFrame() {
 
 bool LessonGuide::isAtPausePoint() const {
     if (isPausedAtCaption()) {
-        return step() > 0 && m_steps[step() - 1].at == m_pauseTime;
+        return reachedStepCount() > 0 && m_steps[reachedStepCount() - 1].at == m_pauseTime;
     }
     const sim::ScriptEntry* prediction = questionEntry();
     return prediction != nullptr &&
@@ -158,8 +158,8 @@ std::optional<base::Instant> LessonGuide::stepTime(std::size_t step) const {
 }
 
 LessonGuide::Progress LessonGuide::progress() const {
-    return {step(),       m_pauseReason,      m_model.frame().problems.size(),
-            isFinished(), isAnswerRevealed(), m_taskDone};
+    return {reachedStepCount(), m_pauseReason,      m_model.frame().problems.size(),
+            isFinished(),       isAnswerRevealed(), m_taskDone};
 }
 
 void LessonGuide::clearAnswersAfter(base::Instant now) {

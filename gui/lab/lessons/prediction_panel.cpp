@@ -131,9 +131,9 @@ void PredictionPanel::showTask() {
         each.line->hide();
     }
     m_question->setText(tr("Exercise: %1").arg(LessonText::localize(m_guide.task()->text)));
-    m_resultLabel->setText(m_guide.isTaskDone()
-                               ? tr("Exercise complete.")
-                               : tr("Make your changes, then resume the simulation."));
+    m_resultLabel->setText(
+        m_guide.isTaskDone() ? tr("Exercise complete.")
+                             : tr("Follow the exercise instructions, then resume the simulation."));
     m_resultLabel->show();
     setStyleProperty(*m_resultLabel, "tone",
                      QLatin1String(m_guide.isTaskDone() ? "ok" : "secondary"));
@@ -167,7 +167,7 @@ void PredictionPanel::showResult(const QStringList& texts, int correct) {
         tone = *answer == correct ? "ok" : "error";
     } else if (answer) {
         text =
-            tr("The answer will be revealed at %1.")
+            tr("The answer will be revealed when the simulation reaches %1.")
                 .arg(TimeText::formatDuration(m_guide.question()->answeredAt.time_since_epoch()));
     }
     // If the user answered, show the explanation only while the run is paused for it. If the user

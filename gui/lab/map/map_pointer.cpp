@@ -304,9 +304,9 @@ void MapPointer::openMessageMenu(std::uint64_t serial, const QPoint& global) {
     const auto add = [&](const QString& text, const sim::LabCommand& command) {
         QAction* action = menu->addAction(text);
         action->setEnabled(serial != 0);
-        action->setToolTip(
-            serial != 0 ? QString()
-                        : tr("Not available for TCP segments because TCP would retransmit them."));
+        action->setToolTip(serial != 0 ? QString()
+                                       : tr("TCP segments cannot be dropped or delayed because TCP "
+                                            "would retransmit them."));
         connect(action, &QAction::triggered, this,
                 [this, command] { m_model.requestCommand(command); });
     };

@@ -98,10 +98,10 @@ QString MapText::describeKeyring(const sim::LabFrame& frame, const sim::LabNode&
         read << QString::number(key);
     }
     if (read.size() == 1) {
-        return tr("primary key %1, no other keys installed").arg(written);
+        return tr("key %1 is primary, no other keys installed").arg(written);
     }
     const QString last = read.takeLast();
-    return tr("primary key %1, keys %2 and %3 installed")
+    return tr("key %1 is primary, keys %2 and %3 installed")
         .arg(written, TextFormat::joinList(read), last);
 }
 

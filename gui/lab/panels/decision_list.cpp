@@ -135,7 +135,7 @@ QString DecisionList::placeholderText() const {
         return {};
     }
     if (current.isEmpty()) {
-        return tr("No decisions yet.");
+        return tr("No protocol decisions logged yet.");
     }
     if (viewpoint.isEmpty() || viewpoint == current) {
         return tr("No recent decisions for %1.").arg(current);

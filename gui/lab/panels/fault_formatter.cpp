@@ -170,7 +170,7 @@ private:
             return tr("all links: %1").arg(text);
         }
         return where.to == sim::kNoHost
-                   ? tr("Links of %1: %2").arg(name(where.from), text)
+                   ? tr("all links of %1: %2").arg(name(where.from), text)
                    : tr("link between %1 and %2: %3").arg(name(where.from), name(where.to), text);
     }
 

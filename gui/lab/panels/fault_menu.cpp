@@ -162,18 +162,18 @@ void FaultMenu::addPartialFailureMenu() {
                                const std::function<Faults(sim::HostId)>& make) {
         addPerNodeFaultAction(menu, ProcessFault::Pause, QLatin1String(name), text, make);
     };
-    offerEach("faultStutter", tr("Stall for 4 s at a time"), [](sim::HostId host) -> Faults {
+    offerEach("faultStutter", tr("Stall repeatedly for 4 s"), [](sim::HostId host) -> Faults {
         return {sim::Stutter{host, std::chrono::seconds(4), milliseconds(200)}};
     });
     offerEach("faultTcp", tr("Exhaust file descriptors (no TCP)"), [](sim::HostId host) -> Faults {
         return {sim::Disable{host, Part::Tcp}};
     });
-    offerEach("faultGossip", tr("Block a callback (only TCP pings work)"),
+    offerEach("faultGossip", tr("Stall gossip (only TCP pings work)"),
               [](sim::HostId host) -> Faults {
                   return {sim::Disable{host, Part::Gossip}};
               });
     menu.addSeparator();
-    offerEach("faultWhole", tr("Clear partial failures"), [](sim::HostId host) -> Faults {
+    offerEach("faultWhole", tr("Clear the faults above"), [](sim::HostId host) -> Faults {
         return {sim::Disable{host, Part::None}, sim::Stutter{host, {}, {}}};
     });
 }
@@ -235,7 +235,7 @@ QString FaultMenu::viewpointError() const {
     }
     return m_model.frame().viewpoint == sim::kNoHost
                ? tr("Choose a node in “View from” first.")
-               : tr("Select a node other than the viewpoint.");
+               : tr("Select a node other than the one chosen in “View from”.");
 }
 
 void FaultMenu::addCutLinkMenu() {
@@ -294,9 +294,11 @@ void FaultMenu::addPartitionAction() {
     if (splits) {
         faults.push_back(sim::Partition{{{selection.begin(), selection.end()}}});
     }
-    addFaultAction(
-        m_menu, QStringLiteral("faultPartition"), tr("Partition selected nodes"), std::move(faults),
-        selection.isEmpty() ? selectionError() : tr("Leave at least one node unselected."))
+    addFaultAction(m_menu, QStringLiteral("faultPartition"), tr("Partition selected nodes"),
+                   std::move(faults),
+                   selection.isEmpty()
+                       ? selectionError()
+                       : tr("Deselect at least one node to form the other side of the partition."))
         ->setIcon(icon(QStringLiteral("partition")));
 }
 

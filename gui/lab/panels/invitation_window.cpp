@@ -127,7 +127,7 @@ void InvitationWindow::copyProgram(const sim::ExampleProgram& program) {
 }
 
 void InvitationWindow::retranslate() {
-    setWindowTitle(tr("Join the lab"));
+    setWindowTitle(tr("Join instructions"));
     setAccessibleName(windowTitle());
     setLabelText(*m_heading, tr("Join address"));
     m_openToNetwork->setText(tr("Allow network access…"));
@@ -143,7 +143,7 @@ void InvitationWindow::retranslate() {
                  m_invitation->openToNetwork
                      ? tr("Anyone on this network can join without a password and send messages. "
                           "Nodes that join are visible to all other nodes.")
-                     : tr("Only programs on this host can join."));
+                     : tr("Only programs on this host can join this lab."));
     m_openToNetwork->setVisible(!m_invitation->openToNetwork);
     setLabelText(*m_programsNote, m_invitation->programs.empty()
                                       ? tr("External nodes need this lab's encryption key to join.")

@@ -168,7 +168,7 @@ void MessagePanel::showDeliveryStatus() {
                      QLocale().toString(base::toMilliseconds(message->arrival - frame.now), 'f', 1),
                      TextFormat::byteSize(message->size)));
     }
-    const QString live = tr("Individual messages can be dropped or delayed only in a simulation.");
+    const QString live = tr("You can drop or delay individual messages only in a simulation.");
     for (QPushButton* button : {m_drop, m_delay, m_delayLong}) {
         button->setEnabled(inFlight && !frame.live && !m_model.hasEnded());
         button->setToolTip(frame.live ? live : (inFlight ? QString() : notInFlightText));

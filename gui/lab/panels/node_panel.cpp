@@ -244,7 +244,7 @@ void NodePanel::showLinkFaults(sim::HostId host) {
     const QString faults = host == sim::kNoHost
                                ? FaultFormatter::formatActiveFaults(m_model).join(QLatin1Char('\n'))
                                : FaultFormatter::formatNodeLinkFaults(m_model, host);
-    m_links->setText(faults.isEmpty() ? QString() : tr("Links: %1").arg(faults));
+    m_links->setText(faults.isEmpty() ? QString() : tr("Link faults: %1").arg(faults));
     m_links->setVisible(!faults.isEmpty());
 }
 
@@ -259,12 +259,12 @@ void NodePanel::showHealth(const sim::LabNode* node) {
     const QString health = QString::number(node->health);
     // Real incarnation numbers start at 1. A value of 0 means that this node is missing from the
     // member list that is being displayed.
-    QString text =
-        node->incarnation == 0
-            ? tr("%1 is running (health score %2) but is not in the viewpoint's member list.")
-                  .arg(name, health)
-            : tr("%1 has incarnation %2 and health score %3.")
-                  .arg(name, QString::number(node->incarnation), health);
+    QString text = node->incarnation == 0
+                       ? tr("%1 is running (health score %2) but is not in the member list of the "
+                            "node chosen in “View from”.")
+                             .arg(name, health)
+                       : tr("%1 has incarnation %2 and health score %3.")
+                             .arg(name, QString::number(node->incarnation), health);
     const QString probed = m_model.nodeName(node->probeTarget);
     if (!probed.isEmpty()) {
         text += tr(" Probe target: %1.").arg(probed);

@@ -197,7 +197,8 @@ void CompareView::onFrame() {
     m_options->setVisible(!frame.live);
     m_example->setVisible(!frame.live);
     m_example->setEnabled(frame.nodes.size() > 1);
-    m_example->setToolTip(frame.nodes.size() > 1 ? QString() : tr("Requires at least two nodes"));
+    m_example->setToolTip(frame.nodes.size() > 1 ? QString()
+                                                 : tr("Requires a lab with at least two nodes"));
     const bool live = frame.live;
     if (m_emptyText->property("live").toBool() != live) {
         m_emptyText->setProperty("live", live);

@@ -75,7 +75,7 @@ DetectionTable::DetectionTable(QWidget* parent) : QTableWidget(0, kDetectionColu
 
 QString DetectionTable::formatFullDetectionTime(const sim::KillDetection& detection) const {
     if (detection.restarted && detection.detectedBy < detection.peerCount) {
-        return tr("never (restarted)");
+        return tr("restarted first");
     }
     return detection.detectedBy >= detection.peerCount
                ? formatTime(detection.lastDead)

@@ -93,7 +93,7 @@ QString DisseminationFormatter::formatProgress(const sim::LabDissemination& diss
         return tr("This update does not occur on the current branch.");
     }
     if (dissemination.searchProgress) {
-        return tr("Searching for the start of the update: %1%")
+        return tr("Searching for the first transmission of the update (%1%)")
             .arg(QLocale().toString(static_cast<int>(100 * *dissemination.searchProgress)));
     }
     const QString informed =

@@ -126,8 +126,9 @@ void NewLabDialog::addExternalNodeRows(QFormLayout& form, const QList<LabNetwork
     m_label->setMaxLength(kMaxLabelLength);
     m_label->setPlaceholderText(tr("None"));
     m_label->setAccessibleName(tr("Label"));
-    m_label->setToolTip(tr(
-        "Isolates this lab from other labs on the same network. Serf agents do not use labels."));
+    m_label->setToolTip(
+        tr("The label isolates this lab from other labs on the same network. Serf agents do not "
+           "use labels."));
     form.addRow(tr("Label"), m_label);
 }
 
@@ -197,7 +198,7 @@ void NewLabDialog::updateControls() {
             ? tr("Runs real nodes in real time. Anyone on this network can join without a password "
                  "and send messages. Nodes that join are visible to all other nodes.")
         : isLive() ? tr("Runs real nodes in real time on the loopback interface. Other programs on "
-                        "this host can join. Actions cannot be undone.")
+                        "this host can join. Undo is not available.")
                    : tr("Runs in virtual time with no network traffic. You can pause, step, rewind "
                         "and undo."));
     m_description->setAccessibleName(m_description->text());

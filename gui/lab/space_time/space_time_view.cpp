@@ -302,7 +302,7 @@ void SpaceTimeView::showStatus() {
     }
     m_status->setText(parts.join(QStringLiteral("  ·  ")));
     m_present->setEnabled(!m_followingPlayhead);
-    m_present->setToolTip(m_followingPlayhead ? tr("Already following the current time")
+    m_present->setToolTip(m_followingPlayhead ? tr("The diagram already shows the current time")
                                               : tr("Go to current time (Home)"));
     const double seconds = base::toSeconds(m_width);
     const auto usual = std::find(kWindowSeconds.begin(), kWindowSeconds.end(), seconds);

@@ -122,7 +122,7 @@ QString TraceText::formatSummary(const LabModel& model, const sim::MessageTrace&
             .arg(refuted->number);
     }
     if (traceLayout.probe) {
-        return tr("%1 probed %2 and received no ack on any path within %3.")
+        return tr("%1 probed %2 and received no direct or indirect ack within %3.")
             .arg(model.nodeName(traceLayout.probe->prober), subject,
                  TimeText::formatDuration(traceLayout.probe->to - traceLayout.probe->from));
     }

@@ -217,7 +217,7 @@ void TimeBar::showSpeed() {
                                                         : std::round(*frame.achievedSpeed));
     const bool isWide = width() >= scaled(kMinWidthForLabels);
     m_actualSpeed->setText(
-        isWide ? tr("actual: %2 of %1").arg(TimeText::formatSpeed(frame.speed), actual) : actual);
+        isWide ? tr("%2 (%1 requested)").arg(TimeText::formatSpeed(frame.speed), actual) : actual);
     m_actualSpeed->setToolTip(tr("This host can only run the simulation at %2 (%1 requested).")
                                   .arg(TimeText::formatSpeed(frame.speed), actual));
     m_actualSpeed->show();
@@ -304,9 +304,9 @@ void TimeBar::retranslate() {
     for (std::size_t i = 0; i < units.size(); ++i) {
         m_unit->setItemText(static_cast<int>(i), units[i]);
     }
-    m_progress->setAccessibleName(tr("Seek progress"));
-    m_cancel->setAccessibleName(tr("Cancel seek"));
-    m_cancel->setToolTip(tr("Cancel seek"));
+    m_progress->setAccessibleName(tr("Progress of the jump to the selected time"));
+    m_cancel->setAccessibleName(tr("Cancel the jump to the selected time"));
+    m_cancel->setToolTip(tr("Cancel the jump to the selected time"));
     m_speedLabel->setText(tr("Speed"));
     m_speed->setAccessibleName(tr("Speed"));
     for (int row = 0; row < m_speed->count(); ++row) {

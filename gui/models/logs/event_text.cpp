@@ -84,7 +84,7 @@ public:
     static void setOverflowText(EventLine& line) {
         line.kind = tr("rejected");
         line.source = tr("multiple addresses");
-        line.detail = tr("Additional traffic rejected (too many distinct errors to list)");
+        line.detail = tr("More incoming traffic was rejected (too many distinct errors to list)");
     }
 
     std::optional<EventLine> build() {
@@ -171,7 +171,8 @@ private:
     bool handle(const swim::SuspicionConfirmed& event) {
         return setMemberLine(
             event.member, tr("confirm"), Log::Notice, gossipSourceLabel(event.from),
-            tr("Suspicion confirmed by %1 (confirmation %2); times out in %3")
+            tr("Suspicion confirmed by %1 (confirmations: %2); will be declared dead in %3 unless "
+               "refuted")
                 .arg(displayName(event.from), TextFormat::number(event.confirmations),
                      formatTimeRemaining(event.deadline)));
     }
@@ -202,10 +203,11 @@ private:
         return true;
     }
     bool handle(const swim::NodeNameConflict& event) {
-        setMemberLine(event.existing, tr("conflict"), Log::Error, localSourceLabel(),
-                      tr("Name conflict: claimed by %1 but already in use at %2")
-                          .arg(escapeForDisplay(event.other),
-                               escapeForDisplay(event.existing.identity->address())));
+        setMemberLine(
+            event.existing, tr("conflict"), Log::Error, localSourceLabel(),
+            tr("Name conflict: the node at %1 claims a name already used by the node at %2")
+                .arg(escapeForDisplay(event.other),
+                     escapeForDisplay(event.existing.identity->address())));
         m_line.state.reset();
         return true;
     }
@@ -218,8 +220,8 @@ private:
             return setLine(
                 tr("suspected"), m_reporter, Log::Error, gossipSourceLabel(event.suspectedBy),
                 event.suspectedBy.empty()
-                    ? tr("Cannot refute: an entry for the local node has the maximum incarnation, "
-                         "so peers will ignore the local node's updates")
+                    ? tr("Cannot refute a report about the local node: the report has the maximum "
+                         "incarnation, so peers will ignore the local node's updates")
                     : tr("Cannot refute the suspicion from %1: the local node's incarnation is "
                          "already at its maximum")
                           .arg(displayName(event.suspectedBy)));
@@ -239,8 +241,8 @@ private:
                            tr("Name conflict resolved"));
         }
         return setLine(tr("conflict"), m_reporter, Log::Error, localSourceLabel(),
-                       tr("Peers still list the local node's name at %1. The join cannot complete "
-                          "until that entry is reaped.")
+                       tr("Peers still list the local node's name with a different address (%1). "
+                          "The join cannot complete until that entry is reaped.")
                            .arg(escapeForDisplay(event.holder)));
     }
     bool handle(const swim::ProbeFailed& event) {
@@ -322,7 +324,7 @@ private:
 
     bool handle(const events::SessionStarted& event) {
         return setLine(tr("session"), displayName(event.name), Log::Info, tr("session"),
-                       tr("Started on %1").arg(escapeForDisplay(event.address)));
+                       tr("Started; listening on %1").arg(escapeForDisplay(event.address)));
     }
     bool handle(const events::SessionNotice& event) {
         return setLine(tr("notice"), {}, toLogSeverity(event.severity), tr("session"),
@@ -346,19 +348,20 @@ private:
     bool handle(const events::ViewpointChanged& event) {
         if (event.reason == events::ViewpointChanged::Reason::Jump) {
             return setLine(tr("lab"), {}, Log::Info, tr("session"),
-                           tr("Jumped to %1 s; the log continues from this point")
+                           tr("Jumped to lab time %1 s; the log continues from this point")
                                .arg(QLocale().toString(
                                    base::toSeconds(m_record.instant.time_since_epoch()), 'f', 3)));
         }
         return setLine(tr("lab"), displayName(event.name), Log::Info, tr("session"),
                        event.name.empty()
                            ? tr("Now showing events from all nodes")
-                           : tr("Now showing events from %1").arg(displayName(event.name)));
+                           : tr("Now showing events as seen by %1").arg(displayName(event.name)));
     }
     bool handle(const events::DemoNode& event) {
         return setLine(tr("demo"), displayName(event.name), Log::Info, tr("session"),
-                       event.running ? tr("Started on %1").arg(escapeForDisplay(event.address))
-                                     : tr("Stopped without a graceful leave"));
+                       event.running
+                           ? tr("Started; listening on %1").arg(escapeForDisplay(event.address))
+                           : tr("Stopped without a graceful leave"));
     }
     bool handle(const events::SessionEnded& event) {
         return setLine(

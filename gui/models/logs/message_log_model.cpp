@@ -98,7 +98,7 @@ QVariant MessageLogModel::headerData(int section, Qt::Orientation orientation, i
         case Time:
             return tr("Time");
         case Direction:
-            return tr("Dir");
+            return tr("In/out");
         case Peer:
             return tr("Peer");
         case Delivery:

@@ -28,8 +28,7 @@ QString MemberViewsText::describeCell(const diagnosis::ViewCell& cell) {
 
 QString MemberViewsText::stateExplanation(const ViewCellDetails& details) {
     if (!details.cell.listed) {
-        return tr("%2 is not in the member list of %1. It either was never added or has been "
-                  "reaped.")
+        return tr("%1 does not list %2. The entry was either never added or has been reaped.")
             .arg(details.observer, details.node);
     }
     if (isSuspectOrDead(details.cell.state) && details.selfReported &&
@@ -42,8 +41,8 @@ QString MemberViewsText::stateExplanation(const ViewCellDetails& details) {
                 .arg(stateLabel(details.cell.state))
                 .arg(details.cell.incarnation);
         }
-        return tr("%1 reports itself as alive. Once it learns that it is marked as suspect or "
-                  "dead, it will refute that with a higher incarnation.")
+        return tr("%1 reports itself as alive. When it receives this suspect or dead entry, it "
+                  "will refute the entry with a higher incarnation.")
             .arg(details.node);
     }
     if (details.cell.hasMinorityMeta) {
@@ -57,7 +56,7 @@ QString MemberViewsText::stateExplanation(const ViewCellDetails& details) {
     }
     const MemberState verdictState = toMemberState(diagnosis::NodeVerdict{details.verdict.verdict});
     return toMemberState(details.cell.state) == verdictState
-               ? tr("Most nodes report the same state.")
+               ? tr("This entry matches the state that most nodes report.")
                : tr("Most nodes report this node as %1.").arg(TextFormat::stateLabel(verdictState));
 }
 

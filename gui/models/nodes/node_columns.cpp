@@ -97,7 +97,8 @@ QString ageText(const Node& node, qint64 now) {
 
 QString ageToolTip(const Node& node, qint64) {
     return (node.isStartTimeEstimated
-                ? NodeColumns::tr("Already in this state when first observed (%1)")
+                ? NodeColumns::tr(
+                      "The node was already in this state when Swimscope first observed it (%1)")
                 : NodeColumns::tr("Since %1"))
         .arg(TextFormat::dateAndTime(node.since));
 }
@@ -207,7 +208,10 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
     {.column = Model::Agreement,
      .title = [] { return NodeColumns::tr("Agreement"); },
      .headerToolTip =
-         [] { return NodeColumns::tr("How many of the responding nodes report this state"); },
+         [] {
+             return NodeColumns::tr(
+                 "How many of the responding nodes report the state shown in the State column");
+         },
      .width = 88,
      .isNumber = true,
      .changeFlag = NodeStore::Agreement,

@@ -165,7 +165,8 @@ private:
     /// Latest cluster status. To detect changes, its member objects are compared by pointer with
     /// those of the next status.
     diagnosis::ClusterStatusRef m_status;
-    /// Record index for each member of m_status, or -1 if the record was removed.
+    /// For each node in `m_status->members`, the index of its record in this store, or -1 if the
+    /// record was removed.
     std::vector<int> m_recordIndices;
     std::optional<qint64> m_connectionLostSince;
     /// Suspicions received through gossip, by suspected node.

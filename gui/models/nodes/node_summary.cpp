@@ -59,7 +59,7 @@ QString fieldCompletionHint(const NodeStore& store, const QString& text, const N
             return {};
         }
     }
-    return FilterText::tr("No nodes match “%1”. Matching filter fields: %2")
+    return FilterText::tr("No nodes match “%1”. Filter fields that start with this text: %2")
         .arg(text.mid(fields.from), fields.candidates.join(QStringLiteral(", ")));
 }
 

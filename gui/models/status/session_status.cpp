@@ -276,8 +276,8 @@ bool SessionStatus::handle(const events::EventRecord&, const swim::NameTaken& ev
     }
     setNotice(
         [holder = TextFormat::escapeForDisplay(event.holder.toString())] {
-            return tr("Peers still list the local node's name at %1. The join cannot complete "
-                      "until that entry is reaped.")
+            return tr("Peers still list the local node's name with a different address (%1). The "
+                      "join cannot complete until that entry is reaped.")
                 .arg(holder);
         },
         /*isError=*/false);

@@ -193,7 +193,7 @@ void ConnectionForm::addKeyControls() {
                            IconTone::Secondary));
     });
     onLanguageChange(*this, [show] {
-        show->setToolTip(tr("Show or hide keys"));
+        show->setToolTip(tr("Show or hide encryption keys"));
         show->setAccessibleName(show->toolTip());
     });
 }
@@ -339,8 +339,8 @@ void ConnectionForm::validate() {
     const auto keys = parseKeys(typed);
     const bool lost = m_keys.required && typed.isEmpty();
     setFieldStatus(Field::Keys, keys.error,
-                   lost ? tr("The key for this connection could not be stored on this host. Enter "
-                             "the key again.")
+                   lost ? tr("The encryption key for this connection could not be stored on this "
+                             "host. Enter the key again.")
                    : keys.value.isEmpty()
                        ? tr("Base64-encoded. Leave empty if the cluster is not encrypted.")
                        : describeKeys(typed, keys.value));
@@ -446,7 +446,7 @@ void ConnectionForm::retranslateProfileInfo() {
     m_profileInfo.production->setText(tr("Production"));
     m_profileInfo.production->setAccessibleName(m_profileInfo.production->text());
     m_profileInfo.production->setToolTip(
-        tr("Require additional confirmation before sending to this cluster"));
+        tr("Require additional confirmation before sending messages to this cluster"));
 }
 
 }  // namespace swimscope::gui

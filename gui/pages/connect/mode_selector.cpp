@@ -104,13 +104,15 @@ void ModeSelector::retranslate() {
     };
     setAccessibleName(tr("Mode"));
     setTexts(m_observe, tr("Observe"),
-             tr("Polls and pings the nodes. Swimscope does not appear in the member list."));
+             tr("Polls and pings the nodes without joining. Swimscope does not appear in member "
+                "lists."));
     setTexts(m_join, tr("Join"),
-             tr("Joins the cluster as a node that can send messages. Swimscope appears in the "
-                "member list, and other nodes probe it."));
+             tr("Joins the cluster as a node that can send messages. Swimscope appears in member "
+                "lists, and other nodes probe it."));
     m_tcpOnly->setText(tr("TCP only"));
     m_tcpOnly->setAccessibleName(m_tcpOnly->text());
-    m_tcpOnly->setToolTip(tr("Ping only the nodes that fail a poll. RTT is not measured."));
+    m_tcpOnly->setToolTip(
+        tr("Poll over TCP and ping a node over UDP only if its poll fails. RTT is not measured."));
 }
 
 }  // namespace swimscope::gui

@@ -294,7 +294,7 @@ QString ConnectivityPage::progressText() const {
     const QString progress =
         unanswered == 0
             ? pairs
-            : tr("%1, %2 could not be measured").arg(pairs, TextFormat::number(unanswered));
+            : tr("%1 (%2 could not be measured)").arg(pairs, TextFormat::number(unanswered));
     return newcomers == 0 ? progress
                           : tr("%1, %n new node(s) not measured", nullptr, newcomers).arg(progress);
 }

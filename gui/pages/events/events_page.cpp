@@ -231,7 +231,7 @@ void EventsPage::retranslate() {
         m_groups[group]->setAccessibleName(tr("Show: %1").arg(groups[group]));
     }
     m_table->setAccessibleName(tr("Events, oldest first"));
-    m_empty->setAccessibleName(tr("Empty table message"));
+    m_empty->setAccessibleName(tr("No rows to show"));
     refresh();
 }
 

@@ -145,7 +145,9 @@ void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
 
 void FindingCard::setPollEnabled(bool enabled) {
     m_recheckButton->setEnabled(enabled);
-    m_recheckButton->setToolTip(enabled ? QString() : tr("Polling is not active"));
+    m_recheckButton->setToolTip(
+        enabled ? QString()
+                : tr("Cannot check again because Swimscope is not polling the cluster"));
 }
 
 void FindingCard::updateRecheckAccessibleName() {

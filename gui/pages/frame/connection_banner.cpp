@@ -200,9 +200,11 @@ QString ConnectionBanner::description(const QString& localName) const {
             return tr("Real sockets on this host. Join address: %1")
                 .arg(QStringLiteral("<b>%1</b>").arg(m_status.address().toHtmlEscaped()));
         case Mode::Observe:
-            return tr("Not a cluster member. Pings use up a few gossip retransmissions.");
+            return tr("Not a cluster member. Pings may slightly slow the cluster's gossip.");
         case Mode::ObserveTcp:
-            return tr("Not a cluster member. Pings only nodes that fail a poll.");
+            return m_status.connectionState().isTcpFallback
+                       ? tr("No node responds over UDP. Switched to TCP only; retrying UDP.")
+                       : tr("Not a cluster member. Pings a node only if its TCP poll fails.");
         case Mode::Member:
         case Mode::Inactive:
             break;
@@ -348,7 +350,7 @@ void ConnectionBanner::refresh() {
     m_production->setText(tr("PRODUCTION"));
     m_production->setAccessibleName(m_production->text());
     m_production->setToolTip(
-        tr("This profile is marked as production. Sending requires confirmation."));
+        tr("This profile is marked as production. Sending messages requires confirmation."));
     m_production->setVisible(m_isProduction && now != Mode::Inactive);
     const bool onStrong = qstrcmp(current.tone, "strip") == 0;
     setStyleProperty(*m_production, "tone",
@@ -371,9 +373,10 @@ void ConnectionBanner::refresh() {
     m_sendToggle->setVisible(now == Mode::Member && isJoined());
     m_sendToggle->setText(m_sendToggle->isChecked() ? tr("Sending allowed") : tr("Allow sending"));
     m_sendToggle->setAccessibleName(m_sendToggle->text());
-    m_sendToggle->setToolTip(m_sendToggle->isChecked()
-                                 ? tr("Sending is unlocked. Click to lock it.")
-                                 : tr("Sending is locked. Click to unlock it for this session."));
+    m_sendToggle->setToolTip(
+        m_sendToggle->isChecked()
+            ? tr("Message sending is unlocked. Click to lock it.")
+            : tr("Message sending is locked. Click to unlock it for this session."));
     setAccessibleName(m_modeLabel->text() + QLatin1Char(' ') + m_status.nodeName());
     m_modeLabel->setAccessibleName(m_modeLabel->text());
     update();

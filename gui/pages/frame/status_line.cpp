@@ -122,7 +122,7 @@ QString StatusLine::nonMemberText() const {
 
 QString StatusLine::clusterText() const {
     if (m_status.labKind() == LabKind::Simulation) {
-        return tr("Reproducible with the same random seed");
+        return tr("The same random seed reproduces this run");
     }
     if (m_status.phase() == SessionStatus::Phase::Joined &&
         m_status.connectionState().kind == events::ConnectionState::Kind::Connecting) {
@@ -150,7 +150,7 @@ QString StatusLine::trafficText() const {
             .arg(TextFormat::byteSize(qRound64(flow.in)), TextFormat::byteSize(qRound64(flow.out)));
     }
     const QLocale locale;
-    return tr("In %1, out %2 packets/s")
+    return tr("Packets/s: %1 in, %2 out")
         .arg(locale.toString(qRound(flow.in)), locale.toString(qRound(flow.out)));
 }
 

@@ -394,7 +394,7 @@ QString MessageComposer::formatSize(int bytes) const {
         return tr("%1 B").arg(size);
     }
     if (delivery == DeliveryMode::Packet || delivery == DeliveryMode::Gossip) {
-        return tr("%1 of %2 B (one packet)").arg(size, QLocale().toString(sizeLimit()));
+        return tr("%1 of %2 B (packet limit)").arg(size, QLocale().toString(sizeLimit()));
     }
     const QString maximum = QLocale().toString(activePayloadLimits().bestEffort);
     return bytes <= activePayloadLimits().bestEffort
@@ -430,11 +430,11 @@ void MessageComposer::refresh() {
     m_event->setConsulMode(isConsulEvent());
     m_envelope->setVisible(delivery != DeliveryMode::Event);
     m_deliveryHint->setText(
-        refused                            ? tr("Not accepted by the recipient")
-        : delivery == DeliveryMode::Stream ? tr("Sent over TCP. Failures are reported.")
-        : delivery == DeliveryMode::Packet ? tr("Sent over UDP. Delivery is not confirmed.")
+        refused                            ? tr("Not supported by the recipient")
+        : delivery == DeliveryMode::Stream ? tr("Uses TCP. Send failures are reported.")
+        : delivery == DeliveryMode::Packet ? tr("Uses UDP. Delivery is not confirmed.")
         : m_envelope->isChecked() ? tr("Relayed only by Swimscope nodes. May not reach all nodes.")
-                                  : tr("Sent by gossip. Other nodes do not relay it."));
+                                  : tr("Uses gossip. Not relayed by other nodes."));
     m_deliveryHint->parentWidget()->setToolTip(m_deliveryHint->text());
     m_unlock->setText(m_sendLock ? m_sendLock->unlockLabel : tr("Send user event…"));
     m_unlock->setAccessibleName(m_unlock->text());
@@ -487,8 +487,8 @@ void MessageComposer::retranslate() {
     m_format[1]->setText(tr("Hex"));
     m_envelope->setText(tr("Envelope"));
     m_envelope->setToolTip(
-        tr("Add the sender, a timestamp and an ID. Only Swimscope nodes can decode the envelope. "
-           "Without it, the payload is sent unchanged."));
+        tr("Wrap the payload in an envelope with the sender, a timestamp and an ID. Only Swimscope "
+           "nodes can decode it. If unchecked, the payload is sent unchanged."));
     m_envelope->setAccessibleDescription(m_envelope->toolTip());
     m_text->setAccessibleName(tr("Message payload"));
     m_text->setPlaceholderText(tr("Enter a message"));

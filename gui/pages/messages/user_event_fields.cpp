@@ -65,8 +65,10 @@ void UserEventFields::retranslate() {
         tr("If several events with this name arrive in quick succession, handlers receive only the "
            "last one"));
     m_coalesce->setAccessibleDescription(m_coalesce->toolTip());
-    m_hint->setText(m_consulMode ? tr("Sent in Consul's event format")
-                                 : tr("Agents run matching handlers and relay the event"));
+    m_hint->setText(
+        m_consulMode
+            ? tr("The event will be sent in Consul's format")
+            : tr("Each agent runs its handlers for this event and gossips it to other agents"));
 }
 
 }  // namespace swimscope::gui

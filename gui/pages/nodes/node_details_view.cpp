@@ -244,7 +244,7 @@ void NodeDetailsView::retranslate() {
     for (QWidget* widget : QList<QWidget*>{m_name, m_summary, m_kill}) {
         widget->setAccessibleName(accessibleName());
     }
-    m_ping->setText(tr("Ping now"));
+    m_ping->setText(tr("Ping"));
     m_ping->setAccessibleName(tr("Ping this node now"));
     m_message->setText(tr("Message…"));
     m_message->setAccessibleName(tr("Send a message to this node"));

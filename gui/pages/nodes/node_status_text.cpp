@@ -92,15 +92,15 @@ QString describeState(const NodeRecord& record, qint64 now) {
         case MemberState::Disputed:
             return describeDisputedNode(record, now);
         case MemberState::Unknown:
-            return bold(NodeStatusText::tr("Unknown.")) +
+            return bold(NodeStatusText::tr("State unknown.")) +
                    NodeStatusText::tr("No responding node reports a state for this node.");
         case MemberState::Alive:
             break;
     }
-    return record.verdict.indirect ? bold(NodeStatusText::tr("Not verified.")) +
+    return record.verdict.indirect ? bold(NodeStatusText::tr("State not verified.")) +
                                          NodeStatusText::tr(
-                                             "Other nodes report this node as alive, but it was "
-                                             "not polled or did not respond.")
+                                             "Other nodes report this node as alive, but Swimscope "
+                                             "either did not poll it or received no response.")
                                    : QString();
 }
 
@@ -118,7 +118,7 @@ QString nodeStatusText(const NodeRecord& record, qint64 now) {
         return TextFormat::startTime(*record.reapedAt, record.isReapTimeEstimated);
     };
     const QString reaped =
-        !record.memberStatus ? NodeStatusText::tr("Reaped by the local node.")
+        !record.memberStatus ? NodeStatusText::tr("Reaped from the local node's member list.")
         : record.memberStatus->serfStatus().empty()
             ? NodeStatusText::tr("Reaped from all member lists as of %1.").arg(since())
             : NodeStatusText::tr(

@@ -34,7 +34,7 @@ QList<int> defaultHiddenColumns(AccessMode mode, const NodeTableModel& model) {
         case AccessMode::Observe:
             break;
     }
-    return hidden << Model::Loss << Model::TimeInState << Model::Incarnation;
+    return hidden << Model::Loss << Model::TimeInState << Model::LastSeen << Model::Incarnation;
 }
 
 /// The row order is unfrozen after the pointer has been idle this long.

@@ -159,7 +159,7 @@ void NodesPage::retranslate() {
     m_columns->setAccessibleName(tr("Columns"));
     m_clearFilter->setText(tr("Clear filter"));
     m_clearFilter->setAccessibleName(tr("Clear filter"));
-    m_emptyText->setAccessibleName(tr("Empty table message"));
+    m_emptyText->setAccessibleName(tr("No rows to show"));
     refresh();
 }
 

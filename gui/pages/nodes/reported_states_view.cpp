@@ -171,7 +171,7 @@ void ReportedStatesView::retranslate() {
     m_all->setText(tr("Member views"));
     m_all->setAccessibleName(tr("Show this node on the Member views page"));
     m_list->setAccessibleName(tr("State reported by each node"));
-    m_list->setToolTip(tr("Click a row to show it on the Member views page"));
+    m_list->setToolTip(tr("Click a row to show that entry on the Member views page"));
     m_list->viewport()->update();
     updateCountLabel();
 }

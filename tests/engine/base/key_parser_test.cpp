@@ -85,9 +85,9 @@ TEST(KeyParser, SkipsByteOrderMark) {
 }
 
 TEST(KeyParser, ErrorIdentifiesKeyWithoutRevealingIt) {
-    EXPECT_EQ(parseError(kNewText + "\nse!cret\n"), "gossip key 2 is not valid base64 or hex");
+    EXPECT_EQ(parseError(kNewText + "\nse!cret\n"), "gossip key #2 is not valid base64 or hex");
     EXPECT_EQ(parseError("[\"AAECAwQFBgcICQoLDA0ODxAR\"]"),
-              "gossip key 1 is 18 bytes long (expected 16, 24 or 32)");
+              "gossip key #1 is 18 bytes long (expected 16, 24 or 32)");
     for (const char* text : {"", "\n\n", "# only a comment\n", " , ,\n", "[]", "\xef\xbb\xbf"}) {
         EXPECT_EQ(parseError(text), "no gossip key found");
     }

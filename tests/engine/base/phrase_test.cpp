@@ -37,7 +37,7 @@ TEST(Phrase, DoesNotExpandPlaceholdersInArguments) {
 
 TEST(Phrase, SelectsSingularOrPlural) {
     const auto members = [](std::uint64_t count) {
-        return countPhrase(count, "{0} member", "{0} members");
+        return counted(count, "{0} member", "{0} members");
     };
     EXPECT_EQ(members(1).english(), "1 member");
     EXPECT_EQ(members(0).english(), "0 members");

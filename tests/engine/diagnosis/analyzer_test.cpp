@@ -521,7 +521,8 @@ TEST(Analyzer, AdvisesJoinOnlyIfRefutationIsPossible) {
         return finding ? finding->advice.english() : scenario.dump();
     };
     EXPECT_EQ(advice(100),
-              "Join x to y. The node will then learn that it is marked dead and refute the claim.");
+              "Make x join the cluster through y. It will then learn that it is marked dead and "
+              "refute the claim.");
     EXPECT_EQ(advice(swim::kMaxIncarnation).find("Restart x after its peers have reaped it"), 0u);
 }
 

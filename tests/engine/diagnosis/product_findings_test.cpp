@@ -20,7 +20,7 @@ TEST(ProductFindings, ReportsMembersOfDifferentProduct) {
         view.alive("us").tags({{"swimscope", "0.1.0"}});
     });
     EXPECT_EQ(scenario.text(CauseCode::Merged),
-              "Two clusters merged: c-03 runs Nomad among 2 Consul nodes");
+              "Two clusters merged: c-03 runs Nomad in a cluster of 2 Consul nodes");
     EXPECT_EQ(scenario.find(CauseCode::Merged)->nodes, std::vector<std::string>{"c-03"});
 }
 

@@ -100,7 +100,7 @@ TEST(RttChecker, LocalPingsDetectSlowMember) {
         }
     }
     EXPECT_EQ(scenario.text(CauseCode::SlowLink),
-              "High latency from this host: a-05 (RTT 400 ms, median 2 ms)");
+              "High latency from this host: a-05 (RTT 400 ms, cluster median 2 ms)");
 }
 
 TEST(RttChecker, ComparesSerfEstimateWithMeasurement) {

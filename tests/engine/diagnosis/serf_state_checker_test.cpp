@@ -187,9 +187,8 @@ TEST(SerfStateChecker, StaleSelfEntryIsNotADeadNode) {
     ASSERT_TRUE(found) << scenario.dump();
     EXPECT_EQ(found->severity, Severity::Info);
     EXPECT_EQ(found->since, base::Instant{} + 100s - 10min);
-    EXPECT_EQ(
-        found->advice.english().find("Join once as laptop so that the node can leave gracefully"),
-        0u);
+    EXPECT_EQ(found->advice.english().find("Join the cluster as laptop and then leave gracefully"),
+              0u);
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     EXPECT_TRUE(scenario.status().headline.healthy);
     AnalyzerFixture elsewhere;

@@ -154,7 +154,7 @@ TEST(SettingsChecker, ReportsWrongLocalKeyOrder) {
         });
         return scenario.text(CauseCode::KeyOrder);
     };
-    EXPECT_EQ(poll(0), "Key order mismatch: key 1 is used by a-03, key 2 by 2 other nodes");
+    EXPECT_EQ(poll(0), "Key order mismatch: key #1 is used by a-03, key #2 by 2 other nodes");
     EXPECT_EQ(poll(1), "");
 }
 

@@ -146,7 +146,7 @@ TEST(Console, RejectsRemovedCommands) {
         const auto parsed = parseConsoleLine(name);
         ASSERT_FALSE(parsed) << name;
         EXPECT_EQ(parsed.error().text(),
-                  "Unknown command \"" + name + "\". Run help to list the commands.");
+                  "Unknown command \"" + name + "\". Run \"help\" to list the commands.");
     }
 }
 

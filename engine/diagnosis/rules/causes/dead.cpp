@@ -99,11 +99,11 @@ void reportStaleSelfEntry(const ClusterSnapshot& snapshot, const MemberStatus& s
         .evidence(phrase("The node ran on this host at {0} and exited while no peer could receive "
                          "its leave message, so peers report it as failed",
                          node.address.toString()))
-        .advice(command.empty() ? phrase("Join once as {0} so that the node can leave gracefully, "
-                                         "or wait for the cluster to reap the entry.",
+        .advice(command.empty() ? phrase("Join the cluster as {0} and then leave gracefully, or "
+                                         "wait for the cluster to reap the entry.",
                                          node.name)
-                                : phrase("Join once as {0} so that the node can leave gracefully, "
-                                         "or remove the entry by running: {1}",
+                                : phrase("Join the cluster as {0} and then leave gracefully, or "
+                                         "remove the entry by running: {1}",
                                          node.name, command));
     if (!command.empty()) {
         finding.markRemovalAdvised();

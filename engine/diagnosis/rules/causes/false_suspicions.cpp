@@ -93,9 +93,9 @@ void detectFalseSuspicions(const RuleContext& context, Hypotheses& out) {
         // Skip weak evidence. A single refuted suspicion is normal, and a few unresolved suspicions
         // may still turn out to be correct.
         const bool once =
-            suspecter.openCount == 0 && suspecter.confirmedTargets.size() < kRepeatThreshold;
+            suspecter.openCount == 0 && suspecter.falselySuspected.size() < kRepeatThreshold;
         if (once ||
-            (suspecter.confirmedTargets.empty() && suspecter.targets.size() < kManyTargets)) {
+            (suspecter.falselySuspected.empty() && suspecter.targets.size() < kManyTargets)) {
             continue;
         }
         const std::vector<std::string> targets(suspecter.targets.begin(), suspecter.targets.end());
@@ -106,8 +106,8 @@ void detectFalseSuspicions(const RuleContext& context, Hypotheses& out) {
         const bool hasLoss = reach && reach->hasPacketLoss();
         const bool link = isCausedByBrokenLink(context, suspecter);
         const bool isRepeated =
-            suspecter.confirmedTargets.size() >= kRepeatThreshold && !flaps && !hasLoss && !link;
-        const bool many = suspecter.confirmedTargets.size() >= kManyTargets && !flaps && !hasLoss &&
+            suspecter.falselySuspected.size() >= kRepeatThreshold && !flaps && !hasLoss && !link;
+        const bool many = suspecter.falselySuspected.size() >= kManyTargets && !flaps && !hasLoss &&
                           2 * suspecter.suspicionCount >= suspecter.totalCount;
         const Severity severity = many                                    ? Severity::Critical
                                   : isRepeated && suspecter.openCount > 1 ? Severity::Warning
@@ -115,12 +115,12 @@ void detectFalseSuspicions(const RuleContext& context, Hypotheses& out) {
         FindingBuilder finding(CauseCode::FalseSuspicions, severity, name);
         finding
             .text(many ? phrase("False suspicions: {0} has suspected {1}", name,
-                                countPhrase(targets.size(), "{0} live node", "{0} live nodes"))
+                                counted(targets.size(), "{0} live node", "{0} live nodes"))
                        : phrase("False suspicion: {0} suspects {1} (still responding)", name,
                                 formatList(targets)))
             .evidence(phrase(
                 "This node raised {0} of {1}", suspecter.suspicionCount,
-                countPhrase(suspecter.totalCount, "{0} false suspicion", "{0} false suspicions")))
+                counted(suspecter.totalCount, "{0} false suspicion", "{0} false suspicions")))
             .evidence(phrase("Suspected nodes: {0}", formatList(targets, 12)))
             .advice(phrase("Check {0} for CPU overload, a full receive buffer or network problems. "
                            "Any of these can make it suspect healthy peers.",

@@ -52,8 +52,8 @@ void detectKeyChange(const ClusterSnapshot& snapshot, Hypotheses& out) {
     }
     FindingBuilder finding(CauseCode::WrongKey, Severity::Critical, "");
     finding.text(phrase("Wrong gossip key: cannot decrypt responses from the cluster"))
-        .evidence(countPhrase(names.size(), "{0} node responds with an unknown key",
-                              "{0} nodes respond with an unknown key"))
+        .evidence(counted(names.size(), "{0} node responds with an unknown gossip key",
+                          "{0} nodes respond with an unknown gossip key"))
         .advice(phrase("Enter the cluster's new gossip key. The data shown is from the last "
                        "response that could be decrypted."))
         .nodes(names);
@@ -86,8 +86,8 @@ void detectConnectionLoss(const ClusterSnapshot& snapshot, Hypotheses& out) {
     finding
         .text(noNetwork ? phrase("Connection lost: this host has no network")
                         : phrase("Connection lost: this host is probably cut off from the cluster"))
-        .evidence(countPhrase(silent.size(), "No response from {0} polled node",
-                              "No response from {0} polled nodes"))
+        .evidence(counted(silent.size(), "No response from {0} polled node",
+                          "No response from {0} polled nodes"))
         .advice(phrase("Check this host's network, VPN and firewall first. The data shown is from "
                        "the last response."))
         .nodes(silent);

@@ -73,10 +73,10 @@ Phrase formatGroupView(const RuleContext& context, std::size_t group) {
 
 FindingBuilder makePartitionFinding(CauseCode cause, const std::string& subject) {
     FindingBuilder finding(cause, Severity::Critical, subject);
-    finding.advice(
-        phrase("Check the network between the groups. If they belong in one cluster but do not "
-               "merge once the network is fixed, join one node from each group to another group. "
-               "Do not join separate clusters or Consul's LAN and WAN pools."));
+    finding.advice(phrase(
+        "Check the network between the groups. If they belong in one cluster but do not merge once "
+        "the network is fixed, join one node from each group to another group. Do not merge "
+        "clusters that are meant to be separate, such as Consul's LAN and WAN pools."));
     return finding;
 }
 
@@ -164,7 +164,7 @@ bool detectConfirmedPartition(const RuleContext& context, Hypotheses& out) {
     }
     finding.text(isSingleNode
                      ? phrase("Node isolated: {0} (cut off from {1})", isolatedName,
-                              countPhrase(groups[0].size(), "{0} other node", "{0} other nodes"))
+                              counted(groups[0].size(), "{0} other node", "{0} other nodes"))
                      : formatPartition(named));
     if (isSingleNode) {
         finding.evidence(phrase(

@@ -112,10 +112,10 @@ FindingBuilder makeRestartFinding(const RestartSummary& restarts) {
             phrase("Check the node's host and logs now, unless this is a planned restart. The node "
                    "will be reported as dead if it does not return within seconds."));
     } else {
-        finding.advice(
-            phrase("Check the host and logs for {0}, unless this is a planned restart. A node is "
-                   "reported as dead once its downtime is twice that of the earlier restarts.",
-                   formatList(restarts.down)));
+        finding.advice(phrase(
+            "Check the host and logs for {0}, unless this is a planned restart. Swimscope reports "
+            "a node as dead once it has been down twice as long as the earlier restarts took.",
+            formatList(restarts.down)));
     }
     for (const std::string& name : restarts.down) {
         finding.culprit(name);
@@ -180,8 +180,8 @@ void detectRollingRestart(const RuleContext& context, Hypotheses& out) {
     finding.text(
         restarts.restarted.empty() || !restarts.isRolling
             ? phrase("{0} stopped responding (crash or restart)", formatList(restarts.down))
-            : phrase("Rolling restart: {0} completed, waiting for {1}", restarts.restarted.size(),
-                     formatList(restarts.down)));
+            : phrase("Rolling restart: {0} restarted so far, waiting for {1}",
+                     restarts.restarted.size(), formatList(restarts.down)));
     std::vector<std::string> explained = restarts.down;
     explained.insert(explained.end(), restarts.recentlyRestarted.begin(),
                      restarts.recentlyRestarted.end());

@@ -121,7 +121,9 @@ Finding makeUnreapedFinding(const ClusterSnapshot& snapshot, std::size_t member,
         finding.evidence(
             formatReport(snapshot.responderName(reporter), *snapshot.row(member, reporter)));
     }
-    finding.evidence(phrase("Peers never adopt a dead entry, so this entry cannot spread"))
+    finding
+        .evidence(phrase("Peers never add a node that is already dead to their member lists, so "
+                         "this entry cannot spread"))
         .advice(phrase(
             "No action is needed. Reaping may be delayed by a probe round that never completes."))
         .node(name)
@@ -217,8 +219,8 @@ void detectStaleIncarnation(const ClusterSnapshot& snapshot, std::size_t member,
                 ? phrase("Restart {0} after its peers have reaped it, which takes about a minute. "
                          "The node cannot refute because the incarnation is at its maximum.",
                          name)
-                : phrase("Join {0} to {1}. The node will then learn that it is marked dead and "
-                         "refute the claim.",
+                : phrase("Make {0} join the cluster through {1}. It will then learn that it is "
+                         "marked dead and refute the claim.",
                          name, snapshot.responderName(reporters.front())))
         .culprit(name)
         .nodes(snapshot.responderNames(reporters));

@@ -52,7 +52,7 @@ Finding makeUnreachableFinding(const ClusterSnapshot& snapshot,
         names.push_back(symptom.node);
     }
     FindingBuilder finding(CauseCode::Unreachable, Severity::Warning, "");
-    finding.text(phrase("Cannot poll {0}: {1}", countPhrase(names.size(), "{0} node", "{0} nodes"),
+    finding.text(phrase("Cannot poll {0}: {1}", counted(names.size(), "{0} node", "{0} nodes"),
                         formatList(names)));
     for (const Symptom& symptom : symptoms) {
         finding.culprit(symptom.node).evidence(symptom.text).setStartTimeIfEarlier(symptom.since);
@@ -87,8 +87,8 @@ Phrase formatSymptomAdvice(const ClusterSnapshot& snapshot, const Symptom& sympt
                           symptom.node);
         default:
             return phrase(
-                "Check that {0} is running, and poll the cluster again to see which nodes report "
-                "this state.",
+                "Check that {0} is running, and poll the cluster again to see how each node lists "
+                "it.",
                 symptom.node);
     }
 }

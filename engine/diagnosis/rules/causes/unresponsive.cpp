@@ -50,9 +50,9 @@ void diagnoseUdpOnlyNode(std::string_view name, const Reachability& reach, Hypot
 void reportPacketLoss(std::string_view name, const Reachability& reach, Hypotheses& out) {
     FindingBuilder finding(CauseCode::PacketLoss, Severity::Warning, name);
     finding.text(phrase("High UDP packet loss: {0}", name))
-        .evidence(countPhrase(static_cast<std::size_t>(std::popcount(reach.lostBits)),
-                              "{0} recent ping from this host was lost",
-                              "{0} recent pings from this host were lost"))
+        .evidence(counted(static_cast<std::size_t>(std::popcount(reach.lostBits)),
+                          "{0} recent ping from this host was lost",
+                          "{0} recent pings from this host were lost"))
         .advice(phrase("Check the network interface, link and load on {0}. Packet loss causes "
                        "peers to suspect the node intermittently.",
                        name))

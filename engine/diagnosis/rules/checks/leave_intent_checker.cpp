@@ -117,7 +117,8 @@ void LeaveIntentChecker::collectFindings(const ClusterSnapshot& snapshot,
             .text(plural(agents.size(), "Stale leave intent: {0} lists running node {1} as leaving",
                          "Stale leave intent: {0} list running node {1} as leaving",
                          formatList(agents), member))
-            .evidence(phrase("These agents have a later Lamport time for {0} than the node's own",
+            .evidence(phrase("The Lamport time that these agents have recorded for {0} is later "
+                             "than the node's own",
                              member))
             .advice(
                 phrase("Rejoin the cluster by running this command on {0}: {1}", member, command))

@@ -332,7 +332,7 @@ Finding LinkChecker::makeIsolationFinding(const ClusterSnapshot& snapshot, std::
     const std::string& name = m_names[id];
     const Reachability* reach = snapshot.reachability().find(name);
     const bool isSilentHelper = m_unresponsiveHelpers.contains(id);
-    const Phrase members = countPhrase(peerCount, "{0} node", "{0} nodes");
+    const Phrase members = counted(peerCount, "{0} node", "{0} nodes");
     if (isSilentHelper && reach && reach->fetchedAt && !reach->isFetchFailing() &&
         !(reach->udpAckAt >= since)) {
         return makeUdpBlockedFinding(name)
@@ -419,8 +419,9 @@ FindingBuilder LinkChecker::makeLinkFinding(CauseCode kind, const Link& link,
     finding.node(m_names[link.from])
         .node(m_names[link.to])
         .since(link.firstFailure)
-        .evidence(link.hasSucceeded ? phrase("{0} (succeeded earlier)", formatProbeFailure(link))
-                                    : formatProbeFailure(link));
+        .evidence(link.hasSucceeded
+                      ? phrase("{0} (this link worked earlier)", formatProbeFailure(link))
+                      : formatProbeFailure(link));
     return finding;
 }
 

@@ -37,9 +37,9 @@ void detectMixedProducts(const ClusterSnapshot& snapshot, std::vector<Finding>& 
         }
         FindingBuilder finding(CauseCode::Merged, Severity::Critical, product);
         finding
-            .text(plural(nodeNames.size(), "Two clusters merged: {0} runs {1} among {2}",
-                         "Two clusters merged: {0} run {1} among {2}", formatList(nodeNames),
-                         product,
+            .text(plural(nodeNames.size(), "Two clusters merged: {0} runs {1} in a cluster of {2}",
+                         "Two clusters merged: {0} run {1} in a cluster of {2}",
+                         formatList(nodeNames), product,
                          plural(typical->second.size(), "{0} {1} node", "{0} {1} nodes",
                                 typical->second.size(), typical->first)))
             .evidence(formatLabeledNames(base::verbatim(product), nodeNames))

@@ -158,9 +158,9 @@ void ReplicaChecker::collectFindings(const ClusterSnapshot& snapshot,
         snapshot,
         {&Replica::silences, CauseCode::StateDiverged,
          base::Template<2>("Replica state diverged: {0} silences missing on {1}"),
-         base::Template<0>("Set the silence again on a replica that has the correct version. "
-                           "Replicas with missing records are probably not receiving gossip, or "
-                           "they dropped a large message.")},
+         base::Template<0>("Re-create the affected silences on a replica that has the correct "
+                           "data. Replicas with missing records are probably not receiving gossip, "
+                           "or they dropped a large message.")},
         out);
     detectDivergedRecords(
         snapshot,

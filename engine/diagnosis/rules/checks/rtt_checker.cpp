@@ -45,8 +45,8 @@ std::string unorderedPairKey(const std::string& a, const std::string& b) {
 }
 
 Phrase formatSampleCount(std::uint32_t samples) {
-    return countPhrase(std::min(samples, 2 * kSamples), "RTT is based on {0} measurement",
-                       "RTT is the minimum of the last {0} measurements");
+    return counted(std::min(samples, 2 * kSamples), "RTT is based on {0} measurement",
+                   "RTT is the minimum of the last {0} measurements");
 }
 
 }  // namespace
@@ -285,10 +285,10 @@ std::set<std::string> RttChecker::detectSlowPings(std::vector<Finding>& out) con
         }
         FindingBuilder finding(CauseCode::SlowLink, Severity::Warning, name);
         finding
-            .text(phrase("High latency from this host: {0} (RTT {1}, median {2})", name,
+            .text(phrase("High latency from this host: {0} (RTT {1}, cluster median {2})", name,
                          formatDuration(pings.value()), formatDuration(group)))
-            .evidence(countPhrase(std::min(pings.samples, 2 * kSamples), "RTT is based on {0} ping",
-                                  "RTT is the minimum of the last {0} pings"))
+            .evidence(counted(std::min(pings.samples, 2 * kSamples), "RTT is based on {0} ping",
+                              "RTT is the minimum of the last {0} pings"))
             .advice(phrase("Measure connectivity to check whether peers also see high latency. The "
                            "node is either distant or overloaded."))
             .node(name);

@@ -145,8 +145,8 @@ void SerfStateChecker::detectLaggingClocks(const ClusterSnapshot& snapshot,
                 .evidence(phrase(
                     "The agent's Lamport clock is at {0} and was behind in the last two polls",
                     agent.lags[clockIndex].clock))
-                .advice(phrase("Check that {0} is receiving gossip. Push/pull alone updates it "
-                               "only occasionally.",
+                .advice(phrase("Check that {0} is receiving gossip. Without gossip, the agent is "
+                               "updated only by occasional push/pull syncs.",
                                name))
                 .node(name);
             out.push_back(finding.build());

@@ -81,7 +81,7 @@ Phrase formatVersions(base::BytesView vsn) {
 }
 
 Phrase formatPeerCount(std::size_t count) {
-    return countPhrase(count, "{0} other node", "{0} other nodes");
+    return counted(count, "{0} other node", "{0} other nodes");
 }
 
 /// Returns true if `other` uses the same versions as `typical` and accepts at least the same
@@ -230,9 +230,9 @@ void SettingsChecker::checkTiming(const ClusterSnapshot& snapshot,
                              formatPeerCount(majority->size), majority->value))
                 .evidence(
                     phrase("Probe timeout of {0}: {1}", name, formatDuration(*probeTimeout(name))))
-                .evidence(countPhrase(m_timings.find(name)->second.nacks,
-                                      "Estimated from {0} indirect probe nack",
-                                      "Estimated from {0} indirect probe nacks"))
+                .evidence(counted(m_timings.find(name)->second.nacks,
+                                  "Estimated from {0} indirect probe nack",
+                                  "Estimated from {0} indirect probe nacks"))
                 .advice(phrase(
                     "Set the same timing preset on all nodes. Mixed timing causes flapping."))
                 .node(name);
@@ -331,10 +331,10 @@ void SettingsChecker::checkKeys(const ClusterSnapshot& snapshot, std::vector<Fin
         const auto& [key, responders] = *byKey.begin();
         out.push_back(
             FindingBuilder(CauseCode::KeyOrder, Severity::Info, "key")
-                .text(phrase("Key order mismatch: key 1 is used by {0}, key {2} by {1}",
+                .text(phrase("Key order mismatch: key #1 is used by {0}, key #{2} by {1}",
                              formatList(withFirst), formatPeerCount(responders.size()), key + 1))
-                .advice(phrase("Move the cluster's primary key to the top of the key list before "
-                               "the other nodes remove key 1."))
+                .advice(phrase("Move the cluster's primary key to the top of Swimscope's key list "
+                               "before the other nodes remove the key that is now first."))
                 .nodes(withFirst)
                 .build());
     }
@@ -385,7 +385,7 @@ void SettingsChecker::checkKeys(const ClusterSnapshot& snapshot, std::vector<Fin
                            formatList(isolated)));
     }
     for (const auto& [key, responders] : byKey) {
-        finding.evidence(phrase("Configured key {0} decrypts responses from {1}", key + 1,
+        finding.evidence(phrase("Configured key #{0} decrypts responses from {1}", key + 1,
                                 formatList(snapshot.responderNames(responders), 12)));
     }
     for (const std::string& name : isolated.empty() ? behind : isolated) {

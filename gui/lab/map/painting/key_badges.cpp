@@ -118,10 +118,10 @@ double paintKeyLegend(QPainter& painter, const MapScene& scene, const QPointF& c
         top += h + 4;
     };
     if (detail != BadgeDetail::None) {
-        line(/*isPrimary=*/true, MapText::tr("primary key n"));
+        line(/*isPrimary=*/true, MapText::tr("primary key"));
     }
     if (detail == BadgeDetail::All) {
-        line(/*isPrimary=*/false, MapText::tr("key n (decrypt only)"));
+        line(/*isPrimary=*/false, MapText::tr("decrypt-only key"));
     }
     return top;
 }

@@ -162,7 +162,7 @@ void paintCornerCaptions(QPainter& painter, const MapScene& scene, std::size_t o
     const QRectF foot(kCornerMargin, scene.size.height() - 34, scene.size.width() - 32, 26);
     if (omittedMessages > 0) {
         painter.drawText(foot, Qt::AlignRight | Qt::AlignBottom,
-                         MapText::tr("%1 more messages in flight")
+                         MapText::tr("%1 in-flight messages not shown")
                              .arg(QLocale().toString(static_cast<qlonglong>(omittedMessages))));
     }
     if (!note.isEmpty()) {

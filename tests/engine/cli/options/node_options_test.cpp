@@ -135,7 +135,7 @@ TEST(NodeOptions, InvalidOptionsExitWithTwo) {
         EXPECT_TRUE(parsed.output.empty());
     }
     EXPECT_EQ(parseNodeOptions({"--key", "AAAA"}, std::nullopt).error,
-              "swimscope-node: gossip key 1 is 3 bytes long (expected 16, 24 or 32)\n");
+              "swimscope-node: gossip key #1 is 3 bytes long (expected 16, 24 or 32)\n");
 }
 
 // main() passes any first argument that is not in kSubcommands to parseNodeOptions().

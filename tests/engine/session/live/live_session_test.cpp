@@ -57,9 +57,9 @@ TEST(LiveSession, ReportsConnectionStateOnRequest) {
     ASSERT_TRUE(awaitState(joiner, Kind::Joined));
     const std::string joined = joiner.execute(SetModeCommand{}).text.text();
     EXPECT_TRUE(joined.starts_with("Mode: join. State: joined for ")) << joined;
-    EXPECT_TRUE(
-        joined.find("The local node is listed as alive by ") != std::string::npos ||
-        joined.ends_with("This could not be confirmed because no peer's member list is available."))
+    EXPECT_TRUE(joined.find("The local node is listed as alive by ") != std::string::npos ||
+                joined.ends_with("but Swimscope cannot confirm that peers list it because their "
+                                 "member lists are unavailable."))
         << joined;
 }
 

@@ -32,7 +32,8 @@ protected:
 
 TEST_F(ScriptAssertionTest, ChecksCurrentState) {
     EXPECT_EQ(evaluate(ConvergedAssertion{true}), "holds");
-    EXPECT_EQ(evaluate(ConvergedAssertion{false}), "5 of 5 nodes list exactly the running nodes");
+    EXPECT_EQ(evaluate(ConvergedAssertion{false}),
+              "5 of 5 nodes have a member list that matches the set of running nodes");
     EXPECT_EQ(evaluate(StateAssertion{2, swim::State::Alive, {}}), "holds");
     EXPECT_EQ(evaluate(StateAssertion{2, std::nullopt, {3}}),
               "n-0003 reports n-0002 as alive (expected: not listed)");

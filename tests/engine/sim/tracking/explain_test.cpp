@@ -22,9 +22,9 @@ std::string explanationText(const swim::Event& event, std::size_t known = 50,
 TEST(Explain, SuspicionIncludesCauseAndBothTimeouts) {
     EXPECT_EQ(
         explanationText(swim::NodeSuspected{memberNamed("web-07"), "b-3", atSecond(50.8)}, 50, 3),
-        "b-3 suspects web-07: no direct ack within 500 ms and no indirect ack through 3 "
-        "helpers. The TCP ping also failed. Without a refutation, the suspect will be "
-        "declared dead in 41 s, or in 6.8 s with 2 confirmations.");
+        "b-3 suspects web-07: no direct ack within 500 ms and no indirect ack through 3 helpers. "
+        "The TCP ping also failed. Without a refutation, the suspect will be declared dead in 41 "
+        "s, or in 6.8 s if the suspicion gets 2 confirmations.");
     EXPECT_EQ(explanationText(swim::NodeSuspected{memberNamed("web-07"), "a-1", atSecond(34)}, 3),
               "b-3 suspects web-07 based on a suspect message from a-1. Without a refutation, the "
               "suspect will be declared dead in 24 s.");
@@ -99,7 +99,7 @@ TEST(Explain, DistinguishesSuspicionResults) {
     EXPECT_EQ(explanationText(swim::NodeRefuted{memberNamed("c", 4)}),
               "b-3 cleared its suspicion: c refuted it with incarnation 4.");
     EXPECT_EQ(explanationText(swim::SelfRefuted{3, "a"}),
-              "b-3 refuted a suspicion from a with incarnation 3.");
+              "b-3 refuted a suspicion from a by raising its incarnation to 3.");
 }
 
 TEST(Explain, NameConflictUsesHostNames) {

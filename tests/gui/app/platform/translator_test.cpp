@@ -61,7 +61,7 @@ private Q_SLOTS:
         const base::Phrase phrase = base::phrase(
             "{0}; {1}",
             base::phrase("{0} is marked dead by {1} of {2}", std::string("db-3"), 2,
-                         base::countPhrase(3, "{0} node", "{0} nodes")),
+                         base::counted(3, "{0} node", "{0} nodes")),
             base::plural(4, "{0} node restarted: {1}", "{0} nodes restarted: {1}", 4, names(3)));
         Translator translator;
         translator.setLanguage("zh_CN");
@@ -71,7 +71,7 @@ private Q_SLOTS:
         QCOMPARE(translatePhrase(base::formatDuration(std::chrono::milliseconds(1500))),
                  QStringLiteral("1.5 秒"));
         translator.setLanguage("en");
-        QCOMPARE(translatePhrase(base::countPhrase(1, "{0} node", "{0} nodes")),
+        QCOMPARE(translatePhrase(base::counted(1, "{0} node", "{0} nodes")),
                  QStringLiteral("1 node"));
         QCOMPARE(translatePhrase(phrase), englishText(phrase));
     }

@@ -78,7 +78,7 @@ private Q_SLOTS:
         QVERIFY(std::holds_alternative<sim::ResumePlayback>(
             requested.at(0).at(0).value<sim::LabCommand>()));
         QCOMPARE(text(card, "lessonVerdict"),
-                 QStringLiteral("The answer will be revealed at 10.0 s."));
+                 QStringLiteral("The answer will be revealed when the simulation reaches 10.0 s."));
         QVERIFY(!find<QRadioButton>(card, "lessonChoice1").isEnabled());
         model.setFrame(lessonFrame(m_script, 10, true));
         QVERIFY(std::holds_alternative<sim::PausePlayback>(
@@ -150,7 +150,7 @@ private Q_SLOTS:
         model.setFrame(lessonFrame(m_script, 6, true));
         find<QRadioButton>(card, "lessonChoice1").click();
         QCOMPARE(text(card, "lessonVerdict"),
-                 QStringLiteral("The answer will be revealed at 10.0 s."));
+                 QStringLiteral("The answer will be revealed when the simulation reaches 10.0 s."));
     }
 
     void clickingLabelSelectsChoice() {

@@ -58,9 +58,9 @@ private Q_SLOTS:
         next->nodes[2].keys = {2, {1, 2}};
         model.setFrame(next);
         QCOMPARE(MapText::describeNode(scene, 1),
-                 QStringLiteral("n-02, alive, primary key 1, no other keys installed"));
+                 QStringLiteral("n-02, alive, key 1 is primary, no other keys installed"));
         QCOMPARE(MapText::describeNode(scene, 2),
-                 QStringLiteral("n-03, alive, primary key 2, keys 1 and 2 installed"));
+                 QStringLiteral("n-03, alive, key 2 is primary, keys 1 and 2 installed"));
     }
 
     void killedNodeShowsTime() {

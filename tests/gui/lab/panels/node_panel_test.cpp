@@ -77,10 +77,11 @@ private Q_SLOTS:
             return text(panel, "nodeHealth").section(QLatin1Char('\n'), 1);
         };
         QCOMPARE(with({2, {1, 2}}),
-                 QStringLiteral("Keyring: primary key 2, keys 1 and 2 installed"));
+                 QStringLiteral("Keyring: key 2 is primary, keys 1 and 2 installed"));
         QCOMPARE(with({2, {1, 2, 3}}),
-                 QStringLiteral("Keyring: primary key 2, keys 1, 2 and 3 installed"));
-        QCOMPARE(with({1, {1}}), QStringLiteral("Keyring: primary key 1, no other keys installed"));
+                 QStringLiteral("Keyring: key 2 is primary, keys 1, 2 and 3 installed"));
+        QCOMPARE(with({1, {1}}),
+                 QStringLiteral("Keyring: key 1 is primary, no other keys installed"));
         QCOMPARE(with({}), QString());
     }
 

@@ -126,7 +126,7 @@ private Q_SLOTS:
         frame->speed = 100;
         frame->achievedSpeed = 37.2;
         bar.model.setFrame(frame);
-        QCOMPARE(bar.find<QLabel>("labReached").text(), QStringLiteral("actual: 37× of 100×"));
+        QCOMPARE(bar.find<QLabel>("labReached").text(), QStringLiteral("37× (100× requested)"));
         QCOMPARE(bar.find<QComboBox>("labSpeed").currentText(), QStringLiteral("100×"));
         bar.model.setFrame(pausedFrame());
         QVERIFY(bar.find<QLabel>("labReached").isHidden());

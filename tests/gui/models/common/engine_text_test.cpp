@@ -41,7 +41,7 @@ class EngineTextTest : public QObject {
         return text;
     }
     static base::Phrase members(std::uint64_t count) {
-        return base::countPhrase(count, "{0} member", "{0} members");
+        return base::counted(count, "{0} member", "{0} members");
     }
 
 private Q_SLOTS:

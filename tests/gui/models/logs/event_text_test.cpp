@@ -40,9 +40,10 @@ private Q_SLOTS:
         QCOMPARE(line(EventBuilder().after(50).suspected("web-1", "db-1", 5000)),
                  QStringLiteral("suspect / web-1 / Suspected by db-1; will be declared dead in 5.0 "
                                 "s unless refuted / gossip from db-1 / 2"));
-        QCOMPARE(line(EventBuilder().confirmed("web-1", "db-2", 2000)),
-                 QStringLiteral("confirm / web-1 / Suspicion confirmed by db-2 (confirmation 1); "
-                                "times out in 2.0 s / gossip from db-2 / 1"));
+        QCOMPARE(
+            line(EventBuilder().confirmed("web-1", "db-2", 2000)),
+            QStringLiteral("confirm / web-1 / Suspicion confirmed by db-2 (confirmations: 1); will "
+                           "be declared dead in 2.0 s unless refuted / gossip from db-2 / 1"));
         QCOMPARE(line(EventBuilder().refuted("web-1", 4)),
                  QStringLiteral(
                      "refute / web-1 / Refuted the suspicion with incarnation 4 / local node / 1"));

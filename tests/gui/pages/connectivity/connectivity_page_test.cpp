@@ -74,7 +74,7 @@ private Q_SLOTS:
         QCOMPARE(progress.text(), QStringLiteral("Measuring: 1 of 2 pairs"));
         addProbeResult(builder, "b", "a", Verdict::HelperUnresponsive);
         model.apply(builder.commandResult(3, /*ok=*/true, "done").take());
-        QCOMPARE(progress.text(), QStringLiteral("1 of 2 pairs, 1 could not be measured"));
+        QCOMPARE(progress.text(), QStringLiteral("1 of 2 pairs (1 could not be measured)"));
     }
 
     void selectsAnomalousLinkFirst() {

@@ -91,6 +91,16 @@ private Q_SLOTS:
         QCOMPARE(modeLabel(), QStringLiteral("OBSERVE"));
     }
 
+    void explainsTcpFallback() {
+        m_status->setStarting({}, false, AccessMode::Observe);
+        events::ConnectionState state;
+        state.mode = AccessMode::ObserveTcp;
+        state.isTcpFallback = true;
+        m_status->apply(EventBuilder().add(state).take());
+        QCOMPARE(modeLabel(), QStringLiteral("OBSERVE (TCP ONLY)"));
+        QVERIFY2(description().contains("No node responds over UDP"), qPrintable(description()));
+    }
+
     void describesTrafficWhileMeasuringLinks() {
         m_status->setStarting({}, false, AccessMode::ObserveTcp);
         const QString reads = description();
