@@ -76,7 +76,7 @@ public:
     bool empty() const { return !m_data; }
     std::string english() const;
 
-    /// Returns the translation key: the English template, or its plural form if there are two.
+    /// Returns the translation key: the plural template if there is one, otherwise the singular.
     const char* key() const;
     /// Returns the English template that matches count().
     const char* englishTemplate() const;

@@ -560,7 +560,7 @@
             <translation>{0} 不作响应就关闭所有 TCP 连接。可能是没有后端的代理服务器，或是其他服务。</translation>
         </message>
         <message>
-            <source>{0} and {1} advertise each other&apos;s address. {0} responds at {2}.</source>
+            <source>{0} and {1} advertise each other&apos;s addresses. {0} actually responds at {2}.</source>
             <translation>{0} 与 {1} 通告了对方的地址。在 {2} 响应的是 {0}。</translation>
         </message>
         <message>
@@ -1010,8 +1010,8 @@
             <translation>负载均衡器：{0} 转发至 {1}</translation>
         </message>
         <message>
-            <source>Connect to each node at its own address to be sure which node responds. This address is a load balancer or a DNS name for several hosts.</source>
-            <translation>请通过各节点自身的地址连接，以确定响应的是哪个节点。此地址是负载均衡器，或对应多台主机的 DNS 名称。</translation>
+            <source>Connect to each node directly. The given address is a load balancer or a DNS name for several hosts, so the responding node varies.</source>
+            <translation>请直接连接各个节点。给定的地址是负载均衡器或对应多台主机的 DNS 名称，因此响应的节点并不固定。</translation>
         </message>
         <message>
             <source>Duplicate node name: {0} at {1}</source>
@@ -1392,7 +1392,7 @@
             <translation>名称冲突：{0} 的新地址 {1} 被拒绝</translation>
         </message>
         <message>
-            <source>The name is still listed as dead at {0} by {1}</source>
+            <source>The name is still listed as dead (address {0}) by {1}</source>
             <translation>仍有 {1}将该名称列在 {0}，状态为失效</translation>
         </message>
         <message>

@@ -281,8 +281,8 @@ EndpointMessage describeConnectionClosed(const EndpointCheckResult& check) {
 EndpointMessage describeSwappedAddresses(const EndpointCheckResult& check) {
     const std::string nodeName = quoteUntrusted(poller::lookUpName(check).name);
     const std::string other = quoteUntrusted(check.namesAtAddress.front());
-    return {phrase("{0} and {1} advertise each other's address. {0} responds at {2}.", nodeName,
-                   other, formatAddress(check)),
+    return {phrase("{0} and {1} advertise each other's addresses. {0} actually responds at {2}.",
+                   nodeName, other, formatAddress(check)),
             phrase("Swap the advertise addresses of {0} and {1}.", nodeName, other),
             &firstResponse(check)};
 }

@@ -166,7 +166,7 @@ double symptomCost(CauseCode cause, SymptomKind symptom) {
     return share >= kCommonShare ? 0 : kWeight * std::log(kCommonShare / share);
 }
 
-bool canExplain(CauseCode cause, SymptomKind symptom) {
+bool canCauseSymptom(CauseCode cause, SymptomKind symptom) {
     return (findCauseModel(cause).symptomMask >> static_cast<std::uint32_t>(symptom) & 1u) != 0;
 }
 

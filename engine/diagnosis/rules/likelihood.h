@@ -16,7 +16,7 @@ inline constexpr std::uint32_t kTrainingRuns = 50;
 std::optional<double> likelihood(CauseCode cause, SymptomKind symptom);
 
 /// Returns true if `cause` can produce `symptom` on the nodes that it affects.
-bool canExplain(CauseCode cause, SymptomKind symptom);
+bool canCauseSymptom(CauseCode cause, SymptomKind symptom);
 
 /// Returns the cost of explaining `symptom` by `cause`, in addition to priorCost(). It is zero for
 /// a typical symptom and grows as the symptom gets rarer.

@@ -37,7 +37,7 @@ public:
                     return;
                 }
                 for (const std::size_t symptom : known->second) {
-                    if (canExplain(hypothesis.finding.cause, symptoms[symptom].kind)) {
+                    if (canCauseSymptom(hypothesis.finding.cause, symptoms[symptom].kind)) {
                         explains.push_back(symptom);
                     }
                 }

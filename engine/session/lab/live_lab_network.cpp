@@ -114,7 +114,7 @@ net::PacketDecision LiveNetwork::routePacket(base::Instant now, sim::HostId from
     sim::PacketDelivery passage;
     passage.lost = !m_network.canReach(from, to);
     if (!passage.lost) {
-        passage = sim::drawDelivery(m_network.link(from, to), m_random);
+        passage = sim::sampleDelivery(m_network.link(from, to), m_random);
     }
     m_listener.sent(kind, passage.lost);
     if (passage.lost) {

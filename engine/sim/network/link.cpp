@@ -18,7 +18,7 @@ bool drawChance(double probability, base::Random& random) {
     return probability > 0 && (probability >= 1 || random.nextDouble() < probability);
 }
 
-PacketDelivery drawDelivery(const Link& link, base::Random& random) {
+PacketDelivery sampleDelivery(const Link& link, base::Random& random) {
     PacketDelivery delivery;
     if (drawChance(link.loss, random)) {
         delivery.lost = true;

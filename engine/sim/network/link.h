@@ -35,6 +35,6 @@ struct PacketDelivery {
     /// Delay of the duplicate.
     base::Duration secondDelay{};
 };
-PacketDelivery drawDelivery(const Link& link, base::Random& random);
+PacketDelivery sampleDelivery(const Link& link, base::Random& random);
 
 }  // namespace swimscope::sim

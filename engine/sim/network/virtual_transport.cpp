@@ -51,7 +51,7 @@ void VirtualTransport::operator()(HostId from, io::SendDatagram& action) {
     }
     base::Random& random =
         isAttachedMachine(from) || isAttachedMachine(packet.to) ? m_attachedRandom : m_random;
-    const PacketDelivery delivery = drawDelivery(m_network.link(packet.from, packet.to), random);
+    const PacketDelivery delivery = sampleDelivery(m_network.link(packet.from, packet.to), random);
     if (delivery.lost) {
         return recordLoss(packet);
     }

@@ -1221,8 +1221,9 @@ TEST(Analyzer, ReportsNewHostRejectedUnderDeadNodesName) {
     EXPECT_EQ(scenario.text(CauseCode::DuplicateName),
               "Name conflict: w is rejected at its new address 10.9.0.6:7946")
         << scenario.dump();
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::DuplicateName),
-                                  "The name is still listed as dead at 10.9.0.5:7946 by 3 nodes"));
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::DuplicateName),
+                          "The name is still listed as dead (address 10.9.0.5:7946) by 3 nodes"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 

@@ -15,9 +15,9 @@ constexpr std::ptrdiff_t kManyBadLinks = 2;
 /// A node with this many false suspicions is reported even after they have been refuted.
 constexpr std::size_t kRepeatThreshold = 2;
 
-/// Returns true if the suspecting node or one of its targets is flapping, that is, has recovered
-/// more often than any other of these nodes. Flapping also causes false suspicions: the node
-/// suspects its peers while it is unreachable, and gossip spreads those suspicions afterward.
+/// Returns true if one node among the suspecter and its targets has recovered more often than the
+/// rest, which indicates flapping. A flapping node also causes false suspicions: it suspects its
+/// peers while it is unreachable, and gossip spreads those suspicions afterward.
 bool involvesFlappingNode(const ClusterSnapshot& snapshot, const FalseSuspecter& suspecter) {
     std::vector<std::int64_t> recoveries;
     const auto add = [&](const std::string& name) {

@@ -87,8 +87,8 @@ void reportSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory::
     FindingBuilder finding(CauseCode::LoadBalancer, Severity::Info, address);
     finding.text(phrase("Load balancer: {0} routes to {1}", address, formatList(names)))
         .evidence(phrase("Responses from this address alternate between these nodes"))
-        .advice(phrase("Connect to each node at its own address to be sure which node responds. "
-                       "This address is a load balancer or a DNS name for several hosts."));
+        .advice(phrase("Connect to each node directly. The given address is a load balancer or a "
+                       "DNS name for several hosts, so the responding node varies."));
     for (const std::string& name : names) {
         finding.culprit(name);
     }

@@ -254,7 +254,7 @@ bool detectReplacedHost(const ClusterSnapshot& snapshot, std::size_t member,
     finding
         .text(phrase("Name conflict: {0} is rejected at its new address {1}", name,
                      address.toString()))
-        .evidence(phrase("The name is still listed as dead at {0} by {1}", before,
+        .evidence(phrase("The name is still listed as dead (address {0}) by {1}", before,
                          formatObserverCount(reporters.size())))
         .advice(phrase("Wait about a minute for the peers to reap the old entry."))
         .culprit(name)

@@ -11,7 +11,7 @@ TEST(Link, PerfectLinkDeliversPacketOnce) {
     Link link;
     link.latency = Latency::constant(2ms);
     base::Random random(1);
-    const PacketDelivery delivery = drawDelivery(link, random);
+    const PacketDelivery delivery = sampleDelivery(link, random);
     EXPECT_FALSE(delivery.lost);
     EXPECT_FALSE(delivery.duplicated);
     EXPECT_EQ(delivery.delay, 2ms);
@@ -25,7 +25,7 @@ TEST(Link, LossAndDuplicationMatchProbabilities) {
     int lost = 0;
     int twice = 0;
     for (int i = 0; i < 10'000; ++i) {
-        const PacketDelivery delivery = drawDelivery(link, random);
+        const PacketDelivery delivery = sampleDelivery(link, random);
         lost += delivery.lost ? 1 : 0;
         twice += delivery.duplicated ? 1 : 0;
     }
@@ -41,7 +41,7 @@ TEST(Link, ReorderingDelaysPackets) {
     base::Random random(3);
     base::Duration longest{};
     for (int i = 0; i < 200; ++i) {
-        longest = std::max(longest, drawDelivery(link, random).delay);
+        longest = std::max(longest, sampleDelivery(link, random).delay);
     }
     EXPECT_GT(longest, 30ms);
     EXPECT_LE(longest, 51ms);
