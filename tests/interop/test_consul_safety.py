@@ -73,7 +73,7 @@ class ConsulSafetyTest(Case):
         local = SwimscopeNode("monitor", self.network.address(), [server.address], "auto", "lan")
         local.wait_event("connection", state="joined")
         for line in ("tag role=node", "tag role=node dc=dc2", "meta node"):
-            self.assertIn("without dc=dc1", local.try_command(line)["text"])
+            self.assertIn("unless it is also tagged dc=dc1", local.try_command(line)["text"])
         local.execute("tag role=node dc=dc1")
         wait_until(lambda: server.api("health/node/monitor"), "the catalog has the node")
 

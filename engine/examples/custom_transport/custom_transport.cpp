@@ -30,7 +30,7 @@ public:
     Host& operator=(const Host&) = delete;
 
     void join(const Host& seed) {
-        m_node.command(m_network.now(), 1, swim::Join{{seed.m_address.toString()}});
+        m_node.submitCommand(m_network.now(), 1, swim::Join{{seed.m_address.toString()}});
         m_network.flush(m_address);
     }
     const base::Endpoint& address() const { return m_address; }

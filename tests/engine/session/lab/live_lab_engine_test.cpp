@@ -20,7 +20,7 @@ TEST(LiveLabEngine, ReportsJoinAddress) {
     }));
     EXPECT_TRUE(lab.awaitReport([&](const events::EventRecord& report) {
         const auto* notice = std::get_if<events::SessionNotice>(&report.event);
-        return notice && notice->text.find("join at " + address) != std::string::npos;
+        return notice && notice->text.find("started at " + address) != std::string::npos;
     }));
 }
 

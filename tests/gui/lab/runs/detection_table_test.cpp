@@ -38,7 +38,7 @@ private Q_SLOTS:
         QCOMPARE(table.item(0, 4)->text(), QStringLiteral("0 of 3 vs. 9.00 s"));
     }
 
-    void restartedNodeShowsNever() {
+    void marksNodeRestartedBeforeDetection() {
         swimscope::gui::LabModel model;
         model.setFrame(test::labFrame(4));
         auto comparison = test::labComparison(0, 0);
@@ -49,7 +49,7 @@ private Q_SLOTS:
         comparison->baseline.detections = {kill};
         swimscope::gui::DetectionTable table;
         table.showDetections(model, *comparison);
-        QVERIFY(table.item(0, 4)->text().startsWith(QStringLiteral("never")));
+        QVERIFY(table.item(0, 4)->text().startsWith(QStringLiteral("restarted first")));
     }
 };
 

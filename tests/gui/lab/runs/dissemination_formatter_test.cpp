@@ -59,8 +59,8 @@ private Q_SLOTS:
         QVERIFY(DisseminationFormatter::formatProgress(*dissemination)
                     .contains(QStringLiteral("4 received a newer update")));
         dissemination->searchProgress = 0.25;
-        QVERIFY(DisseminationFormatter::formatProgress(*dissemination)
-                    .contains(QStringLiteral("25 %")));
+        QVERIFY(
+            DisseminationFormatter::formatProgress(*dissemination).contains(QStringLiteral("25%")));
         dissemination->notFound = true;
         QVERIFY(DisseminationFormatter::formatProgress(*dissemination)
                     .contains(QStringLiteral("branch")));

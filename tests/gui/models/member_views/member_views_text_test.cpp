@@ -17,8 +17,8 @@ private Q_SLOTS:
         ViewCellDetails details;
         details.observer = QStringLiteral("cache-4");
         details.node = QStringLiteral("edge-3");
-        QVERIFY(MemberViewsText::stateExplanation(details).contains(
-            "edge-3 is not in cache-4's member list"));
+        QVERIFY(
+            MemberViewsText::stateExplanation(details).contains("cache-4 does not list edge-3"));
         details.cell.listed = true;
         details.cell.state = poller::ReportedState::Dead;
         details.cell.incarnation = 2;

@@ -118,7 +118,7 @@ private Q_SLOTS:
         sendButton().click();
         QCOMPARE(first(sent).node, QString());
         QVERIFY(!first(sent).reliable);
-        QVERIFY2(text("deliveryHint").contains("do not relay"), qPrintable(text("deliveryHint")));
+        QVERIFY2(text("deliveryHint").contains("Not relayed"), qPrintable(text("deliveryHint")));
         QVERIFY(!m_composer->findChild<QComboBox*>("targetNode")->isEnabled());
     }
 
