@@ -7927,7 +7927,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>Join</source>
-            <translation>Join</translation>
+            <translation>加入</translation>
         </message>
         <message>
             <source>Joins the cluster as a node that can send messages. Swimscope appears in member lists, and other nodes probe it.</source>
