@@ -13,7 +13,7 @@ foreach(option help version)
     ENVIRONMENT "QT_QPA_PLATFORM=xcb;DISPLAY=" LABELS gui TIMEOUT 60)
 endforeach()
 
-add_test(NAME gui.window_without_screen COMMAND swimscope --peek 127.0.0.1)
+add_test(NAME gui.window_without_screen COMMAND swimscope --observe 127.0.0.1)
 set_tests_properties(gui.window_without_screen PROPERTIES
   PASS_REGULAR_EXPRESSION "Cannot open a display"
   ENVIRONMENT "QT_QPA_PLATFORM=xcb;DISPLAY=" LABELS gui TIMEOUT 60)
