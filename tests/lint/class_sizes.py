@@ -7,15 +7,114 @@ from source_tree import Violation
 
 MAX_METHODS = 30
 MAX_MEMBERS = 15
-# A larger class must justify its size with this phrase in its doc comment.
-REASON = re.compile(r"(?i)\bone class because\b")
+MAX_EXCEPTIONS = 47
+# The classes that may exceed the limits, as "layer::Class" or "gui::Class", each with its reason.
+# Keep the blank lines when removing an entry, so that concurrent removals merge cleanly.
+EXCEPTIONS = {
+    "apps::SerfProtocol": "Not split yet.",
 
-HEAD = re.compile(r"^[ \t]*(?:template\s*<[^;{}]*>\s*)?(?:class|struct)\s+([\w:]+)"
+    "cli::NodeProgram": "Not split yet.",
+
+    "cli::PollProgram": "Not split yet.",
+
+    "cli::PollPrinter": "Not split yet.",
+
+    "cluster::MemberThread": "Not split yet.",
+
+    "diagnosis::Analyzer::Impl": "Not split yet.",
+
+    "diagnosis::MemberStatus": "Not split yet.",
+
+    "diagnosis::ClusterSnapshot": "Not split yet.",
+
+    "diagnosis::MemberTracker": "Not split yet.",
+
+    "diagnosis::ViewMatrix": "Not split yet.",
+
+    "poller::MemberFetch": "Not split yet.",
+
+    "session::LiveCluster": "Not split yet.",
+
+    "session::LiveHost": "Not split yet.",
+
+    "session::ClusterMonitor": "Not split yet.",
+
+    "session::JoinController": "Not split yet.",
+
+    "session::LiveEngine": "Not split yet.",
+
+    "sim::Cluster": "Not split yet.",
+
+    "sim::Host": "Not split yet.",
+
+    "sim::IncidentRunner": "Not split yet.",
+
+    "sim::DisseminationTracker": "Not split yet.",
+
+    "sim::TraceCollector": "Not split yet.",
+
+    "swim::BroadcastQueue": "Not split yet.",
+
+    "swim::MemberTable": "Not split yet.",
+
+    "swim::Node": "Not split yet.",
+
+    "wire::StreamDecoder": "Not split yet.",
+
+    "gui::WindowMenus": "Not split yet.",
+
+    "gui::WindowWidgets": "Not split yet.",
+
+    "gui::SessionBridge": "Not split yet.",
+
+    "gui::LabPage": "Not split yet.",
+
+    "gui::LessonCard": "Not split yet.",
+
+    "gui::LabMap": "Not split yet.",
+
+    "gui::NodePanel": "Not split yet.",
+
+    "gui::CompareView": "Not split yet.",
+
+    "gui::SpaceTimeChart": "Not split yet.",
+
+    "gui::SpaceTimeView": "Not split yet.",
+
+    "gui::TimeBar": "Not split yet.",
+
+    "gui::ConnectivityModel": "Not split yet.",
+
+    "gui::EventLineBuilder": "Not split yet.",
+
+    "gui::MemberViewsModel": "Not split yet.",
+
+    "gui::NodeStore": "Not split yet.",
+
+    "gui::NodeTableModel": "Not split yet.",
+
+    "gui::SessionStatus": "Not split yet.",
+
+    "gui::ConnectivityPage": "Not split yet.",
+
+    "gui::FindingCard": "Not split yet.",
+
+    "gui::MessageComposer": "Not split yet.",
+
+    "gui::NodeDetailsView": "Not split yet.",
+
+    "gui::MatrixView": "Not split yet.",
+}
+TABLE_PATH = "tests/lint/class_sizes.py"
+
+HEAD = re.compile(r"^[ \t]*(?:template\s*<[^;{}]*>\s*)?(class|struct)\s+([\w:]+)"
                   r"(?:\s+final)?\s*(?::[^:;{}][^;{}]*)?\{", re.MULTILINE)
 # Declarations that may look like a method but are not.
 NO_METHOD = re.compile(r"^\s*(?:friend|using|typedef|static_assert|Q_[A-Z]+|enum|struct|class)\b")
 ACCESS = re.compile(r"\b(?:public|private|protected|Q_SIGNALS)\s*(?:Q_SLOTS)?\s*:(?!:)")
 MEMBER = re.compile(r"\bm_\w+\s*(?:\[\w*\]\s*)*(?:[={]|$)")
+# A data member of any name: a type and a name, after template arguments and initializers are removed.
+FIELD = re.compile(r"^\s*(?!static\b)[\w:]+[\w:\s*&]*[\s*&]\w+\s*(?:\[\w*\]\s*)*$")
 CALLS = re.compile(r"\boperator\s*\(\)\s*\(\)")
 ATTRIBUTE = re.compile(r"\[\[.*?\]\]")
 
@@ -26,7 +125,6 @@ class ClassSize:
     name: str
     methods: int
     members: int
-    has_reason: bool
 
     @property
     def large(self):
@@ -34,21 +132,33 @@ class ClassSize:
 
 
 def class_sizes(tree):
-    """A class has at most 30 methods and 15 data members, or its doc comment justifies more."""
+    """A class has at most 30 methods and 15 data members, unless it is listed in EXCEPTIONS."""
+    unused = set(EXCEPTIONS)
     for source in tree.engine() + tree.gui():
+        scope = "gui" if source.parts[0] == "gui" else source.layer
         for size in classes(source):
-            if size.large and not size.has_reason:
+            name = f"{scope}::{size.name}"
+            if size.large and name in unused:
+                unused.remove(name)
+            elif size.large:
                 yield Violation(source.path, size.line,
-                                f"{size.name} has {size.methods} methods and {size.members} members, "
-                                "and its doc comment gives no reason")
+                                f"{name} has {size.methods} methods and {size.members} members; "
+                                f"the limits are {MAX_METHODS} and {MAX_MEMBERS}")
+    for name in sorted(unused):
+        yield Violation(TABLE_PATH, 1, f"{name} needs no exception; remove it from EXCEPTIONS")
+    if len(EXCEPTIONS) > MAX_EXCEPTIONS:
+        yield Violation(TABLE_PATH, 1,
+                        f"EXCEPTIONS has {len(EXCEPTIONS)} entries; the limit is {MAX_EXCEPTIONS}")
 
 
 def classes(source):
-    """Yields the size of each class in `source`. Nested classes are counted separately."""
+    """Yields the size of each class in `source`. Nested classes are counted separately. The fields
+    of a plain struct are not counted, unless the struct is a private implementation (`A::Impl`)."""
     for match in HEAD.finditer(source.code):
+        keyword, name = match.groups()
         body = _body(source.code, match.end())
         line = source.code.count("\n", 0, match.end()) + 1
-        yield ClassSize(line, match[1], *_count(body), _has_reason(source.text, match.start()))
+        yield ClassSize(line, name, *_count(body, is_record=keyword == "struct" and "::" not in name))
 
 
 def _body(code, start):
@@ -69,7 +179,7 @@ def _body(code, start):
     return "".join(kept)
 
 
-def _count(body):
+def _count(body, is_record):
     """Returns (methods, members) of a result of _body(). All operator() overloads of a visitor
     count as one method."""
     body = ACCESS.sub(";", ATTRIBUTE.sub(" ", body))
@@ -79,16 +189,15 @@ def _count(body):
         statement = re.split(r"(?<=\))\s*(?:noexcept\s*)?:(?!:)", statement)[0]
         if MEMBER.search(statement):
             members += 1
+        elif _is_field(statement):
+            members += not is_record
         elif "()" in statement and not NO_METHOD.match(statement):
             visits += CALLS.search(statement) is not None
             methods += 1
     return methods - max(visits - 1, 0), members
 
 
-def _has_reason(text, start):
-    """Returns whether the comment directly above `start` justifies the class size."""
-    above = text[:start].rstrip("\n").split("\n")
-    comment = []
-    while above and above[-1].lstrip().startswith(("//", "/*", "*")):
-        comment.insert(0, above.pop().lstrip(" /*"))
-    return bool(REASON.search(" ".join(comment)))
+def _is_field(statement):
+    declaration = re.sub(r"<.*>", " ", re.split(r"[={]", statement)[0], flags=re.DOTALL)
+    return bool(FIELD.match(declaration)) and not NO_METHOD.match(statement) \
+        and "operator" not in declaration

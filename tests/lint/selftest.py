@@ -3,7 +3,9 @@
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
+import class_sizes
 import rules
 import terms
 import translations
@@ -131,8 +133,9 @@ class DeterminismRules(RuleTest):
                           "std::unordered_set<int> m;\nfor (int i : m) {}")
 
 
+@mock.patch.dict(class_sizes.EXCEPTIONS, clear=True)
 class ClassSizeRule(RuleTest):
-    """A class stays within the limits or justifies its size."""
+    """A class stays within the limits or is listed as an exception."""
 
     PATH = "engine/swim/a.h"
 
@@ -157,9 +160,36 @@ class ClassSizeRule(RuleTest):
     def test_a_class_at_its_limits_passes(self):
         self.assertPasses(rules.class_sizes, self.PATH, self.defined(methods=30, members=15))
 
-    def test_justified_large_class_passes(self):
-        top = "/// Terms. It is one\n/// class because its table is one table.\n"
-        self.assertPasses(rules.class_sizes, self.PATH, self.defined(members=16, top=top))
+    def test_a_comment_does_not_exempt_a_class(self):
+        top = "/// Kept as one class because its table is one table.\n"
+        self.assertViolates(rules.class_sizes, self.PATH, self.defined(members=16, top=top))
+
+    def test_an_exception_exempts_one_class_of_one_layer(self):
+        class_sizes.EXCEPTIONS["swim::A"] = "Reason."
+        large = self.defined(members=16)
+        self.assertEqual(self.found(rules.class_sizes, {self.PATH: large, "engine/sim/a.h": large}),
+                         ["engine/sim/a.h"])
+
+    def test_a_stale_exception_is_rejected(self):
+        class_sizes.EXCEPTIONS["swim::A"] = "Reason."
+        for text in ["", self.defined(members=15)]:
+            self.assertEqual(self.found(rules.class_sizes, {self.PATH: text}),
+                             [class_sizes.TABLE_PATH])
+
+    @mock.patch.object(class_sizes, "MAX_EXCEPTIONS", 0)
+    def test_too_many_exceptions_are_rejected(self):
+        class_sizes.EXCEPTIONS["swim::A"] = "Reason."
+        self.assertEqual(self.found(rules.class_sizes, {self.PATH: self.defined(members=16)}),
+                         [class_sizes.TABLE_PATH])
+
+    def test_members_without_the_prefix_count_except_in_a_plain_struct(self):
+        def unprefixed(head, members):
+            return self.defined(members=members).replace("m_", "").replace("class A", head)
+
+        for head in ["class A", "struct A::Impl"]:
+            self.assertViolates(rules.class_sizes, self.PATH, unprefixed(head, 16))
+            self.assertPasses(rules.class_sizes, self.PATH, unprefixed(head, 15))
+        self.assertPasses(rules.class_sizes, self.PATH, unprefixed("struct A", 40))
 
     def test_initializer_list_declares_no_members(self):
         made = "    A() : m_a(0), m_b{1} { f(); }\n"
