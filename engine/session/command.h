@@ -85,7 +85,7 @@ struct SetVerificationCommand {
     std::optional<bool> incoming = std::nullopt;
     std::optional<bool> outgoing = std::nullopt;
 };
-/// Commands that kill a demo or lab node without a graceful leave, or restart it with the same name
+/// Commands that kill a lab node without a graceful leave, or restart it with the same name
 /// and address.
 struct KillNodeCommand {
     std::string node;

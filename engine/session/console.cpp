@@ -334,9 +334,8 @@ constexpr std::array<CommandSpec, 25> kCommandSpecs{{
      "Show or set whether incoming and outgoing traffic must be encrypted. Turn both off while "
      "enabling encryption on a running cluster.",
      parseVerify},
-    {"kill", "kill NODE", "Stop a node of the demo cluster without a graceful leave.", parseKill,
-     true},
-    {"restart", "restart NODE", "Restart a killed node of the demo cluster.", parseRestart, true},
+    {"kill", "kill NODE", "Stop a lab node without a graceful leave.", parseKill, true},
+    {"restart", "restart NODE", "Restart a killed lab node.", parseRestart, true},
     {"acknowledge", "acknowledge [--undo] NODE",
      "Acknowledge a dead node. Its state and its finding do not change.", parseAcknowledge, true},
     {"locate", "locate",

@@ -109,6 +109,14 @@ public:
 /// supports them.
 base::Result<std::unique_ptr<Lab>> startLab(LabSettings settings, std::function<void()> onWake);
 
+/// Starts a live lab of `nodes` nodes on loopback and connects a live session to it, as to any
+/// other cluster. The lab uses the timing, keys, label and application of `settings` and replaces
+/// its seeds. The events are those of the live session. Lab commands, KillNodeCommand and
+/// RestartNodeCommand go to the lab. Blocks until the lab's nodes have joined each other, at most
+/// 5 s. Fails like startLab() and startLive(). Both engine threads call `onWake`.
+base::Result<std::unique_ptr<Lab>> startJoinedLab(std::size_t nodes, LiveSettings settings,
+                                                  std::function<void()> onWake);
+
 /// Checks the settings without starting a lab. Returns the same errors as startLab().
 base::Status validateLab(const LabSettings& settings);
 

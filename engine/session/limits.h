@@ -16,7 +16,6 @@ inline constexpr std::size_t kMaxKeyFile = 65536;
 inline constexpr std::size_t kMaxScriptFile = 16u << 20;
 /// Maximum length of user input that is quoted in an error message.
 inline constexpr std::size_t kMaxQuotedLength = 80;
-inline constexpr std::size_t kMaxDemoNodes = 200;
 /// If the event queue grows beyond this many events, periodic measurement events are merged or
 /// dropped.
 inline constexpr std::size_t kEventQueueCapacity = 65536;
@@ -159,6 +158,8 @@ inline constexpr std::size_t kMaxLabNodes = 10'000;
 /// Maximum number of nodes in a live lab. They share one thread, and each has its own sockets.
 inline constexpr std::size_t kMaxLiveNodes = 60;
 inline constexpr std::size_t kDefaultLiveNodes = 10;
+/// Maximum time that startJoinedLab() waits for the lab's nodes to join each other.
+inline constexpr base::Duration kLabFormTimeout = std::chrono::seconds(5);
 /// First port that a live lab tries on loopback. It avoids memberlist's default port and the
 /// ephemeral range. A lab that is open to a network starts at memberlist's default port instead,
 /// because joining nodes use that port when none is given.

@@ -125,9 +125,6 @@ struct LiveSettings {
     /// Optional callback that overrides the local node's options after the timing preset and the
     /// settings above are applied.
     std::function<void(swim::Options&)> tuneNode;
-    /// If nonzero, starts this many demo nodes on loopback inside this process and uses them as the
-    /// cluster.
-    std::size_t demoNodes = 0;
 };
 
 /// Starts a session with a real cluster on its own engine thread. Fails on invalid settings or a

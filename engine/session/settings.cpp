@@ -91,10 +91,6 @@ base::Status checkSeeds(SessionConfig& config) {
     if (!config.seedAddresses.empty()) {
         config.clusterIp = config.seedAddresses.front().first.ip;
     }
-    if (settings.demoNodes > kMaxDemoNodes) {
-        return base::Error{
-            base::phrase("The demo cluster supports at most {0} nodes", kMaxDemoNodes)};
-    }
     if (settings.protocolVersion < 1 || settings.protocolVersion > 5) {
         return base::Error{base::phrase("Invalid memberlist protocol version: expected 1 to 5")};
     }
@@ -123,10 +119,7 @@ base::Status checkAddresses(SessionConfig& config) {
     const bool isIpv6 = config.clusterIp && !config.clusterIp->isV4();
     const base::IpAddress anyAddress =
         isIpv6 ? *base::IpAddress::parse("::") : base::IpAddress::v4(0, 0, 0, 0);
-    // A demo runs on loopback and must not compete with a local agent for the default port.
-    const base::Endpoint defaultBind = settings.demoNodes > 0
-                                           ? base::Endpoint{base::IpAddress::v4(127, 0, 0, 1), 0}
-                                           : base::Endpoint{anyAddress, kDefaultPort};
+    const base::Endpoint defaultBind{anyAddress, kDefaultPort};
     base::Endpoint next = defaultBind;
     for (const std::string& text : base::splitAddresses({&settings.bind, 1})) {
         const auto bind = base::parseIpPort(text, next);

@@ -72,6 +72,14 @@ base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSe
     if (!mapped) {
         return base::Error{mapped.error()};
     }
+    if (settings.demoNodes > 0) {
+        auto lab = session::startJoinedLab(static_cast<std::size_t>(settings.demoNodes),
+                                           *std::move(mapped), ignoreWakeUp);
+        if (!lab) {
+            return base::Error{lab.error()};
+        }
+        return std::unique_ptr<session::Session>(*std::move(lab));
+    }
     return session::startLive(*std::move(mapped), ignoreWakeUp);
 }
 

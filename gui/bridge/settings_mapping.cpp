@@ -88,7 +88,6 @@ base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& set
     if (!settings.meta.isEmpty()) {
         mapped.meta = base::toBytes(toBytesView(settings.meta.toUtf8()));
     }
-    mapped.demoNodes = static_cast<std::size_t>(std::max(0, settings.demoNodes));
     mapped.seeds = collectSeeds(settings);
     mapped.allowMerge = settings.allowMerge;
     mapped.keys = collectKeys(settings);

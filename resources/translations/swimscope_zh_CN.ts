@@ -3108,18 +3108,6 @@
             <translation>未安装密钥，通信未加密。</translation>
         </message>
         <message>
-            <source>This session has no demo cluster</source>
-            <translation>当前会话没有演示集群</translation>
-        </message>
-        <message>
-            <source>Killed {0} without a graceful leave</source>
-            <translation>已终止 {0}（未正常离开）</translation>
-        </message>
-        <message>
-            <source>Restarted {0} at the same address</source>
-            <translation>已在原地址重启 {0}</translation>
-        </message>
-        <message>
             <source>Acknowledged that {0} is dead</source>
             <translation>已确认 {0} 失效</translation>
         </message>
@@ -3150,18 +3138,6 @@
             <translation>
                 <numerusform>已安装 {0} 个密钥，第一个为主密钥。</numerusform>
             </translation>
-        </message>
-        <message>
-            <source>Cannot start the demo cluster: {0}</source>
-            <translation>无法启动演示集群：{0}</translation>
-        </message>
-        <message>
-            <source>The demo cluster has no node named {0}</source>
-            <translation>演示集群中没有名为 {0} 的节点</translation>
-        </message>
-        <message>
-            <source>{0} is already running</source>
-            <translation>{0} 已在运行</translation>
         </message>
         <message>
             <source>Cannot join: this cluster uses only TCP, like Loki, Mimir, Tempo and Cortex, and its nodes do not accept UDP packets. Use Observe mode.</source>
@@ -3444,10 +3420,6 @@
         <message>
             <source>Observe mode requires the address of at least one node</source>
             <translation>“观察”模式需要至少一个节点的地址</translation>
-        </message>
-        <message>
-            <source>The demo cluster supports at most {0} nodes</source>
-            <translation>演示集群最多支持 {0} 个节点</translation>
         </message>
         <message>
             <source>Invalid memberlist protocol version: expected 1 to 5</source>
@@ -4678,6 +4650,10 @@
         <message>
             <source>user state is shorter than its declared length</source>
             <translation>用户状态短于其声明的长度</translation>
+        </message>
+        <message>
+            <source>Only lab nodes can be killed or restarted</source>
+            <translation>只能终止或重启实验室中的节点</translation>
         </message>
     </context>
     <context>

@@ -25,10 +25,6 @@ struct LiveClusterOptions {
     sim::ClusterOptions cluster;
     std::string app = "plain";
     base::IpAddress address = base::IpAddress::v4(127, 0, 0, 1);
-    /// Callbacks that provide each node's name and tags. The defaults match those of a simulation.
-    std::function<std::string(sim::HostId)> name = sim::defaultHostName;
-    std::function<apps::Tags(sim::HostId)> tags;
-    std::size_t maxNodes = kMaxLiveNodes;
 };
 
 /// Runs the nodes of a live lab on loopback sockets and tracks the external nodes (other programs)

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <array>
 #include <string>
 #include <utility>
 
@@ -9,6 +10,18 @@
 
 /// Implementation of the `HostControl` interface for a live lab.
 namespace swimscope::session {
+
+namespace {
+
+/// Returns tags with which the user can try the filter and the Tags column.
+apps::Tags makeSampleTags(sim::HostId id) {
+    constexpr std::array kRoles{"web", "db", "cache", "queue"};
+    constexpr std::array kZones{"north", "south", "west"};
+    const std::size_t index = sim::indexOf(id);
+    return {{"role", kRoles[index % kRoles.size()]}, {"zone", kZones[index % kZones.size()]}};
+}
+
+}  // namespace
 
 base::Status LiveCluster::checkSupported(const sim::Fault& fault) const {
     if (sim::needsSimulation(fault)) {
@@ -27,14 +40,14 @@ base::Status LiveCluster::checkSupported(const sim::Fault& fault) const {
 base::Result<sim::HostId> LiveCluster::addHost(const std::string& name, const std::string&) {
     const auto labNodes = std::count_if(m_peers.begin(), m_peers.end(),
                                         [](const Peer& peer) { return peer.host != nullptr; });
-    if (static_cast<std::size_t>(labNodes) >= m_options.maxNodes) {
+    if (static_cast<std::size_t>(labNodes) >= kMaxLiveNodes) {
         return base::Error{base::phrase(
-            "a live lab supports at most {0} nodes, excluding external nodes", m_options.maxNodes)};
+            "a live lab supports at most {0} nodes, excluding external nodes", kMaxLiveNodes)};
     }
     const auto id = static_cast<sim::HostId>(m_peers.size() + 1);
     LiveHostConfig plan;
-    plan.name = name.empty() ? m_options.name(id) : name;
-    plan.tags = m_options.tags ? m_options.tags(id) : apps::Tags();
+    plan.name = name.empty() ? sim::defaultHostName(id) : name;
+    plan.tags = makeSampleTags(id);
     plan.options = m_options.cluster.optionsFor(id);
     plan.secrets = m_options.cluster.security;
     plan.app = m_options.app;

@@ -55,10 +55,11 @@ void LiveHost::start() {
     options.bindPort = m_address.port;
     apps::AppOptions appOptions;
     appOptions.nodeName = m_config.name;
-    if (!m_config.meta.empty()) {
+    if (m_config.meta.empty()) {
+        appOptions.tags = m_config.tags;
+    } else {
         appOptions.meta = m_config.meta;
     }
-    appOptions.tags = m_config.tags;
     appOptions.retransmitMult = options.retransmitMult;
     appOptions.seed = randomSeed();
     m_process = std::make_unique<Process>(*this, std::move(options), std::move(appOptions),

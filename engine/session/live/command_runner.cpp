@@ -117,10 +117,8 @@ std::set<apps::Application> CommandRunner::findApplications(
             continue;
         }
         apps::MemberRole role = apps::describeMember(peer.identity->meta());
-        if (m_engine.m_demo && m_engine.m_demo->contains(name)) {
-            role.product = "Swimscope";
-        } else if (const auto* polled = m_engine.m_monitor->analyzer().status().find(name);
-                   polled != nullptr && role.product.empty()) {
+        if (const auto* polled = m_engine.m_monitor->analyzer().status().find(name);
+            polled != nullptr && role.product.empty()) {
             // An Alertmanager node has no metadata. It can be identified only by the application
             // state in its push/pull response.
             role = *polled->role();
@@ -386,22 +384,12 @@ void CommandRunner::listKeys() {
     }
 }
 
-void CommandRunner::operator()(const KillNodeCommand& kill) {
-    if (!m_engine.m_demo) {
-        reply(false, base::phrase("This session has no demo cluster"));
-        return;
-    }
-    reply(m_engine.m_demo->kill(kill.node),
-          base::phrase("Killed {0} without a graceful leave", kill.node));
+void CommandRunner::operator()(const KillNodeCommand&) {
+    reply(false, base::phrase("Only lab nodes can be killed or restarted"));
 }
 
-void CommandRunner::operator()(const RestartNodeCommand& restart) {
-    if (!m_engine.m_demo) {
-        reply(false, base::phrase("This session has no demo cluster"));
-        return;
-    }
-    reply(m_engine.m_demo->restart(restart.node),
-          base::phrase("Restarted {0} at the same address", restart.node));
+void CommandRunner::operator()(const RestartNodeCommand&) {
+    reply(false, base::phrase("Only lab nodes can be killed or restarted"));
 }
 
 void CommandRunner::operator()(const AcknowledgeCommand& command) {

@@ -70,25 +70,10 @@ base::Status LiveEngine::bind() {
             return status;
         }
     }
-    if (m_settings.settings.demoNodes > 0) {
-        if (base::Status status = createDemo(); !status) {
-            return status;
-        }
-    }
     m_monitor = std::make_unique<ClusterMonitor>(
         m_loop, m_settings,
         [this](events::SessionEvent event) { onMonitorEvent(std::move(event)); });
     return m_monitor->bind();
-}
-
-base::Status LiveEngine::createDemo() {
-    m_demo = std::make_unique<DemoCluster>(
-        m_loop, m_settings.settings, [this](const events::DemoNode& node) { reportEvent(node); });
-    base::Status status = m_demo->startNodes();
-    if (status) {
-        m_settings.settings.seeds.push_back(m_demo->seedAddress());
-    }
-    return status;
 }
 
 base::Status LiveEngine::createLocalNode() {
@@ -135,9 +120,6 @@ base::Status LiveEngine::createLocalNode() {
 }
 
 void LiveEngine::start() {
-    if (m_demo) {
-        m_demo->reportNodes();
-    }
     if (m_controller) {
         startLocalNode();
     } else {

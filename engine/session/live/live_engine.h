@@ -12,7 +12,6 @@
 #include "engine/session/event_deduplicator.h"
 #include "engine/session/live/clock_jump_detector.h"
 #include "engine/session/live/cluster_monitor.h"
-#include "engine/session/live/demo_cluster.h"
 #include "engine/session/live/join_controller.h"
 #include "engine/session/live/local_member_view.h"
 #include "engine/session/live/unacked_leave_store.h"
@@ -52,7 +51,6 @@ private:
     static constexpr swim::CommandId kFinalLeave = LocalNodeHost::kInternalIds + 3;
 
     base::Status createLocalNode();
-    base::Status createDemo();
     void startLocalNode();
     void warnAboutTags();
     /// Registers the local node with the monitor, so that its member list is analyzed along with
@@ -134,7 +132,6 @@ private:
     Sink m_sink;
     std::function<std::uint64_t()> m_dropped = [] { return std::uint64_t{0}; };
     std::unique_ptr<ClusterMonitor> m_monitor;
-    std::unique_ptr<DemoCluster> m_demo;
     std::unique_ptr<JoinController> m_controller;
     LocalMemberView m_localView;
     SessionHistory m_once;

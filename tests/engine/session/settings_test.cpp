@@ -28,9 +28,6 @@ TEST(Settings, FillsInDefaults) {
     EXPECT_TRUE(checked->settings.name.starts_with("swimscope-")) << checked->settings.name;
     EXPECT_EQ(checked->listen.front().toString(), "0.0.0.0:7946");
     EXPECT_FALSE(checked->advertise);
-    LiveSettings demo = joinSettings();
-    demo.demoNodes = 5;
-    EXPECT_EQ(checkSettings(demo)->listen.front().toString(), "127.0.0.1:0");
 }
 
 TEST(Settings, MapsToNodeOptions) {
@@ -194,9 +191,6 @@ TEST(Settings, RejectsInvalidAppNameSeedAndAddress) {
     EXPECT_EQ(validationError(settings), "Invalid bind address: \"nonsense\" is not an IP address");
     settings = joinSettings();
     settings.advertise = "0.0.0.0";
-    EXPECT_NE(validationError(settings), "");
-    settings = joinSettings();
-    settings.demoNodes = 100000;
     EXPECT_NE(validationError(settings), "");
 }
 

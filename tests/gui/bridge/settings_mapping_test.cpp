@@ -24,7 +24,6 @@ private Q_SLOTS:
         settings.app = "serf";
         settings.tags = {{"role", "scope"}, {"zone", "a"}};
         settings.meta = "héllo";
-        settings.demoNodes = 5;
         const auto mapped = toLiveSettings(settings);
         QVERIFY(bool(mapped));
         QCOMPARE(mapped->seeds, (std::vector<std::string>{"10.0.0.5:7946", "node/host:1"}));
@@ -39,7 +38,6 @@ private Q_SLOTS:
         QCOMPARE(mapped->app, std::string("serf"));
         QCOMPARE(mapped->tags, (swimscope::apps::Tags{{"role", "scope"}, {"zone", "a"}}));
         QCOMPARE(mapped->meta.value(), base::toBytes(std::string_view("h\xc3\xa9llo")));
-        QCOMPARE(mapped->demoNodes, std::size_t(5));
     }
 
     void mapsDefaults() {
@@ -47,7 +45,6 @@ private Q_SLOTS:
         QVERIFY(bool(mapped));
         QCOMPARE(mapped->timing, swim::Timing::Lan);
         QCOMPARE(mapped->app, std::string("auto"));
-        QCOMPARE(mapped->demoNodes, std::size_t(0));
         QVERIFY(mapped->seeds.empty() && mapped->keys.empty() && !mapped->meta);
     }
 
@@ -96,12 +93,6 @@ private Q_SLOTS:
         QCOMPARE(mapped.link.latency.high(), std::chrono::milliseconds(80));
         request.timing = "fast";
         QVERIFY(toLabSettings(request).error().find("fast") != std::string::npos);
-    }
-
-    void clampsNegativeDemoNodeCount() {
-        ConnectionSettings settings;
-        settings.demoNodes = -3;
-        QCOMPARE(toLiveSettings(settings)->demoNodes, std::size_t(0));
     }
 
     void errorNamesUnknownTiming() {

@@ -11,7 +11,7 @@
 #include <variant>
 #include <vector>
 
-#include "engine/session/session.h"
+#include "engine/session/lab.h"
 #include "tests/support/loopback_address.h"
 
 namespace swimscope::session {
@@ -20,16 +20,11 @@ namespace swimscope::session {
 class SessionHarness {
 public:
     explicit SessionHarness(LiveSettings settings) {
-        auto started = startLive(std::move(settings), [this] {
-            const std::lock_guard lock(m_mutex);
-            m_woken = true;
-            m_wake.notify_one();
-        });
-        if (started) {
-            m_session = *std::move(started);
-        } else {
-            error = started.error();
-        }
+        adopt(startLive(std::move(settings), makeWakeHandler()));
+    }
+    /// Starts a live lab with `labNodes` nodes and connects to it.
+    SessionHarness(std::size_t labNodes, LiveSettings settings) {
+        adopt(startJoinedLab(labNodes, std::move(settings), makeWakeHandler()));
     }
 
     Session& operator*() { return *m_session; }
@@ -115,6 +110,22 @@ public:
     std::deque<events::EventRecord> reports;
 
 private:
+    std::function<void()> makeWakeHandler() {
+        return [this] {
+            const std::lock_guard lock(m_mutex);
+            m_woken = true;
+            m_wake.notify_one();
+        };
+    }
+    template <typename Result>
+    void adopt(Result started) {
+        if (started) {
+            m_session = *std::move(started);
+        } else {
+            error = started.error();
+        }
+    }
+
     template <typename Event, typename Variant>
     static const Event* findNested(const Variant& variant) {
         return std::visit(

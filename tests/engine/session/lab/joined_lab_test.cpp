@@ -1,66 +1,62 @@
-#include "engine/session/live/demo_cluster.h"
-
 #include <gtest/gtest.h>
 
+#include "engine/apps/app_protocol.h"
 #include "tests/engine/session/live/session_harness.h"
 
 namespace swimscope::session {
 namespace {
 
-LiveSettings demoSettings(std::size_t nodes) {
+LiveSettings labMemberSettings() {
     LiveSettings settings = memberSettings("me");
     settings.bind.clear();
-    settings.demoNodes = nodes;
     return settings;
 }
 
-TEST(DemoCluster, StartsNodesThatLocalNodeJoins) {
-    SessionHarness session(demoSettings(3));
+TEST(JoinedLab, StartsNodesThatLocalNodeJoins) {
+    SessionHarness session(3, labMemberSettings());
     ASSERT_EQ(session.error, "");
-    for (const char* name : {"demo-1", "demo-2", "demo-3"}) {
+    for (const char* name : {"n-0001", "n-0002", "n-0003"}) {
         EXPECT_TRUE(session.awaitNode<swim::NodeJoined>(name)) << name;
-        EXPECT_TRUE(session.awaitEvent<events::DemoNode>(
-            [&](const events::DemoNode& node) { return node.name == name && node.running; }));
     }
     const auto* joined = session.awaitEvent<swim::NodeJoined>(
-        [](const swim::NodeJoined& event) { return event.member.name() == "demo-1"; });
+        [](const swim::NodeJoined& event) { return event.member.name() == "n-0001"; });
     EXPECT_TRUE(apps::readTags(joined->member.identity->meta()).contains("zone"));
 }
 
-TEST(DemoCluster, KilledNodeIsDetectedAndRestartsAtSameAddress) {
-    SessionHarness session(demoSettings(3));
+TEST(JoinedLab, KilledNodeIsDetectedAndRestartsAtSameAddress) {
+    SessionHarness session(3, labMemberSettings());
     const auto* before = session.awaitEvent<swim::NodeJoined>(
-        [](const swim::NodeJoined& event) { return event.member.name() == "demo-2"; });
+        [](const swim::NodeJoined& event) { return event.member.name() == "n-0002"; });
     ASSERT_TRUE(before);
     const base::Endpoint address = before->member.identity->address();
-    EXPECT_TRUE(session.awaitNode<swim::NodeJoined>("demo-3"));
-    EXPECT_TRUE(session.execute(KillNodeCommand{"demo-2"}).ok);
-    EXPECT_FALSE(session.execute(KillNodeCommand{"demo-2"}).ok);
-    EXPECT_TRUE(session.awaitNode<swim::NodeSuspected>("demo-2"));
-    EXPECT_TRUE(session.awaitNode<swim::NodeDied>("demo-2"));
+    EXPECT_TRUE(session.awaitNode<swim::NodeJoined>("n-0003"));
+    EXPECT_TRUE(session.execute(KillNodeCommand{"n-0002"}).ok);
+    EXPECT_FALSE(session.execute(KillNodeCommand{"n-0002"}).ok);
+    EXPECT_TRUE(session.awaitNode<swim::NodeSuspected>("n-0002"));
+    EXPECT_TRUE(session.awaitNode<swim::NodeDied>("n-0002"));
     session.clearEvents();
-    EXPECT_TRUE(session.execute(RestartNodeCommand{"demo-2"}).ok);
+    EXPECT_TRUE(session.execute(RestartNodeCommand{"n-0002"}).ok);
     const auto* after = session.awaitEvent<swim::NodeJoined>(
-        [](const swim::NodeJoined& event) { return event.member.name() == "demo-2"; });
+        [](const swim::NodeJoined& event) { return event.member.name() == "n-0002"; });
     ASSERT_TRUE(after);
     EXPECT_EQ(after->member.identity->address(), address);
-    EXPECT_FALSE(session.execute(RestartNodeCommand{"demo-2"}).ok);
-    EXPECT_FALSE(session.execute(KillNodeCommand{"demo-9"}).ok);
+    EXPECT_FALSE(session.execute(RestartNodeCommand{"n-0002"}).ok);
+    EXPECT_FALSE(session.execute(KillNodeCommand{"n-0009"}).ok);
 }
 
-TEST(DemoCluster, AcceptsExternalNodes) {
-    SessionHarness session(demoSettings(2));
+TEST(JoinedLab, AcceptsExternalNodes) {
+    SessionHarness session(2, labMemberSettings());
     const auto* started = session.awaitEvent<events::SessionStarted>();
     ASSERT_TRUE(started);
     LiveSettings outsider = memberSettings("outsider");
     outsider.seeds = {started->address.toString()};
     SessionHarness other(outsider);
-    EXPECT_TRUE(other.awaitNode<swim::NodeJoined>("demo-2"));
+    EXPECT_TRUE(other.awaitNode<swim::NodeJoined>("n-0002"));
     EXPECT_TRUE(session.awaitNode<swim::NodeJoined>("outsider"));
 }
 
-TEST(DemoCluster, StartsWithoutMergeFinding) {
-    SessionHarness session(demoSettings(12));
+TEST(JoinedLab, StartsWithoutMergeFinding) {
+    SessionHarness session(12, labMemberSettings());
     const auto* whole = session.awaitEvent<events::StatusUpdated>(
         [](const events::StatusUpdated& event) { return event.status->counts.alive == 13; });
     ASSERT_TRUE(whole);

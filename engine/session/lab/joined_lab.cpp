@@ -1,0 +1,99 @@
+#include <algorithm>
+#include <chrono>
+#include <thread>
+#include <utility>
+
+#include "engine/session/lab.h"
+#include "engine/session/limits.h"
+#include "engine/session/settings.h"
+
+namespace swimscope::session {
+
+namespace {
+
+/// Added to the IDs of the lab's commands, because both sessions number their commands from 1.
+constexpr swim::CommandId kLabCommandOffset = swim::CommandId{1} << 48;
+
+/// Presents a live lab and the live session that is connected to it as one session.
+class JoinedLab final : public Lab {
+public:
+    JoinedLab(std::unique_ptr<Lab> lab, std::unique_ptr<Session> session)
+        : m_lab(std::move(lab)), m_session(std::move(session)) {}
+
+    swim::CommandId submit(SessionCommand command) override {
+        const bool isForLab = std::holds_alternative<KillNodeCommand>(command) ||
+                              std::holds_alternative<RestartNodeCommand>(command);
+        return isForLab ? kLabCommandOffset + m_lab->submit(std::move(command))
+                        : m_session->submit(std::move(command));
+    }
+
+    bool takeEvents(events::EventBatch& batch) override {
+        m_session->takeEvents(batch);
+        appendLabResults(batch.records);
+        return !batch.records.empty();
+    }
+
+    swim::CommandId submitLabCommand(LabCommand command) override {
+        return kLabCommandOffset + m_lab->submitLabCommand(std::move(command));
+    }
+    std::shared_ptr<const LabFrame> frame() const override { return m_lab->frame(); }
+
+private:
+    /// Discards the lab's other events, because the live session reports the same cluster.
+    void appendLabResults(std::vector<events::EventRecord>& records) {
+        events::EventBatch batch;
+        m_lab->takeEvents(batch);
+        for (events::EventRecord& record : batch.records) {
+            auto* event = std::get_if<swim::Event>(&record.event);
+            if (auto* result = std::get_if<swim::CommandResult>(event)) {
+                result->id += kLabCommandOffset;
+                records.push_back(std::move(record));
+            }
+        }
+    }
+
+    /// Declared first, so that the lab is still running when the local node leaves.
+    std::unique_ptr<Lab> m_lab;
+    std::unique_ptr<Session> m_session;
+};
+
+/// Blocks until the first node lists all nodes, or for kLabFormTimeout. If nodes joined after the
+/// first poll, the diagnosis would report a merge of two clusters.
+void waitUntilFormed(const Lab& lab) {
+    const auto deadline = std::chrono::steady_clock::now() + kLabFormTimeout;
+    const auto isListed = [](const LabNode& node) { return node.reportedState.has_value(); };
+    while (!std::ranges::all_of(lab.frame()->nodes, isListed) &&
+           std::chrono::steady_clock::now() < deadline) {
+        std::this_thread::sleep_for(kFrameInterval);
+    }
+}
+
+}  // namespace
+
+base::Result<std::unique_ptr<Lab>> startJoinedLab(std::size_t nodes, LiveSettings settings,
+                                                  std::function<void()> onWake) {
+    LabSettings labSettings;
+    labSettings.live = true;
+    labSettings.nodes = nodes;
+    labSettings.timing = settings.timing;
+    labSettings.keys = settings.keys;
+    labSettings.label = settings.label;
+    labSettings.app = effectiveApp(settings);
+    auto lab = startLab(std::move(labSettings), onWake);
+    if (!lab) {
+        return lab;
+    }
+    waitUntilFormed(**lab);
+    settings.seeds = {(*lab)->frame()->joinInfo->address.toString()};
+    if (settings.bind.empty()) {
+        // The default port may belong to an agent on this host.
+        settings.bind = "127.0.0.1:0";
+    }
+    auto session = startLive(std::move(settings), std::move(onWake));
+    if (!session) {
+        return base::Error{session.error()};
+    }
+    return std::unique_ptr<Lab>(std::make_unique<JoinedLab>(*std::move(lab), *std::move(session)));
+}
+
+}  // namespace swimscope::session
