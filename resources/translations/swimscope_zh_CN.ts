@@ -11897,8 +11897,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>已从所有成员表中清除（时间：%1）。</translation>
         </message>
         <message>
-            <source>Reaped from all member lists as of %1, but &apos;serf members&apos; still lists the node as %2.</source>
-            <translation>已从所有成员表中清除（时间：%1），但“serf members”仍将该节点列为 %2。</translation>
+            <source>Reaped from all member lists as of %1, but the agents still report the node as %2.</source>
+            <translation>已从所有成员表中清除（时间：%1），但 agent 仍将该节点报告为 %2。</translation>
         </message>
     </context>
     <context>

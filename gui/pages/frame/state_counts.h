@@ -29,7 +29,7 @@ protected:
 private:
     /// Returns the states whose counts are displayed.
     std::vector<MemberState> visibleStates() const;
-    /// Returns a text such as "as of 10:42" while the connection is lost, and an empty string
+    /// Returns a text such as "as of 10:42:05" while the connection is lost, and an empty string
     /// otherwise.
     QString staleSinceText() const;
     void refresh();

@@ -122,7 +122,7 @@ QString nodeStatusText(const NodeRecord& record, qint64 now) {
         : record.memberStatus->serfStatus().empty()
             ? NodeStatusText::tr("Reaped from all member lists as of %1.").arg(since())
             : NodeStatusText::tr(
-                  "Reaped from all member lists as of %1, but 'serf members' still lists the node "
+                  "Reaped from all member lists as of %1, but the agents still report the node "
                   "as %2.")
                   .arg(since(),
                        TextFormat::escapeForDisplay(std::string(record.memberStatus->serfStatus()))
