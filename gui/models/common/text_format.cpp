@@ -114,8 +114,7 @@ QString TextFormat::dayPrefix(qint64 millisecondsSinceEpoch) {
 }
 
 QString TextFormat::shortTime(qint64 millisecondsSinceEpoch) {
-    const QTime time = QDateTime::fromMSecsSinceEpoch(millisecondsSinceEpoch).time();
-    return dayPrefix(millisecondsSinceEpoch) + time.toString(QStringLiteral("HH:mm"));
+    return dayPrefix(millisecondsSinceEpoch) + timeOfDay(millisecondsSinceEpoch);
 }
 
 QString TextFormat::startTime(qint64 millisecondsSinceEpoch, bool isStartTimeEstimated) {

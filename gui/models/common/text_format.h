@@ -41,11 +41,11 @@ public:
     /// Returns the prefix for a time of day: empty for today, the weekday ("Thu ") within the last
     /// week, otherwise the date.
     static QString dayPrefix(qint64 millisecondsSinceEpoch);
-    /// Formats a time as "03:12" for today or "Thu 03:12" for another day.
+    /// Formats a time as "03:12:05" for today or "Thu 03:12:05" for another day.
     static QString shortTime(qint64 millisecondsSinceEpoch);
 
     /// Returns shortTime(). If `isStartTimeEstimated` is true, the actual start may be earlier, so
-    /// the text has the form "before 03:12".
+    /// the text has the form "before 03:12:05".
     static QString startTime(qint64 millisecondsSinceEpoch, bool isStartTimeEstimated);
     /// Returns duration(). If `isStartTimeEstimated` is true, the actual start may be earlier, so
     /// the text has the form "more than 3 min 08 s".

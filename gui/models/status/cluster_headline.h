@@ -41,8 +41,8 @@ public:
     QString text() const;
     /// Marks the session as ended. The headline then describes the last known status.
     void markEnded() { m_ended = true; }
-    /// Returns "since 03:12", or "as of 10:42" if the connection is lost or the session has ended.
-    /// Empty if no time is known.
+    /// Returns "since 03:12:05", or "as of 10:42:05" if the connection is lost or the session has
+    /// ended. Empty if no time is known.
     QString timeText() const;
     /// Returns a short form for the window title, such as "2 dead". Empty if there is no problem.
     QString shortText() const;

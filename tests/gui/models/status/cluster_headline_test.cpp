@@ -38,7 +38,7 @@ private Q_SLOTS:
             StatusBuilder().headline(Severity::Warning, base::phrase("one node is down"),
                                      base::Instant(std::chrono::minutes(5))));
         QCOMPARE(headline.text(), QStringLiteral("One node is down"));
-        QCOMPARE(headline.timeText(), QStringLiteral("since 12:05"));
+        QCOMPARE(headline.timeText(), QStringLiteral("since 12:05:00"));
         QVERIFY(headline.level() == Level::Warning);
     }
 
@@ -46,14 +46,14 @@ private Q_SLOTS:
         auto headline = makeHeadline(StatusBuilder().healthy());
         QCOMPARE(headline.timeText(), QString());
         headline.markEnded();
-        QCOMPARE(headline.timeText(), QStringLiteral("as of 12:00"));
+        QCOMPARE(headline.timeText(), QStringLiteral("as of 12:00:00"));
     }
 
     void isNotHealthyWhileConnectionIsLost() {
         const auto headline = makeHeadline(
             StatusBuilder().healthy().connectionLost(base::Instant(-std::chrono::minutes(78))));
         QVERIFY(headline.level() != Level::Healthy);
-        QCOMPARE(headline.timeText(), QStringLiteral("as of 10:42"));
+        QCOMPARE(headline.timeText(), QStringLiteral("as of 10:42:00"));
         QCOMPARE(headline.shortText(), QStringLiteral("connection lost"));
     }
 
