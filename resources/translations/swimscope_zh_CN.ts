@@ -4655,6 +4655,14 @@
             <source>Only lab nodes can be killed or restarted</source>
             <translation>只能终止或重启实验室中的节点</translation>
         </message>
+        <message>
+            <source>Cannot open log file {0}: {1}</source>
+            <translation>无法打开日志文件 {0}：{1}</translation>
+        </message>
+        <message>
+            <source>not a regular file</source>
+            <translation>不是普通文件</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

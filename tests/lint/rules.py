@@ -20,8 +20,9 @@ LAYERS = {
     "events": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis"},
     "net": {"base", "io"},
     "sim": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis", "events"},
+    "logging": {"base"},
     "session": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis",
-                "events", "net", "sim"},
+                "events", "net", "sim", "logging"},
 }
 LAYERS["cli"] = LAYERS["session"] | {"session"}
 LAYERS["cluster"] = {"base", "wire", "io", "swim", "net"}
@@ -54,9 +55,10 @@ LIBRARIES = {
     r"(zlib|zconf)\.h": {"wire"},
     r"google/protobuf/|.*\.pb\.h$": {"apps"},
     r"CLI/": {"cli"},
+    r"(spdlog|fmt)/": {"logging"},
 }
 
-THREADED_LAYERS = {"session", "cli", "cluster", "examples"}
+THREADED_LAYERS = {"logging", "session", "cli", "cluster", "examples"}
 THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore",
                   "latch", "barrier", "stop_token"}
 THREAD_EXCEPTIONS = re.compile(r"engine/(events/event_queue|net/loop)\.(h|cpp)$")
