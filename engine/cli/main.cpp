@@ -54,18 +54,6 @@ std::optional<std::string> readKeysFromEnvironment() {
     return keys == nullptr ? std::nullopt : std::optional<std::string>(keys);
 }
 
-/// Returns the directory that stores a record of each local node that left a cluster without
-/// confirmation from any peer. The directory is next to the GUI's settings file and is shared with
-/// the GUI.
-std::string unackedLeaveDir() {
-    const char* const settings = std::getenv("XDG_CONFIG_HOME");
-    const char* const home = std::getenv("HOME");
-    const std::string folder = settings != nullptr && *settings == '/' ? std::string(settings)
-                               : home != nullptr && *home == '/' ? std::string(home) + "/.config"
-                                                                 : std::string();
-    return folder.empty() ? folder : folder + "/swimscope/pending-leaves";
-}
-
 /// Prints the help, version or error text from a parser and returns its exit code.
 template <typename Parsed>
 int printParseResult(const Parsed& parsed) {
@@ -116,9 +104,6 @@ template <cli::PollSubcommand kSubcommand>
 int runPollSubcommand(Arguments arguments) {
     auto parsed =
         cli::parsePollOptions(kSubcommand, std::move(arguments), readKeysFromEnvironment());
-    if (parsed.options) {
-        parsed.options->settings.unackedLeaveDir = unackedLeaveDir();
-    }
     // Exit with 3 if a system call fails. Exit code 1 would mean that the cluster was polled and
     // has findings.
     constexpr int kExitUnreachable = 3;
@@ -143,9 +128,6 @@ int runNodeCommand(Arguments arguments) {
     mallopt(M_TRIM_THRESHOLD, kLargeBlock);
 #endif
     auto parsed = cli::parseNodeOptions(std::move(arguments), readKeysFromEnvironment());
-    if (parsed.options) {
-        parsed.options->settings.unackedLeaveDir = unackedLeaveDir();
-    }
     return parsed.options
                ? runCatchingSystemErrors(EXIT_FAILURE,
                                          [&] { return cli::runNode(*parsed.options, makeStdio()); })

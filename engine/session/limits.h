@@ -88,9 +88,6 @@ inline constexpr base::Duration kReverseProbeInterval = std::chrono::seconds(1);
 /// Maximum number of last known live peers. They serve as additional seeds when the local node is
 /// alone.
 inline constexpr std::size_t kMaxLastKnownPeers = 16;
-/// Maximum number of leaves that no peer acknowledged and that are stored on disk, so that a later
-/// start can repeat them.
-inline constexpr std::size_t kMaxUnackedLeaves = 64;
 /// Assumed maximum number of nodes on one host. If the local node has more live peers than this,
 /// some must be remote, so their addresses need not be checked.
 inline constexpr std::size_t kMaxColocatedNodes = 8;

@@ -58,10 +58,6 @@ struct LiveSettings {
     /// File that stores the members' names, addresses and last verdicts across restarts. It never
     /// contains keys or payloads and is created if missing. Empty disables it.
     std::string stateFile;
-    /// Directory that records leaves that were not acknowledged, so that a later start can repeat
-    /// them. All clusters share the directory, as do the GUI and the CLI. It is created on first
-    /// use. An empty path disables the records.
-    std::string unackedLeaveDir;
 
     /// Interval between poll rounds. Zero runs a single round.
     base::Duration pollInterval = std::chrono::seconds(5);

@@ -51,7 +51,6 @@ QString ConnectionDoctor::checkSeeds(const ConnectionSettings& settings) {
     }
     // The state files belong to the main session, so the check must not write them.
     liveSettings.stateFile.clear();
-    liveSettings.unackedLeaveDir.clear();
     liveSettings.autoStart = false;
     if (liveSettings.seeds.size() > kMaxCheckedSeeds) {
         liveSettings.seeds.resize(kMaxCheckedSeeds);

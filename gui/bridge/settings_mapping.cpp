@@ -93,7 +93,6 @@ base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& set
     mapped.keys = collectKeys(settings);
     mapped.pollInterval = kPollInterval;
     mapped.stateFile = settings.stateFile.toStdString();
-    mapped.unackedLeaveDir = settings.pendingLeaveDir.toStdString();
     mapped.allowServerTags = settings.allowServerTags;
     for (auto tag = settings.tags.begin(); tag != settings.tags.end(); ++tag) {
         mapped.tags.emplace(tag.key().toStdString(), tag.value().toStdString());

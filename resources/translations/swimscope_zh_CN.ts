@@ -3192,10 +3192,6 @@
             <translation>未收到任何节点的消息。正在重启本地节点，以免其重新加入时传播错误的怀疑。</translation>
         </message>
         <message>
-            <source>The local node previously ran at {0}, and its leave message was not acknowledged. Resending the message before joining.</source>
-            <translation>本地节点此前在 {0} 运行，其离开消息未得到确认。将在加入前重新发送该消息。</translation>
-        </message>
-        <message>
             <source>This host&apos;s address changed from {0} to {1}. Leaving with the old address and rejoining with the new one.</source>
             <translation>本机地址已从 {0} 变为 {1}。正在以旧地址离开，并以新地址重新加入。</translation>
         </message>
@@ -3324,10 +3320,6 @@
         <message>
             <source>Name conflict: the agent at {1} also uses the name {0}. The local node is rejoining as {2}. Check that agent: if it has stopped gossiping, restart it about a minute after {0} is listed as failed.</source>
             <translation>名称冲突：位于 {1} 的 agent 也在使用名称 {0}。本地节点将以 {2} 的名称重新加入。请检查该 agent：如果它已停止 Gossip，请在 {0} 被列为失效约一分钟后将其重启。</translation>
-        </message>
-        <message>
-            <source>Peers did not receive the leave message and still list the local node. Rejoining briefly to resend it.</source>
-            <translation>其他节点未收到离开消息，仍列有本地节点。正在短暂重新加入以重发该消息。</translation>
         </message>
         <message>
             <source>The local node stopped, and Swimscope switched to Observe mode: {0}</source>

@@ -127,7 +127,7 @@ class LaptopTest(Case):
         for agent in agents:
             self.network.rules(agent.address.split(":")[0])
 
-    def test_unacknowledged_leave_is_repeated(self):
+    def test_unacknowledged_leave_is_reported(self):
         agents, laptop, home = self.joined()
         self.isolate(agents, home)
         since = laptop.mark()
@@ -136,35 +136,16 @@ class LaptopTest(Case):
                     "No peer acknowledged the leave" in e["text"], "the failed leave", since=since)
         self.wait_state(laptop, "observing", since)
         agents[0].wait_status("laptop", "failed")
-        since = laptop.mark()
-        self.heal(agents)
-        wait_left(agents, "laptop")
-        self.wait_state(laptop, "observing", since)
 
-    def exit_without_leave(self, disconnect):
-        """Exits the laptop without a delivered leave. Returns the agents and the laptop's
-        address."""
+    def test_stale_self_entry_is_reported(self):
         agents, laptop, home = self.joined()
-        self.assertFalse(self.pending_leaves())
-        disconnect(agents, laptop, home)
+        since = laptop.mark()
+        self.network.unplug(home)
+        laptop.write_line("mode observe-tcp")
+        self.wait_state(laptop, "observing", since)
         laptop.signal(signal.SIGTERM)
         laptop.wait_exit()
         agents[0].wait_status("laptop", "failed")
-        self.assertEqual(len(self.pending_leaves()), 1)
-        return agents, home
-
-    def pending_leaves(self):
-        folder = os.path.join(self.scratch, "swimscope", "pending-leaves")
-        return os.listdir(folder) if os.path.exists(folder) else []
-
-    def test_stale_self_entry_is_reported(self):
-        def disconnect(_, laptop, home):
-            since = laptop.mark()
-            self.network.unplug(home)
-            laptop.write_line("mode observe-tcp")
-            self.wait_state(laptop, "observing", since)
-
-        agents, home = self.exit_without_leave(disconnect)
         self.network.plug(home, home)
 
         def is_reaped():
@@ -180,23 +161,6 @@ class LaptopTest(Case):
         laptop.signal(signal.SIGTERM)
         left_agent = wait_left(agents, "laptop")
         self.assertFalse(CliRun("members", left_agent.address, home=home).of("finding"))
-        self.assertFalse(self.pending_leaves())
-
-    def test_pending_leave_is_sent_before_rejoining(self):
-        def disconnect(_, laptop, home):
-            since = laptop.mark()
-            self.network.unplug(home)
-            # By then the node has discarded its member list.
-            laptop.wait_event("started", since=since)
-
-        agents, home = self.exit_without_leave(disconnect)
-        self.network.plug(home, "10.98.0.15")
-        laptop = self.start("laptop", home, agents[0].address)
-        self.wait_leave_event(agents)
-        self.wait_state(laptop, "joined", since=0)
-        wait_until(lambda: agents[0].members()["laptop"]["addr"].startswith("10.98.0.15:"),
-                   "the new address")
-        wait_until(lambda: not self.pending_leaves(), "no leave is pending")
 
     def test_two_isolated_nodes_on_one_host_both_report_isolation(self):
         agents, laptop, home = self.joined()

@@ -171,12 +171,6 @@ void JoinController::handleView(const poller::MemberView& view) {
         m_listedAddress = entry->identity->address();
         elsewhere = false;
     }
-    if (!m_joinStarted && entry && m_hooks.hasUnackedLeave &&
-        m_hooks.hasUnackedLeave(entry->identity->address()) &&
-        (entry->state == poller::ReportedState::Suspect ||
-         entry->state == poller::ReportedState::Dead)) {
-        m_staleEntry = entry->identity->address();
-    }
     if (m_pendingJoin && !m_pendingJoin->allowsMerge && isForeignCluster(view)) {
         return failPendingJoin(
             base::phrase("{0} belongs to a different cluster, and joining it would merge the two "
@@ -341,15 +335,7 @@ void JoinController::join() {
     if (!m_joinStarted && (m_nameCheck.isBlockingJoin() || checkMergeRisk())) {
         return;
     }
-    if (!std::exchange(m_joinStarted, true) && m_staleEntry) {
-        if (*m_staleEntry != m_address.address) {
-            return rejoinAtPreviousAddress();
-        }
-        // An earlier local node exited without an acknowledged leave, and peers list it as failed.
-        // It had the same address as the new node, so the join replaces that entry and the leave
-        // does not have to be repeated.
-        m_staleEntry.reset();
-    }
+    m_joinStarted = true;
     std::vector<std::string> all = m_seeds;
     for (const std::string& known : m_lastKnownPeers) {
         if (std::find(all.begin(), all.end(), known) == all.end()) {
@@ -543,7 +529,6 @@ void JoinController::onNodeEvent(base::Instant now, apps::AppNode::AnyEvent even
     if (result && result->id == kMoveLeave) {
         if (result->final) {
             m_addressChangePhase = AddressChangePhase::None;
-            m_staleEntry.reset();
             restartNode(m_settings.listen);
         }
         return;
@@ -985,17 +970,6 @@ void JoinController::pingNameOwner() {
     }
 }
 
-void JoinController::rejoinAtPreviousAddress() {
-    m_addressChangePhase = AddressChangePhase::Rejoining;
-    m_addressChangeStart = m_loop.now();
-    m_address.address = *m_staleEntry;
-    reportNotice(SessionNotice::Severity::Info,
-                 base::phrase("The local node previously ran at {0}, and its leave message was not "
-                              "acknowledged. Resending the message before joining.",
-                              m_staleEntry->toString()));
-    restartNode(m_settings.listen);
-}
-
 /// After this host's address changes, the node rejoins under its old address only to leave
 /// gracefully and free its name. This function sends that leave as soon as the rejoin has
 /// completed. Any delay would let the peers suspect the node again, because their probes to the old
@@ -1010,9 +984,6 @@ void JoinController::leaveIfRejoined(bool hasLivePeers) {
 }
 
 void JoinController::handleAddressChange(bool hasLivePeers) {
-    if (m_addressChangePhase != AddressChangePhase::None && m_staleEntry) {
-        return leaveIfRejoined(hasLivePeers);
-    }
     if (m_settings.advertise || !m_bound.ip.isUnspecified() ||
         isLocalAddress(interfaceAddresses(), m_address.address.ip)) {
         m_addressChangePhase = m_addressChangePhase == AddressChangePhase::Rejoining

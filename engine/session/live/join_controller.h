@@ -57,9 +57,6 @@ public:
         std::function<void(const base::Endpoint&)> onNameTaken;
         /// Returns true if a node with this name has ever been seen in the cluster.
         std::function<bool(const std::string&)> isKnown = {};
-        /// Returns true if an earlier local node with the same name ran at this address and no peer
-        /// acknowledged its leave.
-        std::function<bool(const base::Endpoint&)> hasUnackedLeave = {};
         /// Asks the Serf agent at `agent` for its record of the member that has the local node's
         /// name, to find out whether that member was an earlier Swimscope node. The response is
         /// passed to handleNameLookup().
@@ -100,11 +97,6 @@ public:
     /// Returns true if the node has not joined because members respond over TCP but their UDP pings
     /// do not reach this host. Peers would constantly suspect such a node.
     bool isUnreachableOverUdp() const { return m_inbound == InboundCheck::Unreachable; }
-    /// Returns true if the node has left or is leaving and no peer on another host has acknowledged
-    /// the leave.
-    bool isLeaveUnacked() const {
-        return m_left ? m_leaveUnacked : isLeaving() && !m_leaveAcked && !isAwaitingAdmission();
-    }
     /// Returns the name of the cluster's user state format, as given by apps::userStateName(), or
     /// "plain". Returns an empty string before the first poll.
     std::string_view userStateFormat() const { return m_detectedApp; }
@@ -207,10 +199,6 @@ private:
     void handleAddressChange(bool hasLivePeers);
     /// Leaves the cluster and restarts the local node afterward.
     void leaveAndRejoin();
-    /// Restarts the node under the address of an earlier local node whose leave never reached the
-    /// peers, so that they still list it as failed. The node can then send the missing leave for
-    /// that entry.
-    void rejoinAtPreviousAddress();
     /// During an address change, leaves under the old address once peers have seen the node alive
     /// there. The leave frees the name for the new address.
     void leaveIfRejoined(bool hasLivePeers);
@@ -236,9 +224,6 @@ private:
     /// host. Peers reject a new address for a name as long as the old address responds. The node
     /// therefore advertises this address for as long as the host has it.
     std::optional<base::Endpoint> m_listedAddress;
-    /// Address of an earlier local node that peers still list as failed because its leave never
-    /// reached them. Cleared once the node has rejoined under that address and left again.
-    std::optional<base::Endpoint> m_staleEntry;
     SetupWarningDetector m_warnings{{}};
     std::unique_ptr<LocalNodeHost> m_host;
     std::vector<std::string> m_seeds;

@@ -46,11 +46,6 @@ public:
     void setLocalAddresses(const std::vector<base::IpAddress>& addresses) {
         m_analyzer.addLocalAddresses(addresses);
     }
-    /// Passes the analyzer the stored records of earlier local nodes whose leave no peer
-    /// acknowledged. Call this after start().
-    void setUnackedLeaves(std::vector<diagnosis::UnconfirmedLeave> nodes) {
-        m_analyzer.setUnconfirmedLeaves(std::move(nodes));
-    }
     /// Marks a dead member as acknowledged by the user, or clears that mark; see
     /// Analyzer::acknowledge(). Reports the new status at once.
     bool acknowledge(const std::string& member, bool acknowledged);

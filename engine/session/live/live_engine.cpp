@@ -52,17 +52,8 @@ bool isRoutineEvent(const swim::Event* event) {
 LiveEngine::LiveEngine(net::Loop& loop, SessionConfig settings, Sink sink)
     : m_loop(loop),
       m_settings(std::move(settings)),
-      m_unackedLeaves(m_settings.settings.unackedLeaveDir),
       m_sink(std::move(sink)),
       m_clocks(readClocks(loop.now())) {}
-
-LiveEngine::~LiveEngine() {
-    if (m_controller && m_afterLeave) {
-        // The shutdown timed out before a peer acknowledged the leave. Store the leave so that the
-        // next start can repeat it.
-        (void)saveUnackedLeave();
-    }
-}
 
 base::Status LiveEngine::bind() {
     if (m_settings.settings.mode == AccessMode::Join) {
@@ -101,9 +92,6 @@ base::Status LiveEngine::createLocalNode() {
             [this](const std::string& name) {
                 return m_monitor->analyzer().status().find(name) != nullptr;
             },
-            [this](const base::Endpoint& address) {
-                return m_unackedLeaves.contains(m_settings.settings.name, address);
-            },
             [this](const base::Endpoint& agent, std::uint64_t queryLTime) {
                 const auto id = static_cast<std::uint32_t>(randomSeed());
                 m_monitor->submitInternal(poller::SendAppQuery{
@@ -126,7 +114,6 @@ void LiveEngine::start() {
         reportObserverStarted();
     }
     m_monitor->start();
-    m_monitor->analyzer().setUnackedLeaves(m_unackedLeaves.all());
     tick();
 }
 
@@ -210,7 +197,6 @@ void LiveEngine::execute(swim::CommandId id, SessionCommand command) {
 void LiveEngine::setMode(swim::CommandId id, AccessMode mode) {
     const AccessMode before = m_settings.settings.mode;
     m_waitsForName = false;
-    m_modeAfterRetry.reset();
     if (m_pendingMode) {
         m_pendingMode = mode;
         return reply(id, true, base::phrase("The mode will change after the local node has left"));
@@ -249,11 +235,7 @@ void LiveEngine::setMode(swim::CommandId id, AccessMode mode) {
 
 base::Status LiveEngine::enterJoinMode(const std::optional<base::Endpoint>& owner) {
     const AccessMode before = std::exchange(m_settings.settings.mode, AccessMode::Join);
-    if (m_pendingLeave) {
-        // Peers never received the earlier leave and still list the local node at its old port.
-        // Reuse that port, because peers reject a known name at a different address.
-        m_settings.listen.front().port = m_pendingLeave->address.port;
-    } else if (before != AccessMode::Join && m_settings.bind.port != 0) {
+    if (before != AccessMode::Join && m_settings.bind.port != 0) {
         // The poller bound the configured port while the session was observing, so the local node
         // takes an ephemeral port.
         m_settings.listen.front().port = 0;
@@ -267,7 +249,6 @@ base::Status LiveEngine::enterJoinMode(const std::optional<base::Endpoint>& owne
             base::phrase("Cannot join, observing instead: {0}", status.error())});
         return status;
     }
-    m_pendingLeave.reset();
     m_monitor->setMode(AccessMode::Join);
     startLocalNode();
     if (m_settings.settings.seeds.size() > 1) {
@@ -286,8 +267,7 @@ base::Status LiveEngine::enterJoinMode(const std::optional<base::Endpoint>& owne
 std::string LiveEngine::findFreeName() const {
     const auto isFree = [this](const std::string& candidate) {
         const diagnosis::MemberStatus* member = m_monitor->analyzer().status().find(candidate);
-        return !member || member->verdict() == diagnosis::Verdict::Left ||
-               m_unackedLeaves.contains(candidate, member->address());
+        return !member || member->verdict() == diagnosis::Verdict::Left;
     };
     std::string free = defaultNodeName();
     for (int next = 2; free == m_settings.settings.name || !isFree(free); ++next) {
@@ -376,35 +356,6 @@ void LiveEngine::addSeeds(const std::vector<std::string>& seeds) {
     all.insert(all.begin(), seeds.begin(), seeds.end());
 }
 
-void LiveEngine::retryUnackedLeave() {
-    using Kind = events::ConnectionState::Kind;
-    const bool active = m_controller && !m_controller->isLeaving() && !m_controller->hasLeft();
-    if (m_modeAfterRetry && active &&
-        (m_connection.kind == Kind::Joined || m_connection.kind == Kind::Refused)) {
-        return leaveAndSwitchMode(*std::exchange(m_modeAfterRetry, std::nullopt), kFinalLeave);
-    }
-    if (!m_pendingLeave || !m_pendingLeave->peersReachable || m_controller) {
-        return;
-    }
-    m_monitor->analyzer().evaluate();
-    const auto* entry = m_monitor->analyzer().status().find(m_settings.settings.name);
-    if (entry == nullptr || entry->verdict() == diagnosis::Verdict::Left) {
-        m_pendingLeave.reset();
-        return;
-    }
-    reportEvent(
-        events::SessionNotice{events::SessionNotice::Severity::Info,
-                              base::phrase("Peers did not receive the leave message and still list "
-                                           "the local node. Rejoining briefly to resend it.")});
-    const AccessMode mode = m_settings.settings.mode;
-    if (enterJoinMode(std::nullopt)) {
-        m_modeAfterRetry = mode;
-    } else {
-        // The failure has been reported. Do not retry.
-        m_pendingLeave.reset();
-    }
-}
-
 /// Switches to the pending mode after the local node has left. The analyzer keeps its state and
 /// polling continues.
 void LiveEngine::finishModeChange() {
@@ -431,47 +382,13 @@ void LiveEngine::onLocalNodeLost(const base::LocalizedText& reason) {
     finishModeChange();
 }
 
-base::Status LiveEngine::saveUnackedLeave() {
-    if (!m_controller->isLeaveUnacked()) {
-        return {};
-    }
-    const auto now = std::chrono::system_clock::now();
-    diagnosis::UnconfirmedLeave entry;
-    entry.node = {m_settings.settings.name, m_controller->address(), diagnosis::Verdict::Dead, now,
-                  now};
-    for (const diagnosis::MemberStatus& member : m_monitor->analyzer().status().members) {
-        if (entry.peers.size() < kMaxLastKnownPeers && !member.isSwimscopeNode() &&
-            !member.address().ip.empty() && member.verdict() != diagnosis::Verdict::Left) {
-            entry.peers.push_back(
-                {std::string(member.name()), member.address(), member.verdict(), now, now});
-        }
-    }
-    return m_unackedLeaves.add(std::move(entry));
-}
-
-/// Deletes the stored records of leaves that no peer acknowledged, once the cluster no longer lists
-/// their node as failed. Does nothing while this session has such a leave to repeat, because the
-/// polled member lists may be older than that leave and would wrongly show the node as alive.
-void LiveEngine::pruneAckedLeaves() {
-    const bool viewsAreCurrent =
-        !m_controller || m_connection.kind == events::ConnectionState::Kind::Joined;
-    if (!m_pendingLeave && viewsAreCurrent) {
-        m_unackedLeaves.prune(m_monitor->analyzer().status());
-    }
-}
-
 void LiveEngine::finish(std::function<void()> done) {
     if (!m_controller) {
-        pruneAckedLeaves();
         m_monitor->close();
         return done();
     }
     m_pendingMode.reset();
-    m_afterLeave = [this, done = std::move(done)] {
-        // The session is ending, so a failure cannot be reported.
-        (void)saveUnackedLeave();
-        done();
-    };
+    m_afterLeave = std::move(done);
     if (m_controller->hasLeft()) {
         finishLeaveAfterDrain(m_loop.now() + kExitDrain);
     } else if (!m_controller->isLeaving()) {
@@ -481,17 +398,7 @@ void LiveEngine::finish(std::function<void()> done) {
 
 void LiveEngine::leaveAndSwitchMode(AccessMode mode, swim::CommandId id) {
     m_pendingMode = mode;
-    m_afterLeave = [this] {
-        if (const base::Status saved = saveUnackedLeave(); !saved) {
-            reportEvent(events::SessionNotice{events::SessionNotice::Severity::Warning,
-                                              saved.error().phrase()});
-        }
-        if (m_controller->isLeaveUnacked()) {
-            m_pendingLeave =
-                PendingLeave{{m_controller->address().ip, m_controller->boundAddress().port}};
-        }
-        finishModeChange();
-    };
+    m_afterLeave = [this] { finishModeChange(); };
     beginLeave(id);
 }
 
@@ -546,10 +453,6 @@ void LiveEngine::onMonitorEvent(events::SessionEvent event) {
         pollerEvent == nullptr ? nullptr : std::get_if<poller::FetchSucceeded>(pollerEvent);
     if (m_controller && answered != nullptr && !answered->view->partial) {
         m_controller->handleView(*answered->view);
-    }
-    if (m_pendingLeave && answered != nullptr &&
-        answered->view->address.ip != m_pendingLeave->address.ip) {
-        m_pendingLeave->peersReachable = true;
     }
     const auto* received = std::get_if<poller::GossipReceived>(pollerEvent);
     if (const auto lookup = received != nullptr && received->kind == poller::GossipKind::User
@@ -726,8 +629,6 @@ void LiveEngine::refresh() {
     m_lastRefresh = m_loop.now();
     m_monitor->tick();
     joinIfNameFree();
-    retryUnackedLeave();
-    pruneAckedLeaves();
     m_monitor->analyzer().setUdpReachable(!m_controller || !(m_controller->isUnreachableOverUdp() ||
                                                              m_controller->isInboundUdpBlocked()));
     if (m_controller) {

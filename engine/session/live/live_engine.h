@@ -14,7 +14,6 @@
 #include "engine/session/live/cluster_monitor.h"
 #include "engine/session/live/join_controller.h"
 #include "engine/session/live/local_member_view.h"
-#include "engine/session/live/unacked_leave_store.h"
 #include "engine/session/settings.h"
 
 namespace swimscope::session {
@@ -28,7 +27,6 @@ public:
     using Sink = std::function<void(events::EventRecord)>;
 
     LiveEngine(net::Loop& loop, SessionConfig settings, Sink sink);
-    ~LiveEngine();
 
     /// Binds all sockets. Call this before the engine thread starts.
     base::Status bind();
@@ -76,14 +74,6 @@ private:
     /// switches to observing the cluster without being a member.
     bool replaceLocalNode(const std::optional<base::Endpoint>& owner);
     void joinIfNameFree();
-    /// Repeats a leave that no peer acknowledged when the user switched from Join mode to Observe
-    /// mode. Waits until peers are reachable again. If they still list the local node in a state
-    /// other than left, the node joins briefly and leaves again.
-    void retryUnackedLeave();
-    /// If no peer acknowledged the local node's leave, stores a record on disk so that the next
-    /// start can repeat the leave.
-    base::Status saveUnackedLeave();
-    void pruneAckedLeaves();
     /// Resolves a name conflict by picking a free default name. Fails if the user chose the name.
     base::Status pickFreeName(const base::Endpoint& owner);
     /// Creates and starts the local node while the poller is running. `owner` is the address of a
@@ -117,18 +107,6 @@ private:
     /// True if the session is observing instead of joining because another node uses the local
     /// node's name. It joins once the name is free.
     bool m_waitsForName = false;
-    /// A leave that no peer acknowledged and that must be repeated. Until then, peers consider the
-    /// former local node failed.
-    struct PendingLeave {
-        base::Endpoint address;
-        /// True if a member on another host has been polled since the leave.
-        bool peersReachable = false;
-    };
-    std::optional<PendingLeave> m_pendingLeave;
-    UnackedLeaveStore m_unackedLeaves;
-    /// Mode to return to after the local node has briefly rejoined to repeat an unacknowledged
-    /// leave. Empty at all other times.
-    std::optional<events::AccessMode> m_modeAfterRetry;
     Sink m_sink;
     std::function<std::uint64_t()> m_dropped = [] { return std::uint64_t{0}; };
     std::unique_ptr<ClusterMonitor> m_monitor;

@@ -75,7 +75,7 @@ private:
     KeyStore& m_keyStore;
     QWidget& m_window;
     RecentClusters m_recents;
-    /// True if recent clusters and unacknowledged leaves are saved for later runs.
+    /// True if recent clusters are saved for later runs.
     bool m_persistent = false;
     ClusterProfile m_cluster;
     bool m_measurementConfirmed = false;

@@ -42,9 +42,6 @@ struct ConnectionSettings {
     /// File that preserves the cluster's state between runs; empty for none. It is derived from the
     /// saved profile but not stored in it.
     QString stateFile;
-    /// Directory that records each leave that no peer has acknowledged yet; see
-    /// session::LiveSettings. The path is not stored in a profile.
-    QString pendingLeaveDir;
     /// If positive, starts the embedded demo cluster with this many nodes.
     int demoNodes = 0;
     /// If set, starts a lab and ignores the other settings.

@@ -202,10 +202,6 @@ QString ProfileStore::defaultDirectory() {
     return QFileInfo(QSettings().fileName()).dir().filePath(QStringLiteral("profiles"));
 }
 
-QString ProfileStore::pendingLeaveDirectory() {
-    return QFileInfo(QSettings().fileName()).dir().filePath(QStringLiteral("pending-leaves"));
-}
-
 const ClusterProfile* ProfileStore::find(const QString& id) const {
     const auto found =
         std::find_if(m_profiles.begin(), m_profiles.end(),

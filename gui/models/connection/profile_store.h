@@ -45,9 +45,6 @@ public:
     explicit ProfileStore(QString directory, QObject* parent = nullptr);
     /// Returns the profile directory next to the settings file.
     static QString defaultDirectory();
-    /// Returns the directory that records each leave that no peer has acknowledged yet. All
-    /// profiles share this directory, which is next to the settings file.
-    static QString pendingLeaveDirectory();
 
     /// Returns the profiles, sorted by name.
     const QVector<ClusterProfile>& profiles() const { return m_profiles; }
