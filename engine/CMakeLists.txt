@@ -10,7 +10,7 @@ endif()
 
 # Layers in dependency order. The first group forms the public library. LAYERS in
 # tests/lint/rules.py lists what each layer may include.
-set(layers base wire io swim net cluster)
+set(layers platform base wire io swim net cluster)
 if(SWIMSCOPE_PROGRAMS)
   list(APPEND layers poller apps diagnosis events sim logging session cli)
 endif()

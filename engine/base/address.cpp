@@ -5,8 +5,7 @@
 #include <charconv>
 #include <string>
 
-#include <arpa/inet.h>
-#include <net/if.h>
+#include "engine/platform/network.h"
 
 namespace swimscope::base {
 
@@ -27,20 +26,6 @@ char* writeV4(BytesView bytes, char* out) {
         *out++ = '.';
     }
     return out - 1;
-}
-
-/// Returns the index of an interface given by name or number, or 0 if this host has no such
-/// interface.
-std::uint32_t interfaceIndex(const std::string& nameOrIndex) {
-    std::uint32_t number = 0;
-    const auto read =
-        std::from_chars(nameOrIndex.data(), nameOrIndex.data() + nameOrIndex.size(), number);
-    std::array<char, IF_NAMESIZE> name{};
-    const bool isNumber =
-        read.ec == std::errc() && read.ptr == nameOrIndex.data() + nameOrIndex.size();
-    return isNumber && if_indextoname(number, name.data()) != nullptr
-               ? number
-               : if_nametoindex(nameOrIndex.c_str());
 }
 
 }  // namespace
@@ -83,26 +68,8 @@ std::optional<IpAddress> IpAddress::fromBytes(BytesView bytes) {
 }
 
 std::optional<IpAddress> IpAddress::parse(std::string_view text) {
-    const std::string terminated(text);
-    if (terminated.size() != std::string_view(terminated.c_str()).size()) {
-        return std::nullopt;
-    }
-    if (const std::size_t percent = terminated.find('%'); percent != std::string::npos) {
-        const auto address = parse(text.substr(0, percent));
-        const std::uint32_t scope = interfaceIndex(terminated.c_str() + percent + 1);
-        return address && address->isV6() && scope != 0 ? std::optional(address->withScopeId(scope))
-                                                        : std::nullopt;
-    }
-    IpAddress out;
-    if (inet_pton(AF_INET, terminated.c_str(), out.m_bytes.data()) == 1) {
-        out.m_size = kV4Bytes;
-        return out;
-    }
-    if (inet_pton(AF_INET6, terminated.c_str(), out.m_bytes.data()) == 1) {
-        out.m_size = kV6Bytes;
-        return out;
-    }
-    return std::nullopt;
+    const auto raw = platform::parseAddress(std::string(text));
+    return raw ? std::optional(fromBytes(raw->bytes)->withScopeId(raw->scopeId)) : std::nullopt;
 }
 
 bool IpAddress::isMapped() const {
@@ -138,15 +105,12 @@ IpAddress IpAddress::withScopeId(std::uint32_t scope) const {
 
 std::string IpAddress::toString() const {
     const IpAddress plain = unmapped();
-    char text[INET6_ADDRSTRLEN] = {};
     if (plain.m_size == kV4Bytes) {
+        char text[sizeof "255.255.255.255"];
         return {text, writeV4(plain.bytes(), text)};
     }
     if (plain.m_size == kV6Bytes) {
-        char name[IF_NAMESIZE] = {};
-        const bool known = m_scopeId != 0 && if_indextoname(m_scopeId, name) != nullptr;
-        return inet_ntop(AF_INET6, plain.m_bytes.data(), text, sizeof text) +
-               (known ? "%" + std::string(name) : "");
+        return platform::formatAddress({toBytes(bytes()), m_scopeId});
     }
     return "?" + toHex(plain.bytes());
 }

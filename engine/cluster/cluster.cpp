@@ -8,10 +8,9 @@
 #include <utility>
 #include <variant>
 
-#include <unistd.h>
-
 #include "engine/cluster/inbox.h"
 #include "engine/cluster/member_thread.h"
+#include "engine/platform/process.h"
 #include "engine/swim/limits.h"
 
 namespace swimscope {
@@ -90,7 +89,7 @@ struct Cluster::Impl {
     }
     void handle(const cluster::Inbox::Work& work) const { work(); }
 
-    const pid_t process = ::getpid();
+    const int process = platform::processId();
     Config handlers;
     /// The Member last passed to a handler, kept to reuse its buffers.
     std::unique_ptr<Member> spareMember;
@@ -105,7 +104,7 @@ Cluster::Cluster(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
 Cluster::~Cluster() {
     // Leak the state in a forked child. It shares the sockets and the epoll instance with its
     // parent, so an orderly shutdown would stop the parent from receiving.
-    if (m_impl->process != ::getpid()) {
+    if (m_impl->process != platform::processId()) {
         [[maybe_unused]] const Impl* leaked = m_impl.release();
     }
 }

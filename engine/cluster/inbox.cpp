@@ -1,14 +1,9 @@
 #include "engine/cluster/inbox.h"
 
 #include <algorithm>
-#include <limits>
 #include <map>
 #include <string_view>
 #include <utility>
-
-#include <poll.h>
-#include <sys/eventfd.h>
-#include <unistd.h>
 
 #include "engine/base/reuse.h"
 #include "engine/cluster/limits.h"
@@ -35,14 +30,7 @@ MemberChange makeJoinChange(swim::Member member) {
 
 }  // namespace
 
-Inbox::Inbox()
-    : m_fd(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)), m_mergeThreshold(kMaxQueuedChanges) {}
-
-Inbox::~Inbox() {
-    if (m_fd >= 0) {
-        ::close(m_fd);
-    }
-}
+Inbox::Inbox() : m_mergeThreshold(kMaxQueuedChanges) {}
 
 void Inbox::put(Item item) {
     const std::lock_guard lock(m_mutex);
@@ -139,26 +127,10 @@ std::size_t Inbox::size() const {
     return m_batchedJoins.size() + m_changes.size() - m_consumedChanges + m_otherItems.size();
 }
 
-void Inbox::wait(base::Duration timeout) const {
-    constexpr auto kForever = std::chrono::milliseconds(std::numeric_limits<int>::max());
-    pollfd waiting{m_fd, POLLIN, 0};
-    const auto clamped = std::clamp<base::Duration>(timeout, base::Duration::zero(), kForever);
-    const auto milliseconds = std::chrono::ceil<std::chrono::milliseconds>(clamped).count();
-    ::poll(&waiting, 1, static_cast<int>(milliseconds));
-}
-
-void Inbox::wake() const {
-    const std::uint64_t increment = 1;
-    // Ignore the result. The write fails only if the eventfd counter is full, and in that case the
-    // reader wakes up anyway.
-    [[maybe_unused]] const auto written = ::write(m_fd, &increment, sizeof increment);
-}
-
 void Inbox::clearWakeup() {
     const std::lock_guard lock(m_mutex);
     if (empty()) {
-        eventfd_t ignored = 0;
-        ::eventfd_read(m_fd, &ignored);
+        m_wakeup.clear();
     }
 }
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "engine/base/time.h"
+#include "engine/platform/descriptor.h"
 #include "engine/swim/event.h"
 
 namespace swimscope::cluster {
@@ -37,12 +38,9 @@ public:
     using Item = std::variant<MemberChange, swim::MessageReceived, Notice, Work>;
 
     Inbox();
-    ~Inbox();
-    Inbox(const Inbox&) = delete;
-    Inbox& operator=(const Inbox&) = delete;
 
     /// Returns false if the eventfd could not be created.
-    bool isValid() const { return m_fd >= 0; }
+    bool isValid() const { return m_wakeup.isValid(); }
     void put(Item item);
     /// Appends several items in order under one lock, and clears `items`.
     void put(std::vector<Item>& items);
@@ -52,13 +50,13 @@ public:
     std::optional<Item> next();
     std::size_t size() const;
     /// Blocks until an item is pending, wake() is called or `timeout` expires.
-    void wait(base::Duration timeout) const;
+    void wait(base::Duration timeout) const { platform::waitReadable({fd()}, timeout); }
     /// Interrupts wait(). Async-signal-safe.
-    void wake() const;
+    void wake() const { m_wakeup.set(); }
     /// Resets the eventfd unless items are pending.
     void clearWakeup();
     /// Returns the eventfd, which is readable while items are pending.
-    int fd() const { return m_fd; }
+    int fd() const { return m_wakeup.fd(); }
 
 private:
     template <typename T>
@@ -81,7 +79,7 @@ private:
     void eraseConsumedChanges();
     void mergeChanges();
 
-    const int m_fd;
+    const platform::WakeupEvent m_wakeup;
     mutable std::mutex m_mutex;
     /// A batch of joins that arrived while the queue was empty, so they are delivered before all
     /// other items. Stored in reverse order so that they can be popped from the back.

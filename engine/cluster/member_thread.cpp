@@ -1,7 +1,6 @@
 #include "engine/cluster/member_thread.h"
 
 #include <algorithm>
-#include <csignal>
 #include <optional>
 #include <random>
 #include <stdexcept>
@@ -9,27 +8,11 @@
 
 #include "engine/base/reuse.h"
 #include "engine/net/local_address.h"
+#include "engine/platform/process.h"
 
 namespace swimscope::cluster {
 
 namespace {
-
-/// Blocks all signals while in scope. A thread created meanwhile inherits the mask, so signals go
-/// only to the application's threads.
-class SignalBlocker {
-public:
-    SignalBlocker() {
-        sigset_t all;
-        sigfillset(&all);
-        pthread_sigmask(SIG_SETMASK, &all, &m_previousMask);
-    }
-    ~SignalBlocker() { pthread_sigmask(SIG_SETMASK, &m_previousMask, nullptr); }
-    SignalBlocker(const SignalBlocker&) = delete;
-    SignalBlocker& operator=(const SignalBlocker&) = delete;
-
-private:
-    sigset_t m_previousMask{};
-};
 
 std::uint64_t randomSeed() {
     std::random_device device;
@@ -132,8 +115,7 @@ void MemberThread::run() {
         m_driver->start();
         joinSeedsIfIsolated();
     });
-    const SignalBlocker blocked;
-    m_thread = std::thread([this] { m_loop.run(); });
+    m_thread = platform::startThreadWithoutSignals([this] { m_loop.run(); });
 }
 
 std::vector<swim::Member> MemberThread::liveMembers() {

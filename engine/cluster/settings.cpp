@@ -1,13 +1,11 @@
 #include "engine/cluster/settings.h"
 
-#include <array>
 #include <utility>
 #include <vector>
 
-#include <unistd.h>
-
 #include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
+#include "engine/platform/process.h"
 #include "engine/wire/limits.h"
 
 namespace swimscope::cluster {
@@ -15,11 +13,6 @@ namespace swimscope::cluster {
 namespace {
 
 constexpr std::uint16_t kDefaultPort = 7946;
-
-std::string hostName() {
-    std::array<char, 256> buffer{};
-    return ::gethostname(buffer.data(), buffer.size() - 1) == 0 ? buffer.data() : "";
-}
 
 swim::Timing toSwimTiming(Timing timing) {
     switch (timing) {
@@ -104,7 +97,7 @@ base::Status checkMeta(std::string_view meta) {
 base::Result<Settings> parseConfig(const Config& config) {
     Settings settings;
     settings.options = swim::Options::preset(toSwimTiming(config.timing));
-    settings.options.name = config.name.empty() ? hostName() : config.name;
+    settings.options.name = config.name.empty() ? platform::hostName() : config.name;
     settings.options.versions.dCur = config.delegateVersion;
     for (const auto read : {parseAddresses, parseSeeds, parseSecurity}) {
         if (const base::Status status = read(config, settings); !status) {

@@ -2,30 +2,14 @@
 
 #include <algorithm>
 
-#include <asio/ip/udp.hpp>
-#include <ifaddrs.h>
-#include <net/if.h>
-#include <netinet/in.h>
-#include <sys/socket.h>
-#include <unistd.h>
-
-#include "engine/net/asio_address.h"
+#include "engine/platform/network.h"
 
 namespace swimscope::net {
 
 namespace {
 
-std::optional<base::IpAddress> fromSockaddr(const sockaddr* address) {
-    if (address && address->sa_family == AF_INET) {
-        const auto& in = reinterpret_cast<const sockaddr_in*>(address)->sin_addr;
-        return base::IpAddress::fromBytes({reinterpret_cast<const std::uint8_t*>(&in), 4});
-    }
-    if (address && address->sa_family == AF_INET6) {
-        const auto& in6 = *reinterpret_cast<const sockaddr_in6*>(address);
-        return base::IpAddress::fromBytes({in6.sin6_addr.s6_addr, 16})
-            ->withScopeId(in6.sin6_scope_id);
-    }
-    return std::nullopt;
+base::IpAddress fromRaw(const platform::RawAddress& address) {
+    return base::IpAddress::fromBytes(address.bytes)->withScopeId(address.scopeId);
 }
 
 int addressSortRank(const base::IpAddress& ip) {
@@ -49,17 +33,9 @@ bool isPrivate(const base::IpAddress& given) {
 
 std::vector<InterfaceAddress> listInterfaceAddresses() {
     std::vector<InterfaceAddress> found;
-    ifaddrs* list = nullptr;
-    if (getifaddrs(&list) != 0) {
-        return found;
+    for (const platform::InterfaceEntry& entry : platform::listInterfaces()) {
+        found.push_back({fromRaw(entry.address), entry.name});
     }
-    for (const ifaddrs* entry = list; entry; entry = entry->ifa_next) {
-        const auto ip = fromSockaddr(entry->ifa_addr);
-        if (ip && (entry->ifa_flags & IFF_UP) != 0) {
-            found.push_back({*ip, entry->ifa_name});
-        }
-    }
-    freeifaddrs(list);
     std::stable_sort(found.begin(), found.end(), [](const auto& a, const auto& b) {
         return addressSortRank(a.ip) < addressSortRank(b.ip);
     });
@@ -87,24 +63,12 @@ base::IpAddress pickInterfaceAddress(const std::vector<base::IpAddress>& interfa
 }
 
 std::optional<base::IpAddress> findSourceAddress(const base::IpAddress& peer) {
-    constexpr std::uint16_t kAnyPort = 9;
-    const auto address = toAsio(peer);
-    if (!address) {
+    if (!peer.isV4() && !peer.isV6()) {
         return std::nullopt;
     }
-    const asio::ip::udp::endpoint to(*address, kAnyPort);
-    const int fd = ::socket(to.protocol().family(), SOCK_DGRAM | SOCK_CLOEXEC, 0);
-    if (fd < 0) {
-        return std::nullopt;
-    }
-    asio::ip::udp::endpoint from;
-    auto size = static_cast<socklen_t>(from.capacity());
-    // connect() on a UDP socket sends no packet. It only selects a route, and getsockname() then
-    // returns the source address of that route.
-    const bool found = ::connect(fd, to.data(), static_cast<socklen_t>(to.size())) == 0 &&
-                       ::getsockname(fd, from.data(), &size) == 0;
-    ::close(fd);
-    return found ? std::optional(fromAsio(from.address())) : std::nullopt;
+    const auto source =
+        platform::findSourceAddress({base::toBytes(peer.unmapped().bytes()), peer.scopeId()});
+    return source ? std::optional(fromRaw(*source)) : std::nullopt;
 }
 
 base::IpAddress chooseAdvertiseAddress(const base::IpAddress& bound,

@@ -3,24 +3,24 @@
 #include <cerrno>
 
 #include <asio/error.hpp>
-#include <sys/socket.h>
-#include <unistd.h>
+
+#include "engine/platform/network.h"
 
 /// Helpers that create sockets with SOCK_CLOEXEC. Asio's sockets are inherited across exec(), so a
 /// child process would keep the port and connections open.
 namespace swimscope::net {
 
-/// Assigns the result of a system call to `socket`. If `descriptor` is -1, returns errno as the
-/// error.
+/// Transfers a newly opened descriptor to `socket`. If opening failed, returns errno as the error.
 template <typename Socket, typename Protocol>
-asio::error_code adoptSocket(Socket& socket, const Protocol& protocol, int descriptor) {
-    if (descriptor < 0) {
+asio::error_code adoptSocket(Socket& socket, const Protocol& protocol,
+                             platform::Descriptor descriptor) {
+    if (!descriptor) {
         return {errno, asio::error::get_system_category()};
     }
     asio::error_code error;
-    socket.assign(protocol, descriptor, error);
-    if (error) {
-        ::close(descriptor);
+    socket.assign(protocol, descriptor.get(), error);
+    if (!error) {
+        descriptor.release();
     }
     return error;
 }
@@ -30,7 +30,7 @@ asio::error_code adoptSocket(Socket& socket, const Protocol& protocol, int descr
 template <typename Socket, typename Protocol>
 asio::error_code openSocket(Socket& socket, const Protocol& protocol) {
     return adoptSocket(socket, protocol,
-                       ::socket(protocol.family(), protocol.type() | SOCK_CLOEXEC, 0));
+                       platform::createSocket(protocol.family(), protocol.type()));
 }
 
 /// Like acceptor.accept(), but sets SOCK_CLOEXEC on the new socket. The acceptor must be
@@ -39,8 +39,7 @@ template <typename Acceptor, typename Socket>
 asio::error_code acceptSocket(Acceptor& acceptor, Socket& socket) {
     asio::error_code ignored;
     const auto protocol = acceptor.local_endpoint(ignored).protocol();
-    return adoptSocket(socket, protocol,
-                       ::accept4(acceptor.native_handle(), nullptr, nullptr, SOCK_CLOEXEC));
+    return adoptSocket(socket, protocol, platform::acceptConnection(acceptor.native_handle()));
 }
 
 }  // namespace swimscope::net

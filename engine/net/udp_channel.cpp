@@ -3,12 +3,10 @@
 #include <array>
 #include <utility>
 
-#include <linux/sock_diag.h>
-#include <sys/socket.h>
-
 #include "engine/net/asio_address.h"
 #include "engine/net/error_text.h"
 #include "engine/net/limits.h"
+#include "engine/platform/network.h"
 
 namespace swimscope::net {
 
@@ -51,14 +49,7 @@ bool UdpChannel::canReach(const base::IpAddress& ip) const {
 }
 
 std::uint64_t UdpChannel::droppedPackets() const {
-    std::array<std::uint32_t, SK_MEMINFO_VARS> memInfo{};
-    socklen_t size = sizeof memInfo;
-    if (::getsockopt(m_state->socket.native_handle(), SOL_SOCKET, SO_MEMINFO, memInfo.data(),
-                     &size) != 0 ||
-        size <= SK_MEMINFO_DROPS * sizeof memInfo[0]) {
-        return 0;
-    }
-    return memInfo[SK_MEMINFO_DROPS];
+    return platform::countDroppedPackets(m_state->socket.native_handle());
 }
 
 std::optional<io::NetworkError> UdpChannel::send(const base::Endpoint& to, base::BytesView bytes) {

@@ -4,29 +4,21 @@
 #include <system_error>
 #include <vector>
 
-#include <sys/eventfd.h>
-#include <unistd.h>
+#include "engine/platform/descriptor.h"
 
 namespace swimscope::session {
 
 base::Status checkSpareDescriptors(std::size_t count) {
-    std::vector<int> opened;
-    int error = 0;
-    while (opened.size() < count && error == 0) {
-        if (const int descriptor = ::eventfd(0, EFD_CLOEXEC); descriptor >= 0) {
-            opened.push_back(descriptor);
-        } else {
-            error = errno;
+    std::vector<platform::WakeupEvent> opened;
+    opened.reserve(count);
+    while (opened.size() < count) {
+        if (!opened.emplace_back().isValid()) {
+            const std::string reason = std::generic_category().message(errno);
+            return base::Error{base::phrase(
+                "Cannot open {0} more file descriptors: {1}. Check ulimit -n.", count, reason)};
         }
     }
-    for (const int descriptor : opened) {
-        ::close(descriptor);
-    }
-    if (error == 0) {
-        return {};
-    }
-    return base::Error{base::phrase("Cannot open {0} more file descriptors: {1}. Check ulimit -n.",
-                                    count, std::generic_category().message(error))};
+    return {};
 }
 
 }  // namespace swimscope::session

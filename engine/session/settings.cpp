@@ -5,11 +5,10 @@
 #include <string_view>
 #include <utility>
 
-#include <unistd.h>
-
 #include "engine/apps/app_protocol.h"
 #include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
+#include "engine/platform/process.h"
 #include "engine/session/limits.h"
 #include "engine/wire/limits.h"
 
@@ -161,11 +160,8 @@ base::Status checkAddresses(SessionConfig& config) {
 }  // namespace
 
 std::string defaultNodeName() {
-    std::array<char, 256> host{};
-    if (gethostname(host.data(), host.size() - 1) != 0 || host[0] == 0) {
-        return "swimscope";
-    }
-    return std::string("swimscope-") + host.data();
+    const std::string host = platform::hostName();
+    return host.empty() ? "swimscope" : "swimscope-" + host;
 }
 
 base::Result<wire::Security> makeSecurity(const std::vector<base::Bytes>& keys,

@@ -6,7 +6,7 @@ find_package(OpenSSL REQUIRED)
 find_package(Threads REQUIRED)
 find_package(ZLIB REQUIRED)
 
-set(layers base io wire swim net cluster)
+set(layers platform base io wire swim net cluster)
 set(include ${PROJECT_BINARY_DIR}/include)
 
 # The static library may be linked into a plugin.

@@ -32,7 +32,7 @@ if(SWIMSCOPE_FUZZ)
     target_link_options(${target}_fuzz PRIVATE -fsanitize=fuzzer)
   endforeach()
   # Instrument the code under test for coverage. The options propagate to dependent targets.
-  foreach(library swimscope_base swimscope_wire swimscope_swim swimscope_poller
+  foreach(library swimscope_platform swimscope_base swimscope_wire swimscope_swim swimscope_poller
           swimscope_apps swimscope_diagnosis swimscope_sim swimscope_session)
     target_compile_options(${library} PUBLIC -fsanitize=address,fuzzer-no-link)
     target_link_options(${library} PUBLIC -fsanitize=address)

@@ -26,6 +26,9 @@ LAYERS = {
 }
 LAYERS["cli"] = LAYERS["session"] | {"session"}
 LAYERS["cluster"] = {"base", "wire", "io", "swim", "net"}
+# Every layer may use the system call wrappers.
+LAYERS = {layer: allowed | {"platform"} for layer, allowed in LAYERS.items()}
+LAYERS["platform"] = set()
 # The examples are separate programs that use only the installed headers.
 LAYERS["examples"] = set()
 
@@ -47,7 +50,7 @@ GUI_LAYERS = {
     "app": {"app", "lab", "pages", "widgets", "bridge", "models"},
 }
 
-# The layers that may include each third-party library. Unlisted libraries are unrestricted.
+# The layers that may include each third-party library. The GUI may also include GUI_LIBRARIES.
 LIBRARIES = {
     r"asio(\.hpp|/)": {"net", "session", "cli"},
     r"msgpack": {"wire", "apps"},
@@ -56,9 +59,24 @@ LIBRARIES = {
     r"google/protobuf/|.*\.pb\.h$": {"apps"},
     r"CLI/": {"cli"},
     r"(spdlog|fmt)/": {"logging"},
+    r"swimscope/": {"examples"},
 }
 
-THREADED_LAYERS = {"logging", "session", "cli", "cluster", "examples"}
+GUI_LIBRARIES = re.compile(r"Q[A-Z]\w*$|Qt\w*(/|$)|qt6keychain/")
+# No header of the C++ standard library has a file extension or a directory.
+STANDARD_HEADER = re.compile(r"[a-z_]+$")
+# Asio and headers such as <csignal> also declare POSIX functions, so includes alone prove nothing.
+SYSTEM_CALL = re.compile(r"(?<![\w>)])::[a-z_]\w*(?=\s*\()"
+                         r"|\b(?:pthread_\w+|sig(?:action|procmask|set_t)|clock_gettime)\b")
+SYSTEM_EXCEPTIONS = (
+    # This example shows how to add a node to an existing epoll loop.
+    "engine/examples/custom_loop/",
+    # These sources have not been converted to engine/platform yet.
+    "engine/base/memory.cpp", "engine/wire/checksum.cpp", "engine/cli/", "engine/session/live/",
+    "engine/net/system_lookup.cpp", "engine/logging/log.cpp",
+)
+
+THREADED_LAYERS = {"platform", "logging", "session", "cli", "cluster", "examples"}
 THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore",
                   "latch", "barrier", "stop_token"}
 THREAD_EXCEPTIONS = re.compile(r"engine/(events/event_queue|net/loop)\.(h|cpp)$")
@@ -151,6 +169,21 @@ def libraries(tree):
                 if re.match(pattern, include.target) and source.layer not in allowed:
                     yield Violation(source.path, include.line,
                                     f"layer {source.layer} may not include {include.target}")
+
+
+def system_headers_in_platform(tree):
+    """Only engine/platform uses the operating system directly. Other sources include only the
+    project, the C++ standard library and the libraries in LIBRARIES or GUI_LIBRARIES."""
+    for source in tree.engine() + tree.gui():
+        if source.path.startswith(("engine/platform/", *SYSTEM_EXCEPTIONS)):
+            continue
+        for include in source.includes:
+            if not include.quoted and not _is_portable_header(include.target):
+                yield Violation(source.path, include.line,
+                                f"<{include.target}> belongs in engine/platform, or in LIBRARIES "
+                                "if it is a portable library")
+        for line, match in source.matches(SYSTEM_CALL, source.code):
+            yield Violation(source.path, line, f"{match[0]} belongs in engine/platform")
 
 
 def qt_free_engine(tree):
@@ -313,6 +346,11 @@ def _named_tests(tree):
             for _, match in source.matches(pattern, source.code)}
 
 
+def _is_portable_header(target):
+    return any(re.match(pattern, target)
+               for pattern in (STANDARD_HEADER, GUI_LIBRARIES, *LIBRARIES))
+
+
 def _gui_may_include(layer, target):
     parts = target.split("/")
     if layer == "app" or parts[0] not in ("engine", "gui"):
@@ -376,7 +414,8 @@ def _walked_names(source):
         yield line, match[1] or match[2]
 
 
-RULES = [layers, gui_layers, full_include_paths, libraries, qt_free_engine, no_threads_below_session,
+RULES = [layers, gui_layers, full_include_paths, libraries, system_headers_in_platform,
+         qt_free_engine, no_threads_below_session,
          no_clocks_below_session, ordered_iteration, class_sizes, colors_in_theme,
          no_change_event_overrides, no_raw_prefetch, close_on_exec_sockets, no_work_markers, no_retired_names,
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, parity_table, citations,

@@ -81,6 +81,25 @@ class IncludeRules(RuleTest):
             self.assertViolates(rules.libraries, f"engine/{path}", f"#include <{target}>\n")
         self.assertPasses(rules.libraries, "engine/net/a.cpp", "#include <asio/ip/udp.hpp>\n")
 
+    def test_system_headers_are_restricted_to_platform(self):
+        for target in ["unistd.h", "sys/socket.h", "linux/netlink.h", "stdio.h", "windows.h",
+                       "bits/stdc++.h", "unlisted/library.hpp"]:
+            text = f"#include <{target}>\n"
+            for path in ["engine/net/a.cpp", "engine/base/a.h", "gui/app/platform/a.cpp"]:
+                self.assertViolates(rules.system_headers_in_platform, path, text)
+            self.assertPasses(rules.system_headers_in_platform, "engine/platform/a.cpp", text)
+
+    def test_system_calls_are_restricted_to_platform(self):
+        for text in ["::close(fd);", "if (::getpid() != pid) {}", "sigaction(1, &a, nullptr);",
+                     "pthread_sigmask(how, &set, nullptr);"]:
+            self.assertViolates(rules.system_headers_in_platform, "engine/net/a.cpp", text)
+
+    def test_portable_code_passes(self):
+        for text in ["#include <string_view>", "#include <asio/post.hpp>", "#include <QtGlobal>",
+                     "#include <QString>", "socket.close();", "std::signal(SIGINT, handler);",
+                     "std::numeric_limits<int>::max();", "// ::close(fd)"]:
+            self.assertPasses(rules.system_headers_in_platform, "gui/app/a.cpp", text)
+
     def test_the_engine_is_free_of_qt(self):
         for target in ["QString", "QtCore/QString", "qglobal.h", "QtGlobal"]:
             self.assertViolates(rules.qt_free_engine, "engine/session/a.h", f"#include <{target}>\n")

@@ -7,11 +7,13 @@
 #include <csignal>
 #include <deque>
 #include <iostream>
+#include <memory>
+#include <mutex>
 #include <set>
+#include <thread>
+#include <utility>
 
-#include <poll.h>
 #include <swimscope/cluster.h>
-#include <unistd.h>
 
 namespace {
 
@@ -85,17 +87,24 @@ private:
     std::deque<std::string> m_seenOrder;
 };
 
-/// Publishes the complete lines read from standard input. Returns false at end of input.
-bool publishInput(Channel& channel, std::string& pending) {
-    char buffer[65536];
-    const ssize_t size = ::read(STDIN_FILENO, buffer, sizeof buffer);
-    pending.append(buffer, size > 0 ? static_cast<std::size_t>(size) : 0);
-    for (std::size_t end = 0; (end = pending.find('\n')) != std::string::npos;) {
-        channel.publish(pending.substr(0, end));
-        pending.erase(0, end + 1);
+/// Passes the lines of standard input from the reader thread to the main thread.
+class InputLines {
+public:
+    void readAll() {
+        for (std::string line; std::getline(std::cin, line);) {
+            const std::lock_guard lock(m_mutex);
+            m_lines.push_back(line);
+        }
     }
-    return size > 0;
-}
+    std::deque<std::string> take() {
+        const std::lock_guard lock(m_mutex);
+        return std::exchange(m_lines, {});
+    }
+
+private:
+    std::mutex m_mutex;
+    std::deque<std::string> m_lines;
+};
 
 volatile std::sig_atomic_t stopped = 0;
 
@@ -128,13 +137,15 @@ int main(int argc, char** argv) {
     std::signal(SIGINT, [](int) { stopped = 1; });
     std::signal(SIGTERM, [](int) { stopped = 1; });
 
-    std::string pending;
-    pollfd fds[] = {{cluster->fd(), POLLIN, 0}, {STDIN_FILENO, POLLIN, 0}};
+    // The reader may still be blocked at exit, so it must not use C stdio or flush std::cout.
+    std::ios::sync_with_stdio(false);
+    std::cin.tie(nullptr);
+    const auto input = std::make_shared<InputLines>();
+    std::thread([input] { input->readAll(); }).detach();
     while (stopped == 0) {
-        ::poll(fds, 2, 200);
-        cluster->dispatch();
-        if (fds[1].revents != 0 && !publishInput(channel, pending)) {
-            fds[1].fd = -1;
+        cluster->dispatch(std::chrono::milliseconds(50));
+        for (const std::string& line : input->take()) {
+            channel.publish(line);
         }
     }
     cluster->leave();

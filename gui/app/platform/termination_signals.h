@@ -2,6 +2,8 @@
 
 #include <QObject>
 
+#include "engine/platform/descriptor.h"
+
 namespace swimscope::gui {
 
 /// Converts SIGTERM, SIGINT and SIGHUP into a Qt signal, so that the window can leave its cluster
@@ -17,6 +19,9 @@ public:
 
 Q_SIGNALS:
     void received();
+
+private:
+    const platform::WakeupEvent m_wakeup;
 };
 
 }  // namespace swimscope::gui

@@ -1,0 +1,1 @@
+swimscope_add_layer(platform LINKS Threads::Threads)

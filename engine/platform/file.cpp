@@ -1,0 +1,57 @@
+#include "engine/platform/file.h"
+
+#include <array>
+#include <cerrno>
+#include <filesystem>
+#include <thread>
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include "engine/platform/descriptor.h"
+
+namespace swimscope::platform {
+
+namespace {
+
+/// Number of retries, and the time between them, while waiting for a pipe to get a writer.
+constexpr int kPipeRetries = 300;
+constexpr std::chrono::milliseconds kPipeRetryDelay(10);
+
+std::error_code lastError() {
+    return {errno, std::generic_category()};
+}
+
+}  // namespace
+
+std::error_code readFile(const std::string& path, std::size_t maxBytes, std::string& text) {
+    // O_NONBLOCK prevents open() from blocking on a pipe that has no writer.
+    const Descriptor file(::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
+    if (!file) {
+        return lastError();
+    }
+    std::error_code ignored;
+    const bool isPipe = std::filesystem::is_fifo(path, ignored);
+    std::array<char, 16384> chunk;
+    text.clear();
+    for (int retries = 0; text.size() <= maxBytes;) {
+        const ssize_t count = ::read(file.get(), chunk.data(), chunk.size());
+        if (count > 0) {
+            text.append(chunk.data(), static_cast<std::size_t>(count));
+        } else if (count == 0 && isPipe && text.empty()) {
+            if (++retries > kPipeRetries) {
+                return make_error_code(std::errc::broken_pipe);
+            }
+            std::this_thread::sleep_for(kPipeRetryDelay);
+        } else if (count == 0) {
+            return {};
+        } else if (errno == EAGAIN) {
+            waitReadable({file.get()});
+        } else if (errno != EINTR) {
+            return lastError();
+        }
+    }
+    return make_error_code(std::errc::file_too_large);
+}
+
+}  // namespace swimscope::platform

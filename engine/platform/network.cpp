@@ -1,0 +1,142 @@
+#include "engine/platform/network.h"
+
+#include <array>
+#include <charconv>
+#include <cstring>
+
+#include <arpa/inet.h>
+#include <ifaddrs.h>
+#include <linux/sock_diag.h>
+#include <net/if.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
+
+namespace swimscope::platform {
+
+namespace {
+
+template <typename InAddr>
+RawAddress toRawAddress(const InAddr& address, std::uint32_t scopeId = 0) {
+    const auto* bytes = reinterpret_cast<const std::uint8_t*>(&address);
+    return {{bytes, bytes + sizeof address}, scopeId};
+}
+
+int familyOf(const RawAddress& address) {
+    return address.bytes.size() == sizeof(in_addr) ? AF_INET : AF_INET6;
+}
+
+sockaddr_storage toSockaddr(const RawAddress& address, std::uint16_t port) {
+    sockaddr_storage storage{};
+    if (familyOf(address) == AF_INET) {
+        sockaddr_in v4{AF_INET, htons(port), {}, {}};
+        std::memcpy(&v4.sin_addr, address.bytes.data(), sizeof v4.sin_addr);
+        std::memcpy(&storage, &v4, sizeof v4);
+    } else {
+        sockaddr_in6 v6{AF_INET6, htons(port), 0, {}, address.scopeId};
+        std::memcpy(&v6.sin6_addr, address.bytes.data(), sizeof v6.sin6_addr);
+        std::memcpy(&storage, &v6, sizeof v6);
+    }
+    return storage;
+}
+
+/// Returns an empty string if this host has no such interface.
+std::string interfaceName(std::uint32_t index) {
+    std::array<char, IF_NAMESIZE> name{};
+    return index != 0 && ::if_indextoname(index, name.data()) != nullptr ? name.data() : "";
+}
+
+/// Returns 0 if this host has no such interface.
+std::uint32_t interfaceIndex(const std::string& nameOrIndex) {
+    std::uint32_t index = 0;
+    const char* const end = nameOrIndex.data() + nameOrIndex.size();
+    const bool isNumber = std::from_chars(nameOrIndex.data(), end, index).ptr == end;
+    return isNumber && !interfaceName(index).empty() ? index
+                                                     : ::if_nametoindex(nameOrIndex.c_str());
+}
+
+}  // namespace
+
+std::optional<RawAddress> parseAddress(const std::string& text) {
+    if (text.find('\0') != std::string::npos) {
+        return std::nullopt;
+    }
+    if (in_addr v4{}; ::inet_pton(AF_INET, text.c_str(), &v4) == 1) {
+        return toRawAddress(v4);
+    }
+    const std::size_t percent = text.find('%');
+    in6_addr v6{};
+    if (::inet_pton(AF_INET6, text.substr(0, percent).c_str(), &v6) != 1) {
+        return std::nullopt;
+    }
+    if (percent == std::string::npos) {
+        return toRawAddress(v6);
+    }
+    const std::uint32_t scopeId = interfaceIndex(text.substr(percent + 1));
+    return scopeId != 0 && !IN6_IS_ADDR_V4MAPPED(&v6) ? std::optional(toRawAddress(v6, scopeId))
+                                                      : std::nullopt;
+}
+
+std::string formatAddress(const RawAddress& address) {
+    std::array<char, INET6_ADDRSTRLEN> text{};
+    ::inet_ntop(familyOf(address), address.bytes.data(), text.data(), text.size());
+    const std::string interface = interfaceName(address.scopeId);
+    return text.data() + (interface.empty() ? "" : "%" + interface);
+}
+
+std::optional<RawAddress> fromSockaddr(const sockaddr* address) {
+    if (address != nullptr && address->sa_family == AF_INET) {
+        return toRawAddress(reinterpret_cast<const sockaddr_in*>(address)->sin_addr);
+    }
+    if (address != nullptr && address->sa_family == AF_INET6) {
+        const auto* v6 = reinterpret_cast<const sockaddr_in6*>(address);
+        return toRawAddress(v6->sin6_addr, v6->sin6_scope_id);
+    }
+    return std::nullopt;
+}
+
+std::vector<InterfaceEntry> listInterfaces() {
+    std::vector<InterfaceEntry> found;
+    ifaddrs* list = nullptr;
+    if (::getifaddrs(&list) != 0) {
+        return found;
+    }
+    for (const ifaddrs* entry = list; entry != nullptr; entry = entry->ifa_next) {
+        const auto address = fromSockaddr(entry->ifa_addr);
+        if (address && (entry->ifa_flags & IFF_UP) != 0) {
+            found.push_back({entry->ifa_name, *address});
+        }
+    }
+    ::freeifaddrs(list);
+    return found;
+}
+
+std::optional<RawAddress> findSourceAddress(const RawAddress& peer) {
+    constexpr std::uint16_t kDiscardPort = 9;
+    sockaddr_storage storage = toSockaddr(peer, kDiscardPort);
+    auto* const address = reinterpret_cast<sockaddr*>(&storage);
+    socklen_t size = sizeof storage;
+    // connect() on a UDP socket sends no packet. It only selects a route, and getsockname() then
+    // returns the source address of that route.
+    const Descriptor socket = createSocket(familyOf(peer), SOCK_DGRAM);
+    const bool found = socket && ::connect(socket.get(), address, size) == 0 &&
+                       ::getsockname(socket.get(), address, &size) == 0;
+    return found ? fromSockaddr(address) : std::nullopt;
+}
+
+Descriptor createSocket(int family, int type) {
+    return Descriptor(::socket(family, type | SOCK_CLOEXEC, 0));
+}
+
+Descriptor acceptConnection(int listener) {
+    return Descriptor(::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC));
+}
+
+std::uint64_t countDroppedPackets(int socket) {
+    // The array stays zero if the call fails or the kernel reports fewer values.
+    std::array<std::uint32_t, SK_MEMINFO_VARS> memInfo{};
+    socklen_t size = sizeof memInfo;
+    ::getsockopt(socket, SOL_SOCKET, SO_MEMINFO, memInfo.data(), &size);
+    return memInfo[SK_MEMINFO_DROPS];
+}
+
+}  // namespace swimscope::platform

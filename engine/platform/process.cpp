@@ -1,0 +1,54 @@
+#include "engine/platform/process.h"
+
+#include <array>
+#include <csignal>
+#include <utility>
+
+#include <unistd.h>
+
+namespace swimscope::platform {
+
+namespace {
+
+/// Blocks all signals while in scope. A thread created meanwhile inherits the mask.
+class SignalBlocker {
+public:
+    SignalBlocker() {
+        sigset_t all;
+        ::sigfillset(&all);
+        ::pthread_sigmask(SIG_SETMASK, &all, &m_previousMask);
+    }
+    ~SignalBlocker() { ::pthread_sigmask(SIG_SETMASK, &m_previousMask, nullptr); }
+    SignalBlocker(const SignalBlocker&) = delete;
+    SignalBlocker& operator=(const SignalBlocker&) = delete;
+
+private:
+    sigset_t m_previousMask{};
+};
+
+}  // namespace
+
+int processId() {
+    return ::getpid();
+}
+
+std::string hostName() {
+    std::array<char, 256> name{};
+    return ::gethostname(name.data(), name.size() - 1) == 0 ? name.data() : "";
+}
+
+std::vector<int> terminationSignals() {
+    std::vector<int> found{SIGINT, SIGTERM};
+    struct sigaction hangup {};
+    if (::sigaction(SIGHUP, nullptr, &hangup) == 0 && hangup.sa_handler != SIG_IGN) {
+        found.push_back(SIGHUP);
+    }
+    return found;
+}
+
+std::thread startThreadWithoutSignals(std::function<void()> work) {
+    const SignalBlocker blocker;
+    return std::thread(std::move(work));
+}
+
+}  // namespace swimscope::platform

@@ -1,0 +1,22 @@
+#pragma once
+
+#include <functional>
+#include <string>
+#include <thread>
+#include <vector>
+
+namespace swimscope::platform {
+
+int processId();
+/// Returns the name of this host, or an empty string if the name is unavailable.
+std::string hostName();
+
+/// Returns the signals that request a graceful exit: SIGINT, SIGTERM and SIGHUP. Omits SIGHUP while
+/// that signal is ignored, as under nohup.
+std::vector<int> terminationSignals();
+
+/// Starts a thread that blocks all signals, so that they reach only the application's threads.
+/// Throws std::system_error if no thread can be created.
+std::thread startThreadWithoutSignals(std::function<void()> work);
+
+}  // namespace swimscope::platform
