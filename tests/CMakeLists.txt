@@ -40,13 +40,7 @@ target_link_libraries(diagnosis_test PRIVATE swimscope_sim)
 
 add_dependencies(unit_tests swimscope-node)
 
-# Simulations through the CLI: chaos runs with fixed and with random seeds, and every demo.
-foreach(seeds fixed random)
-  add_test(NAME sim.chaos_${seeds}_seeds COMMAND sh
-    ${CMAKE_CURRENT_SOURCE_DIR}/engine/sim/chaos_seeds.sh $<TARGET_FILE:swimscope-node> ${seeds})
-endforeach()
-set_tests_properties(sim.chaos_fixed_seeds PROPERTIES LABELS unit TIMEOUT 1200)
-set_tests_properties(sim.chaos_random_seeds PROPERTIES LABELS "unit;full" TIMEOUT 1200)
+# Every demo runs as a simulation through the CLI.
 file(GLOB demos CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/demos/*.demo)
 foreach(demo ${demos})
   get_filename_component(name ${demo} NAME_WE)
@@ -54,18 +48,9 @@ foreach(demo ${demos})
   set_tests_properties(sim.demo.${name} PROPERTIES LABELS unit TIMEOUT 900)
 endforeach()
 
-# Compares the diagnosis with the ground truth of simulated incidents. These are not labeled "unit",
-# because they would take an hour in a sanitizer build.
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
-foreach(seeds fixed random)
-  add_test(NAME sim.diagnosis_${seeds}_seeds COMMAND Python3::Interpreter -B
-    ${CMAKE_CURRENT_SOURCE_DIR}/engine/sim/diagnosis_seeds.py $<TARGET_FILE:swimscope-node>
-    ${CMAKE_SOURCE_DIR} --${seeds})
-endforeach()
-set_tests_properties(sim.diagnosis_fixed_seeds PROPERTIES LABELS study TIMEOUT 1200 COST 100)
-set_tests_properties(sim.diagnosis_random_seeds PROPERTIES LABELS "study;full" TIMEOUT 1200)
 
-set(suites lint library fuzz interop bench)
+set(suites lint library fuzz interop studies bench)
 if(SWIMSCOPE_GUI)
   list(APPEND suites gui packaging)
 endif()

@@ -252,14 +252,6 @@
             <translation>{0}；{1}</translation>
         </message>
         <message>
-            <source>Unknown finding code &quot;{0}&quot;</source>
-            <translation>未知的诊断代码“{0}”</translation>
-        </message>
-        <message>
-            <source>Invalid mode &quot;{0}&quot;: expected observe-tcp, observe or join</source>
-            <translation>模式“{0}”无效：应为 observe-tcp、observe 或 join</translation>
-        </message>
-        <message>
             <source>Invalid bind address: {0}</source>
             <translation>绑定地址无效：{0}</translation>
         </message>

@@ -1,4 +1,4 @@
-# One program per *_bench.cpp, linked against all engine layers.
+# One program per *_bench.cpp, linked against the simulator and the layers below it.
 if(SWIMSCOPE_BENCH)
   find_package(benchmark REQUIRED)
   file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*_bench.cpp)
@@ -8,16 +8,10 @@ if(SWIMSCOPE_BENCH)
       continue()
     endif()
     add_executable(${name} ${source})
-    target_link_libraries(${name} PRIVATE swimscope_options benchmark::benchmark_main)
+    target_link_libraries(${name} PRIVATE swimscope_studies benchmark::benchmark_main)
     if(name STREQUAL "node_table_bench")
       target_link_libraries(${name} PRIVATE swimscope_models)
     endif()
-    # Highest layer first, because a static library must precede its dependencies.
-    foreach(layer session record sim net events diagnosis apps poller swim io wire base)
-      if(TARGET swimscope_${layer})
-        target_link_libraries(${name} PRIVATE swimscope_${layer})
-      endif()
-    endforeach()
   endforeach()
 endif()
 

@@ -4,10 +4,10 @@
 #include <malloc.h>
 
 #include "engine/base/random.h"
-#include "engine/sim/checks/chaos_runner.h"
 #include "engine/sim/checks/invariant_checker.h"
 #include "engine/sim/cluster/cluster.h"
 #include "engine/sim/timeline/timeline.h"
+#include "tests/studies/chaos_runner.h"
 
 namespace {
 

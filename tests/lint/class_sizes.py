@@ -47,8 +47,6 @@ EXCEPTIONS = {
 
     "sim::Host": "Not split yet.",
 
-    "sim::IncidentRunner": "Not split yet.",
-
     "sim::DisseminationTracker": "Not split yet.",
 
     "sim::TraceCollector": "Not split yet.",

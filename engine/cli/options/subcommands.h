@@ -23,8 +23,7 @@ inline constexpr Subcommand kDoctor{"doctor",
                                     "Diagnose why an address cannot be polled or joined."};
 inline constexpr Subcommand kLab{"lab", "Run a lab cluster, either simulated or live on loopback."};
 inline constexpr Subcommand kSimulate{"simulate", "Simulate a cluster in virtual time."};
-inline constexpr Subcommand kStudy{
-    "study", "Reproduce published experiments or score the diagnosis in simulation."};
+inline constexpr Subcommand kStudy{"study", "Reproduce published experiments in simulation."};
 
 inline constexpr std::array<Subcommand, 7> kSubcommands{kMembers, kStatus,   kConnectivity, kDoctor,
                                                         kLab,     kSimulate, kStudy};

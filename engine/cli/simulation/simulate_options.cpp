@@ -32,11 +32,6 @@ ParsedSimulateOptions parseSimulateOptions(std::vector<std::string> arguments) {
         ->type_name("TIME");
     app.add_flag("--converged", options.converged, "Start with complete member lists on all nodes");
     app.add_flag("--json", options.json, "Print the result as one JSON object");
-    app.add_flag("--chaos", options.chaos,
-                 "Inject random faults, heal them and check that the cluster converges");
-    app.add_option("--runs", options.runs,
-                   "Run --chaos with this many consecutive seeds (default: 1)")
-        ->type_name("N");
     app.footer(
         "The exit status is 1 if an invariant or a script assertion fails, or if a replay differs "
         "from the saved run.");
@@ -62,21 +57,13 @@ ParsedSimulateOptions parseSimulateOptions(std::vector<std::string> arguments) {
         }
         options.duration = *read;
     }
-    if (options.chaos &&
-        (!options.script.empty() || options.nodes || options.duration || options.converged)) {
-        return usageError<ParsedSimulateOptions>(
-            "--chaos can be combined only with --seed, --runs and --json");
-    }
     if (!options.run.empty() && (!options.script.empty() || options.nodes || options.seed ||
-                                 options.duration || options.converged || options.chaos)) {
+                                 options.duration || options.converged)) {
         return usageError<ParsedSimulateOptions>("--replay can be combined only with --json");
     }
     if (!options.script.empty() && options.converged) {
         return usageError<ParsedSimulateOptions>(
             "--converged cannot be combined with --script; use \"start converged\" in the script");
-    }
-    if (options.runs < 1 || (options.runs > 1 && !options.chaos)) {
-        return usageError<ParsedSimulateOptions>("--runs must be at least 1 and requires --chaos");
     }
     parsed.options = std::move(options);
     return parsed;

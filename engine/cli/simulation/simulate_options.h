@@ -22,10 +22,6 @@ struct SimulateOptions {
     std::string run;
     bool converged = false;
     bool json = false;
-    /// If true, the simulation injects random faults and then heals them, instead of running a
-    /// script. It repeats this for `runs` consecutive seeds.
-    bool chaos = false;
-    std::size_t runs = 1;
 };
 
 struct ParsedSimulateOptions {

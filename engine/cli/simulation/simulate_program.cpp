@@ -11,7 +11,6 @@
 #include "engine/cli/terminal/progress_bar.h"
 #include "engine/cli/terminal/write_text.h"
 #include "engine/session/limits.h"
-#include "engine/sim/checks/chaos_runner.h"
 #include "engine/sim/checks/invariant_checker.h"
 #include "engine/sim/script/script.h"
 #include "engine/sim/script/script_player.h"
@@ -161,55 +160,13 @@ int replay(const SimulateOptions& options, int output, int errors) {
     return exitCodeAfterWrite(writeText(output, text), errors, result.problems.empty() ? 0 : 1);
 }
 
-std::string chaosFailureText(const sim::ChaosResult& result) {
-    std::string text;
-    for (const std::string& problem : result.problems) {
-        text += "seed " + std::to_string(result.seed) + " failed: " + problem + "\n";
-    }
-    for (const std::string& line : result.scriptLines) {
-        text += "    " + line + "\n";
-    }
-    return text + "to reproduce: " + result.reproCommand() + "\n";
-}
-
-int runChaos(const SimulateOptions& options, int output, int errors) {
-    const std::uint64_t first = options.seed.value_or(1);
-    ProgressBar bar(errors);
-    SimulationResult total;
-    total.seed = first;
-    std::size_t failed = 0;
-    for (std::size_t i = 0; i < options.runs; ++i) {
-        const sim::ChaosResult result = sim::ChaosRunner(first + i).run();
-        total.nodes = result.nodes;
-        total.hash = total.hash * 31 + result.hash;
-        total.virtualSeconds += base::toSeconds(result.virtualTime);
-        if (!result.ok()) {
-            ++failed;
-            bar.finish();
-            writeText(output, chaosFailureText(result));
-            total.problems.push_back("seed " + std::to_string(result.seed));
-        }
-        bar.show(static_cast<double>(i + 1) / static_cast<double>(options.runs),
-                 std::to_string(i + 1) + " of " + std::to_string(options.runs) + " seeds");
-    }
-    bar.finish();
-    total.cpuSeconds = cpuSeconds();
-    total.peakBytes = peakMemoryBytes();
-    const std::string text =
-        options.json
-            ? resultJson(total)
-            : "seeds " + std::to_string(first) + " to " + std::to_string(first + options.runs - 1) +
-                  ": " + std::to_string(failed) + " failed, hash " + hashText(total.hash) + "\n";
-    return exitCodeAfterWrite(writeText(output, text), errors, failed == 0 ? 0 : 1);
-}
-
 }  // namespace
 
 int runSimulation(const SimulateOptions& options, int output, int errors) {
     if (!options.run.empty()) {
         return replay(options, output, errors);
     }
-    return options.chaos ? runChaos(options, output, errors) : runScript(options, output, errors);
+    return runScript(options, output, errors);
 }
 
 }  // namespace swimscope::cli

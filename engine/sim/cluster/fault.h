@@ -13,7 +13,7 @@
 #include "engine/sim/network/network.h"
 
 /// Faults, repairs and operator actions that can be applied to a simulated cluster. They are plain
-/// values shared by scripts, the ChaosRunner and the GUI.
+/// values shared by scripts, tests and the GUI.
 namespace swimscope::sim {
 
 /// Kills the process, like kill -9. It sends nothing more, its connections are reset, and its port

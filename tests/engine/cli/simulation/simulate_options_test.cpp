@@ -35,11 +35,8 @@ TEST(SimulateOptions, InvalidOptionsExitWithTwo) {
         {"--for", "long"},
         {"--for", "0"},
         {"--what"},
-        {"--chaos", "--script", "x"},
         {"--script", "x", "--converged"},
         {"--replay", "x", "--seed", "3"},
-        {"--runs", "3"},
-        {"--chaos", "--runs", "0"},
         {"--seed", "minus"},
         {"unexpected"},
     };

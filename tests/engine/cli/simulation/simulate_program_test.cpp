@@ -131,16 +131,6 @@ TEST(SimulateProgram, InvalidScriptExitsWithTwo) {
     EXPECT_NE(run.errors.find("Cannot read /nowhere/at/all.demo"), std::string::npos);
 }
 
-TEST(SimulateProgram, RunsChaosForConsecutiveSeeds) {
-    SimulateOptions options;
-    options.chaos = true;
-    options.seed = 3;
-    options.runs = 2;
-    const RunOutput run = simulate(options);
-    EXPECT_EQ(run.code, 0) << run.output;
-    EXPECT_NE(run.output.find("seeds 3 to 4: 0 failed"), std::string::npos) << run.output;
-}
-
 /// Returns a saved ten-second run of four nodes. One node is killed after three seconds.
 std::string makeSavedRun() {
     sim::SavedRun saved;

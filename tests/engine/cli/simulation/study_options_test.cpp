@@ -21,30 +21,13 @@ TEST(StudyCommandLine, ParsesStudyAndFormat) {
               StudyCommand::Format::Json);
 }
 
-TEST(StudyCommandLine, ParsesCauseAndMode) {
-    const auto parsed = parseStudyCommand({"diagnosis", "--cause", "partition", "--mode", "observe",
-                                           "--seed", "7", "--incidents", "30"});
-    ASSERT_TRUE(parsed.command);
-    EXPECT_EQ(parsed.command->diagnosis.cause, diagnosis::CauseCode::Partition);
-    EXPECT_EQ(parsed.command->diagnosis.mode, sim::AccessMode::Observe);
-    EXPECT_EQ(parsed.command->diagnosis.seed, 7u);
-    EXPECT_EQ(parsed.command->diagnosis.incidents, 30u);
-    EXPECT_EQ(parseStudyCommand({"diagnosis", "--explain"}).command->diagnosis.incidents, 1u);
-    EXPECT_TRUE(
-        parseStudyCommand({"diagnosis", "--cause", "healthy"}).command->diagnosis.healthyOnly);
-}
-
 TEST(StudyCommandLine, InvalidOptionsExitWithTwo) {
-    for (const auto& arguments :
-         std::vector<std::vector<std::string>>{{},
-                                               {"swum"},
-                                               {"swim", "--json", "--csv"},
-                                               {"swim", "--seed", "x"},
-                                               {"swim", "more"},
-                                               {"swim", "--cause", "dead"},
-                                               {"diagnosis", "--csv"},
-                                               {"diagnosis", "--cause", "x"},
-                                               {"diagnosis", "--mode", "x"}}) {
+    for (const auto& arguments : std::vector<std::vector<std::string>>{{},
+                                                                       {"swum"},
+                                                                       {"swim", "--json", "--csv"},
+                                                                       {"swim", "--seed", "x"},
+                                                                       {"swim", "more"},
+                                                                       {"diagnosis"}}) {
         const auto parsed = parseStudyCommand(arguments);
         EXPECT_FALSE(parsed.command);
         EXPECT_EQ(parsed.exitCode, 2);

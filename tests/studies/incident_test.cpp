@@ -3,9 +3,9 @@
 #include <gtest/gtest.h>
 
 #include "engine/poller/poller.h"
-#include "engine/sim/studies/diagnosis_study.h"
-#include "engine/sim/studies/incident_oracle.h"
-#include "engine/sim/studies/scenario.h"
+#include "tests/studies/diagnosis_study.h"
+#include "tests/studies/incident_oracle.h"
+#include "tests/studies/scenario.h"
 
 namespace swimscope::sim {
 namespace {

@@ -1,11 +1,11 @@
-#include "engine/sim/studies/incident_oracle.h"
+#include "tests/studies/incident_oracle.h"
 
 #include <algorithm>
 #include <optional>
 #include <span>
 #include <string_view>
 
-#include "engine/sim/studies/scenario.h"
+#include "tests/studies/scenario.h"
 
 namespace swimscope::sim {
 

@@ -1,15 +1,35 @@
-#include "engine/cli/simulation/diagnosis_report.h"
+#include "tests/studies/diagnosis_report.h"
 
+#include <algorithm>
 #include <cstdio>
 
-#include "engine/cli/output/json_line.h"
-#include "engine/cli/output/text_table.h"
+#include <nlohmann/json.hpp>
 
-namespace swimscope::cli {
+namespace swimscope::sim {
 
 namespace {
 
+using Json = nlohmann::ordered_json;
 using Rows = std::vector<std::vector<std::string>>;
+
+/// Formats ASCII cells as a table. The first row must have a cell in every column.
+std::string formatTable(const Rows& rows) {
+    std::vector<std::size_t> widths(rows.front().size());
+    for (const auto& row : rows) {
+        for (std::size_t i = 0; i < row.size(); ++i) {
+            widths[i] = std::max(widths[i], row[i].size());
+        }
+    }
+    std::string text;
+    for (const auto& row : rows) {
+        for (std::size_t i = 0; i < row.size(); ++i) {
+            text += row[i] + std::string(widths[i] - row[i].size() + 2, ' ');
+        }
+        text.erase(text.find_last_not_of(' ') + 1);
+        text += '\n';
+    }
+    return text;
+}
 
 std::string formatPercent(double fraction) {
     char text[32];
@@ -23,7 +43,7 @@ std::string formatNumber(double value) {
     return text;
 }
 
-std::vector<std::string> scoreCells(const std::string& name, const sim::DiagnosisScore& score) {
+std::vector<std::string> scoreCells(const std::string& name, const DiagnosisScore& score) {
     return {name,
             std::to_string(score.incidents),
             formatPercent(score.fractionOfIncidents(score.rankedFirst)),
@@ -35,7 +55,7 @@ std::vector<std::string> scoreCells(const std::string& name, const sim::Diagnosi
             formatPercent(score.affectedNodeAccuracy())};
 }
 
-std::string causeTable(const sim::DiagnosisStudy& study) {
+std::string causeTable(const DiagnosisStudy& study) {
     Rows rows{{"cause", "incidents", "ranked first", "identified", "noisy", "harmful", "missed",
                "verdicts", "affected", "confused with"}};
     for (const auto& cause : study.byCause) {
@@ -45,10 +65,10 @@ std::string causeTable(const sim::DiagnosisStudy& study) {
     rows.push_back(scoreCells("all", study.all));
     rows.push_back(
         {"target", "", ">= 95 %", ">= 99 %", "<= 5 %", "0", "0", ">= 99.5 %", ">= 95 %"});
-    return alignColumns(rows);
+    return formatTable(rows);
 }
 
-std::string formatReproCommands(const sim::DiagnosisStudy& study) {
+std::string formatReproCommands(const DiagnosisStudy& study) {
     std::string text;
     for (const auto& cause : study.byCause) {
         text += cause.failure ? "  " + cause.failure->reproCommand() + "\n" : "";
@@ -65,27 +85,20 @@ std::string joinCauseNames(const std::vector<diagnosis::CauseCode>& causes) {
     return text;
 }
 
-void addScore(JsonLine& line, const sim::DiagnosisScore& score) {
-    line.add("incidents", std::uint64_t{score.incidents})
-        .add("rankedFirst", score.fractionOfIncidents(score.rankedFirst))
-        .add("identified", score.fractionOfIncidents(score.identified))
-        .add("noisy", score.fractionOfIncidents(score.withFalseFindings))
-        .add("harmfulAdvice", std::uint64_t{score.harmfulAdvice})
-        .add("missed", std::uint64_t{score.missed})
-        .add("verdictAccuracy", score.verdictAccuracy())
-        .add("affectedAccuracy", score.affectedNodeAccuracy());
-}
-
-/// Returns the JSON object without its trailing newline.
-std::string finishWithoutNewline(JsonLine& line) {
-    std::string text = line.finish();
-    text.pop_back();
-    return text;
+Json scoreJson(const DiagnosisScore& score) {
+    return {{"incidents", score.incidents},
+            {"rankedFirst", score.fractionOfIncidents(score.rankedFirst)},
+            {"identified", score.fractionOfIncidents(score.identified)},
+            {"noisy", score.fractionOfIncidents(score.withFalseFindings)},
+            {"harmfulAdvice", score.harmfulAdvice},
+            {"missed", score.missed},
+            {"verdictAccuracy", score.verdictAccuracy()},
+            {"affectedNodeAccuracy", score.affectedNodeAccuracy()}};
 }
 
 }  // namespace
 
-std::string diagnosisText(const sim::DiagnosisStudy& study) {
+std::string diagnosisText(const DiagnosisStudy& study) {
     std::string text = "mode: " + std::string(events::accessModeName(study.options.mode)) +
                        ", first seed: " + std::to_string(study.options.seed) + "\n\n";
     if (!study.byCause.empty()) {
@@ -102,52 +115,43 @@ std::string diagnosisText(const sim::DiagnosisStudy& study) {
     return text + formatReproCommands(study);
 }
 
-std::string diagnosisJson(const sim::DiagnosisStudy& study) {
-    JsonLine line = JsonLine::record();
-    line.add("study", "diagnosis").add("mode", events::accessModeName(study.options.mode));
-    line.add("seed", std::uint64_t{study.options.seed});
-    addScore(line, study.all);
-    line.add("falsePerThousandHours", study.falseFindingRate());
-    line.add("nodeHours", study.nodeHours);
-    std::vector<std::string> missing;
+std::string diagnosisJson(const DiagnosisStudy& study) {
+    Json json{{"mode", events::accessModeName(study.options.mode)},
+              {"seed", study.options.seed},
+              {"falseFindingRate", study.falseFindingRate()},
+              {"nodeHours", study.nodeHours},
+              {"notMeasured", Json::array()},
+              {"criticalFailures", Json::array()},
+              {"byCause", Json::object()}};
+    json.update(scoreJson(study.all));
     for (const diagnosis::CauseCode cause : study.notMeasured) {
-        missing.emplace_back(causeName(cause));
+        json["notMeasured"].push_back(causeName(cause));
     }
-    line.add("notMeasured", missing);
-    std::vector<std::string> criticalFailures;
-    for (const sim::Incident& incident : study.criticalFailures) {
-        criticalFailures.push_back(incident.reproCommand());
+    for (const Incident& incident : study.criticalFailures) {
+        json["criticalFailures"].push_back(incident.reproCommand());
     }
-    line.add("criticalFailures", criticalFailures);
-    std::string text = finishWithoutNewline(line);
-    text.pop_back();
-    text += ",\"byCause\":{";
     for (const auto& cause : study.byCause) {
-        JsonLine item;
-        addScore(item, cause.score);
-        text += (&cause == &study.byCause.front() ? "" : ",") + jsonString(causeName(cause.cause)) +
-                ":" + finishWithoutNewline(item);
+        json["byCause"][std::string(causeName(cause.cause))] = scoreJson(cause.score);
     }
-    return text + "}}\n";
+    return json.dump() + "\n";
 }
 
-std::string likelihoodTable(const std::vector<sim::SymptomCounts>& counts) {
+std::string likelihoodTable(const std::vector<SymptomCounts>& counts) {
     std::string text =
-        "// Generated by: swimscope-node study diagnosis --train\n"
+        "// Generated by: swimscope-study diagnosis --train\n"
         "// Per cause: occurrences of each SymptomKind in kTrainingRuns incidents.\n"
         "// clang-format off\n";
-    for (const sim::SymptomCounts& cause : counts) {
+    for (const SymptomCounts& cause : counts) {
         std::string numbers;
         for (const std::uint32_t showed : cause.occurrences) {
             numbers += (numbers.empty() ? "" : ", ") + std::to_string(showed);
         }
-        text += "{" + jsonString(causeName(cause.cause)) + ", {" + numbers + "}},\n";
+        text += "{\"" + std::string(causeName(cause.cause)) + "\", {" + numbers + "}},\n";
     }
     return text;
 }
 
-std::string incidentText(const sim::IncidentResult& result,
-                         const std::vector<std::string>& transcript) {
+std::string incidentText(const IncidentResult& result, const std::vector<std::string>& transcript) {
     std::string text = result.incident.name() + ", " + std::to_string(result.members) +
                        " nodes, seed " + std::to_string(result.incident.seed) + "\n\n";
     for (const std::string& line : transcript) {
@@ -164,7 +168,7 @@ std::string incidentText(const sim::IncidentResult& result,
                       result.rankedFirstInstead + ".\n"
                 : "The cause was not identified. Top finding: " + result.rankedFirstInstead + ".\n";
     }
-    sim::DiagnosisScore score;
+    DiagnosisScore score;
     score.add(result);
     return text + "False findings: " + std::to_string(result.falseFindings) +
            ", harmful advice: " + std::to_string(result.harmfulAdvice) +
@@ -172,4 +176,4 @@ std::string incidentText(const sim::IncidentResult& result,
            ", for affected nodes: " + formatPercent(score.affectedNodeAccuracy()) + "\n";
 }
 
-}  // namespace swimscope::cli
+}  // namespace swimscope::sim

@@ -8,8 +8,8 @@
 #include "engine/base/random.h"
 #include "engine/base/time.h"
 #include "engine/diagnosis/cause_code.h"
-#include "engine/sim/studies/incident.h"
-#include "engine/sim/studies/incident_environment.h"
+#include "tests/studies/incident.h"
+#include "tests/studies/incident_environment.h"
 
 namespace swimscope::sim {
 

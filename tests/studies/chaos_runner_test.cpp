@@ -1,4 +1,4 @@
-#include "engine/sim/checks/chaos_runner.h"
+#include "tests/studies/chaos_runner.h"
 
 #include <gtest/gtest.h>
 
@@ -23,7 +23,7 @@ TEST(ChaosRunner, SameSeedGivesSameScriptAndHash) {
     EXPECT_EQ(one.scriptLines, two.scriptLines);
     EXPECT_EQ(one.hash, two.hash);
     EXPECT_NE(ChaosRunner(6).run().hash, one.hash);
-    EXPECT_EQ(one.reproCommand(), "swimscope-node simulate --chaos --seed 5");
+    EXPECT_EQ(one.reproCommand(), "swimscope-study chaos --seed 5");
 }
 
 TEST(ChaosRunner, SeedsVaryClusterOptions) {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/sim/studies/incident.h"
 #include "engine/sim/studies/study.h"
+#include "tests/studies/incident.h"
 
 namespace swimscope::sim {
 

@@ -1,4 +1,4 @@
-#include "engine/sim/studies/incident_environment.h"
+#include "tests/studies/incident_environment.h"
 
 #include <algorithm>
 #include <utility>

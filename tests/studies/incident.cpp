@@ -1,4 +1,4 @@
-#include "engine/sim/studies/incident.h"
+#include "tests/studies/incident.h"
 
 #include <algorithm>
 #include <cmath>
@@ -13,9 +13,9 @@
 #include "engine/apps/tags.h"
 #include "engine/diagnosis/analyzer.h"
 #include "engine/poller/poller.h"
-#include "engine/sim/studies/incident_environment.h"
-#include "engine/sim/studies/incident_oracle.h"
-#include "engine/sim/studies/scenario.h"
+#include "tests/studies/incident_environment.h"
+#include "tests/studies/incident_oracle.h"
+#include "tests/studies/scenario.h"
 
 namespace swimscope::sim {
 
@@ -127,8 +127,7 @@ std::string formatVerdict(const diagnosis::MemberStatus& member) {
            (member.nodeVerdict().disputed ? ", disputed" : "");
 }
 
-/// Runs and scores one incident. Kept as one class because the cluster, the poller and the scoring
-/// share one timeline.
+/// Runs and scores one incident.
 class IncidentRunner {
 public:
     IncidentRunner(const Incident& incident, std::vector<std::string>* log)
@@ -548,7 +547,7 @@ std::string Incident::name() const {
 }
 
 std::string Incident::reproCommand() const {
-    return "swimscope-node study diagnosis --explain --mode " +
+    return "swimscope-study diagnosis --explain --mode " +
            std::string(events::accessModeName(mode)) + " --cause " + name() + " --seed " +
            std::to_string(seed) + " --incidents 1";
 }

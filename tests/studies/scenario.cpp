@@ -1,4 +1,4 @@
-#include "engine/sim/studies/scenario.h"
+#include "tests/studies/scenario.h"
 
 #include <algorithm>
 #include <cstdio>

@@ -1,11 +1,11 @@
-#include "engine/sim/studies/diagnosis_study.h"
+#include "tests/studies/diagnosis_study.h"
 
 #include <algorithm>
 #include <map>
 #include <tuple>
 
 #include "engine/diagnosis/rules/likelihood.h"
-#include "engine/sim/studies/scenario.h"
+#include "tests/studies/scenario.h"
 
 namespace swimscope::sim {
 

@@ -1,4 +1,4 @@
-#include "engine/sim/checks/chaos_runner.h"
+#include "tests/studies/chaos_runner.h"
 
 #include <bit>
 #include <utility>
@@ -79,7 +79,7 @@ std::string describeDisagreement(const Cluster& cluster) {
 }  // namespace
 
 std::string ChaosResult::reproCommand() const {
-    return "swimscope-node simulate --chaos --seed " + std::to_string(seed);
+    return "swimscope-study chaos --seed " + std::to_string(seed);
 }
 
 base::Duration convergenceBound(const swim::Options& node, std::size_t nodes) {

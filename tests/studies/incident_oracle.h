@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "engine/diagnosis/cluster_status.h"
-#include "engine/sim/studies/incident.h"
-#include "engine/sim/studies/incident_environment.h"
+#include "tests/studies/incident.h"
+#include "tests/studies/incident_environment.h"
 
 namespace swimscope::sim {
 

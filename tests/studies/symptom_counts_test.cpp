@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/diagnosis/rules/likelihood.h"
-#include "engine/sim/studies/diagnosis_study.h"
+#include "tests/studies/diagnosis_study.h"
 
 namespace swimscope::sim {
 namespace {
@@ -19,8 +19,8 @@ TEST(SymptomCounts, MatchLikelihoodTable) {
             EXPECT_DOUBLE_EQ(double(counts.occurrences[kind]) / diagnosis::kTrainingRuns,
                              diagnosis::likelihood(cause, symptom).value_or(-1))
                 << causeName(cause) << " and " << symptomName(symptom)
-                << "; to regenerate the table, run: python3 tests/engine/sim/diagnosis_seeds.py "
-                   "build/dev/bin/swimscope-node . --write";
+                << "; to regenerate the table, run: python3 tests/studies/diagnosis_seeds.py "
+                   "build/dev/bin/swimscope-study . --write";
         }
     }
 }

@@ -1,0 +1,35 @@
+# The chaos test and the diagnosis study (docs/simulator.md). Nothing in this folder is installed.
+find_package(CLI11 REQUIRED CONFIG)
+
+add_library(swimscope_studies STATIC chaos_runner.cpp diagnosis_study.cpp incident.cpp
+  incident_environment.cpp incident_oracle.cpp scenario.cpp)
+target_link_libraries(swimscope_studies PUBLIC swimscope_sim)
+if(SWIMSCOPE_FAST_ENGINE)
+  # The scoring runs for every node in every simulated second.
+  target_compile_options(swimscope_studies PRIVATE -O1
+    $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+endif()
+
+add_executable(swimscope-study main.cpp diagnosis_report.cpp)
+target_link_libraries(swimscope-study PRIVATE swimscope_studies CLI11::CLI11)
+
+add_executable(studies_test chaos_runner_test.cpp incident_test.cpp symptom_counts_test.cpp)
+target_link_libraries(studies_test PRIVATE swimscope_studies GTest::gtest_main)
+gtest_discover_tests(studies_test TEST_PREFIX "studies." DISCOVERY_TIMEOUT 60
+  PROPERTIES LABELS unit TIMEOUT 900)
+add_dependencies(unit_tests swimscope-study studies_test)
+
+set(program $<TARGET_FILE:swimscope-study>)
+add_test(NAME studies.program COMMAND Python3::Interpreter -B
+  ${CMAKE_CURRENT_SOURCE_DIR}/program_test.py ${program})
+foreach(seeds fixed random)
+  add_test(NAME studies.chaos_${seeds}_seeds COMMAND sh
+    ${CMAKE_CURRENT_SOURCE_DIR}/chaos_seeds.sh ${program} ${seeds})
+  add_test(NAME studies.diagnosis_${seeds}_seeds COMMAND Python3::Interpreter -B
+    ${CMAKE_CURRENT_SOURCE_DIR}/diagnosis_seeds.py ${program} ${PROJECT_SOURCE_DIR} --${seeds})
+endforeach()
+set_tests_properties(studies.program studies.chaos_fixed_seeds PROPERTIES LABELS unit TIMEOUT 1200)
+set_tests_properties(studies.chaos_random_seeds PROPERTIES LABELS "unit;full" TIMEOUT 1200)
+# These are not labeled "unit", because they would take an hour in a sanitizer build.
+set_tests_properties(studies.diagnosis_fixed_seeds PROPERTIES LABELS study TIMEOUT 1200 COST 100)
+set_tests_properties(studies.diagnosis_random_seeds PROPERTIES LABELS "study;full" TIMEOUT 1200)

@@ -1,0 +1,178 @@
+// swimscope-study, the developer program for the chaos test and the diagnosis study. See
+// docs/simulator.md.
+#include <cstdint>
+#include <iostream>
+#include <string>
+#include <vector>
+
+#include <CLI/CLI.hpp>
+
+#include "tests/studies/chaos_runner.h"
+#include "tests/studies/diagnosis_report.h"
+#include "tests/studies/scenario.h"
+
+using namespace swimscope;
+
+namespace {
+
+constexpr int kExitFailed = 1;
+/// Exit status for an invalid option or a write error.
+constexpr int kExitError = 2;
+
+struct ChaosOptions {
+    std::uint64_t seed = 1;
+    std::size_t runs = 1;
+};
+
+struct DiagnosisOptions {
+    sim::DiagnosisStudyOptions study;
+    bool explain = false;
+    bool train = false;
+    bool json = false;
+};
+
+void printChaosFailure(const sim::ChaosResult& result) {
+    for (const std::string& problem : result.problems) {
+        std::cout << "seed " << result.seed << " failed: " << problem << '\n';
+    }
+    for (const std::string& line : result.scriptLines) {
+        std::cout << "    " << line << '\n';
+    }
+    std::cout << "to reproduce: " << result.reproCommand() << std::endl;
+}
+
+int runChaos(const ChaosOptions& options) {
+    std::uint64_t hash = 0;
+    std::size_t failed = 0;
+    for (std::size_t i = 0; i < options.runs; ++i) {
+        const sim::ChaosResult result = sim::ChaosRunner(options.seed + i).run();
+        hash = hash * 31 + result.hash;
+        if (!result.ok()) {
+            ++failed;
+            printChaosFailure(result);
+        }
+    }
+    std::cout << "seeds " << options.seed << " to " << options.seed + options.runs - 1 << ": "
+              << failed << " failed, hash " << std::hex << hash << '\n';
+    return failed == 0 ? 0 : kExitFailed;
+}
+
+int explainIncidents(const sim::DiagnosisStudyOptions& options) {
+    bool failed = false;
+    for (std::size_t i = 0; i < options.incidents && std::cout; ++i) {
+        std::vector<std::string> transcript;
+        const sim::IncidentResult result =
+            sim::runIncident({options.cause, options.seed + i, options.mode}, &transcript);
+        std::cout << sim::incidentText(result, transcript) << std::flush;
+        failed = failed || result.failed();
+    }
+    return failed ? kExitFailed : 0;
+}
+
+int trainLikelihoods(const sim::DiagnosisStudyOptions& options) {
+    std::vector<sim::SymptomCounts> counts;
+    for (const sim::Scenario& scenario : sim::scenarios()) {
+        if (!options.cause || scenario.cause == *options.cause) {
+            std::cerr << "training " << causeName(scenario.cause) << '\n';
+            counts.push_back(sim::countSymptoms(scenario.cause));
+        }
+    }
+    std::cout << sim::likelihoodTable(counts);
+    return 0;
+}
+
+/// Fails if the diagnosis gave harmful advice or reported a faulty cluster as healthy.
+int scoreDiagnosis(const DiagnosisOptions& options) {
+    int reportedTenths = 0;
+    const sim::DiagnosisStudy study =
+        sim::runDiagnosisStudy(options.study, [&](double fraction, const std::string&) {
+            if (const int tenths = static_cast<int>(fraction * 10); tenths > reportedTenths) {
+                reportedTenths = tenths;
+                std::cerr << tenths * 10 << "% done\n";
+            }
+        });
+    std::cout << (options.json ? sim::diagnosisJson(study) : sim::diagnosisText(study));
+    return study.all.harmfulAdvice + study.all.missed == 0 ? 0 : kExitFailed;
+}
+
+int runDiagnosis(const DiagnosisOptions& options) {
+    if (options.explain) {
+        return explainIncidents(options.study);
+    }
+    return options.train ? trainLikelihoods(options.study) : scoreDiagnosis(options);
+}
+
+CLI::App* addChaosCommand(CLI::App& app, ChaosOptions& options) {
+    CLI::App* command = app.add_subcommand(
+        "chaos", "Inject random faults, heal them and check that the cluster converges");
+    command->add_option("--seed", options.seed, "Set the first seed (default: 1)");
+    command->add_option("--runs", options.runs, "Run this many consecutive seeds (default: 1)")
+        ->check(CLI::PositiveNumber);
+    return command;
+}
+
+void selectCause(const std::string& name, sim::DiagnosisStudyOptions& options) {
+    options.healthyOnly = name == "healthy";
+    options.cause = diagnosis::parseCauseCode(name);
+    if (!options.cause && !options.healthyOnly) {
+        throw CLI::ValidationError("Invalid --cause: expected a finding code or healthy");
+    }
+}
+
+void selectMode(const std::string& name, sim::DiagnosisStudyOptions& options) {
+    const auto mode = events::parseAccessMode(name);
+    if (!mode) {
+        throw CLI::ValidationError("Invalid --mode: expected observe-tcp, observe or join");
+    }
+    options.mode = *mode;
+}
+
+void addDiagnosisCommand(CLI::App& app, DiagnosisOptions& options) {
+    sim::DiagnosisStudyOptions& study = options.study;
+    CLI::App* command =
+        app.add_subcommand("diagnosis", "Score the diagnosis on simulated incidents");
+    command->add_option("--seed", study.seed, "Set the first seed (default: 1)");
+    const CLI::Option* incidents = command->add_option(
+        "--incidents", study.incidents,
+        "Run this many incidents, cycling through the causes (default: 400, or 1 with --explain)");
+    command->add_option("--per-cause", study.incidentsPerCause,
+                        "Run this many incidents per cause instead of --incidents");
+    command->add_option_function<std::string>(
+        "--cause", [&study](const std::string& name) { selectCause(name, study); },
+        "Simulate only this cause, such as dead or partition; use healthy for no fault");
+    command->add_option_function<std::string>(
+        "--mode", [&study](const std::string& name) { selectMode(name, study); },
+        "Select observe-tcp, observe or join (default: observe-tcp)");
+    command->add_flag("--explain", options.explain,
+                      "Print a timeline of the faults and findings of each incident");
+    command->add_flag("--train", options.train,
+                      "Print the table of symptom counts per cause that the analyzer uses");
+    command->add_flag("--json", options.json, "Print the scores as one JSON object");
+    command->callback([&options, incidents] {
+        if (options.explain && incidents->empty()) {
+            options.study.incidents = 1;
+        }
+    });
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+    CLI::App app("Test the protocol and the diagnosis in simulation.");
+    app.require_subcommand(1);
+    ChaosOptions chaosOptions;
+    DiagnosisOptions diagnosisOptions;
+    const CLI::App* chaos = addChaosCommand(app, chaosOptions);
+    addDiagnosisCommand(app, diagnosisOptions);
+    try {
+        app.parse(argc, argv);
+    } catch (const CLI::ParseError& error) {
+        return app.exit(error) == 0 ? 0 : kExitError;
+    }
+    const int status = chaos->parsed() ? runChaos(chaosOptions) : runDiagnosis(diagnosisOptions);
+    if (!std::cout.flush()) {
+        std::cerr << "swimscope-study: Cannot write output\n";
+        return kExitError;
+    }
+    return status;
+}
