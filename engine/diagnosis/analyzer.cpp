@@ -4,8 +4,6 @@
 #include <iterator>
 #include <optional>
 #include <set>
-#include <span>
-#include <tuple>
 #include <utility>
 
 #include "engine/diagnosis/headline.h"
@@ -17,7 +15,6 @@
 #include "engine/diagnosis/state/member_tracker.h"
 #include "engine/diagnosis/state/poll_cadence.h"
 #include "engine/diagnosis/state/serf_status_tracker.h"
-#include "engine/diagnosis/state/stale_self_entry_tracker.h"
 
 namespace swimscope::diagnosis {
 
@@ -63,10 +60,11 @@ struct Analyzer::Impl {
     MemberTracker tracker;
     FindingTracker findingTracker;
     std::string self;
-    StaleSelfEntryTracker staleSelfEntries;
     /// Address of another node that uses the local node's name, and when that node last responded.
-    base::Endpoint nameConflictAddress;
-    std::optional<base::Instant> nameConflictSeenAt;
+    struct {
+        base::Endpoint address;
+        std::optional<base::Instant> seenAt;
+    } nameConflict;
     /// True if nodes were asked to ping this host and no ping arrived.
     bool inboundUdpBlocked = false;
     MemberTracker::Topology topology = MemberTracker::Topology::Connected;
@@ -85,48 +83,105 @@ struct Analyzer::Impl {
     base::Instant wallInstant{};
     std::chrono::system_clock::time_point wallTime;
 
-    void handle(base::Instant, const poller::FetchSucceeded& event);
-    void handle(base::Instant now, const poller::FetchFailed& event) {
-        poller::FetchFailed named = event;
-        if (named.name.empty()) {
-            named.name = tracker.findUniqueMemberByAddress(event.address);
+    // Each overload stores one kind of input and returns true if it requires a new evaluation.
+    bool apply(base::Instant now, const poller::FetchSucceeded& event);
+    bool apply(base::Instant now, poller::FetchFailed event) {
+        if (event.name.empty()) {
+            event.name = tracker.findUniqueMemberByAddress(event.address);
         }
-        reachability.handleFetchFailure(now, named);
+        reachability.handleFetchFailure(now, event);
+        return true;
     }
-    void handle(base::Instant, const poller::PollProgress& event) { cadence.handleProgress(event); }
-    /// Returns true for events that arrive periodically: poll progress and the local member list.
-    /// These events trigger an evaluation only if they change stateVersion().
-    bool isPeriodicEvent(const poller::PollerEvent& event) const {
-        const auto* answered = std::get_if<poller::FetchSucceeded>(&event);
-        return std::holds_alternative<poller::PollProgress>(event) ||
-               (answered != nullptr && answered->view && !self.empty() &&
-                answered->view->observer == self);
+    bool apply(base::Instant, const poller::PollProgress& event) {
+        const auto before = std::pair(cadence.isOneShot(), cadence.hasCompletedRound());
+        cadence.handleProgress(event);
+        return before != std::pair(cadence.isOneShot(), cadence.hasCompletedRound());
     }
-    std::tuple<std::uint64_t, bool, bool> stateVersion() const {
-        return {matrix.revision(), cadence.isOneShot(), cadence.hasCompletedRound()};
-    }
-    void handle(base::Instant now, const poller::GossipReceived& event) {
+    bool apply(base::Instant now, const poller::GossipReceived& event) {
         suspicions.handleGossip(now, event);
         checks.handle(now, event);
+        return true;
     }
-    void handle(base::Instant now, const poller::PingCompleted& event) {
+    bool apply(base::Instant now, const poller::PingCompleted& event) {
         reachability.handlePing(now, event);
         checks.handle(event);
+        return true;
     }
-    void handleJoins(std::span<const swim::Member> members);
-    void handleProbeAck(base::Instant now, const swim::ProbeAnswered& answered);
-    void handleLostProbe(base::Instant now, const std::string& node, bool ackedIndirectly);
-    void handle(base::Instant now, const poller::LinkProbed& event) {
+    bool apply(base::Instant now, const poller::LinkProbed& event) {
         links.handleLinkProbe(now, event);
         checks.handle(event);
+        return true;
     }
-    void handle(base::Instant now, const poller::ReverseProbeReceived& event) {
+    bool apply(base::Instant now, const poller::ReverseProbeReceived& event) {
         reachability.handleReverseProbe(now, event);
         checks.handle(event);
+        return true;
     }
-    template <typename Other>
-    void handle(base::Instant, const Other&) {}
+    /// A join requires an evaluation only if it ends a suspicion, because thousands of nodes may
+    /// join at once. They are evaluated together when the local node next delivers its member list.
+    bool apply(base::Instant, const swim::NodeJoined& event) {
+        return suspicions.handleAlive(event.member.name(), event.member.incarnation);
+    }
+    bool apply(base::Instant, const swim::NodeJoinBatch& event) {
+        bool endsSuspicion = false;
+        for (const swim::Member& member : event.members) {
+            endsSuspicion |= suspicions.handleAlive(member.name(), member.incarnation);
+        }
+        return endsSuspicion;
+    }
+    bool apply(base::Instant now, const swim::NodeSuspected& event) {
+        return recordLocalGossip(now, poller::GossipKind::Suspect, event.member, event.from);
+    }
+    bool apply(base::Instant now, const swim::SuspicionConfirmed& event) {
+        return recordLocalGossip(now, poller::GossipKind::Suspect, event.member, event.from);
+    }
+    bool apply(base::Instant now, const swim::NodeDied& event) {
+        return recordLocalGossip(now, poller::GossipKind::Dead, event.member, event.from);
+    }
+    bool apply(base::Instant now, const swim::NodeRefuted& event) {
+        return recordLocalGossip(now, poller::GossipKind::Alive, event.member, {});
+    }
+    bool apply(base::Instant, const swim::NameTaken& event) {
+        nameConflict = {event.holder, std::nullopt};
+        return true;
+    }
+    bool apply(base::Instant now, const swim::ProbeAnswered& event);
+    bool apply(base::Instant now, const swim::ProbeFailed& event) {
+        reachability.handlePing(now, makeLostPing(event.node));
+        return true;
+    }
+    bool apply(base::Instant now, const WallClockSynced& input) {
+        wallInstant = now;
+        wallTime = input.time;
+        checks.syncWallClock(now, input.time);
+        return false;
+    }
+    bool apply(base::Instant now, const SystemResumed&) {
+        cadence.handleSystemResume(now);
+        return true;
+    }
+    bool apply(base::Instant, const LocalAddressesFound& input) {
+        reachability.addLocalAddresses(input.addresses);
+        return false;
+    }
+    bool apply(base::Instant now, const MembersRestored& input);
+    bool apply(base::Instant, const LocalNodeStarted& input) {
+        self = input.name;
+        nameConflict = {};
+        return true;
+    }
+    bool apply(base::Instant now, const LocalNodeStopped& input);
+    bool apply(base::Instant, const InboundUdpChecked& input) {
+        return std::exchange(inboundUdpBlocked, !input.reachable) == input.reachable;
+    }
+    bool apply(base::Instant, const NodeAcknowledged& input) {
+        return tracker.acknowledge(input.node, input.acknowledged);
+    }
 
+    void storeAppState(const poller::MemberView& view);
+    bool recordLocalGossip(base::Instant now, poller::GossipKind kind, const swim::Member& member,
+                           const std::string& from);
+    poller::PingCompleted makeLostPing(const std::string& node) const;
     /// Converts a wall-clock time to the monotonic clock. The result may be earlier than the start
     /// of the program.
     base::Instant toInstant(std::chrono::system_clock::time_point wall) const {
@@ -146,21 +201,27 @@ struct Analyzer::Impl {
     void collectChanges(base::Instant now, const ClusterStatus& next);
 };
 
-void Analyzer::Impl::handle(base::Instant, const poller::FetchSucceeded& event) {
+bool Analyzer::Impl::apply(base::Instant, const poller::FetchSucceeded& event) {
     if (!event.view) {
-        return;
+        return false;
     }
     const poller::MemberView& view = *event.view;
-    // Do not record the local node's own member list as a response, because it arrives even when
-    // the network is down.
-    if (self.empty() || view.observer != self) {
+    // The local node's member list is not a response, because it arrives periodically even when the
+    // network is down. It requires an evaluation only if it has changed.
+    const bool isResponse = self.empty() || view.observer != self;
+    if (isResponse) {
         reachability.handleView(view);
         names.handleView(view);
     }
-    if (!matrix.updateView(event.view)) {
-        return;
+    const std::uint64_t revision = matrix.revision();
+    if (matrix.updateView(event.view)) {
+        suspicions.handleView(matrix, view);
+        storeAppState(view);
     }
-    suspicions.handleView(matrix, view);
+    return isResponse || matrix.revision() != revision;
+}
+
+void Analyzer::Impl::storeAppState(const poller::MemberView& view) {
     // The hash rings of Loki and similar products are large and identical on all nodes, so decode
     // them rarely.
     const bool knownRings =
@@ -187,52 +248,88 @@ void Analyzer::Impl::handle(base::Instant, const poller::FetchSucceeded& event) 
     }
 }
 
-/// Handles nodes that have joined. A join shows that the node is alive, so it ends a suspicion of
-/// that node and then triggers an evaluation. Other joins trigger none, because thousands of nodes
-/// may join at once. Those nodes are evaluated together when the local node next delivers its
-/// member list.
-void Analyzer::Impl::handleJoins(std::span<const swim::Member> members) {
-    for (const swim::Member& member : members) {
-        dirty = suspicions.handleAlive(member.name(), member.incarnation) || dirty;
-    }
-}
-
 /// Records an ack to one of the local node's SWIM probes in the ping statistics. An ack that
 /// arrived indirectly or over TCP counts as a lost UDP ping, because the direct ping timed out. A
 /// direct ack is routine, so it triggers an evaluation only if the probed node is new or has lost
 /// pings before.
-void Analyzer::Impl::handleProbeAck(base::Instant now, const swim::ProbeAnswered& answered) {
-    if (answered.node == self) {
+bool Analyzer::Impl::apply(base::Instant now, const swim::ProbeAnswered& event) {
+    if (event.node == self) {
         // A node never probes itself, so this ack comes from another node with the same name.
-        if (nameConflictAddress != base::Endpoint{}) {
-            nameConflictSeenAt = now;
-            dirty = true;
+        const bool hasConflict = nameConflict.address != base::Endpoint{};
+        if (hasConflict) {
+            nameConflict.seenAt = now;
         }
-        return;
+        return hasConflict;
     }
-    if (answered.rtt) {
-        const Reachability* reach = reachability.find(answered.node);
-        dirty = dirty || !reach || reach->lostBits != 0;
-        return handle(now,
-                      poller::PingCompleted{answered.node, {}, answered.rtt, answered.payload});
+    if (event.rtt) {
+        const Reachability* reach = reachability.find(event.node);
+        const bool isRoutine = reach && reach->lostBits == 0;
+        apply(now, poller::PingCompleted{event.node, {}, event.rtt, event.payload});
+        return !isRoutine;
     }
-    if (answered.kind == swim::ProbeKind::Stream) {
-        poller::PingCompleted byStream{answered.node, {}, base::Duration::zero(), {}};
-        byStream.viaTcp = true;
-        reachability.handlePing(now, byStream);
+    if (event.kind == swim::ProbeKind::Stream) {
+        reachability.handlePing(now, {event.node, {}, base::Duration::zero(), {}, /*viaTcp=*/true});
     }
-    handleLostProbe(now, answered.node, answered.kind == swim::ProbeKind::Indirect);
+    if (event.kind == swim::ProbeKind::Indirect) {
+        reachability.handleIndirectAck(now, makeLostPing(event.node));
+    } else {
+        reachability.handlePing(now, makeLostPing(event.node));
+    }
+    return true;
 }
 
-void Analyzer::Impl::handleLostProbe(base::Instant now, const std::string& node,
-                                     bool ackedIndirectly) {
+bool Analyzer::Impl::apply(base::Instant now, const MembersRestored& input) {
+    for (const SavedMember& member : input.members) {
+        NodeEvaluation saved;
+        saved.nodeVerdict.verdict = member.verdict;
+        // A node that was alive may have been down between the runs, so its uptime restarts now.
+        const bool wasAlive = member.verdict == Verdict::Alive;
+        saved.since = wasAlive ? now : toInstant(member.since);
+        saved.isStartTimeEstimated = wasAlive || member.isStartTimeEstimated;
+        tracker.restore(
+            {wire::Identity::create(member.name, member.address, {}, {}), std::move(saved)});
+        matrix.addMember(member.name);
+    }
+    return true;
+}
+
+bool Analyzer::Impl::apply(base::Instant, const LocalNodeStopped& input) {
+    const std::string name = std::exchange(self, {});
+    nameConflict = {};
+    matrix.removeObserver(input.address);
+    matrix.removeObserver(name);
+    suspicions.removeSuspecter(matrix, name);
+    const auto row = matrix.findMember(name);
+    const poller::ViewRow* reported = row ? matrix.newestEntry(*row) : nullptr;
+    reachability.remove(name);
+    if (!reported || reported->identity->address().toString() != input.address) {
+        tracker.remove(name);
+    }
+    if (row && !reported) {
+        // No stored member list includes the local node, so its row is no longer needed.
+        matrix.removeMembers({name});
+    }
+    return true;
+}
+
+/// Records a state change in the local node's member list as gossip sent by the local node.
+bool Analyzer::Impl::recordLocalGossip(base::Instant now, poller::GossipKind kind,
+                                       const swim::Member& member, const std::string& from) {
+    poller::GossipReceived gossip;
+    gossip.kind = kind;
+    gossip.node = member.name();
+    gossip.incarnation = member.incarnation;
+    gossip.from = from;
+    gossip.sender = self;
+    suspicions.handleGossip(now, gossip);
+    return true;
+}
+
+/// Returns a timed-out ping to the address that the local node has for `node`.
+poller::PingCompleted Analyzer::Impl::makeLostPing(const std::string& node) const {
     const auto localColumn = matrix.findObserver(self);
     const poller::ViewRow* row = localColumn ? matrix.view(*localColumn)->find(node) : nullptr;
-    const poller::PingCompleted lost{
-        node, row ? row->identity->address() : base::Endpoint{}, std::nullopt, {}};
-    ackedIndirectly ? reachability.handleIndirectAck(now, lost)
-                    : reachability.handlePing(now, lost);
-    dirty = true;
+    return {node, row ? row->identity->address() : base::Endpoint{}, std::nullopt, {}};
 }
 
 /// Returns the time before which responses count as stale. Without periodic polling, the cutoff is
@@ -369,7 +466,7 @@ std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snap
     links.collectFindings(snapshot, partitions, badLinks);
     suspicions.updateMutualSuspicions(snapshot);
     const RuleContext context{snapshot, partitions,        suspicions, names,
-                              badLinks, inboundUdpBlocked, self,       staleSelfEntries};
+                              badLinks, inboundUdpBlocked, self};
     Hypotheses hypotheses;
     runAllRules(context, hypotheses);
     std::vector<Finding> compared;
@@ -385,10 +482,10 @@ std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snap
         reportUnexplainedSymptoms(snapshot, std::move(explanation.unexplained));
     std::vector<Finding> all = std::move(explanation.findings);
     std::move(plain.begin(), plain.end(), std::back_inserter(all));
-    if (nameConflictSeenAt && snapshot.now() < *nameConflictSeenAt + kNameConflictTtl) {
+    if (nameConflict.seenAt && snapshot.now() < *nameConflict.seenAt + kNameConflictTtl) {
         all.push_back(FindingBuilder(CauseCode::DuplicateName, Severity::Warning, self)
                           .text(base::phrase("Duplicate node name: {0} is already used by {1}",
-                                             self, nameConflictAddress.toString()))
+                                             self, nameConflict.address.toString()))
                           .evidence(base::phrase("The cluster does not list the local node because "
                                                  "another node has the same name"))
                           .advice(base::phrase("Join with a different node name."))
@@ -424,11 +521,10 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     for (const auto& entry : serfCounts) {
         matrix.addMember(entry.first);
     }
-    staleSelfEntries.update(matrix);
     const auto updateVerdicts = [&] {
         tracker.evaluate({now, freshnessCutoff(now), matrix, reachability, suspicions, serfCounts,
                           serf.hasData(), rings, states, !cadence.isOneShot(),
-                          cadence.hasCompletedRound(), self, staleSelfEntries, topology});
+                          cadence.hasCompletedRound(), self, topology});
     };
     updateVerdicts();
     std::optional<ClusterSnapshot> current(std::in_place, now, matrix, tracker, reachability,
@@ -502,103 +598,10 @@ void Analyzer::Impl::collectChanges(base::Instant now, const ClusterStatus& next
 Analyzer::Analyzer() : m_impl(std::make_unique<Impl>()) {}
 Analyzer::~Analyzer() = default;
 
-bool Analyzer::handle(base::Instant now, const poller::PollerEvent& event) {
-    const auto before = m_impl->stateVersion();
-    std::visit([&](const auto& payload) { m_impl->handle(now, payload); }, event);
+bool Analyzer::apply(base::Instant now, const Input& input) {
     m_impl->coverageGap.from = std::min(m_impl->coverageGap.from, now);
-    m_impl->dirty =
-        m_impl->dirty || !m_impl->isPeriodicEvent(event) || m_impl->stateVersion() != before;
+    m_impl->dirty |= std::visit([&](const auto& fact) { return m_impl->apply(now, fact); }, input);
     return m_impl->dirty;
-}
-
-bool Analyzer::handle(base::Instant now, const swim::Event& event) {
-    const auto recordGossip = [&](const swim::Member& member, const std::string& from,
-                                  poller::GossipKind kind) {
-        poller::GossipReceived gossip;
-        gossip.kind = kind;
-        gossip.node = member.name();
-        gossip.incarnation = member.incarnation;
-        gossip.from = from;
-        gossip.sender = m_impl->self;
-        m_impl->suspicions.handleGossip(now, gossip);
-        m_impl->dirty = true;
-    };
-    if (const auto* arrived = std::get_if<swim::NodeJoinBatch>(&event)) {
-        m_impl->handleJoins(arrived->members);
-    } else if (const auto* joined = std::get_if<swim::NodeJoined>(&event)) {
-        m_impl->handleJoins({&joined->member, 1});
-    } else if (const auto* suspected = std::get_if<swim::NodeSuspected>(&event)) {
-        recordGossip(suspected->member, suspected->from, poller::GossipKind::Suspect);
-    } else if (const auto* confirmed = std::get_if<swim::SuspicionConfirmed>(&event)) {
-        recordGossip(confirmed->member, confirmed->from, poller::GossipKind::Suspect);
-    } else if (const auto* died = std::get_if<swim::NodeDied>(&event)) {
-        recordGossip(died->member, died->from, poller::GossipKind::Dead);
-    } else if (const auto* refuted = std::get_if<swim::NodeRefuted>(&event)) {
-        recordGossip(refuted->member, {}, poller::GossipKind::Alive);
-    } else if (const auto* taken = std::get_if<swim::NameTaken>(&event)) {
-        m_impl->nameConflictAddress = taken->holder;
-        m_impl->nameConflictSeenAt.reset();
-        m_impl->dirty = true;
-    } else if (const auto* answered = std::get_if<swim::ProbeAnswered>(&event)) {
-        m_impl->handleProbeAck(now, *answered);
-    } else if (const auto* failed = std::get_if<swim::ProbeFailed>(&event)) {
-        m_impl->handleLostProbe(now, failed->node, /*ackedIndirectly=*/false);
-    }
-    return m_impl->dirty;
-}
-
-void Analyzer::setLocalName(std::string name) {
-    m_impl->self = std::move(name);
-    m_impl->nameConflictAddress = {};
-    m_impl->nameConflictSeenAt.reset();
-    m_impl->dirty = true;
-}
-
-void Analyzer::handleLocalLeave(std::string_view address) {
-    const std::string name = std::exchange(m_impl->self, {});
-    m_impl->matrix.removeObserver(address);
-    m_impl->matrix.removeObserver(name);
-    m_impl->suspicions.removeSuspecter(m_impl->matrix, name);
-    const auto row = m_impl->matrix.findMember(name);
-    const poller::ViewRow* reported = row ? m_impl->matrix.newestEntry(*row) : nullptr;
-    m_impl->reachability.remove(name);
-    if (!reported || reported->identity->address().toString() != address) {
-        m_impl->tracker.remove(name);
-    }
-    if (row && !reported) {
-        // No stored member list includes the local node, so its row is no longer needed.
-        m_impl->matrix.removeMembers({name});
-    }
-    setLocalName({});
-}
-
-bool Analyzer::isUdpUnavailable() const {
-    return m_impl->reachability.isUdpUnavailable();
-}
-
-void Analyzer::setInboundUdpReachable(bool reachable) {
-    m_impl->dirty = m_impl->dirty || m_impl->inboundUdpBlocked == reachable;
-    m_impl->inboundUdpBlocked = !reachable;
-}
-
-void Analyzer::addLocalAddresses(const std::vector<base::IpAddress>& addresses) {
-    m_impl->reachability.addLocalAddresses(addresses);
-}
-
-void Analyzer::syncWallClock(base::Instant instant, std::chrono::system_clock::time_point time) {
-    m_impl->wallInstant = instant;
-    m_impl->wallTime = time;
-    m_impl->checks.syncWallClock(instant, time);
-}
-
-void Analyzer::handleSystemResume(base::Instant now) {
-    m_impl->cadence.handleSystemResume(now);
-    m_impl->dirty = true;
-}
-
-bool Analyzer::acknowledge(std::string_view member, bool acknowledged) {
-    m_impl->dirty = true;
-    return m_impl->tracker.acknowledge(member, acknowledged);
 }
 
 ClusterStatusRef Analyzer::evaluate(base::Instant now) {
@@ -645,29 +648,8 @@ std::vector<SavedMember> Analyzer::saveMembers() const {
     return all;
 }
 
-void Analyzer::restoreMembers(base::Instant now, const std::vector<SavedMember>& members) {
-    for (const SavedMember& member : members) {
-        NodeEvaluation status;
-        status.nodeVerdict.verdict = member.verdict;
-        // A node that was alive may have been down between the runs, so its uptime restarts now.
-        const bool wasAlive = member.verdict == Verdict::Alive;
-        status.since = wasAlive ? now : m_impl->toInstant(member.since);
-        status.isStartTimeEstimated = wasAlive || member.isStartTimeEstimated;
-        m_impl->tracker.restore(
-            {wire::Identity::create(member.name, member.address, {}, {}), std::move(status)});
-        m_impl->matrix.addMember(member.name);
-    }
-    m_impl->dirty = true;
-}
-
-void Analyzer::setUnconfirmedLeaves(std::vector<UnconfirmedLeave> nodes) {
-    std::vector<StaleSelfEntryTracker::Entry> all;
-    for (UnconfirmedLeave& node : nodes) {
-        const base::Instant ended = m_impl->toInstant(node.node.since);
-        all.push_back({std::move(node), ended});
-    }
-    m_impl->staleSelfEntries.setEntries(std::move(all));
-    m_impl->dirty = true;
+bool Analyzer::isUdpUnavailable() const {
+    return m_impl->reachability.isUdpUnavailable();
 }
 
 }  // namespace swimscope::diagnosis

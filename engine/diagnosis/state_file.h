@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "engine/base/result.h"
-#include "engine/diagnosis/analyzer.h"
+#include "engine/diagnosis/input.h"
 
 /// Reads and writes the state file, which stores the known members between runs.
 namespace swimscope::diagnosis {

@@ -94,7 +94,7 @@ struct RestartNodeCommand {
     std::string node;
 };
 /// Marks a dead node as acknowledged, which means that the user knows about the failure, or clears
-/// that mark. See Analyzer::acknowledge().
+/// that mark. See diagnosis::NodeAcknowledged.
 struct AcknowledgeCommand {
     std::string node;
     bool acknowledged = true;

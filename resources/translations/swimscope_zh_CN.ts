@@ -938,10 +938,6 @@
             <translation>先前 Swimscope 会话遗留的条目：{0}</translation>
         </message>
         <message>
-            <source>The node ran on this host at {0} and exited while no peer could receive its leave message, so peers report it as failed</source>
-            <translation>该节点曾在本机的 {0} 上运行，退出时没有节点能收到其离开消息，因此被报告为故障</translation>
-        </message>
-        <message>
             <source>Join the cluster as {0} and then leave gracefully, or wait for the cluster to reap the entry.</source>
             <translation>请以 {0} 的名称加入集群后正常离开，或等待集群清除该条目。</translation>
         </message>
@@ -4646,6 +4642,10 @@
         <message>
             <source>not a regular file</source>
             <translation>不是普通文件</translation>
+        </message>
+        <message>
+            <source>Peers report the node at {0} as failed, and its tags identify it as a Swimscope node</source>
+            <translation>对等节点报告位于 {0} 的节点已故障，其标签表明它是 Swimscope 节点</translation>
         </message>
     </context>
     <context>

@@ -55,7 +55,7 @@ poller::FetchSucceeded makeFetchEvent(
 void fill(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef>& all,
           poller::ReportedState changedState = poller::ReportedState::Alive) {
     for (std::size_t observer = 0; observer < kMembers; ++observer) {
-        analyzer.handle(base::Instant{} + 1s, makeFetchEvent(all, observer, 0, changedState));
+        analyzer.apply(base::Instant{} + 1s, makeFetchEvent(all, observer, 0, changedState));
     }
 }
 
@@ -63,10 +63,10 @@ void HandleViewWithTenChanges(benchmark::State& state) {
     const auto all = makeIdentities();
     diagnosis::Analyzer analyzer;
     fill(analyzer, all);
-    const poller::PollerEvent tables[] = {makeFetchEvent(all, 5, 1), makeFetchEvent(all, 5, 2)};
+    const diagnosis::Input tables[] = {makeFetchEvent(all, 5, 1), makeFetchEvent(all, 5, 2)};
     std::size_t turn = 0;
     for (auto _ : state) {
-        analyzer.handle(base::Instant{} + 5s, tables[++turn % 2]);
+        analyzer.apply(base::Instant{} + 5s, tables[++turn % 2]);
     }
 }
 BENCHMARK(HandleViewWithTenChanges)->Unit(benchmark::kMicrosecond);
@@ -75,10 +75,10 @@ void EvaluateAfterOneView(benchmark::State& state) {
     const auto all = makeIdentities();
     diagnosis::Analyzer analyzer;
     fill(analyzer, all);
-    const poller::PollerEvent tables[] = {makeFetchEvent(all, 5, 1), makeFetchEvent(all, 5, 2)};
+    const diagnosis::Input tables[] = {makeFetchEvent(all, 5, 1), makeFetchEvent(all, 5, 2)};
     std::size_t turn = 0;
     for (auto _ : state) {
-        analyzer.handle(base::Instant{} + 5s, tables[++turn % 2]);
+        analyzer.apply(base::Instant{} + 5s, tables[++turn % 2]);
         benchmark::DoNotOptimize(analyzer.evaluate(base::Instant{} + 5s));
     }
 }
@@ -89,11 +89,11 @@ void EvaluateWithTenDead(benchmark::State& state) {
     const auto all = makeIdentities();
     diagnosis::Analyzer analyzer;
     fill(analyzer, all, poller::ReportedState::Dead);
-    const poller::PollerEvent tables[] = {makeFetchEvent(all, 5, 1, poller::ReportedState::Dead),
-                                          makeFetchEvent(all, 5, 2, poller::ReportedState::Dead)};
+    const diagnosis::Input tables[] = {makeFetchEvent(all, 5, 1, poller::ReportedState::Dead),
+                                       makeFetchEvent(all, 5, 2, poller::ReportedState::Dead)};
     std::size_t turn = 0;
     for (auto _ : state) {
-        analyzer.handle(base::Instant{} + 5s, tables[++turn % 2]);
+        analyzer.apply(base::Instant{} + 5s, tables[++turn % 2]);
         benchmark::DoNotOptimize(analyzer.evaluate(base::Instant{} + 5s));
     }
 }
@@ -111,7 +111,7 @@ void EvaluatePartition(benchmark::State& state) {
                 view->rows.edit()[i].state = poller::ReportedState::Dead;
             }
         }
-        analyzer.handle(base::Instant{} + 1s, poller::FetchSucceeded{std::move(view)});
+        analyzer.apply(base::Instant{} + 1s, poller::FetchSucceeded{std::move(view)});
     }
     base::Instant now = base::Instant{} + 5s;
     for (auto _ : state) {
@@ -123,18 +123,18 @@ BENCHMARK(EvaluatePartition)->Unit(benchmark::kMillisecond);
 
 /// Feeds the analyzer only the local node's member list, plus 200 failed fetches.
 void populateAnalyzer(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef>& all) {
-    analyzer.setLocalName(memberName(0));
+    analyzer.apply(base::Instant{}, diagnosis::LocalNodeStarted{memberName(0)});
     poller::PollProgress round;
     round.done = true;
     round.interval = 5s;
-    analyzer.handle(base::Instant{}, makeFetchEvent({all.front()}, 0, 0));
-    analyzer.handle(base::Instant{}, round);
+    analyzer.apply(base::Instant{}, makeFetchEvent({all.front()}, 0, 0));
+    analyzer.apply(base::Instant{}, round);
     analyzer.evaluate(base::Instant{});
-    analyzer.handle(base::Instant{} + 1s, makeFetchEvent(all, 0, 0));
+    analyzer.apply(base::Instant{} + 1s, makeFetchEvent(all, 0, 0));
     for (std::size_t i = 1; i <= 200; ++i) {
-        analyzer.handle(base::Instant{} + 1s, poller::FetchFailed{memberAddress(i), memberName(i),
-                                                                  base::verbatim("no response"),
-                                                                  poller::FetchError::Refused});
+        analyzer.apply(base::Instant{} + 1s, poller::FetchFailed{memberAddress(i), memberName(i),
+                                                                 base::verbatim("no response"),
+                                                                 poller::FetchError::Refused});
     }
 }
 

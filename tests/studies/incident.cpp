@@ -318,7 +318,7 @@ void IncidentRunner::startPolling() {
 
 void IncidentRunner::join() {
     m_localHost = static_cast<HostId>(m_env.cluster().size() + 1);
-    m_analyzer.setLocalName(std::string(kLocalNodeName));
+    m_analyzer.apply(now(), diagnosis::LocalNodeStarted{std::string(kLocalNodeName)});
     addSwimscopeNode(std::string(kLocalNodeName));
 }
 
@@ -347,7 +347,9 @@ void IncidentRunner::drainPollerEvents() {
                 m_oracle.markObserved(std::string(row.name()));
             }
         }
-        m_analyzer.handle(now(), event);
+        if (const auto input = diagnosis::toInput(event)) {
+            m_analyzer.apply(now(), *input);
+        }
     }
 }
 
@@ -355,7 +357,9 @@ void IncidentRunner::onEvent(const events::EventRecord& record) {
     m_oracle.onEvent(record);
     const auto* event = std::get_if<swim::Event>(&record.event);
     if (event != nullptr && m_localHost != kNoHost && record.observer == m_localHost) {
-        m_analyzer.handle(record.instant, *event);
+        if (const auto input = diagnosis::toInput(*event)) {
+            m_analyzer.apply(record.instant, *input);
+        }
     }
 }
 
@@ -492,7 +496,7 @@ void IncidentRunner::readLocalMemberList() {
     std::ranges::sort(view->rows.edit(), [](const poller::ViewRow& a, const poller::ViewRow& b) {
         return a.name() < b.name();
     });
-    m_analyzer.handle(now(), poller::FetchSucceeded{std::move(view)});
+    m_analyzer.apply(now(), poller::FetchSucceeded{std::move(view)});
 }
 
 void IncidentRunner::tick() {

@@ -27,7 +27,9 @@ public:
         : polled(std::move(options), pollerOptions()) {
         polled.recordsEvents = false;
         polled.onEvent = [this](const poller::PollerEvent& event) {
-            analyzer.handle(polled.cluster.now(), event);
+            if (const auto input = diagnosis::toInput(event)) {
+                analyzer.apply(polled.cluster.now(), *input);
+            }
         };
         polled.command(poller::PollCluster{{polled.addressOf(1)}, pollInterval});
         if (mode == AccessMode::Observe) {

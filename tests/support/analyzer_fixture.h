@@ -13,7 +13,7 @@
 
 namespace swimscope::test {
 
-/// Feeds hand-made events to an analyzer on a virtual clock and inspects its findings.
+/// Feeds hand-made inputs to an analyzer on a virtual clock and inspects its findings.
 class AnalyzerFixture {
 public:
     using ViewEditor = std::function<void(ViewBuilder&)>;
@@ -23,13 +23,8 @@ public:
         m_now += duration;
         return *this;
     }
-    AnalyzerFixture& feed(const poller::PollerEvent& event) {
-        m_analyzer.handle(m_now, event);
-        return *this;
-    }
-    /// Feeds an event of the local node.
-    AnalyzerFixture& feed(const swim::Event& event) {
-        m_analyzer.handle(m_now, event);
+    AnalyzerFixture& feed(const diagnosis::Input& input) {
+        m_analyzer.apply(m_now, input);
         return *this;
     }
     AnalyzerFixture& feedView(ViewBuilder view) {

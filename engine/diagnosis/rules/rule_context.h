@@ -7,7 +7,6 @@
 #include "engine/diagnosis/state/address_history.h"
 #include "engine/diagnosis/state/cluster_snapshot.h"
 #include "engine/diagnosis/state/partitions.h"
-#include "engine/diagnosis/state/stale_self_entry_tracker.h"
 #include "engine/diagnosis/state/suspicion_tracker.h"
 
 namespace swimscope::diagnosis {
@@ -24,7 +23,6 @@ struct RuleContext {
     bool inboundUdpBlocked;
     /// Name of the local node, or empty if not joined.
     const std::string& self;
-    const StaleSelfEntryTracker& staleSelfEntries;
 };
 
 /// Returns the current symptoms in member order. Nodes that are run by a Swimscope instance are

@@ -563,8 +563,7 @@ void MemberTracker::computeEvaluation(const Inputs& inputs, RowUpdate& update) {
         now.lossRate = update.reach->lossRate();
     }
     now.isSwimscopeNode =
-        now.isSwimscopeNode || (!update.name.empty() && update.name == inputs.self) ||
-        (now.verdict() == Verdict::Dead && inputs.staleSelfEntries.find(update.name));
+        now.isSwimscopeNode || (!update.name.empty() && update.name == inputs.self);
     MemberHistory history = before ? *before->history : MemberHistory();
     history.firstSuspicion = inputs.suspicions.firstSuspicion(update.name);
     updateAbsence(inputs, update, history);

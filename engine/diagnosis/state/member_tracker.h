@@ -15,7 +15,6 @@
 #include "engine/diagnosis/state/reachability.h"
 #include "engine/diagnosis/state/ring_membership.h"
 #include "engine/diagnosis/state/serf_status_tracker.h"
-#include "engine/diagnosis/state/stale_self_entry_tracker.h"
 #include "engine/diagnosis/state/suspicion_tracker.h"
 #include "engine/diagnosis/state/view_matrix.h"
 
@@ -56,7 +55,6 @@ public:
         bool hasCompletedRound = false;
         /// Name of the local node, or empty if not joined.
         const std::string& self;
-        const StaleSelfEntryTracker& staleSelfEntries;
         /// During a partition, a member on which the observers disagree is marked as disputed
         /// immediately, without waiting for gossip to spread.
         Topology topology = Topology::Connected;
@@ -87,7 +85,7 @@ public:
     /// Discards the history of a member whose matrix row was removed.
     void remove(const std::string& member);
 
-    /// See Analyzer::acknowledge().
+    /// See NodeAcknowledged. Returns false if the request is ignored.
     bool acknowledge(std::string_view member, bool acknowledged);
     /// Adds a member saved by an earlier run. Its `since` time may be earlier than the start of the
     /// program.

@@ -155,7 +155,7 @@ std::optional<base::Endpoint> ClusterMonitor::secondarySelfAddress() const {
 
 void ClusterMonitor::start() {
     m_analyzer.start();
-    m_analyzer.setLocalAddresses(interfaceAddresses());
+    m_analyzer.apply(diagnosis::LocalAddressesFound{interfaceAddresses()});
     addRestoredSeeds();
     m_driver->start();
     m_started = true;
@@ -256,7 +256,7 @@ void ClusterMonitor::attachLocalNode(const std::string& name, const base::Endpoi
                                      const base::Endpoint& advertised, GossipHandler onGossip,
                                      LocalViewProvider localView) {
     m_excludedName.clear();
-    m_analyzer.setLocalNode(name);
+    m_analyzer.apply(diagnosis::LocalNodeStarted{name});
     m_onGossip = std::move(onGossip);
     m_localView = std::move(localView);
     m_poller->setGossipCapture(true);
@@ -270,9 +270,9 @@ void ClusterMonitor::onLocalNodeMoved(const std::string& name, const base::Endpo
     if (m_localNodeAddress.empty() || address == m_localNodeAddress) {
         return;
     }
-    m_analyzer.removeLocalNode(m_localNodeAddress);
+    m_analyzer.apply(diagnosis::LocalNodeStopped{m_localNodeAddress});
     setLocalNodeAddress(std::move(address));
-    m_analyzer.setLocalNode(name);
+    m_analyzer.apply(diagnosis::LocalNodeStarted{name});
     restartPolling();
 }
 
@@ -314,7 +314,7 @@ void ClusterMonitor::excludeLocalNode(const std::string& name) {
 void ClusterMonitor::detachLocalNode() {
     m_excludedName.clear();
     m_poller->setGossipCapture(false);
-    m_analyzer.removeLocalNode(m_localNodeAddress);
+    m_analyzer.apply(diagnosis::LocalNodeStopped{m_localNodeAddress});
     setLocalNodeAddress({});
     // The analyzer identifies nodes by name, so removing the local node also removes another node
     // that uses the same name. Poll again to restore that node.
@@ -636,7 +636,7 @@ void ClusterMonitor::lookUpAddresses() {
 
 /// Updates the poller's address in case this host has moved to another network.
 void ClusterMonitor::updateSelfAddress() {
-    m_analyzer.setLocalAddresses(interfaceAddresses());
+    m_analyzer.apply(diagnosis::LocalAddressesFound{interfaceAddresses()});
     if (const base::Endpoint self = selectSelfAddress(m_bound); self != m_self) {
         m_self = self;
         m_poller->setLocalAddresses(self, secondarySelfAddress());

@@ -15,7 +15,7 @@ LiveAnalyzer::LiveAnalyzer(net::Loop& loop, const std::string& file, EventHandle
       m_clocks(readClocks(loop.now())) {}
 
 void LiveAnalyzer::start() {
-    m_analyzer.syncWallClock(m_loop.now(), std::chrono::system_clock::now());
+    m_analyzer.apply(m_loop.now(), diagnosis::WallClockSynced{std::chrono::system_clock::now()});
     restore();
     // Compute the cluster status now, so that the members loaded from the state file are available
     // as targets for the first poll round.
@@ -28,12 +28,22 @@ void LiveAnalyzer::restore() {
         m_report(events::SessionNotice{events::SessionNotice::Severity::Warning,
                                        members.error().phrase()});
     } else if (!members->empty()) {
-        m_analyzer.restoreMembers(m_loop.now(), *members);
+        m_analyzer.apply(m_loop.now(), diagnosis::MembersRestored{*members});
+    }
+}
+
+void LiveAnalyzer::apply(base::Instant now, const diagnosis::Input& input) {
+    if (m_analyzer.apply(syncClocks(now), input)) {
+        m_changed = true;
+        scheduleEvaluation();
     }
 }
 
 bool LiveAnalyzer::acknowledge(const std::string& member, bool acknowledged) {
-    const bool accepted = m_analyzer.acknowledge(member, acknowledged);
+    const diagnosis::MemberStatus* node = m_status->find(member);
+    const bool accepted = node && (acknowledged ? node->verdict() == diagnosis::Verdict::Dead
+                                                : node->isAcknowledged());
+    apply(diagnosis::NodeAcknowledged{member, acknowledged});
     evaluate();
     return accepted;
 }
@@ -96,10 +106,10 @@ base::Instant LiveAnalyzer::syncClocks(base::Instant now) {
     m_now = std::max(m_now, now);
     const ClockReading reading = readClocks(m_now);
     if (m_clocks.detectSuspend(reading)) {
-        m_analyzer.handleSystemResume(m_now);
+        m_analyzer.apply(m_now, diagnosis::SystemResumed{});
     }
     if (m_clocks.detectWallClockJump(reading)) {
-        m_analyzer.syncWallClock(m_now, reading.wall);
+        m_analyzer.apply(m_now, diagnosis::WallClockSynced{reading.wall});
     }
     return m_now;
 }

@@ -4,9 +4,6 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
 
 #include "engine/diagnosis/analyzer.h"
 #include "engine/events/event_record.h"
@@ -33,21 +30,15 @@ public:
     /// Passes an event from the poller or the local node to the analyzer.
     template <typename Event>
     void handle(base::Instant now, const Event& event) {
-        if (m_analyzer.handle(syncClocks(now), event)) {
-            m_changed = true;
-            scheduleEvaluation();
+        if (const auto input = diagnosis::toInput(event)) {
+            apply(now, *input);
         }
     }
-    /// These methods forward to the Analyzer.
-    void setLocalNode(std::string name) { m_analyzer.setLocalName(std::move(name)); }
-    void removeLocalNode(std::string_view address) { m_analyzer.handleLocalLeave(address); }
-    void setUdpReachable(bool reachable) { m_analyzer.setInboundUdpReachable(reachable); }
+    /// Passes an input to the analyzer and schedules an evaluation if one is required.
+    void apply(const diagnosis::Input& input) { apply(m_loop.now(), input); }
     bool isUdpUnavailable() const { return m_analyzer.isUdpUnavailable(); }
-    void setLocalAddresses(const std::vector<base::IpAddress>& addresses) {
-        m_analyzer.addLocalAddresses(addresses);
-    }
-    /// Marks a dead member as acknowledged by the user, or clears that mark; see
-    /// Analyzer::acknowledge(). Reports the new status at once.
+    /// Applies diagnosis::NodeAcknowledged and reports the new status at once. Returns false if the
+    /// node is not dead or, when clearing, not acknowledged.
     bool acknowledge(const std::string& member, bool acknowledged);
     /// Evaluates all events received so far and reports the results immediately.
     void evaluate();
@@ -61,6 +52,7 @@ public:
     void close();
 
 private:
+    void apply(base::Instant now, const diagnosis::Input& input);
     void scheduleEvaluation();
     /// Checks for suspend and wall clock jumps, and returns the analyzer's current time. Called
     /// before each event and evaluation.

@@ -629,8 +629,9 @@ void LiveEngine::refresh() {
     m_lastRefresh = m_loop.now();
     m_monitor->tick();
     joinIfNameFree();
-    m_monitor->analyzer().setUdpReachable(!m_controller || !(m_controller->isUnreachableOverUdp() ||
-                                                             m_controller->isInboundUdpBlocked()));
+    m_monitor->analyzer().apply(
+        diagnosis::InboundUdpChecked{!m_controller || !(m_controller->isUnreachableOverUdp() ||
+                                                        m_controller->isInboundUdpBlocked())});
     if (m_controller) {
         if (!m_controller->hasLeft()) {
             m_localView.publish(m_loop.now(), m_controller->host().appNode(), *m_monitor);

@@ -63,7 +63,7 @@ TEST(AddressChecker, IgnoresClusterEntirelyOnLoopback) {
 
 TEST(AddressChecker, LocalNodeDoesNotAffectLoopbackCluster) {
     AnalyzerFixture scenario;
-    scenario.analyzer().setLocalName("us");
+    scenario.feed(LocalNodeStarted{"us"});
     scenario.pollAll(memberNames("a", 2), [](ViewBuilder& view) {
         view.alive("a-01").address("127.0.0.1:7001");
         view.alive("a-02").address("127.0.0.1:7002");

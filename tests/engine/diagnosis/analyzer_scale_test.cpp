@@ -19,7 +19,9 @@ public:
     explicit PolledAnalysis(sim::ClusterOptions options) : simulation(std::move(options)) {
         simulation.recordsEvents = false;
         simulation.onEvent = [this](const poller::PollerEvent& event) {
-            analyzer.handle(simulation.cluster.now(), event);
+            if (const auto input = toInput(event)) {
+                analyzer.apply(simulation.cluster.now(), *input);
+            }
             const auto* progress = std::get_if<poller::PollProgress>(&event);
             if (progress != nullptr && progress->done) {
                 ++rounds;

@@ -61,7 +61,7 @@ TEST(Analyzer, StableMemberBecomesSuspectImmediately) {
 
 TEST(Analyzer, UpdatesSingleMemberInLargeStableCluster) {
     AnalyzerFixture scenario;
-    scenario.analyzer().setLocalName("us");
+    scenario.feed(LocalNodeStarted{"us"});
     const auto listAll = [](ViewBuilder& view) {
         for (const std::string& name : memberNames("m", 200)) {
             view.alive(name);
@@ -92,12 +92,14 @@ TEST(Analyzer, UpdatesSingleMemberInLargeStableCluster) {
     EXPECT_EQ(scenario.status().find("m-70")->verdict(), Verdict::Alive);
 }
 
-TEST(Analyzer, DeadSwimscopeNodeIsCountedButNotReported) {
+TEST(Analyzer, DeadSwimscopeNodeIsCountedAndReportedAsInfo) {
     AnalyzerFixture scenario;
     scenario.pollRound(memberNames("a", 3), [](ViewBuilder& view) {
         view.dead("watcher").tags({{"swimscope", "1"}});
     });
-    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::StaleSelfEntry);
+    EXPECT_EQ(scenario.findings()[0].severity, Severity::Info);
     EXPECT_TRUE(scenario.status().headline.healthy);
     EXPECT_EQ(scenario.status().counts.dead, 1u);
     EXPECT_EQ(scenario.status().headline.text.english(),
@@ -204,18 +206,16 @@ TEST(Analyzer, DropsUnidentifiedViewOnceAddressIsIdentified) {
 
 TEST(Analyzer, ReportsConflictWithLocalName) {
     AnalyzerFixture scenario;
-    scenario.analyzer().setLocalName("twin");
+    scenario.feed(LocalNodeStarted{"twin"});
     scenario.pollRound({"a", "twin"});
-    scenario.analyzer().handle(scenario.now(),
-                               swim::Event(swim::NameTaken{test::addressForName("twin")}));
+    scenario.feed(swim::NameTaken{test::addressForName("twin")});
     EXPECT_EQ(scenario.count(CauseCode::DuplicateName), 0u)
         << "the entry may belong to an earlier run of the local node";
-    scenario.analyzer().handle(scenario.now(), swim::Event(swim::ProbeAnswered{
-                                                   "twin", swim::ProbeKind::Application, {}, {}}));
+    scenario.feed(swim::ProbeAnswered{"twin", swim::ProbeKind::Application, {}, {}});
     EXPECT_EQ(
         scenario.text(CauseCode::DuplicateName),
         "Duplicate node name: twin is already used by " + test::addressForName("twin").toString());
-    scenario.analyzer().handle(scenario.now(), swim::Event(swim::NameTaken{}));
+    scenario.feed(swim::NameTaken{});
     EXPECT_EQ(scenario.status().counts.total(), 2u);
 }
 
@@ -259,7 +259,7 @@ TEST(Analyzer, UnpolledNodeAcrossPartitionIsNotDead) {
 
 TEST(Analyzer, UnlistedLocalNodeDoesNotHideDeadNodes) {
     AnalyzerFixture scenario;
-    scenario.analyzer().setLocalName("us");
+    scenario.feed(LocalNodeStarted{"us"});
     const std::vector<std::string> here = {"n1", "n2", "n3"};
     scenario.pollRound(here, [](ViewBuilder& view) {
         view.state(serfState({"n1", "n2", "n3", "n4", "n5"}));
@@ -324,7 +324,7 @@ TEST(Analyzer, NoResponsesMeanConnectionLostNotDeadNodes) {
 TEST(Analyzer, IgnoresNodeOnThisHostDuringNetworkOutage) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 5);
-    scenario.analyzer().addLocalAddresses({test::addressForName("a-01").ip});
+    scenario.feed(LocalAddressesFound{{test::addressForName("a-01").ip}});
     scenario.pollRound(all);
     EXPECT_EQ(scenario.status().counts.alive, 5u);
     for (int i = 0; i < 4; ++i) {
@@ -495,13 +495,13 @@ TEST(Analyzer, NameConflictDoesNotAffectExistingNode) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 3);
     scenario.pollRound(all);
-    scenario.analyzer().setLocalName("a-01");
+    scenario.feed(LocalNodeStarted{"a-01"});
     ViewBuilder local("a-01");
     scenario.feedView(local.polledAddress("10.9.9.9:7946")
                           .alive("a-01", 1)
                           .address("10.9.9.9:7946")
                           .meta("local"));
-    scenario.analyzer().handleLocalLeave("10.9.9.9:7946");
+    scenario.feed(LocalNodeStopped{"10.9.9.9:7946"});
     for (int i = 0; i < 4; ++i) {
         EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
         EXPECT_EQ(scenario.status().counts.alive, 3u);
@@ -549,24 +549,20 @@ class JoinedScenario : public AnalyzerFixture {
 public:
     JoinedScenario() {
         pollRound({"a", "b", "c"});
-        analyzer().setLocalName("us");
+        feed(LocalNodeStarted{"us"});
     }
-    void rounds(int count, const swim::Event& probe) {
+    void rounds(int count, const Input& probe) {
         const auto withLocalNode = [](ViewBuilder& view) { view.alive("us"); };
         for (int i = 0; i < count; ++i) {
             wait(5s).pollRound({"a", "b", "c"}, withLocalNode);
             feedView(ViewBuilder("us").alive("a").alive("b").alive("c").alive("us"));
             feed(makeAck("a")).feed(makeAck("b")).feed(probe);
-            if (const auto* ack = std::get_if<swim::ProbeAnswered>(&probe);
-                ack != nullptr && ack->kind == swim::ProbeKind::Stream) {
-                feed(swim::UdpBlocked{ack->node});
-            }
         }
     }
-    static swim::Event makeAck(const std::string& node) {
+    static Input makeAck(const std::string& node) {
         return swim::ProbeAnswered{node, swim::ProbeKind::Direct, 1ms, {}};
     }
-    static swim::Event makeAck(const std::string& node, swim::ProbeKind kind) {
+    static Input makeAck(const std::string& node, swim::ProbeKind kind) {
         return swim::ProbeAnswered{node, kind, std::nullopt, {}};
     }
     std::optional<double> loss() { return status().find("c")->lossRate(); }
@@ -758,7 +754,7 @@ TEST(Analyzer, LostPingsAreNotDowntime) {
 TEST(Analyzer, EmptyLocalViewDisputesNoMember) {
     AnalyzerFixture scenario;
     scenario.pollRound({"a"});
-    scenario.analyzer().setLocalName("us");
+    scenario.feed(LocalNodeStarted{"us"});
     for (int i = 0; i < 5; ++i) {
         scenario.wait(10s).pollRound({"a"});
         scenario.feedView(ViewBuilder("us").alive("us"));
@@ -926,11 +922,10 @@ TEST(Analyzer, TagChangeShowsOldAndNewValue) {
 TEST(Analyzer, RestoresMembersFromEarlierRun) {
     AnalyzerFixture scenario;
     const auto now = std::chrono::system_clock::time_point(1000h);
-    scenario.analyzer().syncWallClock(scenario.now(), now);
-    scenario.analyzer().restoreMembers(
-        scenario.now(),
+    scenario.feed(WallClockSynced{now});
+    scenario.feed(MembersRestored{
         {{"a-02", test::addressForName("a-02"), Verdict::Alive, now - 2h, now - 1h},
-         {"a-03", test::addressForName("a-03"), Verdict::Alive, now - 2h, now - 1h}});
+         {"a-03", test::addressForName("a-03"), Verdict::Alive, now - 2h, now - 1h}}});
     const base::Instant begun = scenario.now();
     scenario.pollRound(memberNames("a", 2));
     EXPECT_GE(scenario.status().find("a-02")->verdictSince(), begun)
@@ -944,12 +939,11 @@ TEST(Analyzer, RestoresMembersFromEarlierRun) {
 TEST(Analyzer, LocalNodeWithoutPeersMarksNoNodeDead) {
     AnalyzerFixture scenario;
     const auto now = std::chrono::system_clock::time_point(1000h);
-    scenario.analyzer().syncWallClock(scenario.now(), now);
-    scenario.analyzer().restoreMembers(
-        scenario.now(),
+    scenario.feed(WallClockSynced{now});
+    scenario.feed(MembersRestored{
         {{"a-01", test::addressForName("a-01"), Verdict::Alive, now - 2h, now - 1h},
-         {"a-02", test::addressForName("a-02"), Verdict::Alive, now - 2h, now - 1h}});
-    scenario.analyzer().setLocalName("us");
+         {"a-02", test::addressForName("a-02"), Verdict::Alive, now - 2h, now - 1h}}});
+    scenario.feed(LocalNodeStarted{"us"});
     for (int i = 0; i < 4; ++i) {
         scenario.wait(5s).feedView(ViewBuilder("us").alive("us"));
         scenario.feedNoResponse("a-01", poller::FetchError::KeyMismatch);
@@ -1029,10 +1023,9 @@ TEST(Analyzer, RestoresOnsetFromEarlierRun) {
     for (const bool before : {false, true}) {
         AnalyzerFixture scenario;
         const std::chrono::system_clock::time_point now(1'700'000'000s);
-        scenario.analyzer().syncWallClock(scenario.now(), now);
-        scenario.analyzer().restoreMembers(
-            scenario.now(),
-            {{"a-03", test::addressForName("a-03"), Verdict::Dead, now - 2h, now - 1h, before}});
+        scenario.feed(WallClockSynced{now});
+        scenario.feed(MembersRestored{
+            {{"a-03", test::addressForName("a-03"), Verdict::Dead, now - 2h, now - 1h, before}}});
         const base::Instant died = scenario.now() - 2h;
         scenario.pollRound(memberNames("a", 2), [](ViewBuilder& view) { view.dead("a-03"); });
         EXPECT_EQ(scenario.status().find("a-03")->verdictSince(), died);
@@ -1259,8 +1252,8 @@ TEST(Analyzer, RefusesToAcknowledgeALiveNode) {
         }
     };
     rounds(poller::ReportedState::Alive);
-    EXPECT_FALSE(scenario.analyzer().acknowledge("x", true));
-    EXPECT_FALSE(scenario.analyzer().acknowledge("unknown", true));
+    EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), NodeAcknowledged{"x", true}));
+    EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), NodeAcknowledged{"unknown", true}));
     rounds(poller::ReportedState::Dead);
     EXPECT_FALSE(scenario.status().find("x")->isAcknowledged());
     EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
@@ -1274,9 +1267,9 @@ TEST(Analyzer, FindingIsAcknowledgedOnlyWithAllItsDeadNodes) {
         scenario.status();
     }
     ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    ASSERT_TRUE(scenario.analyzer().acknowledge("x", true));
+    scenario.feed(NodeAcknowledged{"x", true});
     EXPECT_FALSE(scenario.status().isAcknowledged(scenario.findings()[0]));
-    ASSERT_TRUE(scenario.analyzer().acknowledge("y", true));
+    scenario.feed(NodeAcknowledged{"y", true});
     EXPECT_TRUE(scenario.status().isAcknowledged(scenario.findings()[0]));
 }
 
@@ -1289,7 +1282,7 @@ TEST(Analyzer, UnacknowledgedFindingTakesTheHeadline) {
         scenario.pollRound(all, [](ViewBuilder& view) { view.dead("x", 1).dead("y", 1); });
         scenario.status();
     }
-    ASSERT_TRUE(scenario.analyzer().acknowledge("x", true));
+    scenario.feed(NodeAcknowledged{"x", true});
     const Headline headline = scenario.status().headline;
     EXPECT_EQ(headline.severity, Severity::Critical);
     EXPECT_EQ(headline.nodes, std::vector<std::string>{"y"});
@@ -1647,7 +1640,7 @@ TEST(Analyzer, LocalNodeIsAliveDespiteEarlierLeave) {
     const auto peers = memberNames("a", 3);
     scenario.pollAll(peers, [](ViewBuilder& view) { view.left("us", 5); });
     EXPECT_EQ(scenario.status().find("us")->verdict(), Verdict::Left);
-    scenario.analyzer().setLocalName("us");
+    scenario.feed(LocalNodeStarted{"us"});
     scenario.wait(5s).pollAll(peers, [](ViewBuilder& view) { view.alive("us", 2); });
     EXPECT_EQ(scenario.status().find("us")->verdict(), Verdict::Alive);
 }
@@ -1725,7 +1718,7 @@ TEST(Analyzer, ConsulLanAndWanNamesAreNotDuplicateId) {
 /// connections to the port of n3 are refused.
 void refuseAtLocalAddress(AnalyzerFixture& scenario, const std::string& ip) {
     const base::Endpoint address = *base::Endpoint::parse(ip + ":4648");
-    scenario.analyzer().addLocalAddresses({address.ip});
+    scenario.feed(LocalAddressesFound{{address.ip}});
     for (int i = 0; i < 6; ++i) {
         scenario.wait(5s).pollRound({"n1", "n2"}, [&](ViewBuilder& view) {
             view.dead("n3").address(address.toString());

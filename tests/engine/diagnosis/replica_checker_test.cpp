@@ -19,7 +19,7 @@ const auto kWall = test::WallTime(1763856000s);  // 2025-11-23 00:00:00 UTC
 TEST(ReplicaChecker, ReportsSilenceMissingOnOneReplica) {
     AnalyzerFixture scenario;
     const auto all = memberNames("am", 3);
-    scenario.analyzer().syncWallClock(scenario.now(), kWall);
+    scenario.feed(WallClockSynced{kWall});
     const auto state = [](const std::string& observer) {
         AlertmanagerBuilder builder;
         if (observer != "am-02") {
@@ -41,7 +41,7 @@ TEST(ReplicaChecker, ReportsSilenceMissingOnOneReplica) {
 
 TEST(ReplicaChecker, ReportsSilenceExpiredOnOneReplica) {
     AnalyzerFixture scenario;
-    scenario.analyzer().syncWallClock(scenario.now(), kWall);
+    scenario.feed(WallClockSynced{kWall});
     pollWithUserState(scenario, memberNames("am", 2), 4, [](const std::string& observer) {
         return AlertmanagerBuilder()
             .silence("84c3e97f-f93d", "m", observer == "am-02" ? kWall - 1h : kWall + 1h)
@@ -71,7 +71,7 @@ TEST(ReplicaChecker, IgnoresSilenceThatIsStillReplicating) {
 
 TEST(ReplicaChecker, IgnoresMissingExpiredRecord) {
     AnalyzerFixture scenario;
-    scenario.analyzer().syncWallClock(scenario.now(), kWall);
+    scenario.feed(WallClockSynced{kWall});
     pollWithUserState(scenario, memberNames("am", 2), 4, [](const std::string& observer) {
         AlertmanagerBuilder builder;
         if (observer == "am-01") {
@@ -138,7 +138,7 @@ TEST(ReplicaChecker, ReportsDisjointGrafanaOrganizations) {
 
 TEST(ReplicaChecker, ReportsMissingSilenceWithinOrganization) {
     AnalyzerFixture scenario;
-    scenario.analyzer().syncWallClock(scenario.now(), kWall);
+    scenario.feed(WallClockSynced{kWall});
     pollWithUserState(scenario, memberNames("gf", 2), 4, [](const std::string& observer) {
         return observer == "gf-01" ? makeOrganizationState("1", "one")
                                    : apps::encodeFullState({{"silences:1", {}}});

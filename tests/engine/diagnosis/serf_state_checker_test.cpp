@@ -110,7 +110,7 @@ TEST(SerfStateChecker, AcknowledgedNodeStaysDeadUntilItReturns) {
     };
     ASSERT_EQ(rounds(10), 1u) << scenario.dump();
     const auto saved = scenario.analyzer().saveMembers().size();
-    ASSERT_TRUE(scenario.analyzer().acknowledge("db-3", true));
+    scenario.feed(NodeAcknowledged{"db-3", true});
     EXPECT_EQ(rounds(10), 1u) << scenario.dump();
     EXPECT_EQ(scenario.status().find("db-3")->verdict(), Verdict::Dead);
     EXPECT_EQ(scenario.status().counts.left, 0u);
@@ -118,10 +118,10 @@ TEST(SerfStateChecker, AcknowledgedNodeStaysDeadUntilItReturns) {
     EXPECT_TRUE(
         scenario.status().headline.text.english().starts_with("[Acknowledged] Node down: db-3"));
     EXPECT_EQ(scenario.analyzer().saveMembers().size(), saved - 1);
-    ASSERT_TRUE(scenario.analyzer().acknowledge("db-3", false));
+    scenario.feed(NodeAcknowledged{"db-3", false});
     EXPECT_EQ(scenario.status().headline.severity, Severity::Critical);
-    EXPECT_FALSE(scenario.analyzer().acknowledge("db-3", false));
-    ASSERT_TRUE(scenario.analyzer().acknowledge("db-3", true));
+    EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), NodeAcknowledged{"db-3", false}));
+    scenario.feed(NodeAcknowledged{"db-3", true});
     // The node rejoins, so its next failure is reported again.
     const std::vector<std::string> four{"db-3", "s-01", "s-02", "s-03"};
     for (int i = 0; i < 3; ++i) {
@@ -170,32 +170,22 @@ TEST(SerfStateChecker, ReportsForceLeftMemberUntilReaped) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(SerfStateChecker, StaleSelfEntryIsNotADeadNode) {
+TEST(SerfStateChecker, FailedSwimscopeNodeIsInfoEvenAfterMemberlistReapsIt) {
     const auto all = memberNames("s", 2);
-    const auto state = [](const std::string&) { return makeSerfState(5, {}, {"laptop"}); };
-    const auto at = [](const std::string& name, Verdict verdict) {
-        return SavedMember{name, test::addressForName(name), verdict, {}, {}};
-    };
-    const std::chrono::system_clock::time_point wall(1h);
-    UnconfirmedLeave laptop{at("laptop", Verdict::Dead), {at("s-02", Verdict::Alive)}};
-    laptop.node.since = wall - 10min;
     AnalyzerFixture scenario;
-    scenario.analyzer().syncWallClock(scenario.now(), wall);
-    scenario.analyzer().setUnconfirmedLeaves({laptop});
-    pollWithUserState(scenario, all, 2, state);
+    scenario.pollRound(all, [](test::ViewBuilder& view) {
+        view.dead("laptop").tags({{"swimscope", "1"}}).state(makeSerfState(5, {}, {"laptop"}));
+    });
+    EXPECT_EQ(scenario.count(CauseCode::StaleSelfEntry), 1u) << scenario.dump();
+    pollWithUserState(scenario, all, 2,
+                      [](const std::string&) { return makeSerfState(5, {}, {"laptop"}); });
     const Finding* found = scenario.find(CauseCode::StaleSelfEntry);
     ASSERT_TRUE(found) << scenario.dump();
     EXPECT_EQ(found->severity, Severity::Info);
-    EXPECT_EQ(found->since, base::Instant{} + 100s - 10min);
     EXPECT_EQ(found->advice.english().find("Join the cluster as laptop and then leave gracefully"),
               0u);
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     EXPECT_TRUE(scenario.status().headline.healthy);
-    AnalyzerFixture elsewhere;
-    laptop.peers = {at("db-1", Verdict::Alive)};
-    elsewhere.analyzer().setUnconfirmedLeaves({laptop});
-    pollWithUserState(elsewhere, all, 2, state);
-    EXPECT_EQ(elsewhere.count(CauseCode::Dead), 1u) << elsewhere.dump();
 }
 
 }  // namespace

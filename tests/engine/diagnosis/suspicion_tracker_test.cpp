@@ -102,9 +102,9 @@ TEST(SuspicionTracker, BatchedJoinClearsSuspicionsOfRejoinedNodes) {
     const auto alive = [](const std::string& name, std::uint32_t incarnation) {
         return swim::Member{swim::Identity::create({name}), incarnation, swim::State::Alive, {}};
     };
-    const auto needsEvaluation = [&](swim::Event event) {
+    const auto needsEvaluation = [&](const Input& input) {
         scenario.status();
-        return scenario.analyzer().handle(scenario.now(), event);
+        return scenario.analyzer().apply(scenario.now(), input);
     };
     swim::NodeJoinBatch crowd;
     for (const std::string& name : memberNames("new", 1000)) {

@@ -86,25 +86,25 @@ void addDeadNodeAdvice(const ClusterSnapshot& snapshot, const MemberStatus& stat
     }
 }
 
-/// Adds an info finding for the node that an earlier Swimscope run added to the cluster. The
-/// cluster reports that node as failed because its leave message was lost.
+/// Adds an info finding for a Swimscope node that the cluster lists as failed. Such a node exited
+/// while no peer could receive its leave message.
 void reportStaleSelfEntry(const ClusterSnapshot& snapshot, const MemberStatus& status,
-                          const StaleSelfEntryTracker::Entry& entry, Hypotheses& out) {
-    const SavedMember& node = entry.leave.node;
-    const std::string command = apps::forceLeaveCommand(detectProduct(snapshot, status), node.name);
-    FindingBuilder finding(CauseCode::StaleSelfEntry, Severity::Info, node.name);
-    finding.culprit(node.name)
-        .since(entry.exitedAt)
-        .text(phrase("Stale entry from an earlier Swimscope session: {0}", node.name))
-        .evidence(phrase("The node ran on this host at {0} and exited while no peer could receive "
-                         "its leave message, so peers report it as failed",
-                         node.address.toString()))
+                          Hypotheses& out) {
+    const std::string name(status.name());
+    const std::string command = apps::forceLeaveCommand(detectProduct(snapshot, status), name);
+    FindingBuilder finding(CauseCode::StaleSelfEntry, Severity::Info, name);
+    finding.culprit(name)
+        .since(status.verdictSince(), status.isStartTimeEstimated())
+        .text(phrase("Stale entry from an earlier Swimscope session: {0}", name))
+        .evidence(phrase("Peers report the node at {0} as failed, and its tags identify it as a "
+                         "Swimscope node",
+                         status.address().toString()))
         .advice(command.empty() ? phrase("Join the cluster as {0} and then leave gracefully, or "
                                          "wait for the cluster to reap the entry.",
-                                         node.name)
+                                         name)
                                 : phrase("Join the cluster as {0} and then leave gracefully, or "
                                          "remove the entry by running: {1}",
-                                         node.name, command));
+                                         name, command));
     if (!command.empty()) {
         finding.markRemovalAdvised();
     }
@@ -124,14 +124,15 @@ void detectDeadNodes(const RuleContext& context, Hypotheses& out) {
                     [](const auto& entry) { return isBlockedLocally(&entry.second); });
     for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
-        const StaleSelfEntryTracker::Entry* staleEntry =
-            context.staleSelfEntries.find(status.name());
-        if (staleEntry && status.verdict() == Verdict::Dead) {
-            reportStaleSelfEntry(snapshot, status, *staleEntry, out);
+        const Tally tally = snapshot.matrix().tally(member);
+        if (status.isSwimscopeNode()) {
+            const bool isListedAsFailed = tally.dead > 0 || status.serfStatus() == "failed";
+            if (status.verdict() == Verdict::Dead && isListedAsFailed) {
+                reportStaleSelfEntry(snapshot, status, out);
+            }
             continue;
         }
         const Reachability* reach = snapshot.reachability().find(status.name());
-        const Tally tally = snapshot.matrix().tally(member);
         // A refused connection does not prove death while any peer reports the node alive.
         const bool dead = status.verdict() == Verdict::Dead ||
                           (status.verdict() != Verdict::Left && isConnectionRefused(reach) &&
@@ -143,8 +144,7 @@ void detectDeadNodes(const RuleContext& context, Hypotheses& out) {
         // Connections to that address never reach the node, so it may be running although its peers
         // mark it dead.
         const bool ambiguous = reach && reach->isFetchFailing() && reach->refusedByThisHost;
-        if (!dead || ambiguous || status.isSwimscopeNode() || isHung(reach) ||
-            isPossiblyPartitioned(context, member) ||
+        if (!dead || ambiguous || isHung(reach) || isPossiblyPartitioned(context, member) ||
             (isBlockedLocally(reach) && tally.suspect + tally.dead == 0)) {
             continue;
         }

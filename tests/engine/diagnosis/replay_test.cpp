@@ -1,0 +1,121 @@
+// Records the inputs of a simulated incident and replays them into a second analyzer.
+#include <algorithm>
+
+#include <gtest/gtest.h>
+
+#include "engine/diagnosis/analyzer.h"
+#include "tests/support/analyzed_cluster.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// One call to the analyzer: an input, or an evaluation and its results.
+struct RecordedCall {
+    base::Instant at;
+    std::optional<Input> input;
+    ClusterStatusRef status = nullptr;
+    std::vector<Change> changes = {};
+};
+
+/// Returns a copy that shares no object with `input`, like an input that was read from a file.
+Input copyDeeply(Input input) {
+    if (auto* fetched = std::get_if<poller::FetchSucceeded>(&input)) {
+        auto view = std::make_shared<poller::MemberView>(*fetched->view);
+        for (poller::ViewRow& row : view->rows.edit()) {
+            row.identity =
+                wire::Identity::create(row.name(), row.identity->address(), row.identity->meta(),
+                                       row.identity->versionBytes());
+        }
+        fetched->view = std::move(view);
+    }
+    return input;
+}
+
+/// Records a node failure that the user acknowledges, a partition and a resume from suspend.
+std::vector<RecordedCall> recordIncident(std::uint64_t seed) {
+    test::AnalyzedCluster analysis(test::convergedCluster(7, seed));
+    sim::Cluster& cluster = analysis.polled.cluster;
+    Analyzer live;
+    std::vector<RecordedCall> calls;
+    const auto apply = [&](const Input& input) {
+        live.apply(cluster.now(), input);
+        calls.push_back({cluster.now(), copyDeeply(input)});
+    };
+    const auto run = [&](base::Duration duration) {
+        for (const base::Instant end = cluster.now() + duration; cluster.now() < end;) {
+            cluster.runFor(250ms);
+            const ClusterStatusRef status = live.evaluate(cluster.now());
+            calls.push_back({cluster.now(), std::nullopt, status, live.takeChanges()});
+        }
+    };
+    analysis.polled.onEvent = [&](const poller::PollerEvent& event) {
+        if (const auto input = toInput(event)) {
+            apply(*input);
+        }
+    };
+    apply(WallClockSynced{std::chrono::system_clock::time_point(1h)});
+    apply(MembersRestored{{{"retired", {}, Verdict::Dead, {}, {}}}});
+    run(10s);
+    EXPECT_TRUE(cluster.apply(sim::Kill{7}));
+    run(20s);
+    apply(NodeAcknowledged{"n-0007"});
+    for (sim::HostId left = 1; left <= 3; ++left) {
+        for (sim::HostId right = 4; right <= 6; ++right) {
+            EXPECT_TRUE(cluster.apply(sim::Cut{left, right}));
+        }
+    }
+    run(40s);
+    apply(SystemResumed{});
+    run(5s);
+    return calls;
+}
+
+void expectSameStatus(const ClusterStatus& replayed, const ClusterStatus& live) {
+    EXPECT_EQ(replayed.at, live.at);
+    EXPECT_EQ(replayed.connectionLostSince, live.connectionLostSince);
+    EXPECT_EQ(replayed.counts, live.counts);
+    EXPECT_EQ(replayed.partitions, live.partitions);
+    EXPECT_EQ(replayed.findings, live.findings);
+    EXPECT_EQ(replayed.resolvedFindings, live.resolvedFindings);
+    EXPECT_EQ(replayed.headline, live.headline);
+    EXPECT_EQ(replayed.matrix.observers(), live.matrix.observers());
+    ASSERT_EQ(replayed.members.size(), live.members.size());
+    for (std::size_t row = 0; row < live.members.size(); ++row) {
+        EXPECT_EQ(replayed.members[row].name(), live.members[row].name());
+        EXPECT_EQ(*replayed.members[row].evaluation(), *live.members[row].evaluation());
+        EXPECT_EQ(replayed.matrix.tally(row), live.matrix.tally(row));
+    }
+}
+
+TEST(AnalyzerReplay, RecordedInputsReproduceEveryStatus) {
+    for (const std::uint64_t seed : {1, 2, 3}) {
+        SCOPED_TRACE("seed " + std::to_string(seed));
+        const std::vector<RecordedCall> calls = recordIncident(seed);
+        EXPECT_TRUE(std::any_of(calls.begin(), calls.end(), [](const RecordedCall& call) {
+            return call.status && !call.status->partitions.empty() &&
+                   call.status->find("n-0007")->isAcknowledged();
+        }));
+        Analyzer replay;
+        for (const RecordedCall& call : calls) {
+            if (call.input) {
+                replay.apply(call.at, *call.input);
+                continue;
+            }
+            expectSameStatus(*replay.evaluate(call.at), *call.status);
+            EXPECT_EQ(replay.takeChanges(), call.changes);
+            ASSERT_FALSE(HasFailure())
+                << "at " << base::toSeconds(call.at - base::Instant{}) << " s";
+        }
+    }
+}
+
+TEST(AnalyzerReplay, UserMessagesAndCommandResultsAreNotInputs) {
+    EXPECT_FALSE(toInput(swim::MessageReceived{}));
+    EXPECT_FALSE(toInput(poller::PollerResult{}));
+    EXPECT_TRUE(toInput(swim::ProbeFailed{}));
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis
