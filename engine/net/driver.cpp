@@ -3,12 +3,11 @@
 #include <utility>
 #include <vector>
 
-#include <asio/steady_timer.hpp>
-
 #include "engine/net/bound_socket.h"
 #include "engine/net/limits.h"
 #include "engine/net/resolver.h"
 #include "engine/net/tcp_channel.h"
+#include "engine/net/timer_set.h"
 #include "engine/net/udp_channel.h"
 
 namespace swimscope::net {
@@ -31,7 +30,8 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
         : loop(eventLoop),
           machine(stateMachine),
           onDrained(std::move(drainedCallback)),
-          timer(eventLoop.context()),
+          deadlineTimer(eventLoop),
+          drainTimer(eventLoop),
           resolver(eventLoop, makeNameServerProvider(resolvConf)),
           tcpChannel(eventLoop, takeAcceptors(*sockets), *this) {
         for (BoundSocket& bound : sockets->boundSockets()) {
@@ -59,14 +59,13 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
     void resolve(const io::Resolve& request);
     void armTimer();
     void expire();
-    void postDrain();
 
     Loop& loop;
     io::StateMachine& machine;
     std::function<void(base::Instant)> onDrained;
-    asio::steady_timer timer;
+    TimerSet deadlineTimer;
+    TimerSet drainTimer;
     std::optional<base::Instant> armed;
-    std::uint64_t timerGeneration = 0;
     Resolver resolver;
     /// Packets are sent through the first channel that can reach the destination.
     std::vector<std::unique_ptr<UdpChannel>> udpChannels;
@@ -74,8 +73,6 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
     std::uint32_t lastScopeId = 0;
     std::vector<io::Action> actions;
     bool draining = false;
-    /// Lifetime token that lets pending handlers detect that the driver was destroyed.
-    std::shared_ptr<Impl*> self = std::make_shared<Impl*>(this);
 };
 
 void Driver::Impl::onDatagram(base::Instant now, const base::Endpoint& from,
@@ -148,7 +145,7 @@ void Driver::Impl::drain(base::Instant now) {
             onDrained(now);
         }
         if (round + 1 == kMaxDrainRounds) {
-            postDrain();
+            drainTimer.after({}, [this] { drainAndArmTimer(loop.now()); });
         }
     }
     draining = false;
@@ -198,20 +195,10 @@ void Driver::Impl::armTimer() {
         return;
     }
     armed = deadline;
-    const std::uint64_t round = ++timerGeneration;
-    if (!deadline) {
-        timer.cancel();
-        return;
+    deadlineTimer.cancel();
+    if (deadline) {
+        deadlineTimer.after(*deadline - loop.now(), [this] { expire(); });
     }
-    timer.expires_after(std::max(base::Duration::zero(), *deadline - loop.now()));
-    timer.async_wait([weak = std::weak_ptr<Impl*>(self), round](const asio::error_code& error) {
-        const auto alive = weak.lock();
-        // Asio cannot cancel a wait that has already expired, so an outdated handler may run
-        // without an error code. The generation number detects that case.
-        if (alive && !error && (*alive)->timerGeneration == round) {
-            (*alive)->expire();
-        }
-    });
 }
 
 void Driver::Impl::expire() {
@@ -219,15 +206,6 @@ void Driver::Impl::expire() {
     const base::Instant now = loop.now();
     machine.expire(now);
     drainAndArmTimer(now);
-}
-
-void Driver::Impl::postDrain() {
-    loop.post([weak = std::weak_ptr<Impl*>(self)] {
-        const auto alive = weak.lock();
-        if (alive) {
-            (*alive)->drainAndArmTimer((*alive)->loop.now());
-        }
-    });
 }
 
 Driver::Driver(Loop& loop, std::unique_ptr<Sockets> sockets, io::StateMachine& machine,

@@ -70,7 +70,7 @@ void ExternalNodeMonitor::start() {
 }
 
 void ExternalNodeMonitor::close() {
-    m_alive.reset();
+    m_timers.cancel();
     m_driver.reset();
 }
 
@@ -78,11 +78,7 @@ void ExternalNodeMonitor::tick() {
     fetchMemberLists();
     measureConnectivity();
     publishSnapshot();
-    m_loop.after(kExternalPollInterval, [weak = std::weak_ptr<ExternalNodeMonitor*>(m_alive)] {
-        if (const auto alive = weak.lock()) {
-            (*alive)->tick();
-        }
-    });
+    m_timers.after(kExternalPollInterval, [this] { tick(); });
 }
 
 void ExternalNodeMonitor::submit(poller::PollerCommand command) {

@@ -10,6 +10,7 @@
 
 #include "engine/net/driver.h"
 #include "engine/net/loop.h"
+#include "engine/net/timer_set.h"
 #include "engine/poller/poller.h"
 #include "engine/sim/cluster/lab_world.h"
 #include "engine/sim/frame/lab_frame.h"
@@ -74,8 +75,7 @@ private:
     std::shared_ptr<const sim::LabExternalNodes> m_snapshot =
         std::make_shared<const sim::LabExternalNodes>();
     std::vector<poller::PollerEvent> m_events;
-    /// Lifetime guard for timers that fire after the monitor is closed or destroyed.
-    std::shared_ptr<ExternalNodeMonitor*> m_alive = std::make_shared<ExternalNodeMonitor*>(this);
+    net::TimerSet m_timers{m_loop};
 };
 
 }  // namespace swimscope::session

@@ -110,7 +110,7 @@ void LabEngine::execute(swim::CommandId id, const LabCommand& command) {
 
 void LabEngine::finish(const std::function<void()>& done) {
     reportEvent(events::SessionEnded{base::phrase("the lab was closed")});
-    m_self.reset();
+    m_timers.cancel();
     m_run->close();
     done();
 }
@@ -229,13 +229,13 @@ void LabEngine::tick() {
     if (m_run->isRunning()) {
         refresh();
     }
-    schedule(kTickInterval, [](LabEngine& self) { self.tick(); });
+    m_timers.after(kTickInterval, [this] { tick(); });
 }
 
 void LabEngine::scheduleAdvance() {
     if (!m_advanceScheduled) {
         m_advanceScheduled = true;
-        schedule({}, [](LabEngine& self) { self.advance(); });
+        m_timers.after({}, [this] { advance(); });
     }
 }
 
@@ -250,10 +250,10 @@ void LabEngine::advance() {
     if (m_dirty || m_run->needsNewFrame()) {
         constexpr base::Duration kShortest = std::chrono::milliseconds(1);
         m_advanceScheduled = true;
-        schedule(m_run->isBusy()
-                     ? base::Duration{}
-                     : std::clamp(m_frames.nextFrameTime() - now, kShortest, kFrameInterval),
-                 [](LabEngine& self) { self.advance(); });
+        m_timers.after(m_run->isBusy()
+                           ? base::Duration{}
+                           : std::clamp(m_frames.nextFrameTime() - now, kShortest, kFrameInterval),
+                       [this] { advance(); });
     }
 }
 
@@ -272,19 +272,6 @@ void LabEngine::publishFrame() {
     m_run->fillFrame(*frame);
     m_frames.publish(std::move(frame), begin, m_loop.now());
     m_dirty = false;
-}
-
-void LabEngine::schedule(base::Duration delay, std::function<void(LabEngine&)> work) {
-    auto run = [weak = std::weak_ptr<LabEngine*>(m_self), work = std::move(work)] {
-        if (const auto alive = weak.lock()) {
-            work(**alive);
-        }
-    };
-    if (delay <= base::Duration{}) {
-        m_loop.post(std::move(run));
-    } else {
-        m_loop.after(delay, std::move(run));
-    }
 }
 
 }  // namespace swimscope::session

@@ -6,6 +6,7 @@
 
 #include "engine/events/event_record.h"
 #include "engine/net/loop.h"
+#include "engine/net/timer_set.h"
 #include "engine/session/command.h"
 #include "engine/session/lab.h"
 #include "engine/session/lab/decision_log.h"
@@ -81,7 +82,6 @@ private:
     void scheduleAdvance();
     void advance();
     void publishFrame();
-    void schedule(base::Duration delay, std::function<void(LabEngine&)> work);
 
     net::Loop& m_loop;
     LabConfig m_config;
@@ -97,8 +97,7 @@ private:
     /// Set when the state has changed and a new frame is needed.
     bool m_dirty = true;
     FrameSlot m_frames;
-    /// Lifetime guard for callbacks that run after the engine has finished.
-    std::shared_ptr<LabEngine*> m_self = std::make_shared<LabEngine*>(this);
+    net::TimerSet m_timers{m_loop};
 };
 
 }  // namespace swimscope::session

@@ -86,7 +86,7 @@ void LiveCluster::start() {
 }
 
 void LiveCluster::close() {
-    m_self.reset();
+    m_timers.cancel();
     for (const Peer& peer : m_peers) {
         if (peer.host != nullptr) {
             peer.host->kill();

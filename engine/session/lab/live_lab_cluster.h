@@ -9,6 +9,7 @@
 
 #include "engine/base/result.h"
 #include "engine/net/loop.h"
+#include "engine/net/timer_set.h"
 #include "engine/session/lab/live_lab_host.h"
 #include "engine/session/lab/live_lab_network.h"
 #include "engine/session/limits.h"
@@ -133,8 +134,7 @@ private:
     std::size_t m_joining = 0;
     std::uint64_t m_events = 0;
     sim::FaultApplier m_faults{*this, *this, m_network.network(), m_truth};
-    /// Lifetime guard for timers that fire after the cluster is closed or destroyed.
-    std::shared_ptr<LiveCluster*> m_self = std::make_shared<LiveCluster*>(this);
+    net::TimerSet m_timers{m_loop};
 };
 
 }  // namespace swimscope::session

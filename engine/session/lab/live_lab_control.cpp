@@ -214,12 +214,7 @@ base::Status LiveCluster::makeNotInFlightError(std::uint64_t serial) {
 }
 
 void LiveCluster::schedule(base::Duration delay, std::function<void()> callback) {
-    m_loop.after(delay,
-                 [weak = std::weak_ptr<LiveCluster*>(m_self), callback = std::move(callback)] {
-                     if (weak.lock() != nullptr) {
-                         callback();
-                     }
-                 });
+    m_timers.after(delay, std::move(callback));
 }
 
 }  // namespace swimscope::session

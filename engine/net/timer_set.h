@@ -1,0 +1,31 @@
+#pragma once
+
+#include <functional>
+#include <memory>
+
+#include "engine/net/loop.h"
+
+namespace swimscope::net {
+
+/// Delayed callbacks that belong to one object. No callback runs after cancel() or the destructor,
+/// so a callback may capture the object that owns the set. Use only on the loop's thread.
+class TimerSet {
+public:
+    explicit TimerSet(Loop& loop) : m_loop(loop) {}
+    TimerSet(const TimerSet&) = delete;
+    TimerSet& operator=(const TimerSet&) = delete;
+
+    /// Calls `work` once after `delay`, or as soon as possible if `delay` is not positive. Never
+    /// calls it from inside this function. `work` may cancel or destroy the set.
+    void after(base::Duration delay, std::function<void()> work);
+    /// Cancels all pending callbacks. The set remains usable.
+    void cancel() { m_pending.reset(); }
+
+private:
+    struct Pending;
+
+    Loop& m_loop;
+    std::shared_ptr<Pending> m_pending;
+};
+
+}  // namespace swimscope::net
