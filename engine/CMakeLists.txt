@@ -1,6 +1,10 @@
 find_package(Threads REQUIRED)
 find_package(OpenSSL REQUIRED)
+find_package(Snappy REQUIRED)
 find_package(ZLIB REQUIRED)
+# Debian 12 has no CMake package for c-ares.
+find_package(PkgConfig REQUIRED)
+pkg_check_modules(SWIMSCOPE_CARES REQUIRED IMPORTED_TARGET libcares>=1.18)
 
 if(SWIMSCOPE_FAST_ENGINE)
   # Same flags as a release build, including the workaround for GCC bug 105651.

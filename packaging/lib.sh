@@ -12,10 +12,10 @@ export CCACHE_DEPEND=1
 # Debian package names, valid for Debian 12 and 13. A name that ends in "?" is installed only if the
 # release has such a package.
 build_packages=(
-    g++ cmake ninja-build ccache
+    g++ cmake ninja-build ccache pkgconf
     qt6-base-dev qt6-svg-dev qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools
     qtkeychain-qt6-dev
-    libasio-dev libprotobuf-dev protobuf-compiler libmsgpack-cxx-dev libssl-dev zlib1g-dev
+    libasio-dev libc-ares-dev libprotobuf-dev protobuf-compiler libsnappy-dev libssl-dev zlib1g-dev
     libcli11-dev libspdlog-dev
 )
 window_packages=('qt6-svg-plugins?' qt6-translations-l10n fonts-dejavu-core fonts-noto-cjk)
@@ -69,7 +69,7 @@ print_manual_setup() {
 == Dependencies are installed automatically only on systems with apt. Swimscope needs:
    A C++20 compiler (GCC 12 or later, or Clang 14 or later), CMake 3.25 or later, Ninja,
    Qt 6.4 or later (Base, SVG and Linguist tools), QtKeychain for Qt 6, standalone Asio,
-   Protocol Buffers with protoc, msgpack-cxx, OpenSSL, zlib, spdlog and CLI11.
+   pkg-config, c-ares, Protocol Buffers with protoc, OpenSSL, Snappy, zlib, spdlog and CLI11.
    The tests also need GoogleTest, nlohmann/json, Python 3.9 or later, Xvfb, and the fonts
    DejaVu Sans, Noto Sans and Noto Sans CJK.
 == On Debian, this command would install: ${*%\?}

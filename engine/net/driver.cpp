@@ -32,7 +32,7 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
           onDrained(std::move(drainedCallback)),
           deadlineTimer(eventLoop),
           drainTimer(eventLoop),
-          resolver(eventLoop, makeNameServerProvider(resolvConf)),
+          resolver(eventLoop, {resolvConf}, {kResolvConf}),
           tcpChannel(eventLoop, takeAcceptors(*sockets), *this) {
         for (BoundSocket& bound : sockets->boundSockets()) {
             withScopeId(bound.local);

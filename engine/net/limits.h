@@ -46,12 +46,14 @@ inline constexpr int kBindTries = 10;
 
 /// Maximum size of resolv.conf in bytes.
 inline constexpr std::size_t kMaxResolvConf = 65536;
+/// Maximum number of addresses, and of SRV targets, that one name resolves to.
 inline constexpr std::size_t kMaxResolved = 64;
-/// Maximum number of concurrent system lookups, each on its own thread. Further lookups are queued.
-inline constexpr std::size_t kMaxLookups = 16;
-/// Timeout of the direct DNS query, after which the system resolver is used.
-inline constexpr base::Duration kDnsTimeout = std::chrono::seconds(1);
-inline constexpr std::size_t kMaxDnsRecords = 512;
+/// Timeout of the direct DNS query, after which the system's configuration is used.
+inline constexpr std::chrono::milliseconds kDnsQueryTimeout{1000};
+/// Timeout of the first attempt per server of the system, and the number of attempts. c-ares
+/// doubles the timeout for each further attempt.
+inline constexpr std::chrono::milliseconds kDnsSearchTimeout{3000};
+inline constexpr int kDnsSearchTries = 2;
 inline constexpr std::size_t kMaxHostName = 253;
 
 /// Queue limits of GatedStateMachine, the fault injection wrapper: the number of delayed packets

@@ -1,8 +1,5 @@
 #include "engine/net/loop.h"
 
-#include <mutex>
-#include <system_error>
-#include <thread>
 #include <utility>
 
 #include <asio/executor_work_guard.hpp>
@@ -12,19 +9,8 @@
 
 namespace swimscope::net {
 
-namespace {
-
-/// Lets worker threads detect that the loop has been destroyed.
-struct ContextHandle {
-    std::mutex mutex;
-    asio::io_context* context = nullptr;
-};
-
-}  // namespace
-
 struct Loop::Impl {
     Impl() {
-        handle->context = &context;
         // Asio opens its internal file descriptors when the first timer or socket is created, and
         // throws if that fails. Create a timer here so that any exception comes from the
         // constructor, where the caller can catch it, and not later from the loop's thread.
@@ -36,15 +22,11 @@ struct Loop::Impl {
     asio::executor_work_guard<asio::io_context::executor_type> work =
         asio::make_work_guard(context);
     const std::chrono::steady_clock::time_point start = std::chrono::steady_clock::now();
-    const std::shared_ptr<ContextHandle> handle = std::make_shared<ContextHandle>();
 };
 
 Loop::Loop() : m_impl(std::make_unique<Impl>()) {}
 
-Loop::~Loop() {
-    const std::lock_guard lock(m_impl->handle->mutex);
-    m_impl->handle->context = nullptr;
-}
+Loop::~Loop() = default;
 
 void Loop::run() {
     m_impl->context.run();
@@ -62,21 +44,6 @@ void Loop::stop() {
 
 void Loop::post(std::function<void()> work) {
     asio::post(m_impl->context, std::move(work));
-}
-
-bool Loop::offload(std::function<std::function<void()>()> work) {
-    try {
-        std::thread([handle = m_impl->handle, work = std::move(work)] {
-            auto completion = work();
-            const std::lock_guard lock(handle->mutex);
-            if (handle->context != nullptr) {
-                asio::post(*handle->context, std::move(completion));
-            }
-        }).detach();
-    } catch (const std::system_error&) {
-        return false;
-    }
-    return true;
 }
 
 void Loop::after(base::Duration delay, std::function<void()> work) {

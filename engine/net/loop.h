@@ -27,11 +27,6 @@ public:
     void runUntil(const std::function<bool()>& done, base::Duration timeout);
     void stop();
     void post(std::function<void()> work);
-    /// Runs the blocking function `work` on a new thread. `work` returns a completion function,
-    /// which is posted to the loop. The loop's destructor does not wait for the thread. If the loop
-    /// no longer exists, the completion function is destroyed on the worker thread. Returns false
-    /// if no thread can be created.
-    bool offload(std::function<std::function<void()>()> work);
     /// Calls `work` once after `delay`, subject to the kernel's timer resolution.
     void after(base::Duration delay, std::function<void()> work);
     /// Returns the monotonic time since the loop was created.

@@ -1,51 +1,47 @@
 #pragma once
 
 #include <functional>
+#include <list>
 #include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
-#include "engine/base/address.h"
-#include "engine/net/loop.h"
-#include "engine/net/system_lookup.h"
+#include "engine/base/localized_text.h"
+#include "engine/net/dns_lookup.h"
 
 namespace swimscope::net {
 
-/// Returns the first `nameserver` in resolv.conf text, with port 53, or nullopt if there is none.
-std::optional<base::Endpoint> firstNameServer(const std::string& resolvConf);
-
 /// Resolves host names the way memberlist does (protocol.md 6.1). IP literals are returned
 /// directly. A name with a dot is first sent as an ANY query over TCP to the first DNS server, with
-/// a one-second timeout. Other names and failed queries use the system resolver on worker threads,
-/// so a slow lookup blocks neither other lookups nor destruction. For a service name
-/// ("_gossip._tcp.DOMAIN"), the SRV targets are resolved in the same way.
+/// a one-second timeout. Other names and failed queries use /etc/hosts and the system's servers.
+/// For a service name ("_gossip._tcp.DOMAIN"), the SRV targets are resolved in the same way. Use
+/// only on the loop's thread. Destruction cancels pending lookups without invoking their callbacks.
 class Resolver {
 public:
-    /// Result callback. If `addresses` is empty, `reason` describes the failure. Never called from
-    /// inside resolve().
+    /// Receives up to kMaxResolved distinct addresses. If there are none, `reason` describes the
+    /// failure. Never called from inside resolve().
     using ResultCallback =
         std::function<void(std::vector<base::Endpoint> addresses, base::LocalizedText reason)>;
-    /// Returns the DNS server for direct queries. Called for every lookup.
-    using ServerProvider = std::function<std::optional<base::Endpoint>()>;
 
-    /// Blocking system lookup, called on worker threads.
-    using Lookup = std::function<LookupResult(const std::string& host)>;
-
-    Resolver(Loop& loop, ServerProvider server, Lookup lookup = systemLookup);
-    /// Cancels pending lookups without invoking their callbacks.
-    ~Resolver();
+    /// `direct` names the server for the TCP query, which is skipped unless the path is a regular
+    /// file. `system` configures all other lookups. Both files are read again for every lookup.
+    Resolver(Loop& loop, DnsServers direct, DnsServers system);
+    Resolver(const Resolver&) = delete;
+    Resolver& operator=(const Resolver&) = delete;
 
     void resolve(const std::string& host, std::uint16_t port, ResultCallback done);
 
 private:
-    struct State;
-    struct Request;
+    void queryDirectServer(const std::string& host, std::uint16_t port, ResultCallback done);
+    void searchHost(const std::string& host, std::uint16_t port, ResultCallback done);
+    void resolveSrvTargets(const std::vector<SrvTarget>& targets, const ResultCallback& done);
+    /// Returns a new lookup, which the resolver owns until `done` is called.
+    DnsLookup& addLookup(DnsLookup::Callback done);
 
-    std::shared_ptr<State> m_state;
+    Loop& m_loop;
+    const DnsServers m_direct;
+    const DnsServers m_system;
+    std::list<std::shared_ptr<DnsLookup>> m_lookups;
 };
-
-/// Returns a provider that rereads the given file for every lookup and uses its first name server.
-Resolver::ServerProvider makeNameServerProvider(std::string resolvConf);
 
 }  // namespace swimscope::net

@@ -112,7 +112,7 @@ inline constexpr base::Duration kMaxFallbackTime = std::chrono::seconds(30);
 /// is the maximum size of that queue in bytes. Further packets are dropped.
 inline constexpr std::size_t kMaxFallbackBytes = 4u << 20;
 /// Maximum duration of a graceful shutdown, regardless of the peers. The engine thread never
-/// blocks, because DNS lookups run on detached threads.
+/// blocks, because DNS lookups are asynchronous.
 inline constexpr base::Duration kExitTimeout = std::chrono::seconds(6);
 /// Time allowed after a leave for TCP connections to flush their remaining data.
 inline constexpr base::Duration kExitDrain = std::chrono::seconds(2);

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/base/snappy.h"
 #include "engine/wire/cipher.h"
 #include "engine/wire/foreign.h"
 #include "engine/wire/label.h"
 #include "engine/wire/limits.h"
 #include "engine/wire/lzw.h"
 #include "engine/wire/msgpack_reader.h"
+#include "engine/wire/snappy.h"
 #include "engine/wire/stream_layout.h"
 
 namespace swimscope::wire {
@@ -31,7 +31,7 @@ LzwResult inflateMessage(const Compress& compress, base::Bytes& out) {
     if (compress.algo != kSnappy) {
         return lzwDecompress(compress.buf, kMaxInflated, out);
     }
-    auto inflated = base::snappyDecompress(compress.buf, kMaxInflated);
+    auto inflated = snappyDecompress(compress.buf, kMaxInflated);
     if (!inflated) {
         return LzwResult::Corrupt;
     }

@@ -4,6 +4,7 @@
 #include <QStyle>
 #include <QTimer>
 #include <algorithm>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
@@ -191,6 +192,8 @@ int run(const StartOptions& options) {
 }  // namespace
 
 int main(int argc, char** argv) {
+    // c-ares 1.18 writes to TCP connections without suppressing SIGPIPE.
+    std::signal(SIGPIPE, SIG_IGN);
     QCoreApplication::setOrganizationName(QStringLiteral("swimscope"));
     QCoreApplication::setApplicationName(QStringLiteral("swimscope"));
     QCoreApplication::setApplicationVersion(QStringLiteral(SWIMSCOPE_VERSION));

@@ -3,8 +3,11 @@
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)
 find_package(OpenSSL REQUIRED)
+find_package(PkgConfig REQUIRED)
+find_package(Snappy REQUIRED)
 find_package(Threads REQUIRED)
 find_package(ZLIB REQUIRED)
+pkg_check_modules(SWIMSCOPE_CARES REQUIRED IMPORTED_TARGET libcares>=1.18)
 
 set(layers platform base io wire swim net cluster)
 set(include ${PROJECT_BINARY_DIR}/include)
@@ -25,7 +28,8 @@ set_target_properties(swimscope_library PROPERTIES OUTPUT_NAME swimscope EXPORT_
 target_compile_features(swimscope_library INTERFACE cxx_std_20)
 target_include_directories(swimscope_library INTERFACE
   $<BUILD_INTERFACE:${include}> $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
-target_link_libraries(swimscope_library PRIVATE OpenSSL::Crypto ZLIB::ZLIB Threads::Threads)
+target_link_libraries(swimscope_library PRIVATE
+  OpenSSL::Crypto PkgConfig::SWIMSCOPE_CARES Snappy::snappy ZLIB::ZLIB Threads::Threads)
 
 get_target_property(type swimscope_library TYPE)
 if(type STREQUAL SHARED_LIBRARY)

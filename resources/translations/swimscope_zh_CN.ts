@@ -2176,22 +2176,6 @@
             <translation>主机名长度必须为 1 到 253 个字符</translation>
         </message>
         <message>
-            <source>each label of the host name must be 1 to 63 characters long</source>
-            <translation>主机名每一段的长度必须为 1 到 63 个字符</translation>
-        </message>
-        <message>
-            <source>unexpected response from the DNS server</source>
-            <translation>DNS 服务器返回了意外的响应</translation>
-        </message>
-        <message>
-            <source>the DNS server returned error code {0}</source>
-            <translation>DNS 服务器返回错误码 {0}</translation>
-        </message>
-        <message>
-            <source>truncated DNS response</source>
-            <translation>DNS 响应被截断</translation>
-        </message>
-        <message>
             <source>Connection refused</source>
             <translation>连接被拒绝</translation>
         </message>
@@ -2238,14 +2222,6 @@
         <message>
             <source>too much data buffered on the connection</source>
             <translation>连接上缓冲的数据过多</translation>
-        </message>
-        <message>
-            <source>cannot start a resolver thread</source>
-            <translation>无法启动域名解析线程</translation>
-        </message>
-        <message>
-            <source>cannot resolve {0}</source>
-            <translation>无法解析 {0}</translation>
         </message>
         <message>
             <source>cannot resolve {0}: {1}</source>

@@ -53,7 +53,8 @@ GUI_LAYERS = {
 # The layers that may include each third-party library. The GUI may also include GUI_LIBRARIES.
 LIBRARIES = {
     r"asio(\.hpp|/)": {"net", "session", "cli"},
-    r"msgpack": {"wire", "apps"},
+    r"ares\.h": {"net"},
+    r"snappy\.h": {"wire"},
     r"openssl/": {"wire", "session"},
     r"(zlib|zconf)\.h": {"wire"},
     r"google/protobuf/|.*\.pb\.h$": {"apps"},
@@ -73,7 +74,7 @@ SYSTEM_EXCEPTIONS = (
     "engine/examples/custom_loop/",
     # These sources have not been converted to engine/platform yet.
     "engine/base/memory.cpp", "engine/wire/checksum.cpp", "engine/cli/", "engine/session/live/",
-    "engine/net/system_lookup.cpp", "engine/logging/log.cpp",
+    "engine/logging/log.cpp",
 )
 
 THREADED_LAYERS = {"platform", "logging", "session", "cli", "cluster", "examples"}

@@ -75,7 +75,7 @@ class IncludeRules(RuleTest):
         self.assertPasses(rules.full_include_paths, "gui/pages/a.cpp", '#include "a.moc"\n')
 
     def test_libraries_are_restricted_to_their_layers(self):
-        for path, target in [("swim/a.cpp", "asio.hpp"), ("swim/a.cpp", "msgpack.hpp"),
+        for path, target in [("swim/a.cpp", "asio.hpp"), ("swim/a.cpp", "ares.h"),
                              ("net/a.cpp", "openssl/evp.h"), ("swim/a.cpp", "zlib.h"),
                              ("poller/a.cpp", "envelope.pb.h"), ("session/a.cpp", "CLI/CLI.hpp")]:
             self.assertViolates(rules.libraries, f"engine/{path}", f"#include <{target}>\n")

@@ -5,7 +5,7 @@
 
 #include "dskit.pb.h"
 #include "engine/apps/protobuf_parse.h"
-#include "engine/base/snappy.h"
+#include "engine/wire/snappy.h"
 
 namespace swimscope::apps {
 
@@ -55,7 +55,7 @@ std::vector<DskitPair> decodeDskitState(base::BytesView bytes) {
 /// at once, each empty two-byte entry would occupy about 100 bytes.
 std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t limit) {
     constexpr std::uint8_t kEntry = 0x0a;
-    const auto inflated = base::snappyDecompress(value, kMaxProtobuf);
+    const auto inflated = wire::snappyDecompress(value, kMaxProtobuf);
     if (!inflated) {
         return std::nullopt;
     }

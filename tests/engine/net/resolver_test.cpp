@@ -1,20 +1,22 @@
 #include "engine/net/resolver.h"
 
-#include <algorithm>
 #include <array>
 #include <cstdio>
 #include <fstream>
-#include <future>
+#include <list>
+#include <map>
+#include <set>
 #include <utility>
 
-#include <asio/ip/tcp.hpp>
 #include <asio/read.hpp>
 #include <asio/write.hpp>
 #include <gtest/gtest.h>
 #include <unistd.h>
 
 #include "engine/net/asio_address.h"
+#include "engine/net/bound_socket.h"
 #include "engine/net/limits.h"
+#include "engine/net/sockets.h"
 #include "run_until.h"
 
 namespace swimscope::net {
@@ -22,248 +24,292 @@ namespace {
 
 using asio::ip::tcp;
 
-/// Fake DNS server that responds to a TCP query with 10.0.0.1 and ::1, or not at all.
+/// DNS server on TCP and UDP, with a resolv.conf file that names it.
 class FakeDns {
 public:
+    enum Type : std::uint8_t { A = 1, Aaaa = 28, Srv = 33, Any = 255 };
+
     explicit FakeDns(Loop& loop)
-        : m_acceptor(loop.context(), tcp::endpoint(asio::ip::address_v4::loopback(), 0)),
-          m_socket(loop.context()) {
-        m_acceptor.async_accept(m_socket, [this](const asio::error_code& error) {
-            if (!error && !silent) {
-                serve();
+        : m_bound(std::move((*Sockets::bind(loop, kAnyLoopbackPort))->boundSockets().front())),
+          m_path(testing::TempDir() + "resolv.conf-" + std::to_string(::getpid()) + "-" +
+                 std::to_string(m_bound.local.port)) {
+        configure("");
+        acceptConnection();
+        receivePacket();
+    }
+    ~FakeDns() { std::remove(m_path.c_str()); }
+
+    DnsServers servers() const { return {m_path, m_bound.local.port}; }
+    /// Rewrites the file with `lines` before the line that names this server.
+    void configure(const std::string& lines) {
+        std::ofstream(m_path) << lines << "nameserver " << m_bound.local.ip.toString() << "\n";
+    }
+    void addAddress(const std::string& name, const std::string& text) {
+        const base::IpAddress ip = base::IpAddress::parse(text).value();
+        addRecord(name, ip.bytes().size() == 4 ? A : Aaaa, base::toBytes(ip.bytes()));
+    }
+    /// `target` has one label.
+    void addService(const std::string& name, const std::string& target, std::uint8_t port) {
+        base::Bytes data{0, 0, 0, 0, 0, port, static_cast<std::uint8_t>(target.size())};
+        data.insert(data.end(), target.c_str(), target.c_str() + target.size() + 1);
+        addRecord(name, Srv, data);
+    }
+    void addRecord(const std::string& name, Type type, base::Bytes data) {
+        m_records.insert({name, {type, std::move(data)}});
+    }
+
+    /// Queries for these names get no response.
+    std::set<std::string> ignored;
+    bool truncatesUdp = false;
+    /// The received queries, such as "tcp 255 seeds.example".
+    std::vector<std::string> queries;
+
+private:
+    /// Returns the response, or nothing if the name is ignored.
+    base::Bytes respond(base::BytesView query, bool isTcp) {
+        std::string name;
+        std::size_t at = 12;
+        for (; query[at] != 0; at += query[at] + 1u) {
+            name += name.empty() ? "" : ".";
+            name += base::asText(query.subspan(at + 1, query[at]));
+        }
+        const std::uint8_t type = query[at + 2];
+        queries.push_back((isTcp ? "tcp " : "udp ") + std::to_string(type) + " " + name);
+        const bool truncated = truncatesUdp && !isTcp;
+        base::Bytes response = base::toBytes(query.first(at + 5));
+        response[2] = truncated ? 0x83 : 0x81;
+        response[3] = m_records.contains(name) ? 0x80 : 0x83;
+        response[11] = 0;
+        for (const auto& [owner, record] : m_records) {
+            if (owner == name && !truncated && (type == Any || type == record.first)) {
+                ++response[7];
+                response.insert(response.end(), {0xc0, 12, 0, record.first, 0, 1, 0, 0, 0, 60, 0,
+                                                 static_cast<std::uint8_t>(record.second.size())});
+                response.insert(response.end(), record.second.begin(), record.second.end());
+            }
+        }
+        return ignored.contains(name) ? base::Bytes() : response;
+    }
+    void acceptConnection() {
+        m_bound.acceptor.async_accept([this](const asio::error_code& error, tcp::socket socket) {
+            if (!error) {
+                serve(m_connections.emplace_back(std::move(socket)));
+                acceptConnection();
             }
         });
     }
-    base::Endpoint at() const { return fromAsio(m_acceptor.local_endpoint()); }
-
-    bool silent = false;
-    bool empty = false;
-    /// If true, responds with two SRV records for "localhost" instead.
-    bool service = false;
-    std::string lastQuery;
-
-private:
-    void serve() {
-        asio::async_read(
-            m_socket, asio::buffer(m_length), [this](const asio::error_code&, std::size_t) {
-                m_query.resize(static_cast<std::size_t>(m_length[0] << 8 | m_length[1]));
-                asio::async_read(m_socket, asio::buffer(m_query),
-                                 [this](const asio::error_code&, std::size_t) { answer(); });
+    void serve(tcp::socket& socket) {
+        socket.async_wait(tcp::socket::wait_read, [this, &socket](asio::error_code error) {
+            std::array<std::uint8_t, 2> length{};
+            if (error || asio::read(socket, asio::buffer(length), error) == 0) {
+                return;
+            }
+            base::Bytes query(length[1]);
+            asio::read(socket, asio::buffer(query));
+            if (base::Bytes response = respond(query, /*isTcp=*/true); !response.empty()) {
+                response.insert(response.begin(), {static_cast<std::uint8_t>(response.size() >> 8),
+                                                   static_cast<std::uint8_t>(response.size())});
+                asio::write(socket, asio::buffer(response));
+            }
+            serve(socket);
+        });
+    }
+    void receivePacket() {
+        m_bound.udp.async_receive_from(
+            asio::buffer(m_packet), m_sender, [this](const asio::error_code& error, std::size_t) {
+                if (error) {
+                    return;
+                }
+                if (const auto response = respond(m_packet, /*isTcp=*/false); !response.empty()) {
+                    m_bound.udp.send_to(asio::buffer(response), m_sender);
+                }
+                receivePacket();
             });
     }
-    void answer() {
-        lastQuery = std::string(m_query.begin(), m_query.end());
-        base::Bytes reply;
-        ASSERT_TRUE(base::fromHex(empty     ? "0000 8180 0000 0000 0000 0000"
-                                  : service ? "0000 8180 0000 0002 0000 0000"
-                                              "00 0021 0001 0000003c 0011 0000 0000 0001"
-                                              "09 6c6f63616c686f7374 00"
-                                              "00 0021 0001 0000003c 0011 0000 0000 0002"
-                                              "09 6c6f63616c686f7374 00"
-                                            : "0000 8180 0000 0002 0000 0000"
-                                              "00 0001 0001 0000003c 0004 0a000001"
-                                              "00 001c 0001 0000003c 0010 "
-                                              "00000000000000000000000000000001",
-                                  reply));
-        reply[0] = m_query[0];
-        reply[1] = m_query[1];
-        reply.insert(reply.begin(), {static_cast<std::uint8_t>(reply.size() >> 8),
-                                     static_cast<std::uint8_t>(reply.size())});
-        asio::write(m_socket, asio::buffer(reply));
-    }
 
-    tcp::acceptor m_acceptor;
-    tcp::socket m_socket;
-    std::array<std::uint8_t, 2> m_length{};
-    base::Bytes m_query;
+    BoundSocket m_bound;
+    std::string m_path;
+    std::multimap<std::string, std::pair<Type, base::Bytes>> m_records;
+    std::list<tcp::socket> m_connections;
+    std::array<std::uint8_t, 512> m_packet{};
+    asio::ip::udp::endpoint m_sender;
 };
 
 struct ResolverTest : testing::Test {
-    void resolve(Resolver& resolver, const std::string& host) {
-        resolver.resolve(host, 7946,
-                         [this](std::vector<base::Endpoint> found, base::LocalizedText reason) {
-                             addresses = std::move(found);
-                             errorText = std::move(reason);
-                             answered = true;
-                         });
-        EXPECT_FALSE(answered) << "resolve() must not invoke the callback synchronously";
-        ASSERT_TRUE(runUntil(loop, [this] { return answered; }));
+    using Texts = std::vector<std::string>;
+
+    /// Returns the addresses of `host` and sets `errorText`.
+    Texts resolve(const std::string& host) { return resolve(resolver, host); }
+    Texts resolve(Resolver& with, const std::string& host) {
+        std::optional<Texts> texts;
+        with.resolve(host, 7946, [&](const auto& addresses, const base::LocalizedText& reason) {
+            texts.emplace();
+            for (const base::Endpoint& address : addresses) {
+                texts->push_back(address.toString());
+            }
+            errorText = reason;
+        });
+        EXPECT_FALSE(texts) << "resolve() must not invoke the callback synchronously";
+        EXPECT_TRUE(runUntil(loop, [&] { return texts.has_value(); }));
+        return texts.value_or(Texts());
     }
 
     Loop loop;
-    Resolver withoutDns{loop, [] { return std::nullopt; }};
-    std::vector<base::Endpoint> addresses;
-    base::LocalizedText errorText;
-    bool answered = false;
+    FakeDns direct{loop};
+    FakeDns system{loop};
+    Resolver resolver{loop, direct.servers(), system.servers()};
+    std::string errorText;
 };
 
 TEST_F(ResolverTest, ReturnsIpLiteralDirectly) {
-    resolve(withoutDns, "127.0.0.9");
-    ASSERT_EQ(addresses.size(), 1u);
-    EXPECT_EQ(addresses[0].toString(), "127.0.0.9:7946");
+    EXPECT_EQ(resolve("127.0.0.9"), Texts{"127.0.0.9:7946"});
+    EXPECT_EQ(resolve("fe80::1%lo"), Texts{"[fe80::1%lo]:7946"});
+    EXPECT_EQ(direct.queries, Texts());
+    EXPECT_EQ(system.queries, Texts());
 }
 
 TEST_F(ResolverTest, NormalizesMappedLiteral) {
-    resolve(withoutDns, "::ffff:127.0.0.9");
-    ASSERT_EQ(addresses.size(), 1u);
+    std::vector<base::Endpoint> addresses;
+    resolver.resolve("::ffff:127.0.0.9", 1, [&](auto found, auto) { addresses = found; });
+    ASSERT_TRUE(runUntil(loop, [&] { return !addresses.empty(); }));
     EXPECT_EQ(addresses[0].ip, base::IpAddress::v4(127, 0, 0, 9));
 }
 
-TEST_F(ResolverTest, UsesSystemForNamesWithoutDot) {
-    resolve(withoutDns, "localhost");
+TEST_F(ResolverTest, ResolvesLocalhostWithoutDns) {
+    const Texts addresses = resolve("localhost");
     ASSERT_FALSE(addresses.empty()) << errorText;
-    EXPECT_TRUE(addresses[0].ip.isLoopback());
-    EXPECT_EQ(addresses[0].port, 7946);
+    for (const std::string& address : addresses) {
+        EXPECT_TRUE(base::Endpoint::parse(address)->ip.isLoopback()) << address;
+    }
+    EXPECT_EQ(direct.queries, Texts());
+}
+
+TEST_F(ResolverTest, AppliesSearchDomainsToNamesWithoutDot) {
+    system.configure("search first.example second.example\n");
+    system.addAddress("seed.second.example", "10.0.0.2");
+    EXPECT_EQ(resolve("seed"), Texts{"10.0.0.2:7946"}) << errorText;
+    EXPECT_EQ(direct.queries, Texts());
+}
+
+TEST_F(ResolverTest, RepeatsTruncatedQueryOverTcp) {
+    system.truncatesUdp = true;
+    system.addAddress("seeds.example", "10.0.0.2");
+    EXPECT_EQ(resolve("seeds.example"), Texts{"10.0.0.2:7946"}) << errorText;
 }
 
 TEST_F(ResolverTest, ErrorNamesUnresolvedHost) {
-    resolve(withoutDns, "");
-    EXPECT_TRUE(addresses.empty());
-    answered = false;
-    resolve(withoutDns, "no such host");
-    EXPECT_TRUE(addresses.empty());
-    EXPECT_NE(errorText.find("no such host"), std::string::npos) << errorText;
+    for (const std::string& host : {std::string(), std::string(kMaxHostName + 1, 'a')}) {
+        EXPECT_EQ(resolve(host), Texts());
+        EXPECT_EQ(errorText, "the host name must be 1 to 253 characters long");
+    }
+    EXPECT_EQ(resolve("unknown.example"), Texts());
+    EXPECT_EQ(errorText, "cannot resolve unknown.example: Domain name not found");
+    for (const std::string host : {"no such host", "empty..label"}) {
+        EXPECT_EQ(resolve(host), Texts());
+        EXPECT_TRUE(errorText.starts_with("cannot resolve " + host + ": ")) << errorText;
+    }
 }
 
 TEST_F(ResolverTest, QueriesDnsForDottedNames) {
-    FakeDns dns(loop);
-    Resolver resolver(loop, [&] { return dns.at(); });
-    resolve(resolver, "seeds.example");
-    ASSERT_EQ(addresses.size(), 2u) << errorText;
-    EXPECT_EQ(addresses[0].toString(), "10.0.0.1:7946");
-    EXPECT_EQ(addresses[1].toString(), "[::1]:7946");
-    EXPECT_NE(dns.lastQuery.find("\x05seeds\x07"
-                                 "example"),
-              std::string::npos);
+    for (const char* address : {"10.0.0.1", "::ffff:10.0.0.1", "::1"}) {
+        direct.addAddress("seeds.example", address);
+    }
+    EXPECT_EQ(resolve("seeds.example"), (Texts{"10.0.0.1:7946", "[::1]:7946"})) << errorText;
+    EXPECT_EQ(direct.queries, Texts{"tcp 255 seeds.example"});
+    EXPECT_EQ(system.queries, Texts());
+}
+
+TEST_F(ResolverTest, LimitsTheNumberOfAddresses) {
+    for (std::size_t i = 0; i < 2 * kMaxResolved; ++i) {
+        direct.addAddress("seeds.example", "10.0.0." + std::to_string(i));
+    }
+    EXPECT_EQ(resolve("seeds.example").size(), kMaxResolved);
 }
 
 TEST_F(ResolverTest, ResolvesSrvTargets) {
-    FakeDns dns(loop);
-    dns.service = true;
-    Resolver resolver(loop, [&] { return dns.at(); });
-    resolve(resolver, "_gossip._tcp.example");
-    const auto has = [this](std::uint16_t port) {
-        return std::any_of(addresses.begin(), addresses.end(), [port](const base::Endpoint& at) {
-            return at.port == port && at.ip.isLoopback();
-        });
-    };
-    EXPECT_TRUE(has(1) && has(2)) << errorText;
+    direct.addService("_gossip._tcp.example", "a", 1);
+    direct.addService("_gossip._tcp.example", "b", 2);
+    direct.addService("_gossip._tcp.example", "unknown", 3);
+    system.addAddress("a", "10.0.0.1");
+    system.addAddress("b", "10.0.0.2");
+    Texts addresses = resolve("_gossip._tcp.example");
+    std::sort(addresses.begin(), addresses.end());
+    EXPECT_EQ(addresses, (Texts{"10.0.0.1:1", "10.0.0.2:2"}));
+    EXPECT_EQ(errorText, "");
+}
+
+TEST_F(ResolverTest, RejectsSrvTargetThatIsAServiceName) {
+    direct.addService("_gossip._tcp.example", "_other", 1);
+    system.addAddress("_other", "10.0.0.1");
+    EXPECT_EQ(resolve("_gossip._tcp.example"), Texts());
+    EXPECT_NE(errorText, "");
 }
 
 TEST_F(ResolverTest, FallsBackOnEmptyResponse) {
-    FakeDns dns(loop);
-    dns.empty = true;
-    Resolver resolver(loop, [&] { return dns.at(); });
-    resolve(resolver, "127.1.");
-    EXPECT_FALSE(dns.lastQuery.empty());
+    system.addAddress("seeds.example", "10.0.0.2");
+    EXPECT_EQ(resolve("seeds.example"), Texts{"10.0.0.2:7946"}) << errorText;
+    EXPECT_EQ(direct.queries.size(), 1u);
+}
+
+TEST_F(ResolverTest, FallsBackOnMalformedResponse) {
+    direct.addRecord("seeds.example", FakeDns::A, {10, 0});
+    system.addAddress("seeds.example", "10.0.0.2");
+    EXPECT_EQ(resolve("seeds.example"), Texts{"10.0.0.2:7946"}) << errorText;
 }
 
 TEST_F(ResolverTest, FallsBackIfServerIsUnreachable) {
-    FakeDns dns(loop);
-    dns.silent = true;
-    Resolver resolver(loop, [&] { return dns.at(); });
-    resolve(resolver, "no such.host");
-    EXPECT_NE(errorText.find("no such.host"), std::string::npos) << errorText;
-    answered = false;
-    Resolver unreachable(loop, [] { return base::Endpoint{base::IpAddress::v4(127, 0, 0, 1), 1}; });
-    resolve(unreachable, "no such.host");
-    EXPECT_TRUE(addresses.empty());
+    direct.addAddress("seeds.example", "10.0.0.1");
+    direct.ignored = {"seeds.example"};
+    system.addAddress("seeds.example", "10.0.0.2");
+    EXPECT_EQ(resolve("seeds.example"), Texts{"10.0.0.2:7946"}) << errorText;
+    Resolver refused(loop, {direct.servers().resolvConf, 1}, system.servers());
+    EXPECT_EQ(resolve(refused, "seeds.example"), Texts{"10.0.0.2:7946"}) << errorText;
+}
+
+TEST_F(ResolverTest, QueriesOnlyTheFirstServerOfTheCurrentFile) {
+    direct.addAddress("seeds.example", "10.0.0.1");
+    system.addAddress("seeds.example", "10.0.0.2");
+    direct.configure("# comment\nnameserver nonsense\n");
+    EXPECT_EQ(resolve("seeds.example"), Texts{"10.0.0.1:7946"}) << errorText;
+    direct.configure("nameserver " + test::loopbackHost(2) + "\n");
+    EXPECT_EQ(resolve("seeds.example"), Texts{"10.0.0.2:7946"}) << errorText;
+}
+
+TEST_F(ResolverTest, SkipsDirectQueryWithoutUsableFile) {
+    system.addAddress("seeds.example", "10.0.0.2");
+    direct.configure(std::string(kMaxResolvConf, '\n'));
+    for (const std::string& path : Texts{direct.servers().resolvConf, "/dev/zero", "/missing"}) {
+        Resolver other(loop, {path, direct.servers().port}, system.servers());
+        EXPECT_EQ(resolve(other, "seeds.example"), Texts{"10.0.0.2:7946"}) << path;
+    }
+    EXPECT_EQ(direct.queries, Texts());
+}
+
+TEST_F(ResolverTest, SlowLookupsDoNotBlockOthers) {
+    system.ignored = {"slow"};
+    system.addAddress("quick", "10.0.0.2");
+    for (int i = 0; i < 50; ++i) {
+        resolver.resolve("slow", 1, [](auto, auto) { ADD_FAILURE(); });
+    }
+    EXPECT_EQ(resolve("quick"), Texts{"10.0.0.2:7946"}) << errorText;
 }
 
 TEST_F(ResolverTest, NoCallbackAfterDestruction) {
     {
-        Resolver shortLived(loop, [] { return std::nullopt; });
-        shortLived.resolve("localhost", 1, [this](auto, auto) { answered = true; });
-    }
-    bool later = false;
-    loop.after(std::chrono::milliseconds(50), [&] { later = true; });
-    ASSERT_TRUE(runUntil(loop, [&] { return later; }));
-    EXPECT_FALSE(answered);
-}
-
-TEST(NameServer, ReadsGivenFile) {
-    const std::string path = testing::TempDir() + "resolv.conf-" + std::to_string(getpid());
-    std::ofstream(path) << "nameserver 10.0.0.7\n";
-    EXPECT_EQ(makeNameServerProvider(path)()->toString(), "10.0.0.7:53");
-    std::remove(path.c_str());
-    EXPECT_FALSE(makeNameServerProvider(path)());
-}
-
-/// Lookup function that blocks on the host "slow" until released, like an unresponsive DNS server.
-class BlockingLookup {
-public:
-    ~BlockingLookup() { unblock(); }
-    Resolver::Lookup lookup() {
-        return [gate = m_gate](const std::string& host) {
-            if (host == "slow") {
-                gate.wait();
-            }
-            return LookupResult{{base::IpAddress::v4(10, 0, 0, 1)}, {}};
-        };
-    }
-    void unblock() {
-        if (!std::exchange(m_unblocked, true)) {
-            m_promise.set_value();
+        Resolver shortLived(loop, direct.servers(), system.servers());
+        for (const char* host : {"10.0.0.1", "", "localhost", "seed", "seeds.example"}) {
+            shortLived.resolve(host, 1, [](auto, auto) { ADD_FAILURE(); });
         }
     }
-
-private:
-    std::promise<void> m_promise;
-    std::shared_future<void> m_gate = m_promise.get_future().share();
-    bool m_unblocked = false;
-};
-
-TEST(SlowLookup, DoesNotBlockOtherLookups) {
-    BlockingLookup server;
-    Loop loop;
-    Resolver resolver(
-        loop, [] { return std::nullopt; }, server.lookup());
-    bool slow = false;
-    bool quick = false;
-    resolver.resolve("slow", 1, [&](auto, auto) { slow = true; });
-    resolver.resolve("quick", 1, [&](auto addresses, auto) { quick = addresses.size() == 1; });
-    ASSERT_TRUE(runUntil(loop, [&] { return quick; }));
-    EXPECT_FALSE(slow);
-    server.unblock();
-    EXPECT_TRUE(runUntil(loop, [&] { return slow; }));
+    resolve("unknown.example");
 }
 
-TEST(SlowLookup, DoesNotBlockDestruction) {
-    BlockingLookup server;
-    bool answered = false;
-    {
-        Loop loop;
-        Resolver resolver(
-            loop, [] { return std::nullopt; }, server.lookup());
-        for (std::size_t i = 0; i < 2 * kMaxLookups; ++i) {
-            resolver.resolve("slow", 1, [&](auto, auto) { answered = true; });
-        }
-    }
-    // The destructors did not wait. The lookups finish only now, and their results are dropped.
-    server.unblock();
-    EXPECT_FALSE(answered);
-}
-
-TEST(SlowLookup, QueuesLookupsBeyondThreadLimit) {
-    BlockingLookup server;
-    Loop loop;
-    Resolver resolver(
-        loop, [] { return std::nullopt; }, server.lookup());
-    std::size_t answers = 0;
-    for (std::size_t i = 0; i < 3 * kMaxLookups; ++i) {
-        resolver.resolve("slow", 1, [&](auto, auto) { ++answers; });
-    }
-    server.unblock();
-    EXPECT_TRUE(runUntil(loop, [&] { return answers == 3 * kMaxLookups; }));
-}
-
-TEST(NameServer, UsesFirstValidEntry) {
-    EXPECT_EQ(
-        firstNameServer("# hi\nsearch x\nnameserver 10.0.0.2\nnameserver 10.0.0.3\n")->toString(),
-        "10.0.0.2:53");
-    EXPECT_EQ(firstNameServer("nameserver ::1\n")->toString(), "[::1]:53");
-    EXPECT_FALSE(firstNameServer("nameserver\nnameserver nonsense\n"));
-    EXPECT_FALSE(firstNameServer(""));
+TEST_F(ResolverTest, CallbackMayDestroyTheResolver) {
+    auto owned = std::make_unique<Resolver>(loop, direct.servers(), system.servers());
+    system.ignored = {"slow"};
+    owned->resolve("slow", 1, [](auto, auto) { ADD_FAILURE(); });
+    owned->resolve("unknown.example", 1, [&](auto, auto) { owned.reset(); });
+    EXPECT_TRUE(runUntil(loop, [&] { return !owned; }));
 }
 
 }  // namespace

@@ -5,10 +5,10 @@
 
 #include "engine/base/bytes.h"
 
-namespace swimscope::base {
+namespace swimscope::wire {
 
 /// Decompresses one Snappy block (google/snappy, format_description.txt). Returns nullopt if the
 /// block is corrupt or the output would exceed `maxBytes`.
-std::optional<Bytes> snappyDecompress(BytesView block, std::size_t maxBytes);
+std::optional<base::Bytes> snappyDecompress(base::BytesView block, std::size_t maxBytes);
 
-}  // namespace swimscope::base
+}  // namespace swimscope::wire

@@ -1,0 +1,23 @@
+#include "engine/wire/snappy.h"
+
+#include <snappy.h>
+
+namespace swimscope::wire {
+
+std::optional<base::Bytes> snappyDecompress(base::BytesView block, std::size_t maxBytes) {
+    const std::string_view input = base::asText(block);
+    std::size_t size = 0;
+    // Validate before allocating, because a tiny block can declare any size.
+    if (!snappy::GetUncompressedLength(input.data(), input.size(), &size) || size > maxBytes ||
+        !snappy::IsValidCompressedBuffer(input.data(), input.size())) {
+        return std::nullopt;
+    }
+    base::Bytes out(size);
+    if (size > 0 &&
+        !snappy::RawUncompress(input.data(), input.size(), reinterpret_cast<char*>(out.data()))) {
+        return std::nullopt;
+    }
+    return out;
+}
+
+}  // namespace swimscope::wire
