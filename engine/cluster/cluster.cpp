@@ -31,6 +31,7 @@ MemberState toMemberState(swim::State state) {
         case swim::State::Left:
             return MemberState::Left;
         case swim::State::Dead:
+        case swim::State::Unknown:
             break;
     }
     return MemberState::Dead;

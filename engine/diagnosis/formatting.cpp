@@ -1,52 +1,35 @@
 #include "engine/diagnosis/formatting.h"
 
-#include "engine/diagnosis/member_conversion.h"
-
 namespace swimscope::diagnosis {
 
-Phrase formatState(swim::State state) {
+Phrase formatState(wire::NodeState state) {
     switch (state) {
-        case swim::State::Alive:
+        case wire::NodeState::Alive:
             return phrase("alive");
-        case swim::State::Suspect:
+        case wire::NodeState::Suspect:
             return phrase("suspect");
-        case swim::State::Dead:
+        case wire::NodeState::Dead:
             return phrase("dead");
-        case swim::State::Left:
+        case wire::NodeState::Left:
+            return phrase("left");
+        case wire::NodeState::Unknown:
             break;
     }
-    return phrase("left");
-}
-
-Phrase formatReportedState(poller::ReportedState state) {
-    return state == poller::ReportedState::Unknown ? phrase("unknown")
-                                                   : formatState(toState(state));
+    return phrase("unknown");
 }
 
 Phrase formatVerdict(Verdict verdict) {
-    switch (verdict) {
-        case Verdict::Unknown:
-            return phrase("unknown");
-        case Verdict::Alive:
-            return phrase("alive");
-        case Verdict::Suspect:
-            return phrase("suspect");
-        case Verdict::Dead:
-            return phrase("dead");
-        case Verdict::Left:
-            break;
-    }
-    return phrase("left");
+    return formatState(toNodeState(verdict));
 }
 
 Phrase formatReport(const std::string& reporter, const poller::ViewRow& row) {
     return formatReport({reporter}, row.state, row.incarnation);
 }
 
-Phrase formatReport(const std::vector<std::string>& reporters, poller::ReportedState state,
+Phrase formatReport(const std::vector<std::string>& reporters, wire::NodeState state,
                     std::uint32_t incarnation) {
     return phrase("Reported as {1} by {0} at incarnation {2}", formatList(reporters, 8),
-                  formatReportedState(state), incarnation);
+                  formatState(state), incarnation);
 }
 
 Phrase formatLabeledNames(const Phrase& description, const std::vector<std::string>& names) {

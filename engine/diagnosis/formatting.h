@@ -6,7 +6,6 @@
 #include "engine/base/phrase.h"
 #include "engine/diagnosis/state/verdict.h"
 #include "engine/poller/member_view.h"
-#include "engine/swim/member.h"
 
 /// Formatting helpers shared by the texts of findings.
 namespace swimscope::diagnosis {
@@ -18,13 +17,12 @@ using base::phrase;
 using base::Phrase;
 using base::plural;
 
-Phrase formatReportedState(poller::ReportedState state);
-Phrase formatVerdict(Verdict verdict);
 /// Returns the translatable name of a state, such as "alive" or "dead".
-Phrase formatState(swim::State state);
+Phrase formatState(wire::NodeState state);
+Phrase formatVerdict(Verdict verdict);
 /// Formats the state and incarnation that one or more observers report for a member.
 Phrase formatReport(const std::string& reporter, const poller::ViewRow& row);
-Phrase formatReport(const std::vector<std::string>& reporters, poller::ReportedState state,
+Phrase formatReport(const std::vector<std::string>& reporters, wire::NodeState state,
                     std::uint32_t incarnation);
 /// Formats a label followed by names, for example "Encrypted: a and b".
 Phrase formatLabeledNames(const Phrase& description, const std::vector<std::string>& names);

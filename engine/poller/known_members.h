@@ -130,9 +130,4 @@ private:
     std::size_t m_maxOutsideHosts = kMaxHosts;
 };
 
-/// Returns true for alive and suspect, the states in which a node is polled.
-inline bool isLiveState(ReportedState state) {
-    return state == ReportedState::Alive || state == ReportedState::Suspect;
-}
-
 }  // namespace swimscope::poller

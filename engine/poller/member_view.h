@@ -12,25 +12,16 @@
 #include "engine/base/ref.h"
 #include "engine/base/time.h"
 #include "engine/wire/identity.h"
+#include "engine/wire/node_state.h"
 
 /// Types for one node's member list, as returned by a push/pull (protocol.md 6.5).
 namespace swimscope::poller {
-
-enum class ReportedState : std::uint8_t {
-    Alive,
-    Suspect,
-    Dead,
-    Left,
-    Unknown,  ///< A state value that memberlist does not define.
-};
-/// Returns "alive", "suspect", "dead", "left" or "unknown".
-const char* reportedStateName(ReportedState state);
 
 struct ViewRow {
     /// Shared between equal rows of different views, which keeps memory use low in large clusters.
     wire::IdentityRef identity;
     std::uint32_t incarnation = 0;
-    ReportedState state = ReportedState::Unknown;
+    wire::NodeState state = wire::NodeState::Unknown;
 
     std::string_view name() const { return identity->name(); }
     /// Compares the identities by pointer, not by value.

@@ -5,16 +5,15 @@
 
 #include "engine/base/time.h"
 #include "engine/wire/identity.h"
+#include "engine/wire/node_state.h"
 
 namespace swimscope::swim {
 
-enum class State : std::uint8_t { Alive, Suspect, Dead, Left };
-/// Returns "alive", "suspect", "dead" or "left".
-const char* stateName(State state);
-
+using State = wire::NodeState;
 using wire::Identity;
 using wire::IdentityRef;
 using wire::IdentityView;
+using wire::stateName;
 using wire::Versions;
 
 /// Non-owning view of a table row. `identity` is valid until the row changes.

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "engine/base/bytes.h"
+#include "engine/wire/node_state.h"
 
 namespace swimscope::wire {
 
@@ -31,9 +32,6 @@ enum class MessageType : std::uint8_t {
 
 /// Returns memberlist's name for a message type, or "unknown".
 const char* messageTypeName(std::uint8_t type);
-
-/// Wire values of a node's state. Only push/pull messages carry them.
-enum class NodeState : std::uint8_t { Alive = 0, Suspect = 1, Dead = 2, Left = 3 };
 
 // The following structs represent one message type each (protocol.md 1.2). Their strings and bytes
 // are views. After decoding, they point into the packet. For encoding, they point into data that
@@ -109,7 +107,7 @@ struct PushNodeState {
     std::uint16_t port = 0;
     base::BytesView meta;
     std::uint32_t incarnation = 0;
-    /// Raw wire value, which may be outside the range of NodeState.
+    /// Raw wire value. See parseNodeState().
     std::int64_t state = 0;
     base::BytesView vsn;
 };

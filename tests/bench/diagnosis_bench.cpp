@@ -37,9 +37,9 @@ std::vector<wire::IdentityRef> makeIdentities(std::size_t members = kMembers) {
 
 /// Builds a poll result with the member list of node `observer`. Every hundredth member has an
 /// incarnation that depends on `turn`, so that consecutive polls differ.
-poller::FetchSucceeded makeFetchEvent(
-    const std::vector<wire::IdentityRef>& all, std::size_t observer, std::size_t turn,
-    poller::ReportedState changedState = poller::ReportedState::Alive) {
+poller::FetchSucceeded makeFetchEvent(const std::vector<wire::IdentityRef>& all,
+                                      std::size_t observer, std::size_t turn,
+                                      wire::NodeState changedState = wire::NodeState::Alive) {
     auto view = std::make_shared<poller::MemberView>();
     view->observer = memberName(observer);
     view->address = memberAddress(observer);
@@ -47,13 +47,13 @@ poller::FetchSucceeded makeFetchEvent(
     for (std::size_t i = 0; i < all.size(); ++i) {
         const bool changes = i % 100 == 7;
         view->rows.edit().push_back({all[i], static_cast<std::uint32_t>(changes ? turn + 1 : 1),
-                                     changes ? changedState : poller::ReportedState::Alive});
+                                     changes ? changedState : wire::NodeState::Alive});
     }
     return {std::move(view)};
 }
 
 void fill(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef>& all,
-          poller::ReportedState changedState = poller::ReportedState::Alive) {
+          wire::NodeState changedState = wire::NodeState::Alive) {
     for (std::size_t observer = 0; observer < kMembers; ++observer) {
         analyzer.apply(base::Instant{} + 1s, makeFetchEvent(all, observer, 0, changedState));
     }
@@ -88,9 +88,9 @@ BENCHMARK(EvaluateAfterOneView)->Unit(benchmark::kMillisecond);
 void EvaluateWithTenDead(benchmark::State& state) {
     const auto all = makeIdentities();
     diagnosis::Analyzer analyzer;
-    fill(analyzer, all, poller::ReportedState::Dead);
-    const diagnosis::Input tables[] = {makeFetchEvent(all, 5, 1, poller::ReportedState::Dead),
-                                       makeFetchEvent(all, 5, 2, poller::ReportedState::Dead)};
+    fill(analyzer, all, wire::NodeState::Dead);
+    const diagnosis::Input tables[] = {makeFetchEvent(all, 5, 1, wire::NodeState::Dead),
+                                       makeFetchEvent(all, 5, 2, wire::NodeState::Dead)};
     std::size_t turn = 0;
     for (auto _ : state) {
         analyzer.apply(base::Instant{} + 5s, tables[++turn % 2]);
@@ -108,7 +108,7 @@ void EvaluatePartition(benchmark::State& state) {
         auto view = std::make_shared<poller::MemberView>(*whole.view);
         for (std::size_t i = 0; i < kMembers; ++i) {
             if (i % 2 != observer % 2) {
-                view->rows.edit()[i].state = poller::ReportedState::Dead;
+                view->rows.edit()[i].state = wire::NodeState::Dead;
             }
         }
         analyzer.apply(base::Instant{} + 1s, poller::FetchSucceeded{std::move(view)});

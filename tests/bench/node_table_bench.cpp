@@ -33,7 +33,7 @@ public:
             m_records.push_back(std::move(record));
         }
     }
-    using StateFunction = std::function<poller::ReportedState(std::size_t member)>;
+    using StateFunction = std::function<wire::NodeState(std::size_t member)>;
     std::vector<events::EventRecord> makeViewEvents(std::size_t observer,
                                                     const StateFunction& stateFor) {
         auto view = std::make_shared<poller::MemberView>();
@@ -77,8 +77,8 @@ void applyViews(benchmark::State& state) {
     const auto feed = [&](std::size_t observer, std::vector<double>& into) {
         const std::size_t shift = turn++ * 7;
         const auto records = cluster.makeViewEvents(observer, [&](std::size_t i) {
-            return (i + shift) % 1009 < changing ? poller::ReportedState::Suspect
-                                                 : poller::ReportedState::Alive;
+            return (i + shift) % 1009 < changing ? wire::NodeState::Suspect
+                                                 : wire::NodeState::Alive;
         });
         const auto begin = std::chrono::steady_clock::now();
         model.apply(records);
@@ -115,8 +115,8 @@ void ticks(benchmark::State& state) {
     Cluster cluster(static_cast<std::size_t>(state.range(0)));
     gui::NodeTableModel model;
     for (std::size_t observer = 0; observer < 100; ++observer) {
-        model.apply(cluster.makeViewEvents(
-            observer, [](std::size_t) { return poller::ReportedState::Alive; }));
+        model.apply(
+            cluster.makeViewEvents(observer, [](std::size_t) { return wire::NodeState::Alive; }));
     }
     model.sort(gui::NodeTableModel::LastSeen, Qt::AscendingOrder);
     if (state.range(1) != 0) {

@@ -490,8 +490,7 @@ void IncidentRunner::readLocalMemberList() {
     view->encrypted = !m_options.security.keys.empty();
     for (const swim::Member& member : host.node().members()) {
         m_oracle.markObserved(std::string(member.name()));
-        view->rows.edit().push_back({member.identity, member.incarnation,
-                                     static_cast<poller::ReportedState>(member.state)});
+        view->rows.edit().push_back({member.identity, member.incarnation, member.state});
     }
     std::ranges::sort(view->rows.edit(), [](const poller::ViewRow& a, const poller::ViewRow& b) {
         return a.name() < b.name();

@@ -17,7 +17,7 @@ inline base::Endpoint nodeAddress(std::uint8_t number) {
 }
 
 inline poller::ViewRow makeRow(const std::string& name, const base::Endpoint& address,
-                               poller::ReportedState state = poller::ReportedState::Alive,
+                               wire::NodeState state = wire::NodeState::Alive,
                                std::uint32_t incarnation = 1) {
     return {wire::Identity::create(name, address, {}, {}), incarnation, state};
 }

@@ -43,19 +43,18 @@ public:
         return *this;
     }
     ViewBuilder& alive(const std::string& name, std::uint32_t incarnation = 1) {
-        return row(name, poller::ReportedState::Alive, incarnation);
+        return row(name, wire::NodeState::Alive, incarnation);
     }
     ViewBuilder& suspect(const std::string& name, std::uint32_t incarnation = 1) {
-        return row(name, poller::ReportedState::Suspect, incarnation);
+        return row(name, wire::NodeState::Suspect, incarnation);
     }
     ViewBuilder& dead(const std::string& name, std::uint32_t incarnation = 1) {
-        return row(name, poller::ReportedState::Dead, incarnation);
+        return row(name, wire::NodeState::Dead, incarnation);
     }
     ViewBuilder& left(const std::string& name, std::uint32_t incarnation = 1) {
-        return row(name, poller::ReportedState::Left, incarnation);
+        return row(name, wire::NodeState::Left, incarnation);
     }
-    ViewBuilder& row(const std::string& name, poller::ReportedState state,
-                     std::uint32_t incarnation) {
+    ViewBuilder& row(const std::string& name, wire::NodeState state, std::uint32_t incarnation) {
         m_name = name;
         put({wire::Identity::create({name, addressForName(name), {}, {1, 5, 2, 2, 5, 4}}),
              incarnation, state});

@@ -28,20 +28,7 @@ const char* actualStateName(session::HostStatus truth) {
 }
 
 const char* reportedStateName(const std::optional<swim::State>& state) {
-    if (!state) {
-        return "unknown";
-    }
-    switch (*state) {
-        case swim::State::Alive:
-            return "alive";
-        case swim::State::Suspect:
-            return "suspect";
-        case swim::State::Dead:
-            return "dead";
-        case swim::State::Left:
-            return "left";
-    }
-    return "";
+    return swim::stateName(state.value_or(swim::State::Unknown));
 }
 
 std::uint32_t countForState(const std::array<std::uint32_t, 4>& votes, swim::State state) {

@@ -31,7 +31,7 @@ std::string memberJson(const poller::MemberView& view, const poller::ViewRow& ro
     json.add("observer", view.observer)
         .add("node", row.name())
         .add("address", row.identity->address().toString())
-        .add("state", poller::reportedStateName(row.state))
+        .add("state", wire::stateName(row.state))
         .add("incarnation", row.incarnation)
         .addBytes(apps::displayableMeta(row.identity->meta()), "meta", "metaHex")
         .add("tags", apps::readTags(row.identity->meta()))

@@ -205,7 +205,7 @@ std::string viewText(const poller::MemberView& view, std::string_view app) {
     std::vector<std::vector<std::string>> rows{{"NODE", "ADDRESS", "STATE", "INCARNATION", "TAGS"}};
     for (const poller::ViewRow& row : view.rows) {
         rows.push_back({printableName(row.name()), row.identity->address().toString(),
-                        poller::reportedStateName(row.state), std::to_string(row.incarnation),
+                        wire::stateName(row.state), std::to_string(row.incarnation),
                         metadataText(row.identity->meta(), rings.memberTags(row.name()))});
     }
     return text + alignColumns(rows) + std::visit(AppStateTextWriter{view}, state);

@@ -85,7 +85,7 @@ std::string disagreementText(const diagnosis::ViewMatrix& views, std::size_t mem
     for (std::size_t i = 0; i < views.observers().size(); ++i) {
         if (views.isResponding(i)) {
             const poller::ViewRow* row = views.row(member, i);
-            sides[row == nullptr ? "not listed" : poller::reportedStateName(row->state)].push_back(
+            sides[row == nullptr ? "not listed" : wire::stateName(row->state)].push_back(
                 views.observers()[i]);
         }
     }

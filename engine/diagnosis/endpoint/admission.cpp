@@ -10,7 +10,7 @@ std::optional<base::Phrase> describeJoinRestriction(const std::vector<poller::Vi
     std::string product;
     for (const poller::ViewRow& member : members) {
         const apps::MemberRole role = apps::describeMember(member.identity->meta());
-        if (member.state == poller::ReportedState::Alive && role.product != "Swimscope") {
+        if (member.state == wire::NodeState::Alive && role.product != "Swimscope") {
             if (!apps::isInServerPool(role, member.name())) {
                 return std::nullopt;
             }

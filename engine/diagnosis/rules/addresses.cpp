@@ -21,8 +21,7 @@ std::vector<ReportedAddress> reportedAddresses(const ClusterSnapshot& snapshot,
         const poller::ViewRow* row = snapshot.row(member, responder);
         // Skip a member list whose sender could not be identified. Only the reports of peers count
         // here, and that list may be the member's own.
-        if (!row || row->state == poller::ReportedState::Dead ||
-            row->state == poller::ReportedState::Left ||
+        if (!row || row->state == wire::NodeState::Dead || row->state == wire::NodeState::Left ||
             snapshot.view(responder).observer.empty()) {
             continue;
         }

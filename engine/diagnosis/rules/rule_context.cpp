@@ -286,11 +286,11 @@ private:
             const ViewMatrix::ColumnReader reader = m_snapshot.columnReader(responder);
             for (const std::size_t member : suspected) {
                 const auto reported = reader.state(member);
-                if (member == selfIndex || (reported != poller::ReportedState::Dead &&
-                                            reported != poller::ReportedState::Suspect)) {
+                if (member == selfIndex ||
+                    (reported != wire::NodeState::Dead && reported != wire::NodeState::Suspect)) {
                     continue;
                 }
-                base::Instant& first = reported == poller::ReportedState::Dead
+                base::Instant& first = reported == wire::NodeState::Dead
                                            ? m_firstReportTimes[member].dead
                                            : m_firstReportTimes[member].suspect;
                 first = std::min(first, reader.reportStartTime(member));

@@ -28,17 +28,16 @@ constexpr base::Duration kRecoveryMergeWindow = 8s;
 /// A node stops counting as flapping this long after its last recovery.
 constexpr base::Duration kFlapExpiry = 2min;
 
-std::vector<std::size_t>& observersForState(poller::ReportedState state,
-                                            ObserversByState& byState) {
+std::vector<std::size_t>& observersForState(wire::NodeState state, ObserversByState& byState) {
     switch (state) {
-        case poller::ReportedState::Suspect:
+        case wire::NodeState::Suspect:
             return byState.suspect;
-        case poller::ReportedState::Dead:
+        case wire::NodeState::Dead:
             return byState.dead;
-        case poller::ReportedState::Left:
+        case wire::NodeState::Left:
             return byState.left;
-        case poller::ReportedState::Alive:
-        case poller::ReportedState::Unknown:
+        case wire::NodeState::Alive:
+        case wire::NodeState::Unknown:
             break;
     }
     return byState.alive;
@@ -169,8 +168,7 @@ ObserversByState ClusterSnapshot::observersByState(std::size_t member) const {
     const std::size_t selfIndex =
         findResponder(this->memberName(member)).value_or(m_responders.size());
     for (std::size_t responder = 0; responder < m_responders.size(); ++responder) {
-        const std::optional<poller::ReportedState> reported =
-            this->reportedState(member, responder);
+        const std::optional<wire::NodeState> reported = this->reportedState(member, responder);
         if (responder == selfIndex) {
             observersByState.selfRow = row(member, responder);
         } else if (reported) {

@@ -88,8 +88,7 @@ public:
     const poller::ViewRow* row(std::size_t member, std::size_t responder) const;
     /// Returns the state that `responder` reports for `member`, or nullopt if it does not list the
     /// member.
-    std::optional<poller::ReportedState> reportedState(std::size_t member,
-                                                       std::size_t responder) const {
+    std::optional<wire::NodeState> reportedState(std::size_t member, std::size_t responder) const {
         return columnReader(responder).state(member);
     }
     ViewMatrix::ColumnReader columnReader(std::size_t responder) const {

@@ -741,8 +741,7 @@ void MemberTracker::countAgreeingObservers(const Inputs& inputs, const VerdictIn
         }
         const auto reported = reader.state(row);
         const auto known = now.suspectedBy.begin() + static_cast<std::ptrdiff_t>(gossipedCount);
-        if ((reported == poller::ReportedState::Suspect ||
-             reported == poller::ReportedState::Dead) &&
+        if ((reported == wire::NodeState::Suspect || reported == wire::NodeState::Dead) &&
             std::find(now.suspectedBy.begin(), known, *name) == known) {
             now.suspectedBy.push_back(*name);
         }

@@ -11,8 +11,8 @@ namespace {
 /// entries is alive. The tolerance is needed because nodes detect a partition at different times.
 constexpr std::size_t kAliveToleranceRatio = 10;
 
-bool isAlive(std::optional<poller::ReportedState> reported) {
-    return reported == poller::ReportedState::Alive;
+bool isAlive(std::optional<wire::NodeState> reported) {
+    return reported == wire::NodeState::Alive;
 }
 
 }  // namespace

@@ -12,8 +12,8 @@ void SerfStatusTracker::handleView(const poller::MemberView& view,
     }
     const auto isLive = [&view](std::string_view name) {
         const poller::ViewRow* row = view.find(name);
-        return row && (row->state == poller::ReportedState::Alive ||
-                       row->state == poller::ReportedState::Suspect);
+        return row &&
+               (row->state == wire::NodeState::Alive || row->state == wire::NodeState::Suspect);
     };
     DepartedMembers departed;
     for (apps::SerfListEntry& member : apps::buildSerfMemberList(state, isLive)) {

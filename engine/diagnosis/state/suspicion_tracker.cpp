@@ -34,8 +34,8 @@ constexpr std::size_t kMinMutualSuspicions = 8;
 constexpr std::size_t kMinMutualTargets = 3;
 constexpr base::Duration kMutualWindow = 2min;
 
-bool isSuspectOrDead(poller::ReportedState state) {
-    return state == poller::ReportedState::Suspect || state == poller::ReportedState::Dead;
+bool isSuspectOrDead(wire::NodeState state) {
+    return state == wire::NodeState::Suspect || state == wire::NodeState::Dead;
 }
 
 /// Returns true if an observer has reported `member` as suspect or dead for longer than a
@@ -224,7 +224,7 @@ void SuspicionTracker::handleView(const ViewMatrix& matrix, const poller::Member
             continue;
         }
         beginSuspicion(row.name(), *entry, row.incarnation);
-        entry->dead = entry->dead || row.state == poller::ReportedState::Dead;
+        entry->dead = entry->dead || row.state == wire::NodeState::Dead;
         const bool hasChanged = matrix.hasEntryChanged(*member, *column);
         if (!entry->first && !entry->isStartTimeUnknown) {
             entry->isStartTimeUnknown = !hasChanged;
@@ -240,10 +240,10 @@ void SuspicionTracker::handleView(const ViewMatrix& matrix, const poller::Member
             // Only a member list that reports the target alive can end the suspicion, so skip the
             // check for all other lists.
             const poller::ViewRow* reported = entry.open ? view.find(target) : nullptr;
-            if (reported && reported->state == poller::ReportedState::Alive &&
+            if (reported && reported->state == wire::NodeState::Alive &&
                 reported->incarnation > entry.incarnation) {
                 closeIfAlive(matrix, *member, target, entry);
-            } else if (reported && reported->state == poller::ReportedState::Alive) {
+            } else if (reported && reported->state == wire::NodeState::Alive) {
                 withdrawSuspicions(matrix, target, entry, view.observer, view.requestedAt);
             }
         } else if (entry.listed) {
@@ -293,8 +293,7 @@ void SuspicionTracker::closeIfAlive(const ViewMatrix& matrix, std::size_t member
     std::uint32_t newest = 0;
     for (std::size_t column = 0; column < matrix.observers().size(); ++column) {
         const poller::ViewRow* row = matrix.row(member, column);
-        if (row && row->state == poller::ReportedState::Alive &&
-            row->incarnation > entry.incarnation) {
+        if (row && row->state == wire::NodeState::Alive && row->incarnation > entry.incarnation) {
             newest = std::max(newest, row->incarnation);
             ++alive;
         }

@@ -54,20 +54,14 @@ NodeVerdict verdictFromPeers(const VerdictInputs& votes) {
 
 }  // namespace
 
+wire::NodeState toNodeState(Verdict verdict) {
+    using enum wire::NodeState;
+    constexpr wire::NodeState kStates[] = {Unknown, Alive, Suspect, Dead, Left};
+    return kStates[static_cast<int>(verdict)];
+}
+
 const char* verdictName(Verdict verdict) {
-    switch (verdict) {
-        case Verdict::Unknown:
-            return "unknown";
-        case Verdict::Alive:
-            return "alive";
-        case Verdict::Suspect:
-            return "suspect";
-        case Verdict::Dead:
-            return "dead";
-        case Verdict::Left:
-            break;
-    }
-    return "left";
+    return wire::stateName(toNodeState(verdict));
 }
 
 bool hasConflict(const Tally& all, bool responds) {

@@ -7,7 +7,8 @@
 
 namespace swimscope::diagnosis {
 
-/// The state of a member, combined from all current sources.
+/// The state of a member, combined from all current sources. It is a separate type from
+/// wire::NodeState so that one observer's report cannot be used as a verdict by mistake.
 enum class Verdict : std::uint8_t {
     Unknown,  ///< No responding observer can report on the member.
     Alive,
@@ -15,6 +16,8 @@ enum class Verdict : std::uint8_t {
     Dead,
     Left,
 };
+/// Returns the state with the same name.
+wire::NodeState toNodeState(Verdict verdict);
 /// Returns "unknown", "alive", "suspect", "dead" or "left".
 const char* verdictName(Verdict verdict);
 

@@ -24,13 +24,13 @@ bool isSameEntry(const poller::ViewRow& a, const poller::ViewRow& b) {
 }
 
 bool isLive(const poller::ViewRow& row) {
-    return row.state != poller::ReportedState::Dead && row.state != poller::ReportedState::Left;
+    return row.state != wire::NodeState::Dead && row.state != wire::NodeState::Left;
 }
 
 bool isNewer(const poller::ViewRow& row, const poller::ViewRow& than) {
     return row.incarnation > than.incarnation ||
-           (row.incarnation == than.incarnation && row.state == poller::ReportedState::Alive &&
-            than.state != poller::ReportedState::Alive);
+           (row.incarnation == than.incarnation && row.state == wire::NodeState::Alive &&
+            than.state != wire::NodeState::Alive);
 }
 
 /// Compares the identity pointers first. Identities are shared, so most names need no string
@@ -221,17 +221,17 @@ void ViewMatrix::adjustCounts(const std::string& observer, Id id, const poller::
         number = static_cast<ColumnIndex>(number + by);
     };
     switch (row.state) {
-        case poller::ReportedState::Suspect:
+        case wire::NodeState::Suspect:
             add(counts.suspect);
             break;
-        case poller::ReportedState::Dead:
+        case wire::NodeState::Dead:
             add(counts.dead);
             break;
-        case poller::ReportedState::Left:
+        case wire::NodeState::Left:
             add(counts.left);
             break;
-        case poller::ReportedState::Alive:
-        case poller::ReportedState::Unknown:
+        case wire::NodeState::Alive:
+        case wire::NodeState::Unknown:
             add(counts.alive);
             break;
     }
@@ -534,7 +534,7 @@ bool reportsSelfAsLeft(const ViewMatrix& matrix, std::size_t member) {
         return false;
     }
     const poller::ViewRow* selfRow = matrix.row(member, *column);
-    return selfRow ? selfRow->state == poller::ReportedState::Left : !matrix.view(*column)->partial;
+    return selfRow ? selfRow->state == wire::NodeState::Left : !matrix.view(*column)->partial;
 }
 
 }  // namespace swimscope::diagnosis

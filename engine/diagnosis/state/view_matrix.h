@@ -18,7 +18,7 @@ namespace swimscope::diagnosis {
 
 /// The state that one observer reports for one member.
 struct ViewCell {
-    poller::ReportedState state = poller::ReportedState::Unknown;
+    wire::NodeState state = wire::NodeState::Unknown;
     std::uint32_t incarnation = 0;
     /// False if the observer does not list the member.
     bool listed = false;
@@ -116,10 +116,10 @@ public:
     class ColumnReader {
     public:
         /// Returns the reported state of `member`, or nullopt if it is not listed.
-        std::optional<poller::ReportedState> state(std::size_t member) const {
+        std::optional<wire::NodeState> state(std::size_t member) const {
             const Id id = m_order[member];
             return id < m_states.size() && m_states[id] != 0
-                       ? std::optional(static_cast<poller::ReportedState>(m_states[id] - 1))
+                       ? std::optional(static_cast<wire::NodeState>(m_states[id] - 1))
                        : std::nullopt;
         }
         /// See ViewCell::since.

@@ -390,7 +390,7 @@ void EndpointCheck::readMemberList(const wire::PushPull& table) {
             nonLive.emplace_back(node.name);
         }
         rows.push_back({wire::Identity::create(node.name, {}, node.meta, node.vsn),
-                        node.incarnation, alive ? ReportedState::Alive : ReportedState::Dead});
+                        node.incarnation, alive ? wire::NodeState::Alive : wire::NodeState::Dead});
     }
     if (m_result.namesAtAddress.empty()) {
         m_result.namesAtAddress = std::move(nonLive);

@@ -52,7 +52,7 @@ std::vector<VersionGroup> groupByVersion(std::span<const ViewRow> rows) {
         if (bytes.size() >= kVersions) {
             std::copy_n(bytes.begin(), kVersions, vsn.begin());
         }
-        const bool setsRange = row.state == ReportedState::Alive && bytes.size() + 1 >= kVersions;
+        const bool setsRange = row.state == wire::NodeState::Alive && bytes.size() + 1 >= kVersions;
         found[{vsn, setsRange}].push_back(&row);
     }
     std::vector<VersionGroup> groups;
@@ -140,7 +140,7 @@ std::optional<base::Phrase> findJoinVersionConflict(std::span<const ViewRow> row
         return std::nullopt;
     }
     std::vector<ViewRow> all(rows.begin(), rows.end());
-    all.push_back({wire::Identity::create({}, {}, {}, versions), 0, ReportedState::Alive});
+    all.push_back({wire::Identity::create({}, {}, {}, versions), 0, wire::NodeState::Alive});
     const std::vector<VersionGroup> groups = groupByVersion(all);
     if (areCompatible(groups, nullptr)) {
         return std::nullopt;

@@ -10,21 +10,6 @@ namespace swimscope::poller {
 
 namespace {
 
-ReportedState toReportedState(std::int64_t state) {
-    switch (state) {
-        case static_cast<std::int64_t>(wire::NodeState::Alive):
-            return ReportedState::Alive;
-        case static_cast<std::int64_t>(wire::NodeState::Suspect):
-            return ReportedState::Suspect;
-        case static_cast<std::int64_t>(wire::NodeState::Dead):
-            return ReportedState::Dead;
-        case static_cast<std::int64_t>(wire::NodeState::Left):
-            return ReportedState::Left;
-        default:
-            return ReportedState::Unknown;
-    }
-}
-
 /// Sorts the rows by name. If several rows have the same name, keeps the last one received.
 void sortAndDeduplicate(std::vector<ViewRow>& rows) {
     std::stable_sort(rows.begin(), rows.end(),
@@ -64,7 +49,7 @@ FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities
             continue;
         }
         response.rows.push_back(
-            {identities.intern(*node, port), node->incarnation, toReportedState(node->state)});
+            {identities.intern(*node, port), node->incarnation, wire::parseNodeState(node->state)});
     }
     if (reader.unreadNodeCount() > 0) {
         response.partial = true;

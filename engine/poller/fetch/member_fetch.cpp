@@ -49,7 +49,7 @@ std::deque<std::string> candidateNames(const MemberView& view, const std::string
                                        const std::string& after) {
     std::deque<std::string> atAddress;
     std::deque<std::string> remaining;
-    for (const ReportedState state : {ReportedState::Alive, ReportedState::Left}) {
+    for (const wire::NodeState state : {wire::NodeState::Alive, wire::NodeState::Left}) {
         for (const ViewRow& row : view.rows) {
             if (row.state != state || row.name() == first || row.name().empty()) {
                 continue;

@@ -10,23 +10,6 @@ namespace swimscope::session {
 
 namespace {
 
-/// Converts a reported state. Returns nullopt for a value that memberlist does not define.
-std::optional<swim::State> toMemberState(poller::ReportedState state) {
-    switch (state) {
-        case poller::ReportedState::Alive:
-            return swim::State::Alive;
-        case poller::ReportedState::Suspect:
-            return swim::State::Suspect;
-        case poller::ReportedState::Dead:
-            return swim::State::Dead;
-        case poller::ReportedState::Left:
-            return swim::State::Left;
-        case poller::ReportedState::Unknown:
-            break;
-    }
-    return std::nullopt;
-}
-
 /// Appends an entry for each host that is not alive according to `view`, the member list fetched
 /// from the node `observer`.
 void addReportedStates(const sim::GroundTruth& truth, sim::HostId observer,
@@ -34,8 +17,8 @@ void addReportedStates(const sim::GroundTruth& truth, sim::HostId observer,
     for (std::size_t i = 0; i < truth.size(); ++i) {
         const auto subject = static_cast<sim::HostId>(i + 1);
         const poller::ViewRow* row = view.find(truth.host(subject).name);
-        const auto state = row != nullptr ? toMemberState(row->state) : std::nullopt;
-        if (state != swim::State::Alive && (row == nullptr || state)) {
+        const auto state = row != nullptr ? std::optional(row->state) : std::nullopt;
+        if (state != swim::State::Alive && state != swim::State::Unknown) {
             states.push_back({observer, subject, state});
         }
     }

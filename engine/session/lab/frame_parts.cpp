@@ -104,19 +104,8 @@ const sim::TimelineMark* VerdictCalculator::lastTimelineMark(sim::HostId host) {
 }
 
 std::optional<swim::State> toSwimState(const diagnosis::NodeVerdict& verdict) {
-    switch (verdict.verdict) {
-        case diagnosis::Verdict::Alive:
-            return swim::State::Alive;
-        case diagnosis::Verdict::Suspect:
-            return swim::State::Suspect;
-        case diagnosis::Verdict::Dead:
-            return swim::State::Dead;
-        case diagnosis::Verdict::Left:
-            return swim::State::Left;
-        case diagnosis::Verdict::Unknown:
-            break;
-    }
-    return std::nullopt;
+    const swim::State state = diagnosis::toNodeState(verdict.verdict);
+    return state == swim::State::Unknown ? std::nullopt : std::optional(state);
 }
 
 ReportedStateList listReportedStates(const sim::StateTally& tally, std::size_t hosts) {

@@ -509,7 +509,7 @@ void ClusterMonitor::onCommandResult(const poller::PollerResult& result) {
         events::MemberListing table;
         table.id = result.id;
         for (const poller::ViewRow& row : m_lastView->rows) {
-            table.members.push_back(diagnosis::toMember(row, row.state));
+            table.members.push_back(diagnosis::toMember(row));
         }
         m_report(std::move(table));
     }

@@ -165,7 +165,7 @@ void JoinController::handleView(const poller::MemberView& view) {
         }
     }
     const poller::ViewRow* entry = view.find(name);
-    bool elsewhere = entry && entry->state == poller::ReportedState::Alive &&
+    bool elsewhere = entry && entry->state == wire::NodeState::Alive &&
                      !entry->identity->address().isSameAddress(m_address.address);
     if (elsewhere && isAlternateLocalAddress(entry->identity->address())) {
         m_listedAddress = entry->identity->address();
@@ -752,13 +752,13 @@ JoinStateInputs JoinController::collectJoinStateInputs(
         }
         ++inputs.observers;
         const poller::ViewRow* row = own ? views.row(*own, i) : nullptr;
-        inputs.markedDeadBy += row && row->state == poller::ReportedState::Dead ? 1 : 0;
-        if (row && row->state == poller::ReportedState::Suspect &&
+        inputs.markedDeadBy += row && row->state == wire::NodeState::Dead ? 1 : 0;
+        if (row && row->state == wire::NodeState::Suspect &&
             row->identity->address().isSameAddress(m_address.address)) {
             ++inputs.suspectedBy;
             inputs.suspectedIncarnation = std::max(inputs.suspectedIncarnation, row->incarnation);
         }
-        if (row && row->state == poller::ReportedState::Alive) {
+        if (row && row->state == wire::NodeState::Alive) {
             const base::Endpoint address = row->identity->address();
             const bool here = address.isSameAddress(m_address.address);
             inputs.listedBy += here ? 1 : 0;

@@ -13,20 +13,6 @@ namespace swimscope::session {
 
 namespace {
 
-poller::ReportedState toReportedState(swim::State state) {
-    switch (state) {
-        case swim::State::Alive:
-            return poller::ReportedState::Alive;
-        case swim::State::Suspect:
-            return poller::ReportedState::Suspect;
-        case swim::State::Left:
-            return poller::ReportedState::Left;
-        case swim::State::Dead:
-            break;
-    }
-    return poller::ReportedState::Dead;
-}
-
 struct SortedRow {
     std::uint64_t key = 0;
     swim::Slot row = 0;
@@ -122,8 +108,7 @@ poller::ViewRows LocalMemberView::makeRows(const swim::MemberTable& table) {
     base::reserveAndPrefault(rows, m_order.size());
     rows.resize(m_order.size());
     table.forEach([&](swim::Slot row) {
-        rows[positions[row]] = {table.identityRef(row), table.incarnation(row),
-                                toReportedState(table.state(row))};
+        rows[positions[row]] = {table.identityRef(row), table.incarnation(row), table.state(row)};
     });
     return rows;
 }

@@ -39,7 +39,7 @@ bool isDisjointCluster(const poller::MemberView& view, const std::string& self,
         if (isKnown(std::string(row.name()))) {
             return false;
         }
-        liveCount += row.state == poller::ReportedState::Alive ? 1 : 0;
+        liveCount += row.state == wire::NodeState::Alive ? 1 : 0;
     }
     return liveCount > 1;
 }

@@ -98,6 +98,8 @@ void LabJournal::markStateChange(HostId observer, HostId subject, swim::State st
         case swim::State::Left:
             now = stateCounts[stateIndex(state)] == 0 ? TimelineMarkKind::Left : last;
             break;
+        case swim::State::Unknown:
+            break;
     }
     if (now != last) {
         last = now;

@@ -181,6 +181,7 @@ void Gossip::runRound() {
                 return m_core.now - m_core.table.stateChangedAt(row) <=
                        m_core.options.gossipToTheDeadTime;
             case State::Left:
+            case State::Unknown:
                 return false;
         }
         return false;

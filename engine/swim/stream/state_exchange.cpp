@@ -112,9 +112,9 @@ base::Status StateExchange::checkMergeVeto(std::span<const wire::PushNodeState> 
         const base::Endpoint address{
             base::IpAddress::fromBytes(row.addr).value_or(base::IpAddress{}),
             m_core.effectivePort(row.port)};
-        const bool known = row.state >= 0 && row.state <= static_cast<int>(State::Left);
+        const State state = wire::parseNodeState(row.state);
         peers.push_back({Identity::create({row.name, address, row.meta, parseVersions(row.vsn)}),
-                         row.incarnation, known ? static_cast<State>(row.state) : State::Dead});
+                         row.incarnation, state == State::Unknown ? State::Dead : state});
     }
     if (auto reason = m_core.delegate.vetoMerge(peers)) {
         return base::Error{base::verbatim(*reason)};
@@ -123,8 +123,8 @@ base::Status StateExchange::checkMergeVeto(std::span<const wire::PushNodeState> 
 }
 
 void StateExchange::mergeRow(const wire::PushNodeState& row, const base::Endpoint& peer) {
-    switch (row.state) {
-        case static_cast<int>(wire::NodeState::Alive): {
+    switch (wire::parseNodeState(row.state)) {
+        case State::Alive: {
             const auto ip = base::IpAddress::fromBytes(row.addr);
             if (!ip) {
                 return m_core.emitRejection(
@@ -136,14 +136,14 @@ void StateExchange::mergeRow(const wire::PushNodeState& row, const base::Endpoin
                             row.meta, row.vsn},
                 peer);
         }
-        case static_cast<int>(wire::NodeState::Left):
+        case State::Left:
             return m_updater.handleDead(row.incarnation, row.name, row.name);
-        case static_cast<int>(wire::NodeState::Suspect):
-        case static_cast<int>(wire::NodeState::Dead):
+        case State::Suspect:
+        case State::Dead:
             // A node that a push/pull reports as dead is only marked suspect, so that it has a
             // chance to refute.
             return m_updater.handleSuspect(row.incarnation, row.name, m_core.options.name);
-        default:
+        case State::Unknown:
             return;
     }
 }
@@ -157,7 +157,7 @@ void StateExchange::checkNameConflict(const wire::PushPull& remote) {
         // The peer lists the local node's name. An entry in the left state is not a name conflict,
         // because the name can be reclaimed immediately (protocol.md 4.4). Passing the local node's
         // own address clears any recorded conflict.
-        if (row.state == static_cast<int>(wire::NodeState::Left)) {
+        if (wire::parseNodeState(row.state) == State::Left) {
             return m_updater.updateNameConflict(m_core.options.advertise);
         }
         const auto ip = base::IpAddress::fromBytes(row.addr);

@@ -16,6 +16,7 @@ sim::TimelineMarkKind markKindForState(swim::State state) {
         case swim::State::Left:
             return sim::TimelineMarkKind::Left;
         case swim::State::Alive:
+        case swim::State::Unknown:
             break;
     }
     return sim::TimelineMarkKind::Refuted;

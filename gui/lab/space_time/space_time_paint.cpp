@@ -110,6 +110,7 @@ QColor arrowColor(const sim::TraceMessage& message) {
             return theme().s3;
         case swim::State::Dead:
         case swim::State::Left:
+        case swim::State::Unknown:
             break;
     }
     return theme().deadT;

@@ -3,52 +3,24 @@
 namespace swimscope::gui {
 
 MemberState toMemberState(const diagnosis::NodeVerdict& verdict) {
-    if (verdict.disputed) {
-        return MemberState::Disputed;
-    }
-    switch (verdict.verdict) {
-        case diagnosis::Verdict::Alive:
+    return verdict.disputed ? MemberState::Disputed
+                            : toMemberState(diagnosis::toNodeState(verdict.verdict));
+}
+
+MemberState toMemberState(wire::NodeState state) {
+    switch (state) {
+        case wire::NodeState::Alive:
             return MemberState::Alive;
-        case diagnosis::Verdict::Suspect:
+        case wire::NodeState::Suspect:
             return MemberState::Suspect;
-        case diagnosis::Verdict::Dead:
+        case wire::NodeState::Dead:
             return MemberState::Dead;
-        case diagnosis::Verdict::Left:
+        case wire::NodeState::Left:
             return MemberState::Left;
-        case diagnosis::Verdict::Unknown:
+        case wire::NodeState::Unknown:
             break;
     }
     return MemberState::Unknown;
-}
-
-MemberState toMemberState(poller::ReportedState state) {
-    switch (state) {
-        case poller::ReportedState::Alive:
-            return MemberState::Alive;
-        case poller::ReportedState::Suspect:
-            return MemberState::Suspect;
-        case poller::ReportedState::Dead:
-            return MemberState::Dead;
-        case poller::ReportedState::Left:
-            return MemberState::Left;
-        case poller::ReportedState::Unknown:
-            break;
-    }
-    return MemberState::Unknown;
-}
-
-MemberState toMemberState(swim::State state) {
-    switch (state) {
-        case swim::State::Alive:
-            return MemberState::Alive;
-        case swim::State::Suspect:
-            return MemberState::Suspect;
-        case swim::State::Dead:
-            return MemberState::Dead;
-        case swim::State::Left:
-            break;
-    }
-    return MemberState::Left;
 }
 
 const char* memberStateName(MemberState state) {

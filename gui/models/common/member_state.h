@@ -18,8 +18,7 @@ inline constexpr std::array kMemberStates{MemberState::Alive,    MemberState::Su
 
 MemberState toMemberState(const diagnosis::NodeVerdict& verdict);
 /// Converts the state reported in a single member list.
-MemberState toMemberState(poller::ReportedState state);
-MemberState toMemberState(swim::State state);
+MemberState toMemberState(wire::NodeState state);
 /// Returns the untranslated name, such as "alive" or "disputed", for filters, exports and style
 /// sheets.
 const char* memberStateName(MemberState state);

@@ -34,20 +34,6 @@ std::vector<sim::LabReportedState> sortStatesByObserver(const sim::LabFrame& fra
     return states;
 }
 
-poller::ReportedState toReportedState(swim::State state) {
-    switch (state) {
-        case swim::State::Alive:
-            return poller::ReportedState::Alive;
-        case swim::State::Suspect:
-            return poller::ReportedState::Suspect;
-        case swim::State::Dead:
-            return poller::ReportedState::Dead;
-        case swim::State::Left:
-            break;
-    }
-    return poller::ReportedState::Left;
-}
-
 /// Returns when the observer's member list was read. The lab's own nodes are read for every display
 /// snapshot, but external nodes (users' own programs) can only be polled periodically.
 base::Instant responseTime(const sim::LabFrame& frame, HostId observer) {
@@ -69,14 +55,14 @@ void countAgreeingObservers(const diagnosis::ViewMatrix& matrix, std::size_t row
                             diagnosis::NodeEvaluation& member) {
     for (std::size_t observer = 0; observer < matrix.observers().size(); ++observer) {
         const poller::ViewRow* entry = matrix.row(row, observer);
-        const bool alive = entry != nullptr && entry->state == poller::ReportedState::Alive;
-        const bool suspect = entry != nullptr && entry->state == poller::ReportedState::Suspect;
+        const bool alive = entry != nullptr && entry->state == wire::NodeState::Alive;
+        const bool suspect = entry != nullptr && entry->state == wire::NodeState::Suspect;
         const bool agrees = member.verdict() == diagnosis::Verdict::Alive     ? alive
                             : member.verdict() == diagnosis::Verdict::Suspect ? suspect
                                                                               : !alive && !suspect;
         member.agreeingObserverCount += agrees ? 1 : 0;
         const bool suspects =
-            suspect || (entry != nullptr && entry->state == poller::ReportedState::Dead);
+            suspect || (entry != nullptr && entry->state == wire::NodeState::Dead);
         if (suspects && member.suspectedBy.size() < kMaxSuspecters) {
             member.suspectedBy.push_back(matrix.observers()[observer]);
         }
@@ -184,8 +170,8 @@ void LabMemberViews::updateViews(const sim::LabFrame& frame, const SelectedHosts
         view->receivedAt = view->requestedAt;
         for (const auto& [record, host] : records) {
             if (reported[host]) {
-                view->rows.edit().push_back({record, frame.nodes[sim::indexOf(host)].incarnation,
-                                             toReportedState(*reported[host])});
+                view->rows.edit().push_back(
+                    {record, frame.nodes[sim::indexOf(host)].incarnation, *reported[host]});
             }
         }
         m_matrix.updateView(std::move(view));

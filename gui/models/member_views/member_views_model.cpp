@@ -57,7 +57,7 @@ std::vector<ExportField<MemberViewExportRow>> cellExportFields(const WallClock& 
         {"observers", [](const MemberViewExportRow& b) { return b.member.observerCount(); }},
         {"observer", [](const MemberViewExportRow& b) { return TextFormat::nodeName(b.observer); }},
         {"listed", [](const MemberViewExportRow& b) { return b.cell.listed; }},
-        {"state", listed([](const ViewCell& o) { return poller::reportedStateName(o.state); })},
+        {"state", listed([](const ViewCell& o) { return wire::stateName(o.state); })},
         {"incarnation", listed([](const ViewCell& o) { return o.incarnation; })},
         {"since",
          listed([clock](const ViewCell& o) { return makeTimeCell(clock.toWallTime(o.since)); })},
@@ -328,8 +328,8 @@ void MemberViewsModel::findFirstReport(std::size_t member, ViewCellDetails& deta
     }
     for (std::size_t observer = 0; observer < matrix().observers().size(); ++observer) {
         const poller::ViewRow* row = matrix().row(member, observer);
-        const bool isDown = row != nullptr && (row->state == poller::ReportedState::Suspect ||
-                                               row->state == poller::ReportedState::Dead);
+        const bool isDown = row != nullptr && (row->state == wire::NodeState::Suspect ||
+                                               row->state == wire::NodeState::Dead);
         if (isDown && matrix().hasEntryChanged(member, observer)) {
             consider(matrix().observers()[observer], matrix().reportStartTime(member, observer),
                      /*viaGossip=*/false);

@@ -16,11 +16,11 @@ enum class Liveness : std::size_t { Alive, Suspect, Down };
 using LivenessCounts = std::array<std::uint32_t, 3>;
 
 Liveness toLiveness(const poller::ViewRow* row) {
-    if (row == nullptr || row->state == poller::ReportedState::Dead ||
-        row->state == poller::ReportedState::Left) {
+    if (row == nullptr || row->state == wire::NodeState::Dead ||
+        row->state == wire::NodeState::Left) {
         return Liveness::Down;
     }
-    return row->state == poller::ReportedState::Suspect ? Liveness::Suspect : Liveness::Alive;
+    return row->state == wire::NodeState::Suspect ? Liveness::Suspect : Liveness::Alive;
 }
 
 LivenessCounts countLiveness(const diagnosis::ViewMatrix& matrix, std::size_t member) {

@@ -10,20 +10,17 @@ namespace swimscope::gui {
 
 namespace {
 
-bool isSuspectOrDead(poller::ReportedState state) {
-    return state == poller::ReportedState::Suspect || state == poller::ReportedState::Dead;
+bool isSuspectOrDead(wire::NodeState state) {
+    return state == wire::NodeState::Suspect || state == wire::NodeState::Dead;
 }
 
 }  // namespace
 
-QString MemberViewsText::stateLabel(poller::ReportedState state) {
-    return TextFormat::stateLabel(toMemberState(state));
-}
-
 QString MemberViewsText::describeCell(const diagnosis::ViewCell& cell) {
-    return cell.listed
-               ? tr("%1 at incarnation %2").arg(stateLabel(cell.state)).arg(cell.incarnation)
-               : tr("not listed");
+    return cell.listed ? tr("%1 at incarnation %2")
+                             .arg(TextFormat::stateLabel(cell.state))
+                             .arg(cell.incarnation)
+                       : tr("not listed");
 }
 
 QString MemberViewsText::stateExplanation(const ViewCellDetails& details) {
@@ -32,13 +29,13 @@ QString MemberViewsText::stateExplanation(const ViewCellDetails& details) {
             .arg(details.observer, details.node);
     }
     if (isSuspectOrDead(details.cell.state) && details.selfReported &&
-        details.selfReported->state == poller::ReportedState::Alive) {
+        details.selfReported->state == wire::NodeState::Alive) {
         if (details.selfReported->incarnation > details.cell.incarnation) {
             return tr("%1 reports itself as alive at incarnation %2. That state will override this "
                       "entry (%3 at incarnation %4) when the two nodes sync.")
                 .arg(details.node)
                 .arg(details.selfReported->incarnation)
-                .arg(stateLabel(details.cell.state))
+                .arg(TextFormat::stateLabel(details.cell.state))
                 .arg(details.cell.incarnation);
         }
         return tr("%1 reports itself as alive. When it receives this suspect or dead entry, it "

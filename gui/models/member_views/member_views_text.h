@@ -12,7 +12,6 @@ class MemberViewsText {
     Q_DECLARE_TR_FUNCTIONS(MemberViewsText)
 
 public:
-    static QString stateLabel(poller::ReportedState state);
     /// Returns the state in a cell, such as "dead at incarnation 2" or "does not list it".
     static QString describeCell(const diagnosis::ViewCell& cell);
     /// Explains what the reported state means and what will happen next. May return an empty

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "engine/apps/app_protocol.h"
-#include "engine/diagnosis/member_conversion.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_order.h"
 
@@ -28,9 +27,11 @@ diagnosis::NodeVerdict stateToVerdict(swim::State state) {
         case swim::State::Dead:
             return {diagnosis::Verdict::Dead};
         case swim::State::Left:
+            return {diagnosis::Verdict::Left};
+        case swim::State::Unknown:
             break;
     }
-    return {diagnosis::Verdict::Left};
+    return {};
 }
 
 Suspecter::Source toSuspecterSource(diagnosis::SuspicionSource source) {
@@ -525,9 +526,7 @@ void NodeStore::applyStatus(NodeRecord& record, const diagnosis::MemberStatus& s
     const bool same = before && before->identity() == status.identity() &&
                       before->incarnation() == status.incarnation();
     if (status.wasEverListed() && !same) {
-        copyMemberFields(record, diagnosis::toMember({status.identity(), status.incarnation(),
-                                                      poller::ReportedState::Unknown},
-                                                     poller::ReportedState::Unknown));
+        copyMemberFields(record, swim::Member{status.identity(), status.incarnation()});
     } else if (!status.wasEverListed()) {
         record.address = status.address().ip.empty()
                              ? QString()
@@ -601,8 +600,8 @@ void NodeStore::updateSuspecters(NodeRecord& record) {
     for (const std::string& suspecter : status.suspectedBy()) {
         const auto observer = matrix.findObserver(suspecter);
         const poller::ViewRow* row = member && observer ? matrix.row(*member, *observer) : nullptr;
-        const bool dead = row && row->state == poller::ReportedState::Dead;
-        const bool inMemberList = dead || (row && row->state == poller::ReportedState::Suspect);
+        const bool dead = row && row->state == wire::NodeState::Dead;
+        const bool inMemberList = dead || (row && row->state == wire::NodeState::Suspect);
         record.addSuspecter(
             {TextFormat::nodeName(suspecter),
              inMemberList ? Suspecter::Source::MemberList : Suspecter::Source::SecondHand, dead});

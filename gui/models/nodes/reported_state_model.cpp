@@ -15,15 +15,14 @@ namespace {
 
 /// Key for grouping observers: whether the observer lists the node, and in which state. All
 /// observers that do not list the node share one key.
-using StateKey = std::pair<bool, poller::ReportedState>;
+using StateKey = std::pair<bool, wire::NodeState>;
 
 StateKey makeStateKey(const ReportedStateRow& entry) {
     return entry.listed ? StateKey{true, entry.state} : StateKey{};
 }
 
 bool isDown(const StateKey& key) {
-    return !key.first || key.second == poller::ReportedState::Dead ||
-           key.second == poller::ReportedState::Left;
+    return !key.first || key.second == wire::NodeState::Dead || key.second == wire::NodeState::Left;
 }
 
 /// Returns the state that most observers report. An observer that does not list the node is counted
@@ -41,8 +40,8 @@ StateKey findMajority(const std::map<StateKey, int>& groups) {
 
 std::optional<Suspecter::Source> findSuspicionSource(const ReportedStateRow& entry,
                                                      const NodeRecord& record) {
-    const bool suspects = entry.listed && (entry.state == poller::ReportedState::Suspect ||
-                                           entry.state == poller::ReportedState::Dead);
+    const bool suspects = entry.listed && (entry.state == wire::NodeState::Suspect ||
+                                           entry.state == wire::NodeState::Dead);
     if (!suspects) {
         return std::nullopt;
     }
@@ -158,7 +157,7 @@ QString remarkText(const ReportedStateRow& entry) {
 
 QString reportedStateText(const ReportedStateRow& entry) {
     return entry.listed ? ReportedStateModel::tr("%1 (%2)", "a state at an incarnation")
-                              .arg(MemberViewsText::stateLabel(entry.state))
+                              .arg(TextFormat::stateLabel(entry.state))
                               .arg(entry.incarnation)
                         : ReportedStateModel::tr("not listed");
 }

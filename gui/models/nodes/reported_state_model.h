@@ -17,7 +17,7 @@ struct ReportedStateRow {
     /// False if the observer has stopped responding, so its view no longer counts.
     bool isResponding = true;
     bool listed = false;
-    poller::ReportedState state = poller::ReportedState::Unknown;
+    wire::NodeState state = wire::NodeState::Unknown;
     std::uint32_t incarnation = 0;
     bool metadataDiffers = false;
     /// True if the state differs from the majority.

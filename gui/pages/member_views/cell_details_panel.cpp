@@ -220,9 +220,9 @@ void CellDetailsPanel::retranslate() {
     m_showNode->setAccessibleName(tr("Show the node on the Nodes page"));
     m_legendTitle->setText(tr("Legend"));
     const QStringList labels{tr("alive"),
-                             MemberViewsText::stateLabel(poller::ReportedState::Suspect),
-                             MemberViewsText::stateLabel(poller::ReportedState::Dead),
-                             MemberViewsText::stateLabel(poller::ReportedState::Left),
+                             TextFormat::stateLabel(wire::NodeState::Suspect),
+                             TextFormat::stateLabel(wire::NodeState::Dead),
+                             TextFormat::stateLabel(wire::NodeState::Left),
                              tr("observer's own entry"),
                              tr("not listed"),
                              tr("missing from a partial response (*)"),

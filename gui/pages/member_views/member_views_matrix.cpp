@@ -21,9 +21,9 @@ constexpr int kGroupTitleHeight = 22;
 constexpr double kPastColumnOpacity = 0.45;
 
 /// Returns the cell background for a state. Alive cells have none, so that other states stand out.
-QColor stateTint(poller::ReportedState reported) {
-    return reported == poller::ReportedState::Alive ? QColor()
-                                                    : stateColors(toMemberState(reported)).tint;
+QColor stateTint(wire::NodeState reported) {
+    return reported == wire::NodeState::Alive ? QColor()
+                                              : stateColors(toMemberState(reported)).tint;
 }
 
 QString incarnationText(std::uint32_t incarnation) {
@@ -104,7 +104,7 @@ QString MemberViewsMatrix::cellText(int row, int column) const {
     return text;
 }
 
-const QPixmap& MemberViewsMatrix::cachedStateIcon(poller::ReportedState reported, bool self) {
+const QPixmap& MemberViewsMatrix::cachedStateIcon(wire::NodeState reported, bool self) {
     QPixmap& pixmap = m_stateIconCache[{static_cast<int>(reported), self}];
     const QSize size = cellSize();
     if (pixmap.deviceIndependentSize().toSize() == size) {
@@ -116,7 +116,7 @@ const QPixmap& MemberViewsMatrix::cachedStateIcon(poller::ReportedState reported
     QPainter painter(&pixmap);
     painter.setRenderHint(QPainter::Antialiasing);
     const QPointF center(size.width() / 2.0, size.height() / 2.0);
-    if (reported == poller::ReportedState::Alive) {
+    if (reported == wire::NodeState::Alive) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(theme().aliveF);
         painter.drawEllipse(center, 2.6, 2.6);
@@ -127,7 +127,7 @@ const QPixmap& MemberViewsMatrix::cachedStateIcon(poller::ReportedState reported
     }
     if (self) {
         painter.setPen(
-            QPen(reported == poller::ReportedState::Alive ? theme().aliveO : theme().text, 1.2));
+            QPen(reported == wire::NodeState::Alive ? theme().aliveO : theme().text, 1.2));
         painter.setBrush(Qt::NoBrush);
         painter.drawEllipse(center, size.height() * 0.29, size.height() * 0.29);
     }
@@ -197,8 +197,7 @@ void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row
     if (m_mode == Incarnation) {
         fillTint(painter, cell, stateTint(reported->state));
         painter.setFont(fontForRole(FontRole::Tiny));
-        painter.setPen(reported->state == poller::ReportedState::Alive ? theme().text2
-                                                                       : theme().text);
+        painter.setPen(reported->state == wire::NodeState::Alive ? theme().text2 : theme().text);
         painter.drawText(cell, Qt::AlignCenter, incarnationText(reported->incarnation));
         return;
     }

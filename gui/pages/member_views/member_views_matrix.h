@@ -47,7 +47,7 @@ private:
                     bool self, bool changed);
     void paintMetadata(QPainter& painter, const QRect& cell, bool differs);
     /// Returns the pixmap of a state mark, which is rendered once and then cached.
-    const QPixmap& cachedStateIcon(poller::ReportedState reported, bool self);
+    const QPixmap& cachedStateIcon(wire::NodeState reported, bool self);
 
     const MemberViewsModel& m_model;
     Mode m_mode = State;

@@ -111,7 +111,7 @@ void MemberViewsPage::selectNode(const QString& name) {
     int column = 0;
     for (int at = 0; at < m_model.columnCount(); ++at) {
         const poller::ViewRow* reported = m_model.entry(row, at);
-        if (reported == nullptr || reported->state != poller::ReportedState::Alive) {
+        if (reported == nullptr || reported->state != wire::NodeState::Alive) {
             column = at;
             break;
         }

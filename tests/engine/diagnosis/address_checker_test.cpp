@@ -34,7 +34,7 @@ TEST(AddressChecker, ReportsUnpolledNodeMovingToLoopback) {
     std::string address = "10.0.1.1:7946";
     const auto round = [&] {
         scenario.wait(5s).pollRound({"a"}, [&](ViewBuilder& view) {
-            view.row("b", poller::ReportedState::Alive, address.starts_with("10.") ? 1 : 2)
+            view.row("b", wire::NodeState::Alive, address.starts_with("10.") ? 1 : 2)
                 .address(address);
         });
     };

@@ -47,16 +47,16 @@ TEST(Analyzer, ReportsHealthyCluster) {
 
 TEST(Analyzer, StableMemberBecomesSuspectImmediately) {
     AnalyzerFixture scenario;
-    const auto verdictWhen = [&scenario](poller::ReportedState state) {
+    const auto verdictWhen = [&scenario](wire::NodeState state) {
         scenario.wait(5s).pollRound({"a"}, [state](ViewBuilder& view) { view.row("b", state, 1); });
         return scenario.status().find("b")->verdict();
     };
     for (int i = 0; i < 5; ++i) {
-        EXPECT_EQ(verdictWhen(poller::ReportedState::Alive), Verdict::Alive);
+        EXPECT_EQ(verdictWhen(wire::NodeState::Alive), Verdict::Alive);
     }
-    EXPECT_EQ(verdictWhen(poller::ReportedState::Suspect), Verdict::Suspect);
+    EXPECT_EQ(verdictWhen(wire::NodeState::Suspect), Verdict::Suspect);
     EXPECT_GT(scenario.status().find("b")->verdictSince(), scenario.now() - 1s);
-    EXPECT_EQ(verdictWhen(poller::ReportedState::Alive), Verdict::Alive);
+    EXPECT_EQ(verdictWhen(wire::NodeState::Alive), Verdict::Alive);
 }
 
 TEST(Analyzer, UpdatesSingleMemberInLargeStableCluster) {
@@ -82,7 +82,7 @@ TEST(Analyzer, UpdatesSingleMemberInLargeStableCluster) {
     EXPECT_TRUE(scenario.status().find("m-60")->lastResponseTime());
     scenario.wait(5s).pollRound({"us"}, [&](ViewBuilder& view) {
         listAll(view);
-        view.row("m-70", poller::ReportedState::Suspect, 1).alive("new");
+        view.row("m-70", wire::NodeState::Suspect, 1).alive("new");
     });
     EXPECT_EQ(scenario.status().find("m-70")->verdict(), Verdict::Suspect);
     EXPECT_EQ(scenario.status().find("new")->verdict(), Verdict::Alive);
@@ -112,7 +112,7 @@ TEST(Analyzer, ReportsDeathAtMaximumIncarnation) {
     const auto all = memberNames("a", 4);
     scenario.pollRound(all);
     scenario.wait(5s).pollRound(
-        all, [](ViewBuilder& view) { view.row("a-04", poller::ReportedState::Dead, 0xffffffff); });
+        all, [](ViewBuilder& view) { view.row("a-04", wire::NodeState::Dead, 0xffffffff); });
     const bool reported =
         scenario.dump().find("maximum incarnation, cannot refute") != std::string::npos;
     EXPECT_TRUE(reported) << scenario.dump();
@@ -120,12 +120,12 @@ TEST(Analyzer, ReportsDeathAtMaximumIncarnation) {
 
 TEST(Analyzer, RespondingNodeIsNeverDead) {
     AnalyzerFixture scenario;
-    const auto reportAs = [](poller::ReportedState state) {
+    const auto reportAs = [](wire::NodeState state) {
         return [state](ViewBuilder& view, const std::string& other) { view.row(other, state, 1); };
     };
     const auto reap = [](ViewBuilder&, const std::string&) {};
     const std::vector<std::function<void(ViewBuilder&, const std::string&)>> stages = {
-        reportAs(poller::ReportedState::Suspect), reportAs(poller::ReportedState::Dead), reap};
+        reportAs(wire::NodeState::Suspect), reportAs(wire::NodeState::Dead), reap};
     for (const auto& stage : stages) {
         partition(scenario.wait(5s), stage);
         EXPECT_EQ(scenario.status().counts.dead, 0u);
@@ -678,13 +678,12 @@ TEST(Analyzer, AdvisesRestartForRefusingNodeThatIsStillListed) {
     AnalyzerFixture scenario;
     for (int i = 0; i < 30; ++i) {
         scenario.wait(5s).feedNoResponse("c", poller::FetchError::Refused);
-        scenario.pollRound(
-            {"a", "b"}, [](ViewBuilder& view) { view.row("c", poller::ReportedState::Dead, 1); });
+        scenario.pollRound({"a", "b"},
+                           [](ViewBuilder& view) { view.row("c", wire::NodeState::Dead, 1); });
         scenario.status();
     }
-    scenario.wait(1s).pollRound({"a"}, [](ViewBuilder& view) {
-        view.alive("b").row("c", poller::ReportedState::Alive, 2);
-    });
+    scenario.wait(1s).pollRound(
+        {"a"}, [](ViewBuilder& view) { view.alive("b").row("c", wire::NodeState::Alive, 2); });
     const Finding* dead = scenario.find(CauseCode::Dead);
     ASSERT_TRUE(dead) << scenario.dump();
     EXPECT_TRUE(dead->advice.english().starts_with("Restart c unless it is already starting"));
@@ -1063,8 +1062,7 @@ TEST(Analyzer, GracefulRollingRestartIsOneInfoFinding) {
     for (const std::string& item : all) {
         const auto peers = [&](ViewBuilder& view) {
             for (const std::string& name : all) {
-                view.row(name,
-                         name == item ? poller::ReportedState::Left : poller::ReportedState::Alive,
+                view.row(name, name == item ? wire::NodeState::Left : wire::NodeState::Alive,
                          1 + incarnations[name]);
             }
         };
@@ -1245,16 +1243,16 @@ TEST(Analyzer, NodeAtKnownAddressIsNotReplacedHost) {
 TEST(Analyzer, RefusesToAcknowledgeALiveNode) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 3);
-    const auto rounds = [&](poller::ReportedState state) {
+    const auto rounds = [&](wire::NodeState state) {
         for (int i = 0; i < 6; ++i) {
             scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) { view.row("x", state, 1); });
             scenario.status();
         }
     };
-    rounds(poller::ReportedState::Alive);
+    rounds(wire::NodeState::Alive);
     EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), NodeAcknowledged{"x", true}));
     EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), NodeAcknowledged{"unknown", true}));
-    rounds(poller::ReportedState::Dead);
+    rounds(wire::NodeState::Dead);
     EXPECT_FALSE(scenario.status().find("x")->isAcknowledged());
     EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
 }
@@ -1448,10 +1446,8 @@ TEST(Analyzer, RestartsUnderNewNamesAreOneCrashLoop) {
         const std::vector<std::string> now = {"a", "b"};
         scenario.wait(5s).pollRound(now, [&](ViewBuilder& view) {
             for (int old = 0; old <= generation; ++old) {
-                view.row(
-                    "web-" + std::to_string(old),
-                    old < generation ? poller::ReportedState::Dead : poller::ReportedState::Alive,
-                    1);
+                view.row("web-" + std::to_string(old),
+                         old < generation ? wire::NodeState::Dead : wire::NodeState::Alive, 1);
                 view.address("10.0.0.9:7946");
             }
         });
@@ -1488,7 +1484,7 @@ void mergeAtReusedAddress(AnalyzerFixture& scenario,
 TEST(Analyzer, ReportsMergeAtReusedAddress) {
     AnalyzerFixture scenario;
     mergeAtReusedAddress(scenario, [](ViewBuilder& view) {
-        view.row("b2", poller::ReportedState::Dead, 1).address("10.0.0.8:7946");
+        view.row("b2", wire::NodeState::Dead, 1).address("10.0.0.8:7946");
     });
     EXPECT_EQ(scenario.text(CauseCode::Merged), "Two clusters merged (1 + 2 nodes)")
         << scenario.dump();
@@ -1541,8 +1537,7 @@ TEST(Analyzer, ReportsRespondingNodeThatPeersListAsLeft) {
     for (int i = 0; i < 4; ++i) {
         scenario.wait(5s).pollRound({"a", "b", "c"}, [](ViewBuilder& view) {
             view.row("c",
-                     view.build()->observer == "c" ? poller::ReportedState::Alive
-                                                   : poller::ReportedState::Left,
+                     view.build()->observer == "c" ? wire::NodeState::Alive : wire::NodeState::Left,
                      1);
         });
     }
@@ -1557,8 +1552,7 @@ TEST(Analyzer, SelfReportedLeaveOverridesPeers) {
     for (int i = 0; i < 4; ++i) {
         scenario.wait(5s).pollRound({"a", "b", "c"}, [](ViewBuilder& view) {
             view.row("c",
-                     view.build()->observer == "c" ? poller::ReportedState::Left
-                                                   : poller::ReportedState::Alive,
+                     view.build()->observer == "c" ? wire::NodeState::Left : wire::NodeState::Alive,
                      1);
         });
     }
@@ -1655,8 +1649,8 @@ TEST(Analyzer, MassJoinIsOneChangeAndSharesEqualEvaluations) {
         for (int i = 100; i < 500; ++i) {
             view.alive("m-" + std::to_string(i)).address("10.9.0.1:" + std::to_string(i));
         }
-        view.row("m-200", poller::ReportedState::Alive, 7).address("10.9.0.1:200");
-        view.row("m-300", poller::ReportedState::Suspect, 1).address("10.9.0.1:300");
+        view.row("m-200", wire::NodeState::Alive, 7).address("10.9.0.1:200");
+        view.row("m-300", wire::NodeState::Suspect, 1).address("10.9.0.1:300");
         view.alive("m-400").tags({{"swimscope", "1"}}).address("10.9.0.1:400");
     });
     const ClusterStatusRef status = scenario.analyzer().evaluate(scenario.now());

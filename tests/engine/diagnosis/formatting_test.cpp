@@ -7,16 +7,16 @@ namespace {
 
 TEST(DiagnosisFormatting, StateTextMatchesScriptNames) {
     for (const auto state :
-         {poller::ReportedState::Alive, poller::ReportedState::Suspect, poller::ReportedState::Dead,
-          poller::ReportedState::Left, poller::ReportedState::Unknown}) {
-        EXPECT_EQ(formatReportedState(state).english(), poller::reportedStateName(state));
+         {wire::NodeState::Alive, wire::NodeState::Suspect, wire::NodeState::Dead,
+          wire::NodeState::Left, wire::NodeState::Unknown}) {
+        EXPECT_EQ(formatState(state).english(), wire::stateName(state));
     }
 }
 
 TEST(DiagnosisFormatting, FormatsReportedState) {
-    EXPECT_EQ(formatReport({"a"}, poller::ReportedState::Dead, 3).english(),
+    EXPECT_EQ(formatReport({"a"}, wire::NodeState::Dead, 3).english(),
               "Reported as dead by a at incarnation 3");
-    EXPECT_EQ(formatReport({"a", "b"}, poller::ReportedState::Alive, 4).english(),
+    EXPECT_EQ(formatReport({"a", "b"}, wire::NodeState::Alive, 4).english(),
               "Reported as alive by a and b at incarnation 4");
 }
 

@@ -5,15 +5,14 @@
 namespace swimscope::diagnosis {
 namespace {
 
-poller::ViewRow makeRow(base::Bytes versions) {
+poller::ViewRow makeRow(base::Bytes versions, swim::State state) {
     auto record = wire::Identity::create("web-1", {base::IpAddress::v4(10, 0, 0, 1), 7946},
                                          base::Bytes{1, 2}, versions);
-    return {std::move(record), 7, poller::ReportedState::Alive};
+    return {std::move(record), 7, state};
 }
 
-TEST(MemberConversion, ConvertsRowWithGivenState) {
-    const swim::Member member =
-        toMember(makeRow({1, 5, 2, 2, 5, 4}), poller::ReportedState::Suspect);
+TEST(MemberConversion, ConvertsRow) {
+    const swim::Member member = toMember(makeRow({1, 5, 2, 2, 5, 4}, swim::State::Suspect));
     EXPECT_EQ(member.name(), "web-1");
     EXPECT_EQ(member.incarnation, 7u);
     EXPECT_EQ(member.state, swim::State::Suspect);
@@ -24,15 +23,15 @@ TEST(MemberConversion, ConvertsRowWithGivenState) {
 }
 
 TEST(MemberConversion, IgnoresVersionsOfWrongLength) {
-    const swim::Member member = toMember(makeRow({1, 5}), poller::ReportedState::Left);
+    const swim::Member member = toMember(makeRow({1, 5}, swim::State::Left));
     EXPECT_EQ(member.identity->versions().pMax, 0);
     EXPECT_EQ(member.state, swim::State::Left);
 }
 
 TEST(MemberConversion, UnknownStateBecomesDead) {
-    EXPECT_EQ(toState(poller::ReportedState::Alive), swim::State::Alive);
-    EXPECT_EQ(toState(poller::ReportedState::Dead), swim::State::Dead);
-    EXPECT_EQ(toState(poller::ReportedState::Unknown), swim::State::Dead);
+    EXPECT_EQ(toMember(makeRow({}, swim::State::Alive)).state, swim::State::Alive);
+    EXPECT_EQ(toMember(makeRow({}, swim::State::Dead)).state, swim::State::Dead);
+    EXPECT_EQ(toMember(makeRow({}, swim::State::Unknown)).state, swim::State::Dead);
 }
 
 }  // namespace

@@ -19,7 +19,7 @@ std::vector<std::string> concat(std::vector<std::string> a, const std::vector<st
 
 /// Adds a view for each node in `group` that lists the group as alive and `otherGroup` in `state`.
 void addGroupViews(AnalyzerFixture& scenario, const std::vector<std::string>& group,
-                   const std::vector<std::string>& otherGroup, poller::ReportedState state) {
+                   const std::vector<std::string>& otherGroup, wire::NodeState state) {
     for (const std::string& observer : group) {
         ViewBuilder view(observer);
         for (const std::string& member : group) {
@@ -36,8 +36,8 @@ TEST(Partitions, DetectsTwoGroups) {
     AnalyzerFixture scenario;
     const auto left = memberNames("a", 3);
     const auto right = memberNames("b", 2);
-    addGroupViews(scenario, left, right, poller::ReportedState::Dead);
-    addGroupViews(scenario, right, left, poller::ReportedState::Dead);
+    addGroupViews(scenario, left, right, wire::NodeState::Dead);
+    addGroupViews(scenario, right, left, wire::NodeState::Dead);
     EXPECT_EQ(scenario.text(CauseCode::Partition), "Network partition: 2 groups (3 + 2 nodes)");
     EXPECT_TRUE(
         test::evidenceContains(scenario.find(CauseCode::Partition), "b-01 and b-02 report"));
@@ -54,18 +54,16 @@ TEST(Partitions, LargePartitionIsOneFinding) {
     AnalyzerFixture scenario;
     const auto left = memberNames("a", 300);
     const auto right = memberNames("b", 300);
-    addGroupViews(scenario, left, right, poller::ReportedState::Dead);
-    addGroupViews(scenario, right, left, poller::ReportedState::Dead);
+    addGroupViews(scenario, left, right, wire::NodeState::Dead);
+    addGroupViews(scenario, right, left, wire::NodeState::Dead);
     EXPECT_EQ(scenario.count(CauseCode::Partition), 1u);
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
 TEST(Partitions, MutualSuspicionIsEnough) {
     AnalyzerFixture scenario;
-    addGroupViews(scenario, memberNames("a", 2), memberNames("b", 2),
-                  poller::ReportedState::Suspect);
-    addGroupViews(scenario, memberNames("b", 2), memberNames("a", 2),
-                  poller::ReportedState::Suspect);
+    addGroupViews(scenario, memberNames("a", 2), memberNames("b", 2), wire::NodeState::Suspect);
+    addGroupViews(scenario, memberNames("b", 2), memberNames("a", 2), wire::NodeState::Suspect);
     EXPECT_EQ(scenario.count(CauseCode::Partition), 1u);
 }
 
@@ -108,8 +106,8 @@ TEST(Partitions, NewMemberIsNotAGroup) {
 TEST(Partitions, SingleNodeGroupIsReportedAsIsolated) {
     AnalyzerFixture scenario;
     const auto rest = memberNames("a", 3);
-    addGroupViews(scenario, rest, {"z"}, poller::ReportedState::Dead);
-    addGroupViews(scenario, {"z"}, rest, poller::ReportedState::Dead);
+    addGroupViews(scenario, rest, {"z"}, wire::NodeState::Dead);
+    addGroupViews(scenario, {"z"}, rest, wire::NodeState::Dead);
     EXPECT_EQ(scenario.text(CauseCode::Isolated), "Node isolated: z (cut off from 3 other nodes)");
     EXPECT_TRUE(test::hasEvidence(
         scenario.find(CauseCode::Isolated),
@@ -137,7 +135,7 @@ void addLaggingGroupViews(AnalyzerFixture& scenario, const std::vector<std::stri
         }
         for (const std::string& member : otherGroup) {
             const bool late = member == otherGroup.front();
-            view.row(member, late ? poller::ReportedState::Alive : poller::ReportedState::Dead, 1);
+            view.row(member, late ? wire::NodeState::Alive : wire::NodeState::Dead, 1);
         }
         scenario.feedView(view);
     }
@@ -145,14 +143,14 @@ void addLaggingGroupViews(AnalyzerFixture& scenario, const std::vector<std::stri
 
 TEST(Partitions, FewStaleEntriesDoNotHidePartition) {
     AnalyzerFixture scenario;
-    addGroupViews(scenario, memberNames("a", 5), memberNames("b", 5), poller::ReportedState::Dead);
+    addGroupViews(scenario, memberNames("a", 5), memberNames("b", 5), wire::NodeState::Dead);
     addLaggingGroupViews(scenario, memberNames("b", 5), memberNames("a", 5));
     EXPECT_EQ(scenario.count(CauseCode::Partition), 1u) << scenario.dump();
 }
 
 TEST(Partitions, DetectsPartitionWhileOneSideLags) {
     AnalyzerFixture scenario;
-    addGroupViews(scenario, memberNames("a", 4), memberNames("b", 3), poller::ReportedState::Dead);
+    addGroupViews(scenario, memberNames("a", 4), memberNames("b", 3), wire::NodeState::Dead);
     addLaggingGroupViews(scenario, memberNames("b", 3), memberNames("a", 4));
     EXPECT_EQ(scenario.text(CauseCode::Partition), "Network partition: 2 groups (4 + 3 nodes)");
     EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Partition),
@@ -164,8 +162,8 @@ TEST(Partitions, DetectsPartitionWhileOneSideLags) {
 
 TEST(Partitions, ResolvesWhenPartitionHeals) {
     AnalyzerFixture scenario;
-    addGroupViews(scenario, memberNames("a", 2), memberNames("b", 2), poller::ReportedState::Dead);
-    addGroupViews(scenario, memberNames("b", 2), memberNames("a", 2), poller::ReportedState::Dead);
+    addGroupViews(scenario, memberNames("a", 2), memberNames("b", 2), wire::NodeState::Dead);
+    addGroupViews(scenario, memberNames("b", 2), memberNames("a", 2), wire::NodeState::Dead);
     EXPECT_EQ(scenario.count(CauseCode::Partition), 1u);
     scenario.wait(5s).pollAll(concat(memberNames("a", 2), memberNames("b", 2)));
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();

@@ -33,7 +33,7 @@ TEST(ViewMatrix, MatrixAndCopiesStayConsistentUnderChurn) {
         const ViewMatrix before = matrix;
         test::ViewBuilder view(randomName());
         for (int i = 0; i < 3; ++i) {
-            view.row(randomName(), poller::ReportedState::Alive,
+            view.row(randomName(), wire::NodeState::Alive,
                      1 + static_cast<std::uint32_t>(random.nextBelow(4)));
             if (random.nextBelow(4) == 0) {
                 view.address("10.9.9.9:7946");

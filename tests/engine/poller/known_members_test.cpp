@@ -12,7 +12,7 @@ namespace {
 
 using test::nodeAddress;
 
-ViewRow row(const std::string& name, std::uint8_t number, ReportedState state,
+ViewRow row(const std::string& name, std::uint8_t number, wire::NodeState state,
             std::uint32_t incarnation = 1) {
     return test::makeRow(name, nodeAddress(number), state, incarnation);
 }
@@ -25,13 +25,13 @@ MemberViewRef view(std::string observer, std::vector<ViewRow> rows) {
 TEST(KnownMembers, MemberIsLiveWhileAnyViewReportsItLive) {
     KnownMembers members(7946);
     members.addView(
-        view("a", {row("a", 1, ReportedState::Alive), row("b", 2, ReportedState::Suspect)}));
+        view("a", {row("a", 1, wire::NodeState::Alive), row("b", 2, wire::NodeState::Suspect)}));
     members.addView(
-        view("b", {row("a", 1, ReportedState::Alive), row("b", 2, ReportedState::Alive)}));
+        view("b", {row("a", 1, wire::NodeState::Alive), row("b", 2, wire::NodeState::Alive)}));
     EXPECT_EQ(members.liveCount(), 2u);
 
     members.addView(
-        view("a", {row("a", 1, ReportedState::Alive), row("b", 2, ReportedState::Dead)}));
+        view("a", {row("a", 1, wire::NodeState::Alive), row("b", 2, wire::NodeState::Dead)}));
     EXPECT_TRUE(members.find("b")->isLive());
     members.removeView("b");
     EXPECT_FALSE(members.find("b")->isLive());
@@ -40,9 +40,9 @@ TEST(KnownMembers, MemberIsLiveWhileAnyViewReportsItLive) {
 
 TEST(KnownMembers, UsesAddressOfHighestIncarnation) {
     KnownMembers members(7946);
-    members.addView(view("a", {row("b", 2, ReportedState::Alive, 5)}));
-    members.addView(view("b", {row("b", 3, ReportedState::Alive, 6)}));
-    members.addView(view("c", {row("b", 2, ReportedState::Dead, 5)}));
+    members.addView(view("a", {row("b", 2, wire::NodeState::Alive, 5)}));
+    members.addView(view("b", {row("b", 3, wire::NodeState::Alive, 6)}));
+    members.addView(view("c", {row("b", 2, wire::NodeState::Dead, 5)}));
     EXPECT_EQ(members.find("b")->address(), nodeAddress(3));
     EXPECT_EQ(members.findByAddress(nodeAddress(3))->name(), "b");
     EXPECT_EQ(members.findByAddress(nodeAddress(2)), nullptr);
@@ -56,7 +56,7 @@ TEST(KnownMembers, Ipv6SeedSubnetHasSameSizeAsIpv4) {
     members.setOutsideHostLimit(0);
     MemberView made;
     made.observer = "a";
-    made.rows.edit() = {row("a", 1, ReportedState::Alive)};
+    made.rows.edit() = {row("a", 1, wire::NodeState::Alive)};
     made.rows.edit()[0].identity =
         wire::Identity::create({"a", {parseIp("fd00::1:1"), 7946}, {}, {}});
     members.addView(std::make_shared<const MemberView>(made));
@@ -69,7 +69,7 @@ TEST(KnownMembers, MissingPortUsesDefault) {
     KnownMembers members(8301);
     MemberView made;
     made.observer = "a";
-    made.rows.edit() = {row("a", 1, ReportedState::Alive)};
+    made.rows.edit() = {row("a", 1, wire::NodeState::Alive)};
     made.rows.edit()[0].identity =
         wire::Identity::create({"a", {base::IpAddress::v4(10, 0, 0, 1), 0}, {}, {}});
     members.addView(std::make_shared<const MemberView>(made));
@@ -79,9 +79,9 @@ TEST(KnownMembers, MissingPortUsesDefault) {
 TEST(KnownMembers, RemovesUnlistedMembers) {
     KnownMembers members(7946);
     members.addView(
-        view("a", {row("a", 1, ReportedState::Alive), row("b", 2, ReportedState::Dead)}));
+        view("a", {row("a", 1, wire::NodeState::Alive), row("b", 2, wire::NodeState::Dead)}));
     EXPECT_NE(members.find("b"), nullptr);
-    members.addView(view("a", {row("a", 1, ReportedState::Alive)}));
+    members.addView(view("a", {row("a", 1, wire::NodeState::Alive)}));
     EXPECT_EQ(members.find("b"), nullptr);
     members.removeView("a");
     EXPECT_TRUE(members.all().empty());
@@ -91,10 +91,10 @@ TEST(KnownMembers, RemovesUnlistedMembers) {
 TEST(KnownMembers, IdentifiedViewReplacesAnonymousView) {
     KnownMembers members(7946);
     members.addView(
-        view("", {row("a", 1, ReportedState::Alive), row("b", 2, ReportedState::Alive)}));
+        view("", {row("a", 1, wire::NodeState::Alive), row("b", 2, wire::NodeState::Alive)}));
     EXPECT_EQ(members.liveCount(), 2u);
     members.addView(
-        view("a", {row("a", 1, ReportedState::Alive), row("b", 2, ReportedState::Dead)}));
+        view("a", {row("a", 1, wire::NodeState::Alive), row("b", 2, wire::NodeState::Dead)}));
     EXPECT_EQ(members.liveCount(), 1u);
     EXPECT_EQ(members.find("a")->liveCount, 1u);
 }
@@ -103,7 +103,7 @@ TEST(KnownMembers, EnforcesMemberLimit) {
     KnownMembers members(7946);
     std::vector<ViewRow> rows;
     for (std::size_t i = 0; i < kMaxHosts + 5; ++i) {
-        rows.push_back(row("n" + std::to_string(100000 + i), 1, ReportedState::Alive));
+        rows.push_back(row("n" + std::to_string(100000 + i), 1, wire::NodeState::Alive));
     }
     members.addView(view("a", rows));
     EXPECT_EQ(members.all().size(), kMaxHosts);
@@ -122,7 +122,7 @@ TEST(KnownMembers, AdmitsExcessMembersWhenSpaceIsFreed) {
     KnownMembers members(7946);
     std::vector<ViewRow> rows;
     for (std::size_t i = 0; i < kMaxHosts + 5; ++i) {
-        rows.push_back(row("n" + std::to_string(100000 + i), 1, ReportedState::Alive));
+        rows.push_back(row("n" + std::to_string(100000 + i), 1, wire::NodeState::Alive));
     }
     members.addView(view("a", rows));
     const std::vector<ViewRow> fewer(rows.begin() + 10, rows.end());
@@ -136,8 +136,9 @@ TEST(KnownMembers, AdmitsExcessMembersWhenSpaceIsFreed) {
 TEST(KnownMembers, NextPingableWrapsAround) {
     KnownMembers members(7946);
     EXPECT_EQ(members.nextPingable(""), nullptr);
-    members.addView(view("a", {row("a", 1, ReportedState::Alive), row("b", 2, ReportedState::Dead),
-                               row("c", 3, ReportedState::Suspect)}));
+    members.addView(
+        view("a", {row("a", 1, wire::NodeState::Alive), row("b", 2, wire::NodeState::Dead),
+                   row("c", 3, wire::NodeState::Suspect)}));
     EXPECT_EQ(members.nextPingable("")->name(), "a");
     EXPECT_EQ(members.nextPingable("a")->name(), "c");
     EXPECT_EQ(members.nextPingable("c")->name(), "a");
@@ -145,11 +146,11 @@ TEST(KnownMembers, NextPingableWrapsAround) {
 
 TEST(KnownMembers, VersionIncreasesOnlyOnChange) {
     KnownMembers members(7946);
-    members.addView(view("a", {row("a", 1, ReportedState::Alive)}));
+    members.addView(view("a", {row("a", 1, wire::NodeState::Alive)}));
     const auto version = members.revision();
-    members.addView(view("a", {row("a", 1, ReportedState::Alive)}));
+    members.addView(view("a", {row("a", 1, wire::NodeState::Alive)}));
     EXPECT_EQ(members.revision(), version);
-    members.addView(view("a", {row("a", 9, ReportedState::Alive)}));
+    members.addView(view("a", {row("a", 9, wire::NodeState::Alive)}));
     EXPECT_GT(members.revision(), version);
 }
 
@@ -163,15 +164,15 @@ TEST(KnownMembers, PollsOutsideHostsOnlyWithinLimit) {
     std::vector<ViewRow> rows;
     for (const std::uint8_t number : {1, 2, 3}) {
         rows.push_back(
-            test::makeRow("a" + std::to_string(number), at(0, number), ReportedState::Alive));
+            test::makeRow("a" + std::to_string(number), at(0, number), wire::NodeState::Alive));
     }
-    rows.push_back(test::makeRow("b", at(9, 1), ReportedState::Alive));
-    rows.push_back(test::makeRow("c", at(9, 2), ReportedState::Dead));
+    rows.push_back(test::makeRow("b", at(9, 1), wire::NodeState::Alive));
+    rows.push_back(test::makeRow("c", at(9, 2), wire::NodeState::Dead));
     members.addView(view("a1", rows));
     EXPECT_TRUE(members.canPoll(at(9, 1)));
     EXPECT_EQ(members.nextPingable("a3")->name(), "b");
 
-    rows.push_back(test::makeRow("d", at(9, 3), ReportedState::Alive));
+    rows.push_back(test::makeRow("d", at(9, 3), wire::NodeState::Alive));
     members.addView(view("a1", rows));
     EXPECT_FALSE(members.canPoll(at(9, 1)));
     EXPECT_TRUE(members.canPoll(at(0, 77)));
@@ -184,10 +185,11 @@ TEST(KnownMembers, UpdatesSubnetFlagOnMoveOrNewSeed) {
     KnownMembers members(7946);
     members.setOutsideHostLimit(0);
     members.addSeedSubnet(nodeAddress(1).ip);
-    members.addView(view("a", {row("a", 1, ReportedState::Alive)}));
+    members.addView(view("a", {row("a", 1, wire::NodeState::Alive)}));
     EXPECT_EQ(members.skippedMemberCount(), 0u);
     const base::Endpoint far{base::IpAddress::v4(10, 9, 9, 9), 7946};
-    members.addView(view("a", {test::makeRow("a", far, ReportedState::Alive, /*incarnation=*/2)}));
+    members.addView(
+        view("a", {test::makeRow("a", far, wire::NodeState::Alive, /*incarnation=*/2)}));
     EXPECT_EQ(members.skippedMemberCount(), 1u);
     EXPECT_FALSE(members.canPoll(*members.find("a")));
     members.addSeedSubnet(far.ip);

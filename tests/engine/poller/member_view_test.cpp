@@ -6,7 +6,7 @@ namespace swimscope::poller {
 namespace {
 
 ViewRow row(const char* name) {
-    return {wire::Identity::create({name}), 1, ReportedState::Alive};
+    return {wire::Identity::create({name}), 1, wire::NodeState::Alive};
 }
 
 TEST(MemberView, FindsRowByExactName) {
@@ -16,14 +16,6 @@ TEST(MemberView, FindsRowByExactName) {
     EXPECT_EQ(view.find("b-1")->name(), "b-1");
     EXPECT_EQ(view.find("b"), nullptr);
     EXPECT_EQ(view.find("c"), nullptr);
-}
-
-TEST(MemberView, StateNamesMatchMemberlist) {
-    EXPECT_STREQ(reportedStateName(ReportedState::Alive), "alive");
-    EXPECT_STREQ(reportedStateName(ReportedState::Suspect), "suspect");
-    EXPECT_STREQ(reportedStateName(ReportedState::Dead), "dead");
-    EXPECT_STREQ(reportedStateName(ReportedState::Left), "left");
-    EXPECT_STREQ(reportedStateName(ReportedState::Unknown), "unknown");
 }
 
 }  // namespace

@@ -41,9 +41,9 @@ std::vector<swimscope::events::EventRecord> makeLargeCluster(int observers, int 
         view->observer = records[static_cast<std::size_t>(i)]->name();
         for (int row = 0; row < members; ++row) {
             const bool dead = i % 10 == 0 && row % 7 == 0;
-            view->rows.edit().push_back({records[static_cast<std::size_t>(row)], 1,
-                                         dead ? swimscope::poller::ReportedState::Dead
-                                              : swimscope::poller::ReportedState::Alive});
+            view->rows.edit().push_back(
+                {records[static_cast<std::size_t>(row)], 1,
+                 dead ? swimscope::wire::NodeState::Dead : swimscope::wire::NodeState::Alive});
         }
         view->requestedAt = view->receivedAt = builder.instant();
         status->matrix.updateView(std::move(view));

@@ -19,8 +19,7 @@ public:
         m_view.observer = std::move(observer);
         m_view.address = {base::IpAddress::v4(10, 0, 0, 1), 7946};
     }
-    MemberViewBuilder& add(const std::string& name,
-                           poller::ReportedState state = poller::ReportedState::Alive,
+    MemberViewBuilder& add(const std::string& name, wire::NodeState state = wire::NodeState::Alive,
                            std::uint32_t incarnation = 1, const std::string& meta = {}) {
         auto record = wire::Identity::create(name, {base::IpAddress::v4(10, 0, 0, 1), 7946},
                                              base::toBytes(std::string_view(meta)), {});
@@ -61,8 +60,7 @@ inline diagnosis::MemberStatus memberStatus(const diagnosis::ClusterStatus& befo
     member.observerCount = votes.tally.total() + (votes.responds ? 1 : 0);
     for (std::size_t observer = 0; observer < matrix.observers().size(); ++observer) {
         const poller::ViewRow* entry = matrix.row(row, observer);
-        const std::string stateText =
-            entry == nullptr ? "" : poller::reportedStateName(entry->state);
+        const std::string stateText = entry == nullptr ? "" : wire::stateName(entry->state);
         member.agreeingObserverCount +=
             stateText == diagnosis::verdictName(member.verdict()) ? 1 : 0;
         if (stateText == "suspect" || stateText == "dead") {
@@ -93,7 +91,7 @@ inline std::vector<std::vector<std::string>> findPartitionGroups(
     const auto reportsDead = [&](const std::string& a, const std::string& b) {
         const auto row = matrix.findMember(b);
         const poller::ViewRow* entry = row ? matrix.row(*row, *matrix.findObserver(a)) : nullptr;
-        return entry != nullptr && entry->state == poller::ReportedState::Dead;
+        return entry != nullptr && entry->state == wire::NodeState::Dead;
     };
     std::vector<std::vector<std::string>> groups;
     for (const std::string& name : matrix.observers()) {
@@ -137,10 +135,9 @@ inline std::vector<MemberViewBuilder> partitionedCluster() {
         MemberViewBuilder viewBuilder(names[i]);
         for (std::size_t k = 0; k < names.size(); ++k) {
             const bool same = (i < 3) == (k < 3);
-            viewBuilder.add(names[k],
-                            same ? poller::ReportedState::Alive : poller::ReportedState::Dead, 1);
+            viewBuilder.add(names[k], same ? wire::NodeState::Alive : wire::NodeState::Dead, 1);
         }
-        views.push_back(viewBuilder.add("x", poller::ReportedState::Left));
+        views.push_back(viewBuilder.add("x", wire::NodeState::Left));
     }
     return views;
 }

@@ -19,7 +19,7 @@ constexpr std::size_t kMinLostPeers = 2;
 
 class StateCounter {
 public:
-    void add(std::optional<poller::ReportedState> reported) {
+    void add(std::optional<wire::NodeState> reported) {
         ++m_counts[reported ? 1 + static_cast<std::size_t>(*reported) : 0];
     }
     Phrase format() const {
@@ -29,23 +29,21 @@ public:
                 parts.push_back(phrase("{0} ({1})", description, count));
             }
         };
-        part(count(poller::ReportedState::Dead) + count(poller::ReportedState::Unknown),
-             phrase("dead"));
-        part(count(poller::ReportedState::Suspect), phrase("suspect"));
-        part(count(poller::ReportedState::Left), phrase("left"));
+        part(count(wire::NodeState::Dead) + count(wire::NodeState::Unknown), phrase("dead"));
+        part(count(wire::NodeState::Suspect), phrase("suspect"));
+        part(count(wire::NodeState::Left), phrase("left"));
         part(m_counts[0], phrase("not listed"));
-        part(count(poller::ReportedState::Alive), phrase("still alive"));
+        part(count(wire::NodeState::Alive), phrase("still alive"));
         return formatList(std::move(parts));
     }
 
 private:
-    std::size_t count(poller::ReportedState state) const {
+    std::size_t count(wire::NodeState state) const {
         return m_counts[1 + static_cast<std::size_t>(state)];
     }
 
     /// Index 0 counts unlisted nodes. The other entries are indexed by reported state plus one.
-    std::array<std::size_t, 2 + static_cast<std::size_t>(poller::ReportedState::Unknown)>
-        m_counts{};
+    std::array<std::size_t, 2 + static_cast<std::size_t>(wire::NodeState::Unknown)> m_counts{};
 };
 
 /// Formats the states that one group reports for the nodes of all other groups.
@@ -202,9 +200,8 @@ bool isOnlyIsolatedNode(const RuleContext& context, const std::string& isolatedN
         }
         const ObserversByState sides = snapshot.observersByState(member);
         suspectedCount +=
-            selfIndex && snapshot.reportedState(member, *selfIndex) != poller::ReportedState::Alive
-                ? 1
-                : 0;
+            selfIndex && snapshot.reportedState(member, *selfIndex) != wire::NodeState::Alive ? 1
+                                                                                              : 0;
         if (context.suspicions.firstSuspecter(snapshot, member) != isolatedName &&
             (std::any_of(sides.suspect.begin(), sides.suspect.end(), isOther) ||
              std::any_of(sides.dead.begin(), sides.dead.end(), isOther))) {

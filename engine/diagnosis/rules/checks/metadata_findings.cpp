@@ -41,7 +41,7 @@ void detectMetadataConflict(const ClusterSnapshot& snapshot, std::size_t member,
     std::vector<MetadataVariant> variants;
     for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
         const poller::ViewRow* row = snapshot.row(member, responder);
-        if (!row || row->incarnation != newest || row->state != poller::ReportedState::Alive) {
+        if (!row || row->incarnation != newest || row->state != wire::NodeState::Alive) {
             continue;
         }
         auto variant =

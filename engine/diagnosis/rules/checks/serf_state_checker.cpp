@@ -50,8 +50,8 @@ void SerfStateChecker::handleView(const poller::MemberView& view, const apps::Se
     FirstSeenMap failed;
     for (const auto& [name, ltime] : state.statusLTimes) {
         const poller::ViewRow* row = view.find(name);
-        const bool present = row && (row->state == poller::ReportedState::Alive ||
-                                     row->state == poller::ReportedState::Suspect);
+        const bool present =
+            row && (row->state == wire::NodeState::Alive || row->state == wire::NodeState::Suspect);
         if (!present && left.count(name) == 0) {
             keep(agent.failed, failed, name);
         }

@@ -103,7 +103,7 @@ bool isSwimscopeNode(const ClusterSnapshot& snapshot, const std::string& name) {
 bool hasLostMostPeers(const ClusterSnapshot& snapshot, std::size_t responder) {
     const auto& rows = snapshot.view(responder).rows;
     const auto alive = std::count_if(rows.begin(), rows.end(), [](const poller::ViewRow& row) {
-        return row.state == poller::ReportedState::Alive;
+        return row.state == wire::NodeState::Alive;
     });
     return 2 * static_cast<std::size_t>(alive) <= rows.size();
 }

@@ -11,18 +11,18 @@ namespace swimscope::cli {
 
 /// Returns the member view of `observer`, which lists two members, "a" and "b". Member "b" has the
 /// state `stateOfB`, and its name contains a terminal escape sequence.
-inline poller::MemberViewRef makeView(const std::string& observer, poller::ReportedState stateOfB) {
+inline poller::MemberViewRef makeView(const std::string& observer, wire::NodeState stateOfB) {
     auto view = std::make_shared<poller::MemberView>();
     view->observer = observer;
     view->address = *base::Endpoint::parse(observer == "a" ? "10.0.0.1:7946" : "10.0.0.2:7946");
     view->wireBytes = 99;
     view->receivedAt = base::Instant(std::chrono::seconds(2));
-    const auto row = [&](const std::string& name, const char* at, poller::ReportedState state) {
+    const auto row = [&](const std::string& name, const char* at, wire::NodeState state) {
         auto record = wire::Identity::create(name, *base::Endpoint::parse(at),
                                              base::toBytes(std::string_view("role=db")), {});
         view->rows.edit().push_back({record, 3, state});
     };
-    row("a", "10.0.0.1:7946", poller::ReportedState::Alive);
+    row("a", "10.0.0.1:7946", wire::NodeState::Alive);
     row("b\x1b[2J", "10.0.0.2:7946", stateOfB);
     return view;
 }

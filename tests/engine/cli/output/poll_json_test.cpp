@@ -29,7 +29,7 @@ std::vector<json> parseLines(const std::string& text) {
 }
 
 TEST(PollJson, ViewYieldsOneLinePerRow) {
-    const auto view = makeView("a", poller::ReportedState::Suspect);
+    const auto view = makeView("a", wire::NodeState::Suspect);
     diagnosis::ViewMatrix before;
     before.updateView(view);
     const auto output =
@@ -49,8 +49,8 @@ TEST(PollJson, ViewYieldsOneLinePerRow) {
 
 TEST(PollJson, ChangedStateHasZeroAge) {
     diagnosis::ViewMatrix before;
-    before.updateView(makeView("a", poller::ReportedState::Alive));
-    const auto view = makeView("a", poller::ReportedState::Suspect);
+    before.updateView(makeView("a", wire::NodeState::Alive));
+    const auto view = makeView("a", wire::NodeState::Suspect);
     const auto output =
         parseLines(memberViewJson(*view, before, view->receivedAt, "auto", kWallTime));
     EXPECT_EQ(output[2]["ageMs"], 0.0);

@@ -20,7 +20,7 @@ PollProgramOptions printerOptions(PollSubcommand subcommand, bool asJson, bool r
     return options;
 }
 
-events::EventRecord viewRecord(poller::ReportedState state) {
+events::EventRecord viewRecord(wire::NodeState state) {
     return recordAt(2s, poller::PollerEvent(poller::FetchSucceeded{makeView("a", state)}));
 }
 
@@ -54,7 +54,7 @@ std::string endRound(PollPrinter& printer) {
 
 TEST(PollPrinter, PrintsTableAtEndOfRound) {
     PollPrinter printer(printerOptions(PollSubcommand::Members, false, false));
-    EXPECT_EQ(printer.handle(viewRecord(poller::ReportedState::Alive)), "");
+    EXPECT_EQ(printer.handle(viewRecord(wire::NodeState::Alive)), "");
     EXPECT_EQ(printer.handle(findingsRecord({makeFinding()})), "");
     const std::string text = endRound(printer);
     EXPECT_NE(text.find("lists 2 nodes"), std::string::npos);
@@ -82,9 +82,9 @@ TEST(PollPrinter, HeadlineIsFirstLine) {
 
 TEST(PollPrinter, JsonStreamsViewsAndFindings) {
     PollPrinter printer(printerOptions(PollSubcommand::Status, true, true));
-    EXPECT_NE(printer.handle(viewRecord(poller::ReportedState::Alive)).find("\"member\""),
+    EXPECT_NE(printer.handle(viewRecord(wire::NodeState::Alive)).find("\"member\""),
               std::string::npos);
-    EXPECT_NE(printer.handle(viewRecord(poller::ReportedState::Alive)).find("\"member\""),
+    EXPECT_NE(printer.handle(viewRecord(wire::NodeState::Alive)).find("\"member\""),
               std::string::npos);
     EXPECT_NE(printer.handle(findingsRecord({makeFinding()})).find("\"finding\""),
               std::string::npos);
@@ -149,7 +149,7 @@ TEST(PollPrinter, OneShotPrintsFindingsAtEnd) {
 
 TEST(PollPrinter, RecheckPrintsOnlyFindings) {
     PollPrinter printer(printerOptions(PollSubcommand::Status, true, false));
-    EXPECT_NE(printer.handle(viewRecord(poller::ReportedState::Alive)).find("\"member\""),
+    EXPECT_NE(printer.handle(viewRecord(wire::NodeState::Alive)).find("\"member\""),
               std::string::npos);
     EXPECT_FALSE(printer.undecidedUntil());
     diagnosis::ClusterStatus open = makeStatus({});
@@ -157,7 +157,7 @@ TEST(PollPrinter, RecheckPrintsOnlyFindings) {
     printer.handle(recordAt(3s, statusUpdate(std::move(open))));
     EXPECT_EQ(printer.undecidedUntil(), base::Instant(5s));
     printer.beginRecheck();
-    EXPECT_EQ(printer.handle(viewRecord(poller::ReportedState::Alive)), "");
+    EXPECT_EQ(printer.handle(viewRecord(wire::NodeState::Alive)), "");
     printer.handle(findingsRecord({makeFinding()}));
     EXPECT_NE(endRound(printer).find("\"finding\""), std::string::npos);
 }
@@ -197,7 +197,7 @@ TEST(PollPrinter, RttJitterDoesNotReprintTable) {
 
 TEST(PollPrinter, TracksPingResultsOfRespondingNodes) {
     PollPrinter printer(printerOptions(PollSubcommand::Status, false, false));
-    printer.handle(viewRecord(poller::ReportedState::Alive));
+    printer.handle(viewRecord(wire::NodeState::Alive));
     EXPECT_EQ(printer.pingTargetCount(), 1u);
     EXPECT_FALSE(printer.hasAllPingResults());
     EXPECT_FALSE(printer.areAllPingsLost());

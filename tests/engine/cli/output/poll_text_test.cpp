@@ -13,7 +13,7 @@ bool mentions(const std::string& text, std::string_view part) {
 }
 
 TEST(PollText, TableIsAlignedAndEscaped) {
-    const std::string text = viewText(*makeView("a", poller::ReportedState::Suspect), "auto");
+    const std::string text = viewText(*makeView("a", wire::NodeState::Suspect), "auto");
     EXPECT_TRUE(mentions(text, "a at 10.0.0.1:7946 lists 2 nodes (99 bytes)")) << text;
     EXPECT_TRUE(mentions(text, "NODE      ADDRESS        STATE    INCARNATION  TAGS")) << text;
     EXPECT_TRUE(mentions(text, "b\\x1b[2J  10.0.0.2:7946  suspect  3            role=db")) << text;
@@ -21,7 +21,7 @@ TEST(PollText, TableIsAlignedAndEscaped) {
 }
 
 TEST(PollText, MarksPartialResponse) {
-    poller::MemberView view = *makeView("a", poller::ReportedState::Alive);
+    poller::MemberView view = *makeView("a", wire::NodeState::Alive);
     view.partial = true;
     view.reason = base::verbatim("connection closed");
     EXPECT_TRUE(mentions(viewText(view, "auto"), "Incomplete response: connection closed"));

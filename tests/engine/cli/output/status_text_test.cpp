@@ -44,16 +44,16 @@ TEST(StatusText, ShowsNoRttForDeadOrUnpingedNodes) {
 }
 
 TEST(StatusText, ListsDisagreeingObservers) {
-    const auto status = [](poller::ReportedState ofA, poller::ReportedState ofB) {
+    const auto status = [](wire::NodeState ofA, wire::NodeState ofB) {
         return makeStatus(
             {makeMember("a", {Verdict::Alive}), makeMember("b\x1b[2J", {Verdict::Alive})},
             {makeView("a", ofA), makeView("b", ofB)});
     };
-    EXPECT_FALSE(containsText(
-        membersText(status(poller::ReportedState::Alive, poller::ReportedState::Alive), kAnchor),
-        "alive according to"));
+    EXPECT_FALSE(
+        containsText(membersText(status(wire::NodeState::Alive, wire::NodeState::Alive), kAnchor),
+                     "alive according to"));
     const std::string text =
-        membersText(status(poller::ReportedState::Suspect, poller::ReportedState::Alive), kAnchor);
+        membersText(status(wire::NodeState::Suspect, wire::NodeState::Alive), kAnchor);
     EXPECT_TRUE(containsText(text, "alive according to b; suspect according to a")) << text;
 }
 

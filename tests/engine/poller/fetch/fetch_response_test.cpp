@@ -35,9 +35,9 @@ TEST(FetchResponse, SortsRowsByNameAndMapsStates) {
              5),
         identities, 7946);
     ASSERT_EQ(response.rows.size(), 5u);
-    const ReportedState states[] = {ReportedState::Alive, ReportedState::Suspect,
-                                    ReportedState::Dead, ReportedState::Left,
-                                    ReportedState::Unknown};
+    const wire::NodeState states[] = {wire::NodeState::Alive, wire::NodeState::Suspect,
+                                      wire::NodeState::Dead, wire::NodeState::Left,
+                                      wire::NodeState::Unknown};
     for (std::size_t i = 0; i < 5; ++i) {
         EXPECT_EQ(response.rows[i].name(), std::string(1, static_cast<char>('a' + i)));
         EXPECT_EQ(response.rows[i].state, states[i]);

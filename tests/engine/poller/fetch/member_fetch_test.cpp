@@ -324,7 +324,7 @@ TEST(MemberFetch, FindsRunningNodeMarkedDead) {
     }
     polled.cluster.runFor(20s);
     polled.run(PollCluster{{polled.addressOf(1)}, {}});
-    EXPECT_EQ(polled.view("n-0001")->find("n-0005")->state, ReportedState::Dead);
+    EXPECT_EQ(polled.view("n-0001")->find("n-0005")->state, wire::NodeState::Dead);
     for (sim::HostId host = 1; host <= 6; ++host) {
         EXPECT_NE(polled.view(polled.cluster.host(host).name()), nullptr) << host;
     }

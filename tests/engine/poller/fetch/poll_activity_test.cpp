@@ -130,7 +130,7 @@ TEST(PollActivity, CountsUnreachableButNotDeadNodes) {
     EXPECT_EQ(polled.all<PollProgress>().back().known, 5u);
     EXPECT_EQ(polled.all<PollProgress>().back().failed, 0u);
     EXPECT_EQ(observers(polled).size(), 5u);
-    EXPECT_EQ(polled.view("n-0001")->find("n-0003")->state, ReportedState::Dead);
+    EXPECT_EQ(polled.view("n-0001")->find("n-0003")->state, wire::NodeState::Dead);
 }
 
 TEST(PollActivity, LimitsHostsOutsideSeedSubnets) {

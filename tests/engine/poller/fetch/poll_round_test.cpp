@@ -29,9 +29,9 @@ TEST(PollRound, QueuesEachLiveNodeOnce) {
     round.recordResponse(seeds[0],
                          makeView("a", nodeAddress(1),
                                   {makeRow("a", nodeAddress(1)),
-                                   makeRow("b", nodeAddress(2), ReportedState::Suspect),
-                                   makeRow("c", nodeAddress(3), ReportedState::Dead),
-                                   makeRow("d", nodeAddress(4), ReportedState::Left)}),
+                                   makeRow("b", nodeAddress(2), wire::NodeState::Suspect),
+                                   makeRow("c", nodeAddress(3), wire::NodeState::Dead),
+                                   makeRow("d", nodeAddress(4), wire::NodeState::Left)}),
                          unusable);
     const auto more = takeTargets(round);
     ASSERT_EQ(more.size(), 1u);

@@ -29,7 +29,7 @@ TEST(PushPullRequest, FetchesCompleteMemberList) {
     for (sim::HostId host = 1; host <= 5; ++host) {
         const ViewRow* row = view.find(polled.cluster.host(host).name());
         ASSERT_NE(row, nullptr);
-        EXPECT_EQ(row->state, ReportedState::Alive);
+        EXPECT_EQ(row->state, wire::NodeState::Alive);
         EXPECT_EQ(row->incarnation, 1u);
         EXPECT_EQ(row->identity->address(), polled.cluster.host(host).address());
         EXPECT_EQ(row->identity->versionBytes().size(), 6u);

@@ -162,7 +162,7 @@ TEST(GossipSampler, SendsNoBurstAfterSuspend) {
     auto view = std::make_shared<MemberView>();
     view->observer = "a";
     auto record = wire::Identity::create("a", *base::Endpoint::parse("10.0.0.1:7946"), {}, {});
-    view->rows.edit().push_back({std::move(record), 1, ReportedState::Alive});
+    view->rows.edit().push_back({std::move(record), 1, wire::NodeState::Alive});
     context.knownMembers.addView(view);
     GossipSampler sampler(context);
     base::Instant now{1h};

@@ -21,7 +21,7 @@ protected:
                 wire::Identity::create(name, *base::Endpoint::parse("10.0.0.1:7946"), {}, {});
             const bool dead = record->name() == "dead";
             view->rows.edit().push_back(
-                {std::move(record), 1, dead ? ReportedState::Dead : ReportedState::Alive});
+                {std::move(record), 1, dead ? wire::NodeState::Dead : wire::NodeState::Alive});
         }
         context.knownMembers.addView(view);
     }

@@ -130,8 +130,8 @@ class TextClippingTest : public QObject {
         for (int observer = 1; observer <= 6; ++observer) {
             MemberViewBuilder table(nodeName(observer));
             for (int node = 1; node <= 12; ++node) {
-                table.add(nodeName(node), node == observer % 4 + 3 ? poller::ReportedState::Dead
-                                                                   : poller::ReportedState::Alive);
+                table.add(nodeName(node), node == observer % 4 + 3 ? wire::NodeState::Dead
+                                                                   : wire::NodeState::Alive);
             }
             tables.push_back(table);
         }

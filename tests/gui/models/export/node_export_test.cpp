@@ -28,9 +28,9 @@ private Q_SLOTS:
         EventBuilder events;
         events.after(1500);
         model.apply(
-            addPollRound(
-                events, {MemberViewBuilder("o1").add("x", poller::ReportedState::Suspect, 7, "k=v"),
-                         MemberViewBuilder("o2").add("x", poller::ReportedState::Alive, 7, "k=v")})
+            addPollRound(events,
+                         {MemberViewBuilder("o1").add("x", wire::NodeState::Suspect, 7, "k=v"),
+                          MemberViewBuilder("o2").add("x", wire::NodeState::Alive, 7, "k=v")})
                 .take());
         const QJsonObject node = exported(model, "x");
         QCOMPARE(node["node"].toString(), QStringLiteral("x"));

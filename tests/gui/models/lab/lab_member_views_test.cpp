@@ -61,9 +61,9 @@ private Q_SLOTS:
             const auto& matrix = snapshot->status->matrix;
             return matrix.cell(dead, *matrix.findObserver(name)).state;
         };
-        QVERIFY(by("n-01") == poller::ReportedState::Dead);
-        QVERIFY(by("n-02") == poller::ReportedState::Suspect);
-        QVERIFY(by("n-03") == poller::ReportedState::Alive);
+        QVERIFY(by("n-01") == wire::NodeState::Dead);
+        QVERIFY(by("n-02") == wire::NodeState::Suspect);
+        QVERIFY(by("n-03") == wire::NodeState::Alive);
         QCOMPARE(snapshot->nodes, std::size_t{5});
         QVERIFY(!snapshot->isTruncated);
     }
@@ -85,10 +85,8 @@ private Q_SLOTS:
         const auto external = *matrix.findObserver("n-03");
         QVERIFY(matrix.view(external)->receivedAt == base::Instant(std::chrono::seconds(8)));
         QVERIFY(matrix.view(*matrix.findObserver("n-01"))->receivedAt == frame->now);
-        QVERIFY(matrix.cell(*matrix.findMember("n-01"), external).state ==
-                poller::ReportedState::Dead);
-        QVERIFY(matrix.cell(*matrix.findMember("n-02"), external).state ==
-                poller::ReportedState::Alive);
+        QVERIFY(matrix.cell(*matrix.findMember("n-01"), external).state == wire::NodeState::Dead);
+        QVERIFY(matrix.cell(*matrix.findMember("n-02"), external).state == wire::NodeState::Alive);
     }
 
     void partitionYieldsTwoGroups() {

@@ -38,14 +38,13 @@ private Q_SLOTS:
     void storesReportedStates() {
         MemberViewsModel model;
         EventBuilder events;
-        addPollRound(events,
-                     {MemberViewBuilder("a").add("a").add("b", poller::ReportedState::Suspect, 4),
-                      MemberViewBuilder("b").add("a").add("b", poller::ReportedState::Alive, 5)});
+        addPollRound(events, {MemberViewBuilder("a").add("a").add("b", wire::NodeState::Suspect, 4),
+                              MemberViewBuilder("b").add("a").add("b", wire::NodeState::Alive, 5)});
         applyAndRefresh(model, events);
         QCOMPARE(rowNames(model), QStringList({"b", "a"}));
         QCOMPARE(model.columnName(0), QStringLiteral("a"));
         const auto cell = model.cell(0, 0);
-        QCOMPARE(cell.state, poller::ReportedState::Suspect);
+        QCOMPARE(cell.state, wire::NodeState::Suspect);
         QCOMPARE(cell.incarnation, 4u);
         QVERIFY(model.isSelf(0, 1));
         QVERIFY(!model.isSelf(0, 0));
@@ -91,8 +90,7 @@ private Q_SLOTS:
         addPollRound(events, {MemberViewBuilder("a").add("a").add("b"),
                               MemberViewBuilder("b").add("a").add("b")});
         events.after(1000);
-        addPollRound(events,
-                     {MemberViewBuilder("a").add("a").add("b", poller::ReportedState::Suspect)});
+        addPollRound(events, {MemberViewBuilder("a").add("a").add("b", wire::NodeState::Suspect)});
         const qint64 noticed = events.now();
         events.after(1000);
         addPollRound(events, {MemberViewBuilder("b").add("a").add("b")});
@@ -102,16 +100,14 @@ private Q_SLOTS:
         QCOMPARE(details.firstReporter, QStringLiteral("a"));
         QCOMPARE(details.firstReportAt, noticed);
         QCOMPARE(details.since, noticed);
-        QVERIFY(details.selfReported &&
-                details.selfReported->state == poller::ReportedState::Alive);
+        QVERIFY(details.selfReported && details.selfReported->state == wire::NodeState::Alive);
     }
 
     void exportsOneRecordPerCell() {
         MemberViewsModel model;
         EventBuilder events;
-        addPollRound(events,
-                     {MemberViewBuilder("a").add("a").add("b", poller::ReportedState::Dead, 7),
-                      MemberViewBuilder("c").add("a")});
+        addPollRound(events, {MemberViewBuilder("a").add("a").add("b", wire::NodeState::Dead, 7),
+                              MemberViewBuilder("c").add("a")});
         applyAndRefresh(model, events);
         const ExportTable cells = model.exportRows({model.findRow("b")});
         // The exported table must stay valid after the model is cleared, since another thread may

@@ -39,9 +39,8 @@ private Q_SLOTS:
         std::vector<MemberViewBuilder> tables;
         for (int i = 0; i < 200; ++i) {
             const std::string name = "node-" + std::to_string(1000 + i);
-            tables.push_back(
-                MemberViewBuilder(name).add("node-1007", i == 150 ? poller::ReportedState::Dead
-                                                                  : poller::ReportedState::Alive));
+            tables.push_back(MemberViewBuilder(name).add(
+                "node-1007", i == 150 ? wire::NodeState::Dead : wire::NodeState::Alive));
         }
         const auto snapshot = makeSnapshot(tables);
         QCOMPARE(columnAt(*snapshot, 0), QStringLiteral("node-1150"));
@@ -51,9 +50,9 @@ private Q_SLOTS:
     }
 
     void treatsReapedAsAgreeingWithDead() {
-        const auto snapshot = makeSnapshot(
-            {MemberViewBuilder("a").add("a").add("b").add("x", poller::ReportedState::Dead),
-             MemberViewBuilder("b").add("a").add("b")});
+        const auto snapshot =
+            makeSnapshot({MemberViewBuilder("a").add("a").add("b").add("x", wire::NodeState::Dead),
+                          MemberViewBuilder("b").add("a").add("b")});
         QCOMPARE(snapshot->disputedRowCount, 0);
     }
 

@@ -20,10 +20,10 @@ private Q_SLOTS:
         QVERIFY(
             MemberViewsText::stateExplanation(details).contains("cache-4 does not list edge-3"));
         details.cell.listed = true;
-        details.cell.state = poller::ReportedState::Dead;
+        details.cell.state = wire::NodeState::Dead;
         details.cell.incarnation = 2;
         details.selfReported = details.cell;
-        details.selfReported->state = poller::ReportedState::Alive;
+        details.selfReported->state = wire::NodeState::Alive;
         details.selfReported->incarnation = 4;
         QVERIFY(MemberViewsText::stateExplanation(details).contains(
             "edge-3 reports itself as alive at incarnation 4. That state will override this entry "

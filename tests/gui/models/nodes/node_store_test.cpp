@@ -89,20 +89,20 @@ private Q_SLOTS:
     /// The store must ignore these stale reports.
     void rejoinedLocalNodeIgnoresStaleLeftVerdict() {
         EventBuilder events;
-        const auto reportByPeer = [&events](poller::ReportedState state) -> EventBuilder& {
+        const auto reportByPeer = [&events](wire::NodeState state) -> EventBuilder& {
             return addPollRound(events.after(1000),
                                 {MemberViewBuilder("a").add("a").add("me", state)});
         };
         events.started("me");
-        applyEvents(reportByPeer(poller::ReportedState::Alive).left("me"));
+        applyEvents(reportByPeer(wire::NodeState::Alive).left("me"));
         QCOMPARE(node("me").state(), MemberState::Left);
         QCOMPARE(node("me").observerCount(), 0);
-        applyEvents(reportByPeer(poller::ReportedState::Suspect));
+        applyEvents(reportByPeer(wire::NodeState::Suspect));
         QCOMPARE(node("me").state(), MemberState::Left);
         events.started("me");
-        applyEvents(reportByPeer(poller::ReportedState::Left));
+        applyEvents(reportByPeer(wire::NodeState::Left));
         QCOMPARE(node("me").state(), MemberState::Alive);
-        applyEvents(reportByPeer(poller::ReportedState::Alive));
+        applyEvents(reportByPeer(wire::NodeState::Alive));
         QCOMPARE(node("me").state(), MemberState::Alive);
         QCOMPARE(node("me").memberStatus->verdict(), diagnosis::Verdict::Alive);
     }
@@ -257,10 +257,9 @@ private Q_SLOTS:
     void appliesVerdictAndAgreement() {
         EventBuilder events;
         applyEvents(addPollRound(
-            events,
-            {MemberViewBuilder("a").add("a").add("b").add("x"),
-             MemberViewBuilder("b").add("a").add("b").add("x", poller::ReportedState::Dead),
-             MemberViewBuilder("c").add("a").add("b").add("x", poller::ReportedState::Dead)}));
+            events, {MemberViewBuilder("a").add("a").add("b").add("x"),
+                     MemberViewBuilder("b").add("a").add("b").add("x", wire::NodeState::Dead),
+                     MemberViewBuilder("c").add("a").add("b").add("x", wire::NodeState::Dead)}));
         QCOMPARE(node("b").state(), MemberState::Alive);
         QCOMPARE(node("b").agreeingCount(), 3);
         QCOMPARE(node("x").state(), MemberState::Disputed);
@@ -276,7 +275,7 @@ private Q_SLOTS:
     void keepsAReapedNodeUntilTheEngineDropsIt() {
         EventBuilder events;
         applyEvents(addPollRound(
-            events, {MemberViewBuilder("a").add("a").add("x", poller::ReportedState::Dead)}));
+            events, {MemberViewBuilder("a").add("a").add("x", wire::NodeState::Dead)}));
         applyEvents(addPollRound(events.after(1000), {MemberViewBuilder("a").add("a")}));
         QCOMPARE(node("x").state(), MemberState::Dead);
         QCOMPARE(node("x").reapedAt.value(), kStart + 1000);
@@ -322,7 +321,7 @@ private Q_SLOTS:
         QVERIFY(m_store.takeChanges().touched.empty());
         applyEvents(addPollRound(events, {MemberViewBuilder("a")
                                               .add("a")
-                                              .add("c", poller::ReportedState::Suspect)
+                                              .add("c", wire::NodeState::Suspect)
                                               .add("d")
                                               .add("b")}));
         QCOMPARE(m_store.takeChanges().touched, std::vector<int>{m_store.find("c")});
@@ -350,7 +349,7 @@ private Q_SLOTS:
         QCOMPARE(node("x").suspicionDeadline.value(), kStart + 4000);
         QCOMPARE(node("x").lastRtt().value(), 2.0);
         applyEvents(addPollRound(
-            events, {MemberViewBuilder("me").add("me").add("x", poller::ReportedState::Suspect)}));
+            events, {MemberViewBuilder("me").add("me").add("x", wire::NodeState::Suspect)}));
         QCOMPARE(node("x").state(), MemberState::Suspect);
         QCOMPARE(node("x").suspicionDeadline.value(), kStart + 4000);
         applyEvents(events.refuted("x"));
@@ -371,9 +370,9 @@ private Q_SLOTS:
 
     void gossipSetsSuspecterSource() {
         EventBuilder events;
-        applyEvents(addPollRound(
-            events, {MemberViewBuilder("a").add("x"),
-                     MemberViewBuilder("b").add("x", poller::ReportedState::Suspect)}));
+        applyEvents(
+            addPollRound(events, {MemberViewBuilder("a").add("x"),
+                                  MemberViewBuilder("b").add("x", wire::NodeState::Suspect)}));
         QCOMPARE(node("x").suspectedBy.at(0).source, Suspecter::Source::MemberList);
         applyEvents(events.add(diagnosis::SuspectedNode{
             "x",
@@ -390,8 +389,8 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(addPollRound(
             events, {MemberViewBuilder("a").add("x"), MemberViewBuilder("b").add("x")}));
-        applyEvents(addPollRound(
-            events.after(500), {MemberViewBuilder("c").add("x", poller::ReportedState::Suspect)}));
+        applyEvents(addPollRound(events.after(500),
+                                 {MemberViewBuilder("c").add("x", wire::NodeState::Suspect)}));
         const std::vector<ReportedStateRow> entries = m_store.reportedStates("x");
         QCOMPARE(entries.size(), std::size_t{3});
         QCOMPARE(entries[0].observer, QStringLiteral("c"));
@@ -404,8 +403,8 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(addPollRound(events, {MemberViewBuilder("a").add("x").add("y").add("z")}));
         m_store.remove({true, false, false});
-        applyEvents(addPollRound(events, {MemberViewBuilder("a").add("x").add("y").add(
-                                             "z", poller::ReportedState::Suspect)}));
+        applyEvents(addPollRound(
+            events, {MemberViewBuilder("a").add("x").add("y").add("z", wire::NodeState::Suspect)}));
         QCOMPARE(m_store.find("x"), -1);
         QCOMPARE(node("y").state(), MemberState::Alive);
         QCOMPARE(node("z").state(), MemberState::Suspect);

@@ -281,11 +281,10 @@ private Q_SLOTS:
         namespace poller = swimscope::poller;
         EventBuilder events;
         applyEvents(addPollRound(
-            events,
-            {MemberViewBuilder("a").add("x").add("y").add("z"),
-             MemberViewBuilder("b").add("x").add("y", poller::ReportedState::Suspect).add("z"),
-             MemberViewBuilder("c").add("x").add("y").add("z", poller::ReportedState::Dead),
-             MemberViewBuilder("d").add("x").add("y").add("z", poller::ReportedState::Dead)}));
+            events, {MemberViewBuilder("a").add("x").add("y").add("z"),
+                     MemberViewBuilder("b").add("x").add("y", wire::NodeState::Suspect).add("z"),
+                     MemberViewBuilder("c").add("x").add("y").add("z", wire::NodeState::Dead),
+                     MemberViewBuilder("d").add("x").add("y").add("z", wire::NodeState::Dead)}));
         m_model->sort(NodeTableModel::Agreement, Qt::AscendingOrder);
         QCOMPARE(rows(*m_model, {NodeTableModel::Name, NodeTableModel::Agreement}),
                  (QStringList{"z 2/4", "y 3/4", "x 4/4"}));

@@ -22,7 +22,7 @@ class ReportedStateModelTest : public QObject {
         MemberViewBuilder table;
         int second = 1;
 
-        static PolledView make(const char* observer, poller::ReportedState state,
+        static PolledView make(const char* observer, wire::NodeState state,
                                std::uint32_t incarnation, int second, const char* meta = "") {
             return {MemberViewBuilder(observer).add("x", state, incarnation, meta), second};
         }
@@ -54,15 +54,14 @@ private Q_SLOTS:
         NodeRecord record;
         record.name = QStringLiteral("x");
         record.addSuspecter({QStringLiteral("c"), Suspecter::Source::SecondHand, false});
-        const auto entries =
-            collect({PolledView::make("a", poller::ReportedState::Alive, 4, 1),
-                     PolledView::make("b", poller::ReportedState::Suspect, 4, 9),
-                     PolledView::make("c", poller::ReportedState::Suspect, 4, 5),
-                     PolledView::make("x", poller::ReportedState::Alive, 4, 1),
-                     {MemberViewBuilder("e")},
-                     PolledView::make("f", poller::ReportedState::Alive, 4, 1, "other"),
-                     PolledView::make("g", poller::ReportedState::Alive, 3, 1)},
-                    record);
+        const auto entries = collect({PolledView::make("a", wire::NodeState::Alive, 4, 1),
+                                      PolledView::make("b", wire::NodeState::Suspect, 4, 9),
+                                      PolledView::make("c", wire::NodeState::Suspect, 4, 5),
+                                      PolledView::make("x", wire::NodeState::Alive, 4, 1),
+                                      {MemberViewBuilder("e")},
+                                      PolledView::make("f", wire::NodeState::Alive, 4, 1, "other"),
+                                      PolledView::make("g", wire::NodeState::Alive, 3, 1)},
+                                     record);
         QCOMPARE(names(entries), (QStringList{"e", "c", "b", "f", "g", "a", "x"}));
         QVERIFY(entries[1].differsFromMajority &&
                 entries[1].suspicionSource == Suspecter::Source::SecondHand);
@@ -72,12 +71,12 @@ private Q_SLOTS:
     }
 
     void treatsReapedAsAgreeingWithDead() {
-        const auto entries = collect({PolledView::make("a", poller::ReportedState::Dead, 4, 1),
-                                      PolledView::make("b", poller::ReportedState::Dead, 4, 1),
+        const auto entries = collect({PolledView::make("a", wire::NodeState::Dead, 4, 1),
+                                      PolledView::make("b", wire::NodeState::Dead, 4, 1),
                                       {MemberViewBuilder("c")},
                                       {MemberViewBuilder("d")},
                                       {MemberViewBuilder("e")},
-                                      PolledView::make("f", poller::ReportedState::Alive, 4, 1)},
+                                      PolledView::make("f", wire::NodeState::Alive, 4, 1)},
                                      NodeRecord());
         QCOMPARE(entries[0].observer, QStringLiteral("f"));
         QVERIFY(entries[0].differsFromMajority);
@@ -88,9 +87,9 @@ private Q_SLOTS:
     }
 
     void sortsSoleAliveReportFirst() {
-        const auto entries = collect({PolledView::make("a", poller::ReportedState::Dead, 4, 1),
-                                      PolledView::make("b", poller::ReportedState::Dead, 4, 1),
-                                      PolledView::make("c", poller::ReportedState::Alive, 4, 1)},
+        const auto entries = collect({PolledView::make("a", wire::NodeState::Dead, 4, 1),
+                                      PolledView::make("b", wire::NodeState::Dead, 4, 1),
+                                      PolledView::make("c", wire::NodeState::Alive, 4, 1)},
                                      {});
         QCOMPARE(names(entries).first(), QStringLiteral("c"));
     }
@@ -99,10 +98,10 @@ private Q_SLOTS:
         diagnosis::ViewMatrix matrix;
         for (const char* observer : {"a", "b", "c"}) {
             const bool unresponsive = observer[0] == 'a';
-            matrix.updateView(MemberViewBuilder(observer)
-                                  .add("x", unresponsive ? poller::ReportedState::Dead
-                                                         : poller::ReportedState::Alive)
-                                  .build({}));
+            matrix.updateView(
+                MemberViewBuilder(observer)
+                    .add("x", unresponsive ? wire::NodeState::Dead : wire::NodeState::Alive)
+                    .build({}));
         }
         matrix.setResponding(0, false);
         const auto entries =
@@ -119,9 +118,9 @@ private Q_SLOTS:
         NodeRecord record;
         record.name = QStringLiteral("x");
         record.addSuspecter({QStringLiteral("b"), Suspecter::Source::Direct, false});
-        const auto entries = collect({PolledView::make("a", poller::ReportedState::Alive, 4, 1),
-                                      PolledView::make("c", poller::ReportedState::Alive, 4, 1),
-                                      PolledView::make("b", poller::ReportedState::Suspect, 4, 2)},
+        const auto entries = collect({PolledView::make("a", wire::NodeState::Alive, 4, 1),
+                                      PolledView::make("c", wire::NodeState::Alive, 4, 1),
+                                      PolledView::make("b", wire::NodeState::Suspect, 4, 2)},
                                      record);
         model.setEntries(entries, 5000);
         QCOMPARE(model.rowCount(), 3);

@@ -30,10 +30,10 @@ private Q_SLOTS:
         NodeTableModel model;
         StateCounts counts(model);
         EventBuilder builder;
-        model.apply(addPollRound(builder, {MemberViewBuilder("a").add("a").add("x"),
-                                           MemberViewBuilder("b").add("a").add(
-                                               "x", poller::ReportedState::Dead)})
-                        .take());
+        model.apply(
+            addPollRound(builder, {MemberViewBuilder("a").add("a").add("x"),
+                                   MemberViewBuilder("b").add("a").add("x", wire::NodeState::Dead)})
+                .take());
         QCOMPARE(counts.summaryText(),
                  QStringLiteral("1 alive, 0 suspect, 0 dead, 0 left, 1 disputed"));
     }

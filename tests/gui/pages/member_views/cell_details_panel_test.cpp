@@ -30,7 +30,7 @@ private Q_SLOTS:
         facts.observer = QStringLiteral("a");
         facts.node = QStringLiteral("b");
         facts.cell.listed = true;
-        facts.cell.state = poller::ReportedState::Suspect;
+        facts.cell.state = wire::NodeState::Suspect;
         facts.cell.incarnation = 3;
         facts.observers = 3;
         facts.agreeing = 2;

@@ -68,8 +68,7 @@ private Q_SLOTS:
         Q_EMIT matrix.cellSelected(m_model.findRow("c"), m_model.findColumn("a"));
         matrix.setSelectedCell(m_model.findRow("c"), m_model.findColumn("a"));
         m_builder.after(1000);
-        applyViews(
-            {MemberViewBuilder("a").add("a").add("b").add("c", poller::ReportedState::Dead)});
+        applyViews({MemberViewBuilder("a").add("a").add("b").add("c", wire::NodeState::Dead)});
         matrix.syncWithModel();
         QCOMPARE(matrix.selectedRow(), m_model.findRow("c"));
         QCOMPARE(matrix.selectedRow(), 0);
@@ -86,8 +85,8 @@ private Q_SLOTS:
         for (int i = 0; i < kObservers; ++i) {
             MemberViewBuilder table("node-" + std::to_string(i));
             for (int k = 0; k < kNodes; ++k) {
-                table.add("node-" + std::to_string(k), k % 97 == i ? poller::ReportedState::Suspect
-                                                                   : poller::ReportedState::Alive);
+                table.add("node-" + std::to_string(k),
+                          k % 97 == i ? wire::NodeState::Suspect : wire::NodeState::Alive);
             }
             tables.push_back(std::move(table));
         }

@@ -56,7 +56,7 @@ private Q_SLOTS:
         EventBuilder builder;
         m_model->clear();
         m_model->apply(addPollRound(builder, {MemberViewBuilder("a").add("x").add(
-                                                  "y", poller::ReportedState::Suspect),
+                                                  "y", wire::NodeState::Suspect),
                                               MemberViewBuilder("b").add("x").add("y")})
                            .take());
         const auto bar = [&](const char* name) {
@@ -74,7 +74,7 @@ private Q_SLOTS:
         m_model->clear();
         for (int i = 0; i < 9; ++i) {
             addPollRound(builder, {MemberViewBuilder("observer-" + std::to_string(i))
-                                       .add("y", poller::ReportedState::Dead)});
+                                       .add("y", wire::NodeState::Dead)});
         }
         m_model->apply(builder.take());
         const int wide = paintedPixels(0, NodeTableModel::SuspectedBy, 900);

@@ -108,9 +108,9 @@ private Q_SLOTS:
         m_view->setNode("x");
         QVERIFY(!m_view->findChild<QWidget*>("reportedBy")->isVisible());
         namespace poller = swimscope::poller;
-        applyEvents(addPollRound(
-            m_builder, {MemberViewBuilder("a").add("x"), MemberViewBuilder("b").add("x"),
-                        MemberViewBuilder("c").add("x", poller::ReportedState::Suspect)}));
+        applyEvents(addPollRound(m_builder,
+                                 {MemberViewBuilder("a").add("x"), MemberViewBuilder("b").add("x"),
+                                  MemberViewBuilder("c").add("x", wire::NodeState::Suspect)}));
         m_view->tick(m_builder.now());
         auto* list = m_view->findChild<QListView*>("reportedByList");
         QCOMPARE(list->model()->rowCount(), 3);
@@ -140,8 +140,9 @@ private Q_SLOTS:
     void namesNodesThatDeclaredDeath() {
         namespace poller = swimscope::poller;
         for (int i = 0; i < 7; ++i) {
-            applyEvents(addPollRound(m_builder, {MemberViewBuilder("o" + std::to_string(i))
-                                                     .add("x", poller::ReportedState::Dead)}));
+            applyEvents(addPollRound(
+                m_builder,
+                {MemberViewBuilder("o" + std::to_string(i)).add("x", wire::NodeState::Dead)}));
         }
         m_view->setNode("x");
         m_view->tick(m_builder.now());
@@ -152,7 +153,7 @@ private Q_SLOTS:
     void showsWhenNodeWasReaped() {
         namespace poller = swimscope::poller;
         applyEvents(addPollRound(
-            m_builder, {MemberViewBuilder("a").add("a").add("x", poller::ReportedState::Dead)}));
+            m_builder, {MemberViewBuilder("a").add("a").add("x", wire::NodeState::Dead)}));
         applyEvents(addPollRound(m_builder.after(60000), {MemberViewBuilder("a").add("a")}));
         const QString status = nodeStatusText(*m_model->record("x"), m_builder.now());
         QVERIFY2(status.contains("Dead since ") &&
@@ -162,10 +163,10 @@ private Q_SLOTS:
 
     void describesDisagreement() {
         namespace poller = swimscope::poller;
-        applyEvents(addPollRound(m_builder,
-                                 {MemberViewBuilder("x").add("x"),
-                                  MemberViewBuilder("a").add("x", poller::ReportedState::Dead),
-                                  MemberViewBuilder("b").add("x", poller::ReportedState::Dead)}));
+        applyEvents(
+            addPollRound(m_builder, {MemberViewBuilder("x").add("x"),
+                                     MemberViewBuilder("a").add("x", wire::NodeState::Dead),
+                                     MemberViewBuilder("b").add("x", wire::NodeState::Dead)}));
         const QString status = nodeStatusText(*m_model->record("x"), m_builder.now());
         QVERIFY2(status.contains("2 of 3 nodes do not report it as alive"), qPrintable(status));
     }

@@ -147,9 +147,9 @@ private Q_SLOTS:
         const auto show = [&](const std::string& meta) {
             EventBuilder builder;
             m_model->clear();
-            applyEvents(
-                addPollRound(builder, {MemberViewBuilder("a").add(
-                                          "a", swimscope::poller::ReportedState::Alive, 1, meta)}));
+            applyEvents(addPollRound(
+                builder,
+                {MemberViewBuilder("a").add("a", swimscope::wire::NodeState::Alive, 1, meta)}));
         };
         show({});
         QVERIFY(m_view->isColumnHidden(Model::Type) && !m_view->isColumnHidden(Model::Tags));

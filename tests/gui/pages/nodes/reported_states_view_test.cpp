@@ -21,7 +21,7 @@ class ReportedStatesViewTest : public QObject {
             ReportedStateRow report;
             report.observer = QStringLiteral("db-%1").arg(i);
             report.listed = true;
-            report.state = i == 0 ? poller::ReportedState::Suspect : poller::ReportedState::Alive;
+            report.state = i == 0 ? wire::NodeState::Suspect : wire::NodeState::Alive;
             report.differsFromMajority = i == 0;
             report.incarnation = 14;
             all.push_back(report);
