@@ -428,9 +428,10 @@ void CommandRunner::operator()(const ConnectivityCommand& measure) {
 void CommandRunner::operator()(const poller::PollerCommand& command) {
     // Observe mode pings nodes to collect (sample) their piggybacked gossip, and TCP-only Observe
     // mode does not. Treat a command that starts or stops these pings as a mode change, so that the
-    // displayed mode stays correct.
+    // displayed mode stays correct. An explicit rate only changes the rate.
     const auto* sample = std::get_if<poller::SampleGossip>(&command);
-    if (sample != nullptr && !m_engine.m_controller && m_engine.m_settings.settings.autoStart) {
+    if (sample != nullptr && sample->perSecond <= 0 && !m_engine.m_controller &&
+        m_engine.m_settings.settings.autoStart) {
         return m_engine.setMode(
             m_id, sample->perSecond < 0 ? AccessMode::ObserveTcp : AccessMode::Observe);
     }
