@@ -7,9 +7,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
-#include <cstring>
 #include <memory>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <system_error>
@@ -34,8 +32,8 @@
 namespace {
 
 using namespace swimscope::gui;
+namespace command_line = swimscope::command_line;
 
-constexpr int kExitBadOptions = 2;
 /// Number of file descriptors needed at startup. If Qt, GLib or the display libraries run out of
 /// descriptors, they abort or report a misleading error.
 constexpr std::size_t kStartupDescriptors = 24;
@@ -52,35 +50,26 @@ bool hasStyleOverride(int argc, char** argv) {
     return qEnvironmentVariableIsSet("QT_STYLE_OVERRIDE");
 }
 
-/// Rewrites --name to its alias --node-name, because Qt's X11 plugin would consume "--name VALUE"
-/// for the window class.
-std::vector<char*> rewriteNameOption(int argc, char** argv) {
-    static char nodeName[] = "--node-name";
-    std::vector<char*> arguments(argv, argv + argc);
-    for (char*& argument : arguments) {
-        if (std::strcmp(argument, "--name") == 0) {
-            argument = nodeName;
+/// Rewrites "--name VALUE" as "--name=VALUE", because Qt's X11 plugin would consume the former for
+/// the window class.
+std::vector<std::string> protectNameOption(int argc, char** argv) {
+    std::vector<std::string> arguments;
+    for (int i = 0; i < argc; ++i) {
+        arguments.emplace_back(argv[i]);
+        if (arguments.back() == "--name" && i + 1 < argc && *argv[i + 1] != '\0') {
+            arguments.back().append("=").append(argv[++i]);
         }
     }
-    arguments.push_back(nullptr);
     return arguments;
 }
 
 /// Handles --help and --version without a QApplication, so that they work without a display.
-/// Returns false if neither was given, or if Qt's own options are present and need a QApplication
-/// to parse them.
+/// Returns false if neither was given.
 bool printHelpOrVersion(int argc, char** argv) {
-    const bool requested = std::any_of(argv, argv + argc, [](std::string_view argument) {
-        return argument == "-h" || argument == "--help" || argument == "-v" ||
-               argument == "--version";
+    const auto request = std::find_if(argv + 1, argv + argc, [](std::string_view argument) {
+        return argument == "-h" || argument == "--help" || argument == "--version";
     });
-    if (!requested) {
-        return false;
-    }
-    const QCoreApplication application(argc, argv);
-    const QString text = parseCommandLine(QCoreApplication::arguments(), {}).printAndExit;
-    std::fputs(qPrintable(text), stdout);
-    return !text.isEmpty();
+    return request != argv + argc && parseCommandLine({*request}, {}).print() == 0;
 }
 
 /// Message handler used while the QApplication is constructed. Without a display, Qt would abort
@@ -147,7 +136,7 @@ int run(const StartOptions& options) {
         std::fprintf(stderr, "swimscope: %s\n",
                      qPrintable(QCoreApplication::translate("CommandLine", "Profile “%1” not found")
                                     .arg(options.profile)));
-        return kExitBadOptions;
+        return command_line::kExitUsage;
     }
     MainWindow window(
         bridge, translator, profiles, keyStore,
@@ -173,7 +162,7 @@ int run(const StartOptions& options) {
                 return 1;
             }
             if (options.connection->lab) {
-                return kExitBadOptions;
+                return command_line::kExitUsage;
             }
             QTimer::singleShot(0, &window, [&window, &options, error] {
                 window.openConnectionDialog(*options.connection, error);
@@ -205,30 +194,27 @@ int main(int argc, char** argv) {
         return 0;
     }
     const bool styleChosen = hasStyleOverride(argc, argv);
-    std::vector<char*> arguments = rewriteNameOption(argc, argv);
+    std::vector<std::string> texts = protectNameOption(argc, argv);
+    std::vector<char*> arguments(texts.size() + 1);
+    std::transform(texts.begin(), texts.end(), arguments.begin(),
+                   [](std::string& text) { return text.data(); });
+    argc = static_cast<int>(texts.size());
     const QtMessageHandler previousHandler = qInstallMessageHandler(handleStartupMessage);
     QApplication application(argc, arguments.data());
     qInstallMessageHandler(previousHandler);
     QSettings::setDefaultFormat(QSettings::IniFormat);
     QApplication::setQuitOnLastWindowClosed(false);
-    std::optional<std::string> environmentKeys;
-    if (qEnvironmentVariableIsSet("SWIMSCOPE_KEYS")) {
-        environmentKeys = qgetenv("SWIMSCOPE_KEYS").toStdString();
-    }
-    const StartOptions options = parseCommandLine(QCoreApplication::arguments(), environmentKeys);
-    if (!options.error.isEmpty()) {
-        std::fprintf(stderr, "swimscope: %s\n", qPrintable(options.error));
-        return kExitBadOptions;
-    }
-    if (!options.printAndExit.isEmpty()) {
-        std::fputs(qPrintable(options.printAndExit), stdout);
-        return 0;
+    // QApplication has removed its own options from the arguments.
+    const auto parsed = parseCommandLine({arguments.begin() + 1, arguments.begin() + argc},
+                                         command_line::readEnvironmentKeys());
+    if (!parsed.options) {
+        return parsed.print();
     }
     ElidingProxyStyle::install(styleChosen ? QString() : QStringLiteral("Fusion"));
     applyBodyFont();
     installWheelGuard();
     try {
-        return run(options);
+        return run(*parsed.options);
     } catch (const std::system_error& error) {
         std::fprintf(stderr, "swimscope: Cannot run: %s\n", error.what());
         return EXIT_FAILURE;

@@ -106,6 +106,18 @@ class PollHostsTest(Case):
             run = run_undisturbed(agents, subcommand, agents[0].address)
             self.assertEqual((run.status, run.of("finding")), (0, []), run.errors)
 
+    def test_one_status_run_reports_blocked_udp(self):
+        agents = self.agents(3)
+        home = self.network.address()
+        self.hosts().rules(home, "meta l4proto udp drop")
+        started = time.monotonic()
+        run = CliRun("status", agents[0].address, home=home)
+        self.assertEqual([f["cause"] for f in run.of("finding")], ["udp-blocked"], run.objects)
+        self.assertEqual(run.status, 1)
+        self.assertEqual({v["verdict"] for v in run.of("verdict")}, {"alive"})
+        self.assertNotIn("polling again", run.errors.lower(), "progress is only for terminals")
+        self.record(f"reported after {time.monotonic() - started:.1f} s")
+
     def start_in_tcp_fallback(self):
         """Starts a poller on a host that drops inbound UDP and waits for its fallback to TCP.
         Returns the agents, the poller and the poller's host."""

@@ -13,11 +13,8 @@ MAX_EXCEPTIONS = 47
 EXCEPTIONS = {
     "apps::SerfProtocol": "Not split yet.",
 
-    "cli::NodeProgram": "Not split yet.",
 
-    "cli::PollProgram": "Not split yet.",
 
-    "cli::PollPrinter": "Not split yet.",
 
     "cluster::MemberThread": "Not split yet.",
 

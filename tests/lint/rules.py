@@ -24,7 +24,8 @@ LAYERS = {
     "session": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis",
                 "events", "net", "sim", "logging"},
 }
-LAYERS["cli"] = LAYERS["session"] | {"session"}
+LAYERS["command_line"] = LAYERS["session"] | {"session"}
+LAYERS["cli"] = LAYERS["command_line"] | {"command_line"}
 LAYERS["cluster"] = {"base", "wire", "io", "swim", "net"}
 # Every layer may use the system call wrappers.
 LAYERS = {layer: allowed | {"platform"} for layer, allowed in LAYERS.items()}
@@ -58,7 +59,7 @@ LIBRARIES = {
     r"openssl/": {"wire", "session"},
     r"(zlib|zconf)\.h": {"wire"},
     r"google/protobuf/|.*\.pb\.h$": {"apps"},
-    r"CLI/": {"cli"},
+    r"CLI/": {"command_line", "cli"},
     r"(spdlog|fmt)/": {"logging"},
     r"swimscope/": {"examples"},
 }
@@ -73,7 +74,7 @@ SYSTEM_EXCEPTIONS = (
     # This example shows how to add a node to an existing epoll loop.
     "engine/examples/custom_loop/",
     # These sources have not been converted to engine/platform yet.
-    "engine/base/memory.cpp", "engine/wire/checksum.cpp", "engine/cli/", "engine/session/live/",
+    "engine/base/memory.cpp", "engine/wire/checksum.cpp", "engine/session/live/",
     "engine/logging/log.cpp",
 )
 
@@ -359,7 +360,7 @@ def _gui_may_include(layer, target):
     if parts[0] == "gui":
         return parts[1] in GUI_LAYERS.get(layer, {layer})
     if layer == "bridge":
-        return parts[1] != "cli"
+        return parts[1] not in ("cli", "command_line")
     return target in VALUE_HEADERS or (parts[1] in VALUE_LAYERS and target not in STATEFUL_HEADERS)
 
 

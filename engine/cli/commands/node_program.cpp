@@ -1,25 +1,18 @@
 #include "engine/cli/commands/node_program.h"
 
 #include <algorithm>
-#include <array>
-#include <cerrno>
 #include <chrono>
 #include <memory>
 #include <utility>
 
-#include <poll.h>
-#include <unistd.h>
-
-#include "engine/base/memory.h"
+#include "engine/cli/commands/script_gate.h"
+#include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/event_json.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/finding_feed.h"
-#include "engine/cli/output/repeat_filter.h"
-#include "engine/cli/terminal/line_reader.h"
-#include "engine/cli/terminal/output_port.h"
-#include "engine/cli/terminal/wake_up.h"
-#include "engine/cli/terminal/write_text.h"
-#include "engine/session/console.h"
+#include "engine/cli/terminal/event_loop.h"
+#include "engine/command_line/shared_options.h"
+#include "engine/session/settings.h"
 
 namespace swimscope::cli {
 
@@ -27,322 +20,270 @@ namespace {
 
 /// Must exceed the time that the session needs for a graceful shutdown.
 constexpr std::chrono::seconds kLeaveTimeout{8};
+/// Maximum time that a command from a script waits for the join or for earlier results.
+constexpr std::chrono::seconds kScriptWait{15};
 
-/// Amount of pending output, in bytes, at which commands and events are paused for a slow reader.
-constexpr std::size_t kHighWater = 1u << 20;
-/// Pending output is flushed early when it reaches this many bytes.
-constexpr std::size_t kFlushThreshold = 1u << 16;
-/// After the session has ended, remaining output is discarded if the reader accepts nothing for
-/// this long.
-constexpr std::chrono::seconds kFlushTimeout{1};
-/// Cluster size from which freed heap memory is returned to the OS after each status update.
-/// Computing the status of such a large cluster leaves megabytes of unused heap.
-constexpr std::size_t kLargeCluster = 20000;
-constexpr int kQuittingPollMs = 100;
-/// Events that follow the previous batch within this time are printed together.
-constexpr std::chrono::milliseconds kBatchDelay{10};
+/// Adds the options that only the CLI's local node has.
+void addNodeOptions(CLI::App& app, session::LiveSettings& settings) {
+    app.add_flag("--reuse-name", settings.allowNameReuse,
+                 "Join even if the name belongs to a failed or left Serf, Consul or Nomad agent");
+    app.add_flag(
+        "--allow-server-tags", settings.allowServerTags,
+        "Allow role=consul and role=nomad, which make agents treat the local node as a server");
+    app.add_option("--allow", settings.allow,
+                   "Accept only nodes in this network; repeatable (default: any network)")
+        ->type_name("ADDRESS/PREFIX");
+    app.add_option("--udp-buffer-size", settings.udpBufferSize,
+                   "Set the maximum UDP packet size (default: 1400)")
+        ->type_name("BYTES");
+    app.add_flag_callback(
+        "--no-compression", [&settings] { settings.compression = false; },
+        "Disable compression of outgoing messages");
+    app.add_option_function<double>(
+           "--reclaim-after",
+           [&settings](double seconds) {
+               command_line::checkRange("--reclaim-after", seconds, 0, 1'000'000'000);
+               settings.deadNodeReclaimTime = std::chrono::duration_cast<base::Duration>(
+                   std::chrono::duration<double>(seconds));
+           },
+           "Allow a new address to take a dead node's name after this time (default: never)")
+        ->type_name("SECONDS");
+    app.add_flag("--require-node-names", settings.requireNodeNames,
+                 "Require a node name for every destination; give seeds as NAME/HOST:PORT");
+    app.add_flag_callback(
+        "--no-tcp-pings", [&settings] { settings.tcpPings = false; }, "Disable fallback TCP pings");
+    app.add_option("--no-tcp-pings-to", settings.noTcpPingsTo,
+                   "Disable fallback TCP pings to this node; repeatable")
+        ->type_name("NODE");
+    app.add_flag_callback(
+        "--no-verify-incoming", [&settings] { settings.verifyIncoming = false; },
+        "Accept unencrypted traffic, for enabling encryption on a running cluster");
+    app.add_flag_callback(
+        "--no-verify-outgoing", [&settings] { settings.verifyOutgoing = false; },
+        "Send unencrypted traffic, for enabling encryption on a running cluster");
+}
+
+std::string nodeHelpFooter() {
+    constexpr std::size_t kNameWidth = 14;
+    std::string text = "Commands (run swimscope-node COMMAND --help for details):\n";
+    for (const Subcommand& subcommand : kSubcommands) {
+        std::string name = subcommand.name;
+        name.resize(kNameWidth, ' ');
+        text += "  " + name + subcommand.description + "\n";
+    }
+    return text + "\n" + command_line::kKeyPrivacyNote + "\n" +
+           "Console commands are read from standard input; type help to list them. End of input "
+           "exits\n"
+           "the program on a terminal. Otherwise, the program runs until SIGINT or SIGTERM.";
+}
+
+[[noreturn]] void rejectUnknownArgument(const std::string& argument) {
+    if (argument.starts_with('-')) {
+        command_line::reject("Unknown option " + argument.substr(0, argument.find('=')) +
+                             ". Run swimscope-node --help to list the options.");
+    }
+    std::vector<std::string> names;
+    for (const Subcommand& subcommand : kSubcommands) {
+        names.emplace_back(subcommand.name);
+    }
+    command_line::reject("Unexpected argument \"" + base::printable(argument) +
+                         "\". A command must be the first argument. The commands are " +
+                         base::formatList(names, names.size()).english() + ".");
+}
 
 /// Returns true if the event reports that the local node itself joined or left. Text output omits
 /// such an event, because it reflects only the local member list and could suggest that peers have
 /// accepted the node. The ConnectionState event reports whether they have.
 bool isLocalNodeEvent(const events::EventRecord& report, const std::string& name) {
     const auto* event = std::get_if<swim::Event>(&report.event);
-    const auto* joined = event == nullptr ? nullptr : std::get_if<swim::NodeJoined>(event);
-    const auto* left = event == nullptr ? nullptr : std::get_if<swim::NodeLeft>(event);
+    const auto* joined = std::get_if<swim::NodeJoined>(event);
+    const auto* left = std::get_if<swim::NodeLeft>(event);
     return (joined != nullptr && joined->member.name() == name) ||
            (left != nullptr && left->member.name() == name);
 }
 
-/// Runs the local node with a terminal or pipes as its input and output. Kept as one class because
-/// a single event loop must consider input, output, signals and the end of the session to decide
-/// when to sleep and when to exit.
+/// Runs the local node with a terminal or pipes as its console.
 class NodeProgram {
 public:
-    NodeProgram(const NodeProgramOptions& options, const Stdio& stdio)
-        : m_json(options.json),
+    NodeProgram(bool json, const Stdio& stdio)
+        : m_json(json),
           m_stdio(stdio),
-          m_input(stdio.input),
-          m_output(stdio.output),
-          m_findings(options.json),
-          m_repeated(options.json) {}
+          m_loop(stdio, json),
+          m_findings(json, detectTextStyle(stdio.output)) {}
 
     int run(const session::LiveSettings& settings);
 
 private:
-    using Clock = std::chrono::steady_clock;
-
-    void wait();
-    void handleSignal();
-    void readInput();
-    void executeLines();
-    void execute(const std::string& line);
-    void printHelp();
-    void printError(const std::string& reason);
-    void printEvents();
-    void printEvent(const events::EventRecord& report);
-    void print(const std::string& text);
+    void handleLine(const std::string& text);
+    void execute(session::ConsoleLine line);
+    void resumeScript();
+    void quit();
+    void handleEvent(const events::EventRecord& record);
+    void printEvent(const events::EventRecord& record);
     /// Prints a warning about lost output, even if the output is backlogged.
     void printLossWarning(const events::EventRecord& at, const std::string& message);
-    void flush();
-    bool isOutputBacklogged() const { return m_output.pending() >= kHighWater; }
-    bool isDone() const;
-    void quit();
+    std::string format(const events::EventRecord& record) const {
+        return m_json ? eventJson(record, m_name) : eventText(record);
+    }
 
     const bool m_json;
     const Stdio m_stdio;
-    int m_input;
-    OutputPort m_output;
-    WakeUp m_wakeUp;
+    EventLoop m_loop;
     std::unique_ptr<session::Session> m_session;
-    LineReader m_lines;
-    events::EventBatch m_batch;
-    /// True if processing stopped because of an output backlog, so that events or input lines
-    /// remain.
-    bool m_interrupted = false;
-    std::size_t m_printed = 0;
-    std::string m_name;
     FindingFeed m_findings;
-    RepeatFilter m_repeated;
-    bool m_quitting = false;
-    bool m_ended = false;
-    /// Number of lines dropped during shutdown because the output was backlogged.
-    std::size_t m_dropped = 0;
-    /// True if the output can no longer be written, for example because the reader closed it.
-    bool m_readerGone = false;
-    Clock::time_point m_batchUntil;
-    Clock::time_point m_quitDeadline;
-    Clock::time_point m_flushDeadline;
+    std::string m_name;
+    ScriptGate m_gate;
+    /// The command of a script that waits for the gate, and the time at which it runs regardless.
+    std::optional<session::ConsoleLine> m_waiting;
+    base::Instant m_waitDeadline{};
+    bool m_hasFailedCommand = false;
+    int m_exitCode = 0;
+    /// True while there is a local node that has not left yet.
+    bool m_mustLeave = true;
+    /// ID of the leave that precedes the exit.
+    std::optional<swim::CommandId> m_quitId;
 };
 
 int NodeProgram::run(const session::LiveSettings& settings) {
-    auto session = session::startLive(settings, [this] { m_wakeUp.wake(); });
+    auto session = session::startLive(settings, [this] { m_loop.wake(); });
     if (!session) {
-        OutputPort errors(m_stdio.errors);
-        errors.append("swimscope-node: " + session.error() + "\n");
-        errors.flush();
+        printError(m_stdio.errors, session.error().phrase().english());
         return 1;
     }
     m_session = *std::move(session);
-    while (!isDone()) {
-        wait();
-        executeLines();
-        printEvents();
-        print(m_repeated.takeDue(Clock::now()));
-        m_interrupted = isOutputBacklogged();
-        flush();
-    }
-    m_session.reset();
-    return exitCodeAfterWrite(m_output.error(), m_stdio.errors, 0);
+    const int error = m_loop.run(
+        *m_session, {[this](const auto& record) { handleEvent(record); },
+                     [this](const auto& line) { handleLine(line); }, [this] { quit(); }});
+    return exitCodeAfterWrite(error, m_stdio.errors, m_exitCode);
 }
 
-bool NodeProgram::isDone() const {
-    if (!m_quitting) {
-        return false;
+void NodeProgram::handleLine(const std::string& text) {
+    auto line = session::parseConsoleLine(text);
+    if (!line) {
+        m_hasFailedCommand = true;
+        return m_loop.printInputError(line.error());
     }
-    const auto now = Clock::now();
-    const bool flushed = m_readerGone || m_output.pending() == 0 || now > m_flushDeadline;
-    return (m_ended && flushed) || now > m_quitDeadline;
+    if (m_loop.isInteractive() || !m_gate.mustWait(*line)) {
+        return execute(*std::move(line));
+    }
+    m_waiting = *std::move(line);
+    m_waitDeadline = m_loop.now() + kScriptWait;
+    m_loop.setInputPaused(true);
+    m_loop.after(kScriptWait, [this] { resumeScript(); });
 }
 
-/// Blocks until there is an event, input, output capacity or a signal. Events and input are paused
-/// while the output is backlogged, but signals never are.
-void NodeProgram::wait() {
-    const bool behind = isOutputBacklogged();
-    const bool more = m_output.pending() > 0 && !m_readerGone;
-    std::array<pollfd, 4> fds{{{behind && !m_quitting ? -1 : m_wakeUp.fd, POLLIN, 0},
-                               {behind ? -1 : m_input, POLLIN, 0},
-                               {m_stdio.signals, POLLIN, 0},
-                               {more ? m_output.fd() : -1, POLLOUT, 0}}};
-    int timeout = m_quitting ? kQuittingPollMs : m_repeated.waitTimeoutMs(Clock::now());
-    if (m_interrupted && !behind) {
-        timeout = 0;
+void NodeProgram::resumeScript() {
+    if (m_waiting && m_loop.now() >= m_waitDeadline) {
+        m_gate.giveUp();
     }
-    if (!pollOrThrow(fds, timeout)) {
-        return;
-    }
-    if (fds[0].revents != 0) {
-        if (!m_quitting && Clock::now() < m_batchUntil) {
-            fds[0].fd = -1;
-            ::poll(fds.data(), fds.size(), static_cast<int>(kBatchDelay.count()));
-        }
-        m_wakeUp.clear();
-    }
-    if (fds[1].revents != 0) {
-        readInput();
-    }
-    if (fds[2].revents != 0) {
-        handleSignal();
+    if (m_waiting && !m_gate.mustWait(*m_waiting)) {
+        m_loop.setInputPaused(false);
+        execute(*std::exchange(m_waiting, std::nullopt));
     }
 }
 
-void NodeProgram::handleSignal() {
-    std::array<char, 512> signal;
-    if (::read(m_stdio.signals, signal.data(), signal.size()) > 0) {
-        quit();
-    }
-}
-
-void NodeProgram::readInput() {
-    std::array<char, 65536> buffer;
-    const ssize_t size = ::read(m_input, buffer.data(), buffer.size());
-    if (size < 0 && (errno == EINTR || errno == EAGAIN)) {
-        return;
-    }
-    if (size > 0) {
-        m_lines.feed({buffer.data(), static_cast<std::size_t>(size)});
-        return;
-    }
-    m_lines.markEndOfInput();
-    executeLines();
-    if (::isatty(m_input) == 1) {
-        quit();
-    }
-    m_input = -1;
-}
-
-void NodeProgram::executeLines() {
-    while (!isOutputBacklogged() && !m_quitting) {
-        const auto line = m_lines.next();
-        if (!line) {
-            return;
-        }
-        if (line->tooLong) {
-            printError("Line too long: the limit is " + std::to_string(LineReader::kMaxLine) +
-                       " bytes");
-        } else {
-            execute(line->text);
-        }
-    }
-}
-
-void NodeProgram::execute(const std::string& line) {
-    if (line.find_first_not_of(" \t") == std::string::npos) {
-        return;
-    }
-    auto parsed = session::parseConsoleLine(line);
-    if (!parsed) {
-        printError(parsed.error());
-    } else if (auto* command = std::get_if<session::SessionCommand>(&*parsed)) {
-        m_session->submit(std::move(*command));
-    } else if (std::holds_alternative<session::HelpRequest>(*parsed)) {
-        printHelp();
+void NodeProgram::execute(session::ConsoleLine line) {
+    if (const auto* command = std::get_if<session::SessionCommand>(&line)) {
+        m_gate.recordSubmission(m_session->submit(*command), *command);
+    } else if (std::holds_alternative<session::HelpRequest>(line)) {
+        m_loop.printConsoleHelp();
     } else {
-        quit();
+        m_exitCode = m_hasFailedCommand && !m_loop.isInteractive() ? 1 : 0;
+        m_loop.interrupt();
     }
-}
-
-void NodeProgram::printHelp() {
-    print(m_json ? helpJson() : session::helpText());
-}
-
-void NodeProgram::printError(const std::string& reason) {
-    const auto now = std::chrono::system_clock::now();
-    print(m_json ? inputErrorJson(reason, now) : "failed     " + printable(reason) + "\n");
 }
 
 void NodeProgram::quit() {
-    if (!std::exchange(m_quitting, true)) {
-        m_quitDeadline = Clock::now() + kLeaveTimeout;
-        m_flushDeadline = Clock::now() + kFlushTimeout;
-        if (!m_ended) {
-            m_session->submit(session::LeaveCommand{});
-        }
-    }
+    m_waiting.reset();
+    m_quitId = m_session->submit(session::LeaveCommand{});
+    m_loop.after(kLeaveTimeout, [this] { m_loop.stop(); });
 }
 
-void NodeProgram::printEvents() {
-    // During shutdown, keep reading events even if the output is backlogged, so that the
-    // SessionEnded event is not missed. print() drops the lines that do not fit in the output
-    // buffer.
-    while (!isOutputBacklogged() || m_quitting) {
-        if (m_printed == m_batch.records.size()) {
-            m_printed = 0;
-            if (!m_session->takeEvents(m_batch)) {
-                return;
-            }
-            m_batchUntil = Clock::now() + kBatchDelay;
-        }
-        printEvent(m_batch.records[m_printed++]);
+void NodeProgram::handleEvent(const events::EventRecord& record) {
+    const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&record.event));
+    if (result != nullptr && result->id == m_quitId && !m_mustLeave) {
+        // There was nothing to leave, and all earlier commands have been executed.
+        return m_loop.stop();
     }
-}
-
-void NodeProgram::printEvent(const events::EventRecord& report) {
-    if (const auto* started = std::get_if<events::SessionStarted>(&report.event)) {
+    printEvent(record);
+    m_hasFailedCommand = m_hasFailedCommand || (result != nullptr && result->final && !result->ok);
+    if (const auto* state = std::get_if<events::ConnectionState>(&record.event)) {
+        m_mustLeave = m_mustLeave && state->mode == session::AccessMode::Join;
+    } else if (const auto* started = std::get_if<events::SessionStarted>(&record.event)) {
         m_name = started->name;
+        m_mustLeave = true;
+    } else if (std::holds_alternative<events::SessionEnded>(record.event)) {
+        m_mustLeave = false;
+        m_quitId ? m_loop.stop() : void();
     }
-    if (std::holds_alternative<events::SessionEnded>(report.event)) {
-        m_ended = true;
-        m_flushDeadline = Clock::now() + kFlushTimeout;
-        print(m_repeated.takeAll());
-        if (m_dropped > 0) {
-            printLossWarning(report,
-                             std::to_string(m_dropped) +
+    m_gate.handle(record.event);
+    resumeScript();
+}
+
+void NodeProgram::printEvent(const events::EventRecord& record) {
+    const WallAnchor now{record.instant, record.wallTime};
+    if (std::holds_alternative<events::SessionEnded>(record.event)) {
+        m_loop.printSuppressed();
+        if (m_loop.droppedLineCount() > 0) {
+            printLossWarning(record,
+                             std::to_string(m_loop.droppedLineCount()) +
                                  " lines were dropped because the output was not read before exit");
         }
-        // The final line is printed even if the output is backlogged.
-        return m_output.append(m_json ? eventJson(report, m_name) : eventText(report));
+        return m_loop.printImportant(format(record));
     }
-    if (const auto* listing = std::get_if<events::MemberListing>(&report.event);
+    if (const auto* listing = std::get_if<events::MemberListing>(&record.event);
         listing && listing->lost) {
-        printLossWarning(report,
+        printLossWarning(record,
                          "Events were dropped because the output was read too slowly. The full "
                          "member list follows.");
     }
-    if (const auto* arrived = events::asBulkJoin(report); arrived != nullptr && m_json) {
-        return printJoinsJson(*arrived, report.wallTime,
-                              [this](const std::string& line) { print(line); });
-    }
-    if (const auto* update = std::get_if<events::StatusUpdated>(&report.event)) {
-        print(m_findings.update(update->status, {report.instant, report.wallTime}));
-        return update->status->members.size() >= kLargeCluster ? base::trimHeap() : void();
-    }
-    std::string text = m_json                             ? eventJson(report, m_name)
-                       : isLocalNodeEvent(report, m_name) ? std::string()
-                                                          : eventText(report);
-    print(m_repeated.filter(report, std::move(text), Clock::now()));
-    const auto* seen = std::get_if<poller::PollerEvent>(&report.event);
-    const auto* round = seen == nullptr ? nullptr : std::get_if<poller::PollProgress>(seen);
-    if (round != nullptr && round->done) {
-        m_findings.finishRound({report.instant, report.wallTime},
-                               [this](const std::string& line) { print(line); });
-    }
-}
-
-void NodeProgram::print(const std::string& text) {
-    if (m_quitting && isOutputBacklogged()) {
-        m_dropped += static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
-    } else if (!m_readerGone) {
-        const bool few = m_output.pending() < kFlushThreshold;
-        m_output.append(text);
-        if (few && m_output.pending() >= kFlushThreshold) {
-            flush();
-        }
+    const auto* round =
+        std::get_if<poller::PollProgress>(std::get_if<poller::PollerEvent>(&record.event));
+    if (const auto* update = std::get_if<events::StatusUpdated>(&record.event)) {
+        m_loop.print(m_findings.update(update->status, now));
+    } else if (round != nullptr && round->done) {
+        m_loop.print(m_findings.finishRound(now));
+    } else if (m_json || !isLocalNodeEvent(record, m_name)) {
+        m_loop.printEvent(record, format(record));
     }
 }
 
 void NodeProgram::printLossWarning(const events::EventRecord& at, const std::string& message) {
-    const events::EventRecord notice{
-        0, at.instant, at.wallTime,
-        events::SessionNotice{events::SessionNotice::Severity::Warning, base::verbatim(message)}};
-    m_output.append(m_json ? eventJson(notice, m_name) : eventText(notice));
-}
-
-void NodeProgram::flush() {
-    const std::size_t before = m_output.pending();
-    if (!m_readerGone && !m_output.flush()) {
-        // The output is closed, so there is no reason to keep running.
-        m_readerGone = true;
-        quit();
-    }
-    if (m_output.pending() < before) {
-        m_flushDeadline = Clock::now() + kFlushTimeout;
-    }
+    m_loop.printImportant(format({0, at.instant, at.wallTime,
+                                  events::SessionNotice{events::SessionNotice::Severity::Warning,
+                                                        base::verbatim(message)}}));
 }
 
 }  // namespace
 
+ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
+                                   const command_line::EnvironmentKeys& keys) {
+    CLI::App app("Run a headless memberlist node, or inspect a cluster without joining it.",
+                 "swimscope-node");
+    NodeProgramOptions options;
+    options.settings.mode = session::AccessMode::Join;
+    options.settings.idleBackoff = true;
+    options.settings.emitMetrics = false;
+    command_line::addVersion(app);
+    command_line::addJoinOptions(app, options.settings);
+    command_line::addClusterOptions(app, options.settings, keys);
+    command_line::addAdvancedOptions(app, options.settings);
+    addNodeOptions(app, options.settings);
+    command_line::addJson(app, options.json);
+    app.footer(nodeHelpFooter());
+    app.allow_extras();
+    return command_line::parse(app, std::move(arguments), options, [&] {
+        if (!app.remaining().empty()) {
+            rejectUnknownArgument(app.remaining().front());
+        }
+        if (const auto checked = session::checkSettings(options.settings); !checked) {
+            command_line::reject(checked.error());
+        }
+    });
+}
+
 int runNode(const NodeProgramOptions& options, const Stdio& stdio) {
-    return NodeProgram(options, stdio).run(options.settings);
+    return NodeProgram(options.json, stdio).run(options.settings);
 }
 
 }  // namespace swimscope::cli

@@ -1,13 +1,24 @@
 #pragma once
 
-#include "engine/cli/options/node_options.h"
-#include "engine/cli/terminal/stdio_descriptors.h"
+#include "engine/cli/terminal/write_text.h"
+#include "engine/command_line/parsed.h"
+#include "engine/session/session.h"
 
 namespace swimscope::cli {
 
+struct NodeProgramOptions {
+    session::LiveSettings settings;
+    bool json = false;
+};
+using ParsedNodeOptions = command_line::Parsed<NodeProgramOptions>;
+
+/// Parses the arguments that follow the program name.
+ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
+                                   const command_line::EnvironmentKeys& keys);
+
 /// Runs a local node that reads commands and prints events until it is asked to quit. Returns the
-/// exit code: 0 after a leave, or 1 if the node could not start. The end of input quits only on a
-/// terminal, so that the program can run as a daemon.
+/// exit code: 1 if the node could not start or if a script quits after a failed command, otherwise
+/// 0. The end of input quits only on a terminal, so that the program can run as a daemon.
 int runNode(const NodeProgramOptions& options, const Stdio& stdio);
 
 }  // namespace swimscope::cli

@@ -1,13 +1,24 @@
 #pragma once
 
-#include "engine/cli/options/poll_options.h"
-#include "engine/cli/terminal/stdio_descriptors.h"
+#include "engine/cli/commands/poll_options.h"
+#include "engine/cli/terminal/write_text.h"
+#include "engine/command_line/parsed.h"
 
 namespace swimscope::cli {
 
+using ParsedPollOptions = command_line::Parsed<PollProgramOptions>;
+
+/// Parses the arguments that follow the subcommand.
+ParsedPollOptions parsePollOptions(PollSubcommand subcommand, command_line::Arguments arguments,
+                                   const command_line::EnvironmentKeys& keys);
+
 /// Inspects a cluster without joining it, once or repeatedly. Returns the exit code: 0 if healthy,
-/// 1 for findings of warning severity or above, and 3 if unreachable. In the last case the
-/// diagnosis, its evidence and advice are written to the error stream. Input is not read.
+/// kExitFindings or kExitUnreachable. In the last case the diagnosis, its evidence and advice are
+/// written to the error stream. Input is not read.
 int runPoll(const PollProgramOptions& options, const Stdio& stdio);
+
+/// There are findings of warning severity or above, or a measurement is incomplete.
+inline constexpr int kExitFindings = 1;
+inline constexpr int kExitUnreachable = 3;
 
 }  // namespace swimscope::cli

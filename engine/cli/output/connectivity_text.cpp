@@ -18,12 +18,12 @@ constexpr std::size_t kMaxPairs = 100;
 
 using Verdict = poller::LinkProbed::Verdict;
 
-std::string cellText(const poller::LinkProbed* link) {
+TableCell linkCell(const poller::LinkProbed* link) {
     if (link == nullptr || link->verdict == Verdict::HelperUnresponsive) {
-        return "?";
+        return {"?", Color::Yellow};
     }
     if (link->verdict == Verdict::Unreachable) {
-        return link->oneWayDelivered.value_or(false) ? "one-way" : "FAIL";
+        return {link->oneWayDelivered.value_or(false) ? "one-way" : "FAIL", Color::Red};
     }
     if (!link->rtt) {
         return "ok";
@@ -39,19 +39,20 @@ const poller::LinkProbed* findLink(const LinkMap& links, const std::string& from
     return found == links.end() ? nullptr : &found->second;
 }
 
-std::string matrixText(const LinkMap& links, const std::set<std::string>& names) {
-    std::vector<std::vector<std::string>> rows{{"FROM \\ TO (ms)"}};
+std::string matrixText(const LinkMap& links, const std::set<std::string>& names,
+                       const TextStyle& style) {
+    std::vector<TableRow> rows{TableRow{"FROM \\ TO (ms)"}};
     for (const std::string& to : names) {
         rows.front().push_back(printableName(to));
     }
     for (const std::string& from : names) {
-        std::vector<std::string> row{printableName(from)};
+        TableRow row{printableName(from)};
         for (const std::string& to : names) {
-            row.push_back(from == to ? "-" : cellText(findLink(links, from, to)));
+            row.push_back(from == to ? TableCell("-") : linkCell(findLink(links, from, to)));
         }
         rows.push_back(std::move(row));
     }
-    return alignColumns(rows);
+    return formatTable(rows, style);
 }
 
 std::string failedLinkText(const poller::LinkProbed& link) {
@@ -75,7 +76,7 @@ bool isAsymmetric(const LinkMap& links, const poller::LinkProbed& link) {
 
 }  // namespace
 
-std::string connectivityText(const LinkMap& links) {
+std::string connectivityText(const LinkMap& links, const TextStyle& style) {
     std::set<std::string> names;
     std::vector<std::string> first;
     std::vector<std::string> symmetric;
@@ -95,7 +96,7 @@ std::string connectivityText(const LinkMap& links) {
         " directed pairs are reachable" +
         (unmeasured == 0 ? "\n" : ", " + std::to_string(unmeasured) + " could not be measured\n");
     if (names.size() <= kMaxMatrix && !names.empty()) {
-        text += matrixText(links, names);
+        text += matrixText(links, names, style);
     }
     first.insert(first.end(), symmetric.begin(), symmetric.end());
     for (std::size_t i = 0; i < first.size() && i < kMaxPairs; ++i) {

@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "engine/cli/output/text_style.h"
 #include "engine/poller/event.h"
 
 namespace swimscope::cli {
@@ -13,6 +14,6 @@ using LinkMap = std::map<std::pair<std::string, std::string>, poller::LinkProbed
 
 /// Formats a connectivity measurement: the number of working links, a round-trip time matrix if it
 /// fits a terminal, and the failed links with asymmetric ones first.
-std::string connectivityText(const LinkMap& links);
+std::string connectivityText(const LinkMap& links, const TextStyle& style = {});
 
 }  // namespace swimscope::cli

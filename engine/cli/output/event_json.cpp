@@ -1,6 +1,5 @@
 #include "engine/cli/output/event_json.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "engine/apps/app_protocol.h"
@@ -244,27 +243,10 @@ public:
     }
     std::string operator()(const swim::NodeJoinBatch& e) {
         std::string lines;
-        printJoins(e, [&lines](const std::string& line) { lines += line; });
-        return lines;
-    }
-    void printJoins(const swim::NodeJoinBatch& e,
-                    const std::function<void(const std::string&)>& print) {
-        MemberLineBuilder lines(beginLine("joined"));
-        const swim::Member* before = nullptr;
-        for (std::size_t i = 0; i < e.members.size(); ++i) {
-            const swim::Member& row = e.members[i];
-            e.members[std::min(i + wire::IdentityRef::kPrefetchDistance, e.members.size() - 1)]
-                .identity.prefetch();
-            // Consecutive members often have the same state and metadata. Format the trailing
-            // fields of the line again only if they differ from those of the previous member.
-            if (before == nullptr || before->incarnation != row.incarnation ||
-                before->state != row.state ||
-                !base::equal(before->identity->meta(), row.identity->meta())) {
-                lines.setSuffix(withMemberFields(row, {}));
-            }
-            before = &row;
-            print(lines.build(row.name(), row.identity->address()));
+        for (const swim::Member& row : e.members) {
+            lines += memberLine("joined", row).finish();
         }
+        return lines;
     }
     std::string operator()(const events::MemberListing& e) {
         std::string lines;
@@ -307,11 +289,7 @@ public:
     std::string operator()(const events::PollerMetrics&) { return {}; }
 
 private:
-    JsonLine beginLine(const char* event) {
-        JsonLine line = JsonLine::record();
-        line.add("event", event).add("at", isoTime(m_wall));
-        return line;
-    }
+    JsonLine beginLine(const char* event) { return cli::beginLine(event, m_wall); }
 
     static std::string finishWithPayload(JsonLine& line, base::BytesView bytes,
                                          std::size_t omitted) {
@@ -324,11 +302,9 @@ private:
 
     JsonLine memberLine(const char* event, const swim::Member& row) {
         JsonLine line = beginLine(event);
-        line.add("node", row.name()).add("address", row.identity->address().toString());
-        return withMemberFields(row, std::move(line));
-    }
-    static JsonLine withMemberFields(const swim::Member& row, JsonLine line) {
-        line.add("state", swim::stateName(row.state))
+        line.add("node", row.name())
+            .add("address", row.identity->address().toString())
+            .add("state", swim::stateName(row.state))
             .add("incarnation", row.incarnation)
             .addBytes(apps::displayableMeta(row.identity->meta()), "meta", "metaHex")
             .add("tags", apps::readTags(row.identity->meta()));
@@ -349,17 +325,8 @@ std::string eventJson(const events::EventRecord& report, std::string_view self) 
     return std::visit(JsonWriter(report, self), report.event);
 }
 
-void printJoinsJson(const swim::NodeJoinBatch& arrived, std::chrono::system_clock::time_point wall,
-                    const std::function<void(const std::string&)>& print) {
-    events::EventRecord report;
-    report.wallTime = wall;
-    JsonWriter(report, {}).printJoins(arrived, print);
-}
-
 std::string helpJson() {
-    return JsonLine::record()
-        .add("event", "help")
-        .add("at", isoTime(std::chrono::system_clock::now()))
+    return beginLine("help", std::chrono::system_clock::now())
         .add("text", session::helpText())
         .finish();
 }

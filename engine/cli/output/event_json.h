@@ -1,7 +1,6 @@
 #pragma once
 
 #include <chrono>
-#include <functional>
 #include <string>
 #include <string_view>
 
@@ -13,9 +12,6 @@ namespace swimscope::cli {
 /// a member listing yields one "member" line per member, and periodic metrics yield none. `self` is
 /// the local node's name, used as "node" in events about it.
 std::string eventJson(const events::EventRecord& report, std::string_view self);
-/// Prints one "joined" line per member of a batched join event.
-void printJoinsJson(const swim::NodeJoinBatch& arrived, std::chrono::system_clock::time_point wall,
-                    const std::function<void(const std::string&)>& print);
 
 /// Formats a failed result for input that is not a valid command. It has ID 0, which no command
 /// uses.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/cli/output/event_text.h"
+#include "engine/cli/output/status_json.h"
 #include "engine/cli/output/status_text.h"
 
 namespace swimscope::cli {
@@ -19,10 +20,12 @@ const diagnosis::Finding* findMatchingFinding(const std::vector<diagnosis::Findi
     return found == all.end() ? nullptr : &*found;
 }
 
-/// Compares findings without their evidence, which is recomputed on every poll.
-bool hasSameContent(const diagnosis::Finding& a, const diagnosis::Finding& b) {
-    return a.severity == b.severity && a.text == b.text && a.advice == b.advice &&
-           a.nodes == b.nodes && a.culpritCount == b.culpritCount;
+/// Compares findings without their evidence, which is recomputed on every poll. Text output shows
+/// only the title of an update, so it also ignores the advice and the nodes.
+bool hasSameContent(const diagnosis::Finding& a, const diagnosis::Finding& b, bool json) {
+    return a.severity == b.severity && a.text == b.text &&
+           (!json ||
+            (a.advice == b.advice && a.nodes == b.nodes && a.culpritCount == b.culpritCount));
 }
 
 /// Returns the resolved form of a finding, taken from the status history if it is there.
@@ -34,30 +37,33 @@ diagnosis::Finding asResolved(const diagnosis::Finding& finding,
     return resolved;
 }
 
-std::string formatFinding(const diagnosis::Finding& finding, const WallAnchor& at) {
+std::string formatFinding(const diagnosis::Finding& finding, bool isUpdate, const WallAnchor& at,
+                          const TextStyle& style) {
+    const std::string title = ": " + printable(finding.text.english()) + "\n";
     return timeOfDay(at.wall) + " " +
-           (finding.until ? "resolved: " + printable(finding.text.english()) + "\n"
-                          : findingsText(std::span(&finding, 1), at));
+           (finding.until ? style.colored("resolved", Color::Green) + title
+            : isUpdate    ? "updated" + title
+                          : findingsText(std::span(&finding, 1), at, style));
 }
 
 }  // namespace
 
 std::string formatFindingChanges(const diagnosis::ClusterStatus& before,
                                  const diagnosis::ClusterStatus& now, const WallAnchor& at,
-                                 bool json) {
+                                 bool json, const TextStyle& style) {
     std::string text;
-    const auto print = [&](const diagnosis::Finding& finding) {
-        text += json ? findingJson(finding, at) : formatFinding(finding, at);
+    const auto print = [&](const diagnosis::Finding& finding, bool isUpdate) {
+        text += json ? findingJson(finding, at) : formatFinding(finding, isUpdate, at, style);
     };
     for (const diagnosis::Finding& finding : now.findings) {
         const diagnosis::Finding* old = findMatchingFinding(before.findings, finding);
-        if (old == nullptr || !hasSameContent(*old, finding)) {
-            print(finding);
+        if (old == nullptr || !hasSameContent(*old, finding, json)) {
+            print(finding, old != nullptr && old->severity == finding.severity);
         }
     }
     for (const diagnosis::Finding& finding : before.findings) {
         if (findMatchingFinding(now.findings, finding) == nullptr) {
-            print(asResolved(finding, now));
+            print(asResolved(finding, now), /*isUpdate=*/false);
         }
     }
     return text;
@@ -66,15 +72,13 @@ std::string formatFindingChanges(const diagnosis::ClusterStatus& before,
 std::string FindingFeed::update(const diagnosis::ClusterStatusRef& status, const WallAnchor& at) {
     const WallAnchor now = m_wall.removeJitter(at);
     const diagnosis::ClusterStatusRef before = std::exchange(m_status, status);
-    return formatFindingChanges(*before, *m_status, now, m_json);
+    return formatFindingChanges(*before, *m_status, now, m_json, m_style);
 }
 
-void FindingFeed::finishRound(const WallAnchor& at,
-                              const std::function<void(const std::string&)>& print) {
-    if (m_json) {
-        printVerdicts(std::exchange(m_lastRound, m_status->members), *m_status,
-                      m_wall.removeJitter(at), print);
-    }
+std::string FindingFeed::finishRound(const WallAnchor& at) {
+    return m_json ? verdictsJson(*m_status, m_wall.removeJitter(at),
+                                 std::exchange(m_lastRound, m_status->members))
+                  : "";
 }
 
 }  // namespace swimscope::cli

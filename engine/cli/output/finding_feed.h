@@ -1,10 +1,9 @@
 #pragma once
 
-#include <functional>
 #include <memory>
 #include <string>
 
-#include "engine/cli/output/status_json.h"
+#include "engine/cli/output/text_style.h"
 #include "engine/cli/output/wall_time.h"
 #include "engine/diagnosis/cluster_status.h"
 
@@ -12,21 +11,23 @@ namespace swimscope::cli {
 
 /// Formats the findings that appeared, changed or were resolved between two statuses, as JSON lines
 /// or as timestamped text. Each finding shows the evidence that it had when the change occurred.
+/// As text, a finding that only changed has one line, without evidence and advice.
 std::string formatFindingChanges(const diagnosis::ClusterStatus& before,
                                  const diagnosis::ClusterStatus& now, const WallAnchor& at,
-                                 bool json);
+                                 bool json, const TextStyle& style = {});
 
 /// Formats finding changes from a stream of status updates, independently of poll rounds.
 class FindingFeed {
 public:
-    explicit FindingFeed(bool json) : m_json(json) {}
+    explicit FindingFeed(bool json, TextStyle style = {}) : m_json(json), m_style(style) {}
     std::string update(const diagnosis::ClusterStatusRef& status, const WallAnchor& at);
-    /// Prints the verdicts of the members updated since the previous poll round. Only JSON output
+    /// Returns the verdicts of the members updated since the previous poll round. Only JSON output
     /// has these lines.
-    void finishRound(const WallAnchor& at, const std::function<void(const std::string&)>& print);
+    std::string finishRound(const WallAnchor& at);
 
 private:
     const bool m_json;
+    const TextStyle m_style;
     WallClockMapper m_wall;
     diagnosis::ClusterStatusRef m_status = std::make_shared<const diagnosis::ClusterStatus>();
     /// Member statuses at the end of the previous round.

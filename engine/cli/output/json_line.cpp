@@ -5,6 +5,8 @@
 #include <cstdio>
 #include <utility>
 
+#include "engine/cli/output/wall_time.h"
+
 namespace swimscope::cli {
 
 namespace {
@@ -21,39 +23,14 @@ std::string escapeCodePoint(char32_t ch) {
     return buffer.data();
 }
 
-/// Large enough for most lines, which avoids reallocations.
-constexpr std::size_t kInitialCapacity = 256;
-
-/// ASCII characters that need no escaping in JSON.
-constexpr std::array<bool, 256> kPlainChars = [] {
-    std::array<bool, 256> plain{};
-    for (std::size_t ch = 0x20; ch < 0x7f; ++ch) {
-        plain[ch] = ch != '"' && ch != '\\';
-    }
-    return plain;
-}();
-
+/// Returns true for the ASCII characters that need no escaping in JSON.
 bool isJsonSafeChar(char ch) {
-    return kPlainChars[static_cast<std::uint8_t>(ch)];
-}
-
-bool needsNoEscaping(std::string_view text) {
-    bool plain = true;
-    for (const char ch : text) {
-        plain &= isJsonSafeChar(ch);
-    }
-    return plain;
+    return ch >= ' ' && ch <= '~' && ch != '"' && ch != '\\';
 }
 
 /// Appends `text` to `out` in the format of jsonString().
 void append(std::string& out, std::string_view text) {
     out += '"';
-    // Fast path: most strings need no escaping.
-    if (needsNoEscaping(text)) {
-        out += text;
-        out += '"';
-        return;
-    }
     const bool latin = base::isLatinSpoof(text);
     while (!text.empty()) {
         const auto plain =
@@ -97,15 +74,11 @@ std::string jsonString(std::string_view text) {
 
 JsonLine JsonLine::record() {
     JsonLine line;
-    line.m_text.reserve(kInitialCapacity);
     line.m_text = kJsonRecordPrefix;
     return line;
 }
 
 std::string& JsonLine::beginField(std::string_view key) {
-    if (m_text.empty()) {
-        m_text.reserve(kInitialCapacity);
-    }
     m_text += m_text.empty() ? "{\"" : ",\"";
     m_text += key;
     return m_text += "\":";
@@ -174,31 +147,8 @@ std::string JsonLine::finish() {
     return std::move(m_text);
 }
 
-MemberLineBuilder::MemberLineBuilder(JsonLine prefix)
-    : m_line(prefix.beginField("node") + '"'), m_prefixLength(m_line.size()) {}
-
-void MemberLineBuilder::setSuffix(JsonLine suffix) {
-    m_suffix = suffix.finish();
-    m_suffix.replace(0, 1, R"(",)");
-}
-
-const std::string& MemberLineBuilder::build(std::string_view node,
-                                            const std::optional<base::Endpoint>& address) {
-    m_line.resize(m_prefixLength);
-    // Fast path for the common case. IPv6 addresses may contain an interface name that needs
-    // escaping.
-    if (needsNoEscaping(node) && address && address->ip.isV4()) {
-        m_line += node;
-        m_line += std::string_view(R"(","address":")");
-        address->appendTo(m_line);
-        return m_line += m_suffix;
-    }
-    m_line.pop_back();
-    append(m_line, node);
-    m_line += R"(,"address":)";
-    append(m_line, address ? address->toString() : "");
-    m_line.pop_back();
-    return m_line += m_suffix;
+JsonLine beginLine(const char* event, std::chrono::system_clock::time_point wall) {
+    return JsonLine::record().add("event", event).add("at", isoTime(wall));
 }
 
 }  // namespace swimscope::cli

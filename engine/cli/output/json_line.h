@@ -1,13 +1,12 @@
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <map>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "engine/base/address.h"
 #include "engine/base/bytes.h"
 
 namespace swimscope::cli {
@@ -51,7 +50,6 @@ public:
     std::string finish();
 
 private:
-    friend class MemberLineBuilder;
     /// Appends the key and colon, and returns the buffer for the value. Keys are literals and are
     /// not escaped.
     std::string& beginField(std::string_view key);
@@ -60,25 +58,7 @@ private:
     std::string m_text;
 };
 
-/// Builds many JSON lines that differ only in "node" and "address", formatting the shared fields
-/// once.
-class MemberLineBuilder {
-public:
-    /// `prefix` contains the fields before "node" and must not be empty.
-    explicit MemberLineBuilder(JsonLine prefix);
-    /// Sets the fields that follow "address" in subsequent lines. There must be at least one.
-    void setSuffix(JsonLine suffix);
-    /// Returns the line for one member, valid until the next call. A missing address is written as
-    /// an empty string.
-    const std::string& build(std::string_view node, const std::optional<base::Endpoint>& address);
-
-private:
-    std::string m_line;
-    /// A line consists of the prefix, the node name and address, and the suffix. The prefix ends
-    /// with the quote that opens the node name. The suffix starts with the quote that closes the
-    /// address.
-    std::size_t m_prefixLength;
-    std::string m_suffix;
-};
+/// Starts a top-level object with the keys "schema", "event" and "at".
+JsonLine beginLine(const char* event, std::chrono::system_clock::time_point wall);
 
 }  // namespace swimscope::cli

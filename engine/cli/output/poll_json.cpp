@@ -15,12 +15,6 @@ namespace {
 
 using WallTime = std::chrono::system_clock::time_point;
 
-JsonLine beginLine(const char* event, WallTime wall) {
-    JsonLine line = JsonLine::record();
-    line.add("event", event).add("at", isoTime(wall));
-    return line;
-}
-
 JsonLine& addTime(JsonLine& line, std::string_view key, std::optional<base::Duration> time) {
     return time ? line.add(key, base::toMilliseconds(*time)) : line.addNull(key);
 }

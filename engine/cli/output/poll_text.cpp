@@ -8,7 +8,6 @@
 #include "engine/apps/app_protocol.h"
 #include "engine/apps/user_state.h"
 #include "engine/cli/output/event_text.h"
-#include "engine/cli/output/text_table.h"
 #include "engine/diagnosis/state/ring_membership.h"
 #include "engine/swim/membership/transition.h"
 
@@ -22,6 +21,29 @@ constexpr std::size_t kMaxNamesListed = 10;
 
 std::string pluralize(std::size_t count, const std::string& noun) {
     return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
+}
+
+std::string indentLines(std::string_view text) {
+    std::string out;
+    while (!text.empty()) {
+        const std::size_t end = text.find('\n');
+        out += "    " + printable(text.substr(0, end)) + "\n";
+        text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
+    }
+    return out;
+}
+
+Color stateColor(wire::NodeState state) {
+    switch (state) {
+        case wire::NodeState::Alive:
+            return Color::Green;
+        case wire::NodeState::Suspect:
+            return Color::Yellow;
+        case wire::NodeState::Dead:
+            return Color::Red;
+        default:
+            return Color::Default;
+    }
 }
 
 std::string observerName(const poller::MemberView& view) {
@@ -153,6 +175,10 @@ std::string formatRtt(base::Duration duration) {
     return buffer.data();
 }
 
+apps::MemberRole agentRole(const apps::MemberRole& role) {
+    return role.product == "Consul" || role.product == "Nomad" ? role : apps::MemberRole();
+}
+
 std::string metadataText(base::BytesView meta, const apps::Tags& ring) {
     std::string text;
     apps::Tags tags = apps::readTags(meta);
@@ -181,17 +207,7 @@ std::string namesText(const std::vector<std::string>& names) {
     return text;
 }
 
-std::string indentLines(std::string_view text) {
-    std::string out;
-    while (!text.empty()) {
-        const std::size_t end = text.find('\n');
-        out += "    " + printable(text.substr(0, end)) + "\n";
-        text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
-    }
-    return out;
-}
-
-std::string viewText(const poller::MemberView& view, std::string_view app) {
+std::string viewText(const poller::MemberView& view, std::string_view app, const TextStyle& style) {
     std::string text = observerName(view) + " at " + view.address.toString() + " lists " +
                        pluralize(view.rows.size(), "node") + " (" +
                        pluralize(view.wireBytes, "byte") + (view.encrypted ? ", encrypted" : "") +
@@ -202,13 +218,18 @@ std::string viewText(const poller::MemberView& view, std::string_view app) {
     }
     const apps::UserState state = apps::decodeUserState(view.userState, app);
     const diagnosis::RingMembership rings(view, state);
-    std::vector<std::vector<std::string>> rows{{"NODE", "ADDRESS", "STATE", "INCARNATION", "TAGS"}};
+    std::vector<TableRow> rows{
+        {"NODE", "ADDRESS", "STATE", "TYPE", "VERSION", "DC", "INCARNATION", "TAGS"}};
     for (const poller::ViewRow& row : view.rows) {
+        const apps::MemberRole role = agentRole(apps::describeMember(row.identity->meta()));
         rows.push_back({printableName(row.name()), row.identity->address().toString(),
-                        wire::stateName(row.state), std::to_string(row.incarnation),
+                        TableCell(wire::stateName(row.state), stateColor(row.state)),
+                        printable(role.role), printable(role.version), printable(role.datacenter),
+                        std::to_string(row.incarnation),
                         metadataText(row.identity->meta(), rings.memberTags(row.name()))});
     }
-    return text + alignColumns(rows) + std::visit(AppStateTextWriter{view}, state);
+    return text + formatTable(rows, style, {"TAGS", "INCARNATION", "VERSION", "DC", "TYPE"}) +
+           std::visit(AppStateTextWriter{view}, state);
 }
 
 std::string diagnosisText(const diagnosis::EndpointDiagnosis& finding) {

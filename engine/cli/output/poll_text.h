@@ -5,6 +5,8 @@
 #include <vector>
 
 #include "engine/apps/event.h"
+#include "engine/apps/member_role.h"
+#include "engine/cli/output/text_table.h"
 #include "engine/events/event_record.h"
 #include "engine/poller/event.h"
 
@@ -13,12 +15,16 @@ namespace swimscope::cli {
 
 /// Formats the responding node, its member list sorted by name, and as much of its application
 /// state as `app` can decode.
-std::string viewText(const poller::MemberView& view, std::string_view app);
+std::string viewText(const poller::MemberView& view, std::string_view app,
+                     const TextStyle& style = {});
 std::string diagnosisText(const diagnosis::EndpointDiagnosis& finding);
 std::string trafficText(const events::PollerMetrics& cost);
 /// Returns a line for received gossip, a failed poll or rejected input. Empty for other events.
 std::string gossipText(const poller::PollerEvent& event);
 
+/// Returns the role if it has values for the TYPE, VERSION and DC columns, which only Consul and
+/// Nomad agents have. Otherwise returns an empty role.
+apps::MemberRole agentRole(const apps::MemberRole& role);
 /// Formats a member's tags and the dskit hash rings that it belongs to, or its raw metadata if it
 /// has neither.
 std::string metadataText(base::BytesView meta, const apps::Tags& ring = {});
@@ -26,7 +32,5 @@ std::string metadataText(base::BytesView meta, const apps::Tags& ring = {});
 std::string formatRtt(base::Duration duration);
 /// Joins names into text such as "a, b and 3 more".
 std::string namesText(const std::vector<std::string>& names);
-/// Indents and escapes every line of `text`.
-std::string indentLines(std::string_view text);
 
 }  // namespace swimscope::cli

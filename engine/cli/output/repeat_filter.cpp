@@ -1,6 +1,5 @@
 #include "engine/cli/output/repeat_filter.h"
 
-#include <algorithm>
 #include <functional>
 #include <string_view>
 #include <utility>
@@ -107,12 +106,6 @@ std::string RepeatFilter::takeDue(Clock::time_point now) {
     std::string text = takeAll();
     m_next = m_series.empty() ? std::nullopt : std::optional(now + kSummaryInterval);
     return text;
-}
-
-int RepeatFilter::waitTimeoutMs(Clock::time_point now) const {
-    const auto left = m_next ? std::chrono::ceil<std::chrono::milliseconds>(*m_next - now)
-                             : std::chrono::milliseconds(-1);
-    return static_cast<int>(m_next ? std::max<long long>(left.count(), 0) : -1);
 }
 
 /// Returns a summary for each series (group of similar lines) in which lines were suppressed. A

@@ -30,8 +30,6 @@ public:
     std::string takeAll();
     /// Returns the time at which takeDue() should be called next.
     std::optional<Clock::time_point> nextDue() const { return m_next; }
-    /// Returns the milliseconds until nextDue() as a poll() timeout, or -1 if nothing is due.
-    int waitTimeoutMs(Clock::time_point now) const;
 
 private:
     struct Series {

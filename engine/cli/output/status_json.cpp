@@ -6,12 +6,6 @@ namespace swimscope::cli {
 
 namespace {
 
-JsonLine beginLine(const char* event, const WallAnchor& now) {
-    JsonLine line = JsonLine::record();
-    line.add("event", event).add("at", isoTime(now.wall));
-    return line;
-}
-
 /// Adds the field only if the value is not empty.
 void addIfNotEmpty(JsonLine& json, std::string_view key, const std::string& value) {
     if (!value.empty()) {
@@ -19,87 +13,52 @@ void addIfNotEmpty(JsonLine& json, std::string_view key, const std::string& valu
     }
 }
 
-/// Builds "verdict" lines, reusing the fields that a member shares with the previous one. The
-/// members must outlive the builder.
-class VerdictLineBuilder {
-public:
-    explicit VerdictLineBuilder(const WallAnchor& now)
-        : m_now(now), m_lines(beginLine("verdict", now)) {}
-
-    const std::string& operator()(const diagnosis::MemberStatus& member) {
-        if (m_last == nullptr || m_last->evaluation() != member.evaluation()) {
-            m_lines.setSuffix(makeSuffix(member));
-        }
-        m_last = &member;
-        const base::Endpoint address = member.address();
-        return m_lines.build(member.name(),
-                             address.ip.empty() ? std::nullopt : std::optional(address));
+std::string verdictJson(const diagnosis::MemberStatus& member, const WallAnchor& now) {
+    const diagnosis::NodeVerdict& verdict = member.nodeVerdict();
+    const char* const state = diagnosis::verdictName(verdict.verdict);
+    JsonLine json = beginLine("verdict", now.wall);
+    json.add("node", member.name())
+        .add("address", member.address().ip.empty() ? "" : member.address().toString())
+        .add("verdict", verdict.disputed ? "disputed" : state)
+        .add("state", state)
+        .add("unread", verdict.indirect)
+        .add("since", isoTime(now.toWallTime(member.verdictSince())))
+        .add("sinceBefore", member.isStartTimeEstimated())
+        .add("agree", member.agreeingObserverCount())
+        .add("of", member.observerCount())
+        .add("accusers", member.suspectedBy());
+    if (member.isAcknowledged()) {
+        json.add("acknowledged", true);
     }
-
-private:
-    JsonLine makeSuffix(const diagnosis::MemberStatus& member) const {
-        const diagnosis::NodeVerdict& verdict = member.nodeVerdict();
-        const char* const state = diagnosis::verdictName(verdict.verdict);
-        JsonLine json;
-        json.add("verdict", verdict.disputed ? "disputed" : state)
-            .add("state", state)
-            .add("unread", verdict.indirect)
-            .add("since", isoTime(m_now.toWallTime(member.verdictSince())))
-            .add("sinceBefore", member.isStartTimeEstimated())
-            .add("agree", member.agreeingObserverCount())
-            .add("of", member.observerCount())
-            .add("accusers", member.suspectedBy());
-        if (member.isAcknowledged()) {
-            json.add("acknowledged", true);
-        }
-        addIfNotEmpty(json, "product", member.role()->product);
-        addIfNotEmpty(json, "role", member.role()->role);
-        addIfNotEmpty(json, "version", member.role()->version);
-        addIfNotEmpty(json, "datacenter", member.role()->datacenter);
-        addIfNotEmpty(json, "segment", member.role()->segment);
-        return json;
-    }
-
-    const WallAnchor m_now;
-    MemberLineBuilder m_lines;
-    const diagnosis::MemberStatus* m_last = nullptr;
-};
+    addIfNotEmpty(json, "product", member.role()->product);
+    addIfNotEmpty(json, "role", member.role()->role);
+    addIfNotEmpty(json, "version", member.role()->version);
+    addIfNotEmpty(json, "datacenter", member.role()->datacenter);
+    addIfNotEmpty(json, "segment", member.role()->segment);
+    return json.finish();
+}
 
 }  // namespace
 
-std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAnchor& now) {
+std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAnchor& now,
+                         const diagnosis::MemberStatuses& previous) {
     std::string lines;
-    printVerdicts({}, status, now, [&lines](const std::string& line) { lines += line; });
-    return lines;
-}
-
-void printVerdicts(const diagnosis::MemberStatuses& previous,
-                   const diagnosis::ClusterStatus& status, const WallAnchor& now,
-                   const std::function<void(const std::string&)>& print) {
-    VerdictLineBuilder formatLine(now);
     // Both lists are sorted by name.
     auto before = previous.begin();
-    for (std::size_t row = 0; row < status.members.size(); ++row) {
-        const diagnosis::MemberStatus& member = status.members[row];
-        while (before != previous.end() && *before != member && before->name() < member.name()) {
+    for (const diagnosis::MemberStatus& member : status.members) {
+        while (before != previous.end() && before->name() < member.name()) {
             ++before;
         }
-        if (before != previous.end() && *before == member) {
-            ++before;
-        } else {
-            status
-                .members[std::min(row + wire::IdentityRef::kPrefetchDistance,
-                                  status.members.size() - 1)]
-                .identity()
-                .prefetch();
-            print(formatLine(member));
+        if (before == previous.end() || *before != member) {
+            lines += verdictJson(member, now);
         }
     }
+    return lines;
 }
 
 std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now) {
     const char* const cause = diagnosis::causeName(finding.cause);
-    JsonLine json = beginLine("finding", now);
+    JsonLine json = beginLine("finding", now.wall);
     json.add("cause", cause)
         .add("kind", cause)
         .add("severity", diagnosis::severityName(finding.severity))
@@ -115,7 +74,7 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
         return json.finish();
     }
     const std::string until = isoTime(now.toWallTime(*finding.until));
-    return json.add("until", until).finish() + beginLine("findingResolved", now)
+    return json.add("until", until).finish() + beginLine("findingResolved", now.wall)
                                                    .add("cause", cause)
                                                    .add("kind", cause)
                                                    .add("subject", finding.subject)
@@ -132,7 +91,7 @@ std::string changeJson(const diagnosis::Change& change, const WallAnchor& now) {
         }
         return lines;
     }
-    JsonLine json = beginLine("change", now);
+    JsonLine json = beginLine("change", now.wall);
     json.add("kind", diagnosis::changeName(change.kind))
         .add("occurredAt", isoTime(now.toWallTime(change.at)))
         .add("severity", diagnosis::severityName(change.severity));

@@ -1,7 +1,5 @@
 #pragma once
 
-#include <chrono>
-#include <functional>
 #include <string>
 
 #include "engine/cli/output/wall_time.h"
@@ -11,12 +9,10 @@
 /// "at".
 namespace swimscope::cli {
 
-/// Returns a "verdict" line for every member. `now` is the time of output.
-std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAnchor& now);
-/// Prints a "verdict" line for each member that was updated since `previous`.
-void printVerdicts(const diagnosis::MemberStatuses& previous,
-                   const diagnosis::ClusterStatus& status, const WallAnchor& now,
-                   const std::function<void(const std::string&)>& print);
+/// Returns a "verdict" line for each member that was updated since `previous`. `now` is the time of
+/// output.
+std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAnchor& now,
+                         const diagnosis::MemberStatuses& previous = {});
 /// Returns a "finding" line. A resolved finding has "until" and is followed by a "findingResolved"
 /// line.
 std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now);

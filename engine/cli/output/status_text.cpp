@@ -13,8 +13,6 @@ namespace swimscope::cli {
 
 namespace {
 
-/// Position of the optional RTT column.
-constexpr std::ptrdiff_t kRttColumn = 4;
 /// Maximum number of disagreements listed. The rest are only counted.
 constexpr std::size_t kMaxListed = 50;
 
@@ -33,9 +31,28 @@ std::string countsText(const diagnosis::VerdictCounts& counts) {
            "\n";
 }
 
-std::string verdictText(const diagnosis::NodeVerdict& verdict) {
-    return std::string(diagnosis::verdictName(verdict.verdict)) +
-           (verdict.disputed ? ", disputed" : "") + (verdict.indirect ? ", unverified" : "");
+/// Returns "since 03:12:07", or "since before 03:12:07" if the condition may have begun earlier
+/// than `since`.
+std::string formatSinceTime(base::Instant since, bool isUpperBound, const WallAnchor& now) {
+    return (isUpperBound ? "since before " : "since ") +
+           timeOfDay(now.toWallTime(since)).substr(0, 8);
+}
+
+Color severityColor(diagnosis::Severity severity) {
+    return severity == diagnosis::Severity::Critical  ? Color::Red
+           : severity == diagnosis::Severity::Warning ? Color::Yellow
+                                                      : Color::Default;
+}
+
+TableCell verdictCell(const diagnosis::NodeVerdict& verdict) {
+    const bool isAlive = verdict.verdict == diagnosis::Verdict::Alive && !verdict.indirect;
+    return {std::string(diagnosis::verdictName(verdict.verdict)) +
+                (verdict.disputed ? ", disputed" : "") + (verdict.indirect ? ", unverified" : ""),
+            verdict.disputed                              ? Color::Yellow
+            : verdict.verdict == diagnosis::Verdict::Dead ? Color::Red
+            : verdict.verdict == diagnosis::Verdict::Left ? Color::Default
+            : isAlive                                     ? Color::Green
+                                                          : Color::Yellow};
 }
 
 /// Returns the sort key for the table. Members that need attention come first.
@@ -67,13 +84,20 @@ std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pi
     return found->second ? formatRtt(*found->second) : "no ack";
 }
 
-std::vector<std::string> makeRow(const diagnosis::MemberStatus& member, const WallAnchor* now) {
+/// Leaves the SINCE cell empty if `now` is null, and the RTT cell if `pings` is null.
+TableRow makeRow(const diagnosis::MemberStatus& member, const WallAnchor* now,
+                 const PingResults* pings) {
+    const apps::MemberRole role = agentRole(*member.role());
     return {
         printableName(member.name()),
         member.address().ip.empty() ? "?" : member.address().toString(),
-        verdictText(member.nodeVerdict()),
+        verdictCell(member.nodeVerdict()),
+        printable(role.role),
+        printable(role.version),
+        printable(role.datacenter),
         std::to_string(member.agreeingObserverCount()) + "/" +
             std::to_string(member.observerCount()),
+        pings ? rttText(member, *pings) : "",
         now ? formatSinceTime(member.verdictSince(), member.isStartTimeEstimated(), *now) : "",
         member.wasEverListed() ? metadataText(member.identity()->meta(), member.ringTags()) : ""};
 }
@@ -101,13 +125,14 @@ std::string disagreementText(const diagnosis::ViewMatrix& views, std::size_t mem
 
 }  // namespace
 
-std::string formatSinceTime(base::Instant since, bool isUpperBound, const WallAnchor& now) {
-    return (isUpperBound ? "since before " : "since ") +
-           timeOfDay(now.toWallTime(since)).substr(0, 8);
+std::string headlineText(const diagnosis::Headline& headline, const TextStyle& style) {
+    const Color color = headline.healthy ? Color::Green : severityColor(headline.severity);
+    return headline.text.empty() ? ""
+                                 : style.colored(printable(headline.text.english()), color) + "\n";
 }
 
 std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor& now,
-                        const PingResults* pings) {
+                        const PingResults* pings, const TextStyle& style) {
     std::vector<const diagnosis::MemberStatus*> members;
     std::string disagreements;
     std::size_t more = 0;
@@ -125,31 +150,40 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     std::stable_sort(members.begin(), members.end(), [](const auto* a, const auto* b) {
         return sortRank(a->nodeVerdict()) < sortRank(b->nodeVerdict());
     });
-    // The SINCE column shows when each member entered its state. Leave it empty if that time is
+    // The SINCE column shows when each member entered its state. Omit it if that time is
     // unknown for all members, as is the case after a single poll.
     const bool anyOnsetKnown = std::any_of(members.begin(), members.end(), [](const auto* member) {
         return !member->isStartTimeEstimated();
     });
-    std::vector<std::vector<std::string>> rows{
-        {"NODE", "ADDRESS", "VERDICT", "AGREE", "SINCE", "TAGS"}};
-    if (pings != nullptr) {
-        rows.back().insert(rows.back().begin() + kRttColumn, "RTT");
-    }
+    std::vector<TableRow> rows{
+        {"NODE", "ADDRESS", "VERDICT", "TYPE", "VERSION", "DC", "AGREE", "RTT", "SINCE", "TAGS"}};
     for (const diagnosis::MemberStatus* member : members) {
-        rows.push_back(makeRow(*member, anyOnsetKnown ? &now : nullptr));
-        if (pings != nullptr) {
-            rows.back().insert(rows.back().begin() + kRttColumn, rttText(*member, *pings));
-        }
+        rows.push_back(makeRow(*member, anyOnsetKnown ? &now : nullptr, pings));
     }
-    return countsText(status.counts) + alignColumns(rows) + (disagreements.empty() ? "" : "\n") +
-           disagreements;
+    return countsText(status.counts) +
+           formatTable(rows, style, {"TAGS", "SINCE", "VERSION", "DC", "RTT", "TYPE", "AGREE"}) +
+           (disagreements.empty() ? "" : "\n") + disagreements;
 }
 
-std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now) {
+std::string changeText(const diagnosis::Change& change, const WallAnchor& now,
+                       const TextStyle& style) {
+    using Kind = diagnosis::Change::Kind;
+    if (change.kind == Kind::FindingBegan || change.kind == Kind::FindingEnded) {
+        return {};
+    }
+    const std::string text = change.newcomers.empty()
+                                 ? printable(change.text.english())
+                                 : std::to_string(change.newcomers.size()) + " nodes joined";
+    return timeOfDay(now.wall) + " " + style.colored(text, severityColor(change.severity)) + "\n";
+}
+
+std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now,
+                         const TextStyle& style) {
     std::string text;
     for (const diagnosis::Finding& finding : findings) {
-        text += std::string(diagnosis::severityName(finding.severity)) + " " +
-                diagnosis::causeName(finding.cause) + " " +
+        text += style.colored(diagnosis::severityName(finding.severity),
+                              severityColor(finding.severity)) +
+                " " + diagnosis::causeName(finding.cause) + " " +
                 formatSinceTime(finding.since, finding.isStartTimeEstimated, now) + ": " +
                 printable(finding.text.english()) + "\n";
         for (const std::string& line : base::english(finding.evidence)) {

@@ -1,36 +1,103 @@
 #include "engine/cli/output/text_table.h"
 
 #include <algorithm>
+#include <numeric>
 
 namespace swimscope::cli {
 
 namespace {
 
-/// A cell widens its column up to this width. A longer cell shifts only the rest of its own row.
+/// Without a width limit, a cell widens its column up to this width.
 constexpr std::size_t kMaxColumnWidth = 64;
+constexpr std::size_t kColumnGap = 2;
+/// Minimum widths to which an optional last column and any other column are truncated.
+constexpr std::size_t kMinOptionalWidth = 16;
+constexpr std::size_t kMinColumnWidth = 4;
+
+struct TableColumn {
+    std::size_t index = 0;
+    std::size_t width = 0;
+    bool isEmpty = true;
+};
+
+bool startsCodePoint(char c) {
+    return (static_cast<unsigned char>(c) & 0xc0) != 0x80;
+}
 
 std::size_t displayWidth(const std::string& text) {
-    return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) {
-        return (static_cast<unsigned char>(c) & 0xc0) != 0x80;
-    }));
+    return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), startsCodePoint));
+}
+
+std::string elide(const std::string& text, std::size_t width) {
+    if (displayWidth(text) <= width) {
+        return text;
+    }
+    const auto end = std::find_if(text.begin(), text.end(),
+                                  [&width](char c) { return startsCodePoint(c) && --width == 0; });
+    return std::string(text.begin(), end) + "…";
+}
+
+std::vector<TableColumn> measureColumns(const std::vector<TableRow>& rows, std::size_t maxWidth) {
+    std::vector<TableColumn> columns;
+    for (std::size_t i = 0; i < rows.front().size(); ++i) {
+        TableColumn& column = columns.emplace_back(TableColumn{i});
+        for (const TableRow& row : rows) {
+            column.width = std::max(column.width, std::min(displayWidth(row[i].text), maxWidth));
+            column.isEmpty = column.isEmpty && (&row == &rows.front() || row[i].text.empty());
+        }
+    }
+    return columns;
+}
+
+std::vector<TableColumn> layOutColumns(const std::vector<TableRow>& rows, std::size_t limit,
+                                       const std::vector<std::string>& optional) {
+    std::vector<TableColumn> columns = measureColumns(rows, limit == 0 ? kMaxColumnWidth : limit);
+    const auto titleOf = [&rows](const TableColumn& column) { return rows[0][column.index].text; };
+    const auto isOptional = [&](const TableColumn& column) {
+        return std::count(optional.begin(), optional.end(), titleOf(column)) > 0;
+    };
+    const auto excess = [&] {
+        const std::size_t total = std::accumulate(
+            columns.begin(), columns.end(), kColumnGap * (columns.size() - 1),
+            [](std::size_t sum, const TableColumn& column) { return sum + column.width; });
+        return limit == 0 ? 0 : total - std::min(total, limit);
+    };
+    std::erase_if(columns,
+                  [&](const auto& column) { return column.isEmpty && isOptional(column); });
+    if (isOptional(columns.back()) && columns.back().width >= excess() + kMinOptionalWidth) {
+        columns.back().width -= excess();
+    }
+    for (auto title = optional.begin(); title != optional.end() && excess() > 0; ++title) {
+        std::erase_if(columns, [&](const auto& column) { return titleOf(column) == *title; });
+    }
+    while (excess() > 0) {
+        const auto widest = std::max_element(columns.begin(), columns.end(),
+                                             [](auto a, auto b) { return a.width < b.width; });
+        if (widest->width <= kMinColumnWidth) {
+            break;
+        }
+        --widest->width;
+    }
+    return columns;
 }
 
 }  // namespace
 
-std::string alignColumns(const std::vector<std::vector<std::string>>& rows) {
-    std::vector<std::size_t> widths;
-    for (const auto& row : rows) {
-        widths.resize(std::max(widths.size(), row.size()));
-        for (std::size_t i = 0; i < row.size(); ++i) {
-            widths[i] = std::max(widths[i], std::min(displayWidth(row[i]), kMaxColumnWidth));
-        }
+std::string formatTable(const std::vector<TableRow>& rows, const TextStyle& style,
+                        const std::vector<std::string>& optionalColumns) {
+    if (rows.empty()) {
+        return {};
     }
+    const std::vector<TableColumn> columns = layOutColumns(rows, style.width, optionalColumns);
     std::string text;
-    for (const auto& row : rows) {
+    for (const TableRow& row : rows) {
         std::string line;
-        for (std::size_t i = 0; i < row.size(); ++i) {
-            const std::size_t width = displayWidth(row[i]);
-            line += row[i] + std::string(std::max(widths[i], width) - width + 2, ' ');
+        for (const TableColumn& column : columns) {
+            const TableCell& cell = row[column.index];
+            const std::string shown = style.width == 0 ? cell.text : elide(cell.text, column.width);
+            const std::size_t width = displayWidth(shown);
+            line += style.colored(shown, &row == &rows.front() ? Color::Bold : cell.color);
+            line.append(std::max(column.width, width) - width + kColumnGap, ' ');
         }
         line.erase(line.find_last_not_of(' ') + 1);
         text += line + "\n";

@@ -6,12 +6,14 @@
 #include <string>
 
 #include "engine/base/text_file.h"
-#include "engine/cli/simulation/resource_usage.h"
+#include "engine/cli/commands/subcommands.h"
 #include "engine/cli/simulation/simulate_report.h"
 #include "engine/cli/terminal/progress_bar.h"
-#include "engine/cli/terminal/write_text.h"
+#include "engine/command_line/shared_options.h"
+#include "engine/platform/resource_usage.h"
 #include "engine/session/limits.h"
 #include "engine/sim/checks/invariant_checker.h"
+#include "engine/sim/limits.h"
 #include "engine/sim/script/script.h"
 #include "engine/sim/script/script_player.h"
 #include "engine/sim/timeline/execution.h"
@@ -85,11 +87,11 @@ void runUntilConverged(sim::Cluster& cluster, int errors) {
 int runScript(const SimulateOptions& options, int output, int errors) {
     auto script = loadScript(options);
     if (!script) {
-        writeText(errors, "swimscope-node: " + base::printable(script.error()) + "\n");
+        printError(errors, script.error().phrase().english());
         return 2;
     }
     script->duration = options.duration.value_or(script->duration);
-    const double cpuBefore = cpuSeconds();
+    const double cpuBefore = platform::cpuSeconds();
     sim::Cluster cluster(script->cluster);
     const auto checker = sim::InvariantChecker::withAllInvariants(script->cluster.node);
     cluster.setChecker(checker.get());
@@ -102,8 +104,8 @@ int runScript(const SimulateOptions& options, int output, int errors) {
     player.finish();
     checker->finish(cluster);
     SimulationResult result = collectResult(cluster);
-    result.cpuSeconds = cpuSeconds() - cpuBefore;
-    result.peakBytes = peakMemoryBytes();
+    result.cpuSeconds = platform::cpuSeconds() - cpuBefore;
+    result.peakBytes = platform::peakMemoryBytes();
     result.problems = base::english(player.failures());
     for (const sim::Violation& violation : checker->violations().stored()) {
         result.problems.push_back(sim::InvariantChecker::describe(cluster.truth(), violation));
@@ -131,10 +133,10 @@ int replay(const SimulateOptions& options, int output, int errors) {
     const auto saved = loadSavedRun(options.run);
     const auto script = saved ? sim::parseSavedScript(*saved) : base::Error{saved.error()};
     if (!script) {
-        writeText(errors, "swimscope-node: " + base::printable(script.error()) + "\n");
+        printError(errors, script.error().phrase().english());
         return 2;
     }
-    const double cpuBefore = cpuSeconds();
+    const double cpuBefore = platform::cpuSeconds();
     sim::Execution execution(*script, saved->actions);
     ProgressBar bar(errors);
     const double total = std::max(base::toSeconds(saved->end.at.time_since_epoch()), 1e-9);
@@ -147,8 +149,8 @@ int replay(const SimulateOptions& options, int output, int errors) {
     }
     bar.finish();
     SimulationResult result = collectResult(execution.cluster());
-    result.cpuSeconds = cpuSeconds() - cpuBefore;
-    result.peakBytes = peakMemoryBytes();
+    result.cpuSeconds = platform::cpuSeconds() - cpuBefore;
+    result.peakBytes = platform::peakMemoryBytes();
     result.problems = base::english(execution.problems());
     const bool same = result.hash == saved->hash && execution.position() == saved->end;
     if (!same) {
@@ -162,11 +164,35 @@ int replay(const SimulateOptions& options, int output, int errors) {
 
 }  // namespace
 
-int runSimulation(const SimulateOptions& options, int output, int errors) {
-    if (!options.run.empty()) {
-        return replay(options, output, errors);
-    }
-    return runScript(options, output, errors);
+command_line::Parsed<SimulateOptions> parseSimulateOptions(command_line::Arguments arguments) {
+    CLI::App app(kSimulate.description, kSimulate.programName());
+    SimulateOptions options;
+    command_line::addScriptOptions(app, options.nodes, options.seed, options.script);
+    app.add_option("--replay", options.run, "Replay a saved lab run and verify its trace hash")
+        ->type_name("FILE");
+    command_line::addDuration(
+        app, "--for", options.duration,
+        "Run for this much virtual time, such as 500ms, 90s or 5m (default: the script's duration, "
+        "60s with --converged, otherwise until convergence)");
+    app.add_flag("--converged", options.converged, "Start with complete member lists on all nodes");
+    command_line::addJson(app, options.json);
+    app.footer(
+        "The exit status is 1 if an invariant or a script assertion fails, or if a replay differs "
+        "from the saved run.");
+    return command_line::parse(app, std::move(arguments), options, [&] {
+        command_line::checkRange("--nodes", double(options.nodes.value_or(1)), 1, sim::kMaxHosts);
+        command_line::rejectCombination(app, "--replay",
+                                        {"--script", "--nodes", "--seed", "--for", "--converged"});
+        if (!options.script.empty() && options.converged) {
+            command_line::reject(
+                "Cannot combine --converged with --script; use \"start converged\" in the script");
+        }
+    });
+}
+
+int runSimulation(const SimulateOptions& options, const Stdio& stdio) {
+    return options.run.empty() ? runScript(options, stdio.output, stdio.errors)
+                               : replay(options, stdio.output, stdio.errors);
 }
 
 }  // namespace swimscope::cli

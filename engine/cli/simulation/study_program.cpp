@@ -3,9 +3,10 @@
 #include <fstream>
 #include <string>
 
+#include "engine/cli/commands/subcommands.h"
 #include "engine/cli/simulation/study_report.h"
 #include "engine/cli/terminal/progress_bar.h"
-#include "engine/cli/terminal/write_text.h"
+#include "engine/command_line/shared_options.h"
 
 namespace swimscope::cli {
 
@@ -50,35 +51,63 @@ std::string formatResult(const sim::StudyResult& result, StudyCommand::Format fo
 
 }  // namespace
 
-int runStudy(const StudyCommand& command, int output, int errors) {
+command_line::Parsed<StudyCommand> parseStudyCommand(command_line::Arguments arguments) {
+    CLI::App app(kStudy.description, kStudy.programName());
+    StudyCommand command;
+    std::optional<std::uint64_t> seed;
+    bool json = false;
+    bool csv = false;
+    command_line::addChoice(
+        app, "study", {"swim", "dissemination", "lifeguard"},
+        [&command](std::size_t index) { command.kind = static_cast<StudyCommand::Kind>(index); },
+        "Select the study to run")
+        ->required();
+    command_line::addSeed(app, seed);
+    app.add_flag("--quick", command.options.quick,
+                 "Run a reduced version that finishes in seconds");
+    command_line::addJson(app, json);
+    app.add_flag("--csv", csv, "Print the tables as CSV");
+    app.add_option("--svg", command.svgFile, "Write the charts to this SVG file")
+        ->type_name("FILE");
+    return command_line::parse(app, std::move(arguments), command, [&] {
+        command_line::rejectCombination(app, "--json", {"--csv"});
+        command.options.seed = seed.value_or(command.options.seed);
+        command.format = json  ? StudyCommand::Format::Json
+                         : csv ? StudyCommand::Format::Csv
+                               : StudyCommand::Format::Text;
+    });
+}
+
+int runStudy(const StudyCommand& command, const Stdio& stdio) {
     std::ofstream svg;
     if (!command.svgFile.empty()) {
         // Open the file first, so that an invalid path fails before the long study runs.
         svg.open(command.svgFile, std::ios::binary);
         if (!svg) {
-            writeText(errors, "swimscope-node: cannot write " + command.svgFile + "\n");
+            printError(stdio.errors, "cannot write " + command.svgFile);
             return 2;
         }
     }
     if (!command.options.quick) {
-        writeText(errors, std::string("This study takes ") + typicalDuration(command.kind) +
-                              ". Use --quick for a reduced version that finishes in seconds.\n");
+        writeText(stdio.errors,
+                  std::string("This study takes ") + typicalDuration(command.kind) +
+                      ". Use --quick for a reduced version that finishes in seconds.\n");
     }
-    ProgressBar bar(errors);
+    ProgressBar bar(stdio.errors);
     const sim::StudyResult result = runExperiment(
         command,
         [&bar](double fraction, const std::string& message) { bar.show(fraction, message); });
     bar.finish();
-    const int writeError = writeText(output, formatResult(result, command.format));
+    const int writeError = writeText(stdio.output, formatResult(result, command.format));
     if (svg.is_open()) {
         svg << studySvg(result);
         svg.close();
         if (!svg) {
-            writeText(errors, "swimscope-node: cannot write " + command.svgFile + "\n");
+            printError(stdio.errors, "cannot write " + command.svgFile);
             return 1;
         }
     }
-    return exitCodeAfterWrite(writeError, errors, 0);
+    return exitCodeAfterWrite(writeError, stdio.errors, 0);
 }
 
 }  // namespace swimscope::cli

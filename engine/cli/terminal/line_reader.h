@@ -20,6 +20,7 @@ public:
     void feed(std::string_view text);
     /// Marks the end of the input. Remaining text without a newline becomes the last line.
     void markEndOfInput() { m_ended = true; }
+    bool hasEnded() const { return m_ended; }
     /// Returns the next complete line without its terminator, or nullopt if there is none.
     std::optional<Line> next();
 

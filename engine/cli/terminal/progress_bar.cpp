@@ -1,77 +1,46 @@
 #include "engine/cli/terminal/progress_bar.h"
 
 #include <algorithm>
-#include <chrono>
-#include <cstddef>
+#include <utility>
 
-#include <unistd.h>
+#include "engine/cli/terminal/write_text.h"
+#include "engine/logging/log.h"
+#include "engine/platform/terminal.h"
 
 namespace swimscope::cli {
 
 namespace {
 
-constexpr long long kInitialDelayMs = 1000;
-constexpr long long kRedrawIntervalMs = 200;
-constexpr long long kLineIntervalMs = 5000;
-constexpr int kWidth = 30;
-
-long long nowMs() {
-    const auto since = std::chrono::steady_clock::now().time_since_epoch();
-    return std::chrono::duration_cast<std::chrono::milliseconds>(since).count();
-}
-
-void writeAll(int descriptor, const std::string& text) {
-    std::size_t done = 0;
-    while (done < text.size()) {
-        const ssize_t wrote = ::write(descriptor, text.data() + done, text.size() - done);
-        if (wrote <= 0) {
-            // Progress output is optional, so ignore write errors.
-            return;
-        }
-        done += static_cast<std::size_t>(wrote);
-    }
-}
+constexpr std::chrono::seconds kInitialDelay{1};
+constexpr std::chrono::milliseconds kRedrawInterval{200};
+constexpr std::size_t kBarWidth = 20;
 
 }  // namespace
 
 ProgressBar::ProgressBar(int descriptor)
     : m_descriptor(descriptor),
-      m_terminal(::isatty(descriptor) == 1),
-      m_startedAt(nowMs()),
-      m_lastUpdate(m_startedAt) {}
-
-ProgressBar::~ProgressBar() {
-    finish();
-}
+      m_enabled(platform::isTerminal(descriptor) && !logging::isWritingToStderr()),
+      m_nextUpdate(std::chrono::steady_clock::now() + kInitialDelay) {}
 
 void ProgressBar::show(double fraction, const std::string& text) {
-    const long long now = nowMs();
-    if (now - m_startedAt < kInitialDelayMs ||
-        now - m_lastUpdate < (m_terminal ? kRedrawIntervalMs : kLineIntervalMs)) {
+    const auto now = std::chrono::steady_clock::now();
+    if (!m_enabled || now < m_nextUpdate) {
         return;
     }
-    const int percent = std::clamp(static_cast<int>(fraction * 100), 0, 100);
-    if (!m_terminal && percent <= m_percent) {
-        return;
-    }
-    m_percent = percent;
-    m_lastUpdate = now;
-    std::string line = std::to_string(percent) + " % " + text;
-    if (m_terminal) {
-        const int filled = percent * kWidth / 100;
-        line = "\r[" + std::string(static_cast<std::size_t>(filled), '#') +
-               std::string(static_cast<std::size_t>(kWidth - filled), ' ') + "] " + line + "\x1b[K";
-        m_drawn = true;
-    } else {
-        line += "\n";
-    }
-    writeAll(m_descriptor, line);
+    m_nextUpdate = now + kRedrawInterval;
+    m_drawn = true;
+    const auto percent = static_cast<std::size_t>(std::clamp(fraction, 0.0, 1.0) * 100);
+    const std::size_t filled = percent * kBarWidth / 100;
+    const std::string line = "[" + std::string(filled, '#') + std::string(kBarWidth - filled, ' ') +
+                             "] " + std::to_string(percent) + " % " + text;
+    // A line that wraps could not be erased.
+    const std::size_t width = platform::terminalWidth(m_descriptor);
+    writeText(m_descriptor, "\r" + (width == 0 ? line : line.substr(0, width - 1)) + "\x1b[K");
 }
 
 void ProgressBar::finish() {
-    if (m_drawn) {
-        writeAll(m_descriptor, "\r\x1b[K");
-        m_drawn = false;
+    if (std::exchange(m_drawn, false)) {
+        writeText(m_descriptor, "\r\x1b[K");
     }
 }
 

@@ -1,16 +1,16 @@
 #pragma once
 
+#include <chrono>
 #include <string>
 
 namespace swimscope::cli {
 
-/// Displays the progress of a long task, as a bar on a terminal and otherwise as a line every few
-/// seconds. Nothing is displayed during the first second.
+/// Displays the progress of a long task on a terminal. Nothing is displayed during the first
+/// second, if the descriptor is not a terminal or if the log is written to stderr.
 class ProgressBar {
 public:
-    /// Creates a progress bar that writes to a file descriptor.
     explicit ProgressBar(int descriptor);
-    ~ProgressBar();
+    ~ProgressBar() { finish(); }
     ProgressBar(const ProgressBar&) = delete;
     ProgressBar& operator=(const ProgressBar&) = delete;
 
@@ -21,14 +21,10 @@ public:
     void finish();
 
 private:
-    int m_descriptor;
-    bool m_terminal;
+    const int m_descriptor;
+    const bool m_enabled;
     bool m_drawn = false;
-    /// Last displayed percentage.
-    int m_percent = -1;
-    /// Monotonic timestamps in milliseconds.
-    long long m_startedAt;
-    long long m_lastUpdate;
+    std::chrono::steady_clock::time_point m_nextUpdate;
 };
 
 }  // namespace swimscope::cli

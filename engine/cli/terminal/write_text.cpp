@@ -1,35 +1,48 @@
 #include "engine/cli/terminal/write_text.h"
 
 #include <cerrno>
+#include <cstdlib>
 #include <string>
 #include <system_error>
 
-#include <poll.h>
-#include <unistd.h>
+#include "engine/base/bytes.h"
+#include "engine/platform/terminal.h"
 
 namespace swimscope::cli {
 
+namespace {
+
+bool isReaderGone(int error) {
+    return error == EPIPE || error == ECONNRESET;
+}
+
+std::string_view environmentValue(const char* name) {
+    const char* const value = std::getenv(name);
+    return value == nullptr ? "" : value;
+}
+
+}  // namespace
+
+TextStyle detectTextStyle(int descriptor) {
+    const bool allowsColor =
+        environmentValue("NO_COLOR").empty() && environmentValue("TERM") != "dumb";
+    return {platform::terminalWidth(descriptor), platform::isTerminal(descriptor) && allowsColor};
+}
+
 int writeText(int descriptor, std::string_view text) {
-    while (!text.empty()) {
-        const ssize_t wrote = ::write(descriptor, text.data(), text.size());
-        if (wrote > 0) {
-            text.remove_prefix(static_cast<std::size_t>(wrote));
-        } else if (errno == EAGAIN) {
-            pollfd request{descriptor, POLLOUT, 0};
-            ::poll(&request, 1, -1);
-        } else if (errno != EINTR) {
-            return errno == EPIPE ? 0 : errno;
-        }
-    }
-    return 0;
+    const int error = platform::writeAll(descriptor, text);
+    return isReaderGone(error) ? 0 : error;
+}
+
+void printError(int descriptor, std::string_view message) {
+    writeText(descriptor, "swimscope-node: " + base::printable(message) + "\n");
 }
 
 int exitCodeAfterWrite(int error, int errors, int code) {
-    if (error == 0) {
+    if (error == 0 || isReaderGone(error)) {
         return code;
     }
-    writeText(errors, "swimscope-node: Cannot write output: " +
-                          std::generic_category().message(error) + "\n");
+    printError(errors, "Cannot write output: " + std::generic_category().message(error));
     return 1;
 }
 

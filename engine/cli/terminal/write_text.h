@@ -2,14 +2,29 @@
 
 #include <string_view>
 
+#include "engine/cli/output/text_style.h"
+
 namespace swimscope::cli {
+
+/// File descriptors for the program's input and output. Tests substitute pipes.
+struct Stdio {
+    int input = 0;
+    int output = 1;
+    int errors = 2;
+};
+
+/// Returns the width of the terminal, and enables color unless NO_COLOR is set or TERM is "dumb".
+/// Returns the plain style if `descriptor` is not a terminal.
+TextStyle detectTextStyle(int descriptor);
 
 /// Writes all of `text` to a descriptor, blocking for a slow reader. Returns 0 on success or if the
 /// reader has closed its end, and otherwise the errno value.
 int writeText(int descriptor, std::string_view text);
+/// Writes the program name and the escaped message as one line.
+void printError(int descriptor, std::string_view message);
 
-/// Returns `code` if `error` is 0. Otherwise prints the write error to the `errors` descriptor and
-/// returns 1.
+/// Returns `code` if `error` is 0 or means that the reader has closed its end. Otherwise prints the
+/// write error to the `errors` descriptor and returns 1.
 int exitCodeAfterWrite(int error, int errors, int code);
 
 }  // namespace swimscope::cli

@@ -1,10 +1,9 @@
 #pragma once
 
 #include <QString>
-#include <QStringList>
 #include <optional>
-#include <string>
 
+#include "engine/command_line/parsed.h"
 #include "gui/models/connection/connection_settings.h"
 
 namespace swimscope::gui {
@@ -24,21 +23,12 @@ struct StartOptions {
     /// Output directory for the screenshot tour. Empty for a normal run.
     QString screenshotDirectory;
     int screenshotDelaySeconds = 20;
-    /// Output of --help or --version. If not empty, the program prints it and exits.
-    QString printAndExit;
-    /// One-line error message. If not empty, the program exits with status 2.
-    QString error;
 };
 
-inline constexpr int kDefaultDemoNodes = 5;
-inline constexpr int kDefaultLabNodes = 20;
-inline constexpr int kDefaultLiveNodes = 10;
-
-/// Parses `arguments`, which start with the program name. Keys come from --key, --key-file and then
-/// `environmentKeys`, which is the value of SWIMSCOPE_KEYS. Unlike the command line, the
-/// environment is hidden from other users. A key source that is specified but empty is an error, to
-/// prevent joining without encryption by accident.
-StartOptions parseCommandLine(const QStringList& arguments,
-                              const std::optional<std::string>& environmentKeys);
+/// Parses the arguments that follow the program name. Keys come from --key, --key-file and then
+/// `keys`. A key source that is specified but empty is an error, to prevent joining without
+/// encryption by accident.
+command_line::Parsed<StartOptions> parseCommandLine(command_line::Arguments arguments,
+                                                    const command_line::EnvironmentKeys& keys);
 
 }  // namespace swimscope::gui

@@ -29,13 +29,12 @@ class LabUnderTest {
 public:
     explicit LabUnderTest(LabProgramOptions options) {
         m_thread = std::thread([this, options = std::move(options)]() mutable {
-            m_result = runLab(std::move(options),
-                              {input.ends[0], output.ends[1], output.ends[1], signals.ends[0]});
+            m_result = runLab(std::move(options), {input.ends[0], output.ends[1], output.ends[1]});
         });
     }
     ~LabUnderTest() {
         if (m_thread.joinable()) {
-            signals.write("x");
+            sendLine("quit");
             m_thread.join();
         }
     }
@@ -63,7 +62,6 @@ public:
 
     LabPipe input;
     LabPipe output;
-    LabPipe signals;
 
 private:
     std::thread m_thread;

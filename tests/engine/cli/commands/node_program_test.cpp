@@ -2,6 +2,7 @@
 
 #include <array>
 #include <chrono>
+#include <csignal>
 #include <optional>
 #include <string>
 #include <thread>
@@ -58,14 +59,13 @@ public:
     }
     ~Program() {
         if (m_thread.joinable()) {
-            signals.write("x");
+            input.write("quit\n");
             m_thread.join();
         }
     }
     void start() {
         m_thread = std::thread([this] {
-            code =
-                runNode(options, {input.ends[0], output.ends[1], errors.ends[1], signals.ends[0]});
+            code = runNode(options, {input.ends[0], output.ends[1], errors.ends[1]});
             output.closeWriter();
             errors.closeWriter();
         });
@@ -104,7 +104,6 @@ public:
     Pipe input;
     Pipe output;
     Pipe errors;
-    Pipe signals;
     int code = -1;
 
     static std::string readAll(int fd) {
@@ -159,6 +158,36 @@ TEST(NodeProgram, AnswersCommandsAndLeavesOnQuit) {
     program.input.write("quit\n");
     EXPECT_EQ(program.await("left")["node"], "solo");
     EXPECT_FALSE(program.await("ended").is_null());
+    EXPECT_EQ(program.end(), 1) << "the script contained an invalid command";
+}
+
+TEST(NodeProgram, PipedCommandsWaitForTheJoin) {
+    Program peer;
+    peer.options.settings.name = "peer";
+    peer.options.settings.app = "plain";
+    peer.start();
+    Program script;
+    script.options.settings.seeds = {peer.await("started")["address"]};
+    script.input.write("send peer hello\nquit\n");
+    script.start();
+    EXPECT_EQ(peer.await("message")["text"], "hello");
+    EXPECT_EQ(script.end(), 0);
+}
+
+TEST(NodeProgram, ScriptExitsWithOneAfterAFailedCommand) {
+    Program program;
+    program.input.write("send absent hello\nquit\n");
+    program.start();
+    EXPECT_EQ(program.await("result")["ok"], false);
+    EXPECT_EQ(program.end(), 1);
+}
+
+TEST(NodeProgram, LeavesWhenOutputIsClosed) {
+    Program program;
+    program.start();
+    ASSERT_FALSE(program.await("started").is_null());
+    ::close(std::exchange(program.output.ends[0], -1));
+    program.input.write("help\n");
     EXPECT_EQ(program.end(), 0);
 }
 
@@ -166,7 +195,7 @@ TEST(NodeProgram, LeavesOnASignal) {
     Program program;
     program.start();
     ASSERT_FALSE(program.await("started").is_null());
-    program.signals.write("x");
+    std::raise(SIGTERM);
     EXPECT_EQ(program.await("left")["node"], "solo");
     EXPECT_EQ(program.end(), 0);
 }
@@ -175,7 +204,7 @@ TEST(NodeProgram, TextOutputHidesOwnJoinAndLeave) {
     Program program;
     program.options.json = false;
     program.start();
-    program.signals.write("x");
+    program.input.write("quit\n");
     EXPECT_EQ(program.end(), 0);
     const std::string output = Program::readAll(program.output.ends[0]);
     EXPECT_NE(output.find(" started    solo"), std::string::npos) << output;
@@ -189,7 +218,7 @@ TEST(NodeProgram, KeepsRunningAfterEndOfInput) {
     program.input.write("health\n");
     program.input.closeWriter();
     EXPECT_EQ(program.await("result")["id"], 1);
-    program.signals.write("x");
+    std::raise(SIGTERM);
     EXPECT_FALSE(program.await("ended").is_null());
     EXPECT_EQ(program.end(), 0);
 }
@@ -236,7 +265,7 @@ TEST(NodeProgram, HandlesSignalWhileOutputIsBlocked) {
     program.input.write(lines);
     // Send the signal only after the output pipe is full.
     ASSERT_TRUE(program.awaitOutputFull());
-    program.signals.write("x");
+    std::raise(SIGTERM);
     EXPECT_EQ(program.end(), 0);
 }
 

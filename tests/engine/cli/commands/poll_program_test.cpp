@@ -2,6 +2,7 @@
 
 #include <array>
 #include <chrono>
+#include <csignal>
 #include <memory>
 #include <sstream>
 #include <thread>
@@ -9,10 +10,9 @@
 #include <fcntl.h>
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
-#include <sys/eventfd.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/cli/terminal/wake_up.h"
 #include "engine/session/session.h"
 #include "tests/support/loopback_address.h"
 
@@ -82,15 +82,13 @@ std::string readFile(std::FILE* file) {
 }
 
 /// Returns options for JSON output. For `status`, they include --tcp-only.
-PollProgramOptions makeOptions(PollSubcommand subcommand, const std::string& address) {
-    PollProgramOptions options;
-    options.subcommand = subcommand;
-    options.json = true;
-    options.tcpOnly = subcommand == PollSubcommand::Status;
-    options.settings.seeds = {address};
-    options.settings.bind = test::anyPort();
-    options.settings.autoStart = false;
-    return options;
+PollProgramOptions makeOptions(PollSubcommand subcommand, const std::string& address,
+                               std::vector<std::string> arguments = {}) {
+    arguments.insert(arguments.end(), {address, "--json", "--bind", test::anyPort()});
+    if (subcommand == PollSubcommand::Status) {
+        arguments.emplace_back("--tcp-only");
+    }
+    return parsePollOptions(subcommand, std::move(arguments), std::nullopt).options.value();
 }
 
 /// Returns the options that the command line `status ADDRESS ARGUMENTS...` selects.
@@ -100,11 +98,10 @@ PollProgramOptions parseStatus(const std::string& address, std::vector<std::stri
         .options.value();
 }
 
-PollOutput run(const PollProgramOptions& options, int signals = -1) {
-    std::FILE* output = std::tmpfile();
+PollOutput run(const PollProgramOptions& options, std::FILE* output = std::tmpfile()) {
     std::FILE* errors = std::tmpfile();
     PollOutput result;
-    result.code = runPoll(options, {-1, fileno(output), fileno(errors), signals});
+    result.code = runPoll(options, {-1, fileno(output), fileno(errors)});
     result.output = readFile(output);
     result.errors = readFile(errors);
     return result;
@@ -165,13 +162,8 @@ TEST(PollProgram, PrintsTextTable) {
 TEST(PollProgram, RepeatsUntilTimeLimit) {
     SingleNode member;
     for (const PollSubcommand subcommand : {PollSubcommand::Members, PollSubcommand::Status}) {
-        PollProgramOptions options = makeOptions(subcommand, member.address);
-        options.interval = 10ms;
-        options.duration = 1s;
-        options.settings.tunePoller = [](poller::PollerOptions& poller) {
-            poller.minInterval = 10ms;
-        };
-        const PollOutput result = run(options);
+        const PollOutput result =
+            run(makeOptions(subcommand, member.address, {"--watch", "10ms", "--for", "1s"}));
         EXPECT_EQ(result.code, 0) << result.errors;
         EXPECT_GE(result.eventsNamed("memberList").size(), 2u);
     }
@@ -205,7 +197,7 @@ TEST(PollProgram, TcpOnlyStatusSendsNoPings) {
     SingleNode member;
     const PollOutput text = run(parseStatus(member.address, {"--tcp-only"}));
     EXPECT_EQ(text.code, 0) << text.errors;
-    EXPECT_NE(text.output.find("AGREE  SINCE"), std::string::npos) << text.output;
+    EXPECT_NE(text.output.find("AGREE  TAGS"), std::string::npos) << text.output;
     EXPECT_EQ(text.output.find("RTT"), std::string::npos) << text.output;
 
     const PollOutput watched = run(
@@ -220,11 +212,20 @@ TEST(PollProgram, TcpOnlyStatusSendsNoPings) {
 
 TEST(PollProgram, SignalStopsGossipSampling) {
     SingleNode member;
-    WakeUp signals;
     const PollProgramOptions options =
         parseStatus(member.address, {"--json", "--gossip", "--watch", "30s", "--for", "5m"});
-    std::thread signaler([&] { signals.wake(); });
-    const PollOutput result = run(options, signals.fd);
+    std::FILE* output = std::tmpfile();
+    // The first output shows that the signal handler is installed.
+    std::thread signaler([fd = fileno(output)] {
+        const auto limit = std::chrono::steady_clock::now() + 1min;
+        struct stat file {};
+        while (::fstat(fd, &file) == 0 && file.st_size == 0 &&
+               std::chrono::steady_clock::now() < limit) {
+            std::this_thread::yield();
+        }
+        std::raise(SIGTERM);
+    });
+    const PollOutput result = run(options, output);
     signaler.join();
     EXPECT_FALSE(result.eventsNamed("traffic").empty());
 }

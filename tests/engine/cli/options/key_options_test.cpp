@@ -3,9 +3,10 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/cli/options/lab_options.h"
-#include "engine/cli/options/node_options.h"
-#include "engine/cli/options/poll_options.h"
+#include "engine/cli/commands/lab_program.h"
+#include "engine/cli/commands/node_program.h"
+#include "engine/cli/commands/poll_program.h"
+#include "engine/logging/log.h"
 
 namespace swimscope::cli {
 namespace {
@@ -50,6 +51,17 @@ TEST(KeyOptions, AreRepeatableInEverySubcommand) {
         const auto [keys, output] = subcommand.parse(
             {"--key", "MDEyMzQ1Njc4OWFiY2RlZg==", "--key", "ZmVkY2JhOTg3NjU0MzIxMA=="});
         EXPECT_EQ(keys, 2u) << subcommand.name << ": " << output;
+    }
+}
+
+TEST(LogOptions, ExistInEverySubcommand) {
+    for (const KeyParser& subcommand : kKeyParsers) {
+        EXPECT_EQ(subcommand.parse({"-vv"}).second, "") << subcommand.name;
+        EXPECT_TRUE(logging::isWritingToStderr()) << subcommand.name;
+        EXPECT_TRUE(logging::isEnabled(logging::Level::Debug)) << subcommand.name;
+        EXPECT_NE(subcommand.parse({"--log-file", "/"}).second, "") << subcommand.name;
+        EXPECT_EQ(subcommand.parse({}).second, "") << subcommand.name;
+        EXPECT_FALSE(logging::isWritingToStderr()) << subcommand.name;
     }
 }
 

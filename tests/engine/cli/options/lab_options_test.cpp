@@ -1,8 +1,8 @@
-#include "engine/cli/options/lab_options.h"
-
 #include <algorithm>
 
 #include <gtest/gtest.h>
+
+#include "engine/cli/commands/lab_program.h"
 
 namespace swimscope::cli {
 namespace {

@@ -1,5 +1,3 @@
-#include "engine/cli/options/node_options.h"
-
 #include <algorithm>
 #include <cstdio>
 #include <fstream>
@@ -7,7 +5,8 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
-#include "engine/cli/options/subcommands.h"
+#include "engine/cli/commands/node_program.h"
+#include "engine/cli/commands/subcommands.h"
 
 namespace swimscope::cli {
 namespace {
@@ -149,6 +148,13 @@ TEST(NodeOptions, RejectsRemovedSubcommands) {
         EXPECT_EQ(parsed.exitCode, 2) << name;
         EXPECT_NE(parsed.error.find(name), std::string::npos) << parsed.error;
     }
+}
+
+TEST(NodeOptions, UnknownCommandListsTheCommands) {
+    const ParsedNodeOptions parsed = parseNodeOptions({"stauts", "127.0.0.1"}, std::nullopt);
+    EXPECT_EQ(parsed.exitCode, 2);
+    EXPECT_NE(parsed.error.find("\"stauts\""), std::string::npos) << parsed.error;
+    EXPECT_NE(parsed.error.find("members, status, "), std::string::npos) << parsed.error;
 }
 
 TEST(NodeOptions, RejectsEmptyKeyVariable) {

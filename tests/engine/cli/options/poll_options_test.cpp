@@ -1,6 +1,6 @@
-#include "engine/cli/options/poll_options.h"
-
 #include <gtest/gtest.h>
+
+#include "engine/cli/commands/poll_program.h"
 
 namespace swimscope::cli {
 namespace {
@@ -22,7 +22,8 @@ TEST(PollOptions, ParsesAddressesAndOptions) {
     EXPECT_EQ(options.settings.label, "eu");
     EXPECT_EQ(options.settings.app, "serf");
     EXPECT_EQ(options.settings.keys.size(), 1u);
-    EXPECT_FALSE(options.settings.autoStart);
+    EXPECT_TRUE(options.settings.autoStart);
+    EXPECT_EQ(options.settings.pollInterval, base::Duration(200ms));
     EXPECT_TRUE(options.json);
     EXPECT_EQ(options.interval, base::Duration(200ms));
     EXPECT_EQ(options.duration, base::Duration(1min));

@@ -17,21 +17,6 @@ TEST(JsonLine, RecordStartsWithSchemaVersion) {
     EXPECT_EQ(JsonLine::record().add("a", "x").finish(), "{\"schema\":1,\"a\":\"x\"}\n");
 }
 
-TEST(MemberLineBuilder, MatchesIndividuallyBuiltLines) {
-    JsonLine beginning;
-    JsonLine rest;
-    MemberLineBuilder lines(beginning.add("event", "joined"));
-    lines.setSuffix(rest.add("state", "alive"));
-    for (const char* node : {"plain", "", "\"quoted\"\n", "gr\xff"}) {
-        for (const char* address : {"10.0.0.1:7946", "[::1]:1", ""}) {
-            JsonLine one;
-            one.add("event", "joined").add("node", node).add("address", address);
-            EXPECT_EQ(lines.build(node, base::Endpoint::parse(address)),
-                      one.add("state", "alive").finish());
-        }
-    }
-}
-
 TEST(JsonLine, WritesTagsAsAnObject) {
     JsonLine line;
     line.add("none", std::map<std::string, std::string>{});

@@ -49,7 +49,7 @@ events::EventRecord gossipRecord() {
 }
 
 std::string endRound(PollPrinter& printer) {
-    return printer.finishRound({}, base::Instant(3s));
+    return printer.finishRound();
 }
 
 TEST(PollPrinter, PrintsTableAtEndOfRound) {
@@ -62,14 +62,35 @@ TEST(PollPrinter, PrintsTableAtEndOfRound) {
     EXPECT_FALSE(printer.isHealthy());
 }
 
-TEST(PollPrinter, OmitsUnchangedText) {
+TEST(PollPrinter, WatchPrintsOnlyChangesAfterFirstReport) {
     PollPrinter printer(printerOptions(PollSubcommand::Status, false, true));
+    const diagnosis::Change died{diagnosis::Change::Kind::Died,
+                                 {},
+                                 "b",
+                                 diagnosis::Severity::Critical,
+                                 base::verbatim("b is dead")};
+    EXPECT_EQ(printer.handle(recordAt(1s, died)), "");
     printer.handle(verdictRecord(diagnosis::Verdict::Alive));
-    EXPECT_NE(endRound(printer), "");
-    printer.handle(verdictRecord(diagnosis::Verdict::Alive));
+    EXPECT_NE(endRound(printer).find("2 alive"), std::string::npos);
+    EXPECT_EQ(printer.handle(verdictRecord(diagnosis::Verdict::Dead)), "");
+    EXPECT_TRUE(printer.handle(recordAt(3s, died)).ends_with("b is dead\n"));
+    diagnosis::Finding finding = makeFinding();
+    EXPECT_NE(printer.handle(findingsRecord({finding})).find("Group 1"), std::string::npos);
+    finding.nodes.push_back("c");
+    EXPECT_EQ(printer.handle(findingsRecord({finding})), "");
+    finding.text = base::verbatim("3 groups");
+    EXPECT_TRUE(printer.handle(findingsRecord({finding})).ends_with("updated: 3 groups\n"));
     EXPECT_EQ(endRound(printer), "");
-    printer.handle(verdictRecord(diagnosis::Verdict::Dead));
-    EXPECT_NE(endRound(printer).find("1 alive, 1 dead"), std::string::npos);
+}
+
+TEST(PollPrinter, WatchRepeatsMemberListOnlyIfChanged) {
+    PollPrinter printer(printerOptions(PollSubcommand::Members, false, true));
+    printer.handle(viewRecord(wire::NodeState::Alive));
+    EXPECT_NE(endRound(printer), "");
+    printer.handle(viewRecord(wire::NodeState::Alive));
+    EXPECT_EQ(endRound(printer), "");
+    printer.handle(viewRecord(wire::NodeState::Suspect));
+    EXPECT_NE(endRound(printer).find("suspect"), std::string::npos);
 }
 
 TEST(PollPrinter, HeadlineIsFirstLine) {
@@ -151,12 +172,6 @@ TEST(PollPrinter, RecheckPrintsOnlyFindings) {
     PollPrinter printer(printerOptions(PollSubcommand::Status, true, false));
     EXPECT_NE(printer.handle(viewRecord(wire::NodeState::Alive)).find("\"member\""),
               std::string::npos);
-    EXPECT_FALSE(printer.undecidedUntil());
-    diagnosis::ClusterStatus open = makeStatus({});
-    open.undecidedUntil = base::Instant(5s);
-    printer.handle(recordAt(3s, statusUpdate(std::move(open))));
-    EXPECT_EQ(printer.undecidedUntil(), base::Instant(5s));
-    printer.beginRecheck();
     EXPECT_EQ(printer.handle(viewRecord(wire::NodeState::Alive)), "");
     printer.handle(findingsRecord({makeFinding()}));
     EXPECT_NE(endRound(printer).find("\"finding\""), std::string::npos);
@@ -185,34 +200,35 @@ TEST(PollPrinter, TcpOnlyStatusHasNoRttColumn) {
 }
 
 TEST(PollPrinter, RttJitterDoesNotReprintTable) {
-    PollPrinter printer(printerOptions(PollSubcommand::Status, false, true));
-    printer.handle(verdictRecord(diagnosis::Verdict::Alive));
-    printer.handle(pingRecord("a", 1ms));
-    EXPECT_NE(endRound(printer).find("1.0 ms"), std::string::npos);
-    printer.handle(pingRecord("a", 25ms));
-    EXPECT_EQ(endRound(printer), "");
-    printer.handle(pingRecord("a", std::nullopt));
-    EXPECT_NE(endRound(printer).find("no ack"), std::string::npos);
+    using Link = poller::LinkProbed;
+    PollPrinter printer(printerOptions(PollSubcommand::Connectivity, false, true));
+    const auto measure = [&printer](Link::Verdict verdict, base::Duration rtt) {
+        printer.handle(recordAt(1s, poller::PollerEvent(Link{"a", "b", verdict, rtt, {}, {}})));
+        return endRound(printer);
+    };
+    EXPECT_NE(measure(Link::Verdict::Reachable, 1ms).find("1.0"), std::string::npos);
+    EXPECT_EQ(measure(Link::Verdict::Reachable, 25ms), "");
+    EXPECT_NE(measure(Link::Verdict::Unreachable, 25ms).find("FAIL"), std::string::npos);
 }
 
 TEST(PollPrinter, TracksPingResultsOfRespondingNodes) {
     PollPrinter printer(printerOptions(PollSubcommand::Status, false, false));
     printer.handle(viewRecord(wire::NodeState::Alive));
-    EXPECT_EQ(printer.pingTargetCount(), 1u);
-    EXPECT_FALSE(printer.hasAllPingResults());
-    EXPECT_FALSE(printer.areAllPingsLost());
+    EXPECT_EQ(printer.results().pingTargetCount(), 1u);
+    EXPECT_FALSE(printer.results().hasAllPingResults());
+    EXPECT_FALSE(printer.results().areAllPingsLost());
     printer.handle(pingRecord("a", std::nullopt));
-    EXPECT_TRUE(printer.hasAllPingResults());
-    EXPECT_TRUE(printer.areAllPingsLost());
+    EXPECT_TRUE(printer.results().hasAllPingResults());
+    EXPECT_TRUE(printer.results().areAllPingsLost());
     printer.handle(pingRecord("a", 1ms));
-    EXPECT_FALSE(printer.areAllPingsLost());
+    EXPECT_FALSE(printer.results().areAllPingsLost());
 }
 
 TEST(PollPrinter, OmitsGossipByDefault) {
     PollPrinter text(printerOptions(PollSubcommand::Status, false, false));
     EXPECT_EQ(text.handle(gossipRecord()), "");
     endRound(text);
-    EXPECT_EQ(text.finish({}), "");
+    EXPECT_EQ(text.finish(), "");
     PollPrinter asJson(printerOptions(PollSubcommand::Status, true, true));
     EXPECT_EQ(asJson.handle(gossipRecord()), "");
     EXPECT_NE(asJson.handle(pingRecord("a", 1ms)).find(R"("event":"ping")"), std::string::npos);
@@ -227,7 +243,7 @@ TEST(PollPrinter, GossipOptionStreamsGossipAndEndsWithTraffic) {
     EXPECT_EQ(printer.handle(pingRecord("a", std::nullopt)), "");
     EXPECT_EQ(printer.handle(findingsRecord({makeFinding()})), "");
     EXPECT_NE(endRound(printer).find("Network partition"), std::string::npos);
-    EXPECT_NE(printer.finish({}).find(" traffic    "), std::string::npos);
+    EXPECT_NE(printer.finish().find(" traffic    "), std::string::npos);
 
     options.json = true;
     PollPrinter asJson(options);

@@ -65,10 +65,7 @@ TEST(StatusJson, PrintsVerdictsOnlyForUpdatedMembers) {
     now.members.edit(1) = previous.members[0];
     const auto updatesJson = [](const diagnosis::ClusterStatus& before,
                                 const diagnosis::ClusterStatus& after) {
-        std::string text;
-        printVerdicts(before.members, after, kNow,
-                      [&text](const std::string& line) { text += line; });
-        return text;
+        return verdictsJson(after, kNow, before.members);
     };
     const auto output = lines(updatesJson(previous, now));
     ASSERT_EQ(output.size(), 2u);

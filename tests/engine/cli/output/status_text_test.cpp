@@ -43,6 +43,20 @@ TEST(StatusText, ShowsNoRttForDeadOrUnpingedNodes) {
     }
 }
 
+TEST(StatusText, ShowsTypeVersionAndDatacenterOfAgents) {
+    const diagnosis::MemberStatus plain = makeMember("a", {Verdict::Alive});
+    EXPECT_FALSE(containsText(membersText(makeStatus({plain}), kAnchor), "TYPE"));
+    apps::MemberRole role;
+    role.product = "Consul";
+    role.role = "server";
+    role.version = "1.20.1";
+    role.datacenter = "dc1";
+    const auto agent = withChange(plain, [&](auto& evaluation) { evaluation.role = role; });
+    const std::string text = membersText(makeStatus({agent}), kAnchor);
+    EXPECT_TRUE(containsText(text, "TYPE    VERSION  DC ")) << text;
+    EXPECT_TRUE(containsText(text, "server  1.20.1   dc1")) << text;
+}
+
 TEST(StatusText, ListsDisagreeingObservers) {
     const auto status = [](wire::NodeState ofA, wire::NodeState ofB) {
         return makeStatus(

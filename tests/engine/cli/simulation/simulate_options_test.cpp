@@ -1,9 +1,9 @@
-#include "engine/cli/simulation/simulate_options.h"
-
 #include <algorithm>
 #include <optional>
 
 #include <gtest/gtest.h>
+
+#include "engine/cli/simulation/simulate_program.h"
 
 namespace swimscope::cli {
 namespace {

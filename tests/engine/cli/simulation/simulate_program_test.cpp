@@ -36,7 +36,7 @@ RunOutput simulate(const SimulateOptions& options) {
     std::FILE* output = std::tmpfile();
     std::FILE* errors = std::tmpfile();
     RunOutput run;
-    run.code = runSimulation(options, fileno(output), fileno(errors));
+    run.code = runSimulation(options, {-1, fileno(output), fileno(errors)});
     run.output = contents(output);
     run.errors = contents(errors);
     return run;

@@ -42,7 +42,7 @@ TEST(StudyProgram, PrintsTablesAndWritesCharts) {
     command.svgFile = svgPath.string();
     CapturedOutput output;
     CapturedOutput errors;
-    EXPECT_EQ(runStudy(command, output.descriptor(), errors.descriptor()), 0);
+    EXPECT_EQ(runStudy(command, {-1, output.descriptor(), errors.descriptor()}), 0);
     EXPECT_EQ(nlohmann::json::parse(output.text())["study"], "swim");
     std::ifstream drawn(svgPath);
     const std::string svg(std::istreambuf_iterator<char>(drawn), {});
@@ -55,7 +55,7 @@ TEST(StudyProgram, FailsEarlyOnUnwritableSvgPath) {
     command.svgFile = "/nowhere/at/all.svg";
     CapturedOutput output;
     CapturedOutput errors;
-    EXPECT_EQ(runStudy(command, output.descriptor(), errors.descriptor()), 2);
+    EXPECT_EQ(runStudy(command, {-1, output.descriptor(), errors.descriptor()}), 2);
     EXPECT_NE(errors.text().find("cannot write /nowhere/at/all.svg"), std::string::npos);
     EXPECT_TRUE(output.text().empty());
 }

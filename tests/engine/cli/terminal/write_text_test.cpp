@@ -8,6 +8,7 @@
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 namespace swimscope::cli {
@@ -60,6 +61,21 @@ TEST(WriteText, ReportsFullDisk) {
     const ssize_t size = ::read(pipe.ends[0], output, sizeof output);
     EXPECT_NE(std::string(output, static_cast<std::size_t>(size)).find("Cannot write output"),
               std::string::npos);
+}
+
+TEST(TextStyle, UsesColorAndWidthOnlyOnATerminal) {
+    const int terminal = ::posix_openpt(O_RDWR | O_NOCTTY);
+    const winsize size{24, 100, 0, 0};
+    ASSERT_EQ(::ioctl(terminal, TIOCSWINSZ, &size), 0);
+    ::setenv("TERM", "xterm", 1);
+    ::unsetenv("NO_COLOR");
+    EXPECT_TRUE(detectTextStyle(terminal).color);
+    EXPECT_FALSE(detectTextStyle(TextPipe().ends[1]).color);
+    EXPECT_EQ(detectTextStyle(TextPipe().ends[1]).width, 0u);
+    ::setenv("NO_COLOR", "1", 1);
+    EXPECT_FALSE(detectTextStyle(terminal).color);
+    EXPECT_EQ(detectTextStyle(terminal).width, 100u);
+    ::close(terminal);
 }
 
 }  // namespace

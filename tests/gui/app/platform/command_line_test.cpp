@@ -9,9 +9,18 @@ using namespace swimscope::gui;
 class CommandLineTest : public QObject {
     Q_OBJECT
 
-    static StartOptions parse(QStringList arguments, const std::optional<std::string>& keys = {}) {
-        arguments.prepend("swimscope");
-        return parseCommandLine(arguments, keys);
+    struct Start : StartOptions {
+        QString printAndExit;
+        QString error;
+    };
+    static Start parse(const QStringList& arguments, const std::optional<std::string>& keys = {}) {
+        std::vector<std::string> texts;
+        for (const QString& argument : arguments) {
+            texts.push_back(argument.toStdString());
+        }
+        const auto parsed = parseCommandLine(texts, keys);
+        return {parsed.options.value_or(StartOptions()), QString::fromStdString(parsed.output),
+                QString::fromStdString(parsed.error).trimmed()};
     }
     static QString key(int bytes, char letter = 'k') {
         return QString::fromLatin1(QByteArray(bytes, letter).toBase64());
@@ -19,7 +28,7 @@ class CommandLineTest : public QObject {
 
 private Q_SLOTS:
     void startsAtTheWelcomeScreen() {
-        const StartOptions start = parse({});
+        const Start start = parse({});
         QVERIFY(!start.connection);
         QCOMPARE(start.error, QString());
         QCOMPARE(start.screenshotDelaySeconds, 20);
@@ -36,13 +45,13 @@ private Q_SLOTS:
         QCOMPARE(parse({"--simulate"}).connection->lab->nodes, 20);
         QCOMPARE(parse({"--simulate", "300", "--timing", "wan"}).connection->lab->timing,
                  QStringLiteral("wan"));
-        const StartOptions live = parse({"--live", "--app", "serf"});
+        const Start live = parse({"--live", "--app", "serf"});
         QCOMPARE(live.error, QString());
         QVERIFY(live.connection->lab->live);
         QCOMPARE(live.connection->lab->nodes, 10);
         QCOMPARE(live.connection->lab->app, QStringLiteral("serf"));
         QCOMPARE(parse({"--live", "--simulate", "3"}).connection->lab->nodes, 3);
-        const StartOptions open = parse({"--live", "--bind", "10.0.0.5", "--label", "class"});
+        const Start open = parse({"--live", "--bind", "10.0.0.5", "--label", "class"});
         QCOMPARE(open.connection->lab->bind, QStringLiteral("10.0.0.5"));
         QCOMPARE(open.connection->lab->label, QStringLiteral("class"));
         QVERIFY(parse({"--simulate", "3", "--bind", "10.0.0.5"}).error.contains("--bind"));
@@ -53,7 +62,7 @@ private Q_SLOTS:
     }
 
     void parsesAllJoinOptions() {
-        const StartOptions start =
+        const Start start =
             parse({"--join",     "a:1",     "--join", "b:2",   "--name", "scope",    "--bind",
                    "10.0.0.7:0", "--label", "blue",   "--app", "serf",   "--timing", "wan",
                    "--tag",      "role=x",  "--tag",  "dc=y",  "--key",  key(16),    "--merge"});
@@ -76,7 +85,7 @@ private Q_SLOTS:
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(key(24, 'f').toLatin1() + "\n");
         file.close();
-        const StartOptions start =
+        const Start start =
             parse({"--join", "a:1", "--key", key(16, 'o'), "--key-file", file.fileName()},
                   key(32, 'e').toStdString());
         QCOMPARE(start.error, QString());
@@ -86,7 +95,7 @@ private Q_SLOTS:
     }
 
     void acceptsProfileWithExplicitKeys() {
-        const StartOptions start = parse({"--profile", " prod-eu ", "--key", key(16, 'o')});
+        const Start start = parse({"--profile", " prod-eu ", "--key", key(16, 'o')});
         QCOMPARE(start.error, QString());
         QCOMPARE(start.profile, QStringLiteral("prod-eu"));
         QCOMPARE(start.profileKeys, QVector<QByteArray>{QByteArray(16, 'o')});
@@ -98,15 +107,15 @@ private Q_SLOTS:
         QCOMPARE(parse({"--observe", "a:1", "--tcp-only"}).connection->mode,
                  AccessMode::ObserveTcp);
         QCOMPARE(parse({"--join", "a:1", "--tcp-only"}).error,
-                 QStringLiteral("--tcp-only requires --observe"));
+                 QStringLiteral("swimscope: --tcp-only requires --observe"));
     }
 
     void observeModeAcceptsEveryApp() {
-        const StartOptions start = parse({"--observe", "a:1", "--app", "alertmanager"});
+        const Start start = parse({"--observe", "a:1", "--app", "alertmanager"});
         QCOMPARE(start.error, QString());
         QCOMPARE(start.connection->app, QStringLiteral("alertmanager"));
         QCOMPARE(parse({"--observe", "a:1"}).connection->app, QStringLiteral("auto"));
-        const StartOptions member = parse({"--join", "a:1", "--app", "auto"});
+        const Start member = parse({"--join", "a:1", "--app", "auto"});
         QCOMPARE(member.error, QString());
         QCOMPARE(member.connection->app, parse({"--join", "a:1"}).connection->app);
     }
@@ -127,7 +136,7 @@ private Q_SLOTS:
         QVERIFY(!parse({"--join", "a:1", "--key", ""}).error.isEmpty());
         QVERIFY(!parse({"--join", "a:1"}, "").error.isEmpty());
         QVERIFY(!parse({"--join", "a:1"}, " \n").error.isEmpty());
-        const StartOptions right = parse(
+        const Start right = parse(
             join + QStringList{fileWith("# production keys\n" + key(16).toLatin1() + " # new\n")});
         QCOMPARE(right.error, QString());
         QCOMPARE(right.connection->keys, QVector<QByteArray>{QByteArray(16, 'k')});
@@ -152,6 +161,8 @@ private Q_SLOTS:
         QTest::newRow("profile and label") << QStringList{"--profile", "a", "--label", "eu"};
         QTest::newRow("profile without a name") << QStringList{"--profile", " "};
         QTest::newRow("timing") << QStringList{"--join", "a:1", "--timing", "soon"};
+        QTest::newRow("timing of a simulation") << QStringList{"--simulate", "--timing", "soon"};
+        QTest::newRow("timing of a live lab") << QStringList{"--live", "--timing", "soon"};
         QTest::newRow("theme") << QStringList{"--theme", "purple"};
         QTest::newRow("language") << QStringList{"--lang", "tlh"};
         QTest::newRow("seconds") << QStringList{"--screenshot", "x", "--screenshot-after", "never"};
@@ -171,11 +182,13 @@ private Q_SLOTS:
         }
         QVERIFY2(help.simplified().contains("process list"), qPrintable(help));
         QVERIFY(parse({"--version"}).printAndExit.startsWith("swimscope "));
+        QCOMPARE(parse({"-v"}).printAndExit + parse({"-v"}).error, QString());
+        QCOMPARE(parse({}).error, QString());
     }
 
     void parsesAppearanceAndScreenshotOptions() {
-        const StartOptions start = parse({"--theme", "dark", "--lang", "zh_CN", "--screenshot",
-                                          "pictures", "--screenshot-after", "3"});
+        const Start start = parse({"--theme", "dark", "--lang", "zh_CN", "--screenshot", "pictures",
+                                   "--screenshot-after", "3"});
         QCOMPARE(start.theme, QStringLiteral("dark"));
         QCOMPARE(start.language, QStringLiteral("zh_CN"));
         QCOMPARE(start.screenshotDirectory, QStringLiteral("pictures"));

@@ -1,8 +1,8 @@
-#include "engine/cli/simulation/resource_usage.h"
+#include "engine/platform/resource_usage.h"
 
 #include <gtest/gtest.h>
 
-namespace swimscope::cli {
+namespace swimscope::platform {
 namespace {
 
 TEST(ResourceUsage, ReturnsPlausibleValues) {
@@ -13,4 +13,4 @@ TEST(ResourceUsage, ReturnsPlausibleValues) {
 }
 
 }  // namespace
-}  // namespace swimscope::cli
+}  // namespace swimscope::platform

@@ -3,15 +3,11 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "engine/base/time.h"
 #include "engine/session/session.h"
 
 namespace swimscope::cli {
-
-/// Maximum value of --rate, in requests per second.
-inline constexpr double kMaxRequestRate = 50;
 
 /// Subcommands that inspect a cluster without joining it.
 enum class PollSubcommand : std::uint8_t { Members, Status, Connectivity, Doctor };
@@ -38,17 +34,5 @@ struct PollProgramOptions {
     /// Returns true if the command pings the nodes in addition to polling them.
     bool sendsPings() const { return subcommand == PollSubcommand::Status && !tcpOnly; }
 };
-
-/// Result of parsing; see ParsedNodeOptions.
-struct ParsedPollOptions {
-    std::optional<PollProgramOptions> options;
-    int exitCode = 0;
-    std::string output;
-    std::string error;
-};
-
-/// Parses the arguments that follow the subcommand.
-ParsedPollOptions parsePollOptions(PollSubcommand subcommand, std::vector<std::string> arguments,
-                                   const std::optional<std::string>& keysFromEnvironment);
 
 }  // namespace swimscope::cli

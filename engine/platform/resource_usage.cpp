@@ -1,8 +1,8 @@
-#include "engine/cli/simulation/resource_usage.h"
+#include "engine/platform/resource_usage.h"
 
 #include <sys/resource.h>
 
-namespace swimscope::cli {
+namespace swimscope::platform {
 
 double cpuSeconds() {
     rusage usage{};
@@ -19,4 +19,4 @@ std::uint64_t peakMemoryBytes() {
     return static_cast<std::uint64_t>(usage.ru_maxrss) * 1024;
 }
 
-}  // namespace swimscope::cli
+}  // namespace swimscope::platform

@@ -2,11 +2,11 @@
 
 #include <cstdint>
 
-namespace swimscope::cli {
+namespace swimscope::platform {
 
 /// Returns the total CPU time used by this process, in seconds.
 double cpuSeconds();
 /// Returns the peak resident memory of this process, in bytes.
 std::uint64_t peakMemoryBytes();
 
-}  // namespace swimscope::cli
+}  // namespace swimscope::platform

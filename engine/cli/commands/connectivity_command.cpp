@@ -1,0 +1,67 @@
+#include <algorithm>
+
+#include "engine/cli/commands/poll_command.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+void addConnectivityOptions(CLI::App& app, PollProgramOptions& options) {
+    app.add_option("--rate", options.perSecond,
+                   "Set the probe requests per second to each node, up to 50 (default: 1)")
+        ->type_name("N");
+}
+
+/// Measures connectivity once an Observe session has discovered the nodes.
+class ConnectivityCommand : public PollCommand {
+public:
+    using PollCommand::PollCommand;
+
+private:
+    void onPollFinished(const poller::PollProgress& progress) override {
+        m_pairs = progress.known * (progress.known - 1);
+        if (progress.answered > 0 && !m_measurementId) {
+            measure();
+        }
+    }
+
+    void measure() {
+        m_probed = 0;
+        m_measurementId = submit(session::ConnectivityCommand{/*confirmed=*/true});
+    }
+
+    void onPollerEvent(const poller::PollerEvent& event) override {
+        if (std::holds_alternative<poller::LinkProbed>(event) && m_probed < m_pairs &&
+            !m_printer.hasReported()) {
+            ++m_probed;
+            m_progress.show(double(m_probed) / double(m_pairs),
+                            std::to_string(m_probed) + " of " + std::to_string(m_pairs) + " pairs");
+        }
+    }
+
+    void onResult(const swim::CommandResult& result) override {
+        m_refused = !result.ok;
+        if (m_refused) {
+            printError(m_stdio.errors, result.text.phrase().english());
+        }
+        finishRound([this] { measure(); });
+    }
+
+    int exitCode() const override {
+        return std::max(PollCommand::exitCode(), m_refused ? kExitFindings : 0);
+    }
+
+    std::optional<swim::CommandId> m_measurementId;
+    std::size_t m_pairs = 0;
+    std::size_t m_probed = 0;
+    bool m_refused = false;
+};
+
+}  // namespace
+
+const PollCommandDefinition kConnectivityCommand{
+    "Discover the cluster through these nodes",
+    "Prints which nodes can reach each other, with round-trip times.\n", addConnectivityOptions,
+    [](const CLI::App&, PollProgramOptions&) {}, runPollCommand<ConnectivityCommand>};
+
+}  // namespace swimscope::cli

@@ -1,0 +1,79 @@
+#include <algorithm>
+
+#include "engine/cli/commands/poll_command.h"
+#include "engine/cli/output/poll_text.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+void addDoctorOptions(CLI::App& app, PollProgramOptions& options) {
+    app.add_option("--name", options.name, "Expect this node at the address (default: any node)")
+        ->type_name("NODE");
+}
+
+/// Checks each address, like the connection test of the GUI.
+class DoctorCommand : public PollCommand {
+public:
+    using PollCommand::PollCommand;
+
+private:
+    void start() override {
+        m_pending = m_options.settings.seeds.size();
+        for (const std::string& address : m_options.settings.seeds) {
+            submit(poller::PollerCommand(
+                poller::CheckEndpoint{address, m_options.name, /*reverseProbe=*/true}));
+        }
+    }
+
+    void onDiagnosis(const events::EndpointDiagnosed& diagnosed) override {
+        if (m_pending == m_options.settings.seeds.size()) {
+            m_diagnoses.clear();
+        }
+        m_diagnoses.push_back(*diagnosed.finding);
+        // With --watch, text output repeats a diagnosis only if it has changed.
+        const diagnosis::EndpointDiagnosis& finding = *diagnosed.finding;
+        const auto [last, isNew] = m_lastCauses.try_emplace(finding.address, finding.cause);
+        const bool changed = std::exchange(last->second, finding.cause) != finding.cause;
+        if (!m_options.json && (isNew || changed || !m_options.interval)) {
+            m_loop.print(diagnosisText(finding));
+        }
+    }
+
+    void onResult(const swim::CommandResult&) override {
+        if (--m_pending == 0) {
+            m_options.interval ? after(*m_options.interval, [this] { start(); }) : finish();
+        }
+    }
+
+    int exitCode() const override {
+        const bool anyResponds = std::any_of(m_diagnoses.begin(), m_diagnoses.end(),
+                                             [](const auto& result) { return result.responds; });
+        // A dskit node uses its own transport, so Swimscope cannot join it. The node is not faulty,
+        // so count it as healthy if it responds.
+        const bool healthy =
+            std::all_of(m_diagnoses.begin(), m_diagnoses.end(), [](const auto& result) {
+                return result.isHealthy() ||
+                       (result.responds && result.cause == diagnosis::CauseCode::OtherTransport);
+            });
+        return healthy && !m_diagnoses.empty() ? 0 : anyResponds ? kExitFindings : kExitUnreachable;
+    }
+
+    std::size_t m_pending = 0;
+    /// Diagnoses of the latest round that has any.
+    diagnosis::EndpointDiagnoses m_diagnoses;
+    std::map<base::Endpoint, std::optional<diagnosis::CauseCode>> m_lastCauses;
+};
+
+}  // namespace
+
+const PollCommandDefinition kDoctorCommand{
+    "Check these addresses",
+    "Prints the diagnosis, the evidence and the recommended action. Detects problems such as a\n"
+    "wrong port, a missing label, keys in the wrong order, a firewall (including one on this\n"
+    "host), a hung process or a load balancer.\n",
+    addDoctorOptions,
+    [](const CLI::App&, PollProgramOptions& options) { options.settings.autoStart = false; },
+    runPollCommand<DoctorCommand>};
+
+}  // namespace swimscope::cli

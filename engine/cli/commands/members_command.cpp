@@ -1,0 +1,92 @@
+#include <map>
+#include <set>
+
+#include "engine/base/seed.h"
+#include "engine/cli/commands/poll_command.h"
+#include "engine/session/settings.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+bool isSeedAt(const std::string& text, const base::Endpoint& endpoint) {
+    const auto seed = base::parseSeed(text, session::kDefaultPort);
+    return seed && seed->ip && base::Endpoint{*seed->ip, seed->port} == endpoint;
+}
+
+/// Fetches the member lists of the given nodes only, and diagnoses those that do not respond.
+class MembersCommand : public PollCommand {
+public:
+    using PollCommand::PollCommand;
+
+private:
+    void start() override {
+        for (const std::string& address : m_options.settings.seeds) {
+            m_fetches[submit(poller::PollerCommand(poller::FetchMembers{address}))] = address;
+        }
+    }
+
+    void onPollerEvent(const poller::PollerEvent& event) override {
+        // Start checking a silent address now, although its response may still arrive late.
+        const auto* failure = std::get_if<poller::FetchFailed>(&event);
+        for (const auto& [id, address] : m_fetches) {
+            if (failure != nullptr && isSeedAt(address, failure->address)) {
+                diagnose(address);
+            }
+        }
+    }
+
+    void diagnose(const std::string& address) {
+        if (m_diagnosed.insert(address).second) {
+            m_checks.insert(submit(poller::PollerCommand(poller::CheckEndpoint{address, {}})));
+        }
+    }
+
+    void onDiagnosis(const events::EndpointDiagnosed& diagnosed) override {
+        PollCommand::onDiagnosis(diagnosed);
+        m_keySwitched = m_keySwitched || diagnosed.autoFixed;
+        // A different service responded at this address, so no member list will arrive.
+        const diagnosis::EndpointDiagnosis& finding = *diagnosed.finding;
+        if (!diagnosed.autoFixed && !finding.responds && !finding.bytes.empty()) {
+            std::erase_if(m_fetches, [&](const auto& fetch) {
+                return isSeedAt(fetch.second, finding.address);
+            });
+        }
+    }
+
+    void onResult(const swim::CommandResult& result) override {
+        if (const auto fetch = m_fetches.extract(result.id)) {
+            result.ok ? void(m_diagnosed.erase(fetch.mapped())) : diagnose(fetch.mapped());
+        } else if (m_checks.erase(result.id) == 0) {
+            return;
+        }
+        if (!m_fetches.empty() || !m_checks.empty()) {
+            return;
+        }
+        if (std::exchange(m_keySwitched, false)) {
+            m_diagnosed.clear();
+            return start();
+        }
+        m_isReachable = !m_printer.results().views.empty();
+        finishRound([this] { start(); });
+    }
+
+    std::map<swim::CommandId, std::string> m_fetches;
+    std::set<swim::CommandId> m_checks;
+    /// Unresponsive addresses that have already been checked for the cause of their current outage.
+    std::set<std::string> m_diagnosed;
+    /// True if the session switched to a key that the nodes accept during this round.
+    bool m_keySwitched = false;
+};
+
+}  // namespace
+
+const PollCommandDefinition kMembersCommand{
+    "Fetch the member lists of these nodes",
+    "Prints each node's member list and application state, such as Serf's Lamport clocks and\n"
+    "recent events or Alertmanager's silences. Works through a port forward.\n",
+    [](CLI::App&, PollProgramOptions&) {},
+    [](const CLI::App&, PollProgramOptions& options) { options.settings.autoStart = false; },
+    runPollCommand<MembersCommand>};
+
+}  // namespace swimscope::cli

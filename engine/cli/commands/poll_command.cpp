@@ -1,0 +1,211 @@
+#include "engine/cli/commands/poll_command.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "engine/cli/commands/subcommands.h"
+#include "engine/cli/output/event_json.h"
+#include "engine/cli/output/poll_text.h"
+#include "engine/session/settings.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+/// Maximum time that a one-shot command waits for the diagnosis of unresponsive seeds.
+constexpr base::Duration kDiagnosisWait = std::chrono::seconds(20);
+/// Maximum time to wait for the session to stop polling.
+constexpr base::Duration kStopWait = std::chrono::seconds(2);
+
+/// In the order of PollSubcommand, like the first entries of kSubcommands.
+constexpr std::array kPollCommands{&kMembersCommand, &kStatusCommand, &kConnectivityCommand,
+                                   &kDoctorCommand};
+
+/// Adds the options of all four commands.
+void addPollOptions(CLI::App& app, PollProgramOptions& options,
+                    const command_line::EnvironmentKeys& keys) {
+    command_line::addClusterOptions(app, options.settings, keys);
+    command_line::addAdvancedOptions(app, options.settings);
+    app.add_flag(
+        "--any-subnet", options.settings.allowAnySubnet,
+        "Poll hosts outside the subnets of the given addresses, even if there are more than 256");
+    command_line::addJson(app, options.json);
+    command_line::addDuration(
+        app, "--watch", options.interval,
+        "Repeat at this interval, such as 500ms, 5s or 1m, and print changes (default: run once)");
+    command_line::addDuration(app, "--for", options.duration,
+                              "Exit after at most this time, such as 30s (default: no limit)");
+}
+
+void configurePollSession(PollProgramOptions& options) {
+    command_line::checkRange("--rate", options.perSecond, 0, kMaxRequestRate);
+    options.settings.pollInterval = options.interval.value_or(base::Duration{});
+    // Relax the poller's default limits if the user requested a shorter interval or a higher rate.
+    options.settings.tunePoller = [interval = options.interval, rate = options.perSecond,
+                                   pings = options.sendsPings()](poller::PollerOptions& poller) {
+        poller.minInterval = std::min(poller.minInterval, interval.value_or(poller.minInterval));
+        if (rate > 0) {
+            (pings ? poller.samplesPerSecond : poller.linksPerHelper) = rate;
+        }
+    };
+    auto checked = session::checkSettings(options.settings);
+    if (!checked) {
+        command_line::reject(checked.error());
+    }
+    options.settings = std::move(checked->settings);
+}
+
+}  // namespace
+
+PollCommand::PollCommand(const PollProgramOptions& options, const Stdio& stdio)
+    : m_options(options),
+      m_stdio(stdio),
+      m_loop(stdio, options.json),
+      m_printer(options, detectTextStyle(stdio.output)),
+      m_progress(stdio.errors) {}
+
+int PollCommand::run() {
+    auto session = session::startLive(m_options.settings, [this] { m_loop.wake(); });
+    if (!session) {
+        printError(m_stdio.errors, session.error().phrase().english());
+        return kExitUnreachable;
+    }
+    m_session = *std::move(session);
+    if (m_options.duration) {
+        after(*m_options.duration, [this] { finish(); });
+    }
+    start();
+    const int error = m_loop.run(
+        *m_session, {[this](const auto& record) { handle(record); }, {}, [this] { finish(); }});
+    return exitCodeAfterWrite(error, m_stdio.errors, exitCode());
+}
+
+void PollCommand::handle(const events::EventRecord& record) {
+    m_loop.printEvent(record, m_printer.handle(record));
+    const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&record.event));
+    if (m_stopId) {
+        return result != nullptr && result->id == m_stopId ? printFinalOutput() : void();
+    }
+    if (const auto* event = std::get_if<poller::PollerEvent>(&record.event)) {
+        handlePollerEvent(*event);
+    } else if (const auto* diagnosed = std::get_if<events::EndpointDiagnosed>(&record.event)) {
+        // A problem that the session works around is reported as a notice instead.
+        if (m_options.json && !diagnosed->autoFixed) {
+            m_loop.print(eventJson(record, {}));
+        }
+        onDiagnosis(*diagnosed);
+    } else if (const auto* notice = std::get_if<events::SessionNotice>(&record.event)) {
+        m_progress.finish();
+        printError(m_stdio.errors, notice->text.phrase().english());
+        m_loop.print(m_options.json ? eventJson(record, {}) : "");
+    } else if (result != nullptr && result->final) {
+        onResult(*result);
+    }
+}
+
+void PollCommand::handlePollerEvent(const poller::PollerEvent& event) {
+    m_isReachable = m_isReachable || std::holds_alternative<poller::FetchSucceeded>(event);
+    const auto* progress = std::get_if<poller::PollProgress>(&event);
+    if (progress == nullptr) {
+        onPollerEvent(event);
+    } else if (progress->done) {
+        m_hasPolled = true;
+        m_isReachable = progress->answered > 0;
+        onPollFinished(*progress);
+        finishIfUnreachable();
+    } else if (!m_printer.hasReported()) {
+        const std::size_t done = progress->answered + progress->failed;
+        m_progress.show(double(done) / double(std::max<std::size_t>(progress->known, 1)),
+                        std::to_string(done) + " of " + std::to_string(progress->known) + " nodes");
+    }
+}
+
+void PollCommand::onDiagnosis(const events::EndpointDiagnosed& diagnosed) {
+    if (!diagnosed.autoFixed) {
+        m_progress.finish();
+        writeText(m_stdio.errors, diagnosisText(*diagnosed.finding));
+        ++m_diagnosedSeeds;
+        finishIfUnreachable();
+    }
+}
+
+/// Ends a one-shot command that reached no node, once the session has diagnosed every seed.
+void PollCommand::finishIfUnreachable() {
+    if (m_options.interval || !m_hasPolled || m_isReachable) {
+        return;
+    }
+    const bool isDiagnosed = m_diagnosedSeeds >= m_options.settings.seeds.size();
+    after(isDiagnosed ? base::Duration{} : kDiagnosisWait,
+          [this] { m_isReachable ? void() : finish(); });
+}
+
+swim::CommandId PollCommand::submit(session::SessionCommand command) {
+    return m_session->submit(std::move(command));
+}
+
+void PollCommand::after(base::Duration delay, std::function<void()> work) {
+    m_loop.after(delay, [this, work = std::move(work)] { m_stopId ? void() : work(); });
+}
+
+void PollCommand::printReport() {
+    m_progress.finish();
+    m_loop.print(m_printer.finishRound());
+}
+
+void PollCommand::finishRound(std::function<void()> next) {
+    if (!m_options.interval) {
+        return finish();
+    }
+    printReport();
+    after(*m_options.interval, std::move(next));
+}
+
+void PollCommand::finish() {
+    // The session reports its current status and traffic before the result of any command.
+    if (!m_stopId) {
+        m_stopId = submit(poller::PollerCommand(poller::StopPolling{}));
+        m_loop.after(kStopWait, [this] { printFinalOutput(); });
+    }
+}
+
+void PollCommand::printFinalOutput() {
+    m_progress.finish();
+    m_loop.printSuppressed();
+    m_loop.print(m_printer.finish());
+    m_loop.stop();
+}
+
+int PollCommand::exitCode() const {
+    return !m_isReachable ? kExitUnreachable : m_printer.isHealthy() ? 0 : kExitFindings;
+}
+
+ParsedPollOptions parsePollOptions(PollSubcommand subcommand, command_line::Arguments arguments,
+                                   const command_line::EnvironmentKeys& keys) {
+    const auto index = static_cast<std::size_t>(subcommand);
+    const PollCommandDefinition& command = *kPollCommands[index];
+    CLI::App app(kSubcommands[index].description, kSubcommands[index].programName());
+    PollProgramOptions options;
+    options.subcommand = subcommand;
+    app.add_option("address", options.settings.seeds, command.addressHelp)
+        ->type_name("HOST[:PORT]")
+        ->required();
+    addPollOptions(app, options, keys);
+    command.addOptions(app, options);
+    app.footer(
+        command.footer + ("\n" + std::string(command_line::kKeyPrivacyNote) + "\n") +
+        "This command does not join the cluster. With --watch, it runs until SIGINT or SIGTERM.\n"
+        "\nExit status: 0 healthy and fully measured, 1 findings or nodes that could not be "
+        "polled,\n"
+        "2 invalid arguments, 3 unreachable cluster or system error.");
+    return command_line::parse(app, std::move(arguments), options, [&] {
+        command.configure(app, options);
+        configurePollSession(options);
+    });
+}
+
+int runPoll(const PollProgramOptions& options, const Stdio& stdio) {
+    return kPollCommands[static_cast<std::size_t>(options.subcommand)]->run(options, stdio);
+}
+
+}  // namespace swimscope::cli

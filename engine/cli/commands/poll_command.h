@@ -1,0 +1,91 @@
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "engine/cli/commands/poll_program.h"
+#include "engine/cli/output/poll_printer.h"
+#include "engine/cli/terminal/event_loop.h"
+#include "engine/cli/terminal/progress_bar.h"
+#include "engine/command_line/shared_options.h"
+
+namespace swimscope::cli {
+
+/// Maximum value of --rate, in requests per second.
+inline constexpr int kMaxRequestRate = 50;
+
+/// Base class of the commands that inspect a cluster without joining it. It runs the session,
+/// prints its events and ends the run. A subclass decides when a round is complete.
+class PollCommand {
+public:
+    PollCommand(const PollProgramOptions& options, const Stdio& stdio);
+    virtual ~PollCommand() = default;
+
+    /// Returns the exit code.
+    int run();
+
+protected:
+    /// Submits the first requests, unless the session polls automatically.
+    virtual void start() {}
+    /// Called when the session has finished polling all nodes.
+    virtual void onPollFinished(const poller::PollProgress&) {}
+    virtual void onPollerEvent(const poller::PollerEvent&) {}
+    /// Called with the final result of a submitted command.
+    virtual void onResult(const swim::CommandResult&) {}
+    /// Prints the diagnosis to the error stream, to explain a failure.
+    virtual void onDiagnosis(const events::EndpointDiagnosed& diagnosed);
+    virtual int exitCode() const;
+
+    swim::CommandId submit(session::SessionCommand command);
+    /// Calls `work` after `delay`, unless the run is ending by then.
+    void after(base::Duration delay, std::function<void()> work);
+    void printReport();
+    /// With --watch, prints the report and calls `next` after the interval. Otherwise ends the run.
+    void finishRound(std::function<void()> next);
+    /// Stops the session's polling, prints the final output and ends the run.
+    void finish();
+
+    const PollProgramOptions& m_options;
+    const Stdio m_stdio;
+    EventLoop m_loop;
+    PollPrinter m_printer;
+    ProgressBar m_progress;
+    /// True if a node has responded since the start of the last finished round.
+    bool m_isReachable = false;
+
+private:
+    void handle(const events::EventRecord& record);
+    void handlePollerEvent(const poller::PollerEvent& event);
+    void finishIfUnreachable();
+    void printFinalOutput();
+
+    std::unique_ptr<session::Session> m_session;
+    /// Number of seeds that the session has diagnosed as faulty.
+    std::size_t m_diagnosedSeeds = 0;
+    bool m_hasPolled = false;
+    /// ID of the command that stops the polling. Set while the run is ending.
+    std::optional<swim::CommandId> m_stopId;
+};
+
+/// The parts of a polling subcommand, which its source file defines.
+struct PollCommandDefinition {
+    const char* addressHelp;
+    /// Help text printed after the options and before the common footer.
+    const char* footer;
+    void (*addOptions)(CLI::App& app, PollProgramOptions& options);
+    /// Validates the parsed options and derives the session settings from them.
+    void (*configure)(const CLI::App& app, PollProgramOptions& options);
+    int (*run)(const PollProgramOptions& options, const Stdio& stdio);
+};
+extern const PollCommandDefinition kMembersCommand;
+extern const PollCommandDefinition kStatusCommand;
+extern const PollCommandDefinition kConnectivityCommand;
+extern const PollCommandDefinition kDoctorCommand;
+
+template <typename Command>
+int runPollCommand(const PollProgramOptions& options, const Stdio& stdio) {
+    return Command(options, stdio).run();
+}
+
+}  // namespace swimscope::cli

@@ -1,0 +1,117 @@
+#include <algorithm>
+
+#include "engine/cli/commands/poll_command.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+/// Maximum time that the first report waits for ping results, and the interval of that check.
+constexpr base::Duration kPingWait = std::chrono::seconds(2);
+constexpr base::Duration kPingCheckInterval = std::chrono::milliseconds(20);
+/// Default ping rate of a one-shot run after the first poll, per node and second.
+constexpr double kOneShotPingRate = 4;
+/// Minimum pause before an inconclusive poll is repeated, and the time after which it no longer is.
+constexpr base::Duration kRepeatDelay = std::chrono::seconds(1);
+constexpr base::Duration kRepeatLimit = std::chrono::seconds(8);
+
+void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
+    command_line::addTcpOnly(app, options.tcpOnly);
+    app.add_flag("--gossip", options.printGossip,
+                 "Print the gossip piggybacked on acks; add --watch to follow it");
+    app.add_option("--rate", options.perSecond,
+                   "Set the total pings per second, up to 50 (default: 5 with --watch, "
+                   "otherwise 4 per node)")
+        ->type_name("N");
+    app.add_flag("--locate-failed", options.settings.lookUpFailed,
+                 "Query Serf agents for the addresses of failed nodes that are no longer in "
+                 "any member list");
+}
+
+void configureStatus(const CLI::App& app, PollProgramOptions& options) {
+    command_line::rejectCombination(app, "--tcp-only", {"--gossip", "--rate"});
+    options.settings.mode =
+        options.tcpOnly ? session::AccessMode::ObserveTcp : session::AccessMode::Observe;
+}
+
+/// Reports on an Observe session, which polls, pings and diagnoses the seeds as it does in the GUI.
+class StatusCommand : public PollCommand {
+public:
+    using PollCommand::PollCommand;
+
+private:
+    void onPollFinished(const poller::PollProgress& progress) override;
+    void awaitPings();
+    bool isConclusive() const;
+
+    /// Time at which the first poll with a response ended.
+    std::optional<base::Instant> m_firstPoll;
+};
+
+void StatusCommand::onPollFinished(const poller::PollProgress& progress) {
+    if (m_options.interval && (m_options.json || m_printer.hasReported())) {
+        return printReport();
+    }
+    if (progress.answered == 0 || (m_firstPoll && m_options.interval)) {
+        return;
+    }
+    if (!m_firstPoll && !m_options.interval && m_options.sendsPings() && m_options.perSecond == 0) {
+        const double rate = kOneShotPingRate * double(m_printer.results().pingTargetCount());
+        submit(poller::PollerCommand(poller::SampleGossip{rate}));
+    }
+    m_firstPoll = m_firstPoll.value_or(m_loop.now());
+    // Deferred, because the event queue may deliver the status of this poll later in the batch.
+    after({}, [this] { awaitPings(); });
+}
+
+void StatusCommand::awaitPings() {
+    const PollResults& results = m_printer.results();
+    const base::Duration elapsed = m_loop.now() - *m_firstPoll;
+    if (m_options.sendsPings() && !results.hasAllPingResults() && elapsed < kPingWait) {
+        return after(kPingCheckInterval, [this] { awaitPings(); });
+    }
+    if (m_options.interval) {
+        return printReport();
+    }
+    if (isConclusive() || elapsed >= kRepeatLimit) {
+        return finish();
+    }
+    m_progress.show(base::toSeconds(elapsed) / base::toSeconds(kRepeatLimit),
+                    "The result is inconclusive, polling again");
+    const diagnosis::ClusterStatus& status = *results.status;
+    after(std::clamp(status.undecidedUntil.value_or(status.at) - status.at, kRepeatDelay,
+                     kRepeatLimit),
+          [this] { submit(poller::PollerCommand(poller::PollCluster{})); });
+}
+
+/// Returns false if another poll may change the diagnosis.
+bool StatusCommand::isConclusive() const {
+    const diagnosis::ClusterStatus& status = *m_printer.results().status;
+    const bool awaitsAddress =
+        m_options.settings.lookUpFailed &&
+        std::any_of(status.members.begin(), status.members.end(),
+                    [](const auto& member) { return member.isDeadWithoutAddress(); });
+    // The analyzer reports blocked UDP only if pings are lost both before and after a successful
+    // poll, which rules out that the nodes were simply down.
+    const bool awaitsUdpFinding =
+        m_options.sendsPings() && m_printer.results().areAllPingsLost() &&
+        std::none_of(status.findings.begin(), status.findings.end(), [](const auto& finding) {
+            return finding.cause == diagnosis::CauseCode::UdpBlocked && finding.subject.empty();
+        });
+    return !status.undecidedUntil && !awaitsAddress && !awaitsUdpFinding;
+}
+
+}  // namespace
+
+const PollCommandDefinition kStatusCommand{
+    "Discover the cluster through these nodes",
+    "Prints each node's state, the number of member views that agree, the ping round-trip time\n"
+    "(RTT) and the findings. If the member lists contain more than 256 hosts outside the subnets\n"
+    "(/24, or /64 for IPv6) of the given addresses, those hosts are polled only with "
+    "--any-subnet.\n"
+    "\nEach ack consumes one retransmission of every broadcast that it carries. Nodes without a\n"
+    "ping result after 2 seconds show - as their RTT. Without --watch, an inconclusive poll is\n"
+    "repeated for about 8 seconds, for example to check whether UDP is blocked.\n",
+    addStatusOptions, configureStatus, runPollCommand<StatusCommand>};
+
+}  // namespace swimscope::cli

@@ -1,0 +1,174 @@
+#include "engine/cli/terminal/event_loop.h"
+
+#include <algorithm>
+#include <csignal>
+#include <iterator>
+#include <utility>
+
+#include "engine/cli/output/event_json.h"
+#include "engine/platform/process.h"
+#include "engine/platform/terminal.h"
+#include "engine/session/console.h"
+
+namespace swimscope::cli {
+
+namespace {
+
+/// Amount of pending output, in bytes, at which events and input are paused.
+constexpr std::size_t kHighWater = 1 << 20;
+/// Time without progress after which an interrupted program discards its remaining output.
+constexpr std::chrono::seconds kFlushTimeout{1};
+
+}  // namespace
+
+EventLoop::EventLoop(const Stdio& stdio, bool json)
+    : m_json(json),
+      m_isInteractive(platform::isTerminal(stdio.input)),
+      m_signals(m_loop.context()),
+      m_input(m_loop, stdio.input, [this] { dispatch(); }),
+      m_output(m_loop, stdio.output, [this] { dispatch(); }),
+      m_repeats(json) {
+    // A closed output must lead to a graceful leave instead of killing the process.
+    std::signal(SIGPIPE, SIG_IGN);
+    for (const int signal : platform::terminationSignals()) {
+        m_signals.add(signal);
+    }
+}
+
+void EventLoop::wake() {
+    m_loop.post([this] { dispatch(); });
+}
+
+int EventLoop::run(session::Session& session, Handlers handlers) {
+    m_session = &session;
+    m_handlers = std::move(handlers);
+    m_signals.async_wait([this](const asio::error_code&, int) { interrupt(); });
+    wake();
+    m_loop.run();
+    return m_output.error();
+}
+
+void EventLoop::after(base::Duration delay, std::function<void()> work) {
+    m_loop.after(delay, [this, work = std::move(work)] { m_stopped ? void() : work(); });
+}
+
+void EventLoop::setInputPaused(bool paused) {
+    m_inputPaused = paused;
+    wake();
+}
+
+void EventLoop::interrupt() {
+    if (std::exchange(m_interrupted, true)) {
+        return;
+    }
+    if (m_stopped) {
+        return giveUpIfStuck();
+    }
+    m_handlers.onInterrupt();
+    wake();
+}
+
+void EventLoop::stop() {
+    if (std::exchange(m_stopped, true)) {
+        return;
+    }
+    printSuppressed();
+    if (m_interrupted) {
+        giveUpIfStuck();
+    }
+    wake();
+}
+
+void EventLoop::giveUpIfStuck() {
+    m_loop.after(kFlushTimeout, [this, before = m_output.pending()] {
+        m_output.pending() < before ? giveUpIfStuck() : m_loop.stop();
+    });
+}
+
+void EventLoop::dispatch() {
+    if (m_output.error() != 0) {
+        interrupt();
+    }
+    dispatchEvents();
+    dispatchLines();
+    if (m_stopped && m_output.pending() == 0) {
+        m_loop.stop();
+    }
+}
+
+/// Takes at most one batch from the session, so that a flood of events cannot delay a signal.
+void EventLoop::dispatchEvents() {
+    const auto canDispatch = [this] { return !m_stopped && (m_interrupted || !isBacklogged()); };
+    if (events::EventBatch batch;
+        m_events.empty() && canDispatch() && m_session->takeEvents(batch)) {
+        std::move(batch.records.begin(), batch.records.end(), std::back_inserter(m_events));
+    }
+    while (!m_events.empty() && canDispatch()) {
+        m_handlers.onEvent(m_events.front());
+        m_events.pop_front();
+        if (m_events.empty()) {
+            // The session's wake-up may have been consumed while these events were waiting.
+            wake();
+        }
+    }
+}
+
+void EventLoop::dispatchLines() {
+    while (m_handlers.onLine && !m_inputPaused && !m_interrupted && !m_stopped && !isBacklogged()) {
+        const auto line = m_lines.next();
+        if (!line && m_lines.hasEnded()) {
+            return m_isInteractive ? interrupt() : void();
+        }
+        if (!line) {
+            return m_input.read([this](const std::string& text) {
+                text.empty() ? m_lines.markEndOfInput() : m_lines.feed(text);
+            });
+        }
+        if (line->tooLong) {
+            printInputError("Line too long: the limit is " + std::to_string(LineReader::kMaxLine) +
+                            " bytes");
+        } else if (line->text.find_first_not_of(" \t") != std::string::npos) {
+            m_handlers.onLine(line->text);
+        }
+    }
+}
+
+bool EventLoop::isBacklogged() const {
+    return m_output.pending() >= kHighWater;
+}
+
+void EventLoop::print(std::string_view text) {
+    if (m_interrupted && isBacklogged()) {
+        m_droppedLines += static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
+    } else {
+        m_output.write(text);
+    }
+}
+
+void EventLoop::printEvent(const events::EventRecord& record, std::string text) {
+    const bool isScheduled = m_repeats.nextDue().has_value();
+    print(m_repeats.filter(record, std::move(text), RepeatFilter::Clock::now()));
+    if (!isScheduled) {
+        scheduleSummaries();
+    }
+}
+
+void EventLoop::scheduleSummaries() {
+    if (const auto due = m_repeats.nextDue()) {
+        after(*due - RepeatFilter::Clock::now(), [this] {
+            print(m_repeats.takeDue(RepeatFilter::Clock::now()));
+            scheduleSummaries();
+        });
+    }
+}
+
+void EventLoop::printInputError(const std::string& reason) {
+    print(m_json ? inputErrorJson(reason, std::chrono::system_clock::now())
+                 : "failed     " + base::printable(reason) + "\n");
+}
+
+void EventLoop::printConsoleHelp() {
+    print(m_json ? helpJson() : session::helpText());
+}
+
+}  // namespace swimscope::cli

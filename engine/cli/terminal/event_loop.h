@@ -1,0 +1,94 @@
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <string>
+#include <string_view>
+
+#include <asio/signal_set.hpp>
+
+#include "engine/cli/output/repeat_filter.h"
+#include "engine/cli/terminal/async_stream.h"
+#include "engine/cli/terminal/line_reader.h"
+#include "engine/cli/terminal/write_text.h"
+#include "engine/net/loop.h"
+#include "engine/session/session.h"
+
+namespace swimscope::cli {
+
+/// The main loop of every command that runs a session. It dispatches session events, input lines,
+/// timers and termination signals on the thread that calls run().
+///
+/// A slow reader never blocks the loop. While the output is backlogged, events and input are
+/// paused, and the session's bounded queue absorbs the events. Signals and timers still run.
+class EventLoop {
+public:
+    struct Handlers {
+        std::function<void(const events::EventRecord&)> onEvent;
+        /// Receives each input line that is not blank. If empty, the input is not read.
+        std::function<void(const std::string&)> onLine;
+        /// Called once, by the first interrupt(). It must lead to stop().
+        std::function<void()> onInterrupt;
+    };
+
+    /// Installs the signal handlers. Throws std::system_error if no file descriptor is available.
+    EventLoop(const Stdio& stdio, bool json);
+
+    /// Makes the loop take the events of the session. Thread-safe.
+    void wake();
+    /// Runs until stop() is called and the output is written. Returns the errno value of a failed
+    /// write, or 0.
+    int run(session::Session& session, Handlers handlers);
+    /// Calls `work` after `delay`, unless stop() is called first.
+    void after(base::Duration delay, std::function<void()> work);
+    base::Instant now() const { return m_loop.now(); }
+    /// Returns true if the input is a terminal.
+    bool isInteractive() const { return m_isInteractive; }
+    void setInputPaused(bool paused);
+
+    /// Begins an exit that a stuck reader cannot prevent. From now on, events are no longer paused,
+    /// output that exceeds the backlog is dropped, and run() gives up on a reader that accepts
+    /// nothing for a second. A signal, a failed write and the end of terminal input also call this.
+    void interrupt();
+    /// Stops calling the handlers.
+    void stop();
+
+    void print(std::string_view text);
+    /// Prints the text of an event, subject to the rate limit of RepeatFilter.
+    void printEvent(const events::EventRecord& record, std::string text);
+    /// Prints the summaries of the lines that the rate limit has suppressed so far.
+    void printSuppressed() { print(m_repeats.takeAll()); }
+    /// Prints `text` even if the output is backlogged after interrupt().
+    void printImportant(std::string_view text) { m_output.write(text); }
+    /// Prints a failed result for an input line that is not a valid command.
+    void printInputError(const std::string& reason);
+    void printConsoleHelp();
+    bool isBacklogged() const;
+    std::size_t droppedLineCount() const { return m_droppedLines; }
+
+private:
+    void dispatch();
+    void dispatchEvents();
+    void dispatchLines();
+    void scheduleSummaries();
+    void giveUpIfStuck();
+
+    const bool m_json;
+    const bool m_isInteractive;
+    net::Loop m_loop;
+    asio::signal_set m_signals;
+    AsyncStream m_input;
+    AsyncStream m_output;
+    LineReader m_lines;
+    RepeatFilter m_repeats;
+    session::Session* m_session = nullptr;
+    Handlers m_handlers;
+    /// Events that were taken from the session but not dispatched yet.
+    std::deque<events::EventRecord> m_events;
+    std::size_t m_droppedLines = 0;
+    bool m_inputPaused = false;
+    bool m_interrupted = false;
+    bool m_stopped = false;
+};
+
+}  // namespace swimscope::cli

@@ -1,0 +1,40 @@
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <CLI/CLI.hpp>
+
+#include "engine/command_line/parsed.h"
+
+/// Command-line parsing for the CLI and the GUI, based on CLI11. docs/CONTRIBUTING.md describes how
+/// to add an option.
+namespace swimscope::command_line {
+
+/// Aborts the parse with a one-line error. Call it only from an option callback or a validation.
+[[noreturn]] void reject(const std::string& reason);
+/// Rejects the command line if `option` is given together with one of `others`.
+void rejectCombination(const CLI::App& app, const std::string& option,
+                       const std::vector<std::string>& others);
+/// Rejects the command line unless the value of `option` is in this inclusive range.
+void checkRange(const std::string& option, double value, int minimum, int maximum);
+
+/// Adds --verbose and --log-file to `app`, parses the arguments and runs `validate`, which may call
+/// reject(). On success, configures the log of the process and returns nullopt.
+std::optional<EarlyExit> parseArguments(CLI::App& app, Arguments arguments,
+                                        const std::function<void()>& validate);
+
+/// Runs parseArguments() and returns `options`, the object that the options of `app` write to.
+template <typename Options>
+Parsed<Options> parse(CLI::App& app, Arguments arguments, Options& options,
+                      const std::function<void()>& validate) {
+    if (auto exit = parseArguments(app, std::move(arguments), validate)) {
+        return {*std::move(exit), std::nullopt};
+    }
+    return {{}, std::move(options)};
+}
+
+}  // namespace swimscope::command_line

@@ -1,0 +1,205 @@
+#include "engine/command_line/shared_options.h"
+
+#include <algorithm>
+#include <memory>
+
+#include "engine/session/key_sources.h"
+#include "engine/sim/script/script_values.h"
+
+namespace swimscope::command_line {
+
+namespace {
+
+[[noreturn]] void rejectValue(const std::string& option, const std::string& value,
+                              const std::string& expected) {
+    reject("Invalid " + option + " \"" + base::printable(base::truncateText(value, 80)) +
+           "\": expected " + expected);
+}
+
+std::string joinChoices(const std::vector<std::string>& choices, const char* separator) {
+    std::string text;
+    for (const std::string& choice : choices) {
+        text += (text.empty() ? "" : separator) + choice;
+    }
+    return text;
+}
+
+void addKeys(CLI::App& app, std::vector<base::Bytes>& keys, EnvironmentKeys environment) {
+    const auto sources = std::make_shared<session::KeySources>();
+    // A repeatable option must take exactly one value, or it would consume a following address.
+    app.add_option("--key", sources->keys,
+                   "Use this gossip key (base64 or hex); repeatable, primary key first")
+        ->type_name("KEY")
+        ->allow_extra_args(false);
+    app.add_option_function<std::string>(
+           "--key-file", [sources](const std::string& path) { sources->file = path; },
+           "Read gossip keys from a file: one per line, a Serf or Consul keyring, or a "
+           "configuration file")
+        ->type_name("FILE");
+    app.callback([&keys, sources, environment = std::move(environment)] {
+        auto read = session::readKeySources(*sources, environment);
+        if (!read) {
+            reject(read.error());
+        }
+        keys = *std::move(read);
+    });
+}
+
+/// `Settings` is LiveSettings or LabSettings. The session validates the values.
+template <typename Settings>
+void addCommonOptions(CLI::App& app, Settings& settings, EnvironmentKeys environment) {
+    addKeys(app, settings.keys, std::move(environment));
+    app.add_option("--label", settings.label, "Set the cluster label (default: none)")
+        ->type_name("TEXT");
+    app.add_option("--app", settings.app,
+                   "Set the application; use serf for Consul and Nomad (default: auto)")
+        ->type_name("auto|plain|serf|alertmanager");
+    app.add_option("--bind", settings.bind,
+                   "Listen on this address; repeatable for a node, which sends from the first "
+                   "(default: 0.0.0.0:7946 for a node, otherwise any address and port)")
+        ->type_name("IP:PORT")
+        ->join(' ');
+}
+
+void addTiming(CLI::App& app, swim::Timing& timing) {
+    static constexpr swim::Timing kPresets[] = {swim::Timing::Lan, swim::Timing::Wan,
+                                                swim::Timing::Local};
+    addChoice(
+        app, "--timing", {"lan", "wan", "local"},
+        [&timing](std::size_t index) { timing = kPresets[index]; },
+        "Set the timing preset, which should match the cluster's (default: lan)");
+}
+
+}  // namespace
+
+void addClusterOptions(CLI::App& app, session::LiveSettings& settings,
+                       EnvironmentKeys environment) {
+    addCommonOptions(app, settings, std::move(environment));
+    app.add_option("--advertise", settings.advertise,
+                   "Set the address at which nodes can reach this host (default: auto-detect)")
+        ->type_name("IP:PORT");
+}
+
+void addLabOptions(CLI::App& app, session::LabSettings& settings, EnvironmentKeys environment) {
+    addCommonOptions(app, settings, std::move(environment));
+    app.get_option("--app")
+        ->description("Set the application of a live lab (default: plain)")
+        ->type_name("plain|serf");
+    app.get_option("--bind")
+        ->description(
+            "Run a live lab on this address; any host that can reach it can join "
+            "(default: 127.0.0.1)")
+        ->type_name("IP");
+    addTiming(app, settings.timing);
+    addLive(app, settings.live);
+}
+
+void addJoinOptions(CLI::App& app, session::LiveSettings& settings) {
+    app.add_option("--join", settings.seeds,
+                   "Join through this seed, or through the DNS SRV records of "
+                   "_SERVICE._tcp.DOMAIN; repeatable")
+        ->type_name("[NAME/]HOST[:PORT]");
+    app.add_flag("--merge", settings.allowMerge,
+                 "Join even if the seeds belong to separate clusters, which merges them");
+    app.add_option("--name", settings.name, "Set the local node's name (default: swimscope-HOST)")
+        ->type_name("NODE");
+    addTiming(app, settings.timing);
+    addPairs(app, "--tag", settings.tags,
+             "Add a tag; repeatable. The tag swimscope=VERSION is always added");
+    app.add_option_function<std::string>(
+        "--meta",
+        [&settings](const std::string& text) {
+            settings.meta = base::toBytes(std::string_view(text));
+        },
+        "Send this metadata unchanged instead of tags (default: swimscope=VERSION)");
+}
+
+void addAdvancedOptions(CLI::App& app, session::LiveSettings& settings) {
+    app.add_flag("--skip-inbound-label-check", settings.skipInboundLabelCheck,
+                 "Expect incoming traffic without a label, for use behind a proxy that removes it");
+    addChoice(
+        app, "--protocol", {"1", "2", "3", "4", "5"},
+        [&settings](std::size_t index) {
+            settings.protocolVersion = static_cast<std::uint8_t>(index + 1);
+        },
+        "Set the memberlist protocol version (default: 2)");
+    app.add_option("--dns-config", settings.dnsConfig,
+                   "Read the DNS server from this file (default: /etc/resolv.conf)")
+        ->type_name("FILE");
+    app.add_option("--state-file", settings.stateFile,
+                   "Save known nodes to this file and restore them at startup; keys and messages "
+                   "are not saved")
+        ->type_name("FILE");
+}
+
+void addScriptOptions(CLI::App& app, std::optional<std::size_t>& nodes,
+                      std::optional<std::uint64_t>& seed, std::string& script) {
+    app.add_option("--nodes", nodes,
+                   "Set the number of nodes (default: the script's value, or 50; 10 in a live lab)")
+        ->type_name("N");
+    addSeed(app, seed);
+    app.add_option("--script", script, "Load the cluster setup and faults from a .demo script")
+        ->type_name("FILE");
+}
+
+void addJson(CLI::App& app, bool& json) {
+    app.add_flag("--json", json, "Print one JSON object per line");
+}
+
+void addLive(CLI::App& app, bool& live) {
+    app.add_flag("--live", live,
+                 "Run the lab in real time on real sockets, so that external nodes can join");
+}
+
+void addSeed(CLI::App& app, std::optional<std::uint64_t>& seed) {
+    app.add_option("--seed", seed, "Set the random seed (default: 1, unless a script sets it)")
+        ->type_name("N");
+}
+
+void addTcpOnly(CLI::App& app, bool& tcpOnly) {
+    app.add_flag("--tcp-only", tcpOnly, "Observe over TCP only and do not measure RTT");
+}
+
+void addVersion(CLI::App& app) {
+    app.set_version_flag("--version", app.get_name() + " " + SWIMSCOPE_VERSION);
+}
+
+void addDuration(CLI::App& app, const std::string& name, std::optional<base::Duration>& duration,
+                 const std::string& help) {
+    const auto store = [name, &duration](const std::string& text) {
+        duration = sim::parseScriptDuration(text);
+        if (!duration || *duration <= base::Duration{}) {
+            rejectValue(name, text, "a duration such as 500ms, 5s or 1m");
+        }
+    };
+    app.add_option_function<std::string>(name, store, help)->type_name("TIME");
+}
+
+void addPairs(CLI::App& app, const std::string& name, std::map<std::string, std::string>& pairs,
+              const std::string& help) {
+    const auto store = [name, &pairs](const std::vector<std::string>& values) {
+        for (const std::string& pair : values) {
+            const std::size_t equals = pair.find('=');
+            if (equals == std::string::npos || equals == 0) {
+                rejectValue(name, pair, "KEY=VALUE");
+            }
+            pairs[pair.substr(0, equals)] = pair.substr(equals + 1);
+        }
+    };
+    app.add_option_function<std::vector<std::string>>(name, store, help)->type_name("KEY=VALUE");
+}
+
+CLI::Option* addChoice(CLI::App& app, const std::string& name, std::vector<std::string> choices,
+                       std::function<void(std::size_t)> store, const std::string& help) {
+    const auto select = [=](const std::string& value) {
+        const auto found = std::find(choices.begin(), choices.end(), value);
+        if (found == choices.end()) {
+            rejectValue(name, value, "one of " + joinChoices(choices, ", "));
+        }
+        store(static_cast<std::size_t>(found - choices.begin()));
+    };
+    return app.add_option_function<std::string>(name, select, help)
+        ->type_name(joinChoices(choices, "|"));
+}
+
+}  // namespace swimscope::command_line
