@@ -17,7 +17,7 @@ namespace swimscope::session {
 
 /// Session implementation that runs an engine on its own thread, assigns command IDs and queues
 /// events for the caller. `Engine` must provide the same lifecycle, command and member listing
-/// methods as LiveEngine.
+/// methods as LiveDriver.
 template <typename Engine, typename Settings, typename Facade = Session>
 class EngineSession : public Facade {
 public:

@@ -55,13 +55,4 @@ private:
     std::deque<Key> m_seen;
 };
 
-/// Records what the session has already reported and what the user has already confirmed, so that
-/// neither is repeated.
-struct SessionHistory {
-    UserEventDeduplicator userEvents;
-    /// True once the user has allowed connectivity measurements in TCP-only Observe mode. They need
-    /// confirmation because they send UDP packets.
-    bool measurementConfirmed = false;
-};
-
 }  // namespace swimscope::session

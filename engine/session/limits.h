@@ -85,6 +85,11 @@ inline constexpr base::Duration kIsolationTimeout = std::chrono::seconds(8);
 /// kReverseProbeInterval is the interval at which each member is asked to send one.
 inline constexpr base::Duration kInboundCheckTimeout = std::chrono::seconds(5);
 inline constexpr base::Duration kReverseProbeInterval = std::chrono::seconds(1);
+/// Initial delay between a join and the poll that checks whether peers list the local node. The
+/// delay doubles until a peer lists the node.
+inline constexpr base::Duration kListingPollDelay = std::chrono::milliseconds(700);
+/// Time to wait for a peer to acknowledge the leave.
+inline constexpr base::Duration kLeaveAckTimeout = std::chrono::seconds(2);
 /// Maximum number of last known live peers. They serve as additional seeds when the local node is
 /// alone.
 inline constexpr std::size_t kMaxLastKnownPeers = 16;

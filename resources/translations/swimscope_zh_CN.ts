@@ -4623,6 +4623,10 @@
             <source>Peers report the node at {0} as failed, and its tags identify it as a Swimscope node</source>
             <translation>对等节点报告位于 {0} 的节点已故障，其标签表明它是 Swimscope 节点</translation>
         </message>
+        <message>
+            <source>Cannot finish the command: the local node has stopped</source>
+            <translation>无法完成命令：本地节点已停止</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -34,12 +34,6 @@ EXCEPTIONS = {
 
     "session::LiveHost": "Not split yet.",
 
-    "session::ClusterMonitor": "Not split yet.",
-
-    "session::JoinController": "Not split yet.",
-
-    "session::LiveEngine": "Not split yet.",
-
     "sim::Cluster": "Not split yet.",
 
     "sim::Host": "Not split yet.",

@@ -92,7 +92,8 @@ std::optional<base::Phrase> makeAddressWarning(const base::IpAddress& ip, bool a
 AddressChoice chooseAddress(const base::Endpoint& bound,
                             const std::optional<base::Endpoint>& configured,
                             const std::vector<base::IpAddress>& interfaces, bool encrypted,
-                            const std::optional<base::IpAddress>& peer) {
+                            const std::optional<base::IpAddress>& peer,
+                            const std::optional<base::IpAddress>& source) {
     AddressChoice choice;
     choice.address = bound;
     bool autoSelected = false;
@@ -100,7 +101,6 @@ AddressChoice chooseAddress(const base::Endpoint& bound,
         choice.address.ip = configured->ip;
         choice.address.port = configured->port == 0 ? bound.port : configured->port;
     } else if (bound.ip.isUnspecified()) {
-        const auto source = peer ? net::findSourceAddress(*peer) : std::nullopt;
         // If the peer is not on the local link, it cannot reach a link-local source address. Ignore
         // such an address, because the interface may get a routable one later.
         const bool usable =

@@ -21,13 +21,14 @@ struct AddressChoice {
 /// Selects the advertise address: the configured address if set, otherwise the bound address. For
 /// an unspecified bound address it picks the first private address in `interfaces`, then the first
 /// public one, then loopback. IPv4 addresses are returned in 4-byte form. `encrypted` is true if a
-/// gossip key is set. If `peer` is on another host, the source address of the route to it takes
-/// priority. An IPv6 peer requires an IPv6 address, and a peer beyond the local link excludes
-/// link-local addresses.
+/// gossip key is set. If `peer` is on another host, `source`, the source address of the route to
+/// it, takes priority. An IPv6 peer requires an IPv6 address, and a peer beyond the local link
+/// excludes link-local addresses.
 AddressChoice chooseAddress(const base::Endpoint& bound,
                             const std::optional<base::Endpoint>& configured,
                             const std::vector<base::IpAddress>& interfaces, bool encrypted,
-                            const std::optional<base::IpAddress>& peer = std::nullopt);
+                            const std::optional<base::IpAddress>& peer = std::nullopt,
+                            const std::optional<base::IpAddress>& source = std::nullopt);
 
 using net::InterfaceAddress;
 using net::listInterfaceAddresses;

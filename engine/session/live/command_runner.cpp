@@ -9,7 +9,6 @@
 #include "engine/apps/member_role.h"
 #include "engine/base/seed.h"
 #include "engine/diagnosis/formatting.h"
-#include "engine/session/entropy.h"
 #include "engine/session/settings.h"
 #include "engine/swim/limits.h"
 
@@ -53,8 +52,10 @@ bool needsLocalNode(const SessionCommand& command) {
 
 }  // namespace
 
-void CommandRunner::run(SessionCommand command) {
-    if (!m_engine.m_controller && needsLocalNode(command)) {
+void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand command) {
+    m_now = now;
+    m_id = id;
+    if (!m_modes.localNode() && needsLocalNode(command)) {
         return reply(false,
                      base::phrase("This command requires Join mode. Run \"mode join\" first."));
     }
@@ -63,61 +64,47 @@ void CommandRunner::run(SessionCommand command) {
 
 void CommandRunner::operator()(const SetModeCommand& set) {
     if (set.mode) {
-        return m_engine.setMode(m_id, *set.mode);
+        return m_modes.setMode(m_now, m_id, *set.mode);
     }
-    const events::ConnectionState& now = m_engine.m_connection;
+    const events::ConnectionState& now = m_outbox.connection();
     reply(true, base::phrase("Mode: {0}. State: {1} for the last {2}. {3}",
                              base::verbatim(events::accessModeName(now.mode)),
                              base::verbatim(events::connectionStateName(now.kind)),
-                             base::formatDuration(m_engine.m_loop.now() - now.since), now.text));
+                             base::formatDuration(m_now - now.since), now.text));
 }
 
 void CommandRunner::operator()(const JoinCommand& join) {
-    if (!m_engine.m_controller) {
-        m_engine.addSeeds(join.seeds);
-        m_engine.setMode(m_id, AccessMode::Join);
-        return join.allowMerge && m_engine.m_controller ? controller().allowMerge() : void();
-    }
-    controller().joinViaSeeds(m_id, join.seeds, join.allowMerge);
+    m_modes.join(m_now, m_id, join);
 }
 
 void CommandRunner::operator()(const LeaveCommand&) {
-    if (!m_engine.m_controller) {
-        reply(true, base::phrase("Cannot leave: Swimscope has not joined the cluster"));
-    } else if (controller().hasLeft()) {
-        reply(false, base::phrase("The local node has already left"));
-    } else if (controller().isLeaving()) {
-        reply(false, base::phrase("The local node is already leaving"));
-    } else {
-        m_engine.beginLeave(m_id);
-    }
+    m_modes.leave(m_now, m_id);
 }
 
 void CommandRunner::operator()(const MembersCommand&) {
-    m_engine.m_monitor->analyzer().evaluate();
-    events::MemberListing listing = m_engine.memberListing();
+    m_monitor.analyzer().evaluate(m_now);
+    events::MemberListing listing = m_modes.memberListing();
     listing.id = m_id;
     const base::Phrase text = summarizeMembers(listing.members);
-    m_engine.reportEvent(std::move(listing));
+    m_outbox.report(std::move(listing));
     reply(true, text);
 }
 
 std::string_view CommandRunner::userStateFormat() {
-    return app().name() == "serf" ? "serf" : controller().userStateFormat();
+    return app().name() == "serf" ? std::string_view("serf") : localNode().machine().detectedApp();
 }
 
 std::set<apps::Application> CommandRunner::findApplications(
     const std::optional<std::string>& recipient) {
     std::set<apps::Application> applications;
-    for (const swim::Member& peer : std::as_const(controller()).host().appNode().node().members()) {
+    for (const swim::Member& peer : node().members()) {
         const std::string name(peer.name());
-        if (recipient
-                ? name != *recipient
-                : name == m_engine.m_settings.settings.name || peer.state == swim::State::Left) {
+        if (recipient ? name != *recipient
+                      : name == m_settings.name || peer.state == swim::State::Left) {
             continue;
         }
         apps::MemberRole role = apps::describeMember(peer.identity->meta());
-        if (const auto* polled = m_engine.m_monitor->analyzer().status().find(name);
+        if (const auto* polled = m_monitor.status().find(name);
             polled != nullptr && role.product.empty()) {
             // An Alertmanager node has no metadata. It can be identified only by the application
             // state in its push/pull response.
@@ -134,7 +121,7 @@ void CommandRunner::operator()(const SendCommand& send) {
             return reply(false, status.error());
         }
     }
-    const auto wallClock = std::chrono::system_clock::now();
+    const auto wallClock = m_environment.clocksAt(m_now).wall;
     auto bytes =
         send.envelope ? app().wrapMessage(send.payload, send.contentType, wallClock) : send.payload;
     if (!bytes) {
@@ -164,7 +151,7 @@ void CommandRunner::operator()(const BroadcastCommand& broadcast) {
         return sendBroadcast(swim::Broadcast{broadcast.payload});
     }
     auto wrapped = app().wrapBroadcast(broadcast.payload, broadcast.contentType,
-                                       std::chrono::system_clock::now());
+                                       m_environment.clocksAt(m_now).wall);
     if (wrapped && !applications.contains(Application::Swimscope)) {
         wrapped->relayedBy = swim::Broadcast::RelayedBy::None;
     }
@@ -186,13 +173,13 @@ void CommandRunner::operator()(const UserEventCommand& event) {
     std::string consulId;
     apps::SerfSlotEvent encoded{event.name, event.payload};
     if (applications.contains(apps::Application::Consul) && !event.name.empty()) {
-        base::Random random(randomSeed());
+        base::Random random(m_environment.drawSeed());
         consulId = apps::makeConsulEventId(random);
         encoded = apps::encodeConsulEvent(consulId, event.name, event.payload);
     }
     auto wrapped = app().wrapEvent(encoded.name, encoded.payload, event.coalesce);
     if (wrapped) {
-        m_engine.m_once.userEvents.recordSent(event.name, event.payload);
+        m_outbox.userEvents().recordSent(event.name, event.payload);
     }
     if (wrapped && !consulId.empty()) {
         reportProgress(base::phrase("Encoded as a Consul event with ID {0}", consulId));
@@ -204,15 +191,14 @@ void CommandRunner::sendBroadcast(base::Result<swim::Broadcast> broadcast) {
     if (!broadcast) {
         return reply(false, broadcast.error());
     }
-    if (controller().isInboundUdpBlocked()) {
-        return sendBroadcastOverTcp(*std::move(broadcast),
-                                    std::as_const(controller()).host().appNode().node().members());
+    if (localNode().machine().isUdpBlocked()) {
+        return sendBroadcastOverTcp(*std::move(broadcast), node().members());
     }
     sendToNode(*std::move(broadcast));
 }
 
 void CommandRunner::reportProgress(base::Phrase text) {
-    m_engine.reportEvent(
+    m_outbox.report(
         swim::Event(swim::CommandResult{m_id, /*final=*/false, /*ok=*/true, std::move(text), {}}));
 }
 
@@ -220,7 +206,7 @@ void CommandRunner::sendBroadcastOverTcp(swim::Broadcast broadcast,
                                          const std::vector<swim::Member>& members) {
     std::vector<std::string> livePeers;
     for (const swim::Member& item : members) {
-        if (item.state == swim::State::Alive && item.name() != m_engine.m_settings.settings.name) {
+        if (item.state == swim::State::Alive && item.name() != m_settings.name) {
             livePeers.emplace_back(item.name());
         }
     }
@@ -229,7 +215,7 @@ void CommandRunner::sendBroadcastOverTcp(swim::Broadcast broadcast,
                      base::phrase("Cannot broadcast: UDP is blocked between this host and the "
                                   "cluster. Send the message to a single node over TCP instead."));
     }
-    const std::string& first = livePeers[randomSeed() % livePeers.size()];
+    const std::string& first = livePeers[m_environment.drawSeed() % livePeers.size()];
     reportProgress(
         base::phrase("UDP is blocked between this host and the cluster. Sending over TCP to {0}, "
                      "which will relay the broadcast.",
@@ -246,12 +232,10 @@ void CommandRunner::operator()(const PingCommand& ping) {
             return;
         }
         request.to = *to;
-    } else if (std::as_const(controller()).host().appNode().node().table().find(ping.node) ==
-               swim::MemberTable::kNone) {
+    } else if (node().table().find(ping.node) == swim::MemberTable::kNone) {
         // The local node does not list the target, for example because its join was refused. Use
         // the address that polling found instead.
-        for (const diagnosis::MemberStatus& known :
-             m_engine.m_monitor->analyzer().status().members) {
+        for (const diagnosis::MemberStatus& known : m_monitor.status().members) {
             if (known.name() == ping.node) {
                 request.to = known.address();
             }
@@ -261,10 +245,8 @@ void CommandRunner::operator()(const PingCommand& ping) {
 }
 
 void CommandRunner::storeMetadata(apps::Tags tags, base::Bytes meta) {
-    LiveSettings& settings = m_engine.m_settings.settings;
-    settings.tags = std::move(tags);
-    settings.meta = meta.empty() ? std::nullopt : std::optional(std::move(meta));
-    controller().storeMetadata(settings);
+    m_settings.tags = std::move(tags);
+    m_settings.meta = meta.empty() ? std::nullopt : std::optional(std::move(meta));
 }
 
 std::optional<base::Phrase> CommandRunner::checkTags(const apps::Tags& tags) {
@@ -273,11 +255,11 @@ std::optional<base::Phrase> CommandRunner::checkTags(const apps::Tags& tags) {
         return tag == tags.end() ? std::string() : tag->second;
     };
     if (valueOf("role") != "node") {
-        return checkServerTags(m_engine.m_settings.settings, tags);
+        return checkServerTags(m_settings, tags);
     }
     // Consul's merge delegate rejects a node whose `dc` tag names another datacenter. The delegate
     // also filters alive messages, so Consul would discard such a tag update (protocol.md 8.6).
-    for (const swim::Member& peer : std::as_const(controller()).host().appNode().node().members()) {
+    for (const swim::Member& peer : node().members()) {
         const apps::MemberRole role = apps::describeMember(peer.identity->meta());
         if (role.product == "Consul" && role.datacenter != valueOf("dc")) {
             return base::phrase(
@@ -295,10 +277,10 @@ void CommandRunner::operator()(const SetMetaCommand& set) {
     }
     const base::Status status = app().setMeta(set.meta);
     if (!status) {
-        reply(status, {});
+        reply(false, status.error());
     } else {
         storeMetadata({}, set.meta);
-        m_engine.warnAboutTags();
+        m_modes.warnAboutTags();
         announceMetadata();
     }
 }
@@ -323,11 +305,11 @@ void CommandRunner::operator()(const SetTagsCommand& set) {
     }
     const base::Status status = app().setTags(tags);
     if (!status) {
-        reply(status, {});
+        reply(false, status.error());
     } else {
         storeMetadata(std::move(tags), {});
         if (set.tags.contains("role")) {
-            m_engine.warnAboutTags();
+            m_modes.warnAboutTags();
         }
         announceMetadata();
     }
@@ -335,17 +317,16 @@ void CommandRunner::operator()(const SetTagsCommand& set) {
 
 void CommandRunner::announceMetadata() {
     swim::UpdateNode update;
-    update.pushPulls = controller().isInboundUdpBlocked() ? swim::kAnnouncementPushPulls : 0;
+    update.pushPulls = localNode().machine().isUdpBlocked() ? swim::kAnnouncementPushPulls : 0;
     sendToNode(update);
 }
 
 void CommandRunner::operator()(const HealthCommand&) {
-    const swim::Node& node = std::as_const(controller()).host().appNode().node();
-    const std::uint32_t score = node.counters().health;
-    const std::uint32_t maxScore = node.options().awarenessMaxMultiplier - 1;
-    events::NodeMetrics metrics = m_engine.collectMetrics();
+    const std::uint32_t score = node().counters().health;
+    const std::uint32_t maxScore = node().options().awarenessMaxMultiplier - 1;
+    events::NodeMetrics metrics = localNode().collectMetrics();
     metrics.id = m_id;
-    m_engine.reportEvent(metrics);
+    m_outbox.report(metrics);
     reply(true, score == 0 ? base::phrase("Health score: 0 (healthy)")
                            : base::phrase("Health score: {0} of {1} (degraded: the local node is "
                                           "missing acks and has increased its timeouts)",
@@ -374,7 +355,7 @@ void CommandRunner::operator()(const SetVerificationCommand& verify) {
 }
 
 void CommandRunner::listKeys() {
-    const wire::Security& security = std::as_const(controller()).host().appNode().node().security();
+    const wire::Security& security = node().security();
     const std::size_t count = security.keyring.keys().size();
     if (count == 0) {
         reply(true, base::phrase("No keys installed. Traffic is not encrypted."));
@@ -394,7 +375,7 @@ void CommandRunner::operator()(const RestartNodeCommand&) {
 
 void CommandRunner::operator()(const AcknowledgeCommand& command) {
     const std::string& name = command.node;
-    const bool ok = m_engine.m_monitor->analyzer().acknowledge(name, command.acknowledged);
+    const bool ok = m_monitor.analyzer().acknowledge(m_now, name, command.acknowledged);
     if (command.acknowledged) {
         reply(ok, ok ? base::phrase("Acknowledged that {0} is dead", name)
                      : base::phrase("Cannot acknowledge {0}: no dead node has this name", name));
@@ -405,15 +386,14 @@ void CommandRunner::operator()(const AcknowledgeCommand& command) {
 }
 
 void CommandRunner::operator()(const LookUpFailedNodesCommand&) {
-    reply(true, m_engine.m_monitor->enableAddressLookup());
+    reply(true, m_monitor.enableAddressLookup(m_now));
 }
 
 void CommandRunner::operator()(const ConnectivityCommand& measure) {
-    m_engine.m_once.measurementConfirmed =
-        m_engine.m_once.measurementConfirmed || measure.confirmed;
-    const std::size_t members = m_engine.m_monitor->liveCount();
-    const bool isTcpOnly = m_engine.m_settings.settings.mode == AccessMode::ObserveTcp;
-    if (isTcpOnly && !m_engine.m_once.measurementConfirmed && members > 1) {
+    m_isMeasurementConfirmed = m_isMeasurementConfirmed || measure.confirmed;
+    const std::size_t members = m_monitor.probes().liveCount();
+    const bool isTcpOnly = m_settings.mode == AccessMode::ObserveTcp;
+    if (isTcpOnly && !m_isMeasurementConfirmed && members > 1) {
         return reply(
             false,
             base::phrase(
@@ -422,7 +402,7 @@ void CommandRunner::operator()(const ConnectivityCommand& measure) {
                 "switch from Observe (TCP only) to Observe mode, which allows UDP.",
                 events::connectivityPacketCount(members), members));
     }
-    m_engine.m_monitor->submit(m_id, poller::MeasureConnectivity{});
+    m_monitor.submit(m_id, poller::MeasureConnectivity{});
 }
 
 void CommandRunner::operator()(const poller::PollerCommand& command) {
@@ -430,29 +410,20 @@ void CommandRunner::operator()(const poller::PollerCommand& command) {
     // mode does not. Treat a command that starts or stops these pings as a mode change, so that the
     // displayed mode stays correct. An explicit rate only changes the rate.
     const auto* sample = std::get_if<poller::SampleGossip>(&command);
-    if (sample != nullptr && sample->perSecond <= 0 && !m_engine.m_controller &&
-        m_engine.m_settings.settings.autoStart) {
-        return m_engine.setMode(
-            m_id, sample->perSecond < 0 ? AccessMode::ObserveTcp : AccessMode::Observe);
+    if (sample != nullptr && sample->perSecond <= 0 && !m_modes.localNode() &&
+        m_settings.autoStart) {
+        return m_modes.setMode(
+            m_now, m_id, sample->perSecond < 0 ? AccessMode::ObserveTcp : AccessMode::Observe);
     }
-    m_engine.m_monitor->submit(m_id, command);
+    m_monitor.submit(m_id, command);
 }
 
 void CommandRunner::sendToNode(swim::Command command) {
-    controller().host().submitCommand(m_id, std::move(command));
+    localNode().submit(m_now, m_id, std::move(command));
 }
 
 void CommandRunner::reply(bool ok, base::LocalizedText text) {
-    m_engine.reply(m_id, ok, std::move(text));
-}
-
-void CommandRunner::reply(const base::Status& status, base::LocalizedText successText) {
-    reply(static_cast<bool>(status),
-          status ? std::move(successText) : base::LocalizedText(status.error()));
-}
-
-apps::AppProtocol& CommandRunner::app() {
-    return controller().host().appNode().protocol();
+    m_outbox.reply(m_id, ok, std::move(text));
 }
 
 }  // namespace swimscope::session

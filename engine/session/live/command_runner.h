@@ -6,19 +6,24 @@
 
 #include "engine/apps/delivery.h"
 #include "engine/session/command.h"
-#include "engine/session/live/live_engine.h"
+#include "engine/session/live/mode_machine.h"
 
 namespace swimscope::session {
 
-/// Executes one command on a live engine. If the command is passed to the local node, that node
-/// reports the result. For every other command, this class reports exactly one result. Commands
-/// that need the local node fail outside Join mode. Kept as one class because it is the visitor of
-/// the SessionCommand variant.
+/// Executes the commands of a live session. If a command is passed to the local node or the poller,
+/// its result comes from there. For every other command, this class reports exactly one result.
+/// Commands that need the local node fail outside Join mode.
 class CommandRunner {
 public:
-    CommandRunner(LiveEngine& engine, swim::CommandId id) : m_engine(engine), m_id(id) {}
+    CommandRunner(LiveSettings& settings, Environment& environment, ClusterMonitor& monitor,
+                  ModeMachine& modes, EventOutbox& outbox)
+        : m_settings(settings),
+          m_environment(environment),
+          m_monitor(monitor),
+          m_modes(modes),
+          m_outbox(outbox) {}
 
-    void run(SessionCommand command);
+    void run(base::Instant now, swim::CommandId id, SessionCommand command);
 
     void operator()(const JoinCommand& join);
     void operator()(const LeaveCommand& leave);
@@ -41,7 +46,9 @@ public:
     void operator()(const poller::PollerCommand& command);
 
 private:
-    JoinController& controller() { return *m_engine.m_controller; }
+    LocalNode& localNode() { return *m_modes.localNode(); }
+    const swim::Node& node() { return localNode().node(); }
+    apps::AppProtocol& app() { return localNode().protocol(); }
     void sendToNode(swim::Command command);
     void sendBroadcast(base::Result<swim::Broadcast> broadcast);
     /// Sends a broadcast to one member over TCP when UDP is blocked, relying on that member to
@@ -61,14 +68,21 @@ private:
     std::optional<base::Phrase> checkTags(const apps::Tags& tags);
     void reportProgress(base::Phrase text);
     void reply(bool ok, base::LocalizedText text);
-    void reply(const base::Status& status, base::LocalizedText successText);
-    apps::AppProtocol& app();
     /// Stores metadata set by the user, so that a restarted local node announces it again.
     void storeMetadata(apps::Tags tags, base::Bytes meta);
     void listKeys();
 
-    LiveEngine& m_engine;
-    swim::CommandId m_id;
+    LiveSettings& m_settings;
+    Environment& m_environment;
+    ClusterMonitor& m_monitor;
+    ModeMachine& m_modes;
+    EventOutbox& m_outbox;
+    /// The command that is being executed.
+    base::Instant m_now{};
+    swim::CommandId m_id = 0;
+    /// True once the user has allowed connectivity measurements in TCP-only Observe mode. They need
+    /// confirmation because they send UDP packets.
+    bool m_isMeasurementConfirmed = false;
 };
 
 }  // namespace swimscope::session

@@ -7,104 +7,99 @@
 
 namespace swimscope::session {
 
-LiveAnalyzer::LiveAnalyzer(net::Loop& loop, const std::string& file, EventHandler onEvent)
-    : m_loop(loop),
+LiveAnalyzer::LiveAnalyzer(base::Instant now, const std::string& file,
+                           const Environment& environment, EventOutbox& outbox)
+    : m_environment(environment),
+      m_outbox(outbox),
       m_file(file),
-      m_report(std::move(onEvent)),
       m_status(std::make_shared<const diagnosis::ClusterStatus>()),
-      m_clocks(readClocks(loop.now())) {}
+      m_clocks(environment.clocksAt(now)) {}
 
-void LiveAnalyzer::start() {
-    m_analyzer.apply(m_loop.now(), diagnosis::WallClockSynced{std::chrono::system_clock::now()});
-    restore();
+void LiveAnalyzer::start(base::Instant now) {
+    m_analyzer.apply(now, diagnosis::WallClockSynced{m_environment.clocksAt(now).wall});
+    restore(now);
     // Compute the cluster status now, so that the members loaded from the state file are available
     // as targets for the first poll round.
-    evaluate();
+    evaluate(now);
 }
 
-void LiveAnalyzer::restore() {
+void LiveAnalyzer::restore(base::Instant now) {
     const auto members = m_file.read();
     if (!members) {
-        m_report(events::SessionNotice{events::SessionNotice::Severity::Warning,
-                                       members.error().phrase()});
+        m_outbox.notify(events::SessionNotice::Severity::Warning, members.error().phrase());
     } else if (!members->empty()) {
-        m_analyzer.apply(m_loop.now(), diagnosis::MembersRestored{*members});
+        m_analyzer.apply(now, diagnosis::MembersRestored{*members});
     }
 }
 
 void LiveAnalyzer::apply(base::Instant now, const diagnosis::Input& input) {
     if (m_analyzer.apply(syncClocks(now), input)) {
         m_changed = true;
-        scheduleEvaluation();
+        scheduleEvaluation(now);
     }
 }
 
-bool LiveAnalyzer::acknowledge(const std::string& member, bool acknowledged) {
+bool LiveAnalyzer::acknowledge(base::Instant now, const std::string& member, bool acknowledged) {
     const diagnosis::MemberStatus* node = m_status->find(member);
     const bool accepted = node && (acknowledged ? node->verdict() == diagnosis::Verdict::Dead
                                                 : node->isAcknowledged());
-    apply(diagnosis::NodeAcknowledged{member, acknowledged});
-    evaluate();
+    apply(now, diagnosis::NodeAcknowledged{member, acknowledged});
+    evaluate(now);
     return accepted;
 }
 
-void LiveAnalyzer::scheduleEvaluation() {
-    if (std::exchange(m_scheduled, true)) {
-        return;
+void LiveAnalyzer::scheduleEvaluation(base::Instant now) {
+    if (!m_deadline) {
+        m_deadline =
+            now + std::clamp(kEvaluateDelayFactor * m_evaluationTime, m_delay, kMaxEvaluateDelay);
     }
-    m_loop.after(std::clamp(kEvaluateDelayFactor * m_evaluationTime, m_delay, kMaxEvaluateDelay),
-                 [weak = std::weak_ptr<LiveAnalyzer*>(m_alive)] {
-                     if (const auto alive = weak.lock()) {
-                         (*alive)->evaluate();
-                     }
-                 });
 }
 
-void LiveAnalyzer::evaluate() {
-    m_scheduled = false;
+void LiveAnalyzer::evaluate(base::Instant now) {
+    m_deadline.reset();
     if (m_closed) {
         return;
     }
-    const base::Duration before = threadCpuTime();
-    diagnosis::ClusterStatusRef status = m_analyzer.evaluate(syncClocks(m_loop.now()));
+    const base::Duration before = m_environment.cpuTime();
+    diagnosis::ClusterStatusRef status = m_analyzer.evaluate(syncClocks(now));
     std::vector<diagnosis::Change> changes = m_analyzer.takeChanges();
     std::vector<diagnosis::SuspectedNode> suspicions = m_analyzer.takeSuspicionChanges();
     const bool idle = std::exchange(m_changed, false) && changes.empty() && suspicions.empty();
     m_delay = idle ? std::min(2 * m_delay, kTickInterval) : kEvaluateDelay;
     for (diagnosis::Change& change : changes) {
-        m_report(std::move(change));
+        m_outbox.report(std::move(change));
     }
     for (diagnosis::SuspectedNode& suspicion : suspicions) {
-        m_report(std::move(suspicion));
+        m_outbox.report(std::move(suspicion));
     }
     if (status != m_status) {
         m_status = std::move(status);
-        m_report(events::StatusUpdated{m_status});
+        m_outbox.report(events::StatusUpdated{m_status});
     }
-    m_evaluationTime = threadCpuTime() - before;
+    m_evaluationTime = m_environment.cpuTime() - before;
 }
 
-void LiveAnalyzer::tick() {
+void LiveAnalyzer::tick(base::Instant now) {
     if (m_closed) {
         return;
     }
     if (!m_status->headline.healthy) {
-        scheduleEvaluation();
-    } else if (m_loop.now() >= m_status->at + kHealthyInterval) {
+        scheduleEvaluation(now);
+    } else if (now >= m_status->at + kHealthyInterval) {
         // Each event already causes the cluster status to be recomputed. This periodic evaluation
         // only detects nodes that have stopped responding. Those timeouts are long in a healthy
         // cluster, so it can run less often.
-        evaluate();
+        evaluate(now);
     }
-    if (m_loop.now() - m_lastSave >= kSaveInterval) {
-        m_lastSave = m_loop.now();
+    if (now - m_lastSave >= kSaveInterval) {
+        m_lastSave = now;
         save();
     }
 }
 
 base::Instant LiveAnalyzer::syncClocks(base::Instant now) {
     m_now = std::max(m_now, now);
-    const ClockReading reading = readClocks(m_now);
+    const ClockReading reading = m_environment.clocksAt(m_now);
     if (m_clocks.detectSuspend(reading)) {
         m_analyzer.apply(m_now, diagnosis::SystemResumed{});
     }
@@ -114,9 +109,9 @@ base::Instant LiveAnalyzer::syncClocks(base::Instant now) {
     return m_now;
 }
 
-void LiveAnalyzer::close() {
+void LiveAnalyzer::close(base::Instant now) {
     if (!m_closed) {
-        evaluate();
+        evaluate(now);
         save();
         m_closed = true;
     }
@@ -128,8 +123,7 @@ void LiveAnalyzer::save() {
     }
     const base::Status written = m_file.write(m_analyzer.saveMembers());
     if (!written && !std::exchange(m_writeFailed, true)) {
-        m_report(events::SessionNotice{events::SessionNotice::Severity::Warning,
-                                       written.error().phrase()});
+        m_outbox.notify(events::SessionNotice::Severity::Warning, written.error().phrase());
     }
 }
 

@@ -1,7 +1,7 @@
 #include <utility>
 
 #include "engine/session/engine_session.h"
-#include "engine/session/live/live_engine.h"
+#include "engine/session/live/live_driver.h"
 #include "engine/session/settings.h"
 
 namespace swimscope::session {
@@ -12,7 +12,7 @@ base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
     if (!checked) {
         return base::Error{checked.error()};
     }
-    return EngineSession<LiveEngine, SessionConfig>::run(*std::move(checked), std::move(onWake));
+    return EngineSession<LiveDriver, SessionConfig>::run(*std::move(checked), std::move(onWake));
 }
 
 }  // namespace swimscope::session

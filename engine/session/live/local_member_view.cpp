@@ -59,7 +59,7 @@ void LocalMemberView::publish(base::Instant now, apps::AppNode& appNode, Cluster
             // In a large cluster, recompute the cluster status immediately instead of after the
             // usual delay. This list has already been delayed because of its size, and the previous
             // status keeps the old copy of the list in memory until it is replaced.
-            monitor.analyzer().evaluateIfChanged();
+            monitor.analyzer().evaluateIfChanged(now);
         }
     }
 }

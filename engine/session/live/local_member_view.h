@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "engine/apps/app_node.h"
-#include "engine/session/live/cluster_monitor.h"
+#include "engine/session/live/monitor/cluster_monitor.h"
 #include "engine/swim/membership/member_table.h"
 
 namespace swimscope::session {
@@ -23,12 +23,13 @@ public:
     /// caller must pass the view on to the analyzer.
     poller::MemberViewRef makeView(base::Instant now, apps::AppNode& appNode,
                                    const base::Endpoint& target);
+    /// Passes the local node's keys to the poller if they have changed.
+    void syncKeys(const wire::Security& security, ClusterMonitor& monitor);
 
 private:
     bool isDue(base::Instant now, const swim::MemberTable& table) const;
     bool isUpToDate(const swim::MemberTable& table) const;
     poller::ViewRows makeRows(const swim::MemberTable& table);
-    void syncKeys(const wire::Security& security, ClusterMonitor& monitor);
 
     /// Updates m_order to match the members in `table`.
     void updateOrder(const swim::MemberTable& table);

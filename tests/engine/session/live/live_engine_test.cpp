@@ -1,84 +1,432 @@
+// Runs whole live sessions against simulated clusters.
+
 #include "engine/session/live/live_engine.h"
+
+#include <cstdlib>
+#include <iostream>
+#include <map>
 
 #include <gtest/gtest.h>
 
+#include "engine/session/limits.h"
+#include "engine/swim/membership/member_table.h"
 #include "tests/engine/session/live/session_harness.h"
+#include "tests/engine/session/live/simulated_host.h"
 
 namespace swimscope::session {
 namespace {
 
-struct LiveEngineTest : testing::Test {
-    LiveEngineTest()
-        : engine(loop, *checkSettings(memberSettings("solo")),
-                 [this](events::EventRecord report) { reports.push_back(std::move(report)); }) {}
+using namespace std::chrono_literals;
+using StateKind = events::ConnectionState::Kind;
+
+base::IpAddress laptopIp(std::uint64_t network) {
+    return base::IpAddress::v4(10, 9, static_cast<std::uint8_t>(network), 1);
+}
+
+sim::ClusterOptions smallCluster(std::uint64_t seed = 1) {
+    sim::ClusterOptions options;
+    options.nodes = 4;
+    options.seed = seed;
+    options.converged = true;
+    options.inMemoryPushPull = false;
+    return options;
+}
+
+/// A session on a laptop, and the cluster that it joins.
+struct Laptop {
+    explicit Laptop(const sim::ClusterOptions& options = smallCluster())
+        : cluster(options), host(cluster, options.seed) {
+        settings.mode = AccessMode::Join;
+        settings.name = "laptop";
+        settings.seeds = {cluster.addressOf(1).toString()};
+        settings.emitMetrics = false;
+    }
+
+    void start() { ASSERT_TRUE(host.start(settings)); }
+    void join() {
+        start();
+        ASSERT_TRUE(await([this] { return isJoined(); })) << transcript();
+    }
+    /// Runs the simulation until `condition` is true. Returns false after `timeout`.
+    bool await(const std::function<bool()>& condition, base::Duration timeout = 30s) {
+        for (const base::Instant end = cluster.now() + timeout; cluster.now() < end;) {
+            if (condition()) {
+                return true;
+            }
+            cluster.runFor(100ms);
+        }
+        return false;
+    }
+    bool awaitState(StateKind kind) {
+        return await([&] { return state().kind == kind; });
+    }
+    swim::CommandResult execute(SessionCommand command) {
+        const swim::CommandId id = host.submit(std::move(command));
+        EXPECT_TRUE(await([&] { return !resultsOf(id).empty(); }));
+        return resultsOf(id).at(0);
+    }
+    /// Ends the session as a logout does and returns the reported reason.
+    std::string logOut() {
+        host.finish();
+        EXPECT_TRUE(await([this] { return host.hasEnded(); }, kExitTimeout + kExitDrain));
+        const auto ended = all<events::SessionEnded>();
+        return ended.size() == 1 ? ended[0].reason.text() : "";
+    }
 
     template <typename Event>
-    std::size_t count() const {
-        std::size_t found = 0;
-        for (const events::EventRecord& report : reports) {
-            found += SessionHarness::find<Event>(report) ? 1 : 0;
+    std::vector<Event> all() const {
+        std::vector<Event> found;
+        for (const events::EventRecord& record : host.records) {
+            if (const Event* event = SessionHarness::find<Event>(record)) {
+                found.push_back(*event);
+            }
         }
         return found;
     }
+    std::vector<swim::CommandResult> resultsOf(swim::CommandId id) const {
+        auto results = all<swim::CommandResult>();
+        std::erase_if(results, [id](const auto& item) { return item.id != id || !item.final; });
+        return results;
+    }
+    events::ConnectionState state() const {
+        for (auto record = host.records.rbegin(); record != host.records.rend(); ++record) {
+            if (const auto* found = std::get_if<events::ConnectionState>(&record->event)) {
+                return *found;
+            }
+        }
+        return {};
+    }
+    /// Returns the number of nodes that list the laptop in `state`, at `ip` if that is set.
+    std::size_t countListing(swim::State state, std::optional<base::IpAddress> ip = {}) const {
+        std::size_t count = 0;
+        for (sim::HostId id = 1; id <= cluster.size(); ++id) {
+            const swim::Node* node = cluster.node(id);
+            const swim::Slot row = node ? node->table().find("laptop") : swim::MemberTable::kNone;
+            count += row != swim::MemberTable::kNone && node->table().state(row) == state &&
+                     (!ip || node->table().identity(row).address().ip == *ip);
+        }
+        return count;
+    }
+    bool isJoined() const {
+        return state().kind == StateKind::Joined &&
+               countListing(swim::State::Alive, host.address()) == cluster.size();
+    }
+    std::string transcript() const {
+        std::string text;
+        for (const events::EventRecord& record : host.records) {
+            const std::string time = std::to_string(record.wallTime.time_since_epoch() / 1ms);
+            if (const auto* notice = std::get_if<events::SessionNotice>(&record.event)) {
+                text += time + " " + std::string(notice->text) + "\n";
+            } else if (const auto* state = std::get_if<events::ConnectionState>(&record.event)) {
+                text += time + " " + state->text.english() + "\n";
+            } else if (const auto* start = std::get_if<events::SessionStarted>(&record.event)) {
+                text += time + " Started at " + start->address.toString() + "\n";
+            }
+        }
+        return text;
+    }
+    bool hasReported(const std::string& text) const {
+        return transcript().find(text) != std::string::npos;
+    }
 
-    net::Loop loop;
-    std::vector<events::EventRecord> reports;
-    LiveEngine engine;
+    sim::Cluster cluster;
+    SimulatedHost host;
+    LiveSettings settings;
 };
 
-TEST_F(LiveEngineTest, ReportsStartedFirstAndOwnJoinOnce) {
-    ASSERT_TRUE(engine.bind());
-    engine.start();
-    ASSERT_FALSE(reports.empty());
-    EXPECT_TRUE(SessionHarness::find<events::SessionStarted>(reports[0]));
-    EXPECT_EQ(count<swim::NodeJoined>(), 1u);
-    EXPECT_EQ(engine.memberListing().members.size(), 1u);
+TEST(SimulatedSession, RejoinsAfterSixtySecondsOfflineWithoutSpreadingSuspicions) {
+    Laptop laptop;
+    laptop.join();
+    const auto sumIncarnations = [&laptop] {
+        std::uint32_t sum = 0;
+        for (sim::HostId id = 1; id <= laptop.cluster.size(); ++id) {
+            const swim::Node& node = *laptop.cluster.node(id);
+            sum += node.table().incarnation(node.table().find(node.options().name));
+        }
+        return sum;
+    };
+    const std::uint32_t before = sumIncarnations();
+    laptop.host.setAddress(std::nullopt);
+    laptop.cluster.runFor(60s);
+    EXPECT_EQ(laptop.state().kind, StateKind::Offline);
+    EXPECT_EQ(laptop.countListing(swim::State::Alive), 0u);
+    laptop.host.setAddress(laptopIp(0));
+    EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); })) << laptop.transcript();
+    laptop.cluster.runFor(30s);
+    EXPECT_EQ(sumIncarnations(), before) << "no peer had to refute a suspicion";
 }
 
-TEST_F(LiveEngineTest, FinishLeavesOnceAndHidesInternalResult) {
-    ASSERT_TRUE(engine.bind());
-    engine.start();
-    int done = 0;
-    loop.post([&] {
-        engine.finish([&] {
-            ++done;
-            loop.stop();
-        });
-    });
-    loop.run();
-    EXPECT_EQ(done, 1);
-    EXPECT_EQ(count<events::SessionEnded>(), 1u);
-    EXPECT_EQ(count<swim::CommandResult>(), 0u);
+TEST(SimulatedSession, LeavesItsOldAddressAfterAnAddressChange) {
+    for (const base::Duration asleep : {0s, 20s}) {
+        Laptop laptop;
+        laptop.join();
+        laptop.host.suspend(asleep, laptopIp(1));
+        EXPECT_TRUE(laptop.await([&] { return laptop.countListing(swim::State::Left) > 0; }, 10s));
+        EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); }, 15s)) << laptop.transcript();
+        EXPECT_TRUE(laptop.hasReported("changed from 10.9.0.1:7946 to 10.9.1.1:7946"));
+    }
 }
 
-TEST(ObservingEngine, ReportsTrafficAndMemberViews) {
-    SessionHarness stopped(memberSettings("gone"));
-    SessionHarness survivor(memberSettings("stays"));
-    const auto* up = survivor.awaitEvent<events::SessionStarted>();
-    const auto* other = stopped.awaitEvent<events::SessionStarted>();
-    ASSERT_TRUE(up && other);
-    EXPECT_TRUE(survivor.execute(JoinCommand{{other->address.toString()}}).ok);
-    ASSERT_TRUE(stopped.awaitNode<swim::NodeJoined>("stays"));
-    SessionHarness observer(observerSettings(up->address.toString()));
-    EXPECT_TRUE(observer.awaitEvent<events::PollerMetrics>([](const events::PollerMetrics& cost) {
-        return cost.fetches > 0 && cost.bytesReceived > 0;
-    }));
-    EXPECT_TRUE(
-        observer.awaitEvent<poller::FetchSucceeded>([](const poller::FetchSucceeded& answer) {
-            return answer.view->observer == "gone" && answer.view->rows.size() == 2;
-        }));
+TEST(SimulatedSession, JoinsWhenTheNetworkAppearsAfterTheStart) {
+    Laptop laptop;
+    laptop.host.setAddress(std::nullopt);
+    laptop.start();
+    laptop.cluster.runFor(20s);
+    laptop.host.setAddress(laptopIp(0));
+    EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); })) << laptop.transcript();
 }
 
-TEST(ObservingEngine, FailsWhenBindAddressIsInUse) {
-    SessionHarness holder(memberSettings("holder"));
-    const auto* up = holder.awaitEvent<events::SessionStarted>();
-    ASSERT_TRUE(up);
-    LiveSettings settings = observerSettings(up->address.toString());
-    settings.bind = up->address.toString();
-    settings.mode = events::AccessMode::Observe;
-    SessionHarness refused(settings);
-    EXPECT_NE(refused.error.find("in use"), std::string::npos);
+TEST(SimulatedSession, LogoutLeavesGracefully) {
+    Laptop laptop;
+    laptop.join();
+    EXPECT_EQ(laptop.logOut(), "Left the cluster.");
+    EXPECT_EQ(laptop.countListing(swim::State::Left), laptop.cluster.size());
+    EXPECT_TRUE(laptop.all<swim::CommandResult>().empty());
 }
+
+TEST(SimulatedSession, LogoutWithoutANetworkReportsTheLostLeave) {
+    Laptop laptop;
+    laptop.join();
+    laptop.host.setAddress(std::nullopt);
+    laptop.cluster.runFor(60s);
+    EXPECT_TRUE(laptop.logOut().starts_with("Cannot send the leave message"));
+}
+
+TEST(SimulatedSession, StaysOutUntilInboundUdpWorks) {
+    Laptop laptop;
+    laptop.host.setUdpBlocked(true);
+    laptop.start();
+    EXPECT_TRUE(laptop.awaitState(StateKind::Refused));
+    laptop.host.suspend(20s, laptopIp(1));
+    laptop.cluster.runFor(30s);
+    EXPECT_EQ(laptop.host.nodeConnections, 0u);
+    EXPECT_NE(laptop.all<events::SessionStarted>().back().address.port, kDefaultPort);
+    laptop.host.setUdpBlocked(false);
+    EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); })) << laptop.transcript();
+    EXPECT_EQ(laptop.all<events::SessionStarted>().back().address.port, kDefaultPort);
+}
+
+TEST(SimulatedSession, StoppingWithoutHavingJoinedReportsNoLeave) {
+    // The check of inbound UDP is still running after 3 s and has failed after 10 s.
+    for (const base::Duration wait : {3s, 10s}) {
+        Laptop laptop;
+        laptop.host.setUdpBlocked(true);
+        laptop.start();
+        laptop.cluster.runFor(wait);
+        EXPECT_EQ(laptop.execute(LeaveCommand{}).text,
+                  "No leave message was needed because the local node had not joined.");
+        EXPECT_EQ(laptop.logOut(), "Session ended without joining a cluster.");
+        EXPECT_EQ(laptop.host.nodeConnections, 0u);
+    }
+}
+
+TEST(SimulatedSession, JoinsServerOnlyClusterOnlyWhenForced) {
+    sim::ClusterOptions options = smallCluster();
+    options.meta = [](sim::HostId) {
+        const auto serf = apps::makeAppProtocol("serf", {});
+        EXPECT_TRUE(serf->setTags({{"role", "nomad"}, {"region", "global"}}));
+        return serf->nodeMeta(wire::kMaxMeta);
+    };
+    Laptop laptop(options);
+    laptop.start();
+    laptop.cluster.runFor(20s);
+    EXPECT_EQ(laptop.state().kind, StateKind::Refused);
+    EXPECT_TRUE(laptop.hasReported("only Nomad servers can join"));
+    EXPECT_EQ(laptop.host.nodeConnections, 0u);
+    EXPECT_TRUE(laptop.execute(SetModeCommand{AccessMode::Join}).ok);
+    EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); })) << laptop.transcript();
+}
+
+sim::ClusterOptions serfCluster() {
+    sim::ClusterOptions options = smallCluster();
+    options.simulateSerf = true;
+    return options;
+}
+
+TEST(SimulatedSession, RestartsOnSamePortWhenSerfIsDetected) {
+    Laptop laptop(serfCluster());
+    laptop.settings.bind = "0.0.0.0:0";
+    laptop.start();
+    laptop.cluster.runFor(1s);
+    const auto starts = laptop.all<events::SessionStarted>();
+    ASSERT_EQ(starts.size(), 2u);
+    EXPECT_EQ(starts[1].app, "serf");
+    EXPECT_EQ(starts[1].address, starts[0].address);
+}
+
+TEST(SimulatedSession, ObservesWhenARestartCannotBind) {
+    Laptop laptop(serfCluster());
+    laptop.start();
+    laptop.host.failsToBind = true;
+    const swim::CommandId id = laptop.host.submit(JoinCommand{laptop.settings.seeds});
+    EXPECT_TRUE(laptop.awaitState(StateKind::Observing));
+    EXPECT_TRUE(laptop.hasReported("switched to Observe mode: address already in use"));
+    EXPECT_FALSE(laptop.host.hasLocalNode());
+    EXPECT_EQ(laptop.resultsOf(id).size(), 1u);
+}
+
+TEST(SimulatedSession, RetriesADeadSeedWithBackoffAndReportsItOnce) {
+    Laptop laptop;
+    ASSERT_TRUE(laptop.cluster.apply(sim::Kill{1}));
+    laptop.start();
+    ASSERT_TRUE(laptop.await([&] { return laptop.host.nodeConnections == 1; }));
+    laptop.cluster.runFor(500ms);
+    std::size_t attempts = 1;
+    for (const base::Duration delay : {1s, 2s, 4s, 4s}) {
+        laptop.cluster.runFor(delay);
+        EXPECT_EQ(laptop.host.nodeConnections, ++attempts);
+    }
+    EXPECT_EQ(laptop.all<events::EndpointDiagnosed>().size(), 1u);
+    ASSERT_TRUE(laptop.cluster.apply(sim::Restart{1}));
+    EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); })) << laptop.transcript();
+    EXPECT_TRUE(laptop.hasReported("Joined through"));
+}
+
+TEST(SimulatedSession, SuppressesSeedDiagnosisOncePeerHasJoined) {
+    Laptop laptop;
+    laptop.settings.seeds = {"10.8.0.1"};
+    laptop.start();
+    ASSERT_TRUE(laptop.await([&] { return laptop.host.nodeConnections == 1; }));
+    laptop.cluster.sendCommand(1, swim::Join{{"10.9.0.1"}});
+    laptop.cluster.runFor(60s);
+    EXPECT_TRUE(laptop.isJoined());
+    EXPECT_TRUE(laptop.all<events::EndpointDiagnosed>().empty());
+}
+
+/// Applies random faults and commands to a session.
+class RandomSession : public testing::TestWithParam<std::uint64_t> {
+protected:
+    void SetUp() override {
+        std::cout << "repeat with SWIMSCOPE_SEED=" << GetParam() << "\n";
+        laptop.settings.app = random.nextBelow(2) == 0 ? "auto" : "plain";
+        laptop.settings.idleBackoff = random.nextBelow(2) == 0;
+    }
+    void TearDown() override {
+        laptop.host.finish();
+        EXPECT_TRUE(laptop.await([&] { return laptop.host.hasEnded(); }));
+        for (const swim::CommandId id : commands) {
+            EXPECT_EQ(laptop.resultsOf(id).size(), 1u) << "results of command " << id;
+        }
+        if (HasFailure()) {
+            std::cout << laptop.transcript();
+        }
+    }
+
+    /// Returns up to a minute. Short times are likely, so that inputs hit transient states.
+    base::Duration drawTime() {
+        return std::chrono::milliseconds(
+            random.nextBelow(std::uint64_t{1} << random.nextBelow(17)));
+    }
+    void submit(SessionCommand command) {
+        commands.push_back(laptop.host.submit(std::move(command)));
+    }
+    void submitRandomCommand() {
+        const sim::HostId peer = static_cast<sim::HostId>(1 + random.nextBelow(3));
+        const std::string address = laptop.cluster.addressOf(peer).toString();
+        const std::vector<SessionCommand> choices{
+            SetModeCommand{AccessMode::Join},
+            SetModeCommand{AccessMode::Join},
+            SetModeCommand{AccessMode::Observe},
+            SetModeCommand{AccessMode::ObserveTcp},
+            JoinCommand{{address}},
+            PingCommand{sim::defaultHostName(peer)},
+            BroadcastCommand{base::toBytes("hello")},
+            SetTagsCommand{{{"rack", address}}},
+            MembersCommand{},
+            poller::PollerCommand(poller::FetchMembers{address})};
+        submit(choices[random.nextBelow(choices.size())]);
+    }
+    void applyRandomFault() {
+        SimulatedHost& host = laptop.host;
+        const auto network = laptopIp(random.nextBelow(3));
+        switch (random.nextBelow(6)) {
+            case 0:
+                return host.setAddress(std::nullopt);
+            case 1:
+                return host.setAddress(network);
+            case 2:
+                return host.suspend(drawTime(), network, /*stopsClock=*/random.nextBelow(2) == 0);
+            case 3:
+                return host.setUdpBlocked(random.nextBelow(2) == 0);
+            case 4:
+                return setLoss(random.nextBelow(2) == 0 ? 0.1 : 0);
+            default:
+                return togglePeer();
+        }
+    }
+    void setLoss(double loss) { EXPECT_TRUE(laptop.cluster.apply(sim::SetLoss{{}, loss})); }
+    void togglePeer() {
+        EXPECT_TRUE(laptop.cluster.apply(laptop.cluster.node(4) ? sim::Fault(sim::Kill{4})
+                                                                : sim::Fault(sim::Restart{4})));
+    }
+    /// Runs random steps and then ends all faults.
+    void runSteps() {
+        laptop.start();
+        for (int step = 0; step < 30; ++step) {
+            laptop.cluster.runFor(drawTime());
+            random.nextBelow(2) == 0 ? submitRandomCommand() : applyRandomFault();
+        }
+        laptop.host.setAddress(laptop.host.address().value_or(laptopIp(0)));
+        laptop.host.setUdpBlocked(false);
+        setLoss(0);
+        if (laptop.cluster.node(4) == nullptr) {
+            togglePeer();
+        }
+    }
+
+    base::Random random{GetParam()};
+    Laptop laptop{smallCluster(GetParam())};
+    std::vector<swim::CommandId> commands;
+};
+
+TEST_P(RandomSession, JoinsAfterTheFaultsEndAndLeavesGracefully) {
+    runSteps();
+    laptop.cluster.runFor(15s);
+    if (!laptop.host.hasLocalNode()) {
+        submit(SetModeCommand{AccessMode::Join});
+    }
+    laptop.cluster.runFor(4min);
+    ASSERT_TRUE(laptop.isJoined());
+    EXPECT_TRUE(laptop.execute(SetModeCommand{AccessMode::Observe}).ok);
+    laptop.cluster.runFor(5s);
+    EXPECT_EQ(laptop.countListing(swim::State::Left), laptop.cluster.size());
+}
+
+TEST_P(RandomSession, ObserveModeLeavesNoMemberBehind) {
+    runSteps();
+    submit(SetModeCommand{AccessMode::Observe});
+    laptop.cluster.runFor(15s);
+    EXPECT_FALSE(laptop.host.hasLocalNode());
+    EXPECT_EQ(laptop.state().kind, StateKind::Observing);
+    const std::size_t connections = laptop.host.nodeConnections;
+    laptop.cluster.runFor(2min);
+    EXPECT_EQ(laptop.host.nodeConnections, connections);
+    EXPECT_EQ(laptop.countListing(swim::State::Alive), 0u);
+}
+
+/// The host stays online here, because a node that cannot fetch any member list joins without the
+/// check.
+TEST_P(RandomSession, NeverAnnouncesATakenName) {
+    laptop.settings.name = sim::defaultHostName(2);
+    laptop.start();
+    for (int step = 0; step < 30; ++step) {
+        laptop.cluster.runFor(drawTime());
+        random.nextBelow(4) == 0 ? togglePeer() : submitRandomCommand();
+        ASSERT_EQ(laptop.host.nodeConnections, 0u);
+    }
+    laptop.cluster.runFor(30s);
+    EXPECT_EQ(laptop.host.nodeConnections, 0u);
+    EXPECT_FALSE(laptop.host.hasLocalNode());
+}
+
+/// Returns the seeds 1 to 10, or only SWIMSCOPE_SEED if it is set.
+auto sessionSeeds() {
+    const char* chosen = std::getenv("SWIMSCOPE_SEED");
+    const std::uint64_t first = chosen ? std::strtoull(chosen, nullptr, 10) : 1;
+    return testing::Range(first, first + (chosen ? 1 : 10));
+}
+
+INSTANTIATE_TEST_SUITE_P(Seeds, RandomSession, sessionSeeds());
 
 }  // namespace
 }  // namespace swimscope::session

@@ -6,7 +6,7 @@
 
 #include "engine/session/limits.h"
 #include "engine/wire/message_codec.h"
-#include "tests/support/loopback_address.h"
+#include "tests/engine/session/live/simulated_host.h"
 
 namespace swimscope::session {
 namespace {
@@ -47,15 +47,16 @@ TEST(LocalMemberView, BatchesJoinsAndSortsRowsByName) {
 
 TEST(LocalMemberView, EvaluatesLargeListImmediately) {
     LiveSettings settings;
-    settings.mode = AccessMode::Join;
-    settings.bind = test::anyPort();
-    net::Loop loop;
-    ClusterMonitor monitor(loop, *checkSettings(settings), [](const events::SessionEvent&) {});
-    ASSERT_TRUE(monitor.bind());
+    settings.autoStart = false;
+    sim::Cluster cluster({});
+    SimulatedHost host(cluster);
+    EventOutbox outbox(host);
+    ClusterMonitor monitor({}, *checkSettings(settings), host, outbox);
+    ASSERT_TRUE(monitor.poller().bind());
     swim::Options options;
     options.name = "us";
     options.advertise = {base::IpAddress::v4(127, 0, 0, 1), 1};
-    monitor.attachLocalNode(options.name, options.advertise, options.advertise, {}, {});
+    monitor.attachLocalNode({}, options.name, options.advertise, {});
     apps::AppNode node(options, {}, apps::makePlainProtocol({}), /*seed=*/1);
     node.start({});
     for (std::size_t i = 0; i < kSmallCluster; ++i) {

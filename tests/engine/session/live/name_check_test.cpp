@@ -1,4 +1,4 @@
-#include "engine/session/live/name_check.h"
+#include "engine/session/live/join/name_check.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "engine/session/live/address_lookup.h"
+#include "engine/session/live/monitor/address_lookup.h"
 
 #include <utility>
 #include <variant>

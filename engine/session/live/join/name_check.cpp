@@ -1,4 +1,4 @@
-#include "engine/session/live/name_check.h"
+#include "engine/session/live/join/name_check.h"
 
 #include "engine/apps/member_role.h"
 #include "engine/apps/user_state.h"

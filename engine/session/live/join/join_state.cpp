@@ -1,4 +1,4 @@
-#include "engine/session/live/join_state.h"
+#include "engine/session/live/join/join_state.h"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "engine/session/live/seed_cluster_check.h"
+#include "engine/session/live/join/seed_cluster_check.h"
 
 #include <cstddef>
 

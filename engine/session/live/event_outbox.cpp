@@ -1,0 +1,54 @@
+#include "engine/session/live/event_outbox.h"
+
+#include <iterator>
+
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+events::EventRecord EventOutbox::makeRecord(events::SessionEvent event) const {
+    return {0, m_now, m_environment.clocksAt(m_now).wall, std::move(event)};
+}
+
+void EventOutbox::report(events::SessionEvent event) {
+    const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&event));
+    if (result != nullptr && result->id >= kInternalIds) {
+        return;
+    }
+    if (const auto* state = std::get_if<events::ConnectionState>(&event)) {
+        m_connection = *state;
+    }
+    flush();
+    m_ready.push_back(makeRecord(std::move(event)));
+}
+
+void EventOutbox::batchJoins(std::vector<swim::Member> members) {
+    if (m_joins.empty()) {
+        m_joins = std::move(members);
+        m_batchDeadline = m_now + kJoinBatchWindow;
+    } else {
+        std::move(members.begin(), members.end(), std::back_inserter(m_joins));
+    }
+}
+
+void EventOutbox::defer(events::SessionEvent event) {
+    if (m_deferred.size() >= kMaxDeferredEvents) {
+        return report(std::move(event));
+    }
+    m_deferred.push_back(makeRecord(std::move(event)));
+}
+
+void EventOutbox::flush() {
+    std::move(m_deferred.begin(), m_deferred.end(), std::back_inserter(m_ready));
+    m_deferred.clear();
+    m_batchDeadline.reset();
+    std::vector<swim::Member> members = std::exchange(m_joins, {});
+    if (members.size() >= kMinJoinBatch) {
+        return m_ready.push_back(makeRecord(swim::Event(swim::NodeJoinBatch{std::move(members)})));
+    }
+    for (swim::Member& member : members) {
+        m_ready.push_back(makeRecord(swim::Event(swim::NodeJoined{std::move(member)})));
+    }
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,59 @@
+#pragma once
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "engine/events/event_record.h"
+#include "engine/session/event_deduplicator.h"
+#include "engine/session/live/environment.h"
+
+namespace swimscope::session {
+
+/// First ID of the commands that the session submits to the poller and the local node itself. Their
+/// results are not reported.
+inline constexpr swim::CommandId kInternalIds = swim::CommandId{1} << 63;
+
+/// Collects and timestamps the events of a live session. It batches joins, because one push/pull
+/// can add thousands of members, and defers routine events while the session is idle. Any other
+/// event releases both first, which preserves the order.
+class EventOutbox {
+public:
+    explicit EventOutbox(const Environment& environment) : m_environment(environment) {}
+
+    /// Sets the time of the events that follow.
+    void setTime(base::Instant now) { m_now = now; }
+    void report(events::SessionEvent event);
+    void notify(events::SessionNotice::Severity severity, base::LocalizedText text) {
+        report(events::SessionNotice{severity, std::move(text)});
+    }
+    /// Reports the final result of a command.
+    void reply(swim::CommandId id, bool ok, base::LocalizedText text) {
+        report(swim::Event(swim::CommandResult{id, /*final=*/true, ok, std::move(text), {}}));
+    }
+    void batchJoins(std::vector<swim::Member> members);
+    /// Reports a routine event no later than the next flush().
+    void defer(events::SessionEvent event);
+    void flush();
+    /// Returns when flush() must be called to report the batched joins.
+    std::optional<base::Instant> deadline() const { return m_batchDeadline; }
+    std::vector<events::EventRecord> take() { return std::exchange(m_ready, {}); }
+
+    /// Returns the last reported connection state.
+    const events::ConnectionState& connection() const { return m_connection; }
+    UserEventDeduplicator& userEvents() { return m_userEvents; }
+
+private:
+    events::EventRecord makeRecord(events::SessionEvent event) const;
+
+    const Environment& m_environment;
+    base::Instant m_now{};
+    std::vector<events::EventRecord> m_ready;
+    std::vector<events::EventRecord> m_deferred;
+    std::vector<swim::Member> m_joins;
+    std::optional<base::Instant> m_batchDeadline;
+    events::ConnectionState m_connection;
+    UserEventDeduplicator m_userEvents;
+};
+
+}  // namespace swimscope::session

@@ -1,0 +1,445 @@
+#include "engine/session/live/join/join_machine.h"
+
+#include <algorithm>
+
+#include "engine/apps/user_state.h"
+#include "engine/session/limits.h"
+#include "engine/swim/limits.h"
+
+namespace swimscope::session {
+
+using events::SessionNotice;
+using ConnectionKind = events::ConnectionState::Kind;
+
+namespace {
+
+base::Phrase describeLeave(bool hasLeft) {
+    return hasLeft ? base::phrase("The local node has already left")
+                   : base::phrase("The local node is already leaving");
+}
+
+}  // namespace
+
+JoinMachine::JoinMachine(const SessionConfig& config, const Environment& environment,
+                         JoinOptions options)
+    : m_config(config),
+      m_options(options),
+      m_address(config, environment),
+      m_gate(config, m_actions),
+      m_seeds(config.settings.seeds, m_actions),
+      m_peers(m_address, m_actions),
+      m_silence(m_actions) {}
+
+bool JoinMachine::isRunning() const {
+    return in<join::Preparing>() || in<join::CheckingUdp>() || in<join::Unreachable>() ||
+           in<join::Announced>() || in<join::Moving>();
+}
+
+bool JoinMachine::isAdmitted() const {
+    return m_udp != UdpCheck::Failed && m_connection.state().kind != ConnectionKind::Refused;
+}
+
+void JoinMachine::setBound(const base::Endpoint& bound) {
+    const auto* restarting = in<join::Restarting>();
+    // While the network is down, the only other choice is loopback.
+    m_address.setBound(bound, restarting && m_gate.isOpen() &&
+                                  (restarting->keepsLostAddress || !m_address.findReplacement()));
+}
+
+void JoinMachine::start(const JoinContext& context) {
+    m_silence.handleRestart(context.now);
+    m_peers.handleRestart();
+    if (in<join::Restarting>()) {
+        // Without a member list, there is no node to ask for a reverse probe.
+        m_udp = m_udp == UdpCheck::NotDue && !m_detectedApp.empty() ? UdpCheck::Due : m_udp;
+        m_gate.resumeCommands(context.now);
+        return enterNext(context);
+    }
+    if (hasSeeds() || m_options.isRenamed) {
+        m_peers.addResponding(context);
+    }
+    // Wait for a member list. It shows which application the cluster runs and whether the node's
+    // name is in use, and both must be right from the first message.
+    if (m_config.settings.autoStart && !m_seeds.seeds().empty()) {
+        m_gate.awaitSeeds(context.now, context.now + kPreJoinPollTimeout,
+                          m_options.allowsMerge || m_config.settings.allowMerge);
+        if (m_config.settings.keys.size() > 1) {
+            // Polls fail if the primary key is the wrong one. Check which key the seeds accept.
+            m_gate.extendWait(context.now + 2 * kPreJoinPollTimeout);
+            m_seeds.diagnose();
+        }
+    }
+    enterNext(context);
+}
+
+void JoinMachine::apply(const JoinContext& context, join::Input input) {
+    if (std::holds_alternative<join::Tick>(input)) {
+        tick(context);
+    } else if (const auto* request = std::get_if<join::Leave>(&input)) {
+        leave(context, request->id);
+    } else if (in<join::Leaving>() || in<join::Left>()) {
+        if (const auto* late = std::get_if<join::JoinVia>(&input)) {
+            m_actions.emplace_back(makeFailure(late->id, describeLeave(in<join::Left>())));
+        }
+    } else if (auto* via = std::get_if<join::JoinVia>(&input)) {
+        m_gate.addCommand(context.now, via->id, std::move(via->command));
+    } else if (const auto* claimed = std::get_if<join::NameClaimed>(&input)) {
+        m_state = join::NameConflict{claimed->claimant, /*isClaimed=*/true};
+    } else if (const auto* view = std::get_if<poller::MemberViewRef>(&input)) {
+        handleView(context, **view);
+    } else if (const auto* member = std::get_if<apps::SerfMemberAddress>(&input)) {
+        m_gate.nameCheck().handleLookup(*member);
+    } else if (auto* diagnosis = std::get_if<diagnosis::EndpointDiagnosis>(&input)) {
+        if (m_seeds.addDiagnosis(std::move(*diagnosis))) {
+            handleSeedsDiagnosed(context);
+        }
+    } else if (const auto* probe = std::get_if<poller::ReverseProbeReceived>(&input)) {
+        // A ping from the local node never left this host.
+        if ((in<join::CheckingUdp>() || in<join::Unreachable>()) &&
+            probe->node != m_config.settings.name) {
+            passUdpCheck(context, UdpCheck::Passed);
+        }
+    } else if (std::holds_alternative<join::Force>(input)) {
+        force(context);
+    } else if (std::holds_alternative<join::SelfConnected>(input)) {
+        m_seeds.handleSelfConnection();
+    } else if (std::holds_alternative<join::Resumed>(input) && isRunning()) {
+        enterNext(context);
+    }
+}
+
+void JoinMachine::handleNodeEvent(const JoinContext& context, const swim::Event& event) {
+    m_peers.handleNodeEvent(event);
+    const auto* result = std::get_if<swim::CommandResult>(&event);
+    if (in<join::Leaving>()) {
+        handleLeaveEvent(context, event);
+    } else if (result && result->id == kSeedJoinId) {
+        m_seeds.handleResult(context, *result);
+    } else if (result && result->id == kLeaveId && result->final && in<join::Withdrawing>()) {
+        restart(m_address.bound().port, /*keepsLostAddress=*/false);
+    }
+}
+
+std::optional<base::Instant> JoinMachine::deadline() const {
+    const auto* leaving = in<join::Leaving>();
+    return leaving ? leaving->deadline : m_seeds.deadline();
+}
+
+void JoinMachine::expire(const JoinContext& context) {
+    const auto* leaving = in<join::Leaving>();
+    if (leaving && leaving->deadline && context.now >= *leaving->deadline) {
+        finishLeave(*leaving);
+    } else if (isRunning()) {
+        m_seeds.expire(context.now);
+    }
+}
+
+void JoinMachine::enterNext(const JoinContext& context) {
+    const auto replacement = m_address.findReplacement();
+    const bool mayBeKnown =
+        m_gate.isOpen() && m_udp != UdpCheck::Failed &&
+        (!m_address.advertised().ip.isLoopback() || m_peers.countLive(context.node) > 0);
+    if (replacement && !mayBeKnown) {
+        restart(m_address.bound().port, /*keepsLostAddress=*/false);
+    } else if (m_udp == UdpCheck::Failed) {
+        m_state = join::Unreachable{};
+    } else if (m_udp == UdpCheck::Due && !m_gate.isRestricted()) {
+        m_state = join::CheckingUdp{context.now + kInboundCheckTimeout};
+        m_actions.emplace_back(
+            poller::PollerCommand(poller::RunReverseProbes{kReverseProbeInterval}));
+    } else if (!m_gate.tryOpen(context.now)) {
+        m_state = join::Preparing{};
+    } else {
+        if (!replacement) {
+            m_state = join::Announced{};
+        } else if (!in<join::Moving>()) {
+            m_state = join::Moving{context.now + kRejoinTimeout};
+            m_actions.emplace_back(SessionNotice{
+                SessionNotice::Severity::Info,
+                base::phrase("This host's address changed from {0} to {1}. Leaving with the "
+                             "old address and rejoining with the new one.",
+                             m_address.advertised().toString(), replacement->toString())});
+        }
+        m_seeds.start(m_peers.lastKnown());
+    }
+}
+
+void JoinMachine::restart(std::uint16_t port, bool keepsLostAddress) {
+    m_seeds.stop();
+    m_state =
+        join::Restarting{m_udp == UdpCheck::Failed ? std::uint16_t{0} : port, keepsLostAddress};
+}
+
+void JoinMachine::withdraw() {
+    m_seeds.stop();
+    m_state = join::Withdrawing{};
+    m_actions.emplace_back(
+        NodeCommand{swim::Leave{.pushPulls = swim::kAnnouncementPushPulls}, kLeaveId});
+}
+
+void JoinMachine::passUdpCheck(const JoinContext& context, UdpCheck result) {
+    const UdpCheck before = std::exchange(m_udp, result);
+    if (before == UdpCheck::Due || before == UdpCheck::Failed) {
+        m_actions.emplace_back(poller::PollerCommand(poller::RunReverseProbes{base::Duration(-1)}));
+    }
+    if (in<join::Unreachable>()) {
+        restart(m_config.listen.front().port, /*keepsLostAddress=*/false);
+    } else if (isRunning()) {
+        enterNext(context);
+    }
+}
+
+void JoinMachine::force(const JoinContext& context) {
+    // If the join was refused because of the name, override only that check.
+    if (m_udp != UdpCheck::Failed && m_gate.nameCheck().refusalReason(context.now)) {
+        m_gate.nameCheck().allowName();
+        if (!m_gate.isOpen() && isRunning()) {
+            return restart(m_config.listen.front().port, /*keepsLostAddress=*/false);
+        }
+    }
+    m_gate.waive();
+    m_seeds.clearRefusal();
+    passUdpCheck(context, UdpCheck::Waived);
+}
+
+void JoinMachine::handleView(const JoinContext& context, const poller::MemberView& view) {
+    const poller::ViewRow* entry = view.find(m_config.settings.name);
+    std::optional<base::Endpoint> owner;
+    if (entry && entry->state == wire::NodeState::Alive &&
+        !entry->identity->address().isSameAddress(m_address.advertised()) &&
+        !m_address.adopt(entry->identity->address())) {
+        owner = entry->identity->address();
+    }
+    m_gate.handleView(context, view, owner, m_peers.countLive(context.node) > 0);
+    if (view.observer == m_config.settings.name) {
+        if (owner && !m_gate.isOpen()) {
+            m_state = join::NameConflict{*owner};
+        }
+        return;
+    }
+    m_silence.handlePoll(context.now);
+    if (m_detectedApp.empty()) {
+        detectApp(context, view);
+    }
+    if (in<join::Preparing>()) {
+        enterNext(context);
+    }
+    // After a restart, start() resumes the commands on the new node.
+    if (isRunning()) {
+        m_gate.resumeCommands(context.now);
+    }
+}
+
+void JoinMachine::detectApp(const JoinContext& context, const poller::MemberView& view) {
+    const LiveSettings& settings = m_config.settings;
+    const std::string before = effectiveApp(settings);
+    m_detectedApp = apps::userStateName(apps::decodeUserState(view.userState));
+    if (m_detectedApp.empty()) {
+        m_detectedApp = "plain";
+    }
+    if (m_seeds.seeds().empty()) {
+        return;
+    }
+    if (settings.app != "auto" && (m_detectedApp == "serf") != (before == "serf")) {
+        m_actions.emplace_back(SessionNotice{
+            SessionNotice::Severity::Warning,
+            m_detectedApp == "serf"
+                ? base::phrase("The cluster uses Serf, but the local node is configured for "
+                               "plain memberlist, so their messages are incompatible. Set the "
+                               "application to \"auto\" to match the cluster.")
+                : base::phrase("The cluster uses plain memberlist, but the local node is "
+                               "configured for Serf, so their messages are incompatible. Set "
+                               "the application to \"auto\" to match the cluster.")});
+    }
+    const bool needsNewAddress = !m_gate.isOpen() && m_address.matchFamily(view.address.ip);
+    if (!isRunning()) {
+        return;
+    }
+    if (needsNewAddress || effectiveApp(settings, m_detectedApp) != before) {
+        restart(m_address.bound().port, /*keepsLostAddress=*/true);
+    } else if (settings.app == "auto") {
+        m_actions.emplace_back(ReportStarted{});
+        m_udp = m_udp == UdpCheck::NotDue ? UdpCheck::Due : m_udp;
+        enterNext(context);
+    }
+}
+
+void JoinMachine::handleSeedsDiagnosed(const JoinContext& context) {
+    // Ignore the diagnoses if the join has succeeded or a peer has contacted the local node.
+    if ((m_gate.isOpen() && !m_seeds.hasFailed()) || m_peers.countLive(context.node) > 0) {
+        return;
+    }
+    const bool hasSwitchedKey = m_seeds.switchKey(context.node);
+    if (hasSwitchedKey && !m_gate.isOpen() && m_detectedApp.empty()) {
+        m_gate.extendWait(context.now + kPreJoinPollTimeout);
+        m_actions.emplace_back(PollNow{});
+    } else if (!hasSwitchedKey && m_gate.isOpen()) {
+        m_seeds.reportFailure();
+    }
+}
+
+void JoinMachine::tick(const JoinContext& context) {
+    JoinStateInputs inputs = m_peers.update(context);
+    inputs.leaving = in<join::Leaving>() != nullptr;
+    inputs.left = in<join::Left>() != nullptr;
+    inputs.leaveUnacked = inputs.left && in<join::Left>()->isUnacked;
+    inputs.hasSeeds = hasSeeds();
+    inputs.checkingInbound = in<join::CheckingUdp>() != nullptr;
+    inputs.inboundBlocked = m_udp == UdpCheck::Failed;
+    inputs.refusal = m_gate.isOpen() ? m_seeds.refusal() : m_gate.refusal(context.now);
+    if (auto state = m_connection.update(context.now, inputs)) {
+        m_actions.emplace_back(*std::move(state));
+    }
+    if (!isRunning()) {
+        return;
+    }
+    const std::uint16_t port = m_address.bound().port;
+    if (!in<join::Moving>() && inputs.conflictAddress && m_address.adopt(*inputs.conflictAddress)) {
+        m_actions.emplace_back(SessionNotice{
+            SessionNotice::Severity::Info,
+            base::phrase("Peers list the local node at {0}, another address of this host. "
+                         "Switching to that address.",
+                         inputs.conflictAddress->toString())});
+        return restart(port, /*keepsLostAddress=*/false);
+    }
+    if (!m_gate.isOpen() && m_gate.nameCheck().isOwnerAddress({m_address.advertised().ip, port})) {
+        // Serf agents reconnect to a failed member's address and would add the local node.
+        return restart(0, /*keepsLostAddress=*/false);
+    }
+    if (m_silence.detectIsolation(context, inputs)) {
+        m_actions.emplace_back(SessionNotice{
+            SessionNotice::Severity::Info,
+            base::phrase("No traffic received from any peer. Restarting the local node so "
+                         "that it does not spread false suspicions when it rejoins.")});
+        restart(port, /*keepsLostAddress=*/true);
+        if (m_udp != UdpCheck::Waived && m_udp != UdpCheck::Failed) {
+            // If TCP still works, the silence may mean that UDP is blocked.
+            if (m_silence.isTcpWorking(context.node)) {
+                m_udp = UdpCheck::Due;
+            } else {
+                passUdpCheck(context, UdpCheck::Passed);
+            }
+        }
+        return;
+    }
+    m_gate.resumeCommands(context.now);
+    m_peers.verifyListing(
+        context, m_connection.state().kind == ConnectionKind::Joining && inputs.livePeers > 0);
+    tickState(context, inputs.livePeers > 0);
+}
+
+void JoinMachine::tickState(const JoinContext& context, bool hasLivePeers) {
+    const bool mustRejoin = !hasLivePeers && hasSeeds() && !m_seeds.isActive();
+    if (const auto* checking = in<join::CheckingUdp>()) {
+        if (context.now >= checking->deadline) {
+            m_udp = UdpCheck::Failed;
+            // Keep asking one member per second, to detect when inbound UDP starts to work.
+            m_actions.emplace_back(poller::PollerCommand(poller::RunReverseProbes{
+                std::ssize(context.status.members) * kReverseProbeInterval}));
+            hasLivePeers ? withdraw() : restart(0, /*keepsLostAddress=*/false);
+        }
+    } else if (const auto* moving = in<join::Moving>()) {
+        // Leave as soon as a seed has responded, before the peers' probes to the old address fail
+        // again. Live peers alone prove nothing, because the member list is stale after a suspend.
+        if (!m_address.findReplacement()) {
+            m_state = join::Announced{};
+        } else if ((hasLivePeers && !m_seeds.isActive()) || context.now > moving->deadline) {
+            withdraw();
+        } else if (mustRejoin) {
+            enterNext(context);
+        }
+    } else if (in<join::Preparing>()) {
+        // A peer that reconnects to the address of an earlier node adds the local node unasked.
+        m_udp = hasLivePeers && m_udp == UdpCheck::NotDue ? UdpCheck::Due : m_udp;
+        enterNext(context);
+    } else if (mustRejoin || m_address.findReplacement()) {
+        enterNext(context);
+    }
+}
+
+void JoinMachine::leave(const JoinContext& context, swim::CommandId id) {
+    if (in<join::Leaving>() || in<join::Left>()) {
+        m_actions.emplace_back(makeFailure(id, describeLeave(in<join::Left>())));
+        return;
+    }
+    const bool hasLivePeers = m_peers.countLive(context.node) > 0;
+    swim::Leave command{.pushPulls = swim::kAnnouncementPushPulls};
+    // Send no leave if the join was refused, because the cluster may already list this name. If the
+    // entry belongs to another node, a leave intent would remove that node. If the entry is from an
+    // earlier leave, the intent would be a duplicate (protocol.md 8.5).
+    command.silent = hasLivePeers && (m_connection.state().kind == ConnectionKind::Refused ||
+                                      in<join::NameConflict>());
+    const bool mayBeListed =
+        !m_connection.isAwaitingAdmission() &&
+        (hasLivePeers || (m_gate.isOpen() && hasSeeds() && !m_gate.nameCheck().isBlockingJoin()));
+    // Send the leave to peers that are known to respond, because randomly chosen members may not
+    // exist if the member list contains thousands of bogus entries.
+    for (const diagnosis::MemberStatus& member : context.status.members) {
+        if (mayBeListed && command.priorityPeers.size() < kMaxLastKnownPeers &&
+            isRespondingPeer(member, context)) {
+            command.priorityPeers.push_back(member.address());
+        }
+    }
+    // Notify remote peers first. A peer on this host acknowledges the leave even when the network
+    // is down, so its acknowledgment does not show that the leave reached the cluster.
+    std::stable_partition(
+        command.priorityPeers.begin(), command.priorityPeers.end(),
+        [this](const base::Endpoint& peer) { return !m_address.isOnThisHost(peer.ip); });
+    if (!in<join::Withdrawing>()) {
+        m_actions.emplace_back(NodeCommand{std::move(command), kLeaveId});
+    }
+    m_seeds.stop();
+    for (const swim::CommandId waiting : m_gate.cancelCommands()) {
+        m_actions.emplace_back(makeFailure(waiting, describeLeave(/*hasLeft=*/false)));
+    }
+    m_state = join::Leaving{id};
+}
+
+void JoinMachine::handleLeaveEvent(const JoinContext& context, const swim::Event& event) {
+    auto& leaving = std::get<join::Leaving>(m_state);
+    const auto* result = std::get_if<swim::CommandResult>(&event);
+    if (const auto* exchange = std::get_if<swim::PushPullDone>(&event)) {
+        leaving.isAcked = leaving.isAcked || (exchange->initiated && context.node.hasLeft() &&
+                                              !m_peers.isColocated(exchange->peer.ip));
+    } else if (result && result->id == kLeaveId && result->final) {
+        leaving.result = *result;
+        leaving.deadline = context.now + kLeaveAckTimeout;
+    }
+    // `elapsed` is unset if there was no peer to notify, so no acknowledgment can arrive.
+    if (leaving.result && (leaving.isAcked || !leaving.result->elapsed)) {
+        finishLeave(leaving);
+    }
+}
+
+/// The node's result only shows that the leave message was sent. The result becomes a failure if no
+/// peer acknowledged the leave.
+void JoinMachine::finishLeave(join::Leaving leaving) {
+    swim::CommandResult& result = *leaving.result;
+    result.id = leaving.id;
+    const bool neverJoined = !result.elapsed && (m_connection.isAwaitingAdmission() ||
+                                                 (hasSeeds() && !m_peers.hadPeers()));
+    // Without a network, the local node has already marked its peers dead, and they have marked it
+    // dead. The leave then reaches no peer.
+    const bool isOnline = m_address.isOnline();
+    const bool isUnacked = !neverJoined && !leaving.isAcked && (result.elapsed || !isOnline);
+    base::LocalizedText summary = base::phrase("Left the cluster.");
+    if (neverJoined) {
+        result.ok = true;
+        result.text =
+            base::phrase("No leave message was needed because the local node had not joined.");
+        summary = base::phrase("Session ended without joining a cluster.");
+    } else if (isUnacked) {
+        result.ok = false;
+        result.text = isOnline ? base::phrase(
+                                     "No peer acknowledged the leave message. Peers may "
+                                     "mark the local node as dead.")
+                               : base::phrase(
+                                     "Cannot send the leave message: this host has no "
+                                     "network connection. Peers will mark the local node "
+                                     "as dead.");
+    }
+    m_state = join::Left{isUnacked, result.ok ? summary : result.text};
+    m_actions.emplace_back(std::move(result));
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,200 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "engine/session/live/join/join_gate.h"
+#include "engine/session/live/join/peer_tracker.h"
+#include "engine/session/live/join/seed_joiner.h"
+#include "engine/session/live/join/silence_detector.h"
+
+namespace swimscope::session {
+
+namespace join {
+
+/// Periodic input, about once per second.
+struct Tick {};
+/// This host has resumed from a suspend, during which peers have declared the local node dead.
+struct Resumed {};
+/// The local node has accepted a connection from itself.
+struct SelfConnected {};
+/// A Serf query has reported that the agent at `claimant` also uses the local node's name.
+struct NameClaimed {
+    base::Endpoint claimant;
+};
+/// The user joins despite the reason for refusal that was reported earlier.
+struct Force {};
+/// The user joins through other seeds, or leaves. Each produces one final result with `id`.
+struct JoinVia {
+    swim::CommandId id;
+    JoinCommand command;
+};
+struct Leave {
+    swim::CommandId id;
+};
+using Input = std::variant<Tick, Resumed, SelfConnected, NameClaimed, Force, JoinVia, Leave,
+                           poller::MemberViewRef, poller::ReverseProbeReceived,
+                           diagnosis::EndpointDiagnosis, apps::SerfMemberAddress>;
+
+/// Waits until the JoinGate opens.
+struct Preparing {};
+/// Waits for a reverse probe, because peers would constantly suspect a node that they cannot ping.
+struct CheckingUdp {
+    base::Instant deadline;
+};
+/// Stays out of the cluster until a reverse probe arrives. The node listens on an ephemeral port,
+/// because Serf agents retry a failed address for 24 hours and would add any node they find there.
+struct Unreachable {};
+/// Is a member, or contacts the seeds to become one.
+struct Announced {};
+/// Rejoins under an address that this host has lost, only to leave under that address. Peers bind a
+/// name to its address until the node leaves or is reaped (protocol.md 4.4, 5.7).
+struct Moving {
+    base::Instant deadline;
+};
+/// Leaves in order to restart with another address or port.
+struct Withdrawing {};
+/// Waits for the owner to replace the node with a new one on `port` and to call start().
+struct Restarting {
+    std::uint16_t port = 0;
+    /// See NodeAddress::setBound().
+    bool keepsLostAddress = false;
+};
+struct Leaving {
+    swim::CommandId id;
+    /// True once a peer has completed a push/pull with the node that has left. This counts as an
+    /// acknowledgment, because memberlist does not acknowledge the leave message itself.
+    bool isAcked = false;
+    /// The node's result, withheld until the acknowledgment or `deadline`.
+    std::optional<swim::CommandResult> result = {};
+    std::optional<base::Instant> deadline = {};
+};
+struct Left {
+    bool isUnacked = false;
+    /// Text for events::SessionEnded.
+    base::LocalizedText summary;
+};
+/// The node at `other` uses the local node's name. The owner must discard the machine.
+struct NameConflict {
+    base::Endpoint other;
+    /// True if a Serf query reported the conflict, so both nodes have announced the name.
+    bool isClaimed = false;
+};
+using State = std::variant<Preparing, CheckingUdp, Unreachable, Announced, Moving, Withdrawing,
+                           Restarting, Leaving, Left, NameConflict>;
+
+}  // namespace join
+
+struct JoinOptions {
+    /// Allows the join even if the seeds belong to different clusters.
+    bool allowsMerge = false;
+    /// True if the node replaces a member after a name conflict, so it rejoins even without seeds.
+    bool isRenamed = false;
+};
+
+/// Decides when the local node joins, restarts and leaves. Performs no I/O. After each input, the
+/// owner performs takeActions() and then reads deadline(). Inputs never call back.
+///
+/// The node is *announced* once it has contacted the seeds. It is *running* in the first five
+/// states. *Next* is the first of these that applies:
+///
+/// 1. Restarting, if the address is lost and no peer can know the node by that address.
+/// 2. Unreachable, if the inbound UDP check has failed.
+/// 3. CheckingUdp, if that check is due. It becomes due with the first member list if the
+///    application is "auto", with a restart, and when peers add a node that is not announced.
+/// 4. Preparing, if the JoinGate is closed.
+/// 5. Moving if the address is lost, and otherwise Announced. Both contact the seeds.
+///
+/// | State       | Input or condition                                 | New state          |
+/// |-------------|----------------------------------------------------|--------------------|
+/// | Preparing   | start(), member list, Tick                         | next               |
+/// | CheckingUdp | reverse probe                                      | next               |
+/// | CheckingUdp | deadline, with live peers                          | Withdrawing        |
+/// | CheckingUdp | deadline, without live peers                       | Restarting         |
+/// | Unreachable | reverse probe, Force, address lost                 | Restarting         |
+/// | Announced   | no live peers, address lost, Resumed               | next               |
+/// | Moving      | address restored                                   | Announced          |
+/// | Moving      | a seed has responded, or deadline                  | Withdrawing        |
+/// | Withdrawing | leave sent                                         | Restarting         |
+/// | Restarting  | start()                                            | next               |
+/// | running     | Force                                              | next               |
+/// | running     | first member list needs another protocol or family | Restarting         |
+/// | running     | node is isolated (see SilenceDetector)             | Restarting         |
+/// | running     | peers list another address of this host            | Restarting         |
+/// | running     | a failed agent owns the name and the node's port   | Restarting         |
+/// | not leaving | name responds elsewhere before announcing          | NameConflict       |
+/// | not leaving | NameClaimed                                        | NameConflict       |
+/// | not leaving | Leave                                              | Leaving            |
+/// | Leaving     | acknowledgment, no peer to notify, or deadline     | Left               |
+class JoinMachine {
+public:
+    /// `config` and `environment` must outlive the machine, which only queries the interfaces and
+    /// routes.
+    JoinMachine(const SessionConfig& config, const Environment& environment, JoinOptions options);
+    JoinMachine(const JoinMachine&) = delete;
+
+    /// Selects the advertise address. Call this after each bind, before creating the node.
+    void setBound(const base::Endpoint& bound);
+    /// Call this after each start of the node.
+    void start(const JoinContext& context);
+    void apply(const JoinContext& context, join::Input input);
+    void handleNodeEvent(const JoinContext& context, const swim::Event& event);
+    void expire(const JoinContext& context);
+    /// Returns when expire() must be called. Tick checks the deadlines of the running states.
+    std::optional<base::Instant> deadline() const;
+    /// Discards each JoinVia that is still waiting for member lists, and returns the IDs.
+    std::vector<swim::CommandId> cancelCommands() { return m_gate.cancelCommands(); }
+    JoinActions takeActions() { return std::exchange(m_actions, {}); }
+
+    /// Returns the current state if it has the type `State`, and null otherwise.
+    template <typename State>
+    const State* in() const {
+        return std::get_if<State>(&m_state);
+    }
+    const NodeAddress& address() const { return m_address; }
+    /// Returns the cluster's user state format, as given by apps::userStateName(), or "plain".
+    /// Empty before the first member list.
+    const std::string& detectedApp() const { return m_detectedApp; }
+    /// Returns false while the join is refused.
+    bool isAdmitted() const;
+    /// Returns true if peers respond over TCP but their UDP packets do not reach this host.
+    bool isUdpBlocked() const { return m_udp == UdpCheck::Failed || m_silence.isUdpBlocked(); }
+
+private:
+    /// Result of the inbound UDP check, which outlives restarts of the node.
+    enum class UdpCheck : std::uint8_t { NotDue, Due, Passed, Failed, Waived };
+
+    bool isRunning() const;
+    void enterNext(const JoinContext& context);
+    void restart(std::uint16_t port, bool keepsLostAddress);
+    void withdraw();
+    void passUdpCheck(const JoinContext& context, UdpCheck result);
+    void force(const JoinContext& context);
+    void handleView(const JoinContext& context, const poller::MemberView& view);
+    void detectApp(const JoinContext& context, const poller::MemberView& view);
+    void handleSeedsDiagnosed(const JoinContext& context);
+    void tick(const JoinContext& context);
+    void tickState(const JoinContext& context, bool hasLivePeers);
+    void leave(const JoinContext& context, swim::CommandId id);
+    void handleLeaveEvent(const JoinContext& context, const swim::Event& event);
+    void finishLeave(join::Leaving leaving);
+    bool hasSeeds() const { return !m_seeds.seeds().empty() || !m_peers.lastKnown().empty(); }
+
+    const SessionConfig& m_config;
+    const JoinOptions m_options;
+    join::State m_state;
+    JoinActions m_actions;
+    UdpCheck m_udp = UdpCheck::NotDue;
+    std::string m_detectedApp;
+    NodeAddress m_address;
+    JoinGate m_gate;
+    SeedJoiner m_seeds;
+    PeerTracker m_peers;
+    SilenceDetector m_silence;
+    JoinStateTracker m_connection;
+};
+
+}  // namespace swimscope::session

@@ -1,0 +1,141 @@
+#include "engine/session/live/join/peer_tracker.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/session/limits.h"
+#include "engine/swim/membership/member_table.h"
+
+namespace swimscope::session {
+
+namespace {
+
+bool isLivePeer(const swim::Node& node, swim::Slot row) {
+    return node.table().state(row) == swim::State::Alive &&
+           node.table().name(row) != node.options().name;
+}
+
+}  // namespace
+
+bool isRespondingPeer(const diagnosis::MemberStatus& member, const JoinContext& context) {
+    return member.verdict() == diagnosis::Verdict::Alive && member.lastResponseTime() &&
+           member.name() != context.node.options().name;
+}
+
+std::size_t PeerTracker::countLive(const swim::Node& node) const {
+    const std::size_t alive = node.countByState()[static_cast<std::size_t>(swim::State::Alive)];
+    const std::size_t peers = alive - std::min<std::size_t>(alive, 1);
+    if (!m_hadRemotePeers || peers > kMaxColocatedNodes) {
+        return peers;
+    }
+    return static_cast<std::size_t>(
+        std::ranges::count_if(node.table().probeOrder(), [&](swim::Slot row) {
+            return isLivePeer(node, row) && !isColocated(node.table().identity(row).address().ip);
+        }));
+}
+
+void PeerTracker::addResponding(const JoinContext& context) {
+    for (const diagnosis::MemberStatus& member : context.status.members) {
+        if (m_lastKnown.size() < kMaxLastKnownPeers && isRespondingPeer(member, context)) {
+            m_lastKnown.push_back(member.address().toString());
+        }
+    }
+}
+
+void PeerTracker::updateLastKnown(const swim::Node& node) {
+    m_hadPeers = true;
+    m_lastKnown.clear();
+    for (const swim::Slot row : node.table().probeOrder()) {
+        if (m_lastKnown.size() == kMaxLastKnownPeers) {
+            break;
+        }
+        if (isLivePeer(node, row)) {
+            const base::Endpoint address = node.table().identity(row).address();
+            m_lastKnown.push_back(address.toString());
+            m_hadRemotePeers = m_hadRemotePeers || !m_address.isOnThisHost(address.ip);
+        }
+    }
+}
+
+void PeerTracker::handleNodeEvent(const swim::Event& event) {
+    if (const auto* result = std::get_if<swim::CommandResult>(&event)) {
+        if (result->id == kOwnerPingId) {
+            m_ownEntry.doesOwnerRespond = m_ownEntry.owner && result->ok;
+        }
+    } else if (const auto* refuted = std::get_if<swim::SelfRefuted>(&event)) {
+        m_ownEntry.isUnrefutable = m_ownEntry.isUnrefutable || refuted->incarnation == 0;
+    } else if (const auto* taken = std::get_if<swim::NameTaken>(&event)) {
+        m_ownEntry.owner =
+            taken->holder == base::Endpoint{} ? std::nullopt : std::optional(taken->holder);
+        m_ownEntry.doesOwnerRespond = false;
+    }
+}
+
+JoinStateInputs PeerTracker::update(const JoinContext& context) {
+    JoinStateInputs inputs;
+    inputs.name = context.node.options().name;
+    inputs.address = m_address.advertised().toString();
+    inputs.online = m_address.isOnline();
+    inputs.livePeers = countLive(context.node);
+    inputs.onlyColocatedPeers = inputs.livePeers == 0 && context.node.liveCount() > 1;
+    inputs.conflictAddress = m_ownEntry.owner;
+    inputs.nameTaken = m_ownEntry.doesOwnerRespond;
+    inputs.unrefutable = m_ownEntry.isUnrefutable;
+    countListings(context, inputs);
+    if (inputs.observers > 0 && inputs.listedBy == 0) {
+        const auto& members = context.status.members;
+        const auto product = std::find_if(members.begin(), members.end(), [](const auto& member) {
+            return !member.isSwimscopeNode() && !member.role()->product.empty();
+        });
+        inputs.product = product == members.end() ? "" : (*product).role()->product;
+    }
+    if (inputs.livePeers > 0) {
+        updateLastKnown(context.node);
+    }
+    return inputs;
+}
+
+void PeerTracker::countListings(const JoinContext& context, JoinStateInputs& inputs) const {
+    const diagnosis::ViewMatrix& views = context.status.matrix;
+    const auto own = views.findMember(inputs.name);
+    for (std::size_t i = 0; i < views.observers().size(); ++i) {
+        if (!views.isResponding(i) || views.observers()[i] == inputs.name) {
+            continue;
+        }
+        ++inputs.observers;
+        const poller::ViewRow* row = own ? views.row(*own, i) : nullptr;
+        if (row == nullptr) {
+            continue;
+        }
+        const bool isHere = row->identity->address().isSameAddress(m_address.advertised());
+        if (row->state == wire::NodeState::Dead) {
+            ++inputs.markedDeadBy;
+        } else if (row->state == wire::NodeState::Suspect && isHere) {
+            ++inputs.suspectedBy;
+            inputs.suspectedIncarnation = std::max(inputs.suspectedIncarnation, row->incarnation);
+        } else if (row->state == wire::NodeState::Alive && isHere) {
+            ++inputs.listedBy;
+        } else if (row->state == wire::NodeState::Alive) {
+            inputs.conflictAddress = row->identity->address();
+        }
+    }
+}
+
+void PeerTracker::verifyListing(const JoinContext& context, bool isAwaitingListing) {
+    if (m_ownEntry.owner) {
+        m_actions.emplace_back(NodeCommand{
+            swim::SendPing{context.node.options().name, m_ownEntry.owner}, kOwnerPingId});
+    }
+    if (!isAwaitingListing) {
+        m_pollDelay = {};
+    } else if (m_pollDelay == base::Duration::zero()) {
+        m_pollDelay = kListingPollDelay;
+        m_nextPoll = context.now + m_pollDelay;
+    } else if (context.now >= m_nextPoll) {
+        m_actions.emplace_back(PollNow{});
+        m_pollDelay *= 2;
+        m_nextPoll = context.now + m_pollDelay;
+    }
+}
+
+}  // namespace swimscope::session

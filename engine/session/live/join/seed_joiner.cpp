@@ -1,0 +1,116 @@
+#include "engine/session/live/join/seed_joiner.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/diagnosis/endpoint/admission.h"
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+using events::SessionNotice;
+
+void SeedJoiner::start(const std::vector<std::string>& peers) {
+    m_targets = m_seeds;
+    for (const std::string& peer : peers) {
+        if (std::ranges::find(m_targets, peer) == m_targets.end()) {
+            m_targets.push_back(peer);
+        }
+    }
+    m_backoff = kSeedBackoffMin;
+    if (isActive()) {
+        contact();
+    }
+}
+
+void SeedJoiner::stop() {
+    m_targets.clear();
+    m_nextAttempt.reset();
+}
+
+void SeedJoiner::expire(base::Instant now) {
+    if (m_nextAttempt && now >= *m_nextAttempt) {
+        contact();
+    }
+}
+
+void SeedJoiner::contact() {
+    m_nextAttempt.reset();
+    m_hasDialedSelf = false;
+    m_actions.emplace_back(NodeCommand{swim::Join{m_targets}, kSeedJoinId});
+}
+
+void SeedJoiner::handleResult(const JoinContext& context, const swim::CommandResult& result) {
+    if (!result.final || !isActive()) {
+        return;
+    }
+    const auto alive = context.node.countByState()[static_cast<std::size_t>(swim::State::Alive)];
+    if (result.ok && (!m_hasDialedSelf || alive > 1)) {
+        stop();
+        m_failure = m_lastNotice = {};
+        m_refusal.reset();
+        m_actions.emplace_back(SessionNotice{SessionNotice::Severity::Info, result.text});
+        return;
+    }
+    m_failure = result.ok ? base::phrase("Cannot join any seed: {0}",
+                                         base::phrase("the address belongs to the local node"))
+                          : result.text.phrase();
+    m_nextAttempt = context.now + m_backoff;
+    m_backoff = std::min(2 * m_backoff, kSeedBackoffMax);
+    diagnose();
+}
+
+void SeedJoiner::diagnose() {
+    if (m_pendingChecks > 0) {
+        return;
+    }
+    m_diagnoses.clear();
+    m_pendingChecks = std::min(m_seeds.size(), kMaxSeedsChecked);
+    for (std::size_t i = 0; i < m_pendingChecks; ++i) {
+        m_actions.emplace_back(poller::PollerCommand(poller::CheckEndpoint{m_seeds[i], {}}));
+    }
+}
+
+bool SeedJoiner::addDiagnosis(diagnosis::EndpointDiagnosis diagnosis) {
+    if (m_pendingChecks == 0) {
+        return false;
+    }
+    m_diagnoses.push_back(std::move(diagnosis));
+    return --m_pendingChecks == 0;
+}
+
+bool SeedJoiner::switchKey(const swim::Node& node) {
+    // A diagnosis gives the index of the key in the poller's keyring, which equals the node's.
+    const auto& keys = node.security().keyring.keys();
+    for (const diagnosis::EndpointDiagnosis& diagnosis : m_diagnoses) {
+        if (diagnosis.key && *diagnosis.key < keys.size()) {
+            m_actions.emplace_back(NodeCommand{swim::KeyUse{keys[*diagnosis.key]}});
+            m_actions.emplace_back(SessionNotice{
+                SessionNotice::Severity::Warning,
+                base::phrase("{0} Swimscope has switched to that key.", diagnosis.text)});
+            return true;
+        }
+    }
+    return false;
+}
+
+void SeedJoiner::reportFailure() {
+    const auto barrier = std::ranges::find_if(m_diagnoses, diagnosis::preventsJoin);
+    m_refusal = barrier == m_diagnoses.end()
+                    ? std::nullopt
+                    : std::optional(base::phrase("{0} {1}", barrier->text, barrier->advice));
+    const diagnosis::EndpointDiagnosis& worst = diagnosis::worstDiagnosis(m_diagnoses);
+    const base::LocalizedText text =
+        worst.isHealthy()
+            ? base::phrase("{0}. Retrying.", m_failure.phrase())
+            : base::phrase("Join failed and will be retried. {0} {1}", worst.text, worst.advice);
+    if (std::exchange(m_lastNotice, text) == text) {
+        return;
+    }
+    if (!worst.isHealthy()) {
+        m_actions.emplace_back(events::EndpointDiagnosed{0, worst});
+    }
+    m_actions.emplace_back(SessionNotice{SessionNotice::Severity::Warning, text});
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,62 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/diagnosis/endpoint/endpoint_diagnosis.h"
+#include "engine/session/live/join/join_action.h"
+
+namespace swimscope::session {
+
+/// Has the local node contact the seeds until one responds, after 1, 2 and then every 4 seconds.
+/// Determines why an attempt fails, for example because of a closed port or a wrong gossip key.
+class SeedJoiner {
+public:
+    SeedJoiner(std::vector<std::string> seeds, JoinActions& actions)
+        : m_seeds(std::move(seeds)), m_actions(actions) {}
+
+    const std::vector<std::string>& seeds() const { return m_seeds; }
+    /// Contacts the seeds and `peers` now, unless there are none.
+    void start(const std::vector<std::string>& peers);
+    void stop();
+    /// Returns true while the seeds are being contacted and none has responded.
+    bool isActive() const { return !m_targets.empty(); }
+    /// Records that the local node has accepted a connection from itself.
+    void handleSelfConnection() { m_hasDialedSelf = true; }
+    /// Handles a result with the ID kSeedJoinId.
+    void handleResult(const JoinContext& context, const swim::CommandResult& result);
+    std::optional<base::Instant> deadline() const { return m_nextAttempt; }
+    void expire(base::Instant now);
+
+    /// Requests a check of each seed. Does nothing while checks are pending.
+    void diagnose();
+    /// Collects the result of a check and returns true if it was the last one.
+    bool addDiagnosis(diagnosis::EndpointDiagnosis diagnosis);
+    /// If a seed accepts one of the node's secondary gossip keys, makes that key the primary key
+    /// and returns true.
+    bool switchKey(const swim::Node& node);
+    bool hasFailed() const { return !m_failure.empty(); }
+    /// Reports why the last attempt failed, once per reason.
+    void reportFailure();
+    /// Returns the diagnosed reason why retrying cannot succeed, with advice.
+    const std::optional<base::Phrase>& refusal() const { return m_refusal; }
+    void clearRefusal() { m_refusal.reset(); }
+
+private:
+    void contact();
+
+    const std::vector<std::string> m_seeds;
+    JoinActions& m_actions;
+    std::vector<std::string> m_targets;
+    base::Duration m_backoff{};
+    std::optional<base::Instant> m_nextAttempt;
+    bool m_hasDialedSelf = false;
+    std::size_t m_pendingChecks = 0;
+    diagnosis::EndpointDiagnoses m_diagnoses;
+    base::LocalizedText m_failure;
+    base::LocalizedText m_lastNotice;
+    std::optional<base::Phrase> m_refusal;
+};
+
+}  // namespace swimscope::session

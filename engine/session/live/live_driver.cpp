@@ -1,0 +1,168 @@
+#include "engine/session/live/live_driver.h"
+
+#include <stdexcept>
+#include <utility>
+
+#include "engine/net/bound_socket.h"
+#include "engine/net/driver.h"
+#include "engine/net/local_address.h"
+#include "engine/session/entropy.h"
+#include "engine/session/live/address_choice.h"
+#include "engine/session/live/fallback_ping_responder.h"
+
+namespace swimscope::session {
+
+namespace {
+
+class SocketTransport final : public Transport {
+public:
+    SocketTransport(net::Loop& loop, std::unique_ptr<net::Sockets> sockets, std::string resolvConf,
+                    std::function<void(base::Instant)> onDrained)
+        : m_loop(loop),
+          m_endpoint(sockets->localEndpoint()),
+          m_udpSocket(sockets->boundSockets().front().udp.native_handle()),
+          m_sockets(std::move(sockets)),
+          m_resolvConf(std::move(resolvConf)),
+          m_onDrained(std::move(onDrained)) {}
+
+    base::Endpoint localEndpoint() const override { return m_endpoint; }
+    void attach(io::StateMachine& machine) override {
+        m_machine = &machine;
+        m_driver.emplace(m_loop, std::move(m_sockets), machine, m_onDrained, m_resolvConf);
+    }
+    void start() override { m_driver->start(); }
+    void flush() override { m_driver->flush(); }
+    bool hasOutboundStream(const base::Endpoint& from) const override {
+        return m_driver->hasOutboundStream(from);
+    }
+    bool isIdle() const override { return m_driver->isIdle(); }
+    std::uint64_t droppedPackets() const override { return m_driver->droppedPackets(); }
+    base::Status startFallbackResponder(const swim::Node& node) override;
+    void pauseFallbackResponder(base::Duration time) override {
+        if (m_fallback) {
+            m_fallback->sleepFor(time);
+        }
+    }
+
+private:
+    net::Loop& m_loop;
+    const base::Endpoint m_endpoint;
+    const int m_udpSocket;
+    std::unique_ptr<net::Sockets> m_sockets;
+    const std::string m_resolvConf;
+    const std::function<void(base::Instant)> m_onDrained;
+    io::StateMachine* m_machine = nullptr;
+    std::optional<net::Driver> m_driver;
+    std::optional<FallbackPingResponder> m_fallback;
+    bool m_fallbackFailed = false;
+};
+
+base::Status SocketTransport::startFallbackResponder(const swim::Node& node) {
+    if (m_fallback) {
+        m_fallback->setSecurity(node.security());
+        return {};
+    }
+    try {
+        m_fallback.emplace(
+            m_loop, m_udpSocket,
+            FallbackPingResponder::Node{node.options().name, node.options().requireNodeNames},
+            node.security(), [this](const base::Endpoint& from, base::BytesView bytes) {
+                m_machine->datagram(m_loop.now(), from, bytes);
+                flush();
+            });
+    } catch (const std::runtime_error& error) {
+        if (!std::exchange(m_fallbackFailed, true)) {
+            return base::Error{
+                base::phrase("Cannot start the thread that responds to pings under load: {0}",
+                             std::string(error.what()))};
+        }
+    }
+    return {};
+}
+
+}  // namespace
+
+LiveDriver::LiveDriver(net::Loop& loop, SessionConfig config, Sink sink)
+    : m_loop(loop),
+      m_resolvConf(config.settings.dnsConfig.empty() ? net::kResolvConf
+                                                     : config.settings.dnsConfig),
+      m_sink(std::move(sink)),
+      m_engine(loop.now(), std::move(config), *this),
+      m_timer(loop) {}
+
+void LiveDriver::run(const std::function<void(base::Instant)>& input) {
+    // A transport calls back when the engine flushes it. The engine drains its events anyway.
+    if (std::exchange(m_isInEngine, true)) {
+        return;
+    }
+    input(m_loop.now());
+    m_isInEngine = false;
+    for (events::EventRecord& record : m_engine.takeEvents()) {
+        if (auto* metrics = std::get_if<events::NodeMetrics>(&record.event)) {
+            metrics->dropped = m_dropped();
+        }
+        m_sink(std::move(record));
+    }
+    if (const base::Instant deadline = m_engine.deadline(); deadline != m_armed) {
+        m_armed = deadline;
+        m_timer.cancel();
+        m_timer.after(deadline - m_loop.now(), [this] {
+            m_armed.reset();
+            run([this](base::Instant now) { m_engine.expire(now); });
+        });
+    }
+    if (m_onFinished && m_engine.hasEnded()) {
+        std::exchange(m_onFinished, {})();
+    }
+}
+
+void LiveDriver::start() {
+    run([this](base::Instant now) { m_engine.start(now); });
+}
+
+void LiveDriver::execute(swim::CommandId id, SessionCommand command) {
+    run([&](base::Instant now) { m_engine.execute(now, id, std::move(command)); });
+}
+
+void LiveDriver::finish(std::function<void()> done) {
+    m_onFinished = std::move(done);
+    run([this](base::Instant now) { m_engine.finish(now); });
+}
+
+base::Result<std::unique_ptr<Transport>> LiveDriver::openTransport(
+    std::span<const base::Endpoint> listen) {
+    auto sockets = net::Sockets::bind(m_loop, listen);
+    if (!sockets) {
+        return base::Error{sockets.error()};
+    }
+    return std::unique_ptr<Transport>(std::make_unique<SocketTransport>(
+        m_loop, *std::move(sockets), m_resolvConf,
+        [this](base::Instant) { run([this](base::Instant now) { m_engine.drain(now); }); }));
+}
+
+std::vector<base::IpAddress> LiveDriver::interfaces() const {
+    return interfaceAddresses();
+}
+
+std::optional<base::IpAddress> LiveDriver::findRoute(const base::IpAddress& peer) const {
+    return net::findSourceAddress(peer);
+}
+
+ClockReading LiveDriver::clocksAt(base::Instant now) const {
+    // The engine may have been busy since `now`. That time must not look like a clock jump.
+    ClockReading reading = readClocks(now);
+    const base::Duration elapsed = m_loop.now() - now;
+    reading.sinceBoot -= elapsed;
+    reading.wall -= elapsed;
+    return reading;
+}
+
+base::Duration LiveDriver::cpuTime() const {
+    return threadCpuTime();
+}
+
+std::uint64_t LiveDriver::drawSeed() {
+    return randomSeed();
+}
+
+}  // namespace swimscope::session

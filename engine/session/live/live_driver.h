@@ -1,0 +1,54 @@
+#pragma once
+
+#include <functional>
+#include <optional>
+
+#include "engine/net/timer_set.h"
+#include "engine/session/live/live_engine.h"
+
+namespace swimscope::session {
+
+/// Runs a LiveEngine on a net::Loop with real sockets, clocks and entropy. Contains no session
+/// logic. Use only on the loop's thread, except for bind().
+class LiveDriver final : private Environment {
+public:
+    using Sink = std::function<void(events::EventRecord)>;
+
+    LiveDriver(net::Loop& loop, SessionConfig config, Sink sink);
+
+    /// Binds all sockets. Call this before the engine thread starts.
+    base::Status bind() { return m_engine.bind(); }
+    void start();
+    void execute(swim::CommandId id, SessionCommand command);
+    /// Ends the session (see LiveEngine::finish()) and then calls `done` once.
+    void finish(std::function<void()> done);
+    events::MemberListing memberListing() const { return m_engine.memberListing(); }
+    /// Sets the source of events::NodeMetrics::dropped.
+    void setDroppedEventCounter(std::function<std::uint64_t()> dropped) {
+        m_dropped = std::move(dropped);
+    }
+
+private:
+    base::Result<std::unique_ptr<Transport>> openTransport(
+        std::span<const base::Endpoint> listen) override;
+    std::vector<base::IpAddress> interfaces() const override;
+    std::optional<base::IpAddress> findRoute(const base::IpAddress& peer) const override;
+    ClockReading clocksAt(base::Instant now) const override;
+    base::Duration cpuTime() const override;
+    std::uint64_t drawSeed() override;
+
+    /// Calls `input` with the current time, delivers the events and arms the timer.
+    void run(const std::function<void(base::Instant)>& input);
+
+    net::Loop& m_loop;
+    const std::string m_resolvConf;
+    Sink m_sink;
+    std::function<std::uint64_t()> m_dropped = [] { return std::uint64_t{0}; };
+    std::function<void()> m_onFinished;
+    LiveEngine m_engine;
+    net::TimerSet m_timer;
+    std::optional<base::Instant> m_armed;
+    bool m_isInEngine = false;
+};
+
+}  // namespace swimscope::session

@@ -1,0 +1,319 @@
+#include "engine/session/live/local_node.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/session/limits.h"
+#include "engine/swim/membership/member_table.h"
+
+namespace swimscope::session {
+
+namespace {
+
+/// Returns true if the event reports a membership change. A push/pull does not count, because its
+/// changes are reported separately.
+bool isMembershipEvent(const swim::Event& event) {
+    return !std::holds_alternative<swim::ProbeAnswered>(event) &&
+           !std::holds_alternative<swim::ProbeFailed>(event) &&
+           !std::holds_alternative<swim::PeerInputRejected>(event) &&
+           !std::holds_alternative<swim::HealthChanged>(event) &&
+           !std::holds_alternative<swim::UdpBlocked>(event) &&
+           !std::holds_alternative<swim::PushPullDone>(event) &&
+           !std::holds_alternative<swim::CommandResult>(event);
+}
+
+/// Returns true for events that a healthy node produces continuously.
+bool isRoutineEvent(const swim::Event* event) {
+    const auto* probe = std::get_if<swim::ProbeAnswered>(event);
+    return (probe != nullptr && probe->kind == swim::ProbeKind::Direct) ||
+           std::get_if<swim::PushPullDone>(event) != nullptr;
+}
+
+/// Returns the address at which this host can reach the local node. The advertise address may be
+/// unreachable from here, for example behind NAT.
+base::Endpoint findPollAddress(const NodeAddress& address, const Environment& environment) {
+    const base::Endpoint& bound = address.bound();
+    if (std::ranges::count(environment.interfaces(), address.advertised().ip) > 0) {
+        return address.advertised();
+    }
+    return {bound.ip.isUnspecified() ? base::IpAddress::v4(127, 0, 0, 1) : bound.ip, bound.port};
+}
+
+events::PayloadLimitsByKind findPayloadLimits(const apps::AppNode& node) {
+    const swim::PayloadLimits limits = node.node().payloadLimits();
+    return {limits, node.protocol().payloadLimit(limits, "application/octet-stream")};
+}
+
+}  // namespace
+
+LocalNode::LocalNode(SessionConfig& config, Environment& environment, ClusterMonitor& monitor,
+                     EventOutbox& outbox, JoinOptions options)
+    : m_config(config),
+      m_environment(environment),
+      m_monitor(monitor),
+      m_outbox(outbox),
+      m_machine(config, environment, options) {}
+
+base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
+    const LiveSettings& settings = m_config.settings;
+    m_transport.reset();
+    auto transport = m_environment.openTransport(listen);
+    if (!transport && (settings.bind.empty() || m_node)) {
+        // Fall back to any free port. An agent on this host may be using the default port, or
+        // another process may have taken the previous port during a restart.
+        listen.front().port = 0;
+        transport = m_environment.openTransport(listen);
+    }
+    auto options = makeOptions(settings);
+    auto security = makeSecurity(settings);
+    if (!transport || !options || !security) {
+        return base::Error{!transport ? transport.error()
+                           : !options ? options.error()
+                                      : security.error()};
+    }
+    m_machine.setBound((*transport)->localEndpoint());
+    options->advertise = m_machine.address().advertised();
+    options->bulkEvents = true;
+    if (base::Status status = options->validate(); !status) {
+        return status;
+    }
+    m_warnings = SetupWarningDetector(options->advertise);
+    auto protocol =
+        apps::makeAppProtocol(effectiveApp(settings, m_machine.detectedApp()),
+                              {settings.name, settings.tags, settings.meta, options->retransmitMult,
+                               m_environment.drawSeed(), SWIMSCOPE_VERSION});
+    m_node = std::make_unique<apps::AppNode>(*std::move(options), *std::move(security),
+                                             std::move(protocol), m_environment.drawSeed());
+    m_transport = *std::move(transport);
+    m_transport->attach(*m_node);
+    return {};
+}
+
+void LocalNode::start(base::Instant now) {
+    reportStarted();
+    const AddressChoice& address = m_machine.address().choice();
+    warn(address.warning);
+    if (address.note) {
+        m_outbox.notify(events::SessionNotice::Severity::Info, *address.note);
+    }
+    m_node->start(now);
+    m_transport->start();
+    m_machine.start(context(now));
+    if (m_machine.isAdmitted()) {
+        attachToMonitor(now);
+    }
+}
+
+void LocalNode::reportStarted() {
+    const LiveSettings& settings = m_config.settings;
+    const std::string& detected = m_machine.detectedApp();
+    const bool isDetecting = settings.app == "auto" && detected.empty() && !settings.seeds.empty();
+    m_outbox.report(events::SessionStarted{settings.name, m_machine.address().advertised(),
+                                           isDetecting ? "auto" : effectiveApp(settings, detected),
+                                           settings.label, !settings.keys.empty(),
+                                           findPayloadLimits(*m_node)});
+}
+
+void LocalNode::attachToMonitor(base::Instant now) {
+    const base::Endpoint address = findPollAddress(m_machine.address(), m_environment);
+    m_monitor.attachLocalNode(
+        now, m_config.settings.name, address,
+        [this, address](base::Instant at) { return m_view.makeView(at, *m_node, address); });
+}
+
+void LocalNode::cancelCommands() {
+    for (const swim::CommandId waiting : m_machine.cancelCommands()) {
+        m_pendingCommands.insert(waiting);
+    }
+    releaseNode();
+}
+
+void LocalNode::releaseNode() {
+    for (const swim::CommandId id : std::exchange(m_pendingCommands, {})) {
+        m_outbox.reply(id, false,
+                       base::phrase("Cannot finish the command: the local node has stopped"));
+    }
+    m_config.settings.keys = node().security().keyring.keys();
+}
+
+base::Status LocalNode::expire(base::Instant now) {
+    const auto* restarting = m_machine.in<join::Restarting>();
+    if (restarting == nullptr) {
+        m_machine.expire(context(now));
+        return {};
+    }
+    releaseNode();
+    base::Status status = createNode(m_machine.address().listenAddresses(restarting->port));
+    if (status) {
+        start(now);
+    }
+    return status;
+}
+
+void LocalNode::apply(base::Instant now, join::Input input) {
+    m_machine.apply(context(now), std::move(input));
+}
+
+void LocalNode::submit(base::Instant now, swim::CommandId id, swim::Command command) {
+    if (id < kInternalIds) {
+        m_pendingCommands.insert(id);
+    }
+    m_node->submitCommand(now, id, std::move(command));
+    m_transport->flush();
+}
+
+void LocalNode::injectGossip(base::Instant now, const poller::GossipMessage& message) {
+    const swim::MemberTable& table = node().table();
+    const bool isLive = std::ranges::any_of(table.probeOrder(), [&](swim::Slot row) {
+        return (table.state(row) == swim::State::Alive ||
+                table.state(row) == swim::State::Suspect) &&
+               table.identity(row).address().isSameAddress(message.from);
+    });
+    if (isLive) {
+        m_node->injectGossip(now, message.from, message.type, message.body);
+        m_transport->flush();
+    }
+}
+
+bool LocalNode::drain(base::Instant now, bool isIdle) {
+    bool isActive = false;
+    do {
+        for (JoinAction& action : m_machine.takeActions()) {
+            perform(now, std::move(action));
+        }
+        m_node->takeEvents(m_events);
+        for (apps::AppNode::AnyEvent& event : m_events) {
+            auto* nodeEvent = std::get_if<swim::Event>(&event);
+            isActive = isActive || !isRoutineEvent(nodeEvent);
+            nodeEvent ? handleNodeEvent(now, std::move(*nodeEvent), isIdle && !isActive)
+                      : handleAppEvent(now, std::get<apps::AppEvent>(std::move(event)));
+        }
+    } while (!m_events.empty());
+    // While the join is refused, the cluster is displayed from the polled member lists only.
+    if (m_machine.isAdmitted() != m_monitor.hasLocalNode()) {
+        m_machine.isAdmitted() ? attachToMonitor(now)
+                               : m_monitor.detachLocalNode(now, m_config.settings.name);
+    }
+    return isActive;
+}
+
+void LocalNode::perform(base::Instant now, JoinAction action) {
+    if (auto* command = std::get_if<NodeCommand>(&action)) {
+        submit(now, command->id, std::move(command->command));
+    } else if (auto* request = std::get_if<poller::PollerCommand>(&action)) {
+        m_monitor.submitInternal(std::move(*request));
+    } else if (std::holds_alternative<PollNow>(action)) {
+        m_view.syncKeys(node().security(), m_monitor);
+        m_monitor.polls().requestPoll();
+    } else if (const auto* lookup = std::get_if<LookUpName>(&action)) {
+        m_monitor.submitInternal(poller::SendAppQuery{
+            lookup->agent,
+            apps::encodeAddressQuery(m_config.settings.name, lookup->queryLTime,
+                                     static_cast<std::uint32_t>(m_environment.drawSeed()),
+                                     m_monitor.poller().address()),
+            static_cast<std::uint8_t>(apps::SerfType::QueryResponse)});
+    } else if (std::holds_alternative<ReportStarted>(action)) {
+        reportStarted();
+    } else {
+        m_outbox.report(std::get<events::SessionEvent>(std::move(action)));
+    }
+}
+
+void LocalNode::handleAppEvent(base::Instant now, apps::AppEvent event) {
+    const auto* query = std::get_if<apps::QueryReceived>(&event);
+    if (query != nullptr && query->conflictsWith) {
+        apply(now, join::NameClaimed{*query->conflictsWith});
+    }
+    const auto* userEvent = std::get_if<apps::UserEvent>(&event);
+    if (userEvent == nullptr || m_outbox.userEvents().add(*userEvent)) {
+        m_outbox.report(std::move(event));
+    }
+}
+
+void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool defers) {
+    m_machine.handleNodeEvent(context(now), event);
+    warn(m_warnings.onEvent(event));
+    if (isMembershipEvent(event)) {
+        m_monitor.polls().cancelBackoff();
+    }
+    if (m_machine.isAdmitted()) {
+        m_monitor.analyzer().handle(now, event);
+    }
+    if (auto* joined = std::get_if<swim::NodeJoined>(&event)) {
+        return m_outbox.batchJoins({std::move(joined->member)});
+    }
+    if (auto* batch = std::get_if<swim::NodeJoinBatch>(&event)) {
+        for (const swim::Member& member : batch->members) {
+            warn(m_warnings.onMember(member));
+        }
+        return m_outbox.batchJoins(std::move(batch->members));
+    }
+    if (const auto* result = std::get_if<swim::CommandResult>(&event)) {
+        if (!m_pendingCommands.contains(result->id)) {
+            return;
+        }
+        if (result->final) {
+            m_pendingCommands.erase(result->id);
+        }
+    } else if (const auto* exchange = std::get_if<swim::PushPullDone>(&event)) {
+        if (m_transport->hasOutboundStream(exchange->peer)) {
+            apply(now, join::SelfConnected{});
+        } else if (m_monitor.poller().transport().hasOutboundStream(exchange->peer)) {
+            return;
+        }
+    } else if (const auto* ack = std::get_if<swim::ProbeAnswered>(&event)) {
+        // An ack under the local node's name is a name conflict, which is reported as a finding.
+        if (ack->node == m_config.settings.name) {
+            return;
+        }
+    }
+    defers ? m_outbox.defer(std::move(event)) : m_outbox.report(std::move(event));
+}
+
+void LocalNode::tick(base::Instant now) {
+    if (!m_machine.in<join::Left>()) {
+        publishView(now);
+    }
+    if (const base::Status status = m_transport->startFallbackResponder(node()); !status) {
+        warn(status.error().phrase());
+    }
+    apply(now, join::Tick{});
+    warn(m_warnings.onMetrics(node().counters(), m_transport->droppedPackets()));
+    if (m_config.settings.emitMetrics) {
+        const events::NodeMetrics metrics = collectMetrics();
+        if (!(metrics.counters == m_lastMetrics.counters) || metrics.lost != m_lastMetrics.lost ||
+            !(metrics.payloadLimits == m_lastMetrics.payloadLimits)) {
+            m_lastMetrics = metrics;
+            m_outbox.report(metrics);
+        }
+    }
+}
+
+base::Duration LocalNode::prepareNextTick(base::Instant now) {
+    const auto probe = node().timerSnapshot().nextProbe;
+    if (!probe || node().options().probeInterval % kTickInterval != base::Duration::zero()) {
+        return kTickInterval;
+    }
+    base::Duration pause = (*probe - kTickBeforeProbe - now) % kTickInterval;
+    while (pause < kTickInterval / 10) {
+        pause += kTickInterval;
+    }
+    if (node().table().size() <= kSmallCluster) {
+        m_transport->pauseFallbackResponder(pause + kEngineStallThreshold);
+    }
+    return pause;
+}
+
+events::NodeMetrics LocalNode::collectMetrics() const {
+    return {node().counters(),         0, m_transport->droppedPackets(),
+            node().countByState(),     0, node().security().encryptionEnabled(),
+            findPayloadLimits(*m_node)};
+}
+
+void LocalNode::warn(const std::optional<base::Phrase>& warning) {
+    if (warning) {
+        m_outbox.notify(events::SessionNotice::Severity::Warning, *warning);
+    }
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,83 @@
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <set>
+
+#include "engine/apps/app_node.h"
+#include "engine/session/live/join/join_machine.h"
+#include "engine/session/live/local_member_view.h"
+#include "engine/session/live/monitor/cluster_monitor.h"
+#include "engine/session/live/warnings.h"
+
+namespace swimscope::session {
+
+/// Runs the local node under the control of a JoinMachine. It performs the machine's actions and
+/// passes the node's events to the machine, the monitor and the outbox. Performs no I/O.
+class LocalNode {
+public:
+    /// All references must outlive the object. A restart uses the tags and metadata that are then
+    /// in `config`.
+    LocalNode(SessionConfig& config, Environment& environment, ClusterMonitor& monitor,
+              EventOutbox& outbox, JoinOptions options);
+
+    /// Binds the sockets and creates the node. Must succeed before any other call.
+    base::Status bind() { return createNode(m_config.listen); }
+    void start(base::Instant now);
+    /// Fails all unfinished commands and saves the node's keys in the configuration.
+    void cancelCommands();
+    /// Replaces the node if the machine is in the state join::Restarting. After an error, the
+    /// object must be destroyed.
+    base::Status expire(base::Instant now);
+
+    void apply(base::Instant now, join::Input input);
+    void submit(base::Instant now, swim::CommandId id, swim::Command command);
+    /// Passes gossip that the poller received to the node, unless the sender is dead or unknown.
+    /// The poller contacts such nodes too, and their gossip could merge two clusters by accident.
+    void injectGossip(base::Instant now, const poller::GossipMessage& message);
+    /// Handles the node's events and the machine's actions until none remain. While `isIdle`,
+    /// routine events are deferred. Returns true if any event was not routine.
+    bool drain(base::Instant now, bool isIdle);
+    /// Passes the member list to the analyzer if that is due.
+    void publishView(base::Instant now) { m_view.publish(now, *m_node, m_monitor); }
+    void tick(base::Instant now);
+    /// Returns the delay until the session's next periodic tick. The tick is aligned with the
+    /// node's next probe, so that the thread wakes once for both. In a small cluster, the
+    /// FallbackPingResponder sleeps until shortly after that tick is due. If the engine thread
+    /// stalls, the responder still wakes in time to ack, because peers wait a full probe interval.
+    base::Duration prepareNextTick(base::Instant now);
+
+    const JoinMachine& machine() const { return m_machine; }
+    const swim::Node& node() const { return m_node->node(); }
+    apps::AppProtocol& protocol() { return m_node->protocol(); }
+    bool isFlushed() const { return m_transport->isIdle(); }
+    events::NodeMetrics collectMetrics() const;
+
+private:
+    base::Status createNode(std::vector<base::Endpoint> listen);
+    JoinContext context(base::Instant now) const { return {now, node(), m_monitor.status()}; }
+    void perform(base::Instant now, JoinAction action);
+    void attachToMonitor(base::Instant now);
+    void handleAppEvent(base::Instant now, apps::AppEvent event);
+    void handleNodeEvent(base::Instant now, swim::Event event, bool defers);
+    /// Fails the commands that the node has not finished and saves its keys for the next node.
+    void releaseNode();
+    void reportStarted();
+    void warn(const std::optional<base::Phrase>& warning);
+
+    SessionConfig& m_config;
+    Environment& m_environment;
+    ClusterMonitor& m_monitor;
+    EventOutbox& m_outbox;
+    JoinMachine m_machine;
+    std::unique_ptr<apps::AppNode> m_node;
+    std::unique_ptr<Transport> m_transport;
+    LocalMemberView m_view;
+    SetupWarningDetector m_warnings{{}};
+    /// The user's commands that the node has not finished.
+    std::set<swim::CommandId> m_pendingCommands;
+    events::NodeMetrics m_lastMetrics;
+    std::vector<apps::AppNode::AnyEvent> m_events;
+};
+
+}  // namespace swimscope::session

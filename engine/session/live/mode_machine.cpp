@@ -1,0 +1,328 @@
+#include "engine/session/live/mode_machine.h"
+
+#include <string_view>
+#include <unordered_set>
+#include <utility>
+
+#include "engine/apps/member_role.h"
+#include "engine/diagnosis/member_conversion.h"
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+using events::SessionNotice;
+
+namespace {
+
+/// Returns the address of a responding node that already uses this name. A Swimscope node does not
+/// count, because it is assumed to be an earlier instance of the local node.
+std::optional<base::Endpoint> findNameOwner(const std::string& name,
+                                            const diagnosis::ClusterStatus& status) {
+    const diagnosis::MemberStatus* member = status.find(name);
+    const bool responds = member && member->verdict() == diagnosis::Verdict::Alive &&
+                          !member->nodeVerdict().indirect && member->wasEverListed() &&
+                          !apps::isSwimscope(member->identity()->meta());
+    return responds ? std::optional(member->address()) : std::nullopt;
+}
+
+}  // namespace
+
+base::Status ModeMachine::bind() {
+    return m_config.settings.mode == AccessMode::Join ? createNode({}) : base::Status();
+}
+
+void ModeMachine::start(base::Instant now) {
+    if (!m_node) {
+        return reportObserving(now);
+    }
+    warnAboutTags();
+    m_node->start(now);
+}
+
+void ModeMachine::warnAboutTags() {
+    if (auto warning = consulCatalogWarning(m_config.settings)) {
+        m_outbox.report(SessionNotice{SessionNotice::Severity::Warning, *std::move(warning),
+                                      /*persistent=*/true});
+    }
+}
+
+std::optional<AccessMode>* ModeMachine::nextMode() {
+    auto* leaving = std::get_if<Leaving>(&m_state);
+    auto* draining = std::get_if<Draining>(&m_state);
+    return leaving ? &leaving->next : draining ? &draining->next : nullptr;
+}
+
+void ModeMachine::setMode(base::Instant now, swim::CommandId id, AccessMode mode,
+                          JoinOptions options) {
+    if (std::optional<AccessMode>* next = nextMode(); next && *next) {
+        *next = mode;
+        m_outbox.reply(id, true,
+                       base::phrase("The mode will change after the local node has left"));
+    } else if (m_node && m_node->machine().in<join::Leaving>()) {
+        m_outbox.reply(id, false, base::phrase("The local node is already leaving"));
+    } else if (next || hasEnded()) {
+        m_outbox.reply(
+            id, false,
+            base::phrase(
+                "The session ended when the local node left. Reconnect to continue. To leave "
+                "without ending the session, use \"mode observe-tcp\" instead of \"leave\"."));
+    } else if (m_node && mode == AccessMode::Join) {
+        m_node->apply(now, join::Force{});
+        m_outbox.reply(id, true, base::phrase("Retrying the join through the seeds"));
+    } else if (m_node) {
+        m_state = Leaving{mode};
+        m_node->apply(now, join::Leave{id});
+    } else if (mode == m_config.settings.mode) {
+        m_state = Observing{};
+        m_outbox.reply(id, true, base::phrase("This mode is already active"));
+    } else if (mode == AccessMode::Join) {
+        const base::Status status =
+            enterJoinMode(now, findNameOwner(m_config.settings.name, m_monitor.status()), options);
+        m_outbox.reply(id, static_cast<bool>(status),
+                       status ? base::phrase("Joining the cluster") : status.error().phrase());
+    } else {
+        enterObserveMode(now, mode);
+        m_outbox.reply(id, true, base::phrase("Observing the cluster without joining"));
+    }
+}
+
+void ModeMachine::join(base::Instant now, swim::CommandId id, JoinCommand command) {
+    if (!m_node) {
+        std::vector<std::string>& seeds = m_config.settings.seeds;
+        seeds.insert(seeds.begin(), command.seeds.begin(), command.seeds.end());
+        setMode(now, id, AccessMode::Join, {.allowsMerge = command.allowMerge});
+    } else if (m_config.settings.autoStart) {
+        m_node->apply(now, join::JoinVia{id, std::move(command)});
+    } else {
+        m_node->submit(now, id, swim::Join{std::move(command.seeds)});
+    }
+}
+
+void ModeMachine::leave(base::Instant now, swim::CommandId id) {
+    if (!m_node) {
+        return m_outbox.reply(id, true,
+                              base::phrase("Cannot leave: Swimscope has not joined the cluster"));
+    }
+    if (std::holds_alternative<Joining>(m_state)) {
+        m_state = Leaving{};
+        m_monitor.close(now);
+    }
+    m_node->apply(now, join::Leave{id});
+}
+
+void ModeMachine::finish(base::Instant now) {
+    m_monitor.close(now);
+    if (std::optional<AccessMode>* next = nextMode()) {
+        next->reset();
+    } else if (std::holds_alternative<Joining>(m_state)) {
+        leave(now, kInternalIds);
+    } else {
+        m_state = Ended{};
+    }
+}
+
+void ModeMachine::tick(base::Instant now) {
+    // Only the name of another Swimscope instance that has left is ever taken over.
+    const auto* observing = std::get_if<Observing>(&m_state);
+    const auto* owner = observing && observing->waitsForName
+                            ? m_monitor.status().find(m_config.settings.name)
+                            : nullptr;
+    if (owner && owner->isSwimscopeNode() && owner->verdict() == diagnosis::Verdict::Left) {
+        (void)enterJoinMode(now, std::nullopt);
+    }
+    m_monitor.analyzer().apply(
+        now, diagnosis::InboundUdpChecked{!m_node || !m_node->machine().isUdpBlocked()});
+    if (m_node) {
+        m_node->tick(now);
+    }
+}
+
+std::optional<base::Instant> ModeMachine::deadline() const {
+    if (const auto* draining = std::get_if<Draining>(&m_state)) {
+        return draining->nextCheck;
+    }
+    if (!m_node || hasEnded()) {
+        return std::nullopt;
+    }
+    const JoinMachine& machine = m_node->machine();
+    const bool isWaitingForOwner = machine.in<join::Restarting>() || machine.in<join::Left>() ||
+                                   machine.in<join::NameConflict>();
+    return isWaitingForOwner ? base::Instant{} : machine.deadline();
+}
+
+void ModeMachine::expire(base::Instant now) {
+    if (!m_node || hasEnded()) {
+        return;
+    }
+    if (auto* draining = std::get_if<Draining>(&m_state)) {
+        draining->nextCheck = now + kExitPoll;
+        if (m_node->isFlushed() || now >= draining->deadline) {
+            finishDraining(now, draining->next);
+        }
+    } else if (const auto* left = m_node->machine().in<join::Left>()) {
+        const std::optional<AccessMode> next = *nextMode();
+        if (!next) {
+            m_outbox.report(events::SessionEnded{left->summary});
+        }
+        m_state = Draining{next, now, now + kExitDrain};
+    } else if (const auto* conflict = m_node->machine().in<join::NameConflict>()) {
+        resolveNameConflict(now, *conflict);
+    } else if (const base::Status status = m_node->expire(now); !status) {
+        m_outbox.notify(
+            SessionNotice::Severity::Error,
+            base::phrase("The local node stopped, and Swimscope switched to Observe mode: {0}",
+                         status.error().phrase()));
+        destroyNode(now);
+        enterObserveMode(now, AccessMode::Observe);
+    }
+}
+
+void ModeMachine::finishDraining(base::Instant now, std::optional<AccessMode> next) {
+    if (!next) {
+        m_node->cancelCommands();
+        m_state = Ended{};
+        return;
+    }
+    destroyNode(now);
+    enterObserveMode(now, std::min(*next, AccessMode::Observe));
+    if (next == AccessMode::Join) {
+        (void)enterJoinMode(now, findNameOwner(m_config.settings.name, m_monitor.status()));
+    }
+}
+
+base::Status ModeMachine::createNode(JoinOptions options) {
+    auto node = std::make_unique<LocalNode>(m_config, m_environment, m_monitor, m_outbox, options);
+    base::Status status = node->bind();
+    if (status) {
+        m_node = std::move(node);
+        m_state = Joining{};
+    }
+    return status;
+}
+
+void ModeMachine::destroyNode(base::Instant now) {
+    m_node->cancelCommands();
+    m_monitor.detachLocalNode(now);
+    m_node.reset();
+}
+
+base::Status ModeMachine::enterJoinMode(base::Instant now,
+                                        const std::optional<base::Endpoint>& owner,
+                                        JoinOptions options) {
+    LiveSettings& settings = m_config.settings;
+    if (settings.mode != AccessMode::Join && m_config.bind.port != 0) {
+        // The poller has bound the configured port, so the local node takes an ephemeral port.
+        m_config.listen.front().port = 0;
+    }
+    base::Status status = owner ? pickFreeName(*owner) : base::Status();
+    status = status ? createNode(options) : status;
+    if (!status) {
+        m_state = Observing{};
+        m_outbox.notify(SessionNotice::Severity::Error,
+                        base::phrase("Cannot join, observing instead: {0}", status.error()));
+        return status;
+    }
+    settings.mode = AccessMode::Join;
+    m_monitor.setMode(AccessMode::Join);
+    start(now);
+    if (settings.seeds.size() > 1) {
+        // A newly added seed may belong to a different cluster than the one polled so far.
+        for (const std::string& seed : settings.seeds) {
+            m_monitor.submitInternal(poller::FetchMembers{seed});
+        }
+    }
+    // Peers may still list an earlier local node of that name as dead or left. Without the new
+    // node's own member list, the analyzer would report that state.
+    m_node->publishView(now);
+    return status;
+}
+
+void ModeMachine::enterObserveMode(base::Instant now, AccessMode mode) {
+    m_state = Observing{};
+    m_config.settings.mode = mode;
+    m_monitor.setMode(mode);
+    reportObserving(now);
+}
+
+void ModeMachine::reportObserving(base::Instant now) {
+    const LiveSettings& settings = m_config.settings;
+    m_outbox.report(events::SessionStarted{
+        {}, m_monitor.poller().address(), settings.app, settings.label, !settings.keys.empty()});
+    m_monitor.probes().reportNewState(now);
+}
+
+/// Replaces the local node without sending a leave. A leave would remove the other node with that
+/// name from the cluster and from Consul's catalog.
+void ModeMachine::resolveNameConflict(base::Instant now, join::NameConflict conflict) {
+    destroyNode(now);
+    std::optional<base::Endpoint> owner = conflict.other;
+    if (conflict.isClaimed) {
+        LiveSettings& settings = m_config.settings;
+        const std::string free = findFreeName();
+        m_outbox.report(SessionNotice{
+            SessionNotice::Severity::Warning,
+            base::phrase(
+                "Name conflict: the agent at {1} also uses the name {0}. The local node is "
+                "rejoining as {2}. Check that agent: if it has stopped gossiping, restart it "
+                "about a minute after {0} is listed as failed.",
+                settings.name, conflict.other.toString(), free),
+            /*persistent=*/true});
+        settings.name = free;
+        m_config.hasDefaultName = true;
+        owner.reset();
+        // Serf peers keep gossiping to this address, so the renamed node must decode Serf messages
+        // from the start instead of waiting for a poll to detect the application.
+        settings.app = "serf";
+    }
+    if (!enterJoinMode(now, owner, {.isRenamed = conflict.isClaimed})) {
+        enterObserveMode(now, AccessMode::ObserveTcp);
+        m_state = Observing{/*waitsForName=*/!conflict.isClaimed};
+    }
+}
+
+base::Status ModeMachine::pickFreeName(const base::Endpoint& owner) {
+    std::string& name = m_config.settings.name;
+    if (!m_config.hasDefaultName) {
+        return base::Error{describeNameInUse(name, owner)};
+    }
+    const std::string free = findFreeName();
+    m_outbox.notify(
+        SessionNotice::Severity::Info,
+        base::phrase("The name {0} is in use by the node at {1}. Joining as {2} instead.", name,
+                     owner.toString(), free));
+    name = free;
+    return {};
+}
+
+std::string ModeMachine::findFreeName() const {
+    const auto isFree = [this](const std::string& candidate) {
+        const diagnosis::MemberStatus* member = m_monitor.status().find(candidate);
+        return !member || member->verdict() == diagnosis::Verdict::Left;
+    };
+    std::string free = defaultNodeName();
+    for (int next = 2; free == m_config.settings.name || !isFree(free); ++next) {
+        free = defaultNodeName() + "-" + std::to_string(next);
+    }
+    return free;
+}
+
+events::MemberListing ModeMachine::memberListing() const {
+    const bool isAdmitted = m_node && m_node->machine().isAdmitted();
+    events::MemberListing listing;
+    std::unordered_set<std::string_view> listed;
+    if (isAdmitted) {
+        listing.members = m_node->node().members();
+        for (const swim::Member& member : listing.members) {
+            listed.insert(member.name());
+        }
+    }
+    for (const diagnosis::MemberStatus& member : m_monitor.status().members) {
+        const bool notAlive = member.verdict() != diagnosis::Verdict::Alive;
+        if (!isAdmitted || (notAlive && !listed.contains(member.name()))) {
+            listing.members.push_back(diagnosis::toMember(member));
+        }
+    }
+    return listing;
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,277 @@
+#include "engine/session/live/monitor/cluster_monitor.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/diagnosis/member_conversion.h"
+
+namespace swimscope::session {
+
+ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environment& environment,
+                               EventOutbox& outbox)
+    : m_config(std::move(config)),
+      m_environment(environment),
+      m_outbox(outbox),
+      m_analyzer(now, m_config.settings.stateFile, environment, outbox),
+      m_poller(m_config, environment),
+      m_polls(m_config.settings, m_poller, outbox),
+      m_probes(m_config.settings, m_poller, m_analyzer, outbox),
+      m_diagnoser(m_config, m_poller),
+      m_addressLookup(environment.drawSeed()),
+      m_isLookupRequested(m_config.settings.lookUpFailed) {}
+
+void ClusterMonitor::start(base::Instant now) {
+    m_analyzer.start(now);
+    updateAddresses(now);
+    m_poller.transport().start();
+    m_polls.start(status());
+}
+
+void ClusterMonitor::tick(base::Instant now) {
+    m_analyzer.tick(now);
+    if (m_config.settings.emitMetrics) {
+        reportTraffic();
+    }
+    m_polls.tick(status());
+    updateAddresses(now);
+    m_probes.tick(now);
+    if (m_isLookupRequested || m_config.settings.mode != AccessMode::ObserveTcp) {
+        lookUpAddresses(now);
+    }
+}
+
+void ClusterMonitor::close(base::Instant now) {
+    submitInternal(poller::StopPolling{});
+    m_analyzer.close(now);
+}
+
+void ClusterMonitor::setMode(AccessMode mode) {
+    const AccessMode before = std::exchange(m_config.settings.mode, mode);
+    m_isLookupRequested = m_config.settings.lookUpFailed;
+    if (mode == AccessMode::Observe && m_lastView) {
+        m_probes.startSampling();
+    } else if (mode != AccessMode::Observe && before != AccessMode::ObserveTcp) {
+        // Only Observe mode pings nodes. StopPolling ends all poller activity, so restart the poll
+        // rounds afterward.
+        submitInternal(poller::StopPolling{});
+        m_polls.restart();
+    }
+}
+
+void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand command) {
+    m_probes.handleCommand(id, command);
+    if (auto* poll = std::get_if<poller::PollCluster>(&command)) {
+        *poll = m_polls.complete(std::move(*poll));
+    } else if (std::holds_alternative<poller::StopPolling>(command)) {
+        m_polls.handleStop();
+    } else if (auto* check = std::get_if<poller::CheckEndpoint>(&command)) {
+        m_diagnoser.addCheck(id);
+        if (check->reverseProbe || m_config.settings.mode == AccessMode::Join) {
+            check->versions = announcedVersions(m_config.settings);
+        }
+    } else if (std::holds_alternative<poller::FetchMembers>(command) && id < kInternalIds) {
+        m_fetchId = id;
+    }
+    m_poller.submit(id, std::move(command));
+}
+
+void ClusterMonitor::submitInternal(poller::PollerCommand command) {
+    submit(m_poller.nextInternalId(), std::move(command));
+}
+
+void ClusterMonitor::setSecurity(wire::Security security) {
+    m_config.settings.keys = security.keyring.keys();
+    m_poller.poller().setSecurity(std::move(security));
+}
+
+void ClusterMonitor::attachLocalNode(base::Instant now, const std::string& name,
+                                     const base::Endpoint& address,
+                                     std::function<poller::MemberViewRef(base::Instant)> readView) {
+    if (m_polls.localNode() == address) {
+        return;
+    }
+    if (hasLocalNode()) {
+        // Keep the old address from being reported as unresponsive.
+        m_analyzer.apply(now, diagnosis::LocalNodeStopped{m_polls.localNode()->toString()});
+    }
+    m_excludedName.clear();
+    m_analyzer.apply(now, diagnosis::LocalNodeStarted{name});
+    m_poller.poller().setGossipCapture(true);
+    m_poller.poller().setLocalNode(address, std::move(readView));
+    m_polls.setLocalNode(address);
+    m_polls.restart();
+}
+
+void ClusterMonitor::detachLocalNode(base::Instant now, std::string excludedName) {
+    m_excludedName = std::move(excludedName);
+    m_poller.poller().setGossipCapture(false);
+    m_poller.poller().setLocalNode({}, {});
+    m_analyzer.apply(now, diagnosis::LocalNodeStopped{
+                              hasLocalNode() ? m_polls.localNode()->toString() : std::string()});
+    m_polls.setLocalNode(std::nullopt);
+    // The analyzer identifies nodes by name, so removing the local node also removes another node
+    // that uses the same name. Poll again to restore that node.
+    m_analyzer.evaluate(now);
+    m_polls.restart();
+}
+
+ClusterMonitor::Output ClusterMonitor::drain(base::Instant now) {
+    Output output;
+    for (poller::PollerEvent& event : m_poller.takeEvents(now)) {
+        handleEvent(now, std::move(event), output);
+    }
+    m_poller.poller().takeGossip(output.gossip);
+    return output;
+}
+
+void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, Output& output) {
+    const auto* fetched = std::get_if<poller::FetchSucceeded>(&event);
+    const auto* pinged = std::get_if<poller::PingCompleted>(&event);
+    if (!m_excludedName.empty() && ((fetched && fetched->view->observer == m_excludedName) ||
+                                    (pinged && pinged->node == m_excludedName))) {
+        return;
+    }
+    m_probes.handleEvent(now, event);
+    if (const auto* result = std::get_if<poller::PollerResult>(&event)) {
+        return handleResult(now, *result);
+    }
+    if (const auto* checked = std::get_if<poller::EndpointChecked>(&event)) {
+        const events::EndpointDiagnosed& diagnosed = m_diagnoser.diagnose(*checked, hasLocalNode());
+        return checked->id >= kInternalIds && m_config.settings.mode == AccessMode::Join
+                   ? output.inputs.push_back(*diagnosed.finding)
+                   : m_outbox.report(diagnosed);
+    }
+    const auto* gossip = std::get_if<poller::GossipReceived>(&event);
+    if (auto member = gossip && gossip->kind == poller::GossipKind::User
+                          ? apps::decodeAddressResponse(gossip->bytes)
+                          : std::nullopt) {
+        if (auto command = m_addressLookup.handleResponse(*gossip)) {
+            m_poller.submitInternal(*std::move(command));
+        }
+        return output.inputs.push_back(*std::move(member));
+    }
+    if (!fetched || !isForeignCluster(*fetched->view)) {
+        m_analyzer.handle(now, event);
+    }
+    if (m_config.settings.autoStart && (fetched || !hasLocalNode())) {
+        m_diagnoser.checkSeeds(event);
+    }
+    if (fetched) {
+        handleView(now, fetched->view);
+        if (!fetched->view->partial) {
+            output.inputs.emplace_back(fetched->view);
+        }
+    } else if (const auto* progress = std::get_if<poller::PollProgress>(&event)) {
+        // The status of a round is reported before its end.
+        if (progress->done) {
+            m_analyzer.evaluateIfChanged(now);
+        }
+        m_polls.handleProgress(*progress, status().members.size());
+    } else if (const auto* probe = std::get_if<poller::ReverseProbeReceived>(&event)) {
+        output.inputs.emplace_back(*probe);
+    }
+    // The member lists of peers must not be mistaken for the local node's list, so only the states
+    // combined from them are reported.
+    if (!hasLocalNode() || !(fetched || std::holds_alternative<poller::FetchFailed>(event))) {
+        m_outbox.report(std::move(event));
+    }
+}
+
+void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& view) {
+    if (!m_config.clusterIp && view->observer != m_config.settings.name) {
+        // The seed's host name may have resolved to either IP family.
+        m_config.clusterIp = view->address.ip;
+        updateAddresses(now);
+    }
+    m_addressLookup.setQueryTarget(view);
+    if (view->tcpOnly && !std::exchange(m_hasReportedTcpOnly, true)) {
+        m_outbox.notify(
+            events::SessionNotice::Severity::Info,
+            base::phrase("This cluster uses only TCP, like Loki, Mimir, Tempo and Cortex. Pings "
+                         "and connectivity measurements are unavailable."));
+    }
+    const bool isFirst = !std::exchange(m_lastView, view);
+    if (isFirst && m_config.settings.mode == AccessMode::Observe && m_config.settings.autoStart) {
+        m_probes.startSampling();
+    }
+}
+
+void ClusterMonitor::handleResult(base::Instant now, const poller::PollerResult& result) {
+    if (const auto mismatch = m_diagnoser.takeKeyMismatch(result.id)) {
+        switchKey(*mismatch);
+    }
+    if (result.id >= kInternalIds) {
+        return;
+    }
+    // Report the status and traffic first, so that a caller waiting for the result already has
+    // them.
+    m_analyzer.evaluate(now);
+    reportTraffic();
+    if (result.ok && result.id == m_fetchId && m_lastView) {
+        // The result of a fetch contains only the member count.
+        events::MemberListing listing;
+        listing.id = result.id;
+        for (const poller::ViewRow& row : m_lastView->rows) {
+            listing.members.push_back(diagnosis::toMember(row));
+        }
+        m_outbox.report(std::move(listing));
+    }
+    swim::CommandResult reported{result.id, result.final, result.ok, result.text, {}};
+    if (const events::EndpointDiagnosed& last = m_diagnoser.last(); last.id == result.id) {
+        reported.ok = last.finding->isHealthy();
+        reported.text = last.finding->text;
+    }
+    m_outbox.report(swim::Event(std::move(reported)));
+}
+
+/// Returns true if the user fetched this member list from a node outside the monitored cluster,
+/// that is, from a non-seed that lists no known member. Such a list is displayed but not analyzed.
+bool ClusterMonitor::isForeignCluster(const poller::MemberView& view) const {
+    const auto isSeed = [&view](const auto& seed) { return seed.first == view.address; };
+    const auto isKnown = [this](const poller::ViewRow& row) { return status().find(row.name()); };
+    return m_config.settings.autoStart && !status().members.empty() && m_config.seedNames.empty() &&
+           std::ranges::none_of(m_config.seedAddresses, isSeed) &&
+           std::none_of(view.rows.begin(), view.rows.end(), isKnown);
+}
+
+void ClusterMonitor::switchKey(const diagnosis::EndpointDiagnosis& mismatch) {
+    auto security = makeSecurity(m_config.settings);
+    if (!security || !security->keyring.use(security->keyring.keys().at(*mismatch.key))) {
+        return;
+    }
+    setSecurity(*std::move(security));
+    m_outbox.notify(events::SessionNotice::Severity::Warning,
+                    base::phrase("{0} Swimscope has switched to that key.", mismatch.text));
+    m_polls.restart();
+}
+
+base::Phrase ClusterMonitor::enableAddressLookup(base::Instant now) {
+    m_isLookupRequested = true;
+    lookUpAddresses(now);
+    return m_addressLookup.count() == 0
+               ? base::phrase("Nothing to look up: no failed node has an unknown address")
+               : base::counted(m_addressLookup.count(),
+                               "Querying agents for the address of {0} node",
+                               "Querying agents for the addresses of {0} nodes");
+}
+
+void ClusterMonitor::lookUpAddresses(base::Instant now) {
+    if (m_addressLookup.update(status())) {
+        for (auto& query : m_addressLookup.takeDueQueries(now, m_poller.address())) {
+            m_poller.submitInternal(std::move(query));
+        }
+    }
+}
+
+void ClusterMonitor::updateAddresses(base::Instant now) {
+    m_analyzer.apply(now, diagnosis::LocalAddressesFound{m_environment.interfaces()});
+    m_poller.updateAddress();
+}
+
+void ClusterMonitor::reportTraffic() {
+    if (const auto metrics = m_poller.takeMetrics()) {
+        m_outbox.report(*metrics);
+    }
+}
+
+}  // namespace swimscope::session

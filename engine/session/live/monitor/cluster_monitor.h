@@ -1,0 +1,94 @@
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "engine/session/live/join/join_machine.h"
+#include "engine/session/live/monitor/address_lookup.h"
+#include "engine/session/live/monitor/endpoint_diagnoser.h"
+#include "engine/session/live/monitor/poll_schedule.h"
+#include "engine/session/live/monitor/probe_schedule.h"
+
+namespace swimscope::session {
+
+/// Polls a cluster and passes the poller's events to the analyzer, to the schedules that decide the
+/// next requests and to the outbox. It also runs in Join mode, so that Join mode has the same
+/// information as Observe mode. Performs no I/O.
+class ClusterMonitor {
+public:
+    /// What the poller has received for the local node.
+    struct Output {
+        std::vector<poller::GossipMessage> gossip;
+        std::vector<join::Input> inputs;
+    };
+
+    ClusterMonitor(base::Instant now, SessionConfig config, Environment& environment,
+                   EventOutbox& outbox);
+    ClusterMonitor(const ClusterMonitor&) = delete;
+
+    void start(base::Instant now);
+    /// Performs periodic work. Called about once per second, and less often while idle.
+    void tick(base::Instant now);
+    /// Submits the queued commands and handles the poller's events.
+    Output drain(base::Instant now);
+    /// Returns when LiveAnalyzer::evaluate() must be called.
+    std::optional<base::Instant> deadline() const { return m_analyzer.deadline(); }
+    /// Stops polling and closes the analyzer.
+    void close(base::Instant now);
+
+    /// Sets the access mode, which determines what the poller may send.
+    void setMode(AccessMode mode);
+    /// Queues a poller command. Its result is reported like that of any other session command.
+    void submit(poller::PollerCommandId id, poller::PollerCommand command);
+    /// Queues a poller command whose result is not reported.
+    void submitInternal(poller::PollerCommand command);
+    /// Updates the poller's keys after the cluster's keys have changed.
+    void setSecurity(wire::Security security);
+    /// Enables address lookup for failed members (see LookUpFailedNodesCommand) and returns the
+    /// result text.
+    base::Phrase enableAddressLookup(base::Instant now);
+
+    /// Adds the local node as a poll seed, or updates its address. Poll rounds call `readView`
+    /// instead of connecting to `address`.
+    void attachLocalNode(base::Instant now, const std::string& name, const base::Endpoint& address,
+                         std::function<poller::MemberViewRef(base::Instant)> readView);
+    /// Stops using the local node's member list. If the node keeps running, `excludedName` is its
+    /// name, and its responses are ignored.
+    void detachLocalNode(base::Instant now, std::string excludedName = {});
+    bool hasLocalNode() const { return m_polls.localNode().has_value(); }
+
+    PollerHost& poller() { return m_poller; }
+    PollSchedule& polls() { return m_polls; }
+    ProbeSchedule& probes() { return m_probes; }
+    LiveAnalyzer& analyzer() { return m_analyzer; }
+    const diagnosis::ClusterStatus& status() const { return m_analyzer.status(); }
+
+private:
+    void handleEvent(base::Instant now, poller::PollerEvent event, Output& output);
+    void handleView(base::Instant now, const poller::MemberViewRef& view);
+    void handleResult(base::Instant now, const poller::PollerResult& result);
+    bool isForeignCluster(const poller::MemberView& view) const;
+    void switchKey(const diagnosis::EndpointDiagnosis& mismatch);
+    void updateAddresses(base::Instant now);
+    void lookUpAddresses(base::Instant now);
+    void reportTraffic();
+
+    SessionConfig m_config;
+    const Environment& m_environment;
+    EventOutbox& m_outbox;
+    LiveAnalyzer m_analyzer;
+    PollerHost m_poller;
+    PollSchedule m_polls;
+    ProbeSchedule m_probes;
+    EndpointDiagnoser m_diagnoser;
+    AddressLookup m_addressLookup;
+    bool m_isLookupRequested;
+    std::string m_excludedName;
+    /// The last member view received, and the ID of the last fetch requested by the user.
+    poller::MemberViewRef m_lastView;
+    poller::PollerCommandId m_fetchId = 0;
+    bool m_hasReportedTcpOnly = false;
+};
+
+}  // namespace swimscope::session

@@ -1,0 +1,56 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/session/live/monitor/poller_host.h"
+
+namespace swimscope::session {
+
+/// Decides which seeds the poll rounds start from and when they may back off.
+class PollSchedule {
+public:
+    PollSchedule(const LiveSettings& settings, PollerHost& poller, EventOutbox& outbox)
+        : m_settings(settings), m_poller(poller), m_outbox(outbox) {}
+
+    /// Starts polling if LiveSettings::autoStart is set. The members in `restored`, saved by an
+    /// earlier session, serve as additional seeds. A member that the configured seeds have reaped
+    /// may be alive across a partition.
+    void start(const diagnosis::ClusterStatus& restored);
+    /// Adds the session's seeds and interval to a command that has no seeds.
+    poller::PollCluster complete(poller::PollCluster command) const;
+    /// Sets the address at which the local node serves as a seed.
+    void setLocalNode(std::optional<base::Endpoint> address) { m_localNode = address; }
+    const std::optional<base::Endpoint>& localNode() const { return m_localNode; }
+    /// Starts a new round now.
+    void restart();
+    /// Starts a new round now, unless the current round still has nodes to contact.
+    void requestPoll();
+    /// Returns to the full polling rate, because the cluster may have changed.
+    void cancelBackoff();
+    void handleStop() { m_pace = Pace::Normal; }
+    void handleProgress(const poller::PollProgress& progress, std::size_t memberCount);
+    void tick(const diagnosis::ClusterStatus& status);
+    /// Returns true if polling has backed off because the cluster is healthy and unchanged.
+    bool isIdle(const diagnosis::ClusterStatus& status) const;
+
+private:
+    /// Normal allows the poller to back off. Attentive forbids that while the cluster has a problem
+    /// or the state of a node is still unclear.
+    enum class Pace : std::uint8_t { Normal, BackedOff, Attentive };
+
+    const LiveSettings& m_settings;
+    PollerHost& m_poller;
+    EventOutbox& m_outbox;
+    bool m_isStarted = false;
+    Pace m_pace = Pace::Normal;
+    std::vector<std::string> m_restoredSeeds;
+    std::optional<base::Endpoint> m_localNode;
+    /// True if the current round has not contacted every node yet.
+    bool m_hasBacklog = false;
+    /// Last reported number of members outside the seeds' subnets that were not polled.
+    std::size_t m_skippedCount = 0;
+};
+
+}  // namespace swimscope::session

@@ -1,0 +1,111 @@
+#include "engine/session/live/monitor/poller_host.h"
+
+#include "engine/session/limits.h"
+#include "engine/session/live/address_choice.h"
+
+namespace swimscope::session {
+
+base::Status PollerHost::bind() {
+    auto transport = openTransport();
+    if (!transport) {
+        return base::Error{transport.error()};
+    }
+    auto security = makeSecurity(m_config.settings);
+    if (!security) {
+        return base::Error{security.error()};
+    }
+    m_transport = *std::move(transport);
+    m_address = selectAddress();
+    poller::PollerOptions options;
+    options.self = m_address;
+    options.otherSelf = selectSecondaryAddress();
+    if (!m_config.settings.allowAnySubnet) {
+        options.maxOutsideHosts = kMaxOutOfSubnetHosts;
+    }
+    if (m_config.settings.tunePoller) {
+        m_config.settings.tunePoller(options);
+    }
+    m_poller =
+        std::make_unique<poller::Poller>(options, *std::move(security), m_environment.drawSeed());
+    m_transport->attach(*m_poller);
+    return {};
+}
+
+/// Binds a dual-stack socket if no bind address is configured and the host supports it.
+base::Result<std::unique_ptr<Transport>> PollerHost::openTransport() {
+    if (m_config.bind.ip.isUnspecified() && m_config.bind.port == 0) {
+        const base::Endpoint any{base::IpAddress::parse("::").value(), 0};
+        if (auto both = m_environment.openTransport({&any, 1})) {
+            return both;
+        }
+    }
+    return m_environment.openTransport({&m_config.bind, 1});
+}
+
+/// Returns the configured address, the bound address, or the source address of the route to the
+/// cluster, in that order of preference.
+base::Endpoint PollerHost::selectAddress() const {
+    base::Endpoint bound = m_transport->localEndpoint();
+    if (bound.ip.isUnspecified() && !m_config.advertise && m_config.clusterIp) {
+        if (const auto source = m_environment.findRoute(*m_config.clusterIp)) {
+            return {*source, bound.port};
+        }
+    }
+    if (bound.ip.isUnspecified()) {
+        bound.ip = m_config.bind.ip;
+    }
+    std::optional<base::Endpoint> advertise = m_config.advertise;
+    if (advertise && m_config.settings.mode == AccessMode::Join) {
+        // In Join mode, the configured port belongs to the local node, and the poller has a
+        // separate socket. Port 0 makes the poller advertise the port of that socket.
+        advertise->port = 0;
+    }
+    return chooseAddress(bound, advertise, m_environment.interfaces(), /*encrypted=*/false).address;
+}
+
+/// Returns the poller's address in the other IP family. A seed name can resolve to both families.
+std::optional<base::Endpoint> PollerHost::selectSecondaryAddress() const {
+    const base::Endpoint bound = m_transport->localEndpoint();
+    if (m_config.advertise || !bound.ip.isV6() || !bound.ip.isUnspecified()) {
+        return std::nullopt;
+    }
+    // Use a documentation address (RFC 5737, RFC 3849) as a dummy target. It matches only the
+    // default route, so the result is this host's source address for that route.
+    const auto target = base::IpAddress::parse(m_address.ip.isV4() ? "2001:db8::1" : "192.0.2.1");
+    const AddressChoice other =
+        chooseAddress(bound, std::nullopt, m_environment.interfaces(), /*encrypted=*/false, target,
+                      m_environment.findRoute(*target));
+    const base::IpAddress& ip = other.address.ip;
+    return ip.isV4() != m_address.ip.isV4() && !ip.isLoopback() ? std::optional(other.address)
+                                                                : std::nullopt;
+}
+
+void PollerHost::updateAddress() {
+    if (const base::Endpoint address = selectAddress(); address != m_address) {
+        m_address = address;
+        m_poller->setLocalAddresses(address, selectSecondaryAddress());
+    }
+}
+
+std::vector<poller::PollerEvent> PollerHost::takeEvents(base::Instant now) {
+    for (auto& [id, command] : std::exchange(m_commands, {})) {
+        m_poller->submitCommand(now, id, std::move(command));
+        m_transport->flush();
+    }
+    std::vector<poller::PollerEvent> events;
+    m_poller->takeEvents(events);
+    return events;
+}
+
+std::optional<events::PollerMetrics> PollerHost::takeMetrics() {
+    const poller::Poller::Counters counters = m_poller->counters();
+    if (std::exchange(m_lastCounters, counters) == counters) {
+        return std::nullopt;
+    }
+    return events::PollerMetrics{
+        counters.fetches,        counters.failed,        counters.pings,
+        counters.indirectProbes, counters.gossip,        counters.datagramsSent,
+        counters.bytesSent,      counters.bytesReceived, counters.rejected};
+}
+
+}  // namespace swimscope::session

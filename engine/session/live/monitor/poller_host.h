@@ -1,0 +1,59 @@
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "engine/poller/poller.h"
+#include "engine/session/live/event_outbox.h"
+#include "engine/session/settings.h"
+
+namespace swimscope::session {
+
+/// Owns the poller and its transport, queues its commands and selects the address at which members
+/// can ping it.
+class PollerHost {
+public:
+    PollerHost(const SessionConfig& config, Environment& environment)
+        : m_config(config), m_environment(environment) {}
+
+    /// Binds the sockets and creates the poller. Must succeed before any other call.
+    base::Status bind();
+    poller::Poller& poller() { return *m_poller; }
+    Transport& transport() { return *m_transport; }
+    const base::Endpoint& address() const { return m_address; }
+    /// Selects the address again, in case this host has moved to another network.
+    void updateAddress();
+
+    void submit(poller::PollerCommandId id, poller::PollerCommand command) {
+        m_commands.emplace_back(id, std::move(command));
+    }
+    poller::PollerCommandId nextInternalId() { return ++m_lastInternalId; }
+    /// Queues a command whose result is not reported, and returns its ID.
+    poller::PollerCommandId submitInternal(poller::PollerCommand command) {
+        submit(nextInternalId(), std::move(command));
+        return m_lastInternalId;
+    }
+    /// Passes the queued commands to the poller and returns its events.
+    std::vector<poller::PollerEvent> takeEvents(base::Instant now);
+    bool hasQueuedCommands() const { return !m_commands.empty(); }
+    /// Returns the traffic counters if they have changed since the last call.
+    std::optional<events::PollerMetrics> takeMetrics();
+
+private:
+    base::Result<std::unique_ptr<Transport>> openTransport();
+    base::Endpoint selectAddress() const;
+    std::optional<base::Endpoint> selectSecondaryAddress() const;
+
+    const SessionConfig& m_config;
+    Environment& m_environment;
+    std::unique_ptr<poller::Poller> m_poller;
+    std::unique_ptr<Transport> m_transport;
+    base::Endpoint m_address;
+    std::vector<std::pair<poller::PollerCommandId, poller::PollerCommand>> m_commands;
+    poller::PollerCommandId m_lastInternalId = kInternalIds;
+    poller::Poller::Counters m_lastCounters;
+};
+
+}  // namespace swimscope::session

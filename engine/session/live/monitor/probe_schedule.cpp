@@ -1,0 +1,163 @@
+#include "engine/session/live/monitor/probe_schedule.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+namespace {
+
+/// Minimum rate of the pings per second that detect a recovery during the TCP fallback.
+constexpr double kMinUdpRetryRate = 0.2;
+/// Time in which every node is pinged once during the TCP fallback. The analyzer keeps ping results
+/// for much longer than this, so the udp-blocked finding stays active.
+constexpr double kUdpRetryCycleSeconds = 200;
+
+/// Returns true if a connectivity measurement can confirm or resolve the finding.
+bool isLinkRelated(const diagnosis::Finding& finding) {
+    using diagnosis::CauseCode;
+    switch (finding.cause) {
+        case CauseCode::Suspected:
+        case CauseCode::FalseSuspicions:
+        case CauseCode::Flapping:
+        case CauseCode::Partition:
+        case CauseCode::Isolated:
+        case CauseCode::PacketLoss:
+        case CauseCode::LinkBroken:
+        case CauseCode::LinkOneWay:
+            return true;
+        default:
+            return false;
+    }
+}
+
+}  // namespace
+
+void ProbeSchedule::startSampling() {
+    if (const auto* fallback = std::get_if<TcpFallback>(&m_sampling)) {
+        m_sampling = On{fallback->requestedRate};
+    } else if (std::holds_alternative<Off>(m_sampling)) {
+        m_sampling = On{};
+    }
+    m_poller.submitInternal(std::get<On>(m_sampling).rate);
+    m_poller.submitInternal(poller::RunReverseProbes{});
+}
+
+void ProbeSchedule::handleCommand(poller::PollerCommandId id,
+                                  const poller::PollerCommand& command) {
+    if (std::holds_alternative<poller::MeasureConnectivity>(command)) {
+        m_measurement = {id};
+    } else if (std::holds_alternative<poller::StopPolling>(command)) {
+        m_measurement.failedLinkNodes.clear();
+        m_sampling = Off{};
+    } else if (const auto* sample = std::get_if<poller::SampleGossip>(&command)) {
+        if (sample->perSecond < 0) {
+            m_sampling = Off{};
+        } else if (!std::holds_alternative<TcpFallback>(m_sampling)) {
+            m_sampling = On{*sample};
+        }
+    }
+}
+
+void ProbeSchedule::handleEvent(base::Instant now, const poller::PollerEvent& event) {
+    const auto* result = std::get_if<poller::PollerResult>(&event);
+    const auto* link = std::get_if<poller::LinkProbed>(&event);
+    const auto* ping = std::get_if<poller::PingCompleted>(&event);
+    if (result && result->id == m_measurement.id) {
+        handleMeasurementResult(*result);
+    } else if (link && link->verdict == poller::LinkProbed::Verdict::Unreachable) {
+        m_measurement.failedLinkNodes.insert({link->from, link->to});
+    } else if (ping && ping->rtt && !ping->viaTcp &&
+               std::holds_alternative<TcpFallback>(m_sampling)) {
+        startSampling();
+        m_outbox.notify(
+            events::SessionNotice::Severity::Info,
+            base::phrase("Nodes respond over UDP again, so Swimscope resumed measuring RTT."));
+        reportNewState(now);
+    }
+}
+
+void ProbeSchedule::handleMeasurementResult(const poller::PollerResult& result) {
+    if (std::exchange(m_isMeasuring, !result.final) == result.final) {
+        reportState();
+    }
+    // A single lost ack does not prove that a link is down. After a measurement that the user
+    // requested, measure the failed links again.
+    if (result.final && result.id < kInternalIds && !m_measurement.failedLinkNodes.empty()) {
+        measure({{}, m_measurement.failedLinkNodes});
+    }
+}
+
+void ProbeSchedule::measure(poller::MeasureConnectivity command) {
+    m_measurement = {m_poller.submitInternal(std::move(command))};
+}
+
+void ProbeSchedule::tick(base::Instant now) {
+    if (const auto* on = std::get_if<On>(&m_sampling); on && m_analyzer.isUdpUnavailable()) {
+        fallBackToTcp(now, on->rate);
+    }
+    // When a finding suggests link problems, a measurement shows which member lists are reliable.
+    const diagnosis::ClusterStatus& status = m_analyzer.status();
+    if ((m_settings.autoMeasure || m_settings.mode == AccessMode::Join) &&
+        now >= m_nextAutoMeasurement && status.members.size() <= kMaxAutoMeasureNodes &&
+        status.partitions.empty() &&
+        std::any_of(status.findings.begin(), status.findings.end(), isLinkRelated)) {
+        m_nextAutoMeasurement = now + kAutoMeasureInterval;
+        measure({});
+    }
+}
+
+void ProbeSchedule::fallBackToTcp(base::Instant now, poller::SampleGossip requestedRate) {
+    m_sampling = TcpFallback{requestedRate};
+    m_poller.submitInternal(poller::RunReverseProbes{base::Duration(-1)});
+    m_poller.submitInternal(poller::SampleGossip{
+        std::clamp(static_cast<double>(liveCount()) / kUdpRetryCycleSeconds, kMinUdpRetryRate,
+                   poller::PollerOptions().samplesPerSecond)});
+    m_outbox.notify(
+        events::SessionNotice::Severity::Warning,
+        base::phrase("No node responds over UDP, so Swimscope switched to TCP only. RTT is "
+                     "unavailable. UDP is retried periodically."));
+    reportNewState(now);
+}
+
+std::size_t ProbeSchedule::liveCount() const {
+    const auto& members = m_analyzer.status().members;
+    return static_cast<std::size_t>(
+        std::count_if(members.begin(), members.end(), [](const auto& member) {
+            return member.verdict() == diagnosis::Verdict::Alive ||
+                   member.verdict() == diagnosis::Verdict::Suspect;
+        }));
+}
+
+void ProbeSchedule::reportNewState(base::Instant now) {
+    m_stateSince = now;
+    reportState();
+}
+
+void ProbeSchedule::reportState() {
+    if (m_settings.mode == AccessMode::Join) {
+        return;
+    }
+    events::ConnectionState state;
+    state.isTcpFallback = std::holds_alternative<TcpFallback>(m_sampling);
+    state.mode = state.isTcpFallback ? AccessMode::ObserveTcp : m_settings.mode;
+    state.since = m_stateSince;
+    if (m_isMeasuring) {
+        state.measuredNodes = static_cast<std::uint32_t>(liveCount());
+        state.text = base::phrase(
+            "Measuring connectivity between {0} nodes with direct and indirect probes. Swimscope "
+            "is not a cluster member.",
+            state.measuredNodes);
+    } else if (state.mode == AccessMode::Observe) {
+        state.text = base::phrase(
+            "Polling member lists and pinging nodes. Swimscope is not a cluster member.");
+    } else {
+        state.text =
+            base::phrase("Polling member lists over TCP. Swimscope is not a cluster member.");
+    }
+    m_outbox.report(std::move(state));
+}
+
+}  // namespace swimscope::session

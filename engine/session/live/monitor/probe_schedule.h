@@ -1,0 +1,71 @@
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <variant>
+
+#include "engine/session/live/live_analyzer.h"
+#include "engine/session/live/monitor/poller_host.h"
+
+namespace swimscope::session {
+
+/// Schedules the poller's UDP traffic and reports the connection state of the Observe modes, which
+/// describes that traffic. It consists of connectivity measurements and of the pings that sample
+/// piggybacked gossip.
+///
+/// | Sampling    | Input or condition                   | New state   |
+/// |-------------|--------------------------------------|-------------|
+/// | Off         | startSampling(), SampleGossip        | On          |
+/// | On          | no node acks UDP pings               | TcpFallback |
+/// | TcpFallback | a node acks a UDP ping               | On          |
+/// | any         | StopPolling, negative SampleGossip   | Off         |
+class ProbeSchedule {
+public:
+    ProbeSchedule(const LiveSettings& settings, PollerHost& poller, const LiveAnalyzer& analyzer,
+                  EventOutbox& outbox)
+        : m_settings(settings), m_poller(poller), m_analyzer(analyzer), m_outbox(outbox) {}
+
+    /// Starts the pings and reverse probes of Observe mode.
+    void startSampling();
+    /// Tracks a command that is passed to the poller.
+    void handleCommand(poller::PollerCommandId id, const poller::PollerCommand& command);
+    void handleEvent(base::Instant now, const poller::PollerEvent& event);
+    void tick(base::Instant now);
+    /// Reports the connection state as having begun at `now`. Does nothing in Join mode.
+    void reportNewState(base::Instant now);
+    /// Returns the number of members that are alive or suspect.
+    std::size_t liveCount() const;
+
+private:
+    struct Off {};
+    struct On {
+        poller::SampleGossip rate;
+    };
+    /// Only occasional pings are sent, to detect when UDP works again.
+    struct TcpFallback {
+        poller::SampleGossip requestedRate;
+    };
+    struct Measurement {
+        poller::PollerCommandId id = 0;
+        /// Nodes at either end of a link that has failed.
+        std::set<std::string> failedLinkNodes = {};
+    };
+
+    void fallBackToTcp(base::Instant now, poller::SampleGossip requestedRate);
+    void measure(poller::MeasureConnectivity command);
+    void handleMeasurementResult(const poller::PollerResult& result);
+    void reportState();
+
+    const LiveSettings& m_settings;
+    PollerHost& m_poller;
+    const LiveAnalyzer& m_analyzer;
+    EventOutbox& m_outbox;
+    std::variant<Off, On, TcpFallback> m_sampling;
+    base::Instant m_stateSince{};
+    Measurement m_measurement;
+    bool m_isMeasuring = false;
+    base::Instant m_nextAutoMeasurement{};
+};
+
+}  // namespace swimscope::session

@@ -1,0 +1,287 @@
+#pragma once
+
+#include <algorithm>
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "engine/session/live/live_engine.h"
+#include "engine/sim/cluster/cluster.h"
+#include "engine/sim/network/tcp_simulator.h"
+
+namespace swimscope::session {
+
+/// A host on a simulated network that runs a LiveEngine, as LiveDriver does on a real host. It has
+/// one interface, which can be unplugged or renumbered, and it can be suspended.
+class SimulatedHost final : public Environment {
+public:
+    explicit SimulatedHost(sim::Cluster& cluster, std::uint64_t seed = 1)
+        : m_cluster(cluster), m_random(seed) {}
+
+    base::Status start(LiveSettings settings) {
+        auto config = checkSettings(std::move(settings));
+        if (!config) {
+            return base::Error{config.error()};
+        }
+        m_engine = std::make_unique<LiveEngine>(now(), *std::move(config), *this);
+        m_isInEngine = true;
+        const base::Status status = m_engine->bind();
+        m_isInEngine = false;
+        if (status) {
+            run([this] { m_engine->start(now()); });
+        }
+        return status;
+    }
+    swim::CommandId submit(SessionCommand command) {
+        run([&] { m_engine->execute(now(), ++m_lastId, std::move(command)); });
+        return m_lastId;
+    }
+    void finish() {
+        run([this] { m_engine->finish(now()); });
+    }
+    bool hasEnded() const { return m_engine->hasEnded(); }
+
+    /// Gives the interface a new address, or unplugs it. Open TCP connections fail.
+    void setAddress(std::optional<base::IpAddress> ip) {
+        m_ip = ip;
+        if (m_engine) {
+            run([this] {
+                for (Socket* socket : m_sockets) {
+                    socket->replug();
+                }
+                m_engine->drain(now());
+            });
+        }
+    }
+    const std::optional<base::IpAddress>& address() const { return m_ip; }
+    /// Drops all UDP packets to and from this host.
+    void setUdpBlocked(bool isBlocked) { m_isUdpBlocked = isBlocked; }
+    /// Stops the engine for `duration` while the cluster runs. The host wakes up with the address
+    /// `ip`. Its monotonic clock stops in the meantime, unless only the process was stopped.
+    void suspend(base::Duration duration, std::optional<base::IpAddress> ip,
+                 bool stopsClock = true) {
+        m_isSuspended = true;
+        updateFirewall();
+        m_cluster.runFor(duration);
+        m_suspendedTime += stopsClock ? duration : base::Duration::zero();
+        m_isSuspended = false;
+        m_armed.reset();
+        setAddress(ip);
+    }
+    bool hasLocalNode() const {
+        return std::ranges::any_of(m_sockets, [](const Socket* open) { return open->isNode(); });
+    }
+
+    base::Result<std::unique_ptr<Transport>> openTransport(
+        std::span<const base::Endpoint> listen) override {
+        base::Endpoint at = listen.front();
+        at.port = at.port == 0 ? m_nextPort++ : at.port;
+        const auto usesPort = [&at](const Socket* open) {
+            return open->localEndpoint().port == at.port;
+        };
+        if (failsToBind || !at.ip.isV4() || std::ranges::any_of(m_sockets, usesPort)) {
+            return base::Error{base::verbatim("address already in use")};
+        }
+        return std::unique_ptr<Transport>(std::make_unique<Socket>(*this, at));
+    }
+    std::vector<base::IpAddress> interfaces() const override {
+        const auto loopback = base::IpAddress::v4(127, 0, 0, 1);
+        return m_ip ? std::vector{*m_ip, loopback} : std::vector{loopback};
+    }
+    std::optional<base::IpAddress> findRoute(const base::IpAddress&) const override { return m_ip; }
+    ClockReading clocksAt(base::Instant time) const override {
+        const base::Duration sinceBoot = time - base::Instant{} + m_suspendedTime;
+        return {time, sinceBoot, std::chrono::system_clock::time_point(sinceBoot)};
+    }
+    base::Duration cpuTime() const override { return {}; }
+    std::uint64_t drawSeed() override { return m_random.next(); }
+
+    /// All events of the session.
+    std::deque<events::EventRecord> records;
+    /// Number of TCP connections that a local node has opened. A join starts with one.
+    std::size_t nodeConnections = 0;
+    bool failsToBind = false;
+
+private:
+    class Socket;
+
+    /// A socket at one address of the host. The simulator cannot detach a state machine, so a port
+    /// outlives its socket and then drops all traffic.
+    struct Port final : io::StateMachine {
+        explicit Port(SimulatedHost& owner) : host(owner) {}
+
+        template <typename Input>
+        void deliver(Input input) {
+            if (machine != nullptr && !host.m_isSuspended) {
+                input(*machine, host.now());
+            }
+        }
+        void datagram(base::Instant, const base::Endpoint& from, base::BytesView bytes) override {
+            if (!host.m_isUdpBlocked) {
+                deliver([&](auto& to, auto time) { to.datagram(time, from, bytes); });
+            }
+        }
+        void datagramFailed(base::Instant, const base::Endpoint&,
+                            const io::NetworkError&) override {}
+        void streamOpened(base::Instant, io::ExchangeId stream) override {
+            deliver([&](auto& to, auto time) { to.streamOpened(time, stream); });
+        }
+        void streamAccepted(base::Instant, io::ExchangeId stream,
+                            const base::Endpoint& from) override {
+            deliver([&](auto& to, auto time) {
+                streams.insert(stream.value);
+                to.streamAccepted(time, stream, from);
+            });
+        }
+        void streamData(base::Instant, io::ExchangeId stream, base::BytesView bytes) override {
+            deliver([&](auto& to, auto time) { to.streamData(time, stream, bytes); });
+        }
+        void streamEnded(base::Instant, io::ExchangeId stream) override {
+            deliver([&](auto& to, auto time) { to.streamEnded(time, stream); });
+        }
+        void streamFailed(base::Instant, io::ExchangeId stream,
+                          const io::NetworkError& error) override {
+            deliver([&](auto& to, auto time) {
+                streams.erase(stream.value);
+                to.streamFailed(time, stream, error);
+            });
+        }
+        void resolved(base::Instant, io::ResolveId request, std::span<const base::Endpoint> found,
+                      const base::LocalizedText& reason) override {
+            deliver([&](auto& to, auto time) { to.resolved(time, request, found, reason); });
+        }
+        void expire(base::Instant) override {
+            deliver([](auto& to, auto time) { to.expire(time); });
+        }
+        std::optional<base::Instant> deadline() const override {
+            const auto due = machine && !host.m_isSuspended ? machine->deadline() : std::nullopt;
+            return due ? std::optional(*due + host.m_suspendedTime) : std::nullopt;
+        }
+        void takeActions(std::vector<io::Action>& out) override {
+            out.clear();
+            deliver([&](auto& from, auto) { from.takeActions(out); });
+            for (const io::Action& action : out) {
+                if (const auto* open = std::get_if<io::OpenStream>(&action)) {
+                    streams.insert(open->id.value);
+                    host.nodeConnections += dynamic_cast<apps::AppNode*>(machine) ? 1 : 0;
+                } else if (const auto* close = std::get_if<io::CloseStream>(&action)) {
+                    streams.erase(close->id.value);
+                }
+            }
+            std::erase_if(out, [this](const io::Action& action) {
+                return host.m_isUdpBlocked && std::holds_alternative<io::SendDatagram>(action);
+            });
+        }
+
+        SimulatedHost& host;
+        io::StateMachine* machine = nullptr;
+        sim::HostId id = sim::kNoHost;
+        std::set<std::uint64_t> streams;
+    };
+
+    class Socket final : public Transport {
+    public:
+        Socket(SimulatedHost& host, const base::Endpoint& bound) : m_host(host), m_bound(bound) {
+            m_host.m_sockets.push_back(this);
+        }
+        ~Socket() override {
+            std::erase(m_host.m_sockets, this);
+            if (m_port != nullptr) {
+                m_port->machine = nullptr;
+                m_host.updateFirewall();
+            }
+        }
+
+        /// Moves the socket to the host's current address.
+        void replug() {
+            if (m_port != nullptr) {
+                for (const std::uint64_t stream : std::set(m_port->streams)) {
+                    m_port->streamFailed({}, {stream}, sim::networkError(io::Failure::Reset));
+                }
+                m_port->machine = nullptr;
+            }
+            m_port = &m_host.m_ports.emplace_back(m_host);
+            m_port->id = m_host.m_cluster.attach(
+                *m_port, {m_host.m_ip.value_or(base::IpAddress::v4(127, 0, 0, 1)), m_bound.port},
+                [&host = m_host] { host.run([&host] { host.m_engine->drain(host.now()); }); });
+            m_port->machine = m_machine;
+            m_host.updateFirewall();
+            flush();
+        }
+        bool isNode() const { return dynamic_cast<apps::AppNode*>(m_machine) != nullptr; }
+
+        base::Endpoint localEndpoint() const override { return m_bound; }
+        void attach(io::StateMachine& machine) override { m_machine = &machine; }
+        void start() override { replug(); }
+        void flush() override { m_host.m_cluster.drainActions(m_port->id); }
+        bool hasOutboundStream(const base::Endpoint& from) const override {
+            return from == m_host.m_cluster.addressOf(m_port->id);
+        }
+        bool isIdle() const override { return m_port->streams.empty(); }
+        std::uint64_t droppedPackets() const override { return 0; }
+        base::Status startFallbackResponder(const swim::Node&) override { return {}; }
+        void pauseFallbackResponder(base::Duration) override {}
+
+    private:
+        SimulatedHost& m_host;
+        const base::Endpoint m_bound;
+        io::StateMachine* m_machine = nullptr;
+        Port* m_port = nullptr;
+    };
+
+    base::Instant now() const { return m_cluster.now() - m_suspendedTime; }
+
+    /// Cuts off the ports that are closed, unplugged or suspended.
+    void updateFirewall() {
+        for (const Port& port : m_ports) {
+            const bool isCutOff = port.machine == nullptr || !m_ip || m_isSuspended;
+            for (const auto transport : {sim::Transport::Datagram, sim::Transport::Stream}) {
+                EXPECT_TRUE(m_cluster.apply(sim::Block{{port.id}, transport, isCutOff}));
+            }
+        }
+    }
+
+    /// Passes an input to the engine, records the events and arms the timer.
+    void run(const std::function<void()>& input) {
+        if (m_isSuspended || std::exchange(m_isInEngine, true)) {
+            return;
+        }
+        input();
+        m_isInEngine = false;
+        for (events::EventRecord& record : m_engine->takeEvents()) {
+            records.push_back(std::move(record));
+        }
+        const base::Instant due = std::max(m_engine->deadline(), now()) + m_suspendedTime;
+        if (std::exchange(m_armed, due) != due) {
+            m_cluster.scheduleAt(due, [this, due] {
+                if (m_armed == due) {
+                    m_armed.reset();
+                    run([this] { m_engine->expire(now()); });
+                }
+            });
+        }
+    }
+
+    sim::Cluster& m_cluster;
+    base::Random m_random;
+    std::optional<base::IpAddress> m_ip = base::IpAddress::v4(10, 9, 0, 1);
+    std::uint16_t m_nextPort = 40000;
+    std::deque<Port> m_ports;
+    std::vector<Socket*> m_sockets;
+    bool m_isUdpBlocked = false;
+    bool m_isSuspended = false;
+    base::Duration m_suspendedTime{};
+    bool m_isInEngine = false;
+    std::optional<base::Instant> m_armed;
+    swim::CommandId m_lastId = 0;
+    std::unique_ptr<LiveEngine> m_engine;
+};
+
+}  // namespace swimscope::session
