@@ -147,15 +147,13 @@ class LaptopTest(Case):
         laptop.wait_exit()
         agents[0].wait_status("laptop", "failed")
         self.network.plug(home, home)
+        run = CliRun("members", agents[0].address, home=home)
+        self.assertEqual(run.status, 0, run.objects)
+        self.assertEqual([f["cause"] for f in run.of("finding")], ["stale-self-entry"])
+        self.assertIn("serf force-leave laptop", run.of("finding")[0]["advice"])
 
-        def is_reaped():
-            run = CliRun("members", agents[0].address, home=home)
-            self.assertEqual(run.status, 0, run.objects)
-            self.assertEqual([f["cause"] for f in run.of("finding")], ["stale-self-entry"])
-            self.assertIn("serf force-leave laptop", run.of("finding")[0]["advice"])
-            return "laptop" not in run.member_lists()["a"]
-
-        wait_until(is_reaped, "the agents have reaped its address", timeout=REAP_TIMEOUT)
+        wait_until(lambda: "laptop" not in CliRun("members", agents[0].address).member_lists()["a"],
+                   "the agents have reaped its address", timeout=REAP_TIMEOUT)
         laptop = self.start("laptop", home, agents[0].address)
         self.wait_state(laptop, "joined", since=0)
         laptop.signal(signal.SIGTERM)
