@@ -21,8 +21,7 @@ private:
     void start() override {
         m_pending = m_options.settings.seeds.size();
         for (const std::string& address : m_options.settings.seeds) {
-            submit(poller::PollerCommand(
-                poller::CheckEndpoint{address, m_options.name, /*reverseProbe=*/true}));
+            submit(poller::CheckEndpoint{address, m_options.name, /*reverseProbe=*/true});
         }
     }
 

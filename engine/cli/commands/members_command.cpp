@@ -22,7 +22,7 @@ public:
 private:
     void start() override {
         for (const std::string& address : m_options.settings.seeds) {
-            m_fetches[submit(poller::PollerCommand(poller::FetchMembers{address}))] = address;
+            m_fetches[submit(poller::FetchMembers{address})] = address;
         }
     }
 
@@ -38,7 +38,7 @@ private:
 
     void diagnose(const std::string& address) {
         if (m_diagnosed.insert(address).second) {
-            m_checks.insert(submit(poller::PollerCommand(poller::CheckEndpoint{address, {}})));
+            m_checks.insert(submit(poller::CheckEndpoint{address, {}}));
         }
     }
 

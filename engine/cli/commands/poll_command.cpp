@@ -164,7 +164,7 @@ void PollCommand::finishRound(std::function<void()> next) {
 void PollCommand::finish() {
     // The session reports its current status and traffic before the result of any command.
     if (!m_stopId) {
-        m_stopId = submit(poller::PollerCommand(poller::StopPolling{}));
+        m_stopId = submit(poller::StopPolling{});
         m_loop.after(kStopWait, [this] { printFinalOutput(); });
     }
 }

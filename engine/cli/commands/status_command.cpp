@@ -57,7 +57,7 @@ void StatusCommand::onPollFinished(const poller::PollProgress& progress) {
     }
     if (!m_firstPoll && !m_options.interval && m_options.sendsPings() && m_options.perSecond == 0) {
         const double rate = kOneShotPingRate * double(m_printer.results().pingTargetCount());
-        submit(poller::PollerCommand(poller::SampleGossip{rate}));
+        submit(poller::SampleGossip{rate});
     }
     m_firstPoll = m_firstPoll.value_or(m_loop.now());
     // Deferred, because the event queue may deliver the status of this poll later in the batch.
@@ -81,7 +81,7 @@ void StatusCommand::awaitPings() {
     const diagnosis::ClusterStatus& status = *results.status;
     after(std::clamp(status.undecidedUntil.value_or(status.at) - status.at, kRepeatDelay,
                      kRepeatLimit),
-          [this] { submit(poller::PollerCommand(poller::PollCluster{})); });
+          [this] { submit(poller::PollCluster{}); });
 }
 
 /// Returns false if another poll may change the diagnosis.
