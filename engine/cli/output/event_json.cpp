@@ -326,9 +326,8 @@ std::string eventJson(const events::EventRecord& report, std::string_view self) 
 }
 
 std::string helpJson() {
-    return beginLine("help", std::chrono::system_clock::now())
-        .add("text", session::helpText())
-        .finish();
+    const auto now = std::chrono::system_clock::now();
+    return beginLine("help", now).add("text", session::helpText()).finish();
 }
 
 std::string inputErrorJson(const std::string& reason, std::chrono::system_clock::time_point wall) {
