@@ -3108,8 +3108,8 @@
             <translation>无法加入：该集群与 Loki、Mimir、Tempo 和 Cortex 一样仅使用 TCP，其节点不接收 UDP 数据包。请使用“观察”模式。</translation>
         </message>
         <message>
-            <source>{0} Swimscope is observing instead. Select Join again to try anyway.</source>
-            <translation>{0}Swimscope 改为仅观察。如仍要尝试，请再次选择“加入”。</translation>
+            <source>{0} Swimscope is observing instead. Join again to try anyway (CLI: &quot;mode join&quot;).</source>
+            <translation>{0}Swimscope 改为仅观察。如仍要尝试，请再次选择“加入”（命令行：“mode join”）。</translation>
         </message>
         <message>
             <source>{0} belongs to a different cluster, and joining it would merge the two clusters. To merge them, run &quot;join --merge {0}&quot;.</source>
@@ -3128,8 +3128,8 @@
             <translation>名称 {0} 已被位于 {1} 的节点使用。请使用其他名称加入。</translation>
         </message>
         <message>
-            <source>The seeds belong to different clusters, and joining would merge them. Use the seeds of only one cluster, or select Join again to merge the clusters.</source>
-            <translation>这些种子节点属于不同的集群，加入会将它们合并。请只使用一个集群的种子节点，或再次选择“加入”以合并集群。</translation>
+            <source>The seeds belong to different clusters, and joining would merge them. Use the seeds of only one cluster, or join again to merge the clusters (CLI: &quot;mode join&quot; or --merge).</source>
+            <translation>这些种子节点属于不同的集群，加入会将它们合并。请只使用一个集群的种子节点，或再次选择“加入”以合并集群（命令行：“mode join”或 --merge）。</translation>
         </message>
         <message>
             <source>Cannot send the leave message: this host has no network connection. Peers will mark the local node as dead.</source>
@@ -3196,8 +3196,8 @@
             <translation>{1}中有 {0} 个将本地节点列为存活。</translation>
         </message>
         <message>
-            <source>Nodes cannot ping this host over UDP and would repeatedly suspect the local node. Swimscope is observing and will join when inbound UDP works. Select Join again to join anyway.</source>
-            <translation>各节点无法通过 UDP ping 通本机，会反复怀疑本地节点。Swimscope 目前仅观察，入站 UDP 恢复后将自动加入。如仍要加入，请再次选择“加入”。</translation>
+            <source>Nodes cannot ping this host over UDP and would repeatedly suspect the local node. Swimscope is observing and will join when inbound UDP works. Join again to join anyway (CLI: &quot;mode join&quot;).</source>
+            <translation>各节点无法通过 UDP ping 通本机，会反复怀疑本地节点。Swimscope 目前仅观察，入站 UDP 恢复后将自动加入。如仍要加入，请再次选择“加入”（命令行：“mode join”）。</translation>
         </message>
         <message>
             <source>Consul rejects the local node. Check its tags: a node with a role tag needs a matching dc tag, and the WAN pool admits only servers.</source>

@@ -19,7 +19,8 @@ std::optional<base::Phrase> findRestriction(const poller::MemberView& view) {
     }
     const auto barrier = diagnosis::describeJoinRestriction(view.rows);
     return barrier ? std::optional(base::phrase(
-                         "{0} Swimscope is observing instead. Select Join again to try anyway.",
+                         "{0} Swimscope is observing instead. Join again to try anyway (CLI: "
+                         "\"mode join\").",
                          *barrier))
                    : std::nullopt;
 }
@@ -101,7 +102,8 @@ std::optional<base::Phrase> JoinGate::refusal(base::Instant now) const {
     if (m_seedClusters.hasMultipleClusters()) {
         return base::phrase(
             "The seeds belong to different clusters, and joining would merge them. Use the seeds "
-            "of only one cluster, or select Join again to merge the clusters.");
+            "of only one cluster, or join again to merge the clusters (CLI: \"mode join\" or "
+            "--merge).");
     }
     return std::nullopt;
 }

@@ -117,8 +117,8 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs
             if (inputs.inboundBlocked) {
                 return base::phrase(
                     "Nodes cannot ping this host over UDP and would repeatedly suspect the local "
-                    "node. Swimscope is observing and will join when inbound UDP works. Select "
-                    "Join again to join anyway.");
+                    "node. Swimscope is observing and will join when inbound UDP works. Join "
+                    "again to join anyway (CLI: \"mode join\").");
             }
             if (inputs.refusal) {
                 return *inputs.refusal;

@@ -168,8 +168,8 @@ private Q_SLOTS:
         state.kind = events::ConnectionState::Kind::Refused;
         state.text = swimscope::base::phrase(
             "Nodes cannot ping this host over UDP and would repeatedly suspect the local node. "
-            "Swimscope is observing and will join when inbound UDP works. Select Join again to "
-            "join anyway.");
+            "Swimscope is observing and will join when inbound UDP works. Join again to "
+            "join anyway (CLI: \"mode join\").");
         EventBuilder builder;
         m_status->apply(builder.add(state).take());
         QTRY_VERIFY(m_banner->height() > row);
