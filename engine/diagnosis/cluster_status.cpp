@@ -66,8 +66,16 @@ const char* changeName(Change::Kind kind) {
 }
 
 const MemberStatus* ClusterStatus::find(std::string_view name) const {
-    const auto row = matrix.findMember(name);
-    return row ? &members[*row] : nullptr;
+    std::size_t low = 0;
+    for (std::size_t high = members.size(); low < high;) {
+        const std::size_t middle = low + (high - low) / 2;
+        if (members[middle].name() < name) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low < members.size() && members[low].name() == name ? &members[low] : nullptr;
 }
 
 bool ClusterStatus::isAcknowledged(const Finding& finding) const {

@@ -98,7 +98,7 @@ struct ClusterStatus {
     /// Set while no node responds. The data is then as of this time, and the cluster is never
     /// reported as healthy.
     std::optional<base::Instant> connectionLostSince;
-    /// Sorted bytewise by name. The indexes match the rows of `matrix`.
+    /// Sorted bytewise by name. The indexes match the rows of `matrix`, which is empty in a lab.
     MemberStatuses members;
     VerdictCounts counts;
     ViewMatrix matrix;

@@ -133,6 +133,10 @@ std::uint64_t EventQueue::droppedCount() {
 
 /// Stores a StatusUpdated event, replacing any pending one. Returns false for other events.
 bool EventQueue::replaceStatus(EventRecord& record) {
+    if (std::holds_alternative<ViewpointChanged>(record.event)) {
+        // The status of the new viewpoint must not move ahead of this event.
+        m_status.reset();
+    }
     if (!std::holds_alternative<StatusUpdated>(record.event)) {
         return false;
     }
@@ -217,6 +221,8 @@ void EventQueue::dropNonessentialEvents() {
         m_bytes += estimateSize(record);
         if (std::holds_alternative<StatusUpdated>(record.event)) {
             m_status = i;
+        } else if (std::holds_alternative<ViewpointChanged>(record.event)) {
+            m_status.reset();
         }
     }
     m_samples.clear();
@@ -231,7 +237,6 @@ void EventQueue::handleOverflow(const EventRecord& last) {
     m_pending.records.clear();
     m_samples.clear();
     MemberListing listing = m_snapshot ? m_snapshot() : MemberListing{};
-    listing.resync = true;
     listing.lost = true;
     m_pending.records.push_back({0, last.instant, last.wallTime, std::move(listing)});
     m_bytes = estimateSize(m_pending.records.back());

@@ -23,8 +23,8 @@
 
 namespace swimscope::events {
 
-/// Identifies the node that an event comes from. 0 is the local node. The nodes of the built-in
-/// demo cluster are numbered from 1.
+/// Identifies the node that an event comes from. 0 is the local node. The nodes of a lab
+/// are numbered from 1.
 using ObserverId = std::uint32_t;
 
 /// Maximum payload sizes in bytes per delivery method, after the overhead of the application
@@ -76,13 +76,11 @@ struct NodeMetrics {
 struct MemberListing {
     std::vector<swim::Member> members;
     swim::CommandId id = 0;
-    /// True if the consumer must replace its copy of the member list.
-    bool resync = false;
-    /// True if the resync is caused by dropped events.
+    /// True if the listing replaces events that were dropped.
     bool lost = false;
 };
 /// The lab (Swimscope's practice cluster) now shows the cluster as another node sees it, or has
-/// jumped to another point in time. A complete member list follows.
+/// jumped to another point in time. A new cluster status follows.
 struct ViewpointChanged {
     enum class Reason : std::uint8_t { OtherView, Jump };
     Reason reason = Reason::OtherView;
@@ -96,20 +94,18 @@ struct ViewpointChanged {
     /// True if times are simulated and count from the start of the lab.
     bool simulated = false;
 };
-/// A node of the demo cluster that runs inside Swimscope has started or stopped.
-struct DemoNode {
-    std::string name;
-    base::Endpoint address;
-    bool running = false;
-};
 /// The session has ended after a leave or a failure.
 struct SessionEnded {
     base::LocalizedText reason;
 };
 
-/// The current cluster status, emitted on every change. The event queue keeps only the latest one.
+/// The current cluster status, emitted on every change. The event queue keeps only the latest one
+/// since the last ViewpointChanged.
 struct StatusUpdated {
     diagnosis::ClusterStatusRef status;
+    /// True if the status describes the member list of a lab's viewpoint instead of polled member
+    /// views. See sim::LabStatusTracker.
+    bool isLabView = false;
 };
 /// Diagnosis from an endpoint check. `id` is the ID of the requesting command.
 struct EndpointDiagnosed {
@@ -134,9 +130,9 @@ struct PollerMetrics {
 
 using SessionEvent =
     std::variant<swim::Event, apps::AppEvent, SessionStarted, SessionNotice, NodeMetrics,
-                 MemberListing, DemoNode, SessionEnded, poller::PollerEvent, StatusUpdated,
-                 diagnosis::Change, diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics,
-                 ViewpointChanged, ConnectionState>;
+                 MemberListing, SessionEnded, poller::PollerEvent, StatusUpdated, diagnosis::Change,
+                 diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics, ViewpointChanged,
+                 ConnectionState>;
 
 /// An event with its timestamp and the ID of the node that it comes from. Thousands may be queued,
 /// so large, rare payloads are stored out of line (base::Shared).

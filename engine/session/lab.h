@@ -51,6 +51,9 @@ struct LabSettings {
     /// Local address on which the nodes of a live lab listen. Any program that can reach it can
     /// join, so a non-loopback address opens the lab to the network.
     std::string bind = "127.0.0.1";
+    /// Makes the nodes of a live lab return messages and broadcasts to the external node that sent
+    /// them, with the prefix "echo: ".
+    bool echo = false;
 };
 
 using sim::ApplyAction;
@@ -111,9 +114,10 @@ base::Result<std::unique_ptr<Lab>> startLab(LabSettings settings, std::function<
 
 /// Starts a live lab of `nodes` nodes on loopback and connects a live session to it, as to any
 /// other cluster. The lab uses the timing, keys, label and application of `settings` and replaces
-/// its seeds. The events are those of the live session. Lab commands, KillNodeCommand and
-/// RestartNodeCommand go to the lab. Blocks until the lab's nodes have joined each other, at most
-/// 5 s. Fails like startLab() and startLive(). Both engine threads call `onWake`.
+/// its seeds. Its nodes echo messages. The events are those of the live session. Lab commands,
+/// KillNodeCommand and RestartNodeCommand go to the lab. Blocks until the lab's nodes have joined
+/// each other, at most 5 s. Fails like startLab() and startLive(). Both engine threads call
+/// `onWake`.
 base::Result<std::unique_ptr<Lab>> startJoinedLab(std::size_t nodes, LiveSettings settings,
                                                   std::function<void()> onWake);
 

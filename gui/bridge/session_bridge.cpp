@@ -56,29 +56,25 @@ QString validateSettings(const ConnectionSettings& settings) {
 /// causes no more wake-ups than an idle one.
 void ignoreWakeUp() {}
 
-base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSettings& settings) {
+using SessionResult = base::Result<std::unique_ptr<session::Session>>;
+
+SessionResult toSession(base::Result<std::unique_ptr<session::Lab>> lab) {
+    return lab ? SessionResult(*std::move(lab)) : base::Error{lab.error()};
+}
+
+SessionResult createSession(const ConnectionSettings& settings) {
     if (settings.lab) {
         auto mapped = toLabSettings(*settings.lab);
-        if (!mapped) {
-            return base::Error{mapped.error()};
-        }
-        auto lab = session::startLab(*std::move(mapped), ignoreWakeUp);
-        if (!lab) {
-            return base::Error{lab.error()};
-        }
-        return std::unique_ptr<session::Session>(*std::move(lab));
+        return mapped ? toSession(session::startLab(*std::move(mapped), ignoreWakeUp))
+                      : base::Error{mapped.error()};
     }
     auto mapped = toLiveSettings(settings);
     if (!mapped) {
         return base::Error{mapped.error()};
     }
-    if (settings.demoNodes > 0) {
-        auto lab = session::startJoinedLab(static_cast<std::size_t>(settings.demoNodes),
-                                           *std::move(mapped), ignoreWakeUp);
-        if (!lab) {
-            return base::Error{lab.error()};
-        }
-        return std::unique_ptr<session::Session>(*std::move(lab));
+    if (settings.labNodes > 0) {
+        const auto nodes = static_cast<std::size_t>(settings.labNodes);
+        return toSession(session::startJoinedLab(nodes, *std::move(mapped), ignoreWakeUp));
     }
     return session::startLive(*std::move(mapped), ignoreWakeUp);
 }
@@ -99,8 +95,8 @@ SessionBridge::SessionBridge(SessionFactory factory, QObject* parent)
     connect(&m_leaveTimer, &QTimer::timeout, this, &SessionBridge::shutdownAsync);
     m_memberViews.setTaskExecutor(m_tasks.executor());
     connect(&m_lab, &LabModel::frameChanged, this, [this] {
-        m_memberViews.applyLabFrame(m_lab.sharedFrame());
-        if (!m_lab.frame().nodes.empty()) {
+        if (m_status.isLabView() && m_lab.hasNodes()) {
+            m_memberViews.applyLabFrame(m_lab.sharedFrame());
             m_nodes.setLabTime(m_lab.frame().now);
         }
     });
@@ -176,9 +172,9 @@ QString SessionBridge::startSession(const ConnectionSettings& settings) {
     m_feed.clear();
     m_active = true;
     m_leaveRequested = false;
-    m_status.setStarting(settings.name, settings.demoNodes > 0, settings.mode, settings.labKind());
+    m_status.setStarting(settings);
     m_session = *std::move(session);
-    if (settings.lab) {
+    if (m_status.hasLab()) {
         Q_EMIT labStarting();
         m_labBridge.attach(static_cast<session::Lab&>(*m_session));
     }
@@ -199,7 +195,7 @@ void SessionBridge::stop() {
         return;
     }
     const bool member =
-        m_status.connectionState().mode == AccessMode::Join && m_status.labKind() == LabKind::None;
+        m_status.connectionState().mode == AccessMode::Join && !m_status.isLabView();
     if (!m_leaveRequested && member) {
         submit(session::LeaveCommand{});
     }
@@ -248,7 +244,7 @@ void SessionBridge::setNodesAcknowledged(const QStringList& nodes, bool acknowle
     }
 }
 
-void SessionBridge::setDemoNodeRunning(const QString& node, bool running) {
+void SessionBridge::setLabNodeRunning(const QString& node, bool running) {
     const std::string name = TextFormat::unescapeNodeName(node);
     submit(running ? session::SessionCommand(session::RestartNodeCommand{name})
                    : session::SessionCommand(session::KillNodeCommand{name}));
@@ -351,7 +347,10 @@ void SessionBridge::applyEvents(const std::vector<events::EventRecord>& records)
     m_nodes.apply(records);
     m_events.apply(records);
     m_messages.apply(records);
-    m_memberViews.apply(records);
+    if (!m_status.isLabView()) {
+        // A lab supplies its member views in frames.
+        m_memberViews.apply(records);
+    }
     m_findings.apply(records);
     m_connectivity.apply(records);
     m_status.apply(records);

@@ -31,8 +31,7 @@ namespace swimscope::gui {
 
 /// Connects the GUI to a session (see also `LabBridge`). It starts and stops the session, delivers
 /// its events to the models in batches, and turns requests from the views into commands. GUI thread
-/// only. Kept as one class because it is the single point where the GUI thread and the session
-/// thread meet.
+/// only.
 class SessionBridge final : public QObject {
     Q_OBJECT
 
@@ -78,8 +77,8 @@ public:
     void setAccessMode(AccessMode mode);
     /// Marks dead nodes as acknowledged by the user, or removes that mark.
     void setNodesAcknowledged(const QStringList& nodes, bool acknowledged);
-    /// Restarts a demo node, or kills it without a graceful leave.
-    void setDemoNodeRunning(const QString& node, bool running);
+    /// Restarts a lab node, or kills it without a graceful leave.
+    void setLabNodeRunning(const QString& node, bool running);
     /// Executes one console line. The output appears in the console model.
     void submitLine(const QString& line);
     ConsoleCompletion completionsForLine(const QString& line) const;

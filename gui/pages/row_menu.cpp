@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "gui/models/common/text_format.h"
+#include "gui/models/lab/lab_model.h"
 #include "gui/models/member_views/member_views_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/status/cluster_headline.h"
@@ -45,8 +46,8 @@ QMenu* addMenu(QMenu& menu, const QString& member) {
 }  // namespace
 
 RowMenu::RowMenu(const NodeTableModel& nodes, const MemberViewsModel& memberViews,
-                 const SessionStatus& status, QObject* parent)
-    : QObject(parent), m_nodes(nodes), m_memberViews(memberViews), m_status(status) {
+                 const SessionStatus& status, const LabModel& lab, QObject* parent)
+    : QObject(parent), m_nodes(nodes), m_memberViews(memberViews), m_status(status), m_lab(lab) {
     setObjectName(QStringLiteral("rowMenus"));
 }
 
@@ -138,9 +139,9 @@ void RowMenu::addNodeActions(QMenu& menu, const QString& member, SideBar::View p
         node ? pingDisabledReason(*node) : QString());
     add("messages", tr("Send &message…"), &RowMenu::messageRequested,
         node ? messageDisabledReason(*node) : QString());
-    if (node != nullptr && node->demo) {
-        node->running ? add("kill", tr("&Kill node"), &RowMenu::killRequested)
-                      : add("restart", tr("&Restart node"), &RowMenu::restartRequested);
+    if (const std::optional<bool> isRunning = m_lab.isNodeRunning(member)) {
+        *isRunning ? add("kill", tr("&Kill node"), &RowMenu::killRequested)
+                   : add("restart", tr("&Restart node"), &RowMenu::restartRequested);
     }
 }
 
@@ -149,7 +150,7 @@ void RowMenu::addAcknowledgeActions(QMenu& menu, const QStringList& members) {
         QStringList nodes = members;
         nodes.removeIf([this, acknowledge](const QString& member) {
             const NodeRecord* node = m_nodes.record(member);
-            return node == nullptr || !node->memberStatus ||
+            return node == nullptr || !node->memberStatus || node->isLabView ||
                    node->memberStatus->verdict() != diagnosis::Verdict::Dead ||
                    node->isAcknowledged() == acknowledge;
         });
@@ -209,8 +210,7 @@ QString RowMenu::noSessionReason() const {
 }
 
 QString RowMenu::fetchDisabledReason(const NodeRecord& node) const {
-    return m_status.labKind() != LabKind::None
-               ? tr("Not needed in a lab, where all member lists are always shown")
+    return node.isLabView ? tr("Not needed in a lab, where all member lists are always shown")
            : node.address.isEmpty() ? unknownAddressMessage()
                                     : noSessionReason();
 }

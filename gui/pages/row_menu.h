@@ -12,6 +12,7 @@ class QMenu;
 
 namespace swimscope::gui {
 
+class LabModel;
 class MemberViewsModel;
 class NodeTableModel;
 class SessionStatus;
@@ -27,7 +28,7 @@ class RowMenu final : public QObject {
 
 public:
     RowMenu(const NodeTableModel& nodes, const MemberViewsModel& memberViews,
-            const SessionStatus& status, QObject* parent);
+            const SessionStatus& status, const LabModel& lab, QObject* parent);
     /// Installs the menu on `view`, which shows the rows of `page`. `pageId` identifies that page
     /// in the sidebar.
     void attach(QAbstractScrollArea& view, TablePage& page, SideBar::View pageId);
@@ -71,6 +72,7 @@ private:
     const NodeTableModel& m_nodes;
     const MemberViewsModel& m_memberViews;
     const SessionStatus& m_status;
+    const LabModel& m_lab;
 };
 
 }  // namespace swimscope::gui

@@ -5089,14 +5089,6 @@
             <translation>现在显示 %1 视角下的事件</translation>
         </message>
         <message>
-            <source>demo</source>
-            <translation>演示</translation>
-        </message>
-        <message>
-            <source>Stopped without a graceful leave</source>
-            <translation>已停止，未正常离开</translation>
-        </message>
-        <message>
             <source>Session ended</source>
             <translation>会话已结束</translation>
         </message>
@@ -5737,14 +5729,6 @@
             <translation>重启</translation>
         </message>
         <message>
-            <source>Kill this demo node</source>
-            <translation>终止此演示节点</translation>
-        </message>
-        <message>
-            <source>Restart this demo node</source>
-            <translation>重启此演示节点</translation>
-        </message>
-        <message>
             <source>Node details</source>
             <translation>节点详情</translation>
         </message>
@@ -5767,6 +5751,14 @@
         <message>
             <source>Send a message to this node</source>
             <translation>向此节点发送消息</translation>
+        </message>
+        <message>
+            <source>Kill this lab node</source>
+            <translation>终止此实验室节点</translation>
+        </message>
+        <message>
+            <source>Restart this lab node</source>
+            <translation>重启此实验室节点</translation>
         </message>
     </context>
     <context>
@@ -5830,10 +5822,6 @@
         <message>
             <source>, acknowledged</source>
             <translation>，已确认</translation>
-        </message>
-        <message>
-            <source>, stopped manually</source>
-            <translation>，已手动停止</translation>
         </message>
     </context>
     <context>
@@ -6253,13 +6241,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Open the console</source>
             <translation>打开控制台</translation>
-        </message>
-    </context>
-    <context>
-        <name>SessionStatus</name>
-        <message>
-            <source>Peers still list the local node&apos;s name with a different address (%1). The join cannot complete until that entry is reaped.</source>
-            <translation>其他节点仍将本地节点的名称记录在另一个地址（%1）下。该条目被清除后才能完成加入。</translation>
         </message>
     </context>
     <context>
@@ -10999,10 +10980,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>模拟实验室不支持手动 ping。</translation>
         </message>
         <message>
-            <source>Only demo and lab nodes can be killed or restarted</source>
-            <translation>只能终止或重启演示集群和实验室中的节点</translation>
-        </message>
-        <message>
             <source>This page has no table</source>
             <translation>此页面没有表格</translation>
         </message>
@@ -11019,10 +10996,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>实验室已停止</translation>
         </message>
         <message>
-            <source>Not available for external nodes</source>
-            <translation>不适用于外部节点</translation>
-        </message>
-        <message>
             <source>No lab action to undo</source>
             <translation>没有可撤销的实验室操作</translation>
         </message>
@@ -11033,6 +11006,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>No lesson is open</source>
             <translation>没有打开的课程</translation>
+        </message>
+        <message>
+            <source>Only lab nodes can be killed or restarted</source>
+            <translation>只能终止或重启实验室中的节点</translation>
         </message>
     </context>
     <context>
@@ -11685,10 +11662,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>已失效，持续时间：%1。</translation>
         </message>
         <message>
-            <source>This demo node was killed. Click Restart to start it again.</source>
-            <translation>此演示节点已被终止。点击“重启”可再次启动。</translation>
-        </message>
-        <message>
             <source>The node did not respond to probes or refute the suspicion in time.</source>
             <translation>该节点未响应探测，也未及时反驳怀疑。</translation>
         </message>
@@ -11835,6 +11808,13 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Enter the encryption key for this connection</source>
             <translation>请输入此连接的加密密钥</translation>
+        </message>
+    </context>
+    <context>
+        <name>SessionNotices</name>
+        <message>
+            <source>Peers still list the local node&apos;s name with a different address (%1). The join cannot complete until that entry is reaped.</source>
+            <translation>其他节点仍将本地节点的名称记录在另一个地址（%1）下。该条目被清除后才能完成加入。</translation>
         </message>
     </context>
 </TS>

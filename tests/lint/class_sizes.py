@@ -30,9 +30,7 @@ EXCEPTIONS = {
 
     "poller::MemberFetch": "Not split yet.",
 
-    "session::LiveCluster": "Not split yet.",
-
-    "session::LiveHost": "Not split yet.",
+    "session::LiveCluster": "Implements LabWorld and HostControl, which alone have over 30 methods.",
 
     "sim::Cluster": "Not split yet.",
 
@@ -54,7 +52,7 @@ EXCEPTIONS = {
 
     "gui::WindowWidgets": "Not split yet.",
 
-    "gui::SessionBridge": "Not split yet.",
+    "gui::SessionBridge": "The facade of the GUI: one accessor per model and one slot per request.",
 
     "gui::LabPage": "Not split yet.",
 
@@ -78,11 +76,7 @@ EXCEPTIONS = {
 
     "gui::MemberViewsModel": "Not split yet.",
 
-    "gui::NodeStore": "Not split yet.",
-
     "gui::NodeTableModel": "Not split yet.",
-
-    "gui::SessionStatus": "Not split yet.",
 
     "gui::ConnectivityPage": "Not split yet.",
 

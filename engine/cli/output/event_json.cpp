@@ -259,13 +259,6 @@ public:
         }
         return lines;
     }
-    std::string operator()(const events::DemoNode& e) {
-        return beginLine("demoNode")
-            .add("node", e.name)
-            .add("address", e.address.toString())
-            .add("running", e.running)
-            .finish();
-    }
     std::string operator()(const events::ViewpointChanged& e) {
         JsonLine line = beginLine("viewpointChanged");
         line.add("viewpoint", e.name)

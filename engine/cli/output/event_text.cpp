@@ -178,10 +178,6 @@ struct TextWriter {
         }
         return text;
     }
-    std::string operator()(const events::DemoNode& e) {
-        return "demo       " + e.name + " at " + e.address.toString() +
-               (e.running ? " is up" : " is down");
-    }
     std::string operator()(const events::ViewpointChanged& e) {
         const std::string viewpoint = e.name.empty() ? "all nodes" : e.name;
         return e.reason == events::ViewpointChanged::Reason::Jump

@@ -74,6 +74,7 @@ base::Result<std::unique_ptr<Lab>> startJoinedLab(std::size_t nodes, LiveSetting
                                                   std::function<void()> onWake) {
     LabSettings labSettings;
     labSettings.live = true;
+    labSettings.echo = true;
     labSettings.nodes = nodes;
     labSettings.timing = settings.timing;
     labSettings.keys = settings.keys;

@@ -125,10 +125,23 @@ void LabEngine::onNodeEvent(sim::HostId observer, const events::SessionEvent& ev
     if (m_viewpoint != sim::kNoHost && observer != m_viewpoint) {
         return;
     }
-    if (const auto* swimEvent = std::get_if<swim::Event>(&event)) {
+    const auto* swimEvent = std::get_if<swim::Event>(&event);
+    if (swimEvent != nullptr) {
         m_decisionLog.add(sim::makeDecision(world(), observer, *swimEvent));
     }
-    emitEvent(m_viewpoint == sim::kNoHost ? observer : 0, toAppEvent(event, world()));
+    if (m_viewpoint == sim::kNoHost) {
+        return emitEvent(observer, toAppEvent(event, world()));
+    }
+    reportEvent(toAppEvent(event, world()));
+    if (swimEvent != nullptr) {
+        const std::string& name = world().truth().host(observer).name;
+        if (auto suspected = m_status.handleEvent(world().now(), name, *swimEvent)) {
+            reportEvent(*std::move(suspected));
+        }
+    } else if (const auto* serf =
+                   std::get_if<apps::StatusChanged>(std::get_if<apps::AppEvent>(&event))) {
+        m_status.setSerfStatus(*serf);
+    }
 }
 
 void LabEngine::emitEvent(sim::HostId observer, events::SessionEvent event) {
@@ -167,11 +180,12 @@ void LabEngine::refresh() {
     m_dirty = true;
     const bool changed = m_reported.stateChanges != m_run->journal().stateTally().revision() ||
                          m_reported.hosts != world().truth().size();
-    // When the user views the lab from one node, that node's events keep the displayed member list
-    // up to date. The list combined from all nodes has no such events, so report it again in full.
+    // When the user views the lab from one node, that node's events keep the status up to date. The
+    // list combined from all nodes has no such events.
     if (m_viewpoint == sim::kNoHost && changed) {
-        reportMemberList();
+        applyMemberList();
     }
+    reportStatus();
     reportMetrics();
 }
 
@@ -198,14 +212,20 @@ void LabEngine::announceViewpoint(events::ViewpointChanged change) {
     m_reported.generation = viewpointGeneration();
     m_decisionLog.assign(m_run->journal().decisions().forObserver(m_viewpoint));
     reportEvent(std::move(change));
-    reportMemberList();
+    m_status = {};
+    applyMemberList();
+    reportStatus();
     reportMetrics();
 }
 
-void LabEngine::reportMemberList() {
-    events::MemberListing all = memberListing();
-    all.resync = true;
-    reportEvent(std::move(all));
+void LabEngine::reportStatus() {
+    if (auto status = m_status.takeStatus(world().now())) {
+        reportEvent(events::StatusUpdated{std::move(status), /*isLabView=*/true});
+    }
+}
+
+void LabEngine::applyMemberList() {
+    m_status.applyMemberList(world().now(), memberListing().members);
     m_reported.stateChanges = m_run->journal().stateTally().revision();
     m_reported.hosts = world().truth().size();
 }
@@ -245,6 +265,7 @@ void LabEngine::advance() {
     checkViewpointRestart();
     const base::Instant now = m_loop.now();
     if (now >= m_frames.nextFrameTime() && (m_dirty || m_run->needsNewFrame())) {
+        reportStatus();
         publishFrame();
     }
     if (m_dirty || m_run->needsNewFrame()) {

@@ -14,6 +14,7 @@
 #include "engine/session/lab/frame_slot.h"
 #include "engine/session/lab/lab_config.h"
 #include "engine/session/lab/lab_run.h"
+#include "engine/sim/tracking/lab_status_tracker.h"
 
 namespace swimscope::session {
 
@@ -69,12 +70,15 @@ private:
     /// it is not running.
     std::uint32_t viewpointGeneration() const;
     /// If the node from which the user views the lab has restarted or stopped, reports that node
-    /// and its member list again.
+    /// and its cluster status again.
     void checkViewpointRestart();
-    /// Reports from which node the user now views the lab, followed by the full member list and the
+    /// Reports from which node the user now views the lab, followed by the cluster status and the
     /// metrics.
     void announceViewpoint(events::ViewpointChanged change);
-    void reportMemberList();
+    /// Updates the cluster status from the complete member list.
+    void applyMemberList();
+    /// Reports the cluster status if it has changed.
+    void reportStatus();
     void reportMetrics(swim::CommandId id = 0);
     void tick();
     void emitEvent(sim::HostId observer, events::SessionEvent event);
@@ -90,6 +94,7 @@ private:
     std::unique_ptr<LabRun> m_run;
     LabFrameBuilder m_frameBuilder;
     LabDecisionLog m_decisionLog;
+    sim::LabStatusTracker m_status;
     sim::HostId m_viewpoint = 1;
     std::shared_ptr<const LabInspection> m_inspection;
     LastReportedState m_reported;

@@ -26,7 +26,7 @@ public:
     /// Called after a seek (a jump to another simulation time) has replaced the lab's nodes and
     /// network. Events already reported with a time at or after `undoneFrom` are no longer valid.
     virtual void onSeek(base::Instant undoneFrom) = 0;
-    /// Called when the last reported metrics and member list are out of date.
+    /// Called when the last reported metrics and cluster status are out of date.
     virtual void refresh() = 0;
 };
 

@@ -31,8 +31,6 @@ struct LiveClusterOptions {
 /// Runs the nodes of a live lab on loopback sockets and tracks the external nodes (other programs)
 /// that join them. It supports those simulator faults that can be applied in real time. The state
 /// of an external node is known only from the lab nodes' member lists. Runs on the loop thread.
-/// Kept as one class because its two interfaces, LabWorld and HostControl, operate on the same
-/// sockets.
 class LiveCluster final : public sim::LabWorld, private sim::HostControl {
 public:
     /// Called for each event of a lab node, including the results of commands that have an ID.

@@ -89,11 +89,6 @@ void LiveHost::submitCommand(swim::CommandId id, swim::Command command) {
     flush();
 }
 
-void LiveHost::wake() {
-    m_process->gated.expire(m_loop.now());
-    flush();
-}
-
 void LiveHost::setPaused(bool paused) {
     m_process->gated.setPaused(m_loop.now(), paused);
     flush();

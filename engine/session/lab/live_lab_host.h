@@ -31,8 +31,7 @@ struct LiveHostConfig {
 };
 
 /// One live lab node with its own sockets. It models a process that can be killed, paused, slowed
-/// down and restarted. Runs on the loop thread and must not be killed from its own callback. Kept
-/// as one class because every process fault acts on the same node and sockets.
+/// down and restarted. Runs on the loop thread and must not be killed from its own callback.
 class LiveHost {
 public:
     using EventHandler = std::function<void(base::Instant now, apps::AppNode::AnyEvent event)>;
@@ -42,8 +41,6 @@ public:
     ~LiveHost();
 
     sim::HostId id() const { return m_id; }
-    const LiveHostConfig& config() const { return m_config; }
-    const std::string& name() const { return m_config.name; }
     /// Returns the current or most recent listen address.
     const base::Endpoint& address() const { return m_address; }
 
@@ -62,9 +59,6 @@ public:
     const swim::Node& node() const;
     apps::AppNode& appNode();
     void submitCommand(swim::CommandId id, swim::Command command);
-    /// Wakes the node so that it sends the messages that its application protocol (such as Serf)
-    /// has queued.
-    void wake();
     void setMeta(base::Bytes meta) { m_config.meta = std::move(meta); }
 
     void setPaused(bool paused);

@@ -86,6 +86,10 @@ void LiveRun::onNodeEvent(sim::HostId host, apps::AppNode::AnyEvent event) {
         // therefore belongs to a user command and must be reported.
         return m_listener.reportEvent(*swimEvent);
     }
+    const auto* message = std::get_if<apps::AppMessage>(std::get_if<apps::AppEvent>(&event));
+    if (message != nullptr && m_config.settings.echo) {
+        m_echo.queueEcho(host, *message);
+    }
     // Skip raw user messages, because the application protocol reports them in decoded form.
     if (swimEvent == nullptr || !std::holds_alternative<swim::MessageReceived>(*swimEvent)) {
         m_listener.onNodeEvent(

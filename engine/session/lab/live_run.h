@@ -8,6 +8,7 @@
 #include "engine/session/lab/lab_config.h"
 #include "engine/session/lab/lab_run.h"
 #include "engine/session/lab/live_lab_cluster.h"
+#include "engine/session/lab/message_echo.h"
 
 namespace swimscope::session {
 
@@ -37,7 +38,7 @@ public:
     bool supports(const SessionCommand& command) const override;
     void sendToNode(swim::CommandId id, sim::HostId host, const SessionCommand& command) override;
 
-    void runTimeSlice() override {}
+    void runTimeSlice() override { m_echo.sendQueuedEchoes(); }
     bool isRunning() const override { return true; }
     bool needsNewFrame() const override { return true; }
     bool isBusy() const override { return false; }
@@ -51,6 +52,7 @@ private:
     const LabConfig& m_config;
     LabRunListener& m_listener;
     LiveCluster m_cluster;
+    MessageEcho m_echo{m_cluster};
     ExternalNodeMonitor m_externalMonitor;
     std::shared_ptr<const LabJoinInfo> m_joinInfo;
     /// Cached copy of the timeline markers. Frames share the copy until the markers change.

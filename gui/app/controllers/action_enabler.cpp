@@ -78,14 +78,13 @@ void ActionEnabler::refreshPageActions() {
                           : page == SideBar::Lab                        ? tr("No lab is open")
                                                  : tr("Not available in a lab"));
     }
-    setDisabledReason(*m_menus.exportCounters, open && m_bridge.status().labKind() != LabKind::None
-                                                   ? QString()
-                                                   : tr("No lab is open"));
+    setDisabledReason(*m_menus.exportCounters,
+                      open && m_bridge.status().hasLab() ? QString() : tr("No lab is open"));
 }
 
 void ActionEnabler::refreshAccessModes() {
     const SessionStatus& status = m_bridge.status();
-    const bool real = m_bridge.isRunning() && status.labKind() == LabKind::None && !status.isDemo();
+    const bool real = m_bridge.isRunning() && !status.isLabView();
     for (int level = 0; level < m_menus.accessModes.size(); ++level) {
         setDisabledReason(
             *m_menus.accessModes[level],
@@ -105,7 +104,7 @@ void ActionEnabler::refreshPollActions() {
     pages.connectivity().setUnavailableReason(
         !polling ? tr("Connect to a cluster to measure connectivity between its nodes with "
                       "indirect probes.")
-        : m_bridge.status().isTcpOnly()
+        : m_bridge.status().cluster().isTcpOnly
             ? tr("Measuring connectivity requires UDP, but this cluster "
                  "uses only TCP (as Loki and Mimir do).")
             : QString());
@@ -128,16 +127,7 @@ void ActionEnabler::refreshNodeActions() {
                                              m_bridge.isRunning() ? QString() : noTargetReason);
     setDisabledReason(*m_menus.ping, simulated ? noPing : locked);
     setDisabledReason(*m_menus.message, locked);
-    if (m_bridge.status().labKind() != LabKind::None) {
-        refreshLabNodeActions();
-    } else {
-        const QString disabledReason =
-            record == nullptr || !noTargetReason.isEmpty() ? noTargetReason
-            : !record->demo ? tr("Only demo and lab nodes can be killed or restarted")
-                            : QString();
-        const bool isRunning = record != nullptr && disabledReason.isEmpty() && record->running;
-        refreshKillAndRestart(disabledReason, isRunning, !isRunning);
-    }
+    refreshKillAndRestart();
     const QString noRows = !m_layout.isSessionVisible() ? tr("Not connected")
                            : m_widgets.pages->currentTablePage() == nullptr
                                ? tr("This page has no table")
@@ -147,41 +137,30 @@ void ActionEnabler::refreshNodeActions() {
     }
 }
 
-void ActionEnabler::refreshKillAndRestart(const QString& disabledReason, bool isRunning,
-                                          bool isDown) {
-    setDisabledReason(*m_menus.kill, disabledReason.isEmpty() && !isRunning
-                                         ? tr("The node is not running")
-                                         : disabledReason);
-    setDisabledReason(*m_menus.restart, disabledReason.isEmpty() && !isDown
-                                            ? tr("The node is already running")
-                                            : disabledReason);
-}
-
 /// A lab node can be killed only while it is running, and restarted only while it is down.
-void ActionEnabler::refreshLabNodeActions() {
+void ActionEnabler::refreshKillAndRestart() {
     const LabModel& lab = m_bridge.lab();
-    const sim::LabNode* node = lab.node(lab.findHost(m_pages.selectedNode()));
-    const bool known = node != nullptr && !node->external;
-    const bool down =
-        known && (node->truth == sim::HostStatus::Killed || node->truth == sim::HostStatus::Left);
-    const QString disabledReason = lab.hasEnded()    ? tr("The lab has ended")
-                                   : node == nullptr ? tr("Select a node first")
-                                   : !known          ? tr("Not available for external nodes")
-                                                     : QString();
-    refreshKillAndRestart(disabledReason,
-                          known && !down && node->truth != sim::HostStatus::NotStarted, down);
+    const std::optional<bool> isRunning = lab.isNodeRunning(m_pages.selectedNode());
+    const QString reason = isRunning               ? QString()
+                           : lab.hasEnded()        ? tr("The lab has ended")
+                           : !m_bridge.isRunning() ? tr("Not connected")
+                           : m_pages.selectedNode().isEmpty()
+                               ? tr("Select a node first")
+                               : tr("Only lab nodes can be killed or restarted");
+    setDisabledReason(*m_menus.kill, isRunning == false ? tr("The node is not running") : reason);
+    setDisabledReason(*m_menus.restart,
+                      isRunning == true ? tr("The node is already running") : reason);
+    m_widgets.details->setLabNodeRunning(isRunning);
 }
 
 void ActionEnabler::refreshLabActions() {
     const sim::LabFrame& frame = m_bridge.lab().frame();
     setDisabledReason(*m_menus.undo, frame.canUndo ? QString() : tr("No lab action to undo"));
     setDisabledReason(*m_menus.redo, frame.canRedo ? QString() : tr("No lab action to redo"));
-    const bool lesson =
-        m_layout.isSessionVisible() && !frame.nodes.empty() && !m_labs.request().script.isEmpty();
+    const bool lesson = m_layout.isSessionVisible() && m_bridge.status().isLabView() &&
+                        !frame.nodes.empty() && !m_labs.request().script.isEmpty();
     setDisabledReason(*m_menus.copyLesson, lesson ? QString() : tr("No lesson is open"));
-    if (m_bridge.status().labKind() != LabKind::None) {
-        refreshLabNodeActions();
-    }
+    refreshKillAndRestart();
 }
 
 }  // namespace swimscope::gui

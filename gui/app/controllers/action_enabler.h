@@ -31,9 +31,7 @@ private:
     /// Updates the actions that poll or measure the cluster.
     void refreshPollActions();
     void refreshNodeActions();
-    void refreshLabNodeActions();
-    /// Updates the Kill and Restart actions. A non-empty `disabledReason` disables both.
-    void refreshKillAndRestart(const QString& disabledReason, bool isRunning, bool isDown);
+    void refreshKillAndRestart();
     void refreshLabActions();
 
     SessionBridge& m_bridge;

@@ -28,9 +28,9 @@ ConnectionController::ConnectionController(SessionBridge& bridge, ProfileStore& 
                 Q_EMIT diagnosingChanged(false);
                 const diagnosis::EndpointDiagnosis& worst = diagnosis::worstDiagnosis(findings);
                 if (m_bridge.isRunning() && !worst.isHealthy()) {
-                    m_bridge.status().setFailure(worst);
+                    m_bridge.status().notices().setFailure(worst);
                 } else if (m_bridge.isRunning()) {
-                    m_bridge.status().clearFailures();
+                    m_bridge.status().notices().clearFailures();
                 }
             });
 }
@@ -55,7 +55,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
         return error;
     }
     m_requestedMode = cluster.settings.mode;
-    if (cluster.settings.demoNodes == 0 && !cluster.settings.seeds.isEmpty()) {
+    if (!cluster.settings.seeds.isEmpty()) {
         m_recents.add(cluster.id, cluster.settings, QDateTime::currentMSecsSinceEpoch());
         // Save now, so that the entry survives a crash.
         if (m_persistent) {
@@ -124,7 +124,7 @@ void ConnectionController::openDialog() {
 }
 
 void ConnectionController::editCurrentConnection() {
-    ClusterProfile cluster = m_cluster.settings.demoNodes > 0 ? makeDefaultProfile() : m_cluster;
+    ClusterProfile cluster = m_cluster.settings.labNodes > 0 ? makeDefaultProfile() : m_cluster;
     // Prefer the stored profile, which may have been edited since the session began.
     if (const ClusterProfile* saved = m_store.find(cluster.id)) {
         const auto keys = cluster.settings.keys;
@@ -238,7 +238,7 @@ bool ConnectionController::confirmMeasurement() {
     // would send nothing, which is the case with fewer than two peers or in a cluster that does not
     // use UDP.
     if (!tcpOnlyMode || m_measurementConfirmed || cluster.livePeers < 2 ||
-        m_bridge.status().isTcpOnly()) {
+        m_bridge.status().cluster().isTcpOnly) {
         return true;
     }
     m_measurementConfirmed = gui::confirmMeasureConnectivity(cluster, &m_window);

@@ -86,7 +86,8 @@ void PageNavigator::connectLab() {
 void PageNavigator::connectSession() {
     connect(&m_bridge, &SessionBridge::started, this, [this] {
         m_node.clear();
-        m_widgets.sideBar->setLabMode(m_bridge.status().labKind() != LabKind::None);
+        m_widgets.sideBar->setAvailablePages(m_bridge.status().hasLab(),
+                                             !m_bridge.status().isLabView());
     });
     NodeTableModel& nodes = m_bridge.nodes();
     connect(&nodes, &NodeTableModel::countsChanged, this, [this, &nodes] {

@@ -48,7 +48,7 @@ Recipients classifyRecipients(const std::optional<session::SessionCommand>& comm
 apps::Application detectNodeApplication(const NodeRecord& record, bool serf) {
     apps::MemberRole role =
         record.memberStatus ? *record.memberStatus->role() : apps::describeMember(record.meta);
-    if (record.demo || apps::isSwimscope(record.meta)) {
+    if (apps::isSwimscope(record.meta)) {
         role.product = "Swimscope";
     }
     const bool inRing = record.memberStatus && !record.memberStatus->ringTags()->empty();
@@ -87,9 +87,8 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
         }
     });
     connect(&bridge, &SessionBridge::started, this, [this] {
-        // Sending is unlocked by default only for a lab or the demo.
-        m_widgets.banner->setSendingAllowed(m_bridge.status().isDemo() ||
-                                            m_bridge.status().labKind() != LabKind::None);
+        // Sending is unlocked by default only for a lab.
+        m_widgets.banner->setSendingAllowed(m_bridge.status().hasLab());
     });
 }
 
@@ -129,7 +128,7 @@ bool SendController::needsJoinToSend() const {
 /// string.
 QString SendController::noRecipientsReason() const {
     const SessionStatus& status = m_bridge.status();
-    if (status.phase() != SessionStatus::Phase::Joined || status.labKind() != LabKind::None) {
+    if (status.phase() != SessionStatus::Phase::Joined || status.isLabView()) {
         return {};
     }
     const events::ConnectionState& state = status.connectionState();
@@ -159,7 +158,7 @@ void SendController::updateRecipients() {
 }
 
 void SendController::onSendingAllowedChanged(bool allowed) {
-    if (allowed && !m_bridge.status().isDemo() &&
+    if (allowed && !m_bridge.status().hasLab() &&
         !confirmAllowSending(m_connections.confirmationContext(), &m_window)) {
         m_widgets.banner->setSendingAllowed(false);
     }
@@ -178,7 +177,7 @@ void SendController::promptToEnableSending() {
 
 bool SendController::confirmBroadcastIfNeeded() {
     const SessionStatus& status = m_bridge.status();
-    if (status.isDemo() || status.labKind() != LabKind::None || !m_bridge.isRunning()) {
+    if (status.hasLab() || !m_bridge.isRunning()) {
         return true;
     }
     ConfirmationContext cluster = m_connections.confirmationContext();

@@ -37,8 +37,7 @@ private:
     void onSendingAllowedChanged(bool allowed);
     void updateRecipients();
     void measureConnectivity(bool confirmed);
-    /// Returns true if a broadcast may be sent. Asks for confirmation unless the cluster is a lab
-    /// or the demo.
+    /// Returns true if a broadcast may be sent. Asks for confirmation unless the cluster is a lab.
     bool confirmBroadcastIfNeeded();
 
     SessionBridge& m_bridge;

@@ -18,7 +18,7 @@ using command_line::rejectCombination;
 constexpr int kDefaultDemoNodes = 5;
 constexpr int kDefaultLabNodes = 20;
 constexpr int kDefaultLiveNodes = 10;
-constexpr int kMaxDemoNodes = 200;
+constexpr int kMaxDemoNodes = 60;
 constexpr int kMaxLabNodes = 10000;
 constexpr int kMaxScreenshotDelaySeconds = 600;
 
@@ -158,7 +158,7 @@ ConnectionSettings readCluster(const CLI::App& app, const ConnectionArguments& g
     }
     ConnectionSettings settings = toConnectionSettings(app, live);
     if (app.count("--demo") > 0) {
-        settings.demoNodes = readNodeCount("--demo", given.demo, kDefaultDemoNodes, kMaxDemoNodes);
+        settings.labNodes = readNodeCount("--demo", given.demo, kDefaultDemoNodes, kMaxDemoNodes);
     }
     return settings;
 }
@@ -184,7 +184,7 @@ void readConnection(const CLI::App& app, const ConnectionArguments& given, Start
         if (start.profile.isEmpty()) {
             reject("Invalid --profile: expected a profile name");
         }
-    } else if (settings.demoNodes > 0 || !settings.seeds.isEmpty() || app.count("--bind") > 0) {
+    } else if (settings.labNodes > 0 || !settings.seeds.isEmpty() || app.count("--bind") > 0) {
         // --bind without --join starts a new cluster that other nodes can join.
         start.connection = settings;
     }

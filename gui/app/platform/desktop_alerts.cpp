@@ -53,20 +53,15 @@ DesktopAlerts::DesktopAlerts(const FindingsModel& findings, const SessionStatus&
     m_clock.start();
 }
 
-/// Returns true for a lab or the demo, which never cause alerts.
-bool DesktopAlerts::isLabOrDemo() const {
-    return m_status.isDemo() || m_status.labKind() != LabKind::None;
-}
-
 void DesktopAlerts::resetForSession() {
     m_policy.reset();
     m_policy.setMutedKeys({});
-    if (m_persistent && !isLabOrDemo()) {
+    if (m_persistent && !m_status.hasLab()) {
         const QStringList keys =
             QSettings().value(mutedFindingsSettingsKey(m_cluster())).toStringList();
         m_policy.setMutedKeys({keys.begin(), keys.end()});
     }
-    isLabOrDemo() ? m_timer.stop() : m_timer.start();
+    m_status.hasLab() ? m_timer.stop() : m_timer.start();
     updateTray();
 }
 
@@ -86,7 +81,7 @@ QString DesktopAlerts::title() const {
 }
 
 void DesktopAlerts::evaluateAlerts() {
-    if (isLabOrDemo() || !m_findings.status()) {
+    if (m_status.hasLab() || !m_findings.status()) {
         return;
     }
     updateTray();
@@ -104,7 +99,7 @@ void DesktopAlerts::evaluateAlerts() {
 }
 
 void DesktopAlerts::updateTray() {
-    if (isLabOrDemo() || !QSystemTrayIcon::isSystemTrayAvailable()) {
+    if (m_status.hasLab() || !QSystemTrayIcon::isSystemTrayAvailable()) {
         delete std::exchange(m_tray, nullptr);
         return;
     }

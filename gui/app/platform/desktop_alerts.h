@@ -18,7 +18,7 @@ class FindingsModel;
 class SessionStatus;
 
 /// Alerts the user to serious problems while the window is inactive, using a desktop notification,
-/// the window's urgency hint and a tray icon. Labs and the demo never cause alerts. AlertPolicy
+/// the window's urgency hint and a tray icon. Labs never cause alerts. AlertPolicy
 /// decides when to alert.
 class DesktopAlerts final : public QObject {
     Q_OBJECT
@@ -42,7 +42,6 @@ Q_SIGNALS:
     void windowRequested(const QString& findingKey);
 
 private:
-    bool isLabOrDemo() const;
     void evaluateAlerts();
     void updateTray();
     void raiseWindow(const QString& findingKey);

@@ -59,11 +59,11 @@ ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts,
 }
 
 QString ClusterTitle::name() const {
-    if (m_bridge.status().labKind() != LabKind::None) {
+    if (m_bridge.status().isLabView()) {
         const QString title = m_labs.title();
         return title.isEmpty() ? tr("Lab") : tr("Lab: %1").arg(title);
     }
-    return m_bridge.status().isDemo()               ? tr("Demo")
+    return m_bridge.status().hasLab()               ? tr("Demo")
            : !m_connections.clusterName().isEmpty() ? m_connections.clusterName()
                                                     : tr("Cluster");
 }
@@ -73,9 +73,8 @@ void ClusterTitle::refresh() {
     refreshLabSummary();
     const SessionStatus& status = m_bridge.status();
     const ClusterProfile& cluster = m_connections.clusterProfile();
-    const bool isLocalCluster = status.isDemo() || status.labKind() != LabKind::None;
-    const bool production = cluster.production && !isLocalCluster;
-    m_widgets.banner->setClusterStyle(isLocalCluster ? QString() : cluster.color, production);
+    const bool production = cluster.production && !status.hasLab();
+    m_widgets.banner->setClusterStyle(status.hasLab() ? QString() : cluster.color, production);
     const QString title = production ? tr("%1 (production)").arg(name()) : name();
     const QString brief = m_bridge.findings().headline().shortText();
     const QString fullTitle =
@@ -88,14 +87,13 @@ void ClusterTitle::refresh() {
 
 void ClusterTitle::refreshButton() {
     const SessionStatus& status = m_bridge.status();
-    const bool lab = status.labKind() != LabKind::None;
     const QColor color =
-        status.isDemo() || lab ? theme().s3 : clusterColor(m_connections.clusterProfile().color);
+        status.hasLab() ? theme().s3 : clusterColor(m_connections.clusterProfile().color);
     QPushButton& button = *m_widgets.cluster;
     button.setText(name());
     button.setIcon(QIcon(clusterSwatch(color, kButtonSwatch)));
     button.setAccessibleName(tr("Cluster: %1").arg(name()));
-    button.setToolTip(lab ? tr("Connect to a cluster")
+    button.setToolTip(status.isLabView() ? tr("Connect to a cluster")
                       : status.isMember()
                           ? tr("Edit this connection (join address: %1)").arg(status.address())
                           : tr("Edit this connection"));

@@ -138,10 +138,10 @@ void MainWindow::connectSessionActions() {
 /// Connects the per-node actions of the row menu, the details view and the menu bar.
 void MainWindow::connectNodeActions() {
     const auto run = [this](const QString& name) {
-        m_bridge.setDemoNodeRunning(name, /*running=*/true);
+        m_bridge.setLabNodeRunning(name, /*running=*/true);
     };
     const auto kill = [this](const QString& name) {
-        m_bridge.setDemoNodeRunning(name, /*running=*/false);
+        m_bridge.setLabNodeRunning(name, /*running=*/false);
     };
     const RowMenu* menu = &m_widgets.pages->rowMenu();
     connect(menu, &RowMenu::pingRequested, &m_bridge, &SessionBridge::ping);
@@ -241,7 +241,7 @@ void MainWindow::startProfile(const QString& id, const QVector<QByteArray>& keys
 
 void MainWindow::startDemo(int nodes) {
     ConnectionSettings settings;
-    settings.demoNodes = nodes;
+    settings.labNodes = nodes;
     m_widgets.status->setProgress(startSession(settings));
 }
 
@@ -253,7 +253,7 @@ void MainWindow::openConnectionDialog(const ConnectionSettings& settings, const 
 
 void MainWindow::goToStartPage() {
     const bool joined = m_bridge.status().connectionState().mode == AccessMode::Join &&
-                        m_bridge.status().labKind() == LabKind::None;
+                        !m_bridge.status().isLabView();
     if (m_bridge.isRunning()) {
         if (!confirmLeave(m_title.name(), joined, this)) {
             return;

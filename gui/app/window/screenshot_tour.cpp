@@ -147,24 +147,23 @@ void ScreenshotTour::injectLabFaults() {
 }
 
 void ScreenshotTour::runScenario() {
-    if (m_bridge.status().labKind() != LabKind::None) {
+    if (m_bridge.status().isLabView()) {
         return injectLabFaults();
     }
     QStringList peers;
     for (const QString& name : m_bridge.nodes().nodeNames()) {
-        const NodeRecord* record = m_bridge.nodes().record(name);
-        if (record->demo && !record->isLocal) {
+        if (m_bridge.lab().isNodeRunning(name)) {
             peers << name;
         }
     }
     m_bridge.submitLine(QStringLiteral("members"));
     m_bridge.submitLine(QStringLiteral("health"));
-    // Without demo nodes this is a real cluster, so send nothing to it.
+    // Without lab nodes this is a real cluster, so send nothing to it.
     if (peers.isEmpty()) {
         return;
     }
     m_killedNode = peers.last();
-    m_bridge.setDemoNodeRunning(m_killedNode, /*running=*/false);
+    m_bridge.setLabNodeRunning(m_killedNode, /*running=*/false);
     m_bridge.send({peers.first(), QByteArrayLiteral("{\"cmd\":\"flush\",\"cache\":\"sessions\"}"),
                    /*reliable=*/true, /*text=*/true});
     m_bridge.send({peers.first(), QByteArrayLiteral("\x01\x02\x2a\xff\x10"), /*reliable=*/false,
@@ -221,13 +220,13 @@ void ScreenshotTour::captureTheme(const QString& theme) {
     QCursor::setPos(0, 0);
     m_window.activateWindow();
     processEventsFor();
-    if (m_bridge.status().labKind() != LabKind::None) {
+    if (m_bridge.status().isLabView()) {
         captureLab(theme);
     }
     m_window.showView(SideBar::Nodes);
     capture(QStringLiteral("nodes-") + theme);
     const bool polling = m_bridge.memberViews().isPolling();
-    if (polling || m_bridge.status().labKind() != LabKind::None) {
+    if (polling || m_bridge.status().isLabView()) {
         m_window.showView(SideBar::MemberViews);
         capture(QStringLiteral("member-views-") + theme);
     }
@@ -266,17 +265,21 @@ QString ScreenshotTour::summary(SessionBridge& bridge) {
     const SessionStatus& status = bridge.status();
     QString text = formatField(QStringLiteral("local node"),
                                status.nodeName() + QStringLiteral(" at ") + status.address());
-    text += formatField(QStringLiteral("application"), status.applicationName());
-    text += formatField(QStringLiteral("encrypted"),
-                        status.isEncrypted() ? QStringLiteral("yes") : QStringLiteral("no"));
-    text += formatField(QStringLiteral("health score"), QString::number(status.healthScore()));
+    text += formatField(QStringLiteral("application"), status.cluster().application);
+    text +=
+        formatField(QStringLiteral("encrypted"),
+                    status.cluster().isEncrypted ? QStringLiteral("yes") : QStringLiteral("no"));
+    text += formatField(QStringLiteral("health score"),
+                        QString::number(status.metrics().healthScore()));
     text +=
         formatField(status.isObserving() ? QStringLiteral("bytes/s") : QStringLiteral("packets/s"),
                     QStringLiteral("in %1, out %2")
-                        .arg(status.trafficRate().in, 0, 'f', 1)
-                        .arg(status.trafficRate().out, 0, 'f', 1));
-    text += formatField(QStringLiteral("dropped"), QString::number(status.droppedEventCount()));
-    text += formatField(QStringLiteral("rejected"), QString::number(status.rejectedPacketCount()));
+                        .arg(status.metrics().trafficRate().in, 0, 'f', 1)
+                        .arg(status.metrics().trafficRate().out, 0, 'f', 1));
+    text += formatField(QStringLiteral("dropped"),
+                        QString::number(status.metrics().droppedEventCount()));
+    text += formatField(QStringLiteral("rejected"),
+                        QString::number(status.metrics().rejectedPacketCount()));
     QStringList states;
     for (const MemberState state : kMemberStates) {
         states << QStringLiteral("%1 %2")

@@ -141,10 +141,10 @@ void WindowWidgets::makeCentralWidget(QMainWindow& window, SessionBridge& bridge
     centralStack = new QStackedWidget(&window);
     centralStack->setObjectName(QStringLiteral("middle"));
     welcome = new WelcomePage(centralStack);
-    pages =
-        new SessionPages({bridge.nodes(), bridge.memberViews(), bridge.connectivity(),
-                          bridge.findings(), bridge.events(), bridge.messages(), bridge.status()},
-                         centralStack);
+    pages = new SessionPages(
+        {bridge.nodes(), bridge.memberViews(), bridge.connectivity(), bridge.findings(),
+         bridge.events(), bridge.messages(), bridge.status(), bridge.lab()},
+        centralStack);
     const auto makeLab = [this, &bridge] {
         lab = new LabPage(bridge.lab(), &pages->pageStack());
         pages->addPage(lab);

@@ -18,7 +18,6 @@ public:
     /// Suspends refreshes, for example while the mouse is over a list. Has no effect while the lab
     /// is paused. A missed refresh is performed when the suspension ends.
     void setSuspended(bool suspended);
-    bool isSuspended() const { return m_suspended; }
 
 private:
     void onFrame();

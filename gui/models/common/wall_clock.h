@@ -24,4 +24,9 @@ struct WallClock {
     }
 };
 
+/// Returns the wall-clock time of an event, in milliseconds since the epoch.
+inline qint64 wallTime(const events::EventRecord& report) {
+    return WallClock::fromEvent(report).wall;
+}
+
 }  // namespace swimscope::gui

@@ -42,8 +42,9 @@ struct ConnectionSettings {
     /// File that preserves the cluster's state between runs; empty for none. It is derived from the
     /// saved profile but not stored in it.
     QString stateFile;
-    /// If positive, starts the embedded demo cluster with this many nodes.
-    int demoNodes = 0;
+    /// If positive, starts a live lab with this many nodes on loopback and connects to it instead
+    /// of `seeds`.
+    int labNodes = 0;
     /// If set, starts a lab and ignores the other settings.
     std::optional<LabRequest> lab;
 
@@ -55,7 +56,10 @@ struct ConnectionSettings {
         keys.clear();
     }
     LabKind labKind() const {
-        return !lab ? LabKind::None : lab->live ? LabKind::Live : LabKind::Simulation;
+        if (lab) {
+            return lab->live ? LabKind::Live : LabKind::Simulation;
+        }
+        return labNodes > 0 ? LabKind::Live : LabKind::None;
     }
 };
 

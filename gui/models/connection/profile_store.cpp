@@ -254,7 +254,7 @@ QString ProfileStore::save(ClusterProfile& profile) {
         profile.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
     }
     profile.settings.clearKeys();
-    profile.settings.demoNodes = 0;
+    profile.settings.labNodes = 0;
     QString error = writeProfileFile(profilePath(profile.id), profileToJson(profile));
     if (!error.isEmpty()) {
         if (isNew) {

@@ -81,6 +81,15 @@ const sim::LabNode* LabModel::node(sim::HostId host) const {
     return exists ? &m_frame->nodes[host - 1] : nullptr;
 }
 
+std::optional<bool> LabModel::isNodeRunning(const QString& name) const {
+    const sim::LabNode* found = node(findHost(name));
+    if (m_ended || found == nullptr || found->external ||
+        found->truth == sim::HostStatus::NotStarted) {
+        return std::nullopt;
+    }
+    return found->truth != sim::HostStatus::Killed && found->truth != sim::HostStatus::Left;
+}
+
 int LabModel::externalNodeCount() const {
     return static_cast<int>(
         std::count_if(m_frame->nodes.begin(), m_frame->nodes.end(), [](const sim::LabNode& node) {

@@ -5,6 +5,7 @@
 #include <QObject>
 #include <QString>
 #include <memory>
+#include <optional>
 
 #include "engine/sim/frame/lab_frame.h"
 #include "engine/sim/timeline/lab_command.h"
@@ -45,6 +46,9 @@ public:
     sim::HostId findHost(const QString& name) const;
     /// Returns null if the host does not exist.
     const sim::LabNode* node(sim::HostId host) const;
+    /// Returns whether the process of the named node is running, or nullopt if the lab cannot kill
+    /// or restart such a node.
+    std::optional<bool> isNodeRunning(const QString& name) const;
     /// Returns the number of external nodes (users' own programs that have joined the lab) that the
     /// cluster reports as alive or suspect.
     int externalNodeCount() const;

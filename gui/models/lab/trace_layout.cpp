@@ -28,8 +28,6 @@ bool isProbeMessage(sim::MessageKind kind) {
 /// A host's involvement in the trace, used to select and order the lanes.
 struct HostActivity {
     bool participates = false;
-    bool isProber = false;
-    bool isProbeHelper = false;
     std::optional<base::Instant> firstSuspicionAt;
     std::optional<base::Instant> firstMessageAt;
 };

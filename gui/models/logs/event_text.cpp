@@ -357,12 +357,6 @@ private:
                            ? tr("Now showing events from all nodes")
                            : tr("Now showing events as seen by %1").arg(displayName(event.name)));
     }
-    bool handle(const events::DemoNode& event) {
-        return setLine(tr("demo"), displayName(event.name), Log::Info, tr("session"),
-                       event.running
-                           ? tr("Started; listening on %1").arg(escapeForDisplay(event.address))
-                           : tr("Stopped without a graceful leave"));
-    }
     bool handle(const events::SessionEnded& event) {
         return setLine(
             tr("session"), {}, Log::Info, tr("session"),

@@ -56,7 +56,7 @@ std::optional<double> NodeRecord::currentRtt() const {
 }
 
 std::optional<double> NodeRecord::lossPercent() const {
-    if (memberStatus) {
+    if (memberStatus && !isLabView) {
         return memberStatus->lossRate() ? std::optional(100 * *memberStatus->lossRate())
                                         : std::nullopt;
     }

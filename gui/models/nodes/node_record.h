@@ -67,15 +67,11 @@ struct NodeRecord {
     QString address;
     diagnosis::NodeVerdict verdict{diagnosis::Verdict::Alive};
     bool isLocal = false;
-    /// True for a node of the embedded demo cluster; `running` is true while that node is up.
-    bool demo = false;
-    bool running = true;
     std::uint32_t incarnation = 0;
     /// Start of the current state, in milliseconds since the epoch. If the node was already in this
     /// state when first seen, the actual start may be earlier.
     qint64 since = 0;
     bool isStartTimeEstimated = false;
-    qint64 firstSeen = 0;
     base::Bytes meta;
     /// Tags parsed from `meta`. For products such as Loki, the tags also describe the node's
     /// membership in the product's hash rings.
@@ -92,11 +88,12 @@ struct NodeRecord {
     std::optional<qint64> lastSeen;
     /// Member status in a Serf cluster: alive, leaving, left or failed.
     QString serfStatus;
-    /// Status from the diagnosis engine. Unset in a lab, which shows the state reported by the
-    /// selected viewpoint node instead.
+    /// The entry of the engine's cluster status from which the record was last updated.
     std::optional<diagnosis::MemberStatus> memberStatus;
     /// True if the record comes from a session in Observe mode.
     bool isPolled = false;
+    /// True if the record describes the member list of a lab's viewpoint, which is not polled.
+    bool isLabView = false;
     /// Time since which no member list contains the node, in milliseconds since the epoch.
     std::optional<qint64> reapedAt;
     bool isReapTimeEstimated = false;

@@ -1,38 +1,17 @@
 #include "gui/models/nodes/node_store.h"
 
-#include <QSet>
 #include <algorithm>
-#include <chrono>
 #include <numeric>
 #include <utility>
 
 #include "engine/apps/app_protocol.h"
+#include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_order.h"
 
 namespace swimscope::gui {
 
 namespace {
-
-qint64 wholeMilliseconds(base::Duration duration) {
-    return std::chrono::duration_cast<std::chrono::milliseconds>(duration).count();
-}
-
-diagnosis::NodeVerdict stateToVerdict(swim::State state) {
-    switch (state) {
-        case swim::State::Alive:
-            return {diagnosis::Verdict::Alive};
-        case swim::State::Suspect:
-            return {diagnosis::Verdict::Suspect};
-        case swim::State::Dead:
-            return {diagnosis::Verdict::Dead};
-        case swim::State::Left:
-            return {diagnosis::Verdict::Left};
-        case swim::State::Unknown:
-            break;
-    }
-    return {};
-}
 
 Suspecter::Source toSuspecterSource(diagnosis::SuspicionSource source) {
     switch (source) {
@@ -46,17 +25,68 @@ Suspecter::Source toSuspecterSource(diagnosis::SuspicionSource source) {
     return Suspecter::Source::SecondHand;
 }
 
-}  // namespace
-
-qint64 wallTime(const events::EventRecord& report) {
-    return std::chrono::duration_cast<std::chrono::milliseconds>(report.wallTime.time_since_epoch())
-        .count();
+void updateLastSeen(NodeRecord& record, qint64 at) {
+    record.lastSeen = std::max(record.lastSeen.value_or(at), at);
 }
+
+/// Copies the address, incarnation, versions and metadata. Returns the NodeStore::Field bits of
+/// those that changed.
+unsigned copyIdentity(NodeRecord& record, const diagnosis::MemberStatus& status) {
+    const wire::Identity& identity = *status.identity();
+    const QString address = !status.wasEverListed() && identity.address().ip.empty()
+                                ? QString()
+                                : TextFormat::escapeForDisplay(identity.address().toString());
+    const bool wasKnown = !record.address.isEmpty();
+    unsigned changed = 0;
+    if (std::exchange(record.address, address) != address) {
+        changed |= NodeStore::Address;
+    }
+    if (std::exchange(record.incarnation, status.incarnation()) != status.incarnation()) {
+        changed |= NodeStore::Incarnation;
+    }
+    if (!base::equal(record.meta, identity.meta())) {
+        record.meta = base::toBytes(identity.meta());
+        changed |= NodeStore::Metadata;
+    }
+    record.versions = identity.versions();
+    return wasKnown ? changed : 0;
+}
+
+/// Products such as Loki publish their properties in hash rings instead of node metadata, so ring
+/// data is merged into the tags.
+void updateTags(NodeRecord& record, const diagnosis::MemberStatus& status) {
+    record.tags = apps::readTags(record.meta);
+    record.tags.insert(status.ringTags()->begin(), status.ringTags()->end());
+}
+
+}  // namespace
 
 void NodeStore::apply(const events::EventRecord& report) {
     m_clock = WallClock::fromEvent(report);
     m_now = std::max(m_now, m_clock.wall);
-    std::visit([&](const auto& event) { handle(report, event); }, report.event);
+    if (report.observer != 0) {
+        return;
+    }
+    if (const auto* update = eventAs<events::StatusUpdated>(report)) {
+        applyStatus(*update);
+    } else if (const auto* suspected = eventAs<diagnosis::SuspectedNode>(report)) {
+        applySuspicions(*suspected);
+    } else if (const auto* viewpoint = eventAs<events::ViewpointChanged>(report)) {
+        applyViewpoint(*viewpoint);
+    } else if (const auto* started = eventAs<events::SessionStarted>(report)) {
+        setLocalName(started->name);
+        setLocalNodeLeft(false);
+    } else if (const auto* state = eventAs<events::ConnectionState>(report)) {
+        m_isRefused = state->kind == events::ConnectionState::Kind::Refused;
+        if (const int index = find(m_localName); index >= 0) {
+            m_records[static_cast<std::size_t>(index)].isLocal = isLocalNode(at(index));
+            markTouched(index);
+        }
+    } else if (const auto* pinged = eventAs<poller::PingCompleted>(report)) {
+        addSample(pinged->node, pinged->rtt);
+    } else if (std::holds_alternative<swim::Event>(report.event)) {
+        applyNodeEvent(report);
+    }
 }
 
 NodeStore::Changes NodeStore::takeChanges() {
@@ -96,23 +126,6 @@ std::vector<bool> NodeStore::pendingRemovalMask() const {
     return marked;
 }
 
-std::vector<bool> NodeStore::oldestReapedMask(int count) const {
-    std::vector<int> reaped;
-    for (int i = 0; i < size(); ++i) {
-        if (at(i).reapedAt) {
-            reaped.push_back(i);
-        }
-    }
-    std::stable_sort(reaped.begin(), reaped.end(),
-                     [this](int a, int b) { return *at(a).reapedAt < *at(b).reapedAt; });
-    reaped.resize(std::min(reaped.size(), static_cast<std::size_t>(std::max(0, count))));
-    std::vector<bool> marked(m_records.size(), false);
-    for (const int index : reaped) {
-        marked[static_cast<std::size_t>(index)] = true;
-    }
-    return marked;
-}
-
 std::vector<int> NodeStore::remove(const std::vector<bool>& marked) {
     std::vector<int> moved(m_records.size(), -1);
     std::vector<NodeRecord> retained;
@@ -139,349 +152,70 @@ void NodeStore::clear() {
     *this = NodeStore();
 }
 
-void NodeStore::handle(const events::EventRecord& report, const swim::Event& event) {
-    if (report.observer == 0) {
-        std::visit([&](const auto& inner) { handle(report, inner); }, event);
-    }
-}
-
-void NodeStore::handle(const events::EventRecord& report, const apps::AppEvent& event) {
-    if (report.observer == 0) {
-        std::visit([&](const auto& inner) { handle(report, inner); }, event);
-    }
-}
-
-void NodeStore::handle(const events::EventRecord& report, const events::SessionStarted& event) {
-    if (report.observer != 0) {
-        return;
-    }
-    m_localName = event.name.empty() ? QString() : TextFormat::nodeName(event.name);
-    m_hasLeft = false;
-    for (NodeRecord& record : m_records) {
-        record.isLocal = isLocalNode(record);
-    }
-    if (NodeRecord* record = findForUpdate(event.name);
-        record && record->state() == MemberState::Left) {
-        // The record is marked as left because the local node left earlier under the same name. The
-        // local node is running again, so mark it as alive.
-        setVerdict(*record, stateToVerdict(swim::State::Alive), wallTime(report));
-    }
-}
-
-void NodeStore::handle(const events::EventRecord&, const events::ConnectionState& event) {
-    m_isRefused = event.kind == events::ConnectionState::Kind::Refused;
-    if (const int index = find(m_localName); index >= 0) {
-        NodeRecord& record = m_records[static_cast<std::size_t>(index)];
-        if (record.isLocal != isLocalNode(record)) {
-            record.isLocal = !record.isLocal;
-            markTouched(index);
+void NodeStore::applyNodeEvent(const events::EventRecord& report) {
+    const auto setDeadline = [this](const swim::Member& member, std::optional<qint64> deadline) {
+        if (NodeRecord* record = findForUpdate(member.name())) {
+            record->suspicionDeadline = deadline;
+        }
+    };
+    if (const auto* answered = eventAs<swim::ProbeAnswered>(report)) {
+        if (answered->rtt) {
+            addSample(answered->node, answered->rtt);
+        } else if (NodeRecord* record = findForUpdate(answered->node)) {
+            updateLastSeen(*record, m_clock.wall);
+        }
+    } else if (const auto* failed = eventAs<swim::ProbeFailed>(report)) {
+        addSample(failed->node, std::nullopt);
+    } else if (const auto* blocked = eventAs<swim::UdpBlocked>(report)) {
+        addSample(blocked->node, std::nullopt);
+    } else if (const auto* suspected = eventAs<swim::NodeSuspected>(report)) {
+        setDeadline(suspected->member, toWallTime(suspected->deadline));
+    } else if (const auto* confirmed = eventAs<swim::SuspicionConfirmed>(report)) {
+        setDeadline(confirmed->member, toWallTime(confirmed->deadline));
+    } else if (const auto* refuted = eventAs<swim::NodeRefuted>(report)) {
+        setDeadline(refuted->member, std::nullopt);
+    } else if (const auto* died = eventAs<swim::NodeDied>(report)) {
+        setDeadline(died->member, std::nullopt);
+    } else if (const auto* left = eventAs<swim::NodeLeft>(report)) {
+        setDeadline(left->member, std::nullopt);
+        if (isLocalName(TextFormat::nodeName(left->member.name()))) {
+            setLocalNodeLeft(true);
         }
     }
 }
 
-/// Returns true if `record` describes the local node. After a refused join, a record with the local
-/// node's name usually describes another node that already uses that name.
-bool NodeStore::isLocalNode(const NodeRecord& record) const {
-    return isLocalName(record.name) &&
-           !(m_isRefused && record.memberStatus && !record.memberStatus->isSwimscopeNode());
-}
-
-qint64 NodeStore::toWallTime(base::Instant instant) const {
-    return m_clock.wall == 0 ? 0 : m_clock.toWallTime(instant);
-}
-
-void NodeStore::handle(const events::EventRecord& report, const events::ViewpointChanged& event) {
-    m_localName = event.name.empty() ? QString() : TextFormat::nodeName(event.name);
-    m_viewpointChanged = true;
-    m_now = wallTime(report);
-    for (NodeRecord& record : m_records) {
-        record.isLocal = isLocalName(record.name);
+void NodeStore::applyViewpoint(const events::ViewpointChanged& event) {
+    setLocalName(event.name);
+    m_now = m_clock.wall;
+    m_suspicions.clear();
+    for (int i = 0; i < size(); ++i) {
+        NodeRecord& record = m_records[static_cast<std::size_t>(i)];
         if (event.reason == events::ViewpointChanged::Reason::OtherView) {
             record.clearViewpointData();
         } else if (event.undoneFrom != base::Instant::max()) {
             record.rewindHistory(toWallTime(event.undoneFrom));
         }
-        markTouched(find(record.name));
+        markTouched(i);
     }
     m_changes.rttsChanged = true;
     m_changes.statesChanged = true;
 }
 
-void NodeStore::handle(const events::EventRecord& report, const events::MemberListing& event) {
-    if (!event.resync || report.observer != 0 || hasClusterStatus()) {
-        return;
-    }
-    const bool viewpointChanged = std::exchange(m_viewpointChanged, false);
-    QSet<QString> present;
-    for (const swim::Member& member : event.members) {
-        const qint64 at = wallTime(report) -
-                          std::max<qint64>(0, wholeMilliseconds(report.instant - member.since));
-        NodeRecord& record = *upsertMember(member, at);
-        present.insert(record.name);
-        setVerdict(record, stateToVerdict(member.state), at);
-    }
-    for (int i = 0; i < size(); ++i) {
-        NodeRecord& record = m_records[static_cast<std::size_t>(i)];
-        if (present.contains(record.name)) {
-            continue;
-        }
-        if (viewpointChanged) {
-            // The table has just switched to another lab node's member list. A node missing from
-            // that list may never have been known to the new lab node, so remove its record instead
-            // of marking it as reaped.
-            markForRemoval(i);
-        } else if (!record.reapedAt) {
-            record.reapedAt = wallTime(report);
-            m_changes.statesChanged = true;
-            markTouched(i);
-        }
-    }
-}
-
-void NodeStore::handle(const events::EventRecord&, const events::DemoNode& event) {
-    m_demo.insert(TextFormat::nodeName(event.name), event.running);
-    if (NodeRecord* record = findForUpdate(event.name)) {
-        record->demo = true;
-        record->running = event.running;
-    }
-}
-
-void NodeStore::handle(const events::EventRecord& report, const swim::NodeJoined& event) {
-    applyMemberState(report, event.member);
-}
-
-void NodeStore::handle(const events::EventRecord& report, const swim::NodeRefuted& event) {
-    applyMemberState(report, event.member);
-}
-
-void NodeStore::handle(const events::EventRecord& report, const swim::NodeSuspected& event) {
-    if (NodeRecord* record = hasClusterStatus() ? nullptr : findForUpdate(event.member.name())) {
-        record->clearSuspecters();
-    }
-    applySuspicion(report, event.member, event.from, event.deadline);
-}
-
-void NodeStore::handle(const events::EventRecord& report, const swim::SuspicionConfirmed& event) {
-    applySuspicion(report, event.member, event.from, event.deadline);
-}
-
-void NodeStore::handle(const events::EventRecord& report, const swim::NodeDied& event) {
-    applyMemberState(report, event.member);
-    if (NodeRecord* record = findForUpdate(event.member.name());
-        record && event.from != event.member.name()) {
-        addSuspecter(*record, event.from, /*dead=*/true);
-    }
-}
-
-void NodeStore::handle(const events::EventRecord& report, const swim::NodeLeft& event) {
-    applyMemberState(report, event.member);
-}
-
-void NodeStore::handle(const events::EventRecord& report, const swim::NodeUpdated& event) {
-    upsertMember(event.member, wallTime(report));
-}
-
-void NodeStore::handle(const events::EventRecord& report, const swim::NodeReaped& event) {
-    NodeRecord* record = hasClusterStatus() ? nullptr : findForUpdate(event.name);
-    if (record) {
-        record->reapedAt = wallTime(report);
-        m_changes.statesChanged = true;
-    }
-}
-
-void NodeStore::handle(const events::EventRecord& report, const swim::ProbeAnswered& event) {
-    updateLastSeen(event.node, wallTime(report));
-    if (event.rtt) {
-        addSample(event.node, wallTime(report), event.rtt);
-    }
-}
-
-void NodeStore::handle(const events::EventRecord& report, const swim::ProbeFailed& event) {
-    addSample(event.node, wallTime(report), std::nullopt);
-}
-
-void NodeStore::handle(const events::EventRecord& report, const swim::UdpBlocked& event) {
-    addSample(event.node, wallTime(report), std::nullopt);
-}
-
-void NodeStore::addSample(const std::string& node, qint64 at, std::optional<base::Duration> time) {
-    NodeRecord* record = findForUpdate(node);
-    if (!record) {
-        return;
-    }
-    const double rtt = time ? base::toMilliseconds(*time) : -1;
-    const auto before = record->currentRtt();
-    record->addSample({at, rtt});
-    const auto now = record->currentRtt();
-    // Highlight the cell only if the rounded value changes.
-    if (before && (!now || qRound(*before * 10) != qRound(*now * 10))) {
-        markChanged(*record, Rtt);
-    }
-    m_changes.rttsChanged = true;
-}
-
-void NodeStore::handle(const events::EventRecord&, const apps::StatusChanged& event) {
-    if (NodeRecord* record = hasClusterStatus() ? nullptr : findForUpdate(event.node)) {
-        record->serfStatus = TextFormat::escapeForDisplay(event.status);
-    }
-}
-
-NodeRecord& NodeStore::findOrCreate(std::string_view wireName,
-                                    const diagnosis::NodeVerdict& verdict, qint64 at) {
-    const QString name = TextFormat::nodeName(wireName);
-    int index = find(name);
-    if (index < 0) {
-        index = size();
-        NodeRecord record;
-        record.name = name;
-        record.isLocal = isLocalName(name);
-        record.demo = m_demo.contains(name);
-        record.running = m_demo.value(name, true);
-        record.firstSeen = at;
-        record.since = at;
-        record.verdict = verdict;
-        record.addStateSpan({at, verdict, 0});
-        m_records.push_back(std::move(record));
-        m_touchedFlags.push_back(false);
-        m_index.insert(name, index);
-        m_changes.statesChanged = true;
-    }
-    NodeRecord& record = m_records[static_cast<std::size_t>(index)];
-    record.pendingRemoval = false;
-    markTouched(index);
-    return record;
-}
-
-NodeRecord* NodeStore::findForUpdate(std::string_view name) {
-    const int index = find(TextFormat::nodeName(name));
-    if (index < 0) {
-        return nullptr;
-    }
-    markTouched(index);
-    return &m_records[static_cast<std::size_t>(index)];
-}
-
-NodeRecord* NodeStore::upsertMember(const swim::Member& member, qint64 at) {
-    if (hasClusterStatus()) {
-        return findForUpdate(member.name());
-    }
-    NodeRecord& record = findOrCreate(member.name(), stateToVerdict(member.state), at);
-    m_changes.statesChanged = m_changes.statesChanged || record.reapedAt;
-    record.reapedAt.reset();
-    copyMemberFields(record, member);
-    return &record;
-}
-
-void NodeStore::copyMemberFields(NodeRecord& record, const swim::Member& member) {
-    const QString address = TextFormat::escapeForDisplay(member.identity->address().toString());
-    const bool isNew = record.address.isEmpty();
-    if (!isNew && record.address != address) {
-        markChanged(record, Address);
-    }
-    if (!isNew && record.incarnation != member.incarnation) {
-        markChanged(record, Incarnation);
-    }
-    record.address = address;
-    record.incarnation = member.incarnation;
-    if (isNew && record.history.size() == 1) {
-        record.history.front().incarnation = member.incarnation;
-    }
-    record.versions = member.identity->versions();
-    if (!base::equal(record.meta, member.identity->meta())) {
-        if (!isNew) {
-            markChanged(record, Metadata);
-        }
-        record.meta = base::toBytes(member.identity->meta());
-        updateTags(record);
-    }
-}
-
-/// Products such as Loki publish their properties in hash rings instead of node metadata, so ring
-/// data is merged into the tags.
-void NodeStore::updateTags(NodeRecord& record) {
-    record.tags = apps::readTags(record.meta);
-    if (record.memberStatus) {
-        record.tags.insert(record.memberStatus->ringTags()->begin(),
-                           record.memberStatus->ringTags()->end());
-    }
-}
-
-void NodeStore::setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict, qint64 at) {
-    const MemberState state = toMemberState(verdict);
-    if (record.history.empty() || record.history.back().state() != state) {
-        record.addStateSpan({at, verdict, record.incarnation});
-        record.since = at;
-        m_changes.statesChanged = true;
-    }
-    if (record.state() != state) {
-        markChanged(record, State);
-        m_changes.statesChanged = true;
-    }
-    record.verdict = verdict;
-}
-
-void NodeStore::applyMemberState(const events::EventRecord& report, const swim::Member& member) {
-    NodeRecord* record = upsertMember(member, wallTime(report));
-    if (!record) {
-        return;
-    }
-    if (member.state != swim::State::Suspect) {
-        record->suspicionDeadline.reset();
-    }
-    // If the engine supplies a cluster status, node states come from that status and this event is
-    // ignored. The exception is the local node's own leave, which is applied immediately.
-    const bool localNodeLeft = record->isLocal && member.state == swim::State::Left;
-    m_hasLeft = m_hasLeft || localNodeLeft;
-    if (hasClusterStatus() && !localNodeLeft) {
-        return;
-    }
-    if (member.state == swim::State::Alive || member.state == swim::State::Left) {
-        record->clearSuspecters();
-    }
-    setVerdict(*record, stateToVerdict(member.state), wallTime(report));
-}
-
-/// Records that `from` suspects the node or declared it dead. Does nothing if the engine supplies a
-/// cluster status. The suspicion's source is Direct if `from` is the local node, and Gossip
-/// otherwise.
-void NodeStore::addSuspecter(NodeRecord& record, const std::string& from, bool dead) {
-    if (!hasClusterStatus() && !from.empty()) {
-        const QString suspecter = TextFormat::nodeName(from);
-        record.addSuspecter(
-            {suspecter,
-             isLocalName(suspecter) ? Suspecter::Source::Direct : Suspecter::Source::Gossip, dead});
-    }
-}
-
-void NodeStore::applySuspicion(const events::EventRecord& report, const swim::Member& member,
-                               const std::string& from, base::Instant deadline) {
-    applyMemberState(report, member);
-    if (NodeRecord* record = findForUpdate(member.name())) {
-        addSuspecter(*record, from, /*dead=*/false);
-        record->suspicionDeadline = wallTime(report) + wholeMilliseconds(deadline - report.instant);
-    }
-}
-
-void NodeStore::handle(const events::EventRecord& report, const poller::PollerEvent& event) {
-    if (const auto* pinged = std::get_if<poller::PingCompleted>(&event)) {
-        if (pinged->rtt) {
-            updateLastSeen(pinged->node, wallTime(report));
-        }
-        addSample(pinged->node, wallTime(report), pinged->rtt);
-    }
-}
-
 /// Compares the new status with the previous one in a single pass, which is possible because both
 /// member lists are sorted by name. An unchanged member is the same object in both lists, so a
 /// pointer comparison is enough to skip it.
-void NodeStore::handle(const events::EventRecord&, const events::StatusUpdated& event) {
+void NodeStore::applyStatus(const events::StatusUpdated& event) {
     const diagnosis::ClusterStatusRef before = std::exchange(m_status, event.status);
     const std::vector<int> recordIndices = std::exchange(m_recordIndices, {});
     m_recordIndices.reserve(m_status->members.size());
     std::size_t old = 0;
     const auto dropUntil = [&](std::optional<std::string_view> name) {
         while (old < recordIndices.size() && (!name || before->members[old].name() < *name)) {
-            markForRemoval(recordIndices[old++]);
+            if (const int index = recordIndices[old++]; index >= 0) {
+                m_records[static_cast<std::size_t>(index)].pendingRemoval = true;
+                m_changes.pendingRemovalMask = true;
+                markTouched(index);
+            }
         }
     };
     for (const diagnosis::MemberStatus& status : m_status->members) {
@@ -491,24 +225,17 @@ void NodeStore::handle(const events::EventRecord&, const events::StatusUpdated& 
         }
         dropUntil(status.name());
         old += old < recordIndices.size() && before->members[old].name() == status.name() ? 1 : 0;
-        NodeRecord& record =
-            findOrCreate(status.name(), status.nodeVerdict(), toWallTime(status.verdictSince()));
-        m_recordIndices.push_back(static_cast<int>(&record - m_records.data()));
-        // Do not let the cluster status change whether the local node is shown as left. Only the
-        // local node's own events decide that, because peers may still list it as left after it has
-        // rejoined.
-        if (!record.isLocal || (!m_hasLeft && status.verdict() != diagnosis::Verdict::Left)) {
-            applyStatus(record, status);
+        m_recordIndices.push_back(findOrCreate(status));
+        NodeRecord& record = m_records[static_cast<std::size_t>(m_recordIndices.back())];
+        record.isLabView = event.isLabView;
+        // Only the local node's own events decide whether it is shown as left, because peers may
+        // still list it as left after it has rejoined.
+        const bool isLeft = m_hasLeft || status.verdict() == diagnosis::Verdict::Left;
+        if (event.isLabView || !record.isLocal || !isLeft) {
+            applyMemberStatus(record, status);
         }
     }
     dropUntil(std::nullopt);
-    if (!before) {
-        for (int i = 0; i < size(); ++i) {
-            if (!at(i).memberStatus) {
-                markForRemoval(i);
-            }
-        }
-    }
     m_changes.connectionChanged =
         m_changes.connectionChanged ||
         m_connectionLostSince.has_value() != m_status->connectionLostSince.has_value();
@@ -517,27 +244,17 @@ void NodeStore::handle(const events::EventRecord&, const events::StatusUpdated& 
                                 : std::nullopt;
 }
 
-void NodeStore::applyStatus(NodeRecord& record, const diagnosis::MemberStatus& status) {
+void NodeStore::applyMemberStatus(NodeRecord& record, const diagnosis::MemberStatus& status) {
     const std::optional<diagnosis::MemberStatus> before =
         std::exchange(record.memberStatus, status);
-    record.isPolled = m_localName.isEmpty();
+    record.isPolled = m_localName.isEmpty() && !record.isLabView;
     record.isLocal = isLocalNode(record);
     record.serfStatus = TextFormat::escapeForDisplay(std::string(status.serfStatus()));
-    const bool same = before && before->identity() == status.identity() &&
-                      before->incarnation() == status.incarnation();
-    if (status.wasEverListed() && !same) {
-        copyMemberFields(record, swim::Member{status.identity(), status.incarnation()});
-    } else if (!status.wasEverListed()) {
-        record.address = status.address().ip.empty()
-                             ? QString()
-                             : TextFormat::escapeForDisplay(status.address().toString());
-        record.incarnation = status.incarnation();
-    }
-    if (!(status.ringTags() == (before ? before->ringTags() : base::Shared<apps::Tags>()))) {
-        updateTags(record);
-        if (before) {
-            markChanged(record, Metadata);
-        }
+    const bool hasNewRingTags = before && !(status.ringTags() == before->ringTags());
+    if (!before || hasNewRingTags || before->identity() != status.identity() ||
+        before->incarnation() != status.incarnation()) {
+        markChanged(record, copyIdentity(record, status) | (hasNewRingTags ? Metadata : 0u));
+        updateTags(record, status);
     }
     m_changes.statesChanged =
         m_changes.statesChanged || record.reapedAt.has_value() != status.reapedSince().has_value();
@@ -545,8 +262,7 @@ void NodeStore::applyStatus(NodeRecord& record, const diagnosis::MemberStatus& s
         status.reapedSince() ? std::optional(toWallTime(*status.reapedSince())) : std::nullopt;
     record.isReapTimeEstimated = status.isReapTimeEstimated();
     if (status.lastResponseTime()) {
-        const qint64 at = toWallTime(*status.lastResponseTime());
-        record.lastSeen = std::max(record.lastSeen.value_or(at), at);
+        updateLastSeen(record, toWallTime(*status.lastResponseTime()));
     }
     // Highlight only if the number of dissenting observers changes.
     if (before && before->observerCount() - before->agreeingObserverCount() !=
@@ -559,15 +275,7 @@ void NodeStore::applyStatus(NodeRecord& record, const diagnosis::MemberStatus& s
     updateSuspecters(record);
 }
 
-void NodeStore::markForRemoval(int index) {
-    if (index >= 0) {
-        m_records[static_cast<std::size_t>(index)].pendingRemoval = true;
-        m_changes.pendingRemovalMask = true;
-        markTouched(index);
-    }
-}
-
-void NodeStore::handle(const events::EventRecord&, const diagnosis::SuspectedNode& event) {
+void NodeStore::applySuspicions(const diagnosis::SuspectedNode& event) {
     if (event.suspicions.empty()) {
         m_suspicions.erase(event.node);
     } else {
@@ -576,6 +284,36 @@ void NodeStore::handle(const events::EventRecord&, const diagnosis::SuspectedNod
     if (NodeRecord* record = findForUpdate(event.node); record && record->memberStatus) {
         updateSuspecters(*record);
     }
+}
+
+void NodeStore::setLocalName(const std::string& name) {
+    m_localName = name.empty() ? QString() : TextFormat::nodeName(name);
+    for (NodeRecord& record : m_records) {
+        record.isLocal = isLocalNode(record);
+    }
+}
+
+void NodeStore::setLocalNodeLeft(bool left) {
+    m_hasLeft = left;
+    const int index = find(m_localName);
+    if (index >= 0 && at(index).isLocal && (at(index).state() == MemberState::Left) != left) {
+        NodeRecord& record = m_records[static_cast<std::size_t>(index)];
+        record.clearSuspecters();
+        setVerdict(record, {left ? diagnosis::Verdict::Left : diagnosis::Verdict::Alive},
+                   m_clock.wall);
+        markTouched(index);
+    }
+}
+
+/// Returns true if `record` describes the local node. After a refused join, a record with the local
+/// node's name usually describes another node that already uses that name.
+bool NodeStore::isLocalNode(const NodeRecord& record) const {
+    return isLocalName(record.name) &&
+           !(m_isRefused && record.memberStatus && !record.memberStatus->isSwimscopeNode());
+}
+
+qint64 NodeStore::toWallTime(base::Instant instant) const {
+    return m_clock.wall == 0 ? 0 : m_clock.toWallTime(instant);
 }
 
 /// Rebuilds the list of suspecters. Gossip identifies the nodes that raised a suspicion, and the
@@ -616,10 +354,66 @@ void NodeStore::updateSuspecters(NodeRecord& record) {
     }
 }
 
-void NodeStore::updateLastSeen(const std::string& node, qint64 at) {
-    if (NodeRecord* record = findForUpdate(node)) {
-        record->lastSeen = std::max(record->lastSeen.value_or(at), at);
+void NodeStore::addSample(const std::string& node, std::optional<base::Duration> rtt) {
+    NodeRecord* record = findForUpdate(node);
+    if (!record) {
+        return;
     }
+    if (rtt) {
+        updateLastSeen(*record, m_clock.wall);
+    }
+    const auto before = record->currentRtt();
+    record->addSample({m_clock.wall, rtt ? base::toMilliseconds(*rtt) : -1});
+    const auto now = record->currentRtt();
+    // Highlight the cell only if the rounded value changes.
+    if (before && (!now || qRound(*before * 10) != qRound(*now * 10))) {
+        markChanged(*record, Rtt);
+    }
+    m_changes.rttsChanged = true;
+}
+
+void NodeStore::setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict, qint64 at) {
+    const MemberState state = toMemberState(verdict);
+    if (record.history.empty() || record.history.back().state() != state) {
+        record.addStateSpan({at, verdict, record.incarnation});
+        record.since = at;
+        m_changes.statesChanged = true;
+    }
+    if (record.state() != state) {
+        markChanged(record, State);
+        m_changes.statesChanged = true;
+    }
+    record.verdict = verdict;
+}
+
+int NodeStore::findOrCreate(const diagnosis::MemberStatus& status) {
+    const QString name = TextFormat::nodeName(status.name());
+    int index = find(name);
+    if (index < 0) {
+        index = size();
+        NodeRecord record;
+        record.name = name;
+        record.isLocal = isLocalName(name);
+        record.since = toWallTime(status.verdictSince());
+        record.verdict = status.nodeVerdict();
+        record.addStateSpan({record.since, record.verdict, status.incarnation()});
+        m_records.push_back(std::move(record));
+        m_touchedFlags.push_back(false);
+        m_index.insert(name, index);
+        m_changes.statesChanged = true;
+    }
+    m_records[static_cast<std::size_t>(index)].pendingRemoval = false;
+    markTouched(index);
+    return index;
+}
+
+NodeRecord* NodeStore::findForUpdate(std::string_view name) {
+    const int index = find(TextFormat::nodeName(name));
+    if (index < 0) {
+        return nullptr;
+    }
+    markTouched(index);
+    return &m_records[static_cast<std::size_t>(index)];
 }
 
 std::vector<ReportedStateRow> NodeStore::reportedStates(const QString& name) const {
@@ -634,8 +428,10 @@ std::vector<ReportedStateRow> NodeStore::reportedStates(const QString& name) con
                                  [this](base::Instant instant) { return toWallTime(instant); });
 }
 
-void NodeStore::markChanged(const NodeRecord& record, Field field) {
-    m_changes.changedFields[static_cast<int>(&record - m_records.data())] |= field;
+void NodeStore::markChanged(const NodeRecord& record, unsigned fields) {
+    if (fields != 0) {
+        m_changes.changedFields[static_cast<int>(&record - m_records.data())] |= fields;
+    }
 }
 
 void NodeStore::markTouched(int index) {

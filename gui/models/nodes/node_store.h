@@ -15,14 +15,9 @@
 
 namespace swimscope::gui {
 
-/// Returns the wall-clock time of an event, in milliseconds since the epoch.
-qint64 wallTime(const events::EventRecord& report);
-
-/// Stores the records behind the node table, applies events to them and tracks what changed. Node
-/// states come from the engine's status updates. A lab sends no status updates, so its states come
-/// from the events of the viewpoint (the node whose member list is displayed). Round-trip times and
-/// suspicion deadlines come from the local node's events. Kept as one class because each record
-/// needs a single owner, whichever kind of event changes it.
+/// Stores the records behind the node table, applies events to them and tracks what changed. Nodes
+/// and their states come from the engine's status updates. Round-trip times and suspicion deadlines
+/// come from the events of the local node, or of a lab's viewpoint.
 class NodeStore {
 public:
     /// Flags for the fields whose changes are highlighted in the table.
@@ -79,73 +74,37 @@ public:
     qint64 toWallTime(base::Instant instant) const;
     /// Returns the time since which no node has responded, in milliseconds since the epoch.
     std::optional<qint64> connectionLostSince() const { return m_connectionLostSince; }
-    /// Returns true if the engine supplies the cluster status. In that case the engine limits the
-    /// number of nodes, so the GUI does not have to.
-    bool hasClusterStatus() const { return m_status != nullptr; }
 
     /// Returns one flag per record, which is set if the record is marked for removal.
     std::vector<bool> pendingRemovalMask() const;
-    /// Returns one flag per record, which is set for the `count` records that were reaped earliest.
-    std::vector<bool> oldestReapedMask(int count) const;
     /// Removes the marked records. Returns the new index for each old index, or -1 for a removed
     /// record.
     std::vector<int> remove(const std::vector<bool>& marked);
     void clear();
 
 private:
-    template <typename T>
-    void handle(const events::EventRecord&, const T&) {}
-    void handle(const events::EventRecord& report, const swim::Event& event);
-    void handle(const events::EventRecord& report, const apps::AppEvent& event);
+    void applyNodeEvent(const events::EventRecord& report);
+    void applyViewpoint(const events::ViewpointChanged& event);
+    void applyStatus(const events::StatusUpdated& event);
+    void applyMemberStatus(NodeRecord& record, const diagnosis::MemberStatus& status);
+    void applySuspicions(const diagnosis::SuspectedNode& event);
+    void setLocalName(const std::string& name);
+    /// Sets the state of the local node ahead of the cluster status.
+    void setLocalNodeLeft(bool left);
     bool isLocalNode(const NodeRecord& record) const;
-    void handle(const events::EventRecord& report, const events::SessionStarted& event);
-    void handle(const events::EventRecord& report, const events::ConnectionState& event);
-    void handle(const events::EventRecord& report, const events::MemberListing& event);
-    void handle(const events::EventRecord& report, const events::ViewpointChanged& event);
-    void handle(const events::EventRecord& report, const events::DemoNode& event);
-    void handle(const events::EventRecord& report, const swim::NodeJoined& event);
-    void handle(const events::EventRecord& report, const swim::NodeSuspected& event);
-    void handle(const events::EventRecord& report, const swim::SuspicionConfirmed& event);
-    void handle(const events::EventRecord& report, const swim::NodeRefuted& event);
-    void handle(const events::EventRecord& report, const swim::NodeDied& event);
-    void handle(const events::EventRecord& report, const swim::NodeLeft& event);
-    void handle(const events::EventRecord& report, const swim::NodeUpdated& event);
-    void handle(const events::EventRecord& report, const swim::NodeReaped& event);
-    void handle(const events::EventRecord& report, const swim::ProbeAnswered& event);
-    void handle(const events::EventRecord& report, const swim::ProbeFailed& event);
-    void handle(const events::EventRecord& report, const swim::UdpBlocked& event);
-    void handle(const events::EventRecord& report, const apps::StatusChanged& event);
-    void handle(const events::EventRecord& report, const poller::PollerEvent& event);
-    void handle(const events::EventRecord& report, const events::StatusUpdated& event);
-    void handle(const events::EventRecord& report, const diagnosis::SuspectedNode& event);
-
-    void applyStatus(NodeRecord& record, const diagnosis::MemberStatus& status);
-    static void updateTags(NodeRecord& record);
     void updateSuspecters(NodeRecord& record);
-    void markForRemoval(int index);
-    void updateLastSeen(const std::string& node, qint64 at);
+    /// Records the result of a ping. `rtt` is unset if the ping timed out.
+    void addSample(const std::string& node, std::optional<base::Duration> rtt);
+    void setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict, qint64 at);
 
-    void addSample(const std::string& node, qint64 at, std::optional<base::Duration> rtt);
-    /// Returns the record with this name. `verdict` and `at` initialize it if it has to be created.
-    NodeRecord& findOrCreate(std::string_view name, const diagnosis::NodeVerdict& verdict,
-                             qint64 at);
+    /// Returns the index of the member's record, which is created if necessary.
+    int findOrCreate(const diagnosis::MemberStatus& status);
     /// Returns the record and adds it to the list of changed records. Returns null if the name is
     /// unknown.
     NodeRecord* findForUpdate(std::string_view name);
-    /// Creates or updates the record from a membership event. If the engine supplies the cluster
-    /// status, this function only looks up the record and may return null.
-    NodeRecord* upsertMember(const swim::Member& member, qint64 at);
-    void copyMemberFields(NodeRecord& record, const swim::Member& member);
-    void setVerdict(NodeRecord& record, const diagnosis::NodeVerdict& verdict, qint64 at);
-    /// Applies a member state reported by the local node or, in a lab, by the node whose member
-    /// list is displayed. If the engine supplies a cluster status, the state is ignored unless it
-    /// is the local node's own leave.
-    void applyMemberState(const events::EventRecord& report, const swim::Member& member);
-    void addSuspecter(NodeRecord& record, const std::string& from, bool dead);
-    void applySuspicion(const events::EventRecord& report, const swim::Member& member,
-                        const std::string& from, base::Instant deadline);
     void markTouched(int index);
-    void markChanged(const NodeRecord& record, Field field);
+    /// Adds `fields`, a set of Field bits, to the record's highlighted fields.
+    void markChanged(const NodeRecord& record, unsigned fields);
 
     std::vector<NodeRecord> m_records;
     /// Record index by NodeRecord::name, which is unique for each wire name.
@@ -157,11 +116,6 @@ private:
     bool m_isRefused = false;
     /// True after the local node has left gracefully.
     bool m_hasLeft = false;
-    /// True after the lab has switched to another node's member list. The next full member list
-    /// then replaces all records.
-    bool m_viewpointChanged = false;
-    /// Running state of each demo node, including those that the local node has not discovered yet.
-    QHash<QString, bool> m_demo;
     /// Latest cluster status. To detect changes, its member objects are compared by pointer with
     /// those of the next status.
     diagnosis::ClusterStatusRef m_status;

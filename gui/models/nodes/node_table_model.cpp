@@ -245,12 +245,6 @@ void NodeTableModel::applyStoreChanges() {
         updateCounts();
         Q_EMIT countsChanged();
     }
-    // External nodes in a lab can introduce any number of node names, so limit the number of reaped
-    // records. Removing a quarter of them at once avoids a full table scan for each newly reaped
-    // node.
-    if (m_counts.reaped > kMaxReaped && !m_store.hasClusterStatus()) {
-        removeRecords(m_store.oldestReapedMask(m_counts.reaped - kMaxReaped * 3 / 4));
-    }
     for (const QString& name : names) {
         Q_EMIT nodeChanged(name);
     }
@@ -298,7 +292,6 @@ void NodeTableModel::updateCounts() {
     for (int i = 0; i < m_store.size(); ++i) {
         const NodeRecord& record = m_store.at(i);
         ++m_counts.states[static_cast<std::size_t>(record.state())];
-        m_counts.reaped += record.reapedAt ? 1 : 0;
         if (record.memberStatus && (record.memberStatus->role()->product == "Consul" ||
                                     record.memberStatus->role()->product == "Nomad")) {
             m_counts.populatedColumns << Type << Build << Datacenter;

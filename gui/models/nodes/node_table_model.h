@@ -57,9 +57,6 @@ public:
         AccessibleSummaryRole,
     };
 
-    /// Maximum number of reaped nodes shown in a lab. The oldest are removed first.
-    static constexpr int kMaxReaped = 5000;
-
     explicit NodeTableModel(QObject* parent = nullptr);
 
     int rowCount(const QModelIndex& parent = {}) const override;
@@ -173,7 +170,6 @@ private:
     std::optional<qint64> m_labTime;
     struct Counts {
         std::array<int, kMemberStates.size()> states{};
-        int reaped = 0;
         /// The product columns (Type, Build, Datacenter and Segment) for which some node has data.
         QSet<int> populatedColumns;
     };

@@ -98,16 +98,13 @@ QString accessibleSummary(const NodeRecord& record, qint64 now) {
         text += NodeRow::tr(", reported by peers only");
     }
     if (record.reapedAt) {
-        text += record.memberStatus
+        text += !record.isLabView
                     ? NodeRow::tr(", reaped from all member lists (%1)")
                           .arg(TextFormat::startTime(*record.reapedAt, record.isReapTimeEstimated))
                     : NodeRow::tr(", reaped by the local node");
     }
     if (record.isAcknowledged()) {
         text += NodeRow::tr(", acknowledged");
-    }
-    if (record.demo && !record.running) {
-        text += NodeRow::tr(", stopped manually");
     }
     return text;
 }

@@ -173,15 +173,16 @@ bool ConnectionBanner::isJoined() const {
 }
 
 QString ConnectionBanner::pollResponseSummary() const {
-    if (const qint64 since = m_status.connectionLostSince(); since > 0) {
+    if (const qint64 since = m_status.metrics().connectionLostSince(); since > 0) {
         return tr("No response since %1")
             .arg(QStringLiteral("<b>%1</b>").arg(TextFormat::shortTime(since)));
     }
-    if (m_status.observerCount() == 0) {
+    if (m_status.metrics().observerCount() == 0) {
         return tr("No response yet");
     }
-    const qint64 age = QDateTime::currentMSecsSinceEpoch() - m_status.oldestResponseTime();
-    return tr("%n node(s) responding · data age %1", nullptr, m_status.observerCount())
+    const qint64 age =
+        QDateTime::currentMSecsSinceEpoch() - m_status.metrics().oldestResponseTime();
+    return tr("%n node(s) responding · data age %1", nullptr, m_status.metrics().observerCount())
         .arg(QStringLiteral("<b>%1</b>").arg(TextFormat::duration(std::max<qint64>(0, age))));
 }
 
@@ -252,7 +253,7 @@ ConnectionBanner::Mode ConnectionBanner::mode() const {
     if (!open) {
         return Mode::Inactive;
     }
-    if (m_status.labKind() != LabKind::None) {
+    if (m_status.isLabView()) {
         return m_status.labKind() == LabKind::Live ? Mode::LiveLab : Mode::Simulation;
     }
     if (m_status.isObserving()) {
@@ -292,7 +293,8 @@ QString ConnectionBanner::metricsText() const {
         case Mode::Inactive:
             break;
     }
-    return tr("Health score: %1").arg(QStringLiteral("<b>%1</b>").arg(m_status.healthScore()));
+    return tr("Health score: %1")
+        .arg(QStringLiteral("<b>%1</b>").arg(m_status.metrics().healthScore()));
 }
 
 QString ConnectionBanner::metricsTooltip() const {
@@ -396,7 +398,7 @@ void ConnectionBanner::paintEvent(QPaintEvent*) {
 
 /// Returns the color of the banner's left edge, which identifies the cluster.
 QColor ConnectionBanner::clusterStripeColor(const BannerStyle& current) const {
-    if (m_status.isDemo() || m_status.labKind() != LabKind::None) {
+    if (m_status.hasLab()) {
         return theme().s3;
     }
     const Mode now = mode();

@@ -67,7 +67,8 @@ FailureBanner::FailureBanner(const SessionStatus& status, QWidget* parent)
     connect(m_diagnose, &QPushButton::clicked, this, &FailureBanner::diagnoseRequested);
     connect(m_connect, &QPushButton::clicked, this, &FailureBanner::connectRequested);
     connect(m_dismiss, &QToolButton::clicked, this, [this] {
-        m_dismissed = m_status.failure() ? m_status.failure()->text : base::Phrase();
+        m_dismissed =
+            m_status.notices().failure() ? m_status.notices().failure()->text : base::Phrase();
         refresh();
     });
     connect(&status, &SessionStatus::changed, this, &FailureBanner::refresh);
@@ -80,7 +81,7 @@ void FailureBanner::setDiagnosing(bool diagnosing) {
 }
 
 void FailureBanner::refresh() {
-    const diagnosis::EndpointDiagnosis* failure = m_status.failure();
+    const diagnosis::EndpointDiagnosis* failure = m_status.notices().failure();
     if (failure == nullptr) {
         m_dismissed = {};
     } else {

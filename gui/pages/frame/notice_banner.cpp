@@ -25,7 +25,7 @@ NoticeBanner::NoticeBanner(const SessionStatus& status, QWidget* parent)
     row->addWidget(m_text, 1);
     row->addWidget(m_dismiss);
     connect(m_dismiss, &QToolButton::clicked, this, [this] {
-        m_dismissed = m_status.notice();
+        m_dismissed = m_status.notices().text();
         refresh();
     });
     connect(&status, &SessionStatus::changed, this, &NoticeBanner::refresh);
@@ -33,8 +33,8 @@ NoticeBanner::NoticeBanner(const SessionStatus& status, QWidget* parent)
 }
 
 void NoticeBanner::refresh() {
-    const QString text = m_status.notice();
-    const bool isError = m_status.isErrorNotice();
+    const QString text = m_status.notices().text();
+    const bool isError = m_status.notices().isError();
     m_text->setText(text);
     m_glyph->setGlyph(isError ? Glyph::Error : Glyph::Warning);
     setStyleProperty(*this, "banner",
@@ -47,7 +47,7 @@ void NoticeBanner::refresh() {
         m_dismissed.clear();
     }
     // Hide a warning while the failure banner above explains the same problem in more detail.
-    const bool coveredByFailure = m_status.failure() != nullptr && !isError;
+    const bool coveredByFailure = m_status.notices().failure() != nullptr && !isError;
     setVisible(!text.isEmpty() && text != m_dismissed && !coveredByFailure);
 }
 

@@ -60,7 +60,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_findings = new FindingsPage(models.findings, m_stack);
     m_events = new EventsPage(models.events, m_stack);
     m_messages = new MessagesPage(models.messages, m_stack);
-    m_rowMenu = new RowMenu(models.nodes, models.memberViews, models.status, this);
+    m_rowMenu = new RowMenu(models.nodes, models.memberViews, models.status, models.lab, this);
     m_rowMenu->attach(m_nodes->table(), *m_nodes, SideBar::Nodes);
     m_rowMenu->attach(m_memberViews->matrix(), *m_memberViews, SideBar::MemberViews);
     m_rowMenu->attach(m_connectivity->matrix(), *m_connectivity, SideBar::Connectivity);

@@ -7,6 +7,7 @@ class QStackedWidget;
 
 namespace swimscope::gui {
 
+class LabModel;
 class MemberViewsModel;
 class MemberViewsPage;
 class EventLogModel;
@@ -34,6 +35,7 @@ struct PageModels {
     EventLogModel& events;
     MessageLogModel& messages;
     const SessionStatus& status;
+    const LabModel& lab;
 };
 
 /// Central area of the window during a session: the banners, the current page, the summary of the

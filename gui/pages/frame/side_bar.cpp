@@ -151,12 +151,13 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
     }
     setView(Nodes);
     setCompact(false);
-    setLabMode(false);
+    setAvailablePages(/*hasLab=*/false, /*isPolling=*/true);
     onLanguageChange(*this, [this] { retranslate(); });
 }
 
-void SideBar::setLabMode(bool lab) {
-    m_labMode = lab;
+void SideBar::setAvailablePages(bool hasLab, bool isPolling) {
+    m_hasLab = hasLab;
+    m_isPolling = isPolling;
     for (int view = 0; view < ViewCount; ++view) {
         m_items[view]->setVisible(isAvailable(view));
     }
@@ -164,7 +165,7 @@ void SideBar::setLabMode(bool lab) {
 }
 
 bool SideBar::isAvailable(int view) const {
-    return view == Lab ? m_labMode : !m_labMode || (view != Connectivity && view != Findings);
+    return view == Lab ? m_hasLab : m_isPolling || (view != Connectivity && view != Findings);
 }
 
 void SideBar::setView(int view) {
@@ -189,7 +190,7 @@ void SideBar::setCompact(bool compact) {
     setFixedWidth(compact ? kCompactWidth : scaled(kWideWidth));
     m_clusterTitle->setVisible(!compact);
     m_activityTitle->setVisible(!compact);
-    m_learnTitle->setVisible(!compact && m_labMode);
+    m_learnTitle->setVisible(!compact && m_hasLab);
     for (SideBarItem* item : std::as_const(m_items)) {
         item->setCompact(compact);
     }

@@ -48,9 +48,9 @@ public:
     void setView(int view);
     int view() const;
     void setBadge(int view, int count, std::optional<Glyph> mark = {});
-    /// In a lab, shows the Lab page and hides the Connectivity and Findings pages, which apply only
-    /// to real clusters.
-    void setLabMode(bool lab);
+    /// Shows the Lab page if `hasLab` is set. Shows the Connectivity and Findings pages if
+    /// `isPolling` is set, because their data comes from polls.
+    void setAvailablePages(bool hasLab, bool isPolling);
     bool isAvailable(int view) const;
     void setCompact(bool compact);
     bool isCompact() const { return m_compact; }
@@ -66,7 +66,8 @@ private:
     QLabel* m_activityTitle;
     QLabel* m_learnTitle;
     bool m_compact = false;
-    bool m_labMode = false;
+    bool m_hasLab = false;
+    bool m_isPolling = true;
 };
 
 }  // namespace swimscope::gui

@@ -83,9 +83,9 @@ QString StatusLine::connectionText() const {
         case Phase::Ended:
             return tr("Disconnected");
         case Phase::Observing:
-            return m_status.connectionLostSince() > 0
+            return m_status.metrics().connectionLostSince() > 0
                        ? tr("No nodes responding")
-                       : tr("Polling %n node(s)", nullptr, m_status.observerCount());
+                       : tr("Polling %n node(s)", nullptr, m_status.metrics().observerCount());
         case Phase::Starting:
             if (m_status.isObserving()) {
                 return tr("Waiting for a response");
@@ -129,22 +129,23 @@ QString StatusLine::clusterText() const {
         return tr("No response yet");
     }
     QStringList parts;
-    if (m_status.applicationName() == QLatin1String("serf")) {
+    if (m_status.cluster().application == QLatin1String("serf")) {
         parts << tr("Serf");
-    } else if (m_status.applicationName() == QLatin1String("alertmanager")) {
+    } else if (m_status.cluster().application == QLatin1String("alertmanager")) {
         parts << tr("Alertmanager");
-    } else if (m_status.applicationName() == QLatin1String("dskit")) {
+    } else if (m_status.cluster().application == QLatin1String("dskit")) {
         parts << tr("dskit (e.g. Loki, Mimir)");
-    } else if (m_status.applicationName() != QLatin1String("auto")) {
+    } else if (m_status.cluster().application != QLatin1String("auto")) {
         parts << tr("Plain memberlist");
     }
-    parts << (m_status.label().isEmpty() ? tr("no label") : tr("label “%1”").arg(m_status.label()));
-    parts << (m_status.isEncrypted() ? tr("encrypted") : tr("not encrypted"));
+    parts << (m_status.cluster().label.isEmpty() ? tr("no label")
+                                                 : tr("label “%1”").arg(m_status.cluster().label));
+    parts << (m_status.cluster().isEncrypted ? tr("encrypted") : tr("not encrypted"));
     return parts.join(tr(", "));
 }
 
 QString StatusLine::trafficText() const {
-    const SessionStatus::TrafficRate flow = m_status.trafficRate();
+    const SessionMetrics::TrafficRate flow = m_status.metrics().trafficRate();
     if (m_status.isObserving()) {
         return tr("In %1/s, out %2/s")
             .arg(TextFormat::byteSize(qRound64(flow.in)), TextFormat::byteSize(qRound64(flow.out)));
@@ -162,8 +163,8 @@ void StatusLine::refresh() {
     m_traffic->setText(trafficText());
     m_dropCountLabel->setText(
         tr("Dropped %1, rejected %2")
-            .arg(locale.toString(qulonglong(m_status.droppedEventCount())),
-                 locale.toString(qulonglong(m_status.rejectedPacketCount()))));
+            .arg(locale.toString(qulonglong(m_status.metrics().droppedEventCount())),
+                 locale.toString(qulonglong(m_status.metrics().rejectedPacketCount()))));
     m_dropCountLabel->setToolTip(
         tr("Number of events dropped before they could be displayed and number of incoming packets "
            "rejected"));

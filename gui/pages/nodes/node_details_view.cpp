@@ -142,8 +142,7 @@ QWidget* NodeDetailsView::makeFooter() {
     connect(m_message, &QPushButton::clicked, this,
             [this] { Q_EMIT messageRequested(QString(m_node)); });
     connect(m_kill, &QPushButton::clicked, this, [this] {
-        const NodeRecord* record = m_model.record(m_node);
-        const bool isUp = record != nullptr && record->running;
+        const bool isUp = m_isLabNodeRunning.value_or(false);
         isUp ? Q_EMIT killRequested(QString(m_node)) : Q_EMIT restartRequested(QString(m_node));
     });
     return footer;
@@ -152,6 +151,12 @@ QWidget* NodeDetailsView::makeFooter() {
 void NodeDetailsView::setNode(const QString& name) {
     m_node = name;
     tick(m_model.referenceTime());
+}
+
+void NodeDetailsView::setLabNodeRunning(std::optional<bool> isRunning) {
+    if (std::exchange(m_isLabNodeRunning, isRunning) != isRunning) {
+        tick(m_now);
+    }
 }
 
 void NodeDetailsView::tick(qint64 now) {
@@ -222,11 +227,11 @@ void NodeDetailsView::showRecord(const NodeRecord& record) {
     }
     m_disabledReason->setText(reason.isEmpty() ? m_noPingReason : reason);
     m_disabledReason->setVisible(!m_disabledReason->text().isEmpty());
-    m_kill->setVisible(record.demo);
-    m_kill->setText(record.running ? tr("Kill") : tr("Restart"));
-    m_kill->setIcon(icon(record.running ? QStringLiteral("kill") : QStringLiteral("restart")));
-    m_kill->setAccessibleName(record.running ? tr("Kill this demo node")
-                                             : tr("Restart this demo node"));
+    const bool isUp = m_isLabNodeRunning.value_or(true);
+    m_kill->setVisible(m_isLabNodeRunning.has_value());
+    m_kill->setText(isUp ? tr("Kill") : tr("Restart"));
+    m_kill->setIcon(icon(isUp ? QStringLiteral("kill") : QStringLiteral("restart")));
+    m_kill->setAccessibleName(isUp ? tr("Kill this lab node") : tr("Restart this lab node"));
 }
 
 void NodeDetailsView::showStatusBanner(const NodeRecord& record) {

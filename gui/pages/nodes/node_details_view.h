@@ -2,6 +2,7 @@
 
 #include <QFrame>
 #include <QLabel>
+#include <optional>
 
 class QPushButton;
 
@@ -30,6 +31,9 @@ public:
         m_noPingReason = noPing;
         m_noSessionReason = noSession;
     }
+    /// Shows a Kill button if `isRunning` is true and a Restart button if it is false. Pass nullopt
+    /// for a node that is not run by a lab.
+    void setLabNodeRunning(std::optional<bool> isRunning);
     /// Refreshes the view. `now` is in milliseconds since the epoch.
     void tick(qint64 now);
 
@@ -54,6 +58,7 @@ private:
     QString m_noPingReason;
     QString m_noSessionReason;
     QString m_node;
+    std::optional<bool> m_isLabNodeRunning;
     qint64 m_now = 0;
 
     QWidget* m_body;

@@ -56,22 +56,16 @@ QString describeDisputedNode(const NodeRecord& record, qint64 now) {
 }
 
 QString describeDeadNode(const NodeRecord& record, qint64 now) {
-    // A record without `memberStatus` comes from a lab, which uses simulated time. Show a duration
-    // for it instead of a time of day.
+    // A lab may use simulated time, so show a duration instead of a time of day.
+    if (record.isLabView) {
+        return bold(NodeStatusText::tr("Dead for %1.")
+                        .arg(TextFormat::age(now - record.since, record.isStartTimeEstimated))) +
+               NodeStatusText::tr(
+                   "The node did not respond to probes or refute the suspicion in time.");
+    }
     const QString since =
-        bold(record.memberStatus
-                 ? NodeStatusText::tr("Dead since %1.")
-                       .arg(TextFormat::startTime(record.since, record.isStartTimeEstimated))
-                 : NodeStatusText::tr("Dead for %1.")
-                       .arg(TextFormat::age(now - record.since, record.isStartTimeEstimated)));
-    if (record.demo && !record.running) {
-        return since +
-               NodeStatusText::tr("This demo node was killed. Click Restart to start it again.");
-    }
-    if (!record.memberStatus) {
-        return since + NodeStatusText::tr(
-                           "The node did not respond to probes or refute the suspicion in time.");
-    }
+        bold(NodeStatusText::tr("Dead since %1.")
+                 .arg(TextFormat::startTime(record.since, record.isStartTimeEstimated)));
     return record.suspectedBy.empty() ? since
                                       : since + NodeStatusText::tr("Declared dead by %1.")
                                                     .arg(formatSuspecters(record))
@@ -118,15 +112,13 @@ QString nodeStatusText(const NodeRecord& record, qint64 now) {
         return TextFormat::startTime(*record.reapedAt, record.isReapTimeEstimated);
     };
     const QString reaped =
-        !record.memberStatus ? NodeStatusText::tr("Reaped from the local node's member list.")
-        : record.memberStatus->serfStatus().empty()
+        record.isLabView ? NodeStatusText::tr("Reaped from the local node's member list.")
+        : record.serfStatus.isEmpty()
             ? NodeStatusText::tr("Reaped from all member lists as of %1.").arg(since())
             : NodeStatusText::tr(
                   "Reaped from all member lists as of %1, but the agents still report the node "
                   "as %2.")
-                  .arg(since(),
-                       TextFormat::escapeForDisplay(std::string(record.memberStatus->serfStatus()))
-                           .toHtmlEscaped());
+                  .arg(since(), record.serfStatus.toHtmlEscaped());
     return text.isEmpty() ? reaped : text.trimmed() + QLatin1Char(' ') + reaped;
 }
 

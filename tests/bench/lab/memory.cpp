@@ -39,7 +39,7 @@ bool benchmarkMemory(ProfilingApplication& application) {
     bridge.start(settings);
     gui::LabModel& model = bridge.lab();
     application.runUntil([&] { return model.hasNodes(); }, kMemoryTimeoutMs);
-    model.request(sim::SetSpeed{kRunSpeed});
+    model.requestCommand(sim::SetSpeed{kRunSpeed});
     application.trackPaints(&view);
     const double first = residentMegabytes();
     double half = first;

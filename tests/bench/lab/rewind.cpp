@@ -19,7 +19,7 @@ base::Instant at(base::Duration time) {
 double seek(ProfilingApplication& application, gui::LabModel& model, base::Instant to) {
     QElapsedTimer clock;
     clock.start();
-    model.request(sim::SeekTime{to});
+    model.requestCommand(sim::SeekTime{to});
     const auto arrived = [&] { return model.frame().now == to && !model.frame().seekProgress; };
     return application.runUntil(arrived, kRewindTimeoutMs) ? static_cast<double>(clock.elapsed())
                                                            : -1;

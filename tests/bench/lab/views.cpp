@@ -20,8 +20,8 @@ void startWorkload(gui::LabModel& model) {
     for (auto it = options.cbegin(); it != options.cend(); ++it) {
         comparison.options[it.key().toStdString()] = it.value().toStdString();
     }
-    model.request(std::move(comparison));
-    model.request(sim::StartBroadcast{2});
+    model.requestCommand(std::move(comparison));
+    model.requestCommand(sim::StartBroadcast{2});
     model.requestFault(sim::Kill{3});
 }
 
@@ -65,7 +65,7 @@ bool measureViews(ProfilingApplication& application, int nodes, int seconds) {
     }
     application.resetSamples();
     const base::Instant back{std::chrono::seconds(1)};
-    QTimer::singleShot(0, &page, [&model, back] { model.request(sim::SeekTime{back}); });
+    QTimer::singleShot(0, &page, [&model, back] { model.requestCommand(sim::SeekTime{back}); });
     const bool arrived = application.runUntil(
         [&] { return !model.frame().seekProgress && model.frame().now == back; }, kViewTimeoutMs);
     application.runFor(seconds * 1000);

@@ -11,7 +11,7 @@ swim::Member memberNamed(std::string_view name) {
 
 TEST(EventBatch, ExpandsBulkJoinEvent) {
     std::vector<EventRecord> records = {
-        {0, {}, {}, DemoNode{}},
+        {0, {}, {}, SessionStarted{}},
         {3,
          base::Instant(std::chrono::seconds(1)),
          {},

@@ -106,7 +106,7 @@ TEST(EventQueue, ResyncsOnOverflow) {
     ASSERT_TRUE(queue.take(batch));
     ASSERT_EQ(batch.records.size(), 2u);
     const auto& listing = std::get<MemberListing>(batch.records[0].event);
-    EXPECT_TRUE(listing.resync);
+    EXPECT_TRUE(listing.lost);
     EXPECT_EQ(listing.members.size(), 1u);
     EXPECT_EQ(noticeText(batch.records[1]), "after");
     EXPECT_EQ(batch.dropped, 9u);
@@ -238,6 +238,18 @@ TEST(EventQueue, RetainsOnlyLatestStatus) {
     queue.put(status(3));
     ASSERT_TRUE(queue.take(batch));
     EXPECT_EQ(aliveCounts(batch), std::vector<std::size_t>{3});
+}
+
+TEST(EventQueue, StatusStaysBehindViewpointChange) {
+    EventQueue queue(100, kBytes, makeListing, [] {});
+    queue.put(status(1));
+    queue.put({0, {}, {}, ViewpointChanged{}});
+    queue.put(status(2));
+    queue.put(status(3));
+    EventBatch batch;
+    ASSERT_TRUE(queue.take(batch));
+    EXPECT_EQ(aliveCounts(batch), (std::vector<std::size_t>{1, 3}));
+    EXPECT_TRUE(std::holds_alternative<ViewpointChanged>(batch.records[1].event));
 }
 
 TEST(EventQueue, StatusSurvivesOverflow) {

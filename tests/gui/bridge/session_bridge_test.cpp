@@ -23,7 +23,7 @@ class SessionBridgeTest : public QObject {
         settings.name = "scope";
         settings.bind = test::anyPort();
         settings.timing = "local";
-        settings.demoNodes = nodes;
+        settings.labNodes = nodes;
         return settings;
     }
     /// Returns the number of alive nodes, or 0 until the local node has joined.
@@ -48,9 +48,15 @@ class SessionBridgeTest : public QObject {
         const auto& console = m_bridge->console();
         return console.index(console.rowCount() - 1, 0).data(ConsoleModel::KindRole).toInt();
     }
-    QString lastResult() {
+    /// Returns the rows of the sent messages. The log also contains the lab's echoes.
+    QModelIndexList sentMessages() {
         const auto& log = m_bridge->messages();
-        return log.index(log.rowCount() - 1, MessageLogModel::Result).data().toString();
+        return log.match(log.index(0, MessageLogModel::Result), MessageLogModel::OutgoingRole, true,
+                         /*hits=*/-1, Qt::MatchExactly);
+    }
+    QString lastResult() {
+        const QModelIndexList sent = sentMessages();
+        return sent.isEmpty() ? QString() : sent.last().data().toString();
     }
 
 private Q_SLOTS:
@@ -67,9 +73,9 @@ private Q_SLOTS:
         QVERIFY(updated.count() > 0);
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Joined);
         QCOMPARE(m_bridge->status().nodeName(), QStringLiteral("scope"));
-        QVERIFY(m_bridge->status().isDemo());
+        QVERIFY(m_bridge->status().hasLab());
         QVERIFY(m_bridge->nodes().record("scope")->isLocal);
-        QVERIFY(m_bridge->nodes().record(peer())->demo);
+        QVERIFY(m_bridge->lab().isNodeRunning(peer()) == true);
         QVERIFY(m_bridge->events().totalCount() >= 4);
     }
 
@@ -77,13 +83,13 @@ private Q_SLOTS:
         QCOMPARE(m_bridge->start(demo(3)), QString());
         QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 4, kTimeoutMs);
         const QString target = peer();
-        m_bridge->setDemoNodeRunning(target, /*running=*/false);
+        m_bridge->setLabNodeRunning(target, /*running=*/false);
         QTRY_COMPARE_WITH_TIMEOUT(m_bridge->nodes().countByState(MemberState::Dead), 1, kTimeoutMs);
         QCOMPARE(m_bridge->nodes().record(target)->state(), MemberState::Dead);
-        QVERIFY(!m_bridge->nodes().record(target)->running);
-        m_bridge->setDemoNodeRunning(target, /*running=*/true);
+        QVERIFY(m_bridge->lab().isNodeRunning(target) == false);
+        m_bridge->setLabNodeRunning(target, /*running=*/true);
         QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 4, kTimeoutMs);
-        QVERIFY(m_bridge->nodes().record(target)->running);
+        QVERIFY(m_bridge->lab().isNodeRunning(target) == true);
     }
 
     void tracksMessageResults() {
@@ -99,10 +105,13 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(lastResult() != pendingText, kTimeoutMs);
         m_bridge->send({"no-such-node", "hello", /*reliable=*/true, /*text=*/true});
         QTRY_VERIFY_WITH_TIMEOUT(lastResult() != pendingText, kTimeoutMs);
-        const auto& log = m_bridge->messages();
-        QCOMPARE(log.rowCount(), 3);
-        QVERIFY(log.index(2, 0).data(MessageLogModel::FailedRole).toBool());
-        QVERIFY(!log.index(0, 0).data(MessageLogModel::FailedRole).toBool());
+        const QModelIndexList sent = sentMessages();
+        QCOMPARE(sent.size(), 3);
+        QVERIFY(sent[2].data(MessageLogModel::FailedRole).toBool());
+        QVERIFY(!sent[0].data(MessageLogModel::FailedRole).toBool());
+        QTRY_VERIFY_WITH_TIMEOUT(
+            rows(m_bridge->messages(), {MessageLogModel::Preview}).contains("echo: hello"),
+            kTimeoutMs);
     }
 
     void measuresPing() {
@@ -199,8 +208,15 @@ private Q_SLOTS:
     }
 
     void reportsPayloadLimits() {
-        ConnectionSettings serf = demo(1);
+        // Only another Swimscope node accepts messages in a Serf cluster.
+        SessionBridge other;
+        ConnectionSettings serf = demo(0);
         serf.app = "serf";
+        serf.name = "other";
+        QCOMPARE(other.start(serf), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(!other.status().address().isEmpty(), kTimeoutMs);
+        serf.name = "scope";
+        serf.seeds = QStringList{other.status().address()};
         QCOMPARE(m_bridge->start(serf), QString());
         QTRY_COMPARE_WITH_TIMEOUT(aliveCount(), 2, kTimeoutMs);
         const MessageSizeLimits limits = m_bridge->status().envelopePayloadLimits();
@@ -233,7 +249,7 @@ private Q_SLOTS:
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Leaving);
         QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kTimeoutMs);
         QCOMPARE(m_bridge->status().phase(), SessionStatus::Phase::Ended);
-        QVERIFY(m_bridge->status().notice().isEmpty());
+        QVERIFY(m_bridge->status().notices().text().isEmpty());
     }
 
     void endsWhenLeaveIsTyped() {
@@ -243,7 +259,7 @@ private Q_SLOTS:
         m_bridge->submitLine("leave");
         QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, kTimeoutMs);
         QVERIFY(!m_bridge->isRunning());
-        QVERIFY(!m_bridge->status().isErrorNotice());
+        QVERIFY(!m_bridge->status().notices().isError());
     }
 
     void restartsOnSamePort() {

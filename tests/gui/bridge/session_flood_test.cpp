@@ -58,11 +58,11 @@ private Q_SLOTS:
     void init() {
         EventBuilder builder;
         builder.started("scope");
+        for (int i = 0; i < kMembers; ++i) {
+            builder.joined("member-" + std::to_string(i));
+        }
         for (int i = 0; i < kMessages; ++i) {
             builder.after(1).message("web-1", "hello");
-            if (i < kMembers) {
-                builder.joined("member-" + std::to_string(i));
-            }
         }
         m_script = {builder.take(), builder.add(events::SessionEnded{}).take()};
         m_bridge = std::make_unique<SessionBridge>(

@@ -9,6 +9,7 @@
 #include <QTimer>
 
 #include "gui/models/connectivity/connectivity_model.h"
+#include "gui/models/lab/lab_model.h"
 #include "gui/models/logs/event_log_model.h"
 #include "gui/models/logs/message_log_model.h"
 #include "gui/models/member_views/member_views_model.h"
@@ -24,6 +25,7 @@
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_page.h"
 #include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/lab_frames.h"
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_program.h"
@@ -43,11 +45,18 @@ class RowMenuTest : public QObject {
         EventLogModel events;
         MessageLogModel messages;
         SessionStatus status;
-        SessionPages pages{{nodes, memberViews, links, findings, events, messages, status}};
+        LabModel lab;
+        SessionPages pages{{nodes, memberViews, links, findings, events, messages, status, lab}};
     };
     std::unique_ptr<Window> m_window;
     EventBuilder m_builder;
 
+    void addLabNode(const std::string& name) {
+        auto frame = labFrame(1);
+        frame->identities =
+            std::make_shared<const std::vector<sim::LabIdentity>>(1, sim::LabIdentity{name, {}});
+        m_window->lab.setFrame(frame);
+    }
     void applyEvents(EventBuilder& builder) {
         const auto reports = builder.take();
         m_window->nodes.apply(reports);
@@ -112,7 +121,8 @@ private Q_SLOTS:
     void cleanup() { m_window.reset(); }
 
     void offersNodeActions() {
-        applyEvents(m_builder.joined("a").joined("b").demoNode("b", true));
+        applyEvents(m_builder.joined("a").joined("b"));
+        addLabNode("b");
         NodeTableView& table = m_window->pages.nodes().table();
         table.selectNode("b");
         QSignalSpy killed(&m_window->pages.rowMenu(), &RowMenu::killRequested);
@@ -145,7 +155,8 @@ private Q_SLOTS:
     }
 
     void actionsHaveUniqueMnemonics() {
-        applyEvents(m_builder.joined("a").joined("b").demoNode("b", true));
+        applyEvents(m_builder.joined("a").joined("b"));
+        addLabNode("b");
         NodeTableView& table = m_window->pages.nodes().table();
         table.selectNode("b");
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {

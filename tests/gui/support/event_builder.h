@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "engine/events/event_record.h"
+#include "engine/sim/tracking/lab_status_tracker.h"
 
 namespace swimscope::gui::test {
 
@@ -28,6 +29,7 @@ inline swim::Member member(const std::string& name, swim::State state = swim::St
 
 /// Fluent builder for a sequence of event records, for example
 /// builder.joined("web-1").after(500).suspected("web-1", "db-1").
+/// Membership events are followed by status updates as in a lab, until a test adds its own status.
 class EventBuilder {
 public:
     EventBuilder& after(qint64 milliseconds) {
@@ -42,6 +44,7 @@ public:
     EventBuilder& started(const std::string& name) {
         events::SessionStarted event;
         event.name = name;
+        m_localName = name;
         event.address = {base::IpAddress::v4(127, 0, 0, 1), 7946};
         event.app = "plain";
         return add(std::move(event));
@@ -88,12 +91,6 @@ public:
         return addSwimEvent(
             swim::CommandResult{id, final, ok, swimscope::base::verbatim(text), std::nullopt});
     }
-    EventBuilder& memberListing(std::vector<swim::Member> members, bool resync = true) {
-        return add(events::MemberListing{std::move(members), 0, resync});
-    }
-    EventBuilder& demoNode(const std::string& name, bool running) {
-        return add(events::DemoNode{name, {base::IpAddress::v4(127, 0, 0, 1), 7001}, running});
-    }
     EventBuilder& notice(events::SessionNotice::Severity severity, const std::string& text) {
         return add(events::SessionNotice{severity, swimscope::base::verbatim(text)});
     }
@@ -118,13 +115,24 @@ public:
     EventBuilder& addSwimEvent(swim::Event event) { return add(std::move(event)); }
     EventBuilder& addAppEvent(apps::AppEvent event) { return add(std::move(event)); }
     EventBuilder& add(events::SessionEvent event) {
-        events::EventRecord record;
-        record.observer = m_observer;
-        record.instant = instant();
-        record.wallTime =
-            std::chrono::system_clock::time_point(std::chrono::milliseconds(kStart + m_now));
-        record.event = std::move(event);
-        m_records.push_back(std::move(record));
+        const auto* nodeEvent = std::get_if<swim::Event>(&event);
+        // Consecutive joins share one status update, which keeps large clusters cheap.
+        if (!std::get_if<swim::NodeJoined>(nodeEvent)) {
+            appendStatus();
+        }
+        m_hasOwnStatus = m_hasOwnStatus || std::holds_alternative<events::StatusUpdated>(event);
+        append(event);
+        if (m_hasOwnStatus || m_observer != 0) {
+            return *this;
+        }
+        if (nodeEvent != nullptr) {
+            if (auto suspected = m_tracker.handleEvent(instant(), m_localName, *nodeEvent)) {
+                append(*std::move(suspected));
+            }
+        } else if (const auto* serf =
+                       std::get_if<apps::StatusChanged>(std::get_if<apps::AppEvent>(&event))) {
+            m_tracker.setSerfStatus(*serf);
+        }
         return *this;
     }
 
@@ -134,9 +142,26 @@ public:
     diagnosis::ClusterStatusRef lastStatus = std::make_shared<const diagnosis::ClusterStatus>();
 
     /// Returns and clears the records added so far. The builder's clock is not reset.
-    std::vector<events::EventRecord> take() { return std::exchange(m_records, {}); }
+    std::vector<events::EventRecord> take() {
+        appendStatus();
+        return std::exchange(m_records, {});
+    }
 
 private:
+    void append(events::SessionEvent event) {
+        const std::chrono::system_clock::time_point wall(std::chrono::milliseconds{now()});
+        m_records.push_back({m_observer, instant(), wall, std::move(event)});
+    }
+    void appendStatus() {
+        if (auto status = m_tracker.takeStatus(instant()); status && !status->members.empty()) {
+            append(events::StatusUpdated{std::move(status), /*isLabView=*/true});
+            m_records.back().observer = 0;
+        }
+    }
+
+    sim::LabStatusTracker m_tracker;
+    bool m_hasOwnStatus = false;
+    std::string m_localName;
     std::vector<events::EventRecord> m_records;
     qint64 m_now = 0;
     events::ObserverId m_observer = 0;

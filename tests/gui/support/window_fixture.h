@@ -54,7 +54,7 @@ public:
         settings.name = QStringLiteral("scope");
         settings.bind = anyPort();
         settings.timing = QStringLiteral("local");
-        settings.demoNodes = nodes;
+        settings.labNodes = nodes;
         return window->startSession(settings);
     }
 

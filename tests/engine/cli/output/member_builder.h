@@ -56,7 +56,6 @@ inline std::vector<events::EventRecord> sampleRecords() {
     reports.push_back(makeRecord(events::NodeMetrics{{}, 1, 2, {1, 0, 0, 0}, 9}));
     reports.push_back(makeRecord(swim::NodeJoinBatch{{row, aliveMember("n2")}}));
     reports.push_back(makeRecord(events::MemberListing{{row, aliveMember("n2")}, 9, false}));
-    reports.push_back(makeRecord(events::DemoNode{"demo-1", peer, true}));
     reports.push_back(makeRecord(events::SessionEnded{base::verbatim("done")}));
     return reports;
 }

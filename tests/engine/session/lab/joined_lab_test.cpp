@@ -40,8 +40,39 @@ TEST(JoinedLab, KilledNodeIsDetectedAndRestartsAtSameAddress) {
         [](const swim::NodeJoined& event) { return event.member.name() == "n-0002"; });
     ASSERT_TRUE(after);
     EXPECT_EQ(after->member.identity->address(), address);
-    EXPECT_FALSE(session.execute(RestartNodeCommand{"n-0002"}).ok);
     EXPECT_FALSE(session.execute(KillNodeCommand{"n-0009"}).ok);
+}
+
+TEST(JoinedLab, LocalNodeDiscoversAddedNode) {
+    SessionHarness session(2, labMemberSettings());
+    ASSERT_TRUE(session.awaitNode<swim::NodeJoined>("n-0002"));
+    session.clearEvents();
+    const swim::CommandId id =
+        static_cast<Lab&>(*session).submitLabCommand(ApplyAction{sim::Fault(sim::AddHost{})});
+    EXPECT_TRUE(session.awaitEvent<swim::CommandResult>(
+        [id](const swim::CommandResult& result) { return result.id == id && result.ok; }));
+    EXPECT_TRUE(session.awaitEvent<events::StatusUpdated>(
+        [](const events::StatusUpdated& event) { return event.status->counts.alive == 4; }));
+}
+
+TEST(JoinedLab, EchoesMessagesAndBroadcasts) {
+    SessionHarness session(2, labMemberSettings());
+    ASSERT_TRUE(session.awaitEvent<events::ConnectionState>([](const events::ConnectionState& now) {
+        return now.kind == events::ConnectionState::Kind::Joined;
+    }));
+    const auto awaitEcho = [&session](std::string_view text, std::string_view sender = {}) {
+        return session.awaitEvent<apps::AppMessage>([&](const apps::AppMessage& message) {
+            return base::asText(message.bytes) == text && message.sender == sender;
+        });
+    };
+    const auto bytes = [](std::string_view text) { return base::toBytes(text); };
+    session.submit(SendCommand{"n-0001", bytes("raw")});
+    EXPECT_TRUE(awaitEcho("echo: raw"));
+    session.submit(BroadcastCommand{bytes("raw to all")});
+    EXPECT_TRUE(awaitEcho("echo: raw to all"));
+    session.submit(BroadcastCommand{bytes("all"), "text/plain", /*envelope=*/true});
+    EXPECT_TRUE(awaitEcho("echo: all", "n-0001"));
+    EXPECT_TRUE(awaitEcho("echo: all", "n-0002"));
 }
 
 TEST(JoinedLab, AcceptsExternalNodes) {

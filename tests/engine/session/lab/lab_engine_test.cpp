@@ -25,7 +25,7 @@ TEST(LabEngine, ConvertsSettingsToScript) {
     EXPECT_FALSE(parseLabConfig(settings));
 }
 
-TEST(LabEngine, StartsWithIdentityAndMemberList) {
+TEST(LabEngine, StartsWithIdentityAndStatus) {
     LabHarness lab;
     const auto* started = lab.awaitReport([](const events::EventRecord& report) {
         return eventAs<events::SessionStarted>(report) != nullptr;
@@ -34,12 +34,11 @@ TEST(LabEngine, StartsWithIdentityAndMemberList) {
     EXPECT_EQ(eventAs<events::SessionStarted>(*started)->name, "n-0001");
     // Payload limits are known from the start, so the user can send messages immediately.
     EXPECT_GT(eventAs<events::SessionStarted>(*started)->payloadLimits.raw.bestEffort, 0u);
-    const auto* listing = lab.awaitReport([](const events::EventRecord& report) {
-        return eventAs<events::MemberListing>(report) != nullptr;
+    const auto* update = lab.awaitReport([](const events::EventRecord& report) {
+        return eventAs<events::StatusUpdated>(report) != nullptr;
     });
-    ASSERT_TRUE(listing);
-    EXPECT_TRUE(eventAs<events::MemberListing>(*listing)->resync);
-    EXPECT_EQ(eventAs<events::MemberListing>(*listing)->members.size(), 8u);
+    ASSERT_TRUE(update);
+    EXPECT_EQ(eventAs<events::StatusUpdated>(*update)->status->members.size(), 8u);
 }
 
 TEST(LabEngine, ObserverIdsDependOnViewpoint) {
@@ -55,17 +54,16 @@ TEST(LabEngine, ObserverIdsDependOnViewpoint) {
         lab.awaitReport([](const events::EventRecord& report) { return report.observer == 7; }));
 }
 
-TEST(LabEngine, SeekEndsWithResync) {
+TEST(LabEngine, SeekEndsWithStatus) {
     LabHarness lab;
     lab.control(PausePlayback{});
     lab.reports.clear();
     ASSERT_TRUE(lab.control(SeekTime{atSecond(5)}).ok);
-    const auto* listing = lab.awaitReport([](const events::EventRecord& report) {
-        return eventAs<events::MemberListing>(report) != nullptr;
+    const auto* update = lab.awaitReport([](const events::EventRecord& report) {
+        return eventAs<events::StatusUpdated>(report) != nullptr;
     });
-    ASSERT_TRUE(listing);
-    EXPECT_EQ(listing->instant, atSecond(5));
-    EXPECT_TRUE(eventAs<events::MemberListing>(*listing)->resync);
+    ASSERT_TRUE(update);
+    EXPECT_EQ(update->instant, atSecond(5));
 }
 
 TEST(LabEngine, ExplainsStepsAfterSeekAndViewpointChange) {

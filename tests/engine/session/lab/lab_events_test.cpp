@@ -1,5 +1,3 @@
-#include <algorithm>
-
 #include <gtest/gtest.h>
 
 #include "engine/session/lab/lab_engine.h"
@@ -64,7 +62,7 @@ TEST(LabEvents, ReportsViewpointChanges) {
     EXPECT_TRUE(awaitViewpoint(""));
 }
 
-TEST(LabEvents, StepReportsMetricsAndMemberList) {
+TEST(LabEvents, StepReportsMetricsAndStatus) {
     LabHarness lab;
     lab.control(PausePlayback{});
     lab.reports.clear();
@@ -77,10 +75,23 @@ TEST(LabEvents, StepReportsMetricsAndMemberList) {
     lab.reports.clear();
     ASSERT_TRUE(lab.control(StepPlayback{StepPlayback::Unit::ProbePeriod, 15}).ok);
     EXPECT_TRUE(lab.awaitReport([](const events::EventRecord& report) {
-        const auto* listing = findEvent<events::MemberListing>(report);
-        return listing != nullptr &&
-               std::any_of(listing->members.begin(), listing->members.end(),
-                           [](const auto& member) { return member.state == swim::State::Dead; });
+        const auto* update = findEvent<events::StatusUpdated>(report);
+        return update != nullptr && update->status->counts.dead == 1;
+    }));
+}
+
+TEST(LabEvents, StatusFollowsViewpointNode) {
+    LabHarness lab;
+    lab.control(PausePlayback{});
+    ASSERT_TRUE(lab.control(ApplyAction{sim::Fault(sim::Kill{3})}).ok);
+    ASSERT_TRUE(lab.control(StepPlayback{StepPlayback::Unit::ProbePeriod, 15}).ok);
+    EXPECT_TRUE(lab.awaitReport([](const events::EventRecord& report) {
+        const auto* update = findEvent<events::StatusUpdated>(report);
+        return update != nullptr && update->isLabView && update->status->counts.dead == 1;
+    }));
+    EXPECT_TRUE(lab.awaitReport([](const events::EventRecord& report) {
+        const auto* suspected = findEvent<diagnosis::SuspectedNode>(report);
+        return suspected != nullptr && suspected->node == "n-0003";
     }));
 }
 

@@ -21,7 +21,7 @@ TEST_F(Commands, MembersReportsListingThenResult) {
     const auto* listing = session.awaitEvent<events::MemberListing>();
     ASSERT_TRUE(listing);
     EXPECT_EQ(listing->id, result.id);
-    EXPECT_FALSE(listing->resync);
+    EXPECT_FALSE(listing->lost);
     ASSERT_EQ(listing->members.size(), 1u);
     EXPECT_EQ(listing->members[0].name(), "solo");
 }

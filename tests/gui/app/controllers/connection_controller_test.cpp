@@ -154,7 +154,8 @@ private Q_SLOTS:
 
         startPeer(address, {QByteArray(32, 'k')});
         press(strip(), "retryButton");
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().observerCount() > 0, kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().metrics().observerCount() > 0,
+                                 kTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(!strip().isVisible(), kTimeoutMs);
         QCOMPARE(m_fixture->aliveCount(), 1);
         QTRY_COMPARE_WITH_TIMEOUT(m_peer->nodes().nodeNames().size(), 1, kTimeoutMs);
@@ -221,7 +222,8 @@ private Q_SLOTS:
         profile.settings.seeds = QStringList{closedAddress(16)};
         QCOMPARE(m_fixture->profiles->save(profile), QString());
         m_fixture->window->startProfile(profile.id, {QByteArray(32, 'k')});
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().observerCount() > 0, kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().metrics().observerCount() > 0,
+                                 kTimeoutMs);
         QVERIFY(m_fixture->keyring.entries.isEmpty());
     }
 
@@ -290,7 +292,8 @@ private Q_SLOTS:
             press(dialog, "connectButton");
         });
         fromTheMenu();
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().observerCount() > 0, kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->status().metrics().observerCount() > 0,
+                                 kTimeoutMs);
     }
 };
 

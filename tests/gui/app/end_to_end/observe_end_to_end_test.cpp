@@ -89,7 +89,8 @@ private Q_SLOTS:
     void detectsAgentFailureAndFirstReporter() {
         connectThroughDialog();
         QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Alive), 3, kTimeoutMs);
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().observerCount(), 3, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().metrics().observerCount(), 3,
+                                  kTimeoutMs);
         QCOMPARE(m_fixture->find<QLabel>("stripMode").text(), QStringLiteral("OBSERVE (TCP ONLY)"));
         QVERIFY(!m_fixture->find<QPushButton>("sendButton").isEnabled());
         const QString summary = ScreenshotTour::summary(*m_fixture->bridge);

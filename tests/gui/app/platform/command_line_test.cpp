@@ -35,10 +35,10 @@ private Q_SLOTS:
     }
 
     void demoDefaultsToFiveNodes() {
-        QCOMPARE(parse({"--demo"}).connection->demoNodes, 5);
-        QCOMPARE(parse({"--demo", "--theme", "dark"}).connection->demoNodes, 5);
-        QCOMPARE(parse({"--demo", "12"}).connection->demoNodes, 12);
-        QCOMPARE(parse({"--demo=7"}).connection->demoNodes, 7);
+        QCOMPARE(parse({"--demo"}).connection->labNodes, 5);
+        QCOMPARE(parse({"--demo", "--theme", "dark"}).connection->labNodes, 5);
+        QCOMPARE(parse({"--demo", "12"}).connection->labNodes, 12);
+        QCOMPARE(parse({"--demo=7"}).connection->labNodes, 7);
     }
 
     void opensALab() {

@@ -11,6 +11,7 @@
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_status.h"
 #include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/session_settings.h"
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_program.h"
 
@@ -64,9 +65,14 @@ class DesktopAlertsTest : public QObject {
     DesktopAlerts* m_alerts = nullptr;
     EventBuilder m_events;
 
-    void startSession(bool demo, LabKind lab) {
+    static ConnectionSettings joinedLab() {
+        ConnectionSettings settings;
+        settings.labNodes = 3;
+        return settings;
+    }
+    void startSession(const ConnectionSettings& settings = {}) {
         m_findings.clear();
-        m_status.setStarting(QStringLiteral("x"), demo, AccessMode::ObserveTcp, lab);
+        m_status.setStarting(settings);
         m_alerts->resetForSession();
     }
     void applyStatus(const StatusBuilder& status) {
@@ -110,13 +116,14 @@ private Q_SLOTS:
             StatusBuilder()
                 .headline(diagnosis::Severity::Critical, base::phrase("node failure detected"))
                 .dead("<b>in-a-lab</b>");
-        for (const auto& [demo, lab] :
-             {std::pair(true, LabKind::None), std::pair(false, LabKind::Simulation),
-              std::pair(false, LabKind::Live)}) {
-            startSession(demo, lab);
+        ConnectionSettings liveLab = swimscope::gui::test::simulationSettings();
+        liveLab.lab->live = true;
+        for (const auto& settings :
+             {joinedLab(), swimscope::gui::test::simulationSettings(), liveLab}) {
+            startSession(settings);
             applyStatus(unhealthy);
         }
-        startSession(/*demo=*/false, LabKind::None);
+        startSession();
         applyStatus(
             StatusBuilder()
                 .headline(diagnosis::Severity::Critical, base::phrase("node failure detected"))
@@ -135,11 +142,11 @@ private Q_SLOTS:
     }
 
     void persistsMutesPerCluster() {
-        startSession(/*demo=*/false, LabKind::None);
+        startSession();
         m_alerts->setMuted(QStringLiteral("dead db-3"), /*muted=*/true);
-        startSession(/*demo=*/true, LabKind::None);
+        startSession(joinedLab());
         QVERIFY(!m_alerts->isMuted(QStringLiteral("dead db-3")));
-        startSession(/*demo=*/false, LabKind::None);
+        startSession();
         QVERIFY(m_alerts->isMuted(QStringLiteral("dead db-3")));
     }
 };

@@ -13,6 +13,7 @@
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/lab_frames.h"
 #include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/session_settings.h"
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/truncated_text.h"
@@ -120,7 +121,8 @@ private Q_SLOTS:
 
     void reachesThePagesOfACluster() {
         SessionBridge& bridge = *m_fixture->bridge;
-        bridge.status().setStarting("scope", /*demo=*/false, AccessMode::Join);
+        bridge.status().setStarting(
+            swimscope::gui::test::sessionSettings("scope", AccessMode::Join));
         EventBuilder events;
         events.started("scope");
         for (const char* name : {"scope", "web-1", "web-2", "db-1"}) {
@@ -153,7 +155,7 @@ private Q_SLOTS:
 
     void reachesTheLab() {
         SessionBridge& bridge = *m_fixture->bridge;
-        bridge.status().setStarting({}, /*demo=*/false, AccessMode::Join, LabKind::Simulation);
+        bridge.status().setStarting(swimscope::gui::test::simulationSettings());
         Q_EMIT bridge.labStarting();
         bridge.lab().setFrame(labFrame(6));
         Q_EMIT bridge.started();

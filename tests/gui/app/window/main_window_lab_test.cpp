@@ -138,10 +138,22 @@ private Q_SLOTS:
         QVERIFY(theme().text2 != theme().text);
     }
 
+    void demoOffersLabAndClusterPages() {
+        QCOMPARE(m_fixture->startDemo(2), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);
+        for (int page = 0; page < SideBar::ViewCount; ++page) {
+            QVERIFY(m_fixture->find<SideBar>("sideBar").isAvailable(page));
+        }
+        lab().requestFault(swimscope::sim::AddHost{});
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
+    }
+
     void clusterAfterLabHidesLabPage() {
         openThreeNodeLab();
-        QCOMPARE(m_fixture->startDemo(4), QString());
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 5, kTimeoutMs);
+        ConnectionSettings alone;
+        alone.bind = anyPort();
+        QCOMPARE(m_fixture->window->startSession(alone), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 1, kTimeoutMs);
         QVERIFY(!m_fixture->find<SideBar>("sideBar").isAvailable(SideBar::Lab));
         QVERIFY(!lab().hasNodes());
     }

@@ -70,7 +70,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(nodes.record(killed)->state(), MemberState::Dead, kTimeoutMs);
         const QModelIndex state = nodes.index(nodes.findRow(killed), NodeTableModel::StateColumn);
         QCOMPARE(state.data().toString(), QStringLiteral("dead"));
-        QVERIFY(m_fixture->action("actionRestart").isEnabled());
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->action("actionRestart").isEnabled(), kTimeoutMs);
         m_fixture->action("actionRestart").trigger();
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
     }

@@ -33,6 +33,7 @@
 #include "tests/gui/support/lab_frames.h"
 #include "tests/gui/support/lesson_frames.h"
 #include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/session_settings.h"
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_language.h"
 #include "tests/gui/support/test_program.h"
@@ -116,7 +117,8 @@ class TextClippingTest : public QObject {
 
     void populateCluster(AccessMode mode) {
         SessionBridge& bridge = *m_fixture->bridge;
-        bridge.status().setStarting(QString::fromStdString(nodeName(1)), /*demo=*/false, mode);
+        bridge.status().setStarting(
+            swimscope::gui::test::sessionSettings(QString::fromStdString(nodeName(1)), mode));
         EventBuilder events;
         events.started(nodeName(1));
         for (int node = 1; node <= 12; ++node) {
@@ -188,7 +190,7 @@ class TextClippingTest : public QObject {
 
     void populateLab() {
         SessionBridge& bridge = *m_fixture->bridge;
-        bridge.status().setStarting({}, /*demo=*/false, AccessMode::Join, LabKind::Simulation);
+        bridge.status().setStarting(swimscope::gui::test::simulationSettings());
         Q_EMIT bridge.labStarting();
         EventBuilder events;
         for (int node = 1; node <= 6; ++node) {
@@ -372,7 +374,7 @@ private Q_SLOTS:
             "Enter the current gossip key. To list the keys, run 'serf keys -list' or 'consul "
             "keyring -list' on a node. A wrong label also causes decryption to fail.");
         failure.bytes.assign(111, 0xA5);
-        m_fixture->bridge->status().setFailure(failure);
+        m_fixture->bridge->status().notices().setFailure(failure);
         const auto& evidence = m_fixture->find<QLabel>("verdictEvidence");
         if (!evidence.isVisible()) {
             m_fixture->find<QPushButton>("verdictToggle").click();

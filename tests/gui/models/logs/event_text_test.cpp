@@ -143,8 +143,7 @@ private Q_SLOTS:
                  EventLogModel::Warning);
         QCOMPARE(severity(EventBuilder().notice(events::SessionNotice::Severity::Info, "x")),
                  EventLogModel::Info);
-        QCOMPARE(severity(EventBuilder().add(
-                     events::MemberListing{{}, 0, /*resync=*/true, /*lost=*/true})),
+        QCOMPARE(severity(EventBuilder().add(events::MemberListing{{}, 0, /*lost=*/true})),
                  EventLogModel::Warning);
     }
 
@@ -172,8 +171,6 @@ private Q_SLOTS:
                  QStringLiteral("user event /  / deploy: v42 / gossip / 0"));
         QCOMPARE(line(EventBuilder().status("a", "failed")),
                  QStringLiteral("status / a / Serf status: failed / Serf / 1"));
-        QCOMPARE(line(EventBuilder().demoNode("demo-1", false)),
-                 QStringLiteral("demo / demo-1 / Stopped without a graceful leave / session / 0"));
     }
 
     void logsOnlyFailedCommands() {
@@ -187,9 +184,7 @@ private Q_SLOTS:
     void skipsFrequentAndUnrelatedEvents() {
         QCOMPARE(line(EventBuilder().probeAcked("a", 1)), QStringLiteral("no line"));
         QCOMPARE(line(EventBuilder().add(events::NodeMetrics{})), QStringLiteral("no line"));
-        QCOMPARE(line(EventBuilder().memberListing({}, /*resync=*/false)),
-                 QStringLiteral("no line"));
-        QCOMPARE(line(EventBuilder().memberListing({})), QStringLiteral("no line"));
+        QCOMPARE(line(EventBuilder().add(events::MemberListing{})), QStringLiteral("no line"));
     }
 };
 

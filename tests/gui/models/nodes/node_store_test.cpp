@@ -13,7 +13,6 @@ using swimscope::gui::Suspecter;
 using swimscope::gui::test::addPollRound;
 using swimscope::gui::test::EventBuilder;
 using swimscope::gui::test::kStart;
-using swimscope::gui::test::member;
 using swimscope::gui::test::MemberViewBuilder;
 namespace diagnosis = swimscope::diagnosis;
 namespace events = swimscope::events;
@@ -45,7 +44,6 @@ private Q_SLOTS:
         QCOMPARE(node("web-1").address, QStringLiteral("10.0.0.1:7946"));
         QCOMPARE(node("web-1").incarnation, 3u);
         QCOMPARE(node("web-1").since, kStart + 250);
-        QCOMPARE(node("web-1").firstSeen, kStart + 250);
         QCOMPARE(node("web-1").history.size(), std::size_t(1));
         QCOMPARE(m_store.now(), kStart + 250);
     }
@@ -194,33 +192,12 @@ private Q_SLOTS:
         QVERIFY(node("web-1").rtt.empty());
     }
 
-    void resyncsAfterDroppedEvents() {
+    void statesComeOnlyFromClusterStatus() {
         EventBuilder events;
-        applyEvents(events.joined("gone").joined("web-1").after(10000));
-        auto suspect = member("web-1", swim::State::Suspect, 4);
-        suspect.since = events.instant() - std::chrono::seconds(2);
-        applyEvents(events.memberListing({suspect, member("new")}));
-        QVERIFY(node("gone").reapedAt);
-        QCOMPARE(node("web-1").state(), MemberState::Suspect);
-        QCOMPARE(node("web-1").since, kStart + 8000);
-        QCOMPARE(node("web-1").incarnation, 4u);
-        QCOMPARE(node("new").state(), MemberState::Alive);
-    }
-
-    void ignoresListingWithoutResync() {
-        EventBuilder events;
-        applyEvents(events.joined("web-1").memberListing({}, /*resync=*/false));
-        QVERIFY(!node("web-1").reapedAt);
-    }
-
-    void tracksDemoNodesBeforeAndAfterJoin() {
-        EventBuilder events;
-        applyEvents(events.demoNode("demo-1", true)
-                        .joined("demo-1")
-                        .joined("demo-2")
-                        .demoNode("demo-2", false));
-        QVERIFY(node("demo-1").demo && node("demo-1").running);
-        QVERIFY(node("demo-2").demo && !node("demo-2").running);
+        applyEvents(addPollRound(events, {MemberViewBuilder("a").add("a")}));
+        applyEvents(events.joined("b").died("a"));
+        QCOMPARE(m_store.size(), 1);
+        QCOMPARE(node("a").state(), MemberState::Alive);
     }
 
     void ignoresEventsOfOtherNodes() {

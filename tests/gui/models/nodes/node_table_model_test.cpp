@@ -125,33 +125,6 @@ private Q_SLOTS:
         QCOMPARE(selected(), QStringLiteral("nothing"));
     }
 
-    void limitsReapedNodes() {
-        m_tester.reset();
-        EventBuilder events;
-        events.joined("stays");
-        for (int i = 0; i <= NodeTableModel::kMaxReaped; ++i) {
-            const std::string name = "n" + std::to_string(i);
-            events.after(1).joined(name).left(name).reaped(name);
-        }
-        applyEvents(events);
-        QCOMPARE(m_model->totalCount(), NodeTableModel::kMaxReaped * 3 / 4 + 1);
-        QCOMPARE(m_model->rowCount(), m_model->totalCount());
-        QVERIFY(m_model->record("stays") != nullptr);
-        QVERIFY(m_model->record("n0") == nullptr);
-        QVERIFY(m_model->record(QString("n%1").arg(NodeTableModel::kMaxReaped)) != nullptr);
-    }
-
-    void limitsNodesReapedAtSameTime() {
-        m_tester.reset();
-        EventBuilder events;
-        for (int i = 0; i <= NodeTableModel::kMaxReaped; ++i) {
-            const std::string name = "n" + std::to_string(i);
-            events.joined(name).reaped(name);
-        }
-        applyEvents(events);
-        QCOMPARE(m_model->totalCount(), NodeTableModel::kMaxReaped * 3 / 4);
-    }
-
     void highlightsChangedValuesTemporarily() {
         const auto isHighlighted = [&](NodeTableModel::Column column) {
             return m_model->index(m_model->findRow("a"), column)

@@ -5,6 +5,7 @@
 
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/session_settings.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/support/diagnosis_builder.h"
 
@@ -36,7 +37,7 @@ class SessionStatusTest : public QObject {
 private Q_SLOTS:
     void payloadLimitsFollowSession() {
         SessionStatus status;
-        status.setStarting("me", /*demo=*/false, AccessMode::Join);
+        status.setStarting(swimscope::gui::test::sessionSettings("me", AccessMode::Join));
         events::SessionStarted started;
         started.app = "serf";
         started.payloadLimits.raw.bestEffort = 1000;
@@ -58,7 +59,7 @@ private Q_SLOTS:
         using swimscope::gui::test::MemberViewBuilder;
         namespace poller = swimscope::poller;
         SessionStatus status;
-        status.setStarting({}, /*demo=*/false, AccessMode::ObserveTcp);
+        status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::ObserveTcp));
         QVERIFY(status.isObserving());
         EventBuilder events;
         status.apply(events.started("").take());
@@ -68,22 +69,22 @@ private Q_SLOTS:
             "Connection refused.");
         events.add(swimscope::events::EndpointDiagnosed{1, reason});
         status.apply(events.take());
-        QVERIFY(status.failure() != nullptr);
-        QVERIFY(*status.failure() == reason);
+        QVERIFY(status.notices().failure() != nullptr);
+        QVERIFY(*status.notices().failure() == reason);
         events::ConnectionState joined;
         joined.kind = events::ConnectionState::Kind::Joined;
         status.apply(events.add(joined).take());
-        QVERIFY2(status.failure() == nullptr,
+        QVERIFY2(status.notices().failure() == nullptr,
                  "a seed failure must be cleared once peers list the local node");
         status.apply(events.add(events::ConnectionState()).take());
-        QVERIFY(status.failure() != nullptr);
+        QVERIFY(status.notices().failure() != nullptr);
         addPollRound(events.after(500), {MemberViewBuilder("a").add("a")});
         addPollRound(events.after(500), {MemberViewBuilder("b").add("a")});
         status.apply(events.take());
         QCOMPARE(status.phase(), Phase::Observing);
-        QCOMPARE(status.observerCount(), 2);
-        QCOMPARE(status.oldestResponseTime(), swimscope::gui::test::kStart + 500);
-        QVERIFY(status.failure() == nullptr);
+        QCOMPARE(status.metrics().observerCount(), 2);
+        QCOMPARE(status.metrics().oldestResponseTime(), swimscope::gui::test::kStart + 500);
+        QVERIFY(status.notices().failure() == nullptr);
         poller::PollProgress round;
         round.done = true;
         round.answered = 1;
@@ -91,22 +92,22 @@ private Q_SLOTS:
         events.after(2000).add(poller::PollerEvent(round));
         addPollRound(events, {MemberViewBuilder("b").add("a")});
         status.apply(events.take());
-        QCOMPARE(status.observerCount(), 1);
+        QCOMPARE(status.metrics().observerCount(), 1);
         addPollRound(events.after(500), {MemberViewBuilder("a").add("a").add("b")});
         status.apply(events.take());
-        QCOMPARE(status.observerCount(), 2);
+        QCOMPARE(status.metrics().observerCount(), 2);
         auto later = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
         QCOMPARE(later->members[1].name(), std::string_view("b"));
         diagnosis::NodeEvaluation departed = *later->members[1].evaluation();
         departed.nodeVerdict.verdict = diagnosis::Verdict::Left;
         later->members.edit(1) = {later->members[1].identity(), departed};
         status.apply(events.add(events::StatusUpdated{later}).take());
-        QCOMPARE(status.observerCount(), 1);
+        QCOMPARE(status.metrics().observerCount(), 1);
     }
 
     void keepsAPersistentWarningAfterTheJoin() {
         SessionStatus status;
-        status.setStarting({}, /*demo=*/false, AccessMode::Join);
+        status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::Join));
         events::ConnectionState joined;
         joined.mode = AccessMode::Join;
         joined.kind = events::ConnectionState::Kind::Joined;
@@ -114,32 +115,32 @@ private Q_SLOTS:
                                             swimscope::base::verbatim("conflict"),
                                             /*persistent=*/true};
         status.apply(EventBuilder().add(warning).add(joined).take());
-        QCOMPARE(status.notice(), QStringLiteral("conflict"));
-        status.setStarting({}, /*demo=*/false, AccessMode::Join);
-        QCOMPARE(status.notice(), QString());
+        QCOMPARE(status.notices().text(), QStringLiteral("conflict"));
+        status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::Join));
+        QCOMPARE(status.notices().text(), QString());
     }
 
     void keepsJoinErrorUntilJoined() {
         SessionStatus status;
-        status.setStarting({}, /*demo=*/false, AccessMode::Join);
+        status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::Join));
         EventBuilder events;
         const auto reason = swimscope::base::verbatim("the name a is already in use");
         events.add(events::SessionNotice{Severity::Error, reason}).add(events::ConnectionState());
         swimscope::gui::test::addPollRound(events,
                                            {swimscope::gui::test::MemberViewBuilder("a").add("a")});
         status.apply(events.take());
-        QCOMPARE(status.notice(), QStringLiteral("the name a is already in use"));
+        QCOMPARE(status.notices().text(), QStringLiteral("the name a is already in use"));
         events::ConnectionState joined;
         joined.mode = AccessMode::Join;
         joined.kind = events::ConnectionState::Kind::Joined;
         status.apply(events.add(joined).take());
-        QCOMPARE(status.notice(), QString());
+        QCOMPARE(status.notices().text(), QString());
     }
 
     void observeSessionDetectsApplication() {
         namespace poller = swimscope::poller;
         SessionStatus status;
-        status.setStarting({}, /*demo=*/false, AccessMode::ObserveTcp);
+        status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::ObserveTcp));
         EventBuilder events;
         events::SessionStarted started;
         started.app = "auto";
@@ -152,7 +153,7 @@ private Q_SLOTS:
             view->requestedAt = view->receivedAt = events.instant();
             events.add(poller::PollerEvent(poller::FetchSucceeded{std::move(view)}));
             status.apply(events.take());
-            return status.applicationName();
+            return status.cluster().application;
         };
         QCOMPARE(detectApp("", /*partial=*/true), QStringLiteral("auto"));
         QCOMPARE(detectApp("custom application state", /*partial=*/false), QStringLiteral("plain"));
@@ -162,9 +163,11 @@ private Q_SLOTS:
         SessionStatus status;
         QSignalSpy changed(&status, &SessionStatus::changed);
         QCOMPARE(status.phase(), Phase::Offline);
-        status.setStarting("me", /*demo=*/true);
+        ConnectionSettings settings = swimscope::gui::test::sessionSettings("me");
+        settings.labNodes = 3;
+        status.setStarting(settings);
         QCOMPARE(status.phase(), Phase::Starting);
-        QVERIFY(status.isDemo());
+        QVERIFY(status.hasLab() && !status.isLabView());
         events::SessionStarted started;
         started.name = "me-2";
         started.address = {base::IpAddress::v4(127, 0, 0, 1), 7946};
@@ -176,14 +179,14 @@ private Q_SLOTS:
         QCOMPARE(status.phase(), Phase::Joined);
         QCOMPARE(status.nodeName(), QStringLiteral("me-2"));
         QCOMPARE(status.address(), QStringLiteral("127.0.0.1:7946"));
-        QCOMPARE(status.applicationName(), QStringLiteral("serf"));
-        QCOMPARE(status.label(), QStringLiteral("eu"));
-        QVERIFY(status.isEncrypted());
+        QCOMPARE(status.cluster().application, QStringLiteral("serf"));
+        QCOMPARE(status.cluster().label, QStringLiteral("eu"));
+        QVERIFY(status.cluster().isEncrypted);
         status.setLeaving();
         QCOMPARE(status.phase(), Phase::Leaving);
         status.setEnded({});
         QCOMPARE(status.phase(), Phase::Ended);
-        QVERIFY(status.notice().isEmpty());
+        QVERIFY(status.notices().text().isEmpty());
         QCOMPARE(changed.count(), 4);
     }
 
@@ -192,51 +195,51 @@ private Q_SLOTS:
         EventBuilder events;
         status.apply(
             events.started("old").add(traffic(5, 5)).notice(Severity::Error, "bad").take());
-        status.setStarting("new", /*demo=*/false);
+        status.setStarting(swimscope::gui::test::sessionSettings("new"));
         QVERIFY(status.address().isEmpty());
-        QVERIFY(status.notice().isEmpty());
-        QVERIFY(!status.isErrorNotice());
-        QCOMPARE(status.droppedEventCount(), std::uint64_t(0));
-        QCOMPARE(status.healthScore(), 0u);
+        QVERIFY(status.notices().text().isEmpty());
+        QVERIFY(!status.notices().isError());
+        QCOMPARE(status.metrics().droppedEventCount(), std::uint64_t(0));
+        QCOMPARE(status.metrics().healthScore(), 0u);
     }
 
     void computesRecentPacketRate() {
         SessionStatus status;
         EventBuilder events;
         status.apply(events.add(traffic(1000, 500)).take());
-        QCOMPARE(status.trafficRate().in, 0.0);
+        QCOMPARE(status.metrics().trafficRate().in, 0.0);
         status.apply(events.after(1000).add(traffic(1040, 510)).take());
-        QCOMPARE(status.trafficRate().in, 40.0);
-        QCOMPARE(status.trafficRate().out, 10.0);
+        QCOMPARE(status.metrics().trafficRate().in, 40.0);
+        QCOMPARE(status.metrics().trafficRate().out, 10.0);
         for (int i = 0; i < 10; ++i) {
             status.apply(events.after(1000).add(traffic(1040, 510)).take());
         }
-        QCOMPARE(status.trafficRate().in, 0.0);
-        QCOMPARE(status.droppedEventCount(), std::uint64_t(7));
-        QCOMPARE(status.rejectedPacketCount(), std::uint64_t(3));
-        QCOMPARE(status.healthScore(), 2u);
+        QCOMPARE(status.metrics().trafficRate().in, 0.0);
+        QCOMPARE(status.metrics().droppedEventCount(), std::uint64_t(7));
+        QCOMPARE(status.metrics().rejectedPacketCount(), std::uint64_t(3));
+        QCOMPARE(status.metrics().healthScore(), 2u);
     }
 
     void showsLatestWarningUntilResolved() {
         SessionStatus status;
         EventBuilder events;
         status.apply(events.notice(Severity::Warning, "seed is not responding").take());
-        QCOMPARE(status.notice(), QStringLiteral("seed is not responding"));
-        QVERIFY(!status.isErrorNotice());
+        QCOMPARE(status.notices().text(), QStringLiteral("seed is not responding"));
+        QVERIFY(!status.notices().isError());
         status.apply(events.notice(Severity::Info, "joined").take());
-        QVERIFY(status.notice().isEmpty());
+        QVERIFY(status.notices().text().isEmpty());
 
         status.apply(events.notice(Severity::Warning, "seed is not responding").take());
         status.apply(events.addSwimEvent(swim::PushPullDone{{}, true, true, 5, 0}).take());
-        QVERIFY(status.notice().isEmpty());
+        QVERIFY(status.notices().text().isEmpty());
     }
 
     void keepsErrors() {
         SessionStatus status;
         EventBuilder events;
         status.apply(events.notice(Severity::Error, "broken").notice(Severity::Info, "hm").take());
-        QCOMPARE(status.notice(), QStringLiteral("broken"));
-        QVERIFY(status.isErrorNotice());
+        QCOMPARE(status.notices().text(), QStringLiteral("broken"));
+        QVERIFY(status.notices().isError());
     }
 
     void warnsOnNameConflict() {
@@ -244,14 +247,14 @@ private Q_SLOTS:
         EventBuilder events;
         status.apply(
             events.addSwimEvent(swim::NameTaken{{base::IpAddress::v4(10, 0, 0, 9), 7946}}).take());
-        QVERIFY(status.notice().contains("10.0.0.9:7946"));
+        QVERIFY(status.notices().text().contains("10.0.0.9:7946"));
     }
 
     void ignoresUnrelatedEvents() {
         SessionStatus status;
         QSignalSpy changed(&status, &SessionStatus::changed);
         EventBuilder events;
-        status.apply(events.joined("a").probeAcked("a", 1).seenBy(1).started("demo-1").take());
+        status.apply(events.joined("a").probeAcked("a", 1).seenBy(1).started("n-0001").take());
         QCOMPARE(changed.count(), 0);
         QCOMPARE(status.phase(), Phase::Offline);
     }
@@ -263,7 +266,7 @@ private Q_SLOTS:
                          .add(events::SessionEnded{base::verbatim("left the cluster")})
                          .take());
         QCOMPARE(status.phase(), Phase::Ended);
-        QCOMPARE(status.notice(), QStringLiteral("left the cluster"));
+        QCOMPARE(status.notices().text(), QStringLiteral("left the cluster"));
     }
 };
 

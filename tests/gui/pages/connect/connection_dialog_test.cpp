@@ -113,7 +113,7 @@ private Q_SLOTS:
         QCOMPARE(settings.tags.value("role"), QStringLiteral("scope"));
         QCOMPARE(settings.app, QStringLiteral("serf"));
         QCOMPARE(settings.timing, QStringLiteral("local"));
-        QCOMPARE(settings.demoNodes, 0);
+        QCOMPARE(settings.labNodes, 0);
     }
 
     void savingRestoredDraftKeepsKeysInLockedKeyring() {

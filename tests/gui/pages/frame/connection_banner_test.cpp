@@ -12,6 +12,7 @@
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/session_settings.h"
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_program.h"
 
@@ -57,7 +58,7 @@ private Q_SLOTS:
     void showsConnectionState() {
         QCOMPARE(modeLabel(), QStringLiteral("OFFLINE"));
         QVERIFY(sendToggle().isHidden());
-        m_status->setStarting("scope", false);
+        m_status->setStarting(swimscope::gui::test::sessionSettings("scope"));
         QCOMPARE(modeLabel(), QStringLiteral("JOINING"));
         QVERIFY(description().contains("scope"));
         join();
@@ -73,7 +74,7 @@ private Q_SLOTS:
     }
 
     void showsObserveModeAndResponses() {
-        m_status->setStarting({}, false, AccessMode::ObserveTcp);
+        m_status->setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::ObserveTcp));
         QCOMPARE(modeLabel(), QStringLiteral("OBSERVE (TCP ONLY)"));
         QVERIFY(description().contains("Not a cluster member"));
         QVERIFY(sendToggle().isHidden());
@@ -87,12 +88,12 @@ private Q_SLOTS:
         lost.connectionLost(builder.instant());
         m_status->apply(builder.after(1000).add(events::StatusUpdated{lost}).take());
         QVERIFY2(answers->text().startsWith("No response since"), qPrintable(answers->text()));
-        m_status->setStarting({}, false, AccessMode::Observe);
+        m_status->setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::Observe));
         QCOMPARE(modeLabel(), QStringLiteral("OBSERVE"));
     }
 
     void explainsTcpFallback() {
-        m_status->setStarting({}, false, AccessMode::Observe);
+        m_status->setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::Observe));
         events::ConnectionState state;
         state.mode = AccessMode::ObserveTcp;
         state.isTcpFallback = true;
@@ -102,7 +103,7 @@ private Q_SLOTS:
     }
 
     void describesTrafficWhileMeasuringLinks() {
-        m_status->setStarting({}, false, AccessMode::ObserveTcp);
+        m_status->setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::ObserveTcp));
         const QString reads = description();
         EventBuilder builder;
         events::ConnectionState state;
@@ -115,7 +116,7 @@ private Q_SLOTS:
     }
 
     void locksAndAllowsSending() {
-        m_status->setStarting("scope", false);
+        m_status->setStarting(swimscope::gui::test::sessionSettings("scope"));
         QVERIFY(!m_banner->isSendingAllowed());
         QSignalSpy changed(m_banner.get(), &ConnectionBanner::sendingAllowedChanged);
         const QString locked = sendToggle().text();
@@ -138,7 +139,7 @@ private Q_SLOTS:
     void isReadableWhileJoining() {
         m_banner->setStyleSheet(styleSheet(theme()));
         m_banner->setClusterStyle({}, /*production=*/true);
-        m_status->setStarting("scope", false);
+        m_status->setStarting(swimscope::gui::test::sessionSettings("scope"));
         events::ConnectionState state;
         state.mode = AccessMode::Join;
         state.kind = events::ConnectionState::Kind::Connecting;
@@ -179,7 +180,7 @@ private Q_SLOTS:
     }
 
     void showsProductionBadgeAndClusterColor() {
-        m_status->setStarting("scope", false);
+        m_status->setStarting(swimscope::gui::test::sessionSettings("scope"));
         auto* mark = m_banner->findChild<QLabel*>("stripProduction");
         QVERIFY(mark->isHidden());
         const QImage plain = grabImage(*m_banner);
@@ -224,12 +225,12 @@ private Q_SLOTS:
     }
 
     void escapesMarkupInName() {
-        m_status->setStarting("<img src=x>", false);
+        m_status->setStarting(swimscope::gui::test::sessionSettings("<img src=x>"));
         QVERIFY(!description().contains("<img"));
     }
 
     void hasAccessibleNames() {
-        m_status->setStarting("scope", false);
+        m_status->setStarting(swimscope::gui::test::sessionSettings("scope"));
         QCOMPARE(findUnnamedWidgets(*m_banner).join('\n'), QString());
     }
 };

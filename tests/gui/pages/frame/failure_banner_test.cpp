@@ -31,18 +31,18 @@ private Q_SLOTS:
         FailureBanner strip(status);
         strip.resize(900, 900);
         QVERIFY(strip.isHidden());
-        status.setFailure(makeFailure("Connection refused."));
+        status.notices().setFailure(makeFailure("Connection refused."));
         QVERIFY(!strip.isHidden());
         QCOMPARE(findUnnamedWidgets(strip).join('\n'), QString());
         strip.findChild<QToolButton*>("failureDismiss")->click();
         QVERIFY(strip.isHidden());
         Q_EMIT status.changed();
         QVERIFY(strip.isHidden());
-        status.setFailure(makeFailure("No response."));
+        status.notices().setFailure(makeFailure("No response."));
         QVERIFY(!strip.isHidden());
-        status.clearFailures();
+        status.notices().clearFailures();
         QVERIFY(strip.isHidden());
-        status.setFailure(makeFailure("No response."));
+        status.notices().setFailure(makeFailure("No response."));
         QVERIFY(!strip.isHidden());
     }
 
@@ -52,7 +52,7 @@ private Q_SLOTS:
             QWidget window;
             window.resize(1024, height);
             FailureBanner strip(status, &window);
-            status.setFailure(makeFailure("Connection refused."));
+            status.notices().setFailure(makeFailure("Connection refused."));
             QCOMPARE(strip.findChild<QLabel*>("verdictEvidence")->isVisibleTo(&strip),
                      height == 900);
         }
@@ -83,7 +83,7 @@ private Q_SLOTS:
             column->addWidget(view, 1);
             window.resize(size);
             window.show();
-            status.setFailure(finding);
+            status.notices().setFailure(finding);
             auto* evidence = strip->findChild<QLabel*>("verdictEvidence");
             if (!evidence->isVisible()) {
                 strip->findChild<QPushButton*>("verdictToggle")->click();
@@ -98,7 +98,7 @@ private Q_SLOTS:
 
     void emitsActionRequests() {
         SessionStatus status;
-        status.setFailure(makeFailure("Connection refused."));
+        status.notices().setFailure(makeFailure("Connection refused."));
         FailureBanner strip(status);
         QSignalSpy retry(&strip, &FailureBanner::retryRequested);
         QSignalSpy diagnose(&strip, &FailureBanner::diagnoseRequested);

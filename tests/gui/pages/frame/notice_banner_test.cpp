@@ -48,11 +48,11 @@ private Q_SLOTS:
         EventBuilder builder;
         status.apply(builder.notice(Notice::Severity::Warning, "Cannot join any seed.").take());
         QVERIFY(!banner.isHidden());
-        status.setFailure(swimscope::test::makeEndpointDiagnosis(
+        status.notices().setFailure(swimscope::test::makeEndpointDiagnosis(
             "10.0.0.1:7946", swimscope::diagnosis::CauseCode::NothingListens,
             "Connection refused."));
         QVERIFY(banner.isHidden());
-        status.clearFailures();
+        status.notices().clearFailures();
         QVERIFY(!banner.isHidden());
     }
 };

@@ -4,6 +4,7 @@
 #include <QSignalSpy>
 
 #include "gui/models/connectivity/connectivity_model.h"
+#include "gui/models/lab/lab_model.h"
 #include "gui/models/logs/event_log_model.h"
 #include "gui/models/logs/message_log_model.h"
 #include "gui/models/member_views/member_views_model.h"
@@ -33,11 +34,12 @@ class SessionPagesTest : public QObject {
     EventLogModel m_events;
     MessageLogModel m_messages;
     SessionStatus m_status;
+    LabModel m_lab;
 
 private Q_SLOTS:
     void showsSelectedPage() {
         SessionPages pages(
-            {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status});
+            {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status, m_lab});
         pages.show();
         QVERIFY(pages.nodes().isVisible());
         pages.setCurrentIndex(SideBar::Events);
@@ -56,7 +58,7 @@ private Q_SLOTS:
 
     void offersTheConsoleWhileItIsClosed() {
         SessionPages pages(
-            {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status});
+            {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status, m_lab});
         QSignalSpy requested(&pages, &SessionPages::consoleRequested);
         pages.findChild<QPushButton*>("openConsole")->click();
         QCOMPARE(requested.count(), 1);
@@ -69,7 +71,7 @@ private Q_SLOTS:
 
     void hasAccessibleNames() {
         SessionPages pages(
-            {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status});
+            {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status, m_lab});
         QCOMPARE(findUnnamedWidgets(pages).join('\n'), QString());
     }
 };

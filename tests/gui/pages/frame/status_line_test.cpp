@@ -6,6 +6,7 @@
 #include "gui/models/status/session_status.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/session_settings.h"
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_program.h"
 
@@ -39,7 +40,7 @@ private Q_SLOTS:
     }
 
     void showsLocalNodeAndTraffic() {
-        m_status.setStarting("scope", false);
+        m_status.setStarting(swimscope::gui::test::sessionSettings("scope"));
         QVERIFY(label("statusLocalNode").text().contains("scope"));
         EventBuilder builder;
         m_status.apply(builder.started("scope").take());
@@ -55,7 +56,7 @@ private Q_SLOTS:
 
     void showsMemberOnlyAfterJoin() {
         using Kind = events::ConnectionState::Kind;
-        m_status.setStarting("scope", false);
+        m_status.setStarting(swimscope::gui::test::sessionSettings("scope"));
         EventBuilder builder;
         m_status.apply(builder.started("scope").take());
         const QString member = QStringLiteral("Joined as scope (127.0.0.1:7946)");
@@ -71,7 +72,7 @@ private Q_SLOTS:
     }
 
     void showsConnectionLost() {
-        m_status.setStarting({}, false, AccessMode::ObserveTcp);
+        m_status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::ObserveTcp));
         EventBuilder builder;
         m_status.apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
         QVERIFY(label("statusLocalNode").text().startsWith("Polling 1 node"));

@@ -205,16 +205,16 @@ private Q_SLOTS:
         QCOMPARE(written.at(0).at(0).toString(), QStringLiteral("web-1"));
     }
 
-    void killsAndRestartsDemoNodesOnly() {
+    void killsAndRestartsLabNodesOnly() {
         m_view->setNode("web-1");
         QVERIFY(button("killButton").isHidden());
         QSignalSpy killed(m_view.get(), &NodeDetailsView::killRequested);
         QSignalSpy restarted(m_view.get(), &NodeDetailsView::restartRequested);
-        applyEvents(m_builder.demoNode("web-1", true));
+        m_view->setLabNodeRunning(true);
         QVERIFY(!button("killButton").isHidden());
         button("killButton").click();
         QCOMPARE(killed.count(), 1);
-        applyEvents(m_builder.demoNode("web-1", false));
+        m_view->setLabNodeRunning(false);
         button("killButton").click();
         QCOMPARE(restarted.count(), 1);
         QCOMPARE(killed.count(), 1);

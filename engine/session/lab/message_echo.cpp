@@ -1,0 +1,66 @@
+#include "engine/session/lab/message_echo.h"
+
+#include <chrono>
+#include <string_view>
+#include <utility>
+
+#include "engine/session/limits.h"
+
+namespace swimscope::session {
+
+namespace {
+
+constexpr std::string_view kEchoPrefix = "echo: ";
+
+}  // namespace
+
+void MessageEcho::queueEcho(sim::HostId receiver, const apps::AppMessage& message) {
+    // An external node may echo messages too, which must not start an endless exchange.
+    const bool isEcho = base::asText(message.bytes).starts_with(kEchoPrefix);
+    const sim::HostId sender = findExternalSender(receiver, message);
+    if (isEcho || sender == sim::kNoHost || m_queue.size() >= kMaxQueuedEchoes) {
+        return;
+    }
+    base::Bytes bytes = base::toBytes(kEchoPrefix);
+    bytes.insert(bytes.end(), message.bytes.begin(), message.bytes.end());
+    m_queue.push_back({receiver, sender, std::move(bytes), message.hasEnvelope});
+}
+
+void MessageEcho::sendQueuedEchoes() {
+    for (Echo& echo : std::exchange(m_queue, {})) {
+        LiveHost& host = *m_cluster.findLabHost(echo.from);
+        if (!host.isRunning()) {
+            continue;
+        }
+        auto bytes = echo.hasEnvelope
+                         ? host.appNode().protocol().wrapMessage(echo.bytes, "text/plain",
+                                                                 std::chrono::system_clock::now())
+                         : base::Result<base::Bytes>(std::move(echo.bytes));
+        if (bytes) {
+            const std::string& name = m_cluster.truth().host(echo.to).name;
+            host.submitCommand(sim::kInternalCommandId,
+                               swim::SendReliable{name, *std::move(bytes)});
+        }
+    }
+}
+
+sim::HostId MessageEcho::findExternalSender(sim::HostId receiver,
+                                            const apps::AppMessage& message) const {
+    const sim::GroundTruth& truth = m_cluster.truth();
+    if (message.hasEnvelope || message.via == swim::MessageTransport::Packet) {
+        const sim::HostId sender =
+            message.hasEnvelope ? truth.find(message.sender) : m_cluster.findSender(message.from);
+        return sender != sim::kNoHost && truth.host(sender).external ? sender : sim::kNoHost;
+    }
+    // A raw TCP message comes from an ephemeral port and does not name its sender. Assume that the
+    // sender is the first external node that is alive.
+    for (sim::HostId id = 1; id <= truth.size(); ++id) {
+        const auto member = m_cluster.node(receiver)->find(truth.host(id).name);
+        if (truth.host(id).external && member && member->state == swim::State::Alive) {
+            return id;
+        }
+    }
+    return sim::kNoHost;
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,100 @@
+#include "gui/models/status/session_notices.h"
+
+#include <utility>
+
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/event_access.h"
+#include "gui/models/common/text_format.h"
+
+namespace swimscope::gui {
+
+QString SessionNotices::text() const {
+    return m_text ? m_text() : translatePhrase(m_persistent);
+}
+
+void SessionNotices::setNotice(std::function<QString()> text, bool isError) {
+    m_text = std::move(text);
+    m_isError = isError && m_text;
+}
+
+const diagnosis::EndpointDiagnosis* SessionNotices::failure() const {
+    // Do not report an unreachable seed once the local node has joined, because the seed is no
+    // longer needed.
+    return m_failures.empty() || m_isJoined ? nullptr : &m_failures.begin()->second;
+}
+
+void SessionNotices::setFailure(const diagnosis::EndpointDiagnosis& finding) {
+    m_failures[finding.address] = finding;
+    Q_EMIT failuresChanged();
+}
+
+void SessionNotices::clearFailures() {
+    m_failures.clear();
+    Q_EMIT failuresChanged();
+}
+
+bool SessionNotices::apply(const events::EventRecord& report) {
+    if (const auto* notice = eventAs<events::SessionNotice>(report)) {
+        applyNotice(*notice);
+    } else if (const auto* conflict = eventAs<swim::NameTaken>(report)) {
+        applyNameConflict(*conflict);
+    } else if (const auto* state = eventAs<events::ConnectionState>(report)) {
+        m_isJoined = state->kind == events::ConnectionState::Kind::Joined;
+        if (m_isJoined) {
+            setNotice();
+        }
+    } else if (const auto* exchange = eventAs<swim::PushPullDone>(report);
+               exchange != nullptr && exchange->join && (m_text || !m_failures.empty())) {
+        m_failures.clear();
+        clearWarning();
+    } else if (const auto* fetched = eventAs<poller::FetchSucceeded>(report)) {
+        m_failures.erase(fetched->view->address);
+        m_failures.erase(base::Endpoint{});
+        clearWarning();
+    } else if (const auto* diagnosed = eventAs<events::EndpointDiagnosed>(report);
+               diagnosed != nullptr && !diagnosed->finding->isHealthy() && !diagnosed->autoFixed) {
+        m_failures[diagnosed->finding->address] = *diagnosed->finding;
+    } else {
+        return false;
+    }
+    return true;
+}
+
+void SessionNotices::clear() {
+    setNotice();
+    m_persistent = {};
+    m_failures.clear();
+    m_isJoined = false;
+}
+
+void SessionNotices::applyNotice(const events::SessionNotice& notice) {
+    if (notice.persistent) {
+        m_persistent = notice.text;
+    } else if (notice.severity == events::SessionNotice::Severity::Info) {
+        clearWarning();
+    } else {
+        setNotice([phrase = notice.text] { return translatePhrase(phrase); },
+                  notice.severity == events::SessionNotice::Severity::Error);
+    }
+}
+
+void SessionNotices::applyNameConflict(const swim::NameTaken& conflict) {
+    if (conflict.holder == base::Endpoint{}) {
+        return setNotice();
+    }
+    setNotice([holder = TextFormat::escapeForDisplay(conflict.holder.toString())] {
+        return tr("Peers still list the local node's name with a different address (%1). The "
+                  "join cannot complete until that entry is reaped.")
+            .arg(holder);
+    });
+}
+
+void SessionNotices::clearWarning() {
+    if (!m_isError) {
+        setNotice();
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_session_notices.cpp"

@@ -1,0 +1,55 @@
+#pragma once
+
+#include <QObject>
+#include <QString>
+#include <functional>
+#include <map>
+
+#include "engine/events/event_record.h"
+
+namespace swimscope::gui {
+
+/// Problems of the session itself, for the notice banner and the failure banner.
+class SessionNotices final : public QObject {
+    Q_OBJECT
+
+public:
+    /// Returns the latest warning or error about the session, or an empty string.
+    QString text() const;
+    bool isError() const { return m_isError; }
+    /// Sets the notice. The function is called on each use, so that the text follows language
+    /// changes. An empty function clears the notice.
+    void setNotice(std::function<QString()> text = {}, bool isError = false);
+
+    /// Returns the diagnosis of a seed that cannot be reached, or null if there is none.
+    const diagnosis::EndpointDiagnosis* failure() const;
+    /// Sets the result of a connection diagnosis that was run outside the session.
+    void setFailure(const diagnosis::EndpointDiagnosis& finding);
+    void clearFailures();
+
+    /// Returns true if the event may have changed the notice or the failure.
+    bool apply(const events::EventRecord& report);
+    void clear();
+
+Q_SIGNALS:
+    /// Emitted by setFailure() and clearFailures().
+    void failuresChanged();
+
+private:
+    void applyNotice(const events::SessionNotice& notice);
+    void applyNameConflict(const swim::NameTaken& conflict);
+    /// Clears the notice unless it is an error, which remains until the local node joins or a new
+    /// session starts.
+    void clearWarning();
+
+    std::function<QString()> m_text;
+    bool m_isError = false;
+    /// The most recent warning that was flagged as persistent. It is shown whenever `m_text` is
+    /// empty.
+    base::LocalizedText m_persistent;
+    /// Keyed by address. A host name that cannot be resolved has an empty address.
+    std::map<base::Endpoint, diagnosis::EndpointDiagnosis> m_failures;
+    bool m_isJoined = false;
+};
+
+}  // namespace swimscope::gui

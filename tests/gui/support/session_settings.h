@@ -1,0 +1,20 @@
+#pragma once
+
+#include "gui/models/connection/connection_settings.h"
+
+namespace swimscope::gui::test {
+
+inline ConnectionSettings sessionSettings(const QString& name, AccessMode mode = AccessMode::Join) {
+    ConnectionSettings settings;
+    settings.name = name;
+    settings.mode = mode;
+    return settings;
+}
+
+inline ConnectionSettings simulationSettings() {
+    ConnectionSettings settings;
+    settings.lab.emplace();
+    return settings;
+}
+
+}  // namespace swimscope::gui::test
