@@ -12,6 +12,7 @@
 #include "engine/wire/msgpack_scanner.h"
 #include "engine/wire/node_states.h"
 #include "engine/wire/security.h"
+#include "engine/wire/stream_unwrapper.h"
 
 namespace swimscope::wire {
 
@@ -29,26 +30,9 @@ struct UserMessage {
 /// it.
 using StreamMessage = std::variant<Ping, Ack, PushPull, UserMessage, Err>;
 
-/// Reason why a stream could not be decoded (protocol.md 2.4).
-enum class StreamFault {
-    /// The message type is unknown or not valid on this stream. The stream is closed without a
-    /// response.
-    BadLabel,
-    Undecryptable,        ///< No installed key decrypts it (wrong key).
-    NotEncrypted,         ///< The stream is plaintext, but encryption is required.
-    EncryptedWithoutKey,  ///< The stream is encrypted, but no key is installed.
-    BadCompress,
-    BadMessage,  ///< Undecodable header, node or ping.
-    /// The message type is unknown or not valid on this stream. The stream is closed without a
-    /// response.
-    UnknownType,
-    TooLarge,
-    Truncated,  ///< The peer closed before sending a complete message.
-};
-
 /// Incremental decoder for one direction of a stream: label, encryption, compression and body
 /// (protocol.md 2.4). Never throws, and allocates only in proportion to the input (decompression is
-/// capped by kMaxInflated). Kept as one class because all input advances a single state machine.
+/// capped by kMaxInflated).
 class StreamDecoder {
 public:
     /// The end of the connection that is reading. Only the dialing side writes a label header.
@@ -72,8 +56,8 @@ public:
     /// Returns the decoded message. Valid after Progress::Done.
     const StreamMessage& message() const { return m_message; }
     /// Returns the cause of the failure. Valid after Progress::Failed.
-    StreamFault fault() const { return m_fault; }
-    const base::LocalizedText& faultReason() const { return m_reason; }
+    StreamFault fault() const { return m_error.fault; }
+    const base::LocalizedText& faultReason() const { return m_error.reason; }
     /// Returns true if protocol.md 2.4 requires an err response for this fault.
     bool needsErrResponse() const;
     /// Returns the message type once the outer layers are decoded, even if the body is incomplete.
@@ -83,65 +67,43 @@ public:
     /// into the decoder; do not call feed() afterward.
     base::BytesView partialPushPull();
     /// Returns the number of bytes received so far.
-    std::size_t bytesReceived() const { return m_input.size(); }
+    std::size_t bytesReceived() const { return m_unwrapper.bytesReceived(); }
     /// Returns the keyring index of the key that decrypted the stream, or nullopt for plaintext.
-    std::optional<std::size_t> keyIndex() const { return m_keyIndex; }
+    std::optional<std::size_t> keyIndex() const { return m_unwrapper.keyIndex(); }
     /// Returns true if the body was compressed.
-    bool wasCompressed() const { return m_layer == &m_inflated; }
+    bool wasCompressed() const { return m_unwrapper.wasCompressed(); }
 
 private:
-    /// Decoding stages, in order.
-    enum class Step { Label, FirstType, Block, Compressed, BodyType, Value, Tail };
-
     Progress advance();
     Progress fail(StreamFault fault, base::LocalizedText reason);
     Progress requireMoreInput();
-    Progress readLabel();
-    Progress detectEncryption();
-    Progress readEncryptedBlock();
-    Progress readCompressed();
-    Progress readBodyType();
-    Progress readValue();
-    Progress awaitTrailingBytes();
-    Progress handleHeader(base::BytesView value);
+    /// Advances m_offset past the next msgpack value. Returns Done if the value is complete.
+    Progress scanValue();
+    /// Reads the counts of a push/pull or user message. Returns Done if they are valid.
+    Progress readHeader();
     Progress finish();
-    Progress finishPushPull(base::BytesView body);
-    void inflatePartial();
+    Progress finishPushPull();
     template <typename T>
     Progress finishSimpleMessage(base::Result<T> decoded);
 
-    /// Returns the bytes of the buffer that is being parsed (m_layer), from m_offset onward.
-    base::BytesView rest() const;
-    bool isAllowedType(MessageType type) const;
+    /// Returns the available part of the message, without its type byte.
+    base::BytesView body() const { return m_unwrapper.message().subspan(1); }
 
-    const Security& m_security;
     Role m_role;
     NodeParsing m_nodes;
-    Step m_step = Step::Label;
+    StreamUnwrapper m_unwrapper;
     Progress m_progress = Progress::NeedMore;
-    std::optional<std::size_t> m_keyIndex;
-    /// True if the decoder is parsing decrypted or decompressed data, to which further input cannot
-    /// add.
-    bool m_complete = false;
-    base::Bytes m_input;
-    base::Bytes m_plain;
-    base::Bytes m_inflated;
-    /// The buffer that is being parsed: the raw input, the decrypted data or the decompressed data.
-    const base::Bytes* m_layer = &m_input;
-    std::size_t m_offset = 0;
-    std::size_t m_blockLength = 0;
 
-    MessageType m_type = MessageType::Ping;
-    std::size_t m_bodyStart = 0;
     MsgpackScanner m_scanner;
-    bool m_headerDone = false;
+    /// Offset in body() of the first byte after the scanned values. 0 until the first value, which
+    /// is the header, has been read.
+    std::size_t m_offset = 0;
     std::size_t m_valuesLeft = 0;
     std::size_t m_tailLength = 0;
 
     Scratch m_scratch;
     StreamMessage m_message;
-    StreamFault m_fault = StreamFault::Truncated;
-    base::LocalizedText m_reason;
+    StreamError m_error;
 };
 
 /// Encodes one direction of a stream, with optional compression and encryption. `message` is the

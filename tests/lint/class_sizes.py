@@ -36,17 +36,11 @@ EXCEPTIONS = {
 
     "sim::Host": "Not split yet.",
 
-    "sim::DisseminationTracker": "Not split yet.",
-
-    "sim::TraceCollector": "Not split yet.",
-
     "swim::BroadcastQueue": "Not split yet.",
 
     "swim::MemberTable": "Not split yet.",
 
     "swim::Node": "Not split yet.",
-
-    "wire::StreamDecoder": "Not split yet.",
 
     "gui::WindowMenus": "Not split yet.",
 

@@ -123,15 +123,16 @@ void DisseminationRun::updateTracking() {
 void DisseminationRun::beginTracking() {
     m_snapshot.searchProgress.reset();
     m_snapshot.notFound = false;
-    m_snapshot.kind = m_tracker->kind();
-    m_snapshot.origin = m_tracker->origin();
-    m_snapshot.incarnation = m_tracker->incarnation();
-    m_snapshot.text = m_tracker->text();
-    m_snapshot.startedAt = m_tracker->startedAt();
+    const TrackedUpdate& update = m_tracker->trackedUpdate();
+    m_snapshot.kind = update.kind;
+    m_snapshot.origin = update.origin;
+    m_snapshot.incarnation = update.incarnation;
+    m_snapshot.text = update.text;
+    m_snapshot.startedAt = update.startedAt;
     if (m_snapshot.kind == UpdateKind::Text) {
         m_snapshot.subject = kNoHost;
     }
-    const auto& samples = m_tracker->samples();
+    const auto& samples = m_tracker->coverage().samples();
     m_snapshot.prediction = predictDissemination(m_replayer.run()->cluster(),
                                                  samples.empty() ? 1 : samples.front().members);
 }
@@ -150,14 +151,14 @@ std::shared_ptr<const LabDissemination> DisseminationRun::snapshot() {
         const double done = base::toSeconds(m_replayer.position().at.time_since_epoch());
         m_snapshot.searchProgress = whole <= 0 ? 1 : std::clamp(done / whole, 0.0, 1.0);
     } else {
-        const auto& samples = m_tracker->samples();
+        const auto& samples = m_tracker->coverage().samples();
         m_snapshot.until = m_replayer.position().at;
         m_snapshot.samples = downsample(samples);
         m_snapshot.informed = samples.empty() ? 0 : samples.back().informed;
         m_snapshot.members = samples.empty() ? 0 : samples.back().members;
         m_snapshot.informedHosts =
-            std::make_shared<const std::vector<HostId>>(m_tracker->informedHosts());
-        m_snapshot.supersededCount = m_tracker->supersededCount();
+            std::make_shared<const std::vector<HostId>>(m_tracker->coverage().informedHosts());
+        m_snapshot.supersededCount = m_tracker->coverage().supersededCount();
         m_snapshot.timeToHalf = timeToCoverage(samples, 0.5);
         m_snapshot.timeTo99Percent = timeToCoverage(samples, 0.99);
         m_snapshot.timeToAll = timeToCoverage(samples, 1);

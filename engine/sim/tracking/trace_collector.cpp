@@ -75,53 +75,16 @@ private:
     std::string_view m_name;
 };
 
-bool isSameState(const TraceStateChange& first, const TraceStateChange& other) {
-    return first.state == other.state && first.incarnation == other.incarnation;
-}
-
-/// Returns the entries within the time window, ordered by time. The result begins with the entry
-/// that was current for each host at the start of the window.
-template <typename Entry, typename HostGetter>
-std::vector<Entry> sliceWindow(const std::vector<Entry>& all, base::Instant from,
-                               base::Instant until, HostGetter hostOf) {
-    std::map<HostId, Entry> first;
-    std::vector<Entry> later;
-    for (const Entry& entry : all) {
-        if (entry.at <= from) {
-            first.insert_or_assign(hostOf(entry), entry);
-        } else if (entry.at <= until) {
-            later.push_back(entry);
-        }
-    }
-    std::vector<Entry> result;
-    for (auto& [host, entry] : first) {
-        entry.at = from;
-        result.push_back(entry);
-    }
-    result.insert(result.end(), later.begin(), later.end());
-    return result;
-}
-
 }  // namespace
 
 TraceCollector::TraceCollector(const Cluster& cluster, HostId subject)
     : m_cluster(cluster),
       m_subject(subject),
+      m_states(cluster, subject),
       m_startedAt(cluster.now()),
       m_segmentCount(cluster.traffic().streamMessages),
       m_security(cluster.options().security.toWireSecurity()) {
-    resolveSubjectName();
     cluster.forEachMessage([this](const MessageView& message) { onMessageSent(message); });
-    recordHostStatusChanges();
-    updateAllStates();
-}
-
-/// Looks up the name of the traced node if it is not known yet. That node may be added to the
-/// cluster after recording has started.
-void TraceCollector::resolveSubjectName() {
-    if (m_name.empty() && indexOf(m_subject) < m_cluster.size()) {
-        m_name = m_cluster.host(m_subject).name();
-    }
 }
 
 TraceMessage TraceCollector::makeTraceMessage(const MessageView& view) {
@@ -139,7 +102,7 @@ TraceMessage TraceCollector::makeTraceMessage(const MessageView& view) {
     } else if (view.bytes.empty() && view.size > 0) {
         // A push/pull that is passed in memory has no bytes to decode. It carries the sender's
         // whole member list, so read the traced node's state from that list instead.
-        const TraceStateChange row = lookUpState(view.from);
+        const TraceStateChange row = m_states.lookUpState(view.from);
         if (row.state) {
             message.update = TraceUpdate{*row.state, row.incarnation};
         }
@@ -148,7 +111,7 @@ TraceMessage TraceCollector::makeTraceMessage(const MessageView& view) {
 }
 
 void TraceCollector::readDatagram(const MessageView& view, TraceMessage& message) {
-    PacketSummary summary(m_name);
+    PacketSummary summary(m_states.subjectName());
     m_decoder.decode(view.bytes, m_security, summary);
     message.kind = summary.kind.value_or(view.kind);
     message.probeSeqNo = summary.seqNo;
@@ -210,33 +173,23 @@ void TraceCollector::onMessageLost(const MessageView& view) {
 
 void TraceCollector::onMessageArrived(const MessageView& view) {
     ++m_changes;
-    m_dirty.push_back(view.to);
+    m_states.markDirty(view.to);
     if (TraceMessage* message = takeInFlight(view.serial)) {
         message->arrival = m_cluster.now();
     }
 }
 
 void TraceCollector::onEvent(const events::EventRecord& record) {
-    m_dirty.push_back(record.observer);
+    m_states.markDirty(record.observer);
 }
 
 void TraceCollector::onFaultApplied(base::Instant, const Fault&) {
-    recordHostStatusChanges();
-    updateAllStates();
+    m_states.scanAllHosts();
 }
 
 void TraceCollector::update() {
-    for (const HostId host : m_dirty) {
-        if (!isAttachedMachine(host)) {
-            updateState(host);
-        }
-    }
-    m_dirty.clear();
+    m_states.update();
     collectTcpSegments();
-    if (m_cluster.now() >= m_nextFullScan) {
-        recordHostStatusChanges();
-        updateAllStates();
-    }
 }
 
 void TraceCollector::collectTcpSegments() {
@@ -265,59 +218,6 @@ void TraceCollector::collectTcpSegments() {
     });
 }
 
-TraceStateChange TraceCollector::lookUpState(HostId id) const {
-    TraceStateChange entry{m_cluster.now(), id, std::nullopt, 0};
-    if (isAttachedMachine(id) || !m_cluster.host(id).isRunning()) {
-        return entry;
-    }
-    const swim::MemberTable& table = m_cluster.host(id).node().table();
-    if (const swim::Slot slot = table.find(m_name); slot != swim::MemberTable::kNone) {
-        entry.state = table.state(slot);
-        entry.incarnation = table.incarnation(slot);
-    }
-    return entry;
-}
-
-void TraceCollector::updateState(HostId host) {
-    const TraceStateChange now = lookUpState(host);
-    const std::size_t index = indexOf(host);
-    if (index < m_lastStates.size() && isSameState(m_lastStates[index], now)) {
-        return;
-    }
-    if (index >= m_lastStates.size()) {
-        m_lastStates.resize(index + 1);
-    }
-    m_lastStates[index] = now;
-    if (m_stateChanges.size() < kMaxTraceChanges) {
-        m_stateChanges.push_back(now);
-        ++m_changes;
-    }
-}
-
-void TraceCollector::updateAllStates() {
-    resolveSubjectName();
-    m_nextFullScan = m_cluster.now() + kCoverageInterval;
-    for (std::size_t i = 0; i < m_cluster.size(); ++i) {
-        updateState(static_cast<HostId>(i + 1));
-    }
-}
-
-void TraceCollector::recordHostStatusChanges() {
-    for (std::size_t i = 0; i < m_cluster.size(); ++i) {
-        const auto host = static_cast<HostId>(i + 1);
-        const HostStatus now = hostStatus(m_cluster, host);
-        if (i < m_lastStatuses.size() && m_lastStatuses[i] == now) {
-            continue;
-        }
-        m_lastStatuses.resize(std::max(m_lastStatuses.size(), i + 1));
-        m_lastStatuses[i] = now;
-        if (m_statusChanges.size() < kMaxTraceChanges) {
-            m_statusChanges.push_back({m_cluster.now(), host, now});
-            ++m_changes;
-        }
-    }
-}
-
 void TraceCollector::discardBefore(base::Instant when) {
     for (MessageBuffer* buffer : {&m_subjectMessages, &m_otherMessages}) {
         while (!buffer->messages.empty() &&
@@ -328,10 +228,7 @@ void TraceCollector::discardBefore(base::Instant when) {
         }
         buffer->omitted = 0;
     }
-    m_stateChanges = sliceWindow(m_stateChanges, when, base::Instant::max(),
-                                 [](const TraceStateChange& item) { return item.observer; });
-    m_statusChanges = sliceWindow(m_statusChanges, when, base::Instant::max(),
-                                  [](const TraceStatusChange& item) { return item.host; });
+    m_states.discardBefore(when);
     m_startedAt = std::max(m_startedAt, when);
 }
 
@@ -348,10 +245,7 @@ void TraceCollector::fillTrace(MessageTrace& trace) const {
     std::stable_sort(trace.messages.begin(), trace.messages.end(),
                      [](const TraceMessage& a, const TraceMessage& b) { return a.sent < b.sent; });
     trace.omittedMessages = m_subjectMessages.omitted + m_otherMessages.omitted;
-    trace.stateChanges = sliceWindow(m_stateChanges, from, trace.until,
-                                     [](const TraceStateChange& item) { return item.observer; });
-    trace.statusChanges = sliceWindow(m_statusChanges, from, trace.until,
-                                      [](const TraceStatusChange& item) { return item.host; });
+    m_states.fillTrace(trace);
 }
 
 }  // namespace swimscope::sim

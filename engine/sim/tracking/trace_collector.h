@@ -5,20 +5,17 @@
 #include <deque>
 #include <map>
 #include <set>
-#include <string>
 #include <utility>
 #include <vector>
 
 #include "engine/sim/cluster/cluster.h"
 #include "engine/sim/frame/message_trace.h"
+#include "engine/sim/tracking/state_recorder.h"
 #include "engine/wire/packet_codec.h"
 
 namespace swimscope::sim {
 
-/// Records the messages about one host and the states that other nodes report for it. States are
-/// looked up in the member lists, because events would miss some changes: a node that never
-/// suspected the host emits no event for its refutation. Kept as one class because classifying a
-/// message depends on earlier ones: for example, an ack is matched to the probe that it answers.
+/// Records the messages about one host and the states that other nodes report for it.
 class TraceCollector final : public RunListener {
 public:
     TraceCollector(const Cluster& cluster, HostId subject);
@@ -28,7 +25,7 @@ public:
     /// Returns the time from which data is available.
     base::Instant startedAt() const { return m_startedAt; }
     /// Returns a counter that increases with every recorded change.
-    std::uint64_t revision() const { return m_changes; }
+    std::uint64_t revision() const { return m_changes + m_states.revision(); }
     /// Discards data older than `when`.
     void discardBefore(base::Instant when);
     /// Fills `trace` with the data in its window, up to `trace.until`.
@@ -53,21 +50,16 @@ private:
         std::uint64_t number = 0;
     };
 
-    void resolveSubjectName();
     TraceMessage makeTraceMessage(const MessageView& message);
     void storeMessage(TraceMessage message);
     TraceMessage* takeInFlight(std::uint64_t serial);
     void readDatagram(const MessageView& view, TraceMessage& message);
     /// Scans the messages in flight for new TCP segments, which are not reported to listeners.
     void collectTcpSegments();
-    TraceStateChange lookUpState(HostId host) const;
-    void updateState(HostId host);
-    void updateAllStates();
-    void recordHostStatusChanges();
 
     const Cluster& m_cluster;
     HostId m_subject;
-    std::string m_name;
+    StateRecorder m_states;
     base::Instant m_startedAt{};
     MessageBuffer m_subjectMessages;
     MessageBuffer m_otherMessages;
@@ -75,13 +67,6 @@ private:
     /// Sender and sequence number of each direct or indirect probe of the traced node. Used to
     /// recognize the acks and nacks that answer these probes.
     std::set<std::pair<HostId, std::uint32_t>> m_probes;
-    std::vector<TraceStateChange> m_stateChanges;
-    std::vector<TraceStatusChange> m_statusChanges;
-    /// The latest state and status of each host.
-    std::vector<TraceStateChange> m_lastStates;
-    std::vector<HostStatus> m_lastStatuses;
-    std::vector<HostId> m_dirty;
-    base::Instant m_nextFullScan{};
     std::uint64_t m_segmentCount = 0;
     base::Instant m_segmentsAt{};
     std::vector<TraceMessage> m_currentSegments;

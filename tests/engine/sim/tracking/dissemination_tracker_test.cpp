@@ -26,7 +26,7 @@ TEST(DisseminationTracker, DoesNotCountEncryptedPackets) {
     play(run, tracker, atSecond(10));
     run.removeListener(&tracker);
     EXPECT_TRUE(tracker.isUpdateFound());
-    EXPECT_EQ(tracker.samples().back().informed, 8u);
+    EXPECT_EQ(tracker.coverage().samples().back().informed, 8u);
     EXPECT_FALSE(tracker.transmissions());
 }
 
@@ -39,8 +39,8 @@ TEST(DisseminationTracker, ExcludesKilledHosts) {
     ASSERT_TRUE(run.applyAction(Fault{Kill{3}}));
     play(run, tracker, atSecond(10));
     run.removeListener(&tracker);
-    EXPECT_EQ(tracker.samples().back().members, 7u);
-    EXPECT_EQ(tracker.samples().back().informed, 7u);
+    EXPECT_EQ(tracker.coverage().samples().back().members, 7u);
+    EXPECT_EQ(tracker.coverage().samples().back().informed, 7u);
 }
 
 }  // namespace
