@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/reuse.h"
-
 namespace swimscope::apps {
 
 namespace {
@@ -91,8 +89,7 @@ void AppNode::drainEvents(base::Instant now) {
 }
 
 void AppNode::takeEvents(std::vector<AnyEvent>& out) {
-    base::clearForReuse(out);
-    out.swap(m_events);
+    out = std::exchange(m_events, {});
 }
 
 void AppNode::takeActions(std::vector<io::Action>& out) {

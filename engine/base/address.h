@@ -3,7 +3,6 @@
 #include <array>
 #include <compare>
 #include <cstdint>
-#include <cstring>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -36,13 +35,7 @@ public:
 
     BytesView bytes() const { return {m_bytes.data(), m_size}; }
     bool empty() const { return m_size == 0; }
-    /// Returns true if `bytes` equals bytes(). Has a fast path for IPv4.
-    bool equalsBytes(BytesView bytes) const {
-        if (bytes.size() == 4 && m_size == 4) {
-            return std::memcmp(bytes.data(), m_bytes.data(), 4) == 0;
-        }
-        return equal(bytes, this->bytes());
-    }
+    bool equalsBytes(BytesView bytes) const { return equal(bytes, this->bytes()); }
     /// Converts an IPv4-mapped address to its 4-byte form. Returns other addresses unchanged.
     IpAddress unmapped() const {
         return m_size != 4 && isMapped() ? v4(m_bytes[12], m_bytes[13], m_bytes[14], m_bytes[15])

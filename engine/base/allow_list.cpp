@@ -13,11 +13,6 @@ Error invalidCidrError(std::string_view text) {
                      std::string(text))};
 }
 
-std::uint32_t readUint32(BytesView four) {
-    return std::uint32_t{four[0]} << 24 | std::uint32_t{four[1]} << 16 |
-           std::uint32_t{four[2]} << 8 | four[3];
-}
-
 }  // namespace
 
 Result<Cidr> Cidr::parse(std::string_view text) {
@@ -40,11 +35,6 @@ Result<Cidr> Cidr::parse(std::string_view text) {
 }
 
 bool Cidr::contains(const IpAddress& ip) const {
-    if (ip.bytes().size() == 4 && network.bytes().size() == 4) {
-        // Fast path for IPv4, the common case.
-        return prefix == 0 ||
-               (readUint32(ip.bytes()) ^ readUint32(network.bytes())) >> (32 - prefix) == 0;
-    }
     const IpAddress plain = ip.unmapped();
     const BytesView bytes = plain.bytes();
     if (bytes.size() != network.bytes().size()) {

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/base/memory.h"
+#include "engine/base/prefetch.h"
 #include "engine/base/ref.h"
 
 namespace swimscope::base {

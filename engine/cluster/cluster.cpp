@@ -37,13 +37,13 @@ MemberState toMemberState(swim::State state) {
     return MemberState::Dead;
 }
 
-/// Overwrites `member`, reusing its string buffers.
-void fillMember(const swim::Identity& identity, swim::State state, Member& member) {
+Member toMember(const swim::Identity& identity, swim::State state) {
+    Member member;
     member.name = identity.name();
-    member.address.clear();
-    identity.address().appendTo(member.address);
+    member.address = identity.address().toString();
     member.meta = base::asText(identity.meta());
     member.state = toMemberState(state);
+    return member;
 }
 
 OperationResult toOperationResult(const swim::CommandResult& result) {
@@ -70,13 +70,7 @@ struct Cluster::Impl {
                               : change.kind == Kind::Leave ? handlers.onLeave
                                                            : handlers.onUpdate;
         if (handler) {
-            // One Member object is reused for all handler calls to avoid allocations. Take
-            // ownership of it while the handler runs, because the handler may call dispatch()
-            // recursively, which would otherwise overwrite the object.
-            auto reported = spareMember ? std::move(spareMember) : std::make_unique<Member>();
-            fillMember(*change.identity, change.state, *reported);
-            handler(*reported);
-            spareMember = std::move(reported);
+            handler(toMember(*change.identity, change.state));
         }
     }
     void handle(const swim::MessageReceived& message) const {
@@ -92,8 +86,6 @@ struct Cluster::Impl {
 
     const int process = platform::processId();
     Config handlers;
-    /// The Member last passed to a handler, kept to reuse its buffers.
-    std::unique_ptr<Member> spareMember;
     cluster::Inbox inbox;
     std::unique_ptr<cluster::MemberThread> member;
     std::atomic<bool> stopped = false;
@@ -137,7 +129,7 @@ std::string Cluster::address() const {
 std::vector<Member> Cluster::members() const {
     std::vector<Member> members;
     for (const swim::Member& member : m_impl->member->liveMembers()) {
-        fillMember(*member.identity, member.state, members.emplace_back());
+        members.push_back(toMember(*member.identity, member.state));
     }
     return members;
 }

@@ -5,7 +5,6 @@
 #include <string_view>
 #include <utility>
 
-#include "engine/base/reuse.h"
 #include "engine/cluster/limits.h"
 
 namespace swimscope::cluster {
@@ -37,17 +36,6 @@ void Inbox::put(Item item) {
     putLocked(std::move(item));
 }
 
-void Inbox::put(std::vector<Item>& items) {
-    if (items.empty()) {
-        return;
-    }
-    const std::lock_guard lock(m_mutex);
-    for (Item& item : items) {
-        putLocked(std::move(item));
-    }
-    items.clear();
-}
-
 void Inbox::put(swim::NodeJoinBatch arrived) {
     const std::lock_guard lock(m_mutex);
     if (empty()) {
@@ -56,16 +44,15 @@ void Inbox::put(swim::NodeJoinBatch arrived) {
         return wake();
     }
     for (swim::Member& member : arrived.members) {
-        m_changes.push_back({makeJoinChange(std::move(member)), ++m_lastSequence});
+        putLocked(makeJoinChange(std::move(member)));
     }
-    mergeAndNotify(/*wasEmpty=*/false);
 }
 
 MemberChange Inbox::takeBatchedJoin() {
     MemberChange change = makeJoinChange(std::move(m_batchedJoins.back()));
     m_batchedJoins.pop_back();
     if (m_batchedJoins.empty()) {
-        base::clearForReuse(m_batchedJoins);
+        m_batchedJoins.shrink_to_fit();
     }
     return change;
 }
@@ -75,22 +62,13 @@ void Inbox::putLocked(Item item) {
         ++m_dropped;
         return;
     }
-    const bool wasEmpty = empty();
-    if (auto* change = std::get_if<MemberChange>(&item)) {
-        m_changes.push_back({std::move(*change), ++m_lastSequence});
-    } else {
-        updateCounters(item, /*isAdded=*/true);
-        m_otherItems.push_back({std::move(item), ++m_lastSequence});
-    }
-    mergeAndNotify(wasEmpty);
-}
-
-void Inbox::mergeAndNotify(bool wasEmpty) {
-    if (m_changes.size() - m_consumedChanges > m_mergeThreshold) {
-        mergeChanges();
-    }
-    if (wasEmpty) {
+    if (empty()) {
         wake();
+    }
+    updateCounters(item, /*isAdded=*/true);
+    m_items.push_back(std::move(item));
+    if (m_changes > m_mergeThreshold) {
+        mergeChanges();
     }
 }
 
@@ -107,24 +85,15 @@ std::optional<Inbox::Item> Inbox::next() {
     if (!m_batchedJoins.empty()) {
         return takeBatchedJoin();
     }
-    std::optional<Item> item;
-    if (m_otherItems.empty() || (!m_changes.empty() && m_changes[m_consumedChanges].sequence <
-                                                           m_otherItems.front().sequence)) {
-        item = std::move(m_changes[m_consumedChanges].value);
-        if (++m_consumedChanges > m_changes.size() / 8 * 7) {
-            eraseConsumedChanges();
-        }
-    } else {
-        item = std::move(m_otherItems.front().value);
-        m_otherItems.pop_front();
-        updateCounters(*item, /*isAdded=*/false);
-    }
+    Item item = std::move(m_items.front());
+    m_items.pop_front();
+    updateCounters(item, /*isAdded=*/false);
     return item;
 }
 
 std::size_t Inbox::size() const {
     const std::lock_guard lock(m_mutex);
-    return m_batchedJoins.size() + m_changes.size() - m_consumedChanges + m_otherItems.size();
+    return m_batchedJoins.size() + m_items.size();
 }
 
 void Inbox::clearWakeup() {
@@ -150,39 +119,39 @@ void Inbox::updateCounters(const Item& item, bool isAdded) {
         change(m_messages, 1);
         change(m_messageBytes, message->bytes.size());
     }
+    change(m_changes, std::holds_alternative<MemberChange>(item));
     change(m_notices, std::holds_alternative<Notice>(item));
 }
 
-void Inbox::eraseConsumedChanges() {
-    m_changes.erase(
-        m_changes.begin(),
-        m_changes.begin() + static_cast<std::ptrdiff_t>(std::exchange(m_consumedChanges, 0)));
-    if (m_changes.empty()) {
-        base::clearForReuse(m_changes);
-    }
-}
-
 void Inbox::mergeChanges() {
-    eraseConsumedChanges();
     struct MergeState {
         MemberChange::Kind first;
-        std::uint64_t last;
+        const MemberChange* last;
     };
     std::map<std::string_view, MergeState> seen;
-    for (const auto& [change, sequence] : m_changes) {
-        seen.try_emplace(change.identity->name(), MergeState{change.kind, sequence})
-            .first->second.last = sequence;
-    }
-    std::vector<Entry<MemberChange>> merged;
-    for (const auto& [change, sequence] : m_changes) {
-        const MergeState& member = seen.at(change.identity->name());
-        const auto kind = mergeChangeKinds(member.first, change.kind);
-        if (member.last == sequence && kind) {
-            merged.push_back({MemberChange{change.identity, change.state, *kind}, sequence});
+    for (const Item& item : m_items) {
+        if (const auto* change = std::get_if<MemberChange>(&item)) {
+            seen.try_emplace(change->identity->name(), MergeState{change->kind, change})
+                .first->second.last = change;
         }
     }
-    m_changes = std::move(merged);
-    m_mergeThreshold = std::max(kMaxQueuedChanges, 2 * m_changes.size());
+    std::deque<Item> merged;
+    m_changes = 0;
+    for (Item& item : m_items) {
+        const auto* change = std::get_if<MemberChange>(&item);
+        if (change == nullptr) {
+            merged.push_back(std::move(item));
+            continue;
+        }
+        const MergeState& member = seen.at(change->identity->name());
+        const auto kind = mergeChangeKinds(member.first, change->kind);
+        if (member.last == change && kind) {
+            merged.emplace_back(MemberChange{change->identity, change->state, *kind});
+            ++m_changes;
+        }
+    }
+    m_items = std::move(merged);
+    m_mergeThreshold = std::max(kMaxQueuedChanges, 2 * m_changes);
 }
 
 }  // namespace swimscope::cluster

@@ -42,8 +42,6 @@ public:
     /// Returns false if the eventfd could not be created.
     bool isValid() const { return m_wakeup.isValid(); }
     void put(Item item);
-    /// Appends several items in order under one lock, and clears `items`.
-    void put(std::vector<Item>& items);
     /// Appends a join for each member in the batch.
     void put(swim::NodeJoinBatch arrived);
     /// Removes and returns the oldest item, or nullopt if the queue is empty.
@@ -59,24 +57,11 @@ public:
     int fd() const { return m_wakeup.fd(); }
 
 private:
-    template <typename T>
-    struct Entry {
-        T value;
-        /// Increases with every item, to preserve order across the queues.
-        std::uint64_t sequence = 0;
-    };
-
     void putLocked(Item item);
-    /// Called after items are added. Merges the queued membership changes if there are too many,
-    /// and signals the eventfd if `wasEmpty` is true.
-    void mergeAndNotify(bool wasEmpty);
     bool hasCapacityFor(const Item& item) const;
     void updateCounters(const Item& item, bool isAdded);
-    bool empty() const {
-        return m_batchedJoins.empty() && m_changes.empty() && m_otherItems.empty();
-    }
+    bool empty() const { return m_batchedJoins.empty() && m_items.empty(); }
     MemberChange takeBatchedJoin();
-    void eraseConsumedChanges();
     void mergeChanges();
 
     const platform::WakeupEvent m_wakeup;
@@ -84,14 +69,8 @@ private:
     /// A batch of joins that arrived while the queue was empty, so they are delivered before all
     /// other items. Stored in reverse order so that they can be popped from the back.
     std::vector<swim::Member> m_batchedJoins;
-    // Membership changes have their own queue with a compact element type, because up to 100,000 of
-    // them may be pending.
-    std::vector<Entry<MemberChange>> m_changes;
-    /// Number of entries at the front of m_changes that have been consumed. Always less than
-    /// m_changes.size(), unless m_changes is empty.
-    std::size_t m_consumedChanges = 0;
-    std::deque<Entry<Item>> m_otherItems;
-    std::uint64_t m_lastSequence = 0;
+    std::deque<Item> m_items;
+    std::size_t m_changes = 0;
     std::size_t m_messages = 0;
     std::size_t m_messageBytes = 0;
     std::size_t m_notices = 0;

@@ -13,9 +13,6 @@ inline constexpr std::size_t kMaxQueuedMessages = 100'000;
 inline constexpr std::size_t kMaxQueuedBytes = 64u << 20;
 /// Maximum number of queued notices. Further notices are dropped.
 inline constexpr std::size_t kMaxQueuedNotices = 1'000;
-/// Number of events that the background thread collects before it adds them to the application's
-/// queue under one lock.
-inline constexpr std::size_t kInboxBatchSize = 64;
 /// Above this many queued membership changes, only the latest change of each member is kept.
 inline constexpr std::size_t kMaxQueuedChanges = 100'000;
 /// Initial and maximum delay between attempts to join the seeds. The delay doubles after each

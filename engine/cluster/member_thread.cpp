@@ -6,7 +6,6 @@
 #include <stdexcept>
 #include <variant>
 
-#include "engine/base/reuse.h"
 #include "engine/net/local_address.h"
 #include "engine/platform/process.h"
 
@@ -167,21 +166,10 @@ void MemberThread::submit(swim::Command command, CompletionCallback done) {
 }
 
 void MemberThread::drain() {
-    m_node->takeEvents(m_events);
-    // Move the events out first, because handling one may re-enter drain().
-    auto events = std::exchange(m_events, {});
+    std::vector<swim::Event> events;
+    m_node->takeEvents(events);
     for (swim::Event& event : events) {
         handleEvent(event);
-    }
-    m_inbox.put(m_batch);
-    base::clearForReuse(events);
-    m_events = std::move(events);
-}
-
-void MemberThread::enqueue(Inbox::Item item) {
-    m_batch.push_back(std::move(item));
-    if (m_batch.size() >= kInboxBatchSize) {
-        m_inbox.put(m_batch);
     }
 }
 
@@ -191,7 +179,6 @@ void MemberThread::handleEvent(swim::Event& event) {
         enqueue(Kind::Join, m_config.onJoin, joined->member);
     } else if (auto* arrived = std::get_if<swim::NodeJoinBatch>(&event)) {
         if (m_config.onJoin) {
-            m_inbox.put(m_batch);
             m_inbox.put(std::move(*arrived));
         }
     } else if (auto* died = std::get_if<swim::NodeDied>(&event)) {
@@ -204,7 +191,7 @@ void MemberThread::handleEvent(swim::Event& event) {
         enqueue(Kind::Update, m_config.onUpdate, updated->member);
     } else if (auto* message = std::get_if<swim::MessageReceived>(&event)) {
         if (m_config.onMessage) {
-            enqueue(std::move(*message));
+            m_inbox.put(std::move(*message));
         }
     } else if (const auto* result = std::get_if<swim::CommandResult>(&event)) {
         completeCommand(*result);
@@ -219,7 +206,6 @@ void MemberThread::handleEvent(swim::Event& event) {
 
 void MemberThread::completeCommand(const swim::CommandResult& result) {
     if (result.final) {
-        m_inbox.put(m_batch);
         if (const auto waiting = m_callbacks.extract(result.id)) {
             waiting.mapped()(result);
         }
@@ -230,13 +216,12 @@ void MemberThread::enqueue(MemberChange::Kind kind,
                            const std::function<void(const Member&)>& handler,
                            const swim::Member& member) {
     if (handler) {
-        enqueue(MemberChange{member.identity, member.state, kind});
+        m_inbox.put(MemberChange{member.identity, member.state, kind});
     }
 }
 
 void MemberThread::postNotice(std::string text) {
     if (m_config.onNotice) {
-        m_inbox.put(m_batch);
         m_inbox.put(Notice{std::move(text)});
     }
 }

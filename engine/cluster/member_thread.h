@@ -21,8 +21,7 @@ namespace swimscope::cluster {
 
 /// Runs a swim::Node on a background thread. Queues the events that the application has handlers
 /// for, and rejoins the seeds whenever no peer is alive. The public methods are meant to be called
-/// from other threads. Kept as one class because everything else runs in event order on the
-/// background thread.
+/// from other threads.
 class MemberThread {
 public:
     /// Completion callback, invoked on the background thread.
@@ -66,9 +65,6 @@ private:
     void joinSeedsIfIsolated();
     void handleSeedResult(const swim::CommandResult& result);
     void handleEvent(swim::Event& event);
-    /// Adds an event to the current batch, which is passed to the application's queue before
-    /// drain() returns.
-    void enqueue(Inbox::Item item);
     void completeCommand(const swim::CommandResult& result);
     void enqueue(MemberChange::Kind kind, const std::function<void(const Member&)>& handler,
                  const swim::Member& member);
@@ -81,8 +77,6 @@ private:
     net::Loop m_loop;
     std::unique_ptr<swim::Node> m_node;
     std::unique_ptr<net::Driver> m_driver;
-    std::vector<swim::Event> m_events;
-    std::vector<Inbox::Item> m_batch;
     std::map<swim::CommandId, CompletionCallback> m_callbacks;
     swim::CommandId m_lastId = 0;
     /// True while a seed join is in progress or scheduled.

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/reuse.h"
-
 namespace swimscope::events {
 
 namespace {
@@ -114,8 +112,7 @@ void EventQueue::put(EventRecord record) {
 }
 
 bool EventQueue::take(EventBatch& batch) {
-    base::clearForReuse(batch.records);
-    batch.dropped = 0;
+    batch = EventBatch();
     const std::lock_guard lock(m_mutex);
     m_wakePending = false;
     m_samples.clear();

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/base/memory.h"
 #include "engine/poller/limits.h"
 
 namespace swimscope::poller {
@@ -153,12 +152,8 @@ void KnownMembers::setTcpOnly(const base::Endpoint& address, bool only) {
 bool KnownMembers::mergeMembers(const MemberView& view) {
     bool complete = true;
     std::vector<KnownMember> newMembers;
-    if (view.rows.size() > 2 * m_all.size() && m_all.size() < kMaxHosts) {
-        base::reserveAndPrefault(newMembers, std::min(view.rows.size() + m_all.size(), kMaxHosts));
-    }
     auto next = m_all.begin();
     for (const ViewRow& row : view.rows) {
-        view.prefetch(row);
         if (row.name().empty()) {
             continue;
         }
@@ -193,11 +188,6 @@ bool KnownMembers::mergeMembers(const MemberView& view) {
         return complete;
     }
     ++m_version;
-    if (newMembers.capacity() >= m_all.size() + newMembers.size()) {
-        // `newMembers` has room for both lists. Reuse its buffer to avoid copying thousands of new
-        // members.
-        m_all.swap(newMembers);
-    }
     const auto middle = static_cast<std::ptrdiff_t>(m_all.size());
     m_all.insert(m_all.end(), std::make_move_iterator(newMembers.begin()),
                  std::make_move_iterator(newMembers.end()));

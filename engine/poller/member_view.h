@@ -92,13 +92,6 @@ struct MemberView {
 
     /// Returns the row for `name`, or null if the node is not listed.
     const ViewRow* find(std::string_view name) const;
-    /// Prefetches the identity of a later row into the CPU cache. `row` must be an element of
-    /// `rows`.
-    void prefetch(const ViewRow& row) const {
-        if (static_cast<std::size_t>(&rows.back() - &row) >= wire::IdentityRef::kPrefetchDistance) {
-            (&row)[wire::IdentityRef::kPrefetchDistance].identity.prefetch();
-        }
-    }
     base::Duration elapsed() const { return receivedAt - requestedAt; }
 };
 using MemberViewRef = std::shared_ptr<const MemberView>;

@@ -22,7 +22,6 @@ inline constexpr base::Duration kFirstRedial = std::chrono::seconds(1);
 inline constexpr base::Duration kJoinRetry = std::chrono::seconds(1);
 /// Maximum size and line count of a script.
 inline constexpr std::size_t kMaxScriptBytes = 1u << 20;
-inline constexpr std::size_t kMaxScriptLines = 20'000;
 
 /// Maximum number of user actions, timeline branches (alternative histories created by acting after
 /// a rewind) and timeline marks in a lab. Further ones are not stored.

@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/base/memory.h"
-#include "engine/base/reuse.h"
+#include "engine/base/prefetch.h"
 #include "engine/swim/command_handler.h"
 #include "engine/swim/gossip/broadcast_tickets.h"
 #include "engine/swim/gossip/gossip.h"
@@ -218,8 +217,7 @@ void Node::restrictGossipTargets(std::vector<base::Endpoint> peers) {
 }
 
 void Node::takeEvents(std::vector<Event>& out) {
-    base::clearForReuse(out);
-    out.swap(m_impl->core.events);
+    out = std::exchange(m_impl->core.events, {});
 }
 
 void Node::takeActions(std::vector<io::Action>& out) {

@@ -42,8 +42,7 @@ struct TimerSnapshot {
 
 /// A memberlist node as a sans-I/O state machine: membership, SWIM failure detection with
 /// Lifeguard, gossip and push/pull (protocol.md sections 4 to 7). See io::StateMachine for how to
-/// drive it. Not thread-safe. Kept as one class because all inputs, from packets to commands, act
-/// on the same state.
+/// drive it. Not thread-safe.
 class Node final : public io::StateMachine {
 public:
     /// `options` must have passed validate(), and `delegate` must outlive the node. `seed`

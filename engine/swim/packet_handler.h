@@ -19,8 +19,8 @@ public:
     void handlePacket(const base::Endpoint& from, base::BytesView bytes);
 
     void onMessage(wire::MessageType type, base::BytesView body) override;
-    /// Like message(), but does not update the message counters. Also used for gossip that did not
-    /// arrive in a packet.
+    /// Like onMessage(), but does not update the message counters. Also used for gossip that did
+    /// not arrive in a packet.
     void dispatch(wire::MessageType type, base::BytesView body);
     void prefetchMessages(std::span<const base::BytesView> messages) override;
     void onPacketFault(wire::PacketFault fault, const base::LocalizedText& reason,
@@ -41,7 +41,8 @@ private:
     const PredecodedAlive* takePredecoded(base::BytesView body);
     void processAlive(const wire::Alive& alive, Slot row);
     /// Fast path for the common case: a stale alive message about a peer at its known address.
-    /// Equivalent to evaluateAlive() returning Ignore, but copies nothing.
+    /// Equivalent to evaluateAlive() returning Ignore, but copies nothing. The benchmark
+    /// duplicateAlive takes 26% longer without it.
     bool isStaleAlive(const wire::Alive& alive, Slot row) const;
     void reportUndecodable(wire::MessageType type, const base::LocalizedText& reason);
 

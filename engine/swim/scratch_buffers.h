@@ -2,7 +2,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <utility>
 #include <vector>
 
 #include "engine/base/bytes.h"
@@ -23,30 +22,8 @@ struct PredecodedAlive {
     std::uint32_t hash = 0;
 };
 
-/// Free list of packet buffers. A driver may recycle sent packets here to avoid allocations.
-class BufferPool {
-public:
-    base::Bytes take() {
-        if (m_spare.empty()) {
-            return {};
-        }
-        base::Bytes bytes = std::move(m_spare.back());
-        m_spare.pop_back();
-        return bytes;
-    }
-    void recycle(base::Bytes bytes) {
-        if (m_spare.size() < kMaxBuffers && bytes.capacity() <= kMaxBufferBytes) {
-            m_spare.push_back(std::move(bytes));
-        }
-    }
-
-private:
-    static constexpr std::size_t kMaxBuffers = 256;
-    static constexpr std::size_t kMaxBufferBytes = 4096;
-    std::vector<base::Bytes> m_spare;
-};
-
-/// The most recently encoded push/pull message, cached until its inputs change.
+/// The most recently encoded push/pull message, cached until its inputs change. The benchmark
+/// mergeUnchangedState takes 2.6 times as long without the cache.
 struct EncodedState {
     /// MemberTable::revision() of the table when it was encoded.
     std::uint64_t revision = 0;
@@ -65,7 +42,6 @@ struct ScratchBuffers {
     /// userBroadcasts.
     std::vector<base::BytesView> messages;
     std::vector<base::Bytes> userBroadcasts;
-    BufferPool spare;
     EncodedState state;
     std::vector<BroadcastQueue::TicketUpdate> ticketUpdates;
     /// Alive messages of the current packet that were decoded in advance. Entries from

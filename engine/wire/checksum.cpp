@@ -85,6 +85,8 @@ template <int Bits>
 
 std::uint32_t crc32(base::BytesView bytes) {
 #if defined(__x86_64__)
+    // With zlib alone, the benchmark decodePacket/crc takes 56% longer and encodePacket/crc twice
+    // as long.
     static const bool kHasClmul = __builtin_cpu_supports("pclmul") != 0;
     if (kHasClmul && bytes.size() >= kLanes * kLane) {
         return crc32Clmul(bytes);

@@ -29,7 +29,7 @@ base::Result<std::size_t> splitCompound(base::BytesView body, std::vector<base::
     return std::size_t{0};
 }
 
-void appendCompound(std::span<const base::BytesView> parts, base::Bytes& out) {
+base::Bytes makeCompound(std::span<const base::BytesView> parts) {
     const auto fits = [](base::BytesView part) { return !part.empty() && part.size() <= 0xffff; };
     std::size_t count = 0;
     std::size_t total = 0;
@@ -40,9 +40,11 @@ void appendCompound(std::span<const base::BytesView> parts, base::Bytes& out) {
             total += parts[used].size();
         }
     }
-    const std::size_t before = out.size();
-    out.resize(before + 2 + 2 * count + total);
-    std::uint8_t* length = out.data() + before;
+    base::Bytes out;
+    // Leave room for the checksum header, which encodePacket() may insert.
+    out.reserve(kCrcHeader + 2 + 2 * count + total);
+    out.resize(2 + 2 * count + total);
+    std::uint8_t* length = out.data();
     *length++ = static_cast<std::uint8_t>(MessageType::Compound);
     *length++ = static_cast<std::uint8_t>(count);
     std::uint8_t* body = length + 2 * count;
@@ -53,11 +55,6 @@ void appendCompound(std::span<const base::BytesView> parts, base::Bytes& out) {
             body = std::copy(part.begin(), part.end(), body);
         }
     }
-}
-
-base::Bytes makeCompound(std::span<const base::BytesView> parts) {
-    base::Bytes out;
-    appendCompound(parts, out);
     return out;
 }
 

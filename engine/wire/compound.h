@@ -15,7 +15,5 @@ base::Result<std::size_t> splitCompound(base::BytesView body, std::vector<base::
 /// Encodes up to kMaxCompoundParts parts as a compound message, including its type byte. Skips
 /// parts that are empty or longer than 65535 bytes.
 base::Bytes makeCompound(std::span<const base::BytesView> parts);
-/// Like makeCompound(), but appends to `out` with at most one allocation.
-void appendCompound(std::span<const base::BytesView> parts, base::Bytes& out);
 
 }  // namespace swimscope::wire

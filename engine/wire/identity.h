@@ -8,7 +8,6 @@
 
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
-#include "engine/base/memory.h"
 
 namespace swimscope::wire {
 
@@ -109,15 +108,6 @@ public:
     const Identity& operator*() const { return *m_identity; }
     const Identity* operator->() const { return m_identity; }
     explicit operator bool() const { return m_identity != nullptr; }
-    /// Prefetches the identity into the CPU cache. Identities are allocated in arrival order, so
-    /// code that iterates by name should prefetch kPrefetchDistance rows ahead.
-    void prefetch() const {
-        base::prefetch(m_identity);
-        if (m_identity != nullptr) {
-            base::prefetch(reinterpret_cast<const char*>(m_identity) + 3 * sizeof(Identity));
-        }
-    }
-    static constexpr std::size_t kPrefetchDistance = 12;
     /// Returns true if the reference is not null and another reference to the identity exists.
     bool isShared() const {
         return m_identity != nullptr && m_identity->m_refCount.load(std::memory_order_relaxed) > 1;

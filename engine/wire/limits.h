@@ -32,7 +32,6 @@ inline constexpr std::size_t kMaxLabel = 255;
 inline constexpr std::size_t kMaxStream = 64u << 20;
 
 inline constexpr std::size_t kMaxMeta = 512;
-inline constexpr std::size_t kDefaultUdpBufferSize = 1400;
 
 /// Size of the type byte and checksum that precede a packet. memberlist does not include it in its
 /// size accounting.

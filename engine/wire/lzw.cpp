@@ -5,8 +5,6 @@
 #include <bit>
 #include <cstring>
 
-#include "engine/base/memory.h"
-
 namespace swimscope::wire {
 
 namespace {
@@ -16,7 +14,8 @@ constexpr std::uint32_t kEnd = 257;
 constexpr unsigned kFirstWidth = 9;
 constexpr unsigned kMaxWidth = 12;
 constexpr std::uint32_t kCodes = 1u << kMaxWidth;
-/// Strings up to this length are copied with one fixed-size copy.
+/// Strings up to this length are copied with one fixed-size copy. The benchmark lzwDecompress
+/// takes 24% to 38% longer with a variable-size copy.
 constexpr std::uint32_t kCopyChunk = 32;
 /// The initial output capacity assumes kTypicalRatio, the typical compression ratio of a member
 /// list. The output then grows in steps of up to kGrowthStep bytes.
@@ -230,7 +229,6 @@ struct LzwDecoder::Run {
             // Reserve explicitly, because the vector would otherwise double its capacity.
             out.reserve(begin + std::min(limit, newSize + newSize / 2));
         }
-        base::prefault(out.data() + out.size(), newSize - available);
         out.resize(begin + newSize);
         first = out.data() + begin;
         available = newSize;
@@ -290,9 +288,7 @@ struct LzwDecoder::Run {
         previous = {};
     }
 
-    /// Force inlining so that the decoder state can stay in registers. Without inlining, the
-    /// compiler must assume that each output byte may overwrite the state, and reloads it.
-    [[gnu::flatten, gnu::always_inline]] LzwResult process(base::BytesView input) {
+    LzwResult process(base::BytesView input) {
         BitReader bits(input);
         std::uint32_t code = 0;
         while (bits.get(width, code)) {

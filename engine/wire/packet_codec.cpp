@@ -32,49 +32,30 @@ void compressIfSmaller(base::Bytes& packet) {
     if (packet.size() <= kMinCompressibleSize) {
         return;
     }
-    thread_local base::Bytes compressed;
-    thread_local base::Bytes wrapped;
-    compressed.clear();
+    base::Bytes compressed;
     lzwCompress(packet, compressed);
-    wrapped.clear();
-    encode(Compress{0, compressed}, wrapped);
+    base::Bytes wrapped = encoded(Compress{0, compressed});
     if (wrapped.size() < packet.size()) {
-        packet = wrapped;
+        packet = std::move(wrapped);
     }
 }
 
-/// Writes the checksum of the payload into the first kCrcHeader bytes.
-void writeCrc(base::Bytes& packet) {
-    std::uint32_t crc = crc32(base::BytesView(packet).subspan(kCrcHeader));
+void prependCrc(base::Bytes& packet) {
+    std::uint32_t crc = crc32(packet);
+    packet.insert(packet.begin(), kCrcHeader, 0);
     packet[0] = static_cast<std::uint8_t>(MessageType::HasCrc);
     for (std::size_t i = kCrcHeader - 1; i > 0; --i, crc >>= 8) {
         packet[i] = static_cast<std::uint8_t>(crc);
     }
 }
 
-/// Packs the messages into `out` after `headroom` reserved bytes, as a compound if there are
-/// several. Returns empty bytes if there are none.
-base::Bytes packMessages(std::span<const base::BytesView> messages, std::size_t headroom,
-                         base::Bytes out) {
+/// Packs the messages, as a compound if there are several. Returns empty bytes if there are none.
+base::Bytes packMessages(std::span<const base::BytesView> messages) {
     messages = messages.first(std::min(messages.size(), kMaxCompoundPartsSent));
-    out.clear();
-    if (messages.empty() || (messages.size() == 1 && messages[0].empty())) {
-        return out;
+    if (messages.empty()) {
+        return {};
     }
-    if (messages.size() == 1) {
-        out.reserve(headroom + messages[0].size());
-        out.resize(headroom);
-        out.insert(out.end(), messages[0].begin(), messages[0].end());
-        return out;
-    }
-    std::size_t total = headroom + kCompoundHeaderReserve;
-    for (const base::BytesView message : messages) {
-        total += kCompoundPartOverhead + message.size();
-    }
-    out.reserve(total);
-    out.resize(headroom);
-    appendCompound(messages, out);
-    return out;
+    return messages.size() == 1 ? base::toBytes(messages[0]) : makeCompound(messages);
 }
 
 }  // namespace
@@ -257,23 +238,16 @@ void PacketDecoder::unwrapCompressed(base::BytesView message, std::size_t depth,
 }
 
 base::Bytes encodePacket(std::span<const base::BytesView> messages, const Security& security,
-                         const PacketOptions& options, base::Bytes storage) {
-    // Without compression, reserve space for the checksum header now, which avoids moving the
-    // payload later. With compression, the header can only be inserted after the packet has been
-    // compressed.
-    const bool crcInPlace = options.crc && !options.compress;
-    base::Bytes packet = packMessages(messages, crcInPlace ? kCrcHeader : 0, std::move(storage));
+                         const PacketOptions& options) {
+    base::Bytes packet = packMessages(messages);
     if (packet.empty()) {
         return packet;
     }
     if (options.compress) {
         compressIfSmaller(packet);
     }
-    if (options.crc && !crcInPlace) {
-        packet.insert(packet.begin(), kCrcHeader, 0);
-    }
     if (options.crc) {
-        writeCrc(packet);
+        prependCrc(packet);
     }
     const bool encrypt = security.encryptionEnabled() && security.verifyOutgoing;
     if (!encrypt && security.label.empty()) {

@@ -87,8 +87,8 @@ struct PacketOptions {
 
 /// Encodes up to kMaxCompoundPartsSent messages, each with its type byte, as one packet. Skips
 /// excess messages and those that a compound cannot carry. Returns empty bytes if there are no
-/// messages. `storage` is an optional buffer to reuse for the result.
+/// messages.
 base::Bytes encodePacket(std::span<const base::BytesView> messages, const Security& security,
-                         const PacketOptions& options, base::Bytes storage = {});
+                         const PacketOptions& options);
 
 }  // namespace swimscope::wire

@@ -13,7 +13,6 @@
 #include <system_error>
 #include <vector>
 
-#include "engine/base/memory.h"
 #include "engine/session/descriptors.h"
 #include "gui/app/platform/command_line.h"
 #include "gui/app/platform/termination_signals.h"
@@ -115,7 +114,6 @@ void leaveAtExit() {
 void clearStyleSheetCache() {
     QApplication::style()->unpolish(qApp);
     QApplication::style()->polish(qApp);
-    swimscope::base::trimHeap();
 }
 
 int run(const StartOptions& options) {

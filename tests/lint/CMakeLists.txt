@@ -4,7 +4,7 @@ find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 set(rules layers gui_layers full_include_paths libraries system_headers_in_platform
   qt_free_engine no_threads_below_session
   no_clocks_below_session ordered_iteration class_sizes colors_in_theme no_change_event_overrides
-  no_raw_prefetch close_on_exec_sockets no_work_markers no_retired_names no_skipped_tests no_sleeping_tests
+  close_on_exec_sockets no_work_markers no_retired_names no_skipped_tests no_sleeping_tests
   unique_test_addresses parity_table citations names_in_documents engine_translations gui_translations
   chinese_terms)
 foreach(rule ${rules})

@@ -16,8 +16,6 @@ EXCEPTIONS = {
 
 
 
-    "cluster::MemberThread": "Not split yet.",
-
     "diagnosis::Analyzer::Impl": "Not split yet.",
 
     "diagnosis::MemberStatus": "Not split yet.",
@@ -32,15 +30,14 @@ EXCEPTIONS = {
 
     "session::LiveCluster": "Implements LabWorld and HostControl, which alone have over 30 methods.",
 
-    "sim::Cluster": "Not split yet.",
+    "sim::Cluster": "The facade of the simulator. It implements LabWorld and TransportHandler and "
+                    "delegates to the clock, the hosts, the transport and the monitor.",
 
-    "sim::Host": "Not split yet.",
+    "swim::MemberTable": "A container with one accessor per column. Every row change must update "
+                         "the probe order and the totals together.",
 
-    "swim::BroadcastQueue": "Not split yet.",
-
-    "swim::MemberTable": "Not split yet.",
-
-    "swim::Node": "Not split yet.",
+    "swim::Node": "The public facade of the protocol components. Twelve of its methods implement "
+                  "io::StateMachine.",
 
     "gui::WindowMenus": "Not split yet.",
 

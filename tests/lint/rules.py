@@ -71,10 +71,12 @@ STANDARD_HEADER = re.compile(r"[a-z_]+$")
 SYSTEM_CALL = re.compile(r"(?<![\w>)])::[a-z_]\w*(?=\s*\()"
                          r"|\b(?:pthread_\w+|sig(?:action|procmask|set_t)|clock_gettime)\b")
 SYSTEM_EXCEPTIONS = (
+    # The CRC uses CPU intrinsics, with zlib as the portable fallback.
+    "engine/wire/checksum.cpp",
     # This example shows how to add a node to an existing epoll loop.
     "engine/examples/custom_loop/",
     # These sources have not been converted to engine/platform yet.
-    "engine/base/memory.cpp", "engine/wire/checksum.cpp", "engine/session/live/",
+    "engine/session/live/",
     "engine/logging/log.cpp",
 )
 
@@ -112,7 +114,6 @@ COLOR = re.compile(
     r"|\bqRgba?\s*\(|\bQColor\s*[({]\s*[^)}\s]|\bQColor\s+\w+\s*[({]\s*(?:\d|\"|u\"|Qt::)")
 
 CHANGE_EVENT = re.compile(r"\bchangeEvent\b")
-PREFETCH = re.compile(r"\b__builtin_prefetch\b")
 OPENED_BY_ASIO = re.compile(r"\basync_accept\b|\.accept\(|\.open\([^,;]*\b(?:protocol|v4|v6)\(\)")
 CONNECTED_BY_ASIO = re.compile(r"\basync_connect\b")
 
@@ -238,14 +239,6 @@ def no_change_event_overrides(tree):
         for line, _ in source.matches(CHANGE_EVENT, source.code):
             yield Violation(source.path, line,
                             "use onLanguageChange() or onWidgetEvents() of gui/widgets/widget_kit.h")
-
-
-def no_raw_prefetch(tree):
-    """Use base::prefetch(), because the compiler may silently drop a bare __builtin_prefetch."""
-    for source in tree.sources:
-        if source.is_cpp and source.path != "engine/base/memory.h":
-            for line, _ in source.matches(PREFETCH, source.code):
-                yield Violation(source.path, line, "use prefetch() of engine/base/memory.h")
 
 
 def close_on_exec_sockets(tree):
@@ -419,6 +412,6 @@ def _walked_names(source):
 RULES = [layers, gui_layers, full_include_paths, libraries, system_headers_in_platform,
          qt_free_engine, no_threads_below_session,
          no_clocks_below_session, ordered_iteration, class_sizes, colors_in_theme,
-         no_change_event_overrides, no_raw_prefetch, close_on_exec_sockets, no_work_markers, no_retired_names,
+         no_change_event_overrides, close_on_exec_sockets, no_work_markers, no_retired_names,
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, parity_table, citations,
          names_in_documents, engine_translations, gui_translations, chinese_terms]

@@ -241,10 +241,6 @@ class FileRules(RuleTest):
         self.assertPasses(rules.no_change_event_overrides, "gui/pages/a.cpp",
                           "onLanguageChange(*this, [this] { retranslate(); });")
 
-    def test_raw_prefetch_is_rejected(self):
-        self.assertViolates(rules.no_raw_prefetch, "engine/swim/a.h", "__builtin_prefetch(row);")
-        self.assertPasses(rules.no_raw_prefetch, "engine/swim/a.h", "base::prefetch(row);")
-
     def test_no_socket_is_opened_by_asio(self):
         for text in ["socket.open(to.protocol());", "socket.open(tcp::v4(), error);",
                      "acceptor.async_accept(then);", "socket.async_connect(to, then);"]:

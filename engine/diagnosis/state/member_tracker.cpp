@@ -130,10 +130,6 @@ void MemberTracker::evaluateAll(const Inputs& inputs, bool sameMode) {
     m_nontrivialRows.clear();
     std::optional<CachedResult> cached;
     for (std::size_t row = 0; row < m_members.size(); ++row) {
-        if (const std::size_t soon = row + wire::IdentityRef::kPrefetchDistance;
-            soon < m_members.size() && !m_tracking[soon]) {
-            inputs.matrix.members().identity(soon).prefetch();
-        }
         const bool wasStable = m_tracking[row] && m_tracking[row]->stable;
         const bool done =
             (sameMode && wasStable && isStillTriviallyAlive(inputs, row, m_members[row])) ||

@@ -180,7 +180,6 @@ void ViewMatrix::fillColumn(Column& column, const std::string& observer,
     for (std::size_t i = 0; i < view.rows.size(); ++i) {
         const poller::ViewRow& row = view.rows[i];
         if (old == oldRows || before->rows[old].identity != row.identity) {
-            view.prefetch(row);
         }
         dropUntil(&row);
         const bool known = old < oldRows && hasSameName(before->rows[old], row);

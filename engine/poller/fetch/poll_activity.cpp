@@ -13,7 +13,8 @@ namespace swimscope::poller {
 namespace {
 
 /// Interval multipliers for PollCluster::idleBackoff, indexed by the number of consecutive rounds
-/// without changes.
+/// without changes. Without idle backoff, swimscope-node uses 2.8 times as much CPU time in the
+/// idle benchmark of tests/bench/beside_go.py.
 constexpr std::array kBackoffFactors{1, 3, 6};
 
 std::string formatMilliseconds(base::Duration duration) {

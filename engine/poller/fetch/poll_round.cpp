@@ -119,7 +119,6 @@ void PollRound::recordResponse(const PollTarget& target, const MemberView& view,
         m_names[target.name].pending = false;
     }
     for (const ViewRow& row : view.rows) {
-        view.prefetch(row);
         if (isFull()) {
             break;
         }

@@ -1,51 +1,13 @@
 #include "engine/session/live/local_member_view.h"
 
 #include <algorithm>
-#include <span>
 #include <tuple>
 #include <utility>
 
-#include "engine/base/memory.h"
 #include "engine/session/limits.h"
 #include "engine/session/settings.h"
 
 namespace swimscope::session {
-
-namespace {
-
-struct SortedRow {
-    std::uint64_t key = 0;
-    swim::Slot row = 0;
-};
-
-/// Sorts rows by name. All names must share their first `from` bytes. Comparing the strings
-/// directly would cause many cache misses, so each row gets an integer sort key instead. The key
-/// packs up to seven bytes of the name, starting at `from`, and the number of bytes packed.
-void sortByName(const swim::MemberTable& table, std::span<SortedRow> rows, std::size_t from) {
-    constexpr std::size_t kBytes = 7;
-    for (SortedRow& item : rows) {
-        const std::string_view part = table.name(item.row).substr(from, kBytes);
-        item.key = part.size();
-        for (std::size_t i = 0; i < part.size(); ++i) {
-            item.key |= std::uint64_t{static_cast<std::uint8_t>(part[i])} << 8 * (kBytes - i);
-        }
-    }
-    const auto byKey = [](const SortedRow& a, const SortedRow& b) { return a.key < b.key; };
-    if (!std::is_sorted(rows.begin(), rows.end(), byKey)) {
-        std::sort(rows.begin(), rows.end(), byKey);
-    }
-    for (auto first = rows.begin(); first != rows.end();) {
-        const auto end = std::find_if(
-            first, rows.end(), [&](const SortedRow& item) { return item.key != first->key; });
-        // Names are unique, so rows with equal keys must differ in later bytes.
-        if (end - first > 1) {
-            sortByName(table, {first, end}, from + kBytes);
-        }
-        first = end;
-    }
-}
-
-}  // namespace
 
 void LocalMemberView::publish(base::Instant now, apps::AppNode& appNode, ClusterMonitor& monitor) {
     syncKeys(std::as_const(appNode).node().security(), monitor);
@@ -99,17 +61,11 @@ poller::MemberViewRef LocalMemberView::makeView(base::Instant now, apps::AppNode
 
 poller::ViewRows LocalMemberView::makeRows(const swim::MemberTable& table) {
     updateOrder(table);
-    // Visit the rows and their identities in memory order for cache locality.
-    std::vector<std::uint32_t> positions(table.pools()->identities.nameIdLimit());
-    for (std::uint32_t position = 0; position < m_order.size(); ++position) {
-        positions[m_order[position]] = position;
-    }
     std::vector<poller::ViewRow> rows;
-    base::reserveAndPrefault(rows, m_order.size());
-    rows.resize(m_order.size());
-    table.forEach([&](swim::Slot row) {
-        rows[positions[row]] = {table.identityRef(row), table.incarnation(row), table.state(row)};
-    });
+    rows.reserve(m_order.size());
+    for (const swim::Slot row : m_order) {
+        rows.push_back({table.identityRef(row), table.incarnation(row), table.state(row)});
+    }
     return rows;
 }
 
@@ -133,22 +89,16 @@ void LocalMemberView::updateOrder(const swim::MemberTable& table) {
     for (const swim::Slot row : m_order) {
         listed[row] = true;
     }
-    std::vector<SortedRow> added;
-    added.reserve(table.size() - count);
     table.forEach([&](swim::Slot row) {
         if (!listed[row]) {
-            added.push_back({0, row});
+            m_order.push_back(row);
         }
     });
-    sortByName(table, added, 0);
-    m_order.reserve(table.size());
-    for (const SortedRow& item : added) {
-        m_order.push_back(item.row);
-    }
     const auto byName = [&table](swim::Slot a, swim::Slot b) {
         return table.name(a) < table.name(b);
     };
     const auto fresh = m_order.begin() + static_cast<std::ptrdiff_t>(count);
+    std::sort(fresh, m_order.end(), byName);
     std::inplace_merge(m_order.begin(), fresh, m_order.end(), byName);
 }
 

@@ -27,10 +27,10 @@ void AttachedMachines::drainActions(HostId id) {
     }
     Attachment& attachment = at(id);
     const auto due = machine.deadline();
-    if (due && (attachment.armedSequence == 0 || *due < attachment.armedAt)) {
-        attachment.armedAt = std::max(*due, m_clock.now());
-        attachment.armedSequence =
-            m_clock.scheduler().schedule(attachment.armedAt, ScheduledEventKind::Deadline, id);
+    if (due && (attachment.armed.sequence == 0 || *due < attachment.armed.at)) {
+        attachment.armed.at = std::max(*due, m_clock.now());
+        attachment.armed.sequence =
+            m_clock.scheduler().schedule(attachment.armed.at, ScheduledEventKind::Deadline, id);
     }
     if (attachment.onOutput) {
         const auto onOutput = attachment.onOutput;
@@ -51,8 +51,8 @@ void AttachedMachines::onDatagramFailed(HostId id, const base::Endpoint& to,
 
 void AttachedMachines::expire(HostId id, std::uint64_t sequence) {
     Attachment& attachment = at(id);
-    if (attachment.armedSequence == sequence) {
-        attachment.armedSequence = 0;
+    if (attachment.armed.sequence == sequence) {
+        attachment.armed.sequence = 0;
         attachment.machine->expire(m_clock.now());
         drainActions(id);
     }

@@ -41,8 +41,7 @@ private:
         base::Endpoint address;
         std::function<void()> onOutput;
         std::uint64_t allocateInboundId = 0;
-        base::Instant armedAt{};
-        std::uint64_t armedSequence = 0;
+        ArmedDeadline armed{};
     };
 
     Attachment& at(HostId id) { return m_attachments[attachedIndex(id)]; }

@@ -22,8 +22,6 @@ namespace swimscope::sim {
 /// A simulated cluster of real nodes under one virtual clock that starts at 0. Runs are
 /// deterministic: the same options and the same calls at the same instants produce the same trace.
 /// It is single-threaded and uses no system clock or sockets.
-/// Kept as one class because callers create, drive and inspect a simulation through a single
-/// facade. The clock, hosts, transport and monitor do the work.
 class Cluster final : public LabWorld, private TransportHandler {
 public:
     explicit Cluster(ClusterOptions options);

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/base/memory.h"
+#include "engine/base/prefetch.h"
 #include "engine/sim/limits.h"
 
 namespace swimscope::sim {
@@ -47,6 +47,45 @@ void dispatchInput(io::StateMachine& machine, base::Instant now, Input& input) {
     std::visit([&](auto& item) { dispatchInput(machine, now, item); }, input);
 }
 
+void InputQueue::setDelay(Latency delay) {
+    m_delay = delay;
+    if (hasDelay()) {
+        return;
+    }
+    m_lastReady = base::Instant{};
+    for (QueuedInput& queued : m_inputs) {
+        queued.readyAt = base::Instant{};
+    }
+}
+
+std::optional<base::Instant> InputQueue::push(base::Instant now, Input input,
+                                              base::Random& random) {
+    const std::size_t bytes = datagramBytes(input);
+    if (bytes > 0 && m_packetBytes + bytes > kSocketBuffer) {
+        return std::nullopt;
+    }
+    m_packetBytes += bytes;
+    // Preserve order: a delayed input also delays later inputs.
+    m_lastReady = std::max(m_lastReady, now + m_delay.draw(random));
+    m_inputs.push_back({m_lastReady, std::move(input)});
+    return m_lastReady;
+}
+
+std::optional<Input> InputQueue::takeReady(base::Instant now) {
+    if (m_inputs.empty() || m_inputs.front().readyAt > now) {
+        return std::nullopt;
+    }
+    Input input = std::move(m_inputs.front().input);
+    m_inputs.pop_front();
+    m_packetBytes -= datagramBytes(input);
+    return input;
+}
+
+void InputQueue::clear() {
+    m_inputs.clear();
+    m_packetBytes = 0;
+}
+
 wire::Security SecurityConfig::toWireSecurity() const {
     wire::Security security;
     security.label = label;
@@ -86,11 +125,10 @@ void Host::boot(std::uint64_t seed, std::shared_ptr<swim::SharedPools> pools) {
 void Host::halt() {
     m_node.reset();
     m_inbox.clear();
-    m_inboxBytes = 0;
     m_outbox.clear();
     m_paused = false;
     disabled = Disable::Subsystem::None;
-    armedSequence = 0;
+    armed.sequence = 0;
 }
 
 void Host::setIdentity(const std::string& nodeName, std::optional<base::Endpoint> address) {
@@ -100,46 +138,12 @@ void Host::setIdentity(const std::string& nodeName, std::optional<base::Endpoint
     m_config.advertised = address;
 }
 
-void Host::setInputDelay(Latency delay) {
-    m_inputDelay = delay;
-    if (isSlow()) {
-        return;
-    }
-    m_lastReady = base::Instant{};
-    for (QueuedInput& queued : m_inbox) {
-        queued.readyAt = base::Instant{};
-    }
-}
-
-std::optional<base::Instant> Host::queueInput(base::Instant now, Input input,
-                                              base::Random& random) {
-    const std::size_t bytes = datagramBytes(input);
-    if (bytes > 0 && m_inboxBytes + bytes > kSocketBuffer) {
-        return std::nullopt;
-    }
-    m_inboxBytes += bytes;
-    // Preserve order: a delayed input also delays later inputs.
-    m_lastReady = std::max(m_lastReady, now + m_inputDelay.draw(random));
-    m_inbox.push_back({m_lastReady, std::move(input)});
-    return m_lastReady;
-}
-
-std::optional<Input> Host::takeReadyInput(base::Instant now) {
-    if (m_paused || m_blocked || m_inbox.empty() || m_inbox.front().readyAt > now) {
-        return std::nullopt;
-    }
-    Input input = std::move(m_inbox.front().input);
-    m_inbox.pop_front();
-    m_inboxBytes -= datagramBytes(input);
-    return input;
-}
-
 void Host::prefetch(std::size_t step, bool forTimeout) const {
     if (step == 0) {
         base::prefetch(this);
         base::prefetch(&m_address);
         base::prefetch(&m_inbox);
-        base::prefetch(&m_inputDelay);
+        base::prefetch(&m_paused);
     } else if (step == 1) {
         base::prefetch(m_node.get());
     } else if (m_node != nullptr) {

@@ -12,6 +12,7 @@
 #include "engine/base/random.h"
 #include "engine/sim/cluster/agent_state.h"
 #include "engine/sim/cluster/fault.h"
+#include "engine/sim/cluster/scheduler.h"
 #include "engine/sim/ids.h"
 #include "engine/sim/network/latency.h"
 #include "engine/sim/network/tcp_simulator.h"
@@ -49,6 +50,33 @@ struct ResolvedInput {
 /// Any network input to a node.
 using Input = std::variant<DatagramInput, StreamInput, ResolvedInput>;
 void dispatchInput(io::StateMachine& machine, base::Instant now, Input& input);
+
+/// The network input that a paused, blocked or slow host has not handled yet, in arrival order.
+class InputQueue {
+public:
+    bool empty() const { return m_inputs.empty(); }
+    bool hasDelay() const { return m_delay != Latency{}; }
+    /// Sets the delay of new input. A zero latency also makes queued input ready immediately.
+    void setDelay(Latency delay);
+    /// Returns the time at which the input may be handled, or nullopt if it is a packet that was
+    /// dropped because the socket buffer is full.
+    std::optional<base::Instant> push(base::Instant now, Input input, base::Random& random);
+    /// Removes and returns the oldest input if it is ready at `now`.
+    std::optional<Input> takeReady(base::Instant now);
+    /// Discards all input and keeps the delay.
+    void clear();
+
+private:
+    struct QueuedInput {
+        base::Instant readyAt{};
+        Input input;
+    };
+
+    std::deque<QueuedInput> m_inputs;
+    std::size_t m_packetBytes = 0;
+    base::Instant m_lastReady{};
+    Latency m_delay;
+};
 
 /// Cluster-wide encryption keys and label. The first key is the primary key; no keys means no
 /// encryption.
@@ -93,7 +121,7 @@ public:
     bool isRunning() const { return m_node != nullptr; }
     bool isPaused() const { return m_paused; }
     bool isBlocked() const { return m_blocked; }
-    bool isSlow() const { return m_inputDelay != Latency{}; }
+    bool isSlow() const { return m_inbox.hasDelay(); }
     /// Returns the number of processes started on this host so far; 0 before the first boot.
     std::uint32_t generation() const { return m_generation; }
     /// Returns true if the current process received a leave command.
@@ -110,7 +138,7 @@ public:
     void setBlocked(bool blocked) { m_blocked = blocked; }
     /// Sets the input delay. A zero latency removes the delay and makes queued input ready
     /// immediately.
-    void setInputDelay(Latency delay);
+    void setInputDelay(Latency delay) { m_inbox.setDelay(delay); }
     /// Sets the node name and the advertised address for the host's next process. An empty
     /// `nodeName` leaves the name unchanged.
     void setIdentity(const std::string& nodeName, std::optional<base::Endpoint> address);
@@ -126,20 +154,20 @@ public:
     bool mustQueueInput() const { return m_paused || m_blocked || isSlow() || !m_inbox.empty(); }
     /// Queues an input and returns the time at which it may be handled. Returns nullopt if the
     /// socket buffer is full and the packet was dropped.
-    std::optional<base::Instant> queueInput(base::Instant now, Input input, base::Random& random);
+    std::optional<base::Instant> queueInput(base::Instant now, Input input, base::Random& random) {
+        return m_inbox.push(now, std::move(input), random);
+    }
     /// Removes and returns the next input that is ready at `now`, if any.
-    std::optional<Input> takeReadyInput(base::Instant now);
-    std::size_t queuedCount() const { return m_inbox.size(); }
+    std::optional<Input> takeReadyInput(base::Instant now) {
+        return m_paused || m_blocked ? std::nullopt : m_inbox.takeReady(now);
+    }
     void handle(base::Instant now, Input input);
 
     /// Outgoing network actions that are deferred while a fault temporarily blocks the host's
     /// traffic.
     std::vector<io::Action>& outbox() { return m_outbox; }
 
-    /// Sequence number of the scheduled event for the node's next deadline, or 0 if there is none.
-    /// Scheduled events cannot be canceled, so deadline events with any other number are ignored.
-    std::uint64_t armedSequence = 0;
-    base::Instant armedAt{};
+    ArmedDeadline armed;
     /// The node's deadline after its most recent input.
     std::optional<base::Instant> nextDeadline;
     /// The subsystem (TCP or gossip) that an injected fault has disabled while the rest of the
@@ -147,21 +175,13 @@ public:
     Disable::Subsystem disabled = Disable::Subsystem::None;
 
 private:
-    struct QueuedInput {
-        base::Instant readyAt{};
-        Input input;
-    };
-
     HostId m_id;
     HostConfig m_config;
     base::Endpoint m_address;
     std::unique_ptr<SimulatedApplication> m_application = std::make_unique<SimulatedApplication>();
     std::unique_ptr<swim::Node> m_node;
-    std::deque<QueuedInput> m_inbox;
-    std::size_t m_inboxBytes = 0;
-    base::Instant m_lastReady{};
+    InputQueue m_inbox;
     std::vector<io::Action> m_outbox;
-    Latency m_inputDelay;
     std::uint64_t m_nextInboundId = 0;
     std::uint32_t m_generation = 0;
     bool m_paused = false;

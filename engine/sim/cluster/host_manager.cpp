@@ -29,7 +29,7 @@ HostManager::HostManager(const ClusterOptions& options, VirtualClock& clock,
       m_truth(truth),
       m_random(random),
       m_pools(std::make_shared<swim::SharedPools>(swim::IdentityPool::Retention::Always)),
-      m_runner(clock, transport, monitor, random, *m_pools, *this) {
+      m_runner(clock, transport, monitor, random, *this) {
     m_pools->directTableExchange = options.inMemoryPushPull;
 }
 

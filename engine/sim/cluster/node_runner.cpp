@@ -4,8 +4,6 @@
 #include <iterator>
 #include <utility>
 
-#include "engine/swim/shared_pools.h"
-
 namespace swimscope::sim {
 
 void NodeRunner::handleArrival(Host& host, InFlightPacket packet) {
@@ -19,7 +17,6 @@ void NodeRunner::handleArrival(Host& host, InFlightPacket packet) {
         return deliver(host, DatagramInput{packet.source, std::move(packet.bytes)});
     }
     host.node().datagram(m_clock.now(), packet.source, packet.bytes);
-    m_pools.buffers.spare.recycle(std::move(packet.bytes));
     drainOutput(host);
 }
 
@@ -51,10 +48,10 @@ void NodeRunner::processInbox(Host& host) {
 }
 
 void NodeRunner::handleDeadline(Host& host, std::uint64_t sequence) {
-    if (host.armedSequence != sequence) {
+    if (host.armed.sequence != sequence) {
         return;
     }
-    host.armedSequence = 0;
+    host.armed.sequence = 0;
     if (!host.isRunning() || areTimersStalled(host)) {
         return;
     }
@@ -91,12 +88,12 @@ void NodeRunner::drainOutput(Host& host) {
 
 void NodeRunner::scheduleDeadline(Host& host) {
     if (!host.nextDeadline || areTimersStalled(host) ||
-        (host.armedSequence != 0 && host.armedAt <= *host.nextDeadline)) {
+        (host.armed.sequence != 0 && host.armed.at <= *host.nextDeadline)) {
         return;
     }
-    host.armedAt = std::max(*host.nextDeadline, m_clock.now());
-    host.armedSequence =
-        m_clock.scheduler().schedule(host.armedAt, ScheduledEventKind::Deadline, host.id());
+    host.armed.at = std::max(*host.nextDeadline, m_clock.now());
+    host.armed.sequence =
+        m_clock.scheduler().schedule(host.armed.at, ScheduledEventKind::Deadline, host.id());
 }
 
 }  // namespace swimscope::sim

@@ -24,12 +24,11 @@ class NodeRunner {
 public:
     /// All arguments must outlive the runner.
     NodeRunner(VirtualClock& clock, VirtualTransport& transport, RunMonitor& monitor,
-               base::Random& random, swim::SharedPools& pools, NodeListener& listener)
+               base::Random& random, NodeListener& listener)
         : m_clock(clock),
           m_transport(transport),
           m_monitor(monitor),
           m_random(random),
-          m_pools(pools),
           m_listener(listener) {}
 
     /// Handles a UDP packet that arrived at the host's address.
@@ -52,7 +51,6 @@ private:
     VirtualTransport& m_transport;
     RunMonitor& m_monitor;
     base::Random& m_random;
-    swim::SharedPools& m_pools;
     NodeListener& m_listener;
     std::vector<io::Action> m_actions;
     std::vector<swim::Event> m_events;

@@ -36,10 +36,19 @@ struct ScheduledEvent {
     std::uint32_t detail = 0;
 };
 
+/// The most recently scheduled Deadline event of a state machine. Scheduled events cannot be
+/// canceled, so Deadline events with any other sequence number are ignored.
+struct ArmedDeadline {
+    /// 0 if no event is scheduled.
+    std::uint64_t sequence = 0;
+    base::Instant at{};
+};
+
 /// The simulation's event queue. Events are ordered by time and then by insertion order, so runs
 /// are reproducible. The next few events are kept in a sorted array so that their targets can be
 /// prefetched. The other events are stored as 32-byte values in a 4-ary heap. Such a heap has half
-/// the depth of a binary heap, and the four children of an entry fit in two cache lines. Events are
+/// the depth of a binary heap, and the four children of an entry fit in two cache lines. The
+/// benchmark scheduleAndPop/100000 takes about twice as long with std::priority_queue. Events are
 /// never canceled; their handlers detect and ignore stale ones.
 class Scheduler {
 public:

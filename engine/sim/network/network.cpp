@@ -86,13 +86,6 @@ void Network::setPairLink(HostId from, HostId to, Link link) {
     m_pairLinks[{from, to}] = link;
 }
 
-void Network::resetHostLinks(HostId host) {
-    m_hostLinks.erase(host);
-    std::erase_if(m_pairLinks, [host](const auto& entry) {
-        return entry.first.first == host || entry.first.second == host;
-    });
-}
-
 void Network::resetLinks() {
     m_hostLinks.clear();
     m_pairLinks.clear();

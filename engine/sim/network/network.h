@@ -41,7 +41,6 @@ public:
         return found == m_hostLinks.end() ? m_defaultLink : found->second;
     }
     void setPairLink(HostId from, HostId to, Link link);
-    void resetHostLinks(HostId host);
     void resetLinks();
 
     /// Drops all traffic from `from` to `to`.

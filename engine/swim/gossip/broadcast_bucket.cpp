@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/base/memory.h"
-
 namespace swimscope::swim {
 
 namespace {
@@ -127,10 +125,6 @@ BroadcastBucket::Run BroadcastBucket::takeRun(std::size_t space, std::size_t ove
     const std::size_t fitting = run.length == 0 ? 1 : space / (overhead + run.length);
     const std::size_t target = std::min(max, fitting);
     auto& items = bin->items;
-    // Prefetch one cache line per eight items.
-    for (std::size_t i = 8; i < std::min(target, items.size()); i += 8) {
-        base::prefetch(&items[items.size() - 1 - i]);
-    }
     for (; run.count < target && !items.empty(); items.pop_back()) {
         if (items.back().slot == kTombstone) {
             --bin->tombstones;

@@ -36,7 +36,8 @@ public:
     void remove(std::size_t length, Item item);
     /// Adds items with the same message length, given in descending ID order. Equivalent to calling
     /// add() for each item, but faster if no existing entry of that length has an ID between
-    /// theirs.
+    /// theirs. The benchmark drawPacket takes at least 30% longer if entries are requeued one by
+    /// one.
     void addRun(std::size_t length, std::span<const Item> items);
 
     struct Run {

@@ -1,11 +1,10 @@
 #include "engine/swim/gossip/broadcast_queue.h"
 
 #include <algorithm>
-#include <memory>
 #include <utility>
 
 #include "engine/base/check.h"
-#include "engine/base/memory.h"
+#include "engine/base/prefetch.h"
 
 namespace swimscope::swim {
 
@@ -24,10 +23,8 @@ struct TakenRun {
 }  // namespace
 
 void BroadcastQueue::reserve(std::size_t entries) {
-    base::reserveAndPrefault(m_entries, entries);
-    base::reserveAndPrefault(m_messages, entries);
-    base::reserveAndPrefault(m_states, entries);
-    m_bySubject.resize(std::max(m_bySubject.size(), entries + 1));
+    m_entries.reserve(entries);
+    m_bySubject.reserve(entries + 1);
 }
 
 std::uint32_t BroadcastQueue::allocate(Entry entry) {
@@ -36,24 +33,24 @@ std::uint32_t BroadcastQueue::allocate(Entry entry) {
         slot = static_cast<std::uint32_t>(m_entries.size());
         base::check(slot < BroadcastBucket::kMaxSlots);
         m_entries.emplace_back();
-        m_messages.emplace_back();
-        m_states.emplace_back();
     } else {
         slot = m_free.back();
         m_free.pop_back();
     }
-    m_entries[slot] = entry;
+    m_entries[slot] = std::move(entry);
     return slot;
 }
 
 void BroadcastQueue::setMessage(std::uint32_t slot, SharedBytes bytes, std::size_t length,
                                 Ticket ticket) {
-    m_messages[slot] = std::move(bytes);
-    if (m_states[slot].hasTicket != 0) {
+    Entry& entry = m_entries[slot];
+    if (entry.hasTicket != 0) {
         m_tickets.erase(slot);
     }
-    m_states[slot] =
-        TransmitState{0, /*plain=*/false, ticket != 0, static_cast<std::uint32_t>(length)};
+    entry.message = std::move(bytes);
+    entry.length = static_cast<std::uint32_t>(length);
+    entry.transmitCount = 0;
+    entry.hasTicket = ticket != 0;
     if (ticket != 0) {
         m_tickets.emplace(slot, ticket);
     }
@@ -62,7 +59,7 @@ void BroadcastQueue::setMessage(std::uint32_t slot, SharedBytes bytes, std::size
 void BroadcastQueue::encodeEntry(std::uint32_t slot, base::Bytes& out) const {
     out.clear();
     m_encoder(m_entries[slot].subject, out);
-    base::check(out.size() == messageLength(slot));
+    base::check(out.size() == m_entries[slot].length);
 }
 
 void BroadcastQueue::drop(std::uint32_t slot) {
@@ -70,19 +67,17 @@ void BroadcastQueue::drop(std::uint32_t slot) {
     if (entry.subject != kNoSubject) {
         m_bySubject[entry.subject] = 0;
     }
-    m_plainEntries -= m_states[slot].plain;
     m_tickets.erase(slot);
     entry = Entry{};
-    m_messages[slot] = nullptr;
     m_free.push_back(slot);
 }
 
 void BroadcastQueue::releaseSubject(Subject subject) {
     if (subject < m_bySubject.size() && m_bySubject[subject] != 0) {
         const std::uint32_t slot = m_bySubject[subject] - 1;
-        if (m_messages[slot] == nullptr) {
-            m_messages[slot] = SharedBytes::make();
-            encodeEntry(slot, m_messages[slot].edit());
+        if (m_entries[slot].message == nullptr) {
+            m_entries[slot].message = SharedBytes::make();
+            encodeEntry(slot, m_entries[slot].message.edit());
         }
         m_entries[slot].subject = kNoSubject;
         m_bySubject[subject] = 0;
@@ -90,11 +85,11 @@ void BroadcastQueue::releaseSubject(Subject subject) {
 }
 
 void BroadcastQueue::insert(std::uint32_t slot) {
-    const std::size_t length = messageLength(slot);
-    ensureBucket(m_states[slot].transmitCount).add(length, {m_entries[slot].id, slot});
+    const Entry& entry = m_entries[slot];
+    ensureBucket(entry.transmitCount).add(entry.length, {entry.id, slot});
     ++m_size;
-    m_bytes += length;
-    m_longest = std::max(m_longest, length);
+    m_bytes += entry.length;
+    m_longest = std::max<std::size_t>(m_longest, entry.length);
 }
 
 BroadcastBucket& BroadcastQueue::ensureBucket(std::size_t transmits) {
@@ -117,15 +112,15 @@ void BroadcastQueue::subtractFromTotals(std::size_t entries, std::size_t bytes) 
 }
 
 void BroadcastQueue::erase(std::uint32_t slot) {
-    const std::size_t length = messageLength(slot);
-    m_buckets[m_states[slot].transmitCount].remove(length, {m_entries[slot].id, slot});
+    const std::size_t length = m_entries[slot].length;
+    m_buckets[m_entries[slot].transmitCount].remove(length, {m_entries[slot].id, slot});
     subtractFromTotals(1, length);
 }
 
 void BroadcastQueue::recordTicketUpdate(std::uint32_t slot, bool finished, bool replaced) {
-    if (m_states[slot].hasTicket != 0) {
+    if (m_entries[slot].hasTicket != 0) {
         m_updates.push_back(
-            TicketUpdate{m_tickets.at(slot), m_states[slot].transmitCount, finished, replaced});
+            TicketUpdate{m_tickets.at(slot), m_entries[slot].transmitCount, finished, replaced});
     }
 }
 
@@ -156,7 +151,7 @@ void BroadcastQueue::queue(Subject subject, SharedBytes bytes, std::size_t lengt
         recordTicketUpdate(slot, /*finished=*/true, /*replaced=*/true);
         m_entries[slot].id = id;
     } else {
-        slot = allocate(Entry{id, subject});
+        slot = allocate(Entry{nullptr, id, subject});
         if (subject != kNoSubject) {
             m_bySubject[subject] = slot + 1;
         }
@@ -168,11 +163,11 @@ void BroadcastQueue::queue(Subject subject, SharedBytes bytes, std::size_t lengt
 void BroadcastQueue::queuePlain(SharedBytes bytes, const InvalidationPredicate& invalidates,
                                 Ticket ticket) {
     const std::uint64_t id = ++m_lastId;
-    if (invalidates && m_plainEntries > 0) {
+    if (invalidates) {
         std::vector<std::uint32_t> invalidated;
         for (const BroadcastBucket& bucket : m_buckets) {
             bucket.forEach([&](std::uint32_t slot) {
-                if (m_states[slot].plain && invalidates(*m_messages[slot])) {
+                if (m_entries[slot].plain && invalidates(*m_entries[slot].message)) {
                     invalidated.push_back(slot);
                 }
             });
@@ -182,37 +177,29 @@ void BroadcastQueue::queuePlain(SharedBytes bytes, const InvalidationPredicate& 
             retireEntry(slot, /*replaced=*/true);
         }
     }
-    ++m_plainEntries;
     const std::size_t length = bytes->size();
-    const std::uint32_t slot = allocate(Entry{id, kNoSubject});
+    const std::uint32_t slot = allocate(Entry{nullptr, id, kNoSubject});
     setMessage(slot, std::move(bytes), length, ticket);
-    m_states[slot].plain = true;
+    m_entries[slot].plain = true;
     insert(slot);
 }
 
-void BroadcastQueue::markTransmitted(std::span<const BroadcastBucket::Item> run,
-                                     bool isLastTransmit, std::vector<base::BytesView>& out) {
-    // Prefetch all entries first, because queues are cache-cold in a simulation of thousands of
-    // nodes.
-    for (const BroadcastBucket::Item& item : run) {
-        base::prefetch(&m_messages[item.slot]);
-        base::prefetch(&m_states[item.slot]);
+void BroadcastQueue::markTransmitted(std::uint32_t slot, bool isLastTransmit,
+                                     std::vector<base::BytesView>& out) {
+    Entry& entry = m_entries[slot];
+    if (entry.message != nullptr) {
+        out.emplace_back(*entry.message);
+    } else {
+        m_encoded.resize(std::max(m_encoded.size(), out.size() + 1));
+        base::Bytes& bytes = m_encoded[out.size()];
+        encodeEntry(slot, bytes);
+        out.emplace_back(bytes);
     }
-    for (const BroadcastBucket::Item& item : run) {
-        if (m_messages[item.slot] != nullptr) {
-            out.emplace_back(*m_messages[item.slot]);
-        } else {
-            m_encoded.resize(std::max(m_encoded.size(), out.size() + 1));
-            base::Bytes& bytes = m_encoded[out.size()];
-            encodeEntry(item.slot, bytes);
-            out.emplace_back(bytes);
-        }
-        m_states[item.slot].transmitCount = m_states[item.slot].transmitCount + 1;
-        recordTicketUpdate(item.slot, isLastTransmit, /*replaced=*/false);
-        if (isLastTransmit) {
-            m_retired.push_back(std::move(m_messages[item.slot]));
-            drop(item.slot);
-        }
+    ++entry.transmitCount;
+    recordTicketUpdate(slot, isLastTransmit, /*replaced=*/false);
+    if (isLastTransmit) {
+        m_retired.push_back(std::move(entry.message));
+        drop(slot);
     }
 }
 
@@ -246,7 +233,9 @@ void BroadcastQueue::takeForTransmit(std::size_t overhead, std::size_t limit,
         used += run.count * (overhead + run.length);
         subtractFromTotals(run.count, run.count * run.length);
         const bool isLastTransmit = transmits + 1 >= transmitLimit;
-        markTransmitted(std::span(taken).subspan(begin), isLastTransmit, out);
+        for (std::size_t i = begin; i < taken.size(); ++i) {
+            markTransmitted(taken[i].slot, isLastTransmit, out);
+        }
         if (!isLastTransmit) {
             runs.push_back({transmits + 1, run.length, begin, run.count});
         }
@@ -265,7 +254,7 @@ void BroadcastQueue::dropOversized(std::size_t length) {
     }
     m_longest = length;
     for (BroadcastBucket& bucket : m_buckets) {
-        while (!bucket.empty() && messageLength(bucket.longestEntrySlot()) > length) {
+        while (!bucket.empty() && m_entries[bucket.longestEntrySlot()].length > length) {
             const std::uint32_t slot = bucket.longestEntrySlot();
             erase(slot);
             retireEntry(slot, /*replaced=*/true);

@@ -4,8 +4,6 @@
 #include <functional>
 #include <limits>
 #include <map>
-#include <memory>
-#include <span>
 #include <utility>
 #include <vector>
 
@@ -18,9 +16,7 @@ namespace swimscope::swim {
 /// Queue of broadcasts to retransmit, like memberlist's TransmitLimitedQueue (protocol.md 5.8).
 /// Entries are ordered by fewest transmissions, then longest message, then newest. A broadcast
 /// replaces an older one with the same subject, and is dropped when it reaches the retransmit
-/// limit. There is one bucket per transmit count, so selection never scans ineligible entries. Kept
-/// as one class because every change to an entry must update its bucket, subject, ticket and the
-/// totals together.
+/// limit. There is one bucket per transmit count, so selection never scans ineligible entries.
 class BroadcastQueue {
 public:
     /// Caller-chosen ID for tracking the transmissions of an entry through takeTicketUpdates(). 0
@@ -96,11 +92,10 @@ public:
 
 private:
     struct Entry {
+        /// Null if the message is encoded at each transmission.
+        SharedBytes message;
         std::uint64_t id : BroadcastBucket::kIdBits = 0;
         Subject subject : 64 - BroadcastBucket::kIdBits = kNoSubject;
-    };
-    /// The per-entry fields that transmission reads and updates.
-    struct TransmitState {
         std::uint32_t transmitCount : 30 = 0;
         std::uint32_t plain : 1 = 0;
         std::uint32_t hasTicket : 1 = 0;
@@ -110,16 +105,15 @@ private:
     void queue(Subject subject, SharedBytes bytes, std::size_t length, Ticket ticket);
     std::uint32_t allocate(Entry entry);
     void setMessage(std::uint32_t slot, SharedBytes bytes, std::size_t length, Ticket ticket);
-    std::size_t messageLength(std::uint32_t slot) const { return m_states[slot].length; }
     /// Encodes the message of an entry that was queued with queueLazy(), replacing the contents of
     /// `out`.
     void encodeEntry(std::uint32_t slot, base::Bytes& out) const;
     void drop(std::uint32_t slot);
     void insert(std::uint32_t slot);
     BroadcastBucket& ensureBucket(std::size_t transmits);
-    /// Increments the transmit count of entries taken from a bucket and appends their messages to
-    /// `out`. Drops the entries after their last transmission.
-    void markTransmitted(std::span<const BroadcastBucket::Item> run, bool isLastTransmit,
+    /// Increments the transmit count of an entry that was taken from its bucket and appends its
+    /// message to `out`. Drops the entry after its last transmission.
+    void markTransmitted(std::uint32_t slot, bool isLastTransmit,
                          std::vector<base::BytesView>& out);
     void erase(std::uint32_t slot);
     /// Updates the totals after entries were removed from their bucket.
@@ -128,9 +122,7 @@ private:
     void recordTicketUpdate(std::uint32_t slot, bool finished, bool replaced);
 
     Encoder m_encoder;
-    // Parallel arrays indexed by slot, which keep the frequently used fields contiguous.
-    std::vector<SharedBytes> m_messages;
-    std::vector<TransmitState> m_states;
+    /// Indexed by slot.
     std::vector<Entry> m_entries;
     /// Maps an entry's storage index (slot) to the ID with which the caller tracks its progress.
     /// Few entries are tracked.
@@ -144,9 +136,6 @@ private:
     /// or 0 if nothing is queued about that node.
     std::vector<std::uint32_t> m_bySubject;
     std::size_t m_size = 0;
-    /// Number of entries queued with queuePlain(). If there are none, that function skips its scan
-    /// for superseded broadcasts.
-    std::size_t m_plainEntries = 0;
     std::size_t m_bytes = 0;
     /// Upper bound on the length of any entry.
     std::size_t m_longest = 0;

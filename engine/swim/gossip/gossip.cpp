@@ -84,8 +84,7 @@ void Gossip::send(const base::Endpoint& to, std::span<const base::BytesView> mes
         options.compress = m_core.options.enableCompression;
         options.crc = crc;
         options.nonce = m_core.generateNonce();
-        sendDatagram(
-            to, wire::encodePacket(part, m_core.security, options, m_core.buffers.spare.take()));
+        sendDatagram(to, wire::encodePacket(part, m_core.security, options));
     }
 }
 

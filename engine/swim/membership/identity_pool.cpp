@@ -1,56 +1,15 @@
 #include "engine/swim/membership/identity_pool.h"
 
 #include <algorithm>
-#include <cstring>
+#include <functional>
 #include <utility>
 
 #include "engine/base/check.h"
-#include "engine/base/memory.h"
 
 namespace swimscope::swim {
 
-namespace {
-
-/// Packs up to eight bytes into an integer.
-std::uint64_t loadWord(const char* text, std::size_t size) {
-    const auto half = [](const char* from) {
-        std::uint32_t word = 0;
-        std::memcpy(&word, from, sizeof word);
-        return std::uint64_t{word};
-    };
-    if (size >= 4) {
-        // The two 4-byte loads overlap for sizes below 8.
-        return half(text) << 32 | half(text + size - 4);
-    }
-    std::uint64_t word = 0;
-    for (std::size_t i = 0; i < size; ++i) {
-        word = word << 8 | static_cast<std::uint8_t>(text[i]);
-    }
-    return word;
-}
-
-std::uint64_t mixHash(std::uint64_t state, std::uint64_t word) {
-    state = (state ^ word) * 0x9e3779b97f4a7c15u;
-    return state ^ state >> 32;
-}
-
-/// Compares two strings, with a fast path for up to eight bytes.
-bool isSameText(std::string_view a, std::string_view b) {
-    if (a.size() != b.size()) {
-        return false;
-    }
-    return a.size() <= 8 ? loadWord(a.data(), a.size()) == loadWord(b.data(), b.size()) : a == b;
-}
-
-}  // namespace
-
 std::uint32_t IdentityPool::hashName(std::string_view name) {
-    std::uint64_t state = name.size();
-    while (name.size() > 8) {
-        state = mixHash(state, loadWord(name.data(), 8));
-        name.remove_prefix(8);
-    }
-    return static_cast<std::uint32_t>(mixHash(state, loadWord(name.data(), name.size())));
+    return static_cast<std::uint32_t>(std::hash<std::string_view>{}(name));
 }
 
 std::uint32_t IdentityPool::findNameByHash(std::uint32_t hash) const {
@@ -71,7 +30,7 @@ std::uint32_t IdentityPool::findName(std::string_view name, std::uint32_t hash) 
     }
     const std::size_t mask = m_index.size() - 1;
     for (std::size_t i = hash & mask; m_index[i].name != kNone; i = (i + 1) & mask) {
-        if (m_index[i].hash == hash && isSameText(m_names[m_index[i].name].latest->name(), name)) {
+        if (m_index[i].hash == hash && m_names[m_index[i].name].latest->name() == name) {
             return m_index[i].name;
         }
     }
@@ -79,10 +38,9 @@ std::uint32_t IdentityPool::findName(std::string_view name, std::uint32_t hash) 
 }
 
 std::uint32_t IdentityPool::intern(const IdentityView& view) {
-    const std::uint32_t hash = hashName(view.name);
-    std::uint32_t name = findName(view.name, hash);
+    std::uint32_t name = findName(view.name);
     if (name == kNone) {
-        name = addName(hash);
+        name = addName(hashName(view.name));
     } else if (m_names[name].latestId != kNone && m_names[name].latest->matches(view)) {
         return m_names[name].latestId;
     }
@@ -172,8 +130,8 @@ void IdentityPool::insertIntoIndex(IndexEntry indexEntry) {
 }
 
 void IdentityPool::reserve(std::size_t names) {
-    base::reserveAndPrefault(m_names, names);
-    base::reserveAndPrefault(m_identities, names);
+    m_names.reserve(names);
+    m_identities.reserve(names);
     growIndex(names);
 }
 

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/memory.h"
+#include "engine/base/prefetch.h"
 #include "engine/swim/member.h"
 
 namespace swimscope::swim {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "engine/base/cow_array.h"
-#include "engine/base/memory.h"
+#include "engine/base/prefetch.h"
 #include "engine/base/random.h"
 #include "engine/swim/member.h"
 #include "engine/swim/membership/suspicion.h"
@@ -31,8 +31,7 @@ struct VersionCount {
 
 /// A node's member list. Each row takes 16 bytes in copy-on-write blocks, plus 4 bytes in the probe
 /// order. Names, addresses and metadata are interned in SharedPools, which simulated nodes share.
-/// No behavior depends on hash table order. Kept as one class because every row change must update
-/// the names, probe order and totals together.
+/// No behavior depends on hash table order.
 class MemberTable {
 public:
     static constexpr Slot kNone = IdentityPool::kNone;

@@ -4,7 +4,6 @@
 #include <memory>
 #include <utility>
 
-#include "engine/base/memory.h"
 #include "engine/swim/limits.h"
 #include "engine/wire/message_codec.h"
 
@@ -18,9 +17,6 @@ IdentityView makeIdentityView(const AliveUpdate& update, const Versions& version
 
 /// Maximum length of a node name in an error message.
 constexpr std::size_t kMaxLoggedName = 80;
-constexpr std::size_t kTypicalJoinsPerPacket = 16;
-/// Typical heap usage of one member: its identity, row and queue entry.
-constexpr std::size_t kHeapBytesPerMember = 96;
 
 }  // namespace
 
@@ -37,7 +33,6 @@ void StateUpdater::reserve(std::size_t members) {
     if (members > 2 * known) {
         m_core.table.reserve(members + known);
         m_gossip.reserve(members + known);
-        base::growHeap(members * kHeapBytesPerMember);
         m_expectedJoins = members;
     }
 }
@@ -211,8 +206,7 @@ void StateUpdater::emitJoined(Slot row) {
     }
     if (m_core.events.empty() || !std::holds_alternative<NodeJoinBatch>(m_core.events.back())) {
         NodeJoinBatch batch;
-        base::reserveAndPrefault(
-            batch.members, std::max(std::exchange(m_expectedJoins, 0), kTypicalJoinsPerPacket));
+        batch.members.reserve(std::exchange(m_expectedJoins, 0));
         m_core.emit(std::move(batch));
     }
     std::get<NodeJoinBatch>(m_core.events.back()).members.push_back(m_core.table.member(row));

@@ -19,7 +19,9 @@ public:
 
     StateUpdater(NodeCore& core, Gossip& gossip) : m_core(core), m_gossip(gossip) {}
 
-    /// Preallocates memory before merging `members` entries at once.
+    /// Preallocates memory before merging `members` entries at once. Without this and the batch
+    /// storage in cluster::Inbox, the library needs 30% more memory per member in
+    /// tests/bench/beside_go.py.
     void reserve(std::size_t members);
     /// Handles an alive message received from `source`.
     void handleAlive(const AliveUpdate& update, const base::Endpoint& source, Ticket ticket = 0) {

@@ -1,7 +1,5 @@
 #include "engine/swim/stream/state_exchange.h"
 
-#include <algorithm>
-#include <array>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -12,9 +10,6 @@
 namespace swimscope::swim {
 
 namespace {
-
-/// Number of rows whose index entries are prefetched together.
-constexpr std::size_t kPrefetchBatch = 16;
 
 /// Converts a member to its push/pull entry.
 wire::PushNodeState toWireState(const MemberRef& member) {
@@ -72,16 +67,8 @@ base::Status StateExchange::merge(const wire::PushPull& remote, bool join,
         return status;
     }
     m_updater.reserve(remote.nodes.size());
-    std::array<wire::PushNodeState, kPrefetchBatch> rows;
-    for (std::size_t first = 0; first < remote.nodes.size(); first += rows.size()) {
-        const std::size_t count = std::min(rows.size(), remote.nodes.size() - first);
-        for (std::size_t i = 0; i < count; ++i) {
-            rows[i] = remote.nodes[first + i];
-            m_core.table.pools()->identities.prefetchHash(IdentityPool::hashName(rows[i].name));
-        }
-        for (std::size_t i = 0; i < count; ++i) {
-            mergeRow(rows[i], peer);
-        }
+    for (std::size_t i = 0; i < remote.nodes.size(); ++i) {
+        mergeRow(remote.nodes[i], peer);
     }
     if (!remote.userState.empty()) {
         m_core.delegate.mergeRemoteState(remote.userState, join);

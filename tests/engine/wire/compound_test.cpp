@@ -78,17 +78,6 @@ TEST(Compound, SkipsEmptyAndOversizedParts) {
     EXPECT_TRUE(base::equal(read[1], small));
 }
 
-TEST(Compound, AppendsToExistingBuffer) {
-    const base::Bytes part{8, 1, 2};
-    const std::vector<base::BytesView> parts{part, part};
-    base::Bytes out{0xaa};
-    appendCompound(parts, out);
-    base::Bytes expected{0xaa};
-    const base::Bytes standalone = makeCompound(parts);
-    expected.insert(expected.end(), standalone.begin(), standalone.end());
-    EXPECT_EQ(out, expected);
-}
-
 TEST(Compound, LimitsPartCount) {
     const base::Bytes part = {1, 2};
     const std::vector<base::BytesView> parts(300, part);

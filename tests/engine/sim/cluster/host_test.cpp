@@ -70,10 +70,19 @@ TEST_F(HostTest, HaltDiscardsQueuedInput) {
     queuePacket(1s);
     m_host.halt();
     EXPECT_FALSE(m_host.isRunning());
-    EXPECT_EQ(m_host.queuedCount(), 0u);
+    EXPECT_FALSE(m_host.takeReadyInput(base::Instant(9s)));
     m_host.boot(2, nullptr);
     EXPECT_EQ(m_host.generation(), 2u);
     EXPECT_FALSE(m_host.mustQueueInput());
+}
+
+TEST_F(HostTest, SecretsBuildKeyring) {
+    const SecurityConfig secrets{{base::Bytes(16, 1), base::Bytes(16, 2), base::Bytes(5, 3)},
+                                 "blue"};
+    const wire::Security security = secrets.toWireSecurity();
+    EXPECT_EQ(security.label, "blue");
+    EXPECT_EQ(security.keyring.keys().size(), 2u);
+    EXPECT_FALSE(SecurityConfig{}.toWireSecurity().encryptionEnabled());
 }
 
 TEST_F(HostTest, PrefetchIsSafeInAnyState) {
@@ -88,15 +97,6 @@ TEST_F(HostTest, PrefetchIsSafeInAnyState) {
     m_host.halt();
     fetch();
     EXPECT_FALSE(m_host.isRunning());
-}
-
-TEST_F(HostTest, SecretsBuildKeyring) {
-    const SecurityConfig secrets{{base::Bytes(16, 1), base::Bytes(16, 2), base::Bytes(5, 3)},
-                                 "blue"};
-    const wire::Security security = secrets.toWireSecurity();
-    EXPECT_EQ(security.label, "blue");
-    EXPECT_EQ(security.keyring.keys().size(), 2u);
-    EXPECT_FALSE(SecurityConfig{}.toWireSecurity().encryptionEnabled());
 }
 
 }  // namespace

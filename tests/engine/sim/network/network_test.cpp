@@ -64,8 +64,6 @@ TEST(Network, MostSpecificLinkApplies) {
     network.setPairLink(1, 2, near);
     EXPECT_EQ(network.link(1, 2), near);
     EXPECT_EQ(network.link(2, 1), farther);
-    network.resetHostLinks(1);
-    EXPECT_EQ(network.link(1, 2), farther);
     network.resetLinks();
     EXPECT_EQ(network.link(1, 2), near);
 }
