@@ -1,7 +1,6 @@
 #include "engine/logging/log.h"
 
 #include <atomic>
-#include <cerrno>
 #include <cstdlib>
 #include <filesystem>
 #include <future>
@@ -10,14 +9,12 @@
 #include <thread>
 #include <utility>
 
-#include <fcntl.h>
 #include <spdlog/async.h>
 #include <spdlog/sinks/ringbuffer_sink.h>
 #include <spdlog/sinks/rotating_file_sink.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "engine/base/bytes.h"
+#include "engine/platform/file.h"
 
 namespace swimscope::logging {
 
@@ -34,7 +31,7 @@ class StderrSink final : public spdlog::sinks::base_sink<std::mutex> {
     void sink_it_(const spdlog::details::log_msg& message) override {
         spdlog::memory_buf_t line;
         formatter_->format(message, line);
-        [[maybe_unused]] const auto written = ::write(STDERR_FILENO, line.data(), line.size());
+        platform::writeToStderr({line.data(), line.size()});
     }
     void flush_() override {}
 };
@@ -67,18 +64,6 @@ spdlog::level::level_enum toSpdlog(Level level) {
     return kLevels[static_cast<std::size_t>(level)];
 }
 
-/// Creates the file if necessary and restricts it to its owner. Throws std::system_error.
-void createPrivateFile(const std::string& path) {
-    const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-    const int error = file < 0 || ::fchmod(file, 0600) != 0 ? errno : 0;
-    if (file >= 0) {
-        ::close(file);
-    }
-    if (error != 0) {
-        throw std::system_error(error, std::generic_category());
-    }
-}
-
 base::Result<spdlog::sink_ptr> openFile(const std::string& path) {
     const auto failure = [&path](const base::Phrase& reason) {
         return base::Error{base::phrase("Cannot open log file {0}: {1}", path, reason)};
@@ -90,7 +75,11 @@ base::Result<spdlog::sink_ptr> openFile(const std::string& path) {
         return failure(base::phrase("not a regular file"));
     }
     spdlog::file_event_handlers handlers;
-    handlers.before_open = createPrivateFile;
+    handlers.before_open = [](const std::string& file) {
+        if (const std::error_code error = platform::createPrivateFile(file)) {
+            throw std::system_error(error);
+        }
+    };
     try {
         return spdlog::sink_ptr(std::make_shared<spdlog::sinks::rotating_file_sink_mt>(
             path, kMaxFileBytes, /*max_files=*/1, /*rotate_on_open=*/false, handlers));

@@ -6,6 +6,7 @@
 
 #include <poll.h>
 #include <sys/eventfd.h>
+#include <sys/timerfd.h>
 #include <unistd.h>
 
 namespace swimscope::platform {
@@ -26,6 +27,14 @@ void WakeupEvent::set() const {
 void WakeupEvent::clear() const {
     eventfd_t ignored = 0;
     ::eventfd_read(fd(), &ignored);
+}
+
+WakeupTimer::WakeupTimer() : m_descriptor(::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC)) {}
+
+void WakeupTimer::start(std::chrono::nanoseconds delay) const {
+    const auto seconds = std::chrono::floor<std::chrono::seconds>(delay);
+    const itimerspec once{{}, {seconds.count(), (delay - seconds).count()}};
+    ::timerfd_settime(fd(), 0, &once, nullptr);
 }
 
 bool waitReadable(std::initializer_list<int> fds, std::chrono::nanoseconds timeout) {

@@ -42,6 +42,22 @@ private:
     Descriptor m_descriptor;
 };
 
+/// A one-shot timer that waitReadable() can wait for. fd() is readable from the expiry until the
+/// next start().
+class WakeupTimer {
+public:
+    /// If no file descriptor is available, isValid() returns false and errno contains the reason.
+    WakeupTimer();
+
+    bool isValid() const { return static_cast<bool>(m_descriptor); }
+    int fd() const { return m_descriptor.get(); }
+    /// `delay` must be positive.
+    void start(std::chrono::nanoseconds delay) const;
+
+private:
+    Descriptor m_descriptor;
+};
+
 /// Blocks until one of `fds` is readable. Returns false if `timeout` expires or a signal handler
 /// runs first. Timeouts are limited to 24 days.
 bool waitReadable(std::initializer_list<int> fds,

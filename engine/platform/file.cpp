@@ -2,10 +2,13 @@
 
 #include <array>
 #include <cerrno>
+#include <cstdio>
+#include <cstdlib>
 #include <filesystem>
 #include <thread>
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "engine/platform/descriptor.h"
@@ -20,6 +23,17 @@ constexpr std::chrono::milliseconds kPipeRetryDelay(10);
 
 std::error_code lastError() {
     return {errno, std::generic_category()};
+}
+
+std::error_code writeAll(int fd, std::string_view text) {
+    while (!text.empty()) {
+        if (const ssize_t count = ::write(fd, text.data(), text.size()); count >= 0) {
+            text.remove_prefix(static_cast<std::size_t>(count));
+        } else if (errno != EINTR) {
+            return lastError();
+        }
+    }
+    return {};
 }
 
 }  // namespace
@@ -52,6 +66,33 @@ std::error_code readFile(const std::string& path, std::size_t maxBytes, std::str
         }
     }
     return make_error_code(std::errc::file_too_large);
+}
+
+std::error_code createPrivateFile(const std::string& path) {
+    const Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600));
+    return file && ::fchmod(file.get(), 0600) == 0 ? std::error_code() : lastError();
+}
+
+std::error_code replacePrivateFile(const std::string& path, std::string_view text) {
+    // mkostemp() chooses a unique name and mode 0600, so concurrent writers do not interfere.
+    std::string temporary = path + "." + std::string(6, 'X');
+    Descriptor file(::mkostemp(temporary.data(), O_CLOEXEC));
+    if (!file) {
+        return lastError();
+    }
+    std::error_code error = writeAll(file.get(), text);
+    if (!error &&
+        (::close(file.release()) != 0 || ::rename(temporary.c_str(), path.c_str()) != 0)) {
+        error = lastError();
+    }
+    if (error) {
+        ::unlink(temporary.c_str());
+    }
+    return error;
+}
+
+void writeToStderr(std::string_view text) {
+    writeAll(STDERR_FILENO, text);
 }
 
 }  // namespace swimscope::platform

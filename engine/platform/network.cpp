@@ -1,11 +1,14 @@
 #include "engine/platform/network.h"
 
 #include <array>
+#include <cerrno>
 #include <charconv>
 #include <cstring>
 
 #include <arpa/inet.h>
 #include <ifaddrs.h>
+#include <linux/netlink.h>
+#include <linux/rtnetlink.h>
 #include <linux/sock_diag.h>
 #include <net/if.h>
 #include <netinet/in.h>
@@ -110,6 +113,23 @@ std::vector<InterfaceEntry> listInterfaces() {
     return found;
 }
 
+AddressChangeMonitor::AddressChangeMonitor()
+    : m_socket(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_ROUTE)) {
+    const sockaddr_nl groups{AF_NETLINK, 0, 0,
+                             RTMGRP_LINK | RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR};
+    m_subscribed =
+        ::bind(m_socket.get(), reinterpret_cast<const sockaddr*>(&groups), sizeof groups) == 0;
+}
+
+bool AddressChangeMonitor::hasChanged() {
+    bool changed = !m_subscribed;
+    std::array<char, 4096> message;
+    while (::recv(m_socket.get(), message.data(), message.size(), 0) > 0 || errno == ENOBUFS) {
+        changed = true;
+    }
+    return changed;
+}
+
 std::optional<RawAddress> findSourceAddress(const RawAddress& peer) {
     constexpr std::uint16_t kDiscardPort = 9;
     sockaddr_storage storage = toSockaddr(peer, kDiscardPort);
@@ -129,6 +149,28 @@ Descriptor createSocket(int family, int type) {
 
 Descriptor acceptConnection(int listener) {
     return Descriptor(::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC));
+}
+
+std::optional<ReceivedPacket> receivePacket(int socket, std::span<std::uint8_t> buffer) {
+    // The larger structure also fits IPv4, which stores the port at the same offset.
+    sockaddr_in6 storage{};
+    auto* const from = reinterpret_cast<sockaddr*>(&storage);
+    socklen_t length = sizeof storage;
+    const ssize_t size =
+        ::recvfrom(socket, buffer.data(), buffer.size(), MSG_DONTWAIT, from, &length);
+    const auto address = size < 0 ? std::nullopt : fromSockaddr(from);
+    if (!address) {
+        return std::nullopt;
+    }
+    return ReceivedPacket{static_cast<std::size_t>(size), *address, ntohs(storage.sin6_port)};
+}
+
+void sendPacket(int socket, std::span<const std::uint8_t> bytes, const RawAddress& address,
+                std::uint16_t port) {
+    // Linux accepts an IPv4 destination on a dual-stack socket.
+    const sockaddr_storage to = toSockaddr(address, port);
+    ::sendto(socket, bytes.data(), bytes.size(), MSG_DONTWAIT,
+             reinterpret_cast<const sockaddr*>(&to), sizeof to);
 }
 
 std::uint64_t countDroppedPackets(int socket) {

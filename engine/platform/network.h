@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -35,6 +36,20 @@ struct InterfaceEntry {
 /// and errno contains the reason.
 std::vector<InterfaceEntry> listInterfaces();
 
+/// Detects changes to this host's interfaces and addresses. Use each object on one thread.
+class AddressChangeMonitor {
+public:
+    AddressChangeMonitor();
+
+    /// Returns true if anything changed since the last call or since construction. Always returns
+    /// true if the kernel's notifications are unavailable.
+    bool hasChanged();
+
+private:
+    Descriptor m_socket;
+    bool m_subscribed;
+};
+
 /// Returns the source address of the route to `peer`, or nullopt if there is no route. Sends no
 /// packets.
 std::optional<RawAddress> findSourceAddress(const RawAddress& peer);
@@ -42,6 +57,17 @@ std::optional<RawAddress> findSourceAddress(const RawAddress& peer);
 /// Like socket() and accept(). On failure, errno contains the reason.
 Descriptor createSocket(int family, int type);
 Descriptor acceptConnection(int listener);
+
+struct ReceivedPacket {
+    std::size_t size = 0;
+    RawAddress address;
+    std::uint16_t port = 0;
+};
+/// Non-blocking UDP calls for a socket that an event loop on another thread owns. receivePacket()
+/// returns nullopt if no packet is waiting, and sendPacket() ignores errors.
+std::optional<ReceivedPacket> receivePacket(int socket, std::span<std::uint8_t> buffer);
+void sendPacket(int socket, std::span<const std::uint8_t> bytes, const RawAddress& address,
+                std::uint16_t port);
 
 /// Returns the number of packets that the kernel dropped because the receive buffer of `socket` was
 /// full, or 0 if the number is unavailable.

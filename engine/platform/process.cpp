@@ -2,6 +2,7 @@
 
 #include <array>
 #include <csignal>
+#include <ctime>
 #include <utility>
 
 #include <unistd.h>
@@ -26,6 +27,12 @@ private:
     sigset_t m_previousMask{};
 };
 
+std::chrono::nanoseconds readClock(clockid_t clock) {
+    timespec time{};
+    ::clock_gettime(clock, &time);
+    return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
+}
+
 }  // namespace
 
 int processId() {
@@ -35,6 +42,14 @@ int processId() {
 std::string hostName() {
     std::array<char, 256> name{};
     return ::gethostname(name.data(), name.size() - 1) == 0 ? name.data() : "";
+}
+
+std::chrono::nanoseconds threadCpuTime() {
+    return readClock(CLOCK_THREAD_CPUTIME_ID);
+}
+
+std::chrono::nanoseconds timeSinceBoot() {
+    return readClock(CLOCK_BOOTTIME);
 }
 
 std::vector<int> terminationSignals() {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <string>
 #include <thread>
@@ -10,6 +11,11 @@ namespace swimscope::platform {
 int processId();
 /// Returns the name of this host, or an empty string if the name is unavailable.
 std::string hostName();
+
+/// Returns the CPU time that the calling thread has used.
+std::chrono::nanoseconds threadCpuTime();
+/// Returns the time since boot. Unlike std::chrono::steady_clock, it includes suspends.
+std::chrono::nanoseconds timeSinceBoot();
 
 /// Returns the signals that request a graceful exit: SIGINT, SIGTERM and SIGHUP. Omits SIGHUP while
 /// that signal is ignored, as under nohup.

@@ -75,9 +75,6 @@ SYSTEM_EXCEPTIONS = (
     "engine/wire/checksum.cpp",
     # This example shows how to add a node to an existing epoll loop.
     "engine/examples/custom_loop/",
-    # These sources have not been converted to engine/platform yet.
-    "engine/session/live/",
-    "engine/logging/log.cpp",
 )
 
 THREADED_LAYERS = {"platform", "logging", "session", "cli", "cluster", "examples"}

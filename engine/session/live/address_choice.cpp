@@ -1,49 +1,12 @@
 #include "engine/session/live/address_choice.h"
 
-#include <array>
 #include <cerrno>
-#include <utility>
 
-#include <linux/netlink.h>
-#include <linux/rtnetlink.h>
-#include <sys/socket.h>
-#include <unistd.h>
+#include "engine/platform/network.h"
 
 namespace swimscope::session {
 
 namespace {
-
-/// Listens on a netlink socket for changes to this host's interfaces and addresses.
-class AddressChangeMonitor {
-public:
-    AddressChangeMonitor() {
-        sockaddr_nl subscription{};
-        subscription.nl_family = AF_NETLINK;
-        subscription.nl_groups = RTMGRP_LINK | RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR;
-        m_subscribed = ::bind(m_socket, reinterpret_cast<const sockaddr*>(&subscription),
-                              sizeof subscription) == 0;
-    }
-    AddressChangeMonitor(const AddressChangeMonitor&) = delete;
-    AddressChangeMonitor& operator=(const AddressChangeMonitor&) = delete;
-    ~AddressChangeMonitor() { ::close(m_socket); }
-
-    /// Returns true if anything changed since the last call. Also true on the first call and if
-    /// netlink is unavailable.
-    bool hasChanged() {
-        bool changed = std::exchange(m_first, false) || !m_subscribed;
-        std::array<char, 4096> message;
-        while (::recv(m_socket, message.data(), message.size(), 0) > 0 || errno == ENOBUFS) {
-            changed = true;
-        }
-        return changed;
-    }
-
-private:
-    const int m_socket =
-        ::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_ROUTE);
-    bool m_subscribed = false;
-    bool m_first = true;
-};
 
 std::optional<base::Phrase> makeAlternativesNote(const base::Endpoint& chosen,
                                                  const std::vector<base::IpAddress>& interfaces,
@@ -119,9 +82,9 @@ AddressChoice chooseAddress(const base::Endpoint& bound,
 }
 
 std::vector<base::IpAddress> interfaceAddresses() {
-    thread_local AddressChangeMonitor monitor;
+    thread_local platform::AddressChangeMonitor monitor;
     thread_local std::vector<base::IpAddress> ips;
-    thread_local bool stale = false;
+    thread_local bool stale = true;
     if (monitor.hasChanged() || stale) {
         errno = 0;
         const std::vector<InterfaceAddress> found = listInterfaceAddresses();

@@ -1,7 +1,8 @@
 #include "engine/session/live/clock_jump_detector.h"
 
-#include <ctime>
 #include <utility>
+
+#include "engine/platform/process.h"
 
 namespace swimscope::session {
 
@@ -16,25 +17,11 @@ constexpr base::Duration kMaxGap = std::chrono::seconds(10);
 
 }  // namespace
 
-base::Duration threadCpuTime() {
-    timespec time{};
-    ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
-    return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
-}
-
 ClockReading readClocks(base::Instant steady) {
     ClockReading reading;
     reading.steady = steady;
     reading.wall = std::chrono::system_clock::now();
-    timespec time{};
-#ifdef CLOCK_BOOTTIME
-    ::clock_gettime(CLOCK_BOOTTIME, &time);
-#else
-    // On other systems the monotonic clock includes suspend time, and so does the loop's clock.
-    ::clock_gettime(CLOCK_MONOTONIC, &time);
-#endif
-    reading.sinceBoot = std::chrono::duration_cast<base::Duration>(
-        std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec));
+    reading.sinceBoot = platform::timeSinceBoot();
     return reading;
 }
 

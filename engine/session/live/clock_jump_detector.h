@@ -16,9 +16,6 @@ struct ClockReading {
 };
 /// Reads the system clocks. `steady` is the current time of the event loop.
 ClockReading readClocks(base::Instant steady);
-/// Returns the CPU time used by the calling thread.
-base::Duration threadCpuTime();
-
 /// Detects system suspend and wall clock changes, which a monotonic clock alone cannot reveal. The
 /// caller supplies the clock readings.
 class ClockJumpDetector {

@@ -1,7 +1,6 @@
 #include "engine/session/live/fallback_ping_responder.h"
 
 #include <array>
-#include <atomic>
 #include <cerrno>
 #include <chrono>
 #include <mutex>
@@ -11,14 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include <poll.h>
-#include <sys/eventfd.h>
-#include <sys/socket.h>
-#include <sys/timerfd.h>
-#include <unistd.h>
-
 #include "engine/base/random.h"
-#include "engine/net/asio_address.h"
+#include "engine/platform/network.h"
 #include "engine/session/entropy.h"
 #include "engine/session/limits.h"
 #include "engine/swim/reply_address.h"
@@ -37,32 +30,6 @@ wire::Security cloneSecurity(const wire::Security& security) {
             security.verifyOutgoing,
             security.protocolVersion};
 }
-
-bool isReadable(int descriptor, int timeoutMs) {
-    pollfd request{descriptor, POLLIN, 0};
-    return ::poll(&request, 1, timeoutMs) > 0;
-}
-
-/// Arms the timer so that its descriptor becomes readable after `time`.
-void setTimer(int timer, base::Duration time) {
-    const auto seconds = std::chrono::floor<std::chrono::seconds>(time);
-    const itimerspec once{{}, {seconds.count(), std::chrono::nanoseconds(time - seconds).count()}};
-    ::timerfd_settime(timer, 0, &once, nullptr);
-}
-
-/// Owns the file descriptor that the system call `call` returned. Throws if the call failed.
-struct OwnedDescriptor {
-    OwnedDescriptor(int result, const char* call) : fd(result) {
-        if (fd < 0) {
-            throw std::system_error(errno, std::generic_category(), call);
-        }
-    }
-    OwnedDescriptor(const OwnedDescriptor&) = delete;
-    OwnedDescriptor& operator=(const OwnedDescriptor&) = delete;
-    ~OwnedDescriptor() { ::close(fd); }
-
-    const int fd;
-};
 
 }  // namespace
 
@@ -88,13 +55,18 @@ struct FallbackPingResponder::Impl final : wire::PacketSink {
           node(std::move(localNode)),
           handover(std::make_shared<PacketHandoff>(std::move(onPacket))),
           security(cloneSecurity(initialSecurity)) {
-        setTimer(wakeTimer.fd, base::Duration(1));
+        if (!stopEvent.isValid() || !wakeTimer.isValid()) {
+            throw std::system_error(errno, std::generic_category());
+        }
+        wakeTimer.start(base::Duration(1));
         thread = std::thread([this] { run(); });
     }
 
     void run();
     /// Waits until `descriptor` is readable. Returns false if the responder is stopped first.
     bool waitReadable(int descriptor) const;
+    /// Returns true if the responder is stopped now or within `timeout`.
+    bool waitForStop(base::Duration timeout) const;
     bool isEngineHung() const;
     bool receivePacket();
     void forwardToEngine(const base::Endpoint& endpoint, base::BytesView bytes);
@@ -104,17 +76,16 @@ struct FallbackPingResponder::Impl final : wire::PacketSink {
 
     net::Loop& loop;
     const int socket;
-    const OwnedDescriptor stopEvent{eventfd(0, EFD_CLOEXEC), "eventfd"};
+    const platform::WakeupEvent stopEvent;
     /// Timer that wakes the helper thread. Its descriptor is readable except while a sleepFor()
     /// period is running.
-    const OwnedDescriptor wakeTimer{::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC),
-                                    "timerfd_create"};
+    const platform::WakeupTimer wakeTimer;
     const Node node;
     const std::shared_ptr<PacketHandoff> handover;
 
     /// Used only by the helper thread.
     std::array<std::uint8_t, wire::kMaxDatagram> buffer{};
-    asio::ip::udp::endpoint from;
+    base::Endpoint from;
     /// A legitimate ping never decompresses to more than the maximum packet size.
     wire::PacketDecoder decoder{wire::kMaxDatagram};
     wire::Scratch scratch;
@@ -126,15 +97,18 @@ struct FallbackPingResponder::Impl final : wire::PacketSink {
 };
 
 bool FallbackPingResponder::Impl::waitReadable(int descriptor) const {
-    std::array<pollfd, 2> request{{{descriptor, POLLIN, 0}, {stopEvent.fd, POLLIN, 0}}};
-    ::poll(request.data(), request.size(), -1);
-    return request[1].revents == 0;
+    platform::waitReadable({descriptor, stopEvent.fd()});
+    return !waitForStop({});
+}
+
+bool FallbackPingResponder::Impl::waitForStop(base::Duration timeout) const {
+    return platform::waitReadable({stopEvent.fd()}, timeout);
 }
 
 void FallbackPingResponder::Impl::run() {
-    while (waitReadable(wakeTimer.fd) && waitReadable(socket) &&
-           !isReadable(stopEvent.fd, static_cast<int>(kEngineStallThreshold.count()))) {
-        while (!isEngineHung() && !isReadable(stopEvent.fd, 0) && receivePacket()) {
+    while (waitReadable(wakeTimer.fd()) && waitReadable(socket) &&
+           !waitForStop(kEngineStallThreshold)) {
+        while (!isEngineHung() && !waitForStop({}) && receivePacket()) {
         }
     }
 }
@@ -146,21 +120,18 @@ bool FallbackPingResponder::Impl::isEngineHung() const {
 
 /// Reads and handles one packet. Returns false if none is waiting.
 bool FallbackPingResponder::Impl::receivePacket() {
-    auto length = static_cast<socklen_t>(from.capacity());
-    const ssize_t size =
-        ::recvfrom(socket, buffer.data(), buffer.size(), MSG_DONTWAIT, from.data(), &length);
-    if (size < 0) {
-        // Errors other than EAGAIN and EBADF were caused by an earlier packet, for example through
-        // ICMP. More packets may be waiting, so keep reading.
-        return errno != EAGAIN && errno != EBADF;
+    const auto packet = platform::receivePacket(socket, buffer);
+    if (!packet) {
+        return false;
     }
-    from.resize(length);
-    const base::BytesView bytes(buffer.data(), static_cast<std::size_t>(size));
+    const base::IpAddress ip = *base::IpAddress::fromBytes(packet->address.bytes);
+    from = {ip.withScopeId(packet->address.scopeId).unmapped(), packet->port};
+    const base::BytesView bytes(buffer.data(), packet->size);
     {
         const std::lock_guard lock(mutex);
         decoder.decode(bytes, security, *this);
     }
-    forwardToEngine(net::fromAsio(from), bytes);
+    forwardToEngine(from, bytes);
     return true;
 }
 
@@ -195,13 +166,11 @@ void FallbackPingResponder::Impl::onMessage(wire::MessageType type, base::BytesV
         (node.namesRequired && ping->sourceNode.empty())) {
         return;
     }
-    sendAck(swim::replyAddress(ping->sourceAddr, ping->sourcePort, net::fromAsio(from)),
-            ping->seqNo);
+    sendAck(swim::replyAddress(ping->sourceAddr, ping->sourcePort, from), ping->seqNo);
 }
 
 void FallbackPingResponder::Impl::sendAck(const base::Endpoint& to, std::uint32_t seqNo) {
-    const auto address = net::toSocketFamily(to.ip, from.address().is_v6());
-    if (!address) {
+    if (!to.ip.isV4() && !to.ip.isV6()) {
         return;
     }
     wire::PacketOptions options;
@@ -209,9 +178,8 @@ void FallbackPingResponder::Impl::sendAck(const base::Endpoint& to, std::uint32_
     const base::Bytes ack = wire::encoded(wire::Ack{seqNo, std::nullopt});
     const base::BytesView only(ack);
     const base::Bytes packet = wire::encodePacket({&only, 1}, security, options);
-    const asio::ip::udp::endpoint endpoint(*address, to.port);
-    ::sendto(socket, packet.data(), packet.size(), MSG_DONTWAIT, endpoint.data(),
-             static_cast<socklen_t>(endpoint.size()));
+    platform::sendPacket(socket, packet, {base::toBytes(to.ip.unmapped().bytes()), to.ip.scopeId()},
+                         to.port);
 }
 
 FallbackPingResponder::FallbackPingResponder(net::Loop& loop, int udpSocket, Node node,
@@ -220,12 +188,12 @@ FallbackPingResponder::FallbackPingResponder(net::Loop& loop, int udpSocket, Nod
                                     std::move(onPacket))) {}
 
 FallbackPingResponder::~FallbackPingResponder() {
-    eventfd_write(m_impl->stopEvent.fd, 1);
+    m_impl->stopEvent.set();
     m_impl->thread.join();
 }
 
 void FallbackPingResponder::sleepFor(base::Duration time) {
-    setTimer(m_impl->wakeTimer.fd, time);
+    m_impl->wakeTimer.start(time);
 }
 
 void FallbackPingResponder::setSecurity(const wire::Security& security) {

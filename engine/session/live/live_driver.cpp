@@ -6,6 +6,7 @@
 #include "engine/net/bound_socket.h"
 #include "engine/net/driver.h"
 #include "engine/net/local_address.h"
+#include "engine/platform/process.h"
 #include "engine/session/entropy.h"
 #include "engine/session/live/address_choice.h"
 #include "engine/session/live/fallback_ping_responder.h"
@@ -158,7 +159,7 @@ ClockReading LiveDriver::clocksAt(base::Instant now) const {
 }
 
 base::Duration LiveDriver::cpuTime() const {
-    return threadCpuTime();
+    return platform::threadCpuTime();
 }
 
 std::uint64_t LiveDriver::drawSeed() {

@@ -7,42 +7,12 @@
 #include <fstream>
 #include <utility>
 
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
 #include "engine/base/text_file.h"
 #include "engine/diagnosis/state_file.h"
+#include "engine/platform/file.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {
-
-namespace {
-
-base::Error makeWriteError(const std::string& path, int code) {
-    return {base::phrase("Cannot write the state file {0}: {1}", path,
-                         std::string(std::strerror(code)))};
-}
-
-/// Writes a new file with mode 0600. Returns 0 or an errno value.
-int writePrivateFile(const std::string& path, std::string_view text) {
-    const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-    if (file < 0) {
-        return errno;
-    }
-    int failed = ::fchmod(file, 0600) == 0 ? 0 : errno;
-    while (failed == 0 && !text.empty()) {
-        const ssize_t wrote = ::write(file, text.data(), text.size());
-        if (wrote >= 0) {
-            text.remove_prefix(static_cast<std::size_t>(wrote));
-        } else if (errno != EINTR) {
-            failed = errno;
-        }
-    }
-    return ::close(file) == 0 || failed != 0 ? failed : errno;
-}
-
-}  // namespace
 
 base::Result<std::vector<diagnosis::SavedMember>> StateFile::read() {
     if (auto other = isEnabled() ? base::fileTypeError(m_path) : std::nullopt) {
@@ -81,16 +51,9 @@ base::Status StateFile::write(const std::vector<diagnosis::SavedMember>& members
     }
     std::error_code failed;
     std::filesystem::create_directories(std::filesystem::path(m_path).parent_path(), failed);
-    // Use a per-process temporary file, so that concurrent writers cannot corrupt each other's
-    // data.
-    const std::string tempPath = m_path + "." + std::to_string(::getpid());
-    int code = writePrivateFile(tempPath, text);
-    if (code == 0 && std::rename(tempPath.c_str(), m_path.c_str()) != 0) {
-        code = errno;
-    }
-    if (code != 0) {
-        ::unlink(tempPath.c_str());
-        return makeWriteError(m_path, code);
+    if (const std::error_code error = platform::replacePrivateFile(m_path, text)) {
+        return base::Error{
+            base::phrase("Cannot write the state file {0}: {1}", m_path, error.message())};
     }
     m_written = std::move(text);
     return {};

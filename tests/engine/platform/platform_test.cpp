@@ -1,10 +1,14 @@
+#include <array>
 #include <csignal>
+#include <filesystem>
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
+#include <netinet/in.h>
 #include <sys/socket.h>
 
 #include "engine/platform/descriptor.h"
+#include "engine/platform/file.h"
 #include "engine/platform/network.h"
 #include "engine/platform/process.h"
 
@@ -31,6 +35,42 @@ TEST(WakeupEvent, IsReadableUntilCleared) {
     EXPECT_TRUE(waitReadable({event.fd()}, {}));
     event.clear();
     EXPECT_FALSE(waitReadable({event.fd()}, std::chrono::seconds(-1)));
+}
+
+TEST(File, ReplacementIsPrivateAndLeavesNoTemporaryFile) {
+    namespace fs = std::filesystem;
+    const fs::path folder = testing::TempDir() + "platform_test-" + std::to_string(processId());
+    fs::create_directories(folder / "directory");
+    EXPECT_FALSE(replacePrivateFile(folder / "file", "old contents"));
+    EXPECT_FALSE(replacePrivateFile(folder / "file", "new"));
+    EXPECT_EQ(replacePrivateFile(folder / "directory", "new"), std::errc::is_a_directory);
+    std::string text;
+    EXPECT_FALSE(readFile(folder / "file", 3, text));
+    EXPECT_EQ(text, "new");
+    EXPECT_EQ(fs::status(folder / "file").permissions(),
+              fs::perms::owner_read | fs::perms::owner_write);
+    EXPECT_EQ(fs::remove_all(folder), 3u);
+}
+
+TEST(Network, DualStackSocketExchangesPacketsOverIpv4AndIpv6) {
+    const Descriptor socket = createSocket(AF_INET6, SOCK_DGRAM);
+    const int off = 0;
+    ::setsockopt(socket.get(), IPPROTO_IPV6, IPV6_V6ONLY, &off, sizeof off);
+    sockaddr_in6 local{AF_INET6, 0, 0, {}, 0};
+    socklen_t size = sizeof local;
+    ASSERT_EQ(::bind(socket.get(), reinterpret_cast<sockaddr*>(&local), size), 0);
+    ::getsockname(socket.get(), reinterpret_cast<sockaddr*>(&local), &size);
+    std::array<std::uint8_t, 8> buffer{};
+    for (const auto& [to, from] : {std::pair("127.0.0.1", "::ffff:127.0.0.1"), {"::1", "::1"}}) {
+        sendPacket(socket.get(), std::span(buffer).first(3), parseAddress(to).value(),
+                   ntohs(local.sin6_port));
+        ASSERT_TRUE(waitReadable({socket.get()}, std::chrono::seconds(60)));
+        const ReceivedPacket packet = receivePacket(socket.get(), buffer).value();
+        EXPECT_EQ(packet.size, 3u);
+        EXPECT_EQ(formatAddress(packet.address), from);
+        EXPECT_EQ(packet.port, ntohs(local.sin6_port));
+    }
+    EXPECT_FALSE(receivePacket(socket.get(), buffer));
 }
 
 TEST(Process, IgnoredHangupIsNotATerminationSignal) {
