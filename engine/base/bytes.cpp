@@ -2,7 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <utility>
+
+#include <openssl/evp.h>
 
 namespace swimscope::base {
 
@@ -11,28 +14,11 @@ namespace {
 constexpr std::string_view kBase64Alphabet =
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
-bool isBlank(char c) {
-    return c == ' ' || c == '\t' || c == '\n' || c == '\r';
-}
-
-int hexDigitValue(char c) {
-    if (c >= '0' && c <= '9') {
-        return c - '0';
-    }
-    if (c >= 'a' && c <= 'f') {
-        return c - 'a' + 10;
-    }
-    return c >= 'A' && c <= 'F' ? c - 'A' + 10 : -1;
-}
+constexpr std::string_view kBlanks = " \t\n\r";
 
 std::string_view trimmed(std::string_view text) {
-    while (!text.empty() && isBlank(text.front())) {
-        text.remove_prefix(1);
-    }
-    while (!text.empty() && isBlank(text.back())) {
-        text.remove_suffix(1);
-    }
-    return text;
+    text.remove_prefix(std::min(text.find_first_not_of(kBlanks), text.size()));
+    return text.substr(0, text.find_last_not_of(kBlanks) + 1);
 }
 
 /// Removes base64 padding. Returns false if the padding or the length is invalid.
@@ -80,69 +66,40 @@ std::string toHex(BytesView bytes) {
 }
 
 bool fromHex(std::string_view text, Bytes& out) {
-    out.clear();
-    out.reserve(text.size() / 2);
-    int high = -1;
-    for (const char c : text) {
-        if (isBlank(c) || c == ':') {
-            continue;
-        }
-        const int digit = hexDigitValue(c);
-        if (digit < 0) {
-            out.clear();
-            return false;
-        }
-        if (high < 0) {
-            high = digit;
-        } else {
-            out.push_back(static_cast<std::uint8_t>(high << 4 | digit));
-            high = -1;
-        }
+    std::string digits(text);
+    std::erase_if(digits, [](char c) { return c == ':' || kBlanks.find(c) != kBlanks.npos; });
+    out.resize(digits.size() / 2);
+    bool valid = digits.size() % 2 == 0;
+    for (std::size_t i = 0; valid && i < out.size(); ++i) {
+        const char* const pair = &digits[2 * i];
+        valid = std::from_chars(pair, pair + 2, out[i], /*base=*/16).ptr == pair + 2;
     }
-    if (high >= 0) {
+    if (!valid) {
         out.clear();
     }
-    return high < 0;
+    return valid;
 }
 
 std::string toBase64(BytesView bytes) {
-    std::string out;
-    out.reserve((bytes.size() + 2) / 3 * 4);
-    for (std::size_t i = 0; i < bytes.size(); i += 3) {
-        const std::size_t available = std::min<std::size_t>(3, bytes.size() - i);
-        std::uint32_t group = 0;
-        for (std::size_t k = 0; k < 3; ++k) {
-            group = group << 8 | (k < available ? bytes[i + k] : 0u);
-        }
-        for (std::size_t k = 0; k < 4; ++k) {
-            out.push_back(k <= available ? kBase64Alphabet[group >> (18 - 6 * k) & 63] : '=');
-        }
-    }
+    // OpenSSL also writes a terminating null, for which std::string has room.
+    std::string out((bytes.size() + 2) / 3 * 4, '\0');
+    EVP_EncodeBlock(reinterpret_cast<unsigned char*>(out.data()), bytes.data(),
+                    static_cast<int>(bytes.size()));
     return out;
 }
 
 bool fromBase64(std::string_view text, Bytes& out) {
     out.clear();
     text = trimmed(text);
-    if (!dropBase64Padding(text)) {
+    // OpenSSL accepts padding anywhere, requires complete groups and decodes them to three bytes.
+    if (!dropBase64Padding(text) || text.find_first_not_of(kBase64Alphabet) != text.npos) {
         return false;
     }
-    out.reserve(text.size() * 3 / 4);
-    std::uint32_t group = 0;
-    int bits = 0;
-    for (const char c : text) {
-        const std::size_t value = kBase64Alphabet.find(c);
-        if (value == std::string_view::npos) {
-            out.clear();
-            return false;
-        }
-        group = (group << 6 | static_cast<std::uint32_t>(value)) & 0xffff;
-        bits += 6;
-        if (bits >= 8) {
-            bits -= 8;
-            out.push_back(static_cast<std::uint8_t>(group >> bits));
-        }
-    }
+    std::string groups(text);
+    groups.resize((text.size() + 3) / 4 * 4, 'A');
+    out.resize(groups.size() / 4 * 3);
+    EVP_DecodeBlock(out.data(), asBytes(groups).data(), static_cast<int>(groups.size()));
+    out.resize(text.size() * 3 / 4);
     return true;
 }
 

@@ -11,10 +11,6 @@ using io::ExchangeId;
 
 namespace {
 
-base::Bytes copyBytes(base::BytesView bytes) {
-    return base::Bytes(bytes.begin(), bytes.end());
-}
-
 void keepEarliest(std::optional<base::Instant>& soonest, std::optional<base::Instant> other) {
     if (other && (!soonest || *other < *soonest)) {
         soonest = other;
@@ -114,12 +110,13 @@ void GatedStateMachine::datagram(base::Instant now, const base::Endpoint& from,
     }
     if (decision.duplicateDelay) {
         delayPacket(m_incoming, m_now + *decision.duplicateDelay,
-                    {decision.ticket, from, copyBytes(bytes)});
+                    {decision.ticket, from, base::toBytes(bytes)});
     }
     if (decision.delay > base::Duration{}) {
-        delayPacket(m_incoming, m_now + decision.delay, {decision.ticket, from, copyBytes(bytes)});
+        delayPacket(m_incoming, m_now + decision.delay,
+                    {decision.ticket, from, base::toBytes(bytes)});
     } else {
-        enqueuePacket(from, copyBytes(bytes));
+        enqueuePacket(from, base::toBytes(bytes));
     }
 }
 
@@ -164,7 +161,7 @@ void GatedStateMachine::streamData(base::Instant now, ExchangeId id, base::Bytes
         return;
     }
     m_streams.handleInput(m_now, id, bytes.size(),
-                          [this, id, copied = copyBytes(bytes)](base::Instant time) {
+                          [this, id, copied = base::toBytes(bytes)](base::Instant time) {
                               m_inner.streamData(time, id, copied);
                           });
 }

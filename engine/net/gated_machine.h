@@ -35,8 +35,8 @@ public:
     /// Ends the simulated processing delay of all queued inputs, so that they are handled
     /// immediately.
     void clearInputDelay(base::Instant now);
-    /// drop() discards the delayed packet that `ticket` identifies, and delay() postpones it
-    /// further. Both return false if there is no such packet.
+    /// Discards or further postpones the delayed packet that `ticket` identifies.
+    /// Returns false if there is no such packet.
     bool dropDelayedPacket(std::uint64_t ticket);
     bool postponeDelayedPacket(std::uint64_t ticket, base::Duration by);
     /// Returns the number of packets dropped because a queue was full.

@@ -31,8 +31,6 @@ inline constexpr base::Duration kAcceptBackoffMax = std::chrono::seconds(1);
 /// Maximum unsent bytes per stream. Exceeds any valid message but bounds the memory that a slow
 /// reader can consume.
 inline constexpr std::size_t kMaxQueuedPerStream = 96u << 20;
-/// Maximum number of queued buffers passed to one gather write.
-inline constexpr std::size_t kMaxGatherBuffers = 16;
 /// Time allowed for a closed stream to flush its remaining bytes to the kernel.
 inline constexpr base::Duration kFlushTimeout = std::chrono::seconds(30);
 /// Time to wait for the peer to close after the local shutdown. Closing earlier could reset the

@@ -141,19 +141,4 @@ base::Endpoint Sockets::localEndpoint() const {
     return m_boundSockets.front().local;
 }
 
-std::vector<base::Endpoint> Sockets::localAddresses() const {
-    std::vector<base::Endpoint> all;
-    for (const BoundSocket& bound : m_boundSockets) {
-        all.push_back(bound.local);
-    }
-    return all;
-}
-
-int Sockets::receiveBufferSize() const {
-    asio::socket_base::receive_buffer_size size;
-    asio::error_code ignored;
-    m_boundSockets.front().udp.get_option(size, ignored);
-    return size.value();
-}
-
 }  // namespace swimscope::net

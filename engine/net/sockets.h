@@ -28,10 +28,6 @@ public:
 
     /// Returns the first bound address.
     base::Endpoint localEndpoint() const;
-    std::vector<base::Endpoint> localAddresses() const;
-    /// Returns the kernel's receive buffer size for the first UDP socket in bytes. Linux includes
-    /// its own overhead.
-    int receiveBufferSize() const;
 
     /// Returns the sockets in the order in which they were bound. The reference is mutable so that
     /// the Driver can move the sockets out.

@@ -177,19 +177,6 @@ std::shared_ptr<TcpStream> TcpChannel::State::find(ExchangeId id) const {
     return found == streams.end() ? nullptr : found->second;
 }
 
-namespace {
-
-std::vector<tcp::acceptor> toVector(tcp::acceptor acceptor) {
-    std::vector<tcp::acceptor> acceptors;
-    acceptors.push_back(std::move(acceptor));
-    return acceptors;
-}
-
-}  // namespace
-
-TcpChannel::TcpChannel(Loop& loop, tcp::acceptor acceptor, Owner& owner)
-    : TcpChannel(loop, toVector(std::move(acceptor)), owner) {}
-
 TcpChannel::TcpChannel(Loop& loop, std::vector<tcp::acceptor> acceptors, Owner& owner)
     : m_state(std::make_shared<State>(loop, std::move(acceptors), owner)) {}
 

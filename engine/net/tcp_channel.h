@@ -32,7 +32,6 @@ public:
         virtual void onStreamFailed(io::ExchangeId id, const io::NetworkError& error) = 0;
     };
 
-    TcpChannel(Loop& loop, asio::ip::tcp::acceptor acceptor, Owner& owner);
     TcpChannel(Loop& loop, std::vector<asio::ip::tcp::acceptor> acceptors, Owner& owner);
     /// Closes all sockets immediately.
     ~TcpChannel();

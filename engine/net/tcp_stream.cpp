@@ -3,6 +3,7 @@
 #include <utility>
 
 #include <asio/post.hpp>
+#include <asio/write.hpp>
 
 #include "engine/net/error_text.h"
 #include "engine/net/limits.h"
@@ -135,42 +136,23 @@ void TcpStream::flush() {
         }
         return;
     }
-    m_gather.clear();
+    std::vector<asio::const_buffer> buffers;
     for (const base::Bytes& chunk : m_queue) {
-        const std::size_t skip = m_gather.empty() ? m_frontOffset : 0;
-        m_gather.emplace_back(chunk.data() + skip, chunk.size() - skip);
-        if (m_gather.size() == kMaxGatherBuffers) {
-            break;
-        }
+        buffers.push_back(asio::buffer(chunk));
     }
     m_writing = true;
-    m_socket.async_write_some(
-        m_gather, [self = shared_from_this()](const asio::error_code& error, std::size_t count) {
-            if (self->m_closed) {
-                return;
-            }
-            self->m_writing = false;
-            if (error) {
-                self->fail(toNetworkError(error));
-                return;
-            }
-            self->consumeSent(count);
-            self->flush();
-        });
-}
-
-void TcpStream::consumeSent(std::size_t count) {
-    m_queuedBytes -= count;
-    while (count > 0) {
-        const std::size_t remaining = m_queue.front().size() - m_frontOffset;
-        if (count < remaining) {
-            m_frontOffset += count;
-            return;
-        }
-        count -= remaining;
-        m_frontOffset = 0;
-        m_queue.pop_front();
-    }
+    asio::async_write(m_socket, buffers,
+                      [self = shared_from_this(), chunks = std::ssize(buffers)](
+                          const asio::error_code& error, std::size_t count) {
+                          self->m_writing = false;
+                          if (error) {
+                              return self->fail(toNetworkError(error));
+                          }
+                          self->m_queuedBytes -= count;
+                          self->m_queue.erase(self->m_queue.begin(),
+                                              self->m_queue.begin() + chunks);
+                          self->flush();
+                      });
 }
 
 void TcpStream::close() {

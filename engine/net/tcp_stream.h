@@ -82,7 +82,6 @@ private:
     void read();
     bool readOnce();
     void flush();
-    void consumeSent(std::size_t count);
     void finishClose();
     void expireAfter(base::Duration delay, io::NetworkError error);
 
@@ -92,10 +91,8 @@ private:
     asio::steady_timer m_timer;
     /// Incremented whenever the timer is set, so that stale expirations can be ignored.
     std::uint64_t m_timerGeneration = 0;
+    /// Unsent data, including the entries of the write in progress.
     std::deque<base::Bytes> m_queue;
-    std::vector<asio::const_buffer> m_gather;
-    /// Bytes of the first queue entry that have already been sent.
-    std::size_t m_frontOffset = 0;
     std::size_t m_queuedBytes = 0;
     Activity m_activity;
     bool m_open = false;

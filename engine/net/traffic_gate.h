@@ -17,7 +17,7 @@ struct PacketDecision {
     /// If set, a duplicate is delivered after this delay.
     std::optional<base::Duration> duplicateDelay{};
     /// ID of the packet and its duplicate. While the packet is delayed, the ID can be passed to
-    /// GatedStateMachine::drop() or GatedStateMachine::delay().
+    /// GatedStateMachine::dropDelayedPacket() or postponeDelayedPacket().
     std::uint64_t ticket = 0;
 };
 

@@ -56,7 +56,7 @@ LIBRARIES = {
     r"asio(\.hpp|/)": {"net", "session", "cli"},
     r"ares\.h": {"net"},
     r"snappy\.h": {"wire"},
-    r"openssl/": {"wire", "session"},
+    r"openssl/": {"base", "wire", "session"},
     r"(zlib|zconf)\.h": {"wire"},
     r"google/protobuf/|.*\.pb\.h$": {"apps"},
     r"CLI/": {"command_line", "cli"},

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/net/bound_socket.h"
 #include "run_until.h"
 
 namespace swimscope::net {
@@ -179,7 +180,8 @@ TEST_F(DriverTest, ServesMultipleAddresses) {
                                    {*base::IpAddress::parse("::1"), 0}};
     auto sockets = Sockets::bind(loop, both);
     ASSERT_TRUE(sockets) << sockets.error();
-    const auto locals = (*sockets)->localAddresses();
+    const auto& bound = (*sockets)->boundSockets();
+    const base::Endpoint locals[] = {bound[0].local, bound[1].local};
     EchoMachine machine;
     Driver driver(loop, *std::move(sockets), machine, [](base::Instant) {});
     driver.start();

@@ -27,10 +27,10 @@ TEST_F(SocketsTest, LaterAddressesShareFirstPort) {
                                         {*base::IpAddress::parse("::1"), 0}};
     const auto sockets = Sockets::bind(loop, addresses);
     ASSERT_TRUE(sockets) << sockets.error();
-    const auto locals = (*sockets)->localAddresses();
-    ASSERT_EQ(locals.size(), 3u);
-    EXPECT_EQ(locals[1].toString(), "127.0.0.9:" + std::to_string(locals[0].port));
-    EXPECT_EQ(locals[2].toString(), "[::1]:" + std::to_string(locals[0].port));
+    const auto& bound = (*sockets)->boundSockets();
+    ASSERT_EQ(bound.size(), 3u);
+    EXPECT_EQ(bound[1].local.toString(), "127.0.0.9:" + std::to_string(bound[0].local.port));
+    EXPECT_EQ(bound[2].local.toString(), "[::1]:" + std::to_string(bound[0].local.port));
 }
 
 TEST_F(SocketsTest, FailsIfAnyAddressFails) {
@@ -48,7 +48,9 @@ TEST_F(SocketsTest, FailsIfAnyAddressFails) {
 TEST_F(SocketsTest, RequestsLargeReceiveBuffer) {
     const auto sockets = Sockets::bind(loop, kAnyLoopbackPort);
     ASSERT_TRUE(sockets);
-    EXPECT_GE((*sockets)->receiveBufferSize(), kUdpKernelBufferMin);
+    asio::socket_base::receive_buffer_size size;
+    (*sockets)->boundSockets().front().udp.get_option(size);
+    EXPECT_GE(size.value(), kUdpKernelBufferMin);
 }
 
 }  // namespace

@@ -12,6 +12,12 @@
 namespace swimscope::net {
 namespace {
 
+std::vector<asio::ip::tcp::acceptor> asList(asio::ip::tcp::acceptor acceptor) {
+    std::vector<asio::ip::tcp::acceptor> list;
+    list.push_back(std::move(acceptor));
+    return list;
+}
+
 using asio::ip::tcp;
 using io::ExchangeId;
 
@@ -66,8 +72,8 @@ struct TcpChannelTest : testing::Test {
     base::Endpoint at;
     StreamInbox serverInbox;
     StreamInbox clientInbox;
-    TcpChannel server{loop, std::move(serverAcceptor), serverInbox};
-    TcpChannel client{loop, listening(), clientInbox};
+    TcpChannel server{loop, asList(std::move(serverAcceptor)), serverInbox};
+    TcpChannel client{loop, {}, clientInbox};
 };
 
 base::Bytes pattern(std::size_t size) {
@@ -220,7 +226,7 @@ TEST_F(TcpChannelTest, DestructionCancelsPendingWork) {
     connect();
     {
         StreamInbox inbox;
-        TcpChannel shortLived(loop, listening(), inbox);
+        TcpChannel shortLived(loop, asList(listening()), inbox);
         shortLived.start();
         shortLived.open({1}, at, std::chrono::seconds(60));
         shortLived.send({1}, pattern(100));
