@@ -15,6 +15,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/platform/file.h"
+#include "engine/platform/terminal.h"
 
 namespace swimscope::logging {
 
@@ -31,7 +32,8 @@ class StderrSink final : public spdlog::sinks::base_sink<std::mutex> {
     void sink_it_(const spdlog::details::log_msg& message) override {
         spdlog::memory_buf_t line;
         formatter_->format(message, line);
-        platform::writeToStderr({line.data(), line.size()});
+        constexpr int kStderr = 2;
+        platform::writeAll(kStderr, {line.data(), line.size()});
     }
     void flush_() override {}
 };

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "engine/platform/descriptor.h"
+#include "engine/platform/terminal.h"
 
 namespace swimscope::platform {
 
@@ -23,17 +24,6 @@ constexpr std::chrono::milliseconds kPipeRetryDelay(10);
 
 std::error_code lastError() {
     return {errno, std::generic_category()};
-}
-
-std::error_code writeAll(int fd, std::string_view text) {
-    while (!text.empty()) {
-        if (const ssize_t count = ::write(fd, text.data(), text.size()); count >= 0) {
-            text.remove_prefix(static_cast<std::size_t>(count));
-        } else if (errno != EINTR) {
-            return lastError();
-        }
-    }
-    return {};
 }
 
 }  // namespace
@@ -80,7 +70,7 @@ std::error_code replacePrivateFile(const std::string& path, std::string_view tex
     if (!file) {
         return lastError();
     }
-    std::error_code error = writeAll(file.get(), text);
+    std::error_code error(writeAll(file.get(), text), std::generic_category());
     if (!error &&
         (::close(file.release()) != 0 || ::rename(temporary.c_str(), path.c_str()) != 0)) {
         error = lastError();
@@ -89,10 +79,6 @@ std::error_code replacePrivateFile(const std::string& path, std::string_view tex
         ::unlink(temporary.c_str());
     }
     return error;
-}
-
-void writeToStderr(std::string_view text) {
-    writeAll(STDERR_FILENO, text);
 }
 
 }  // namespace swimscope::platform

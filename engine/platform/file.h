@@ -17,7 +17,4 @@ std::error_code createPrivateFile(const std::string& path);
 /// Atomically replaces the file with one that contains `text` and that only its owner can access.
 std::error_code replacePrivateFile(const std::string& path, std::string_view text);
 
-/// Writes to standard error without locking the stdio stream. Ignores errors.
-void writeToStderr(std::string_view text);
-
 }  // namespace swimscope::platform
