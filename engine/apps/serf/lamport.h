@@ -21,6 +21,9 @@ public:
         }
     }
 
+    /// Advances the clock to the current time of a peer's clock.
+    void advanceTo(std::uint64_t peerTime) { witness(peerTime > 0 ? peerTime - 1 : 0); }
+
 private:
     std::uint64_t m_now = 1;
 };

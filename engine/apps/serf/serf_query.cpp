@@ -2,11 +2,16 @@
 
 #include "engine/apps/limits.h"
 #include "engine/apps/serf/msgpack.h"
+#include "engine/apps/serf/serf_address_lookup.h"
+#include "engine/apps/serf/serf_codec.h"
+#include "engine/apps/serf/serf_key_codec.h"
 #include "engine/apps/serf/serf_keys.h"
 
 namespace swimscope::apps {
 
 namespace {
+
+constexpr std::string_view kPingQuery = "_serf_ping";
 
 constexpr std::size_t kMaxDisplayedPayload = 200;
 
@@ -74,6 +79,15 @@ bool matchesFilter(base::BytesView filter, std::string_view node, const Tags& ta
     }
 }
 
+/// Sends a packet to an address that a peer supplied. Ignores an invalid address.
+void sendToPeerAddress(base::BytesView address, std::uint16_t port, base::Bytes bytes,
+                       AppOutput& out) {
+    const auto ip = base::IpAddress::fromBytes(address);
+    if (ip && (ip->isV4() || ip->isV6()) && port != 0 && !bytes.empty()) {
+        out.commands.emplace_back(swim::SendToAddress{{ip->unmapped(), port}, std::move(bytes)});
+    }
+}
+
 }  // namespace
 
 bool matchesFilters(const SerfQuery& query, std::string_view node, const Tags& tags) {
@@ -96,6 +110,58 @@ std::string summarizeQuery(const SerfQuery& query) {
         return std::to_string(query.payload.size()) + " bytes";
     }
     return std::string(base::asText(query.payload));
+}
+
+bool SerfQueries::handleQuery(base::BytesView bytes, const Tags& tags) {
+    const auto query = decodeSerfQuery(bytes.subspan(1));
+    if (!query) {
+        return false;
+    }
+    m_clock.witness(query->ltime);
+    const std::string id = std::to_string(query->id);
+    if (!m_seen.insert(query->ltime, m_clock.now(), base::toBytes(std::string_view(id)))) {
+        return true;
+    }
+    if ((query->flags & kSerfFlagNoBroadcast) == 0) {
+        m_broadcasts.queue(RebroadcastQueue::Kind::Queries, base::toBytes(bytes));
+    }
+    m_output.events.emplace_back(
+        QueryReceived{base::truncateText(query->name, kMaxDisplayedText),
+                      base::truncateText(query->sourceNode, kMaxDisplayedText),
+                      base::truncateText(summarizeQuery(*query), kMaxDisplayedText),
+                      conflictingNodeAddress(*query, m_nodeName)});
+    if (matchesFilters(*query, m_nodeName, tags)) {
+        answerQuery(*query);
+    }
+    return true;
+}
+
+void SerfQueries::answerQuery(const SerfQuery& query) {
+    const bool key = isKeyQuery(query.name);
+    if ((query.flags & kSerfFlagAck) != 0 && (key || query.name == kPingQuery)) {
+        respond(query, kSerfFlagAck, {});
+    }
+    if (!key) {
+        return;
+    }
+    KeyQueryResult result = answerKeyQuery(query.name, query.payload, m_ring);
+    if (result.command) {
+        m_output.commands.push_back(*std::move(result.command));
+    }
+    respond(query, 0, encode(result.response));
+}
+
+void SerfQueries::respond(const SerfQuery& query, std::uint32_t flags, base::Bytes payload) {
+    const SerfQueryResponse response{query.ltime, query.id, m_nodeName, flags, std::move(payload)};
+    sendToPeerAddress(query.addr, query.port, encode(response), m_output);
+}
+
+bool SerfQueries::handleRelay(base::BytesView bytes) {
+    auto relay = decodeSerfRelay(bytes.subspan(1));
+    if (relay) {
+        sendToPeerAddress(relay->destAddr, relay->destPort, std::move(relay->inner), m_output);
+    }
+    return static_cast<bool>(relay);
 }
 
 }  // namespace swimscope::apps

@@ -3,7 +3,10 @@
 #include <string>
 #include <string_view>
 
-#include "engine/apps/event.h"
+#include "engine/apps/app_protocol.h"
+#include "engine/apps/serf/lamport.h"
+#include "engine/apps/serf/rebroadcast_queue.h"
+#include "engine/apps/serf/seen_ring.h"
 #include "engine/apps/serf/serf_message.h"
 
 namespace swimscope::apps {
@@ -15,5 +18,33 @@ bool matchesFilters(const SerfQuery& query, std::string_view node, const Tags& t
 
 /// Returns a displayable summary of the query's payload. The payload of key queries is hidden.
 std::string summarizeQuery(const SerfQuery& query);
+
+/// Reports and rebroadcasts Serf queries, answers key queries and reachability pings, and relays
+/// the responses of other members.
+class SerfQueries {
+public:
+    /// Messages to send are added to `broadcasts` and `output`, which must outlive this object.
+    SerfQueries(std::string nodeName, RebroadcastQueue& broadcasts, AppOutput& output)
+        : m_nodeName(std::move(nodeName)), m_broadcasts(broadcasts), m_output(output) {}
+
+    void setKeyring(const wire::Keyring& ring) { m_ring = &ring; }
+    /// Handle a message including its type byte. Return false if it is malformed.
+    bool handleQuery(base::BytesView bytes, const Tags& tags);
+    bool handleRelay(base::BytesView bytes);
+
+    std::uint64_t lamportTime() const { return m_clock.now(); }
+    void mergeLamportTime(std::uint64_t peerTime) { m_clock.advanceTo(peerTime); }
+
+private:
+    void answerQuery(const SerfQuery& query);
+    void respond(const SerfQuery& query, std::uint32_t flags, base::Bytes payload);
+
+    std::string m_nodeName;
+    RebroadcastQueue& m_broadcasts;
+    AppOutput& m_output;
+    const wire::Keyring* m_ring = nullptr;
+    LamportClock m_clock;
+    SeenRing m_seen;
+};
 
 }  // namespace swimscope::apps
