@@ -1,11 +1,9 @@
 #include "engine/poller/fetch/member_fetch.h"
 
 #include <algorithm>
-#include <deque>
 #include <utility>
 
 #include "engine/poller/known_members.h"
-#include "engine/poller/limits.h"
 
 namespace swimscope::poller {
 
@@ -38,40 +36,6 @@ const Timeouts& selectTimeouts(const MemberFetch::Task& task) {
     return task.presumedDown ? kShortTimeouts : kDefaultTimeouts;
 }
 
-/// Returns the names to ping in order to identify the node that sent `view`, because a push/pull
-/// response does not name its sender. The most likely name comes first. That is `first`, the node
-/// that responded previously. The alive nodes listed at the polled address follow, and then the
-/// other alive nodes. If this yields no name, the nodes that left are used. Suspect nodes are
-/// excluded, because a node never reports itself as suspect. Nodes at other addresses are included
-/// only if their name sorts after `after`, because earlier rounds already tried the preceding
-/// names.
-std::deque<std::string> candidateNames(const MemberView& view, const std::string& first,
-                                       const std::string& after) {
-    std::deque<std::string> atAddress;
-    std::deque<std::string> remaining;
-    for (const wire::NodeState state : {wire::NodeState::Alive, wire::NodeState::Left}) {
-        for (const ViewRow& row : view.rows) {
-            if (row.state != state || row.name() == first || row.name().empty()) {
-                continue;
-            }
-            if (row.identity->address().isSameAddress(view.address)) {
-                atAddress.emplace_back(row.name());
-            } else if (row.name() > after) {
-                remaining.emplace_back(row.name());
-            }
-        }
-        if (!atAddress.empty() || !remaining.empty() || !first.empty()) {
-            break;
-        }
-    }
-    if (!first.empty()) {
-        atAddress.push_front(first);
-    }
-    atAddress.insert(atAddress.end(), remaining.begin(), remaining.end());
-    atAddress.resize(std::min(atAddress.size(), kMaxNameGuesses));
-    return atAddress;
-}
-
 /// Returns the name of the live node that `view` lists at the polled address. If there are several,
 /// prefers `expectedName` and otherwise returns the first name in sort order.
 std::string nameAtAddress(const MemberView& view, const std::string& expectedName) {
@@ -86,36 +50,6 @@ std::string nameAtAddress(const MemberView& view, const std::string& expectedNam
         name = name.empty() ? row.name() : name;
     }
     return name.empty() ? expectedName : name;
-}
-
-/// Returns the only live node that `view` lists at the polled address, or an empty string if there
-/// are none or several.
-std::string soleNameAtAddress(const MemberView& view) {
-    std::string name;
-    for (const ViewRow& row : view.rows) {
-        if (isLiveState(row.state) && row.identity->address().isSameAddress(view.address)) {
-            if (!name.empty()) {
-                return {};
-            }
-            name = row.name();
-        }
-    }
-    return name;
-}
-
-/// Returns true if `name` is the only live node that advertises the polled address, which rules out
-/// a load balancer.
-bool isSoleAdvertiser(const MemberView& view, const std::string& name) {
-    bool home = false;
-    for (const ViewRow& row : view.rows) {
-        if (isLiveState(row.state) && row.identity->address().isSameAddress(view.address)) {
-            if (row.name() != name) {
-                return false;
-            }
-            home = true;
-        }
-    }
-    return home;
 }
 
 MemberFetch::FailureInfo makeTimeoutFailure(const TcpRequest& request, base::Duration waited) {
@@ -222,9 +156,9 @@ void MemberFetch::advance(base::Instant now) {
     if (m_search && m_search->isDone()) {
         handleNameSearchDone();
     }
-    if (m_search && !m_viewEmitted && now >= m_view->receivedAt + kNameSearchWait) {
+    if (m_search && !m_viewEmitted && now >= m_search->view().receivedAt + kNameSearchWait) {
         m_viewEmitted = true;
-        m_updates.view = std::make_shared<const MemberView>(*m_view);
+        m_updates.view = std::make_shared<const MemberView>(m_search->view());
     }
     if (isWaiting()) {
         checkTimeouts(now);
@@ -265,10 +199,11 @@ void MemberFetch::handleFetchDone(base::Instant now) {
         return;
     }
     m_task.responder.closesOnBothTransports = false;
-    m_view = std::move(request->view());
-    m_view->expectedName = nameAtAddress(*m_view, m_task.expectedName);
+    MemberView& view = *request->view();
+    view.expectedName = nameAtAddress(view, m_task.expectedName);
     m_step = Step::Identifying;
-    startNameSearch(now);
+    m_search = std::make_unique<NameSearch>(now, m_context, std::move(view), m_task.responder,
+                                            m_nameBefore);
 }
 
 /// If the peer closed the connection without sending data, it may expect the other TCP framing,
@@ -289,42 +224,12 @@ bool MemberFetch::tryOtherTransport(base::Instant now, const PushPullRequest& re
     return true;
 }
 
-void MemberFetch::startNameSearch(base::Instant now) {
-    const ResponderHistory& responder = m_task.responder;
-    NameSearch::Params params;
-    params.address = m_task.address;
-    params.isFromEarlierRound = responder.isStable();
-    params.nameBeforeFetch = params.isFromEarlierRound ? responder.name : m_nameBefore;
-    const bool begun = responder.triedRowCount == m_view->rows.size();
-    params.names = candidateNames(*m_view, params.nameBeforeFetch,
-                                  begun ? responder.triedUpTo : std::string());
-    if (params.names.empty()) {
-        // Earlier rounds have pinged every candidate name without identifying the node at this
-        // address. Start over, because the node may have changed.
-        params.names = candidateNames(*m_view, params.nameBeforeFetch, {});
-    }
-    params.singleAckSuffices =
-        responder.isStable() || isSoleAdvertiser(*m_view, params.nameBeforeFetch);
-    m_search = std::make_unique<NameSearch>(now, m_context, std::move(params));
-}
-
-/// Called when the pings that identify the sender of the fetched member list have finished. Stores
-/// the sender's name in the list, if it was found, and reports the list.
 void MemberFetch::handleNameSearchDone() {
-    const std::unique_ptr<NameSearch> search = std::move(m_search);
-    MemberView& view = *m_view;
-    view.nameBefore = search->nameBeforeFetch();
-    view.nameAfter = search->nameAfterFetch();
-    view.observer = view.nameBefore == view.nameAfter ? view.nameAfter : std::string();
-    if (search->peerIgnoresPingNames()) {
-        view.observer = soleNameAtAddress(view);
-    }
-    m_task.responder.update(view, search->lastTriedName());
+    MemberView view = std::exchange(m_search, nullptr)->takeResult(m_task.responder);
     if (!m_viewEmitted || !view.observer.empty()) {
         m_viewEmitted = true;
         m_updates.view = std::make_shared<const MemberView>(std::move(view));
     }
-    m_view.reset();
     m_step = Step::Done;
 }
 
@@ -370,7 +275,7 @@ base::Instant MemberFetch::deadline() const {
     }
     if (m_search) {
         consider(m_search->deadline());
-        consider(m_viewEmitted ? due : m_view->receivedAt + kNameSearchWait);
+        consider(m_viewEmitted ? due : m_search->view().receivedAt + kNameSearchWait);
     }
     if (!isWaiting()) {
         return due;

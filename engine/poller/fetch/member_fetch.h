@@ -19,8 +19,7 @@ namespace swimscope::poller {
 /// the node with the pinged name acks. If no list arrives, a PresenceCheck pings the node to test
 /// whether it is running. A failure is reported early, after three seconds without data, but the
 /// connection stays open and a response within the stream timeout is still accepted. The owner
-/// calls takeUpdates() after every input. The destructor closes all connections. Kept as one class
-/// because the fetch and the presence check each depend on the other's results.
+/// calls takeUpdates() after every input. The destructor closes all connections.
 class MemberFetch {
 public:
     struct Task {
@@ -96,7 +95,6 @@ private:
     void startFetch(base::Instant now);
     void handleFetchDone(base::Instant now);
     bool tryOtherTransport(base::Instant now, const PushPullRequest& request);
-    void startNameSearch(base::Instant now);
     void handleNameSearchDone();
     const TcpRequest& pendingRequest() const;
     base::Instant lastActivity() const;
@@ -121,9 +119,6 @@ private:
     std::optional<FailureInfo> m_firstFailure;
     std::unique_ptr<NameSearch> m_search;
     std::unique_ptr<PresenceCheck> m_check;
-    /// The fetched member list. A push/pull response does not name its sender, so the list is
-    /// stored here while candidate names are pinged to identify the sender.
-    std::optional<MemberView> m_view;
     bool m_viewEmitted = false;
     Updates m_updates;
     /// The most recently reported failure.

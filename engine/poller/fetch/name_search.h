@@ -4,6 +4,7 @@
 #include <memory>
 #include <string>
 
+#include "engine/poller/fetch/responder_history.h"
 #include "engine/poller/fetch/stream_ping.h"
 
 namespace swimscope::poller {
@@ -14,21 +15,10 @@ namespace swimscope::poller {
 /// revealed only when a second ping reaches a different node.
 class NameSearch {
 public:
-    struct Params {
-        base::Endpoint address;
-        /// Candidate names, most likely first.
-        std::deque<std::string> names;
-        /// Name of the node that acked a ping before the fetch. Empty if there was none.
-        std::string nameBeforeFetch;
-        /// True if `nameBeforeFetch` was acked in an earlier poll round instead of just before this
-        /// fetch. Such a name is discarded unless a ping for it is acked again.
-        bool isFromEarlierRound = false;
-        /// An acked name is normally pinged a second time to rule out a load balancer. If true,
-        /// that ping is skipped when the name equals the one acked before the fetch.
-        bool singleAckSuffices = false;
-    };
-
-    NameSearch(base::Instant now, PollerContext& context, Params params);
+    /// `nameBeforeFetch` is the name of the node that acked a ping just before `view` was fetched,
+    /// or empty. A stable `responder` takes its place.
+    NameSearch(base::Instant now, PollerContext& context, MemberView view,
+               const ResponderHistory& responder, const std::string& nameBeforeFetch);
 
     StreamPing* findPing(io::ExchangeId id);
     /// Advances the search. Must be called after every input.
@@ -36,18 +26,11 @@ public:
     base::Instant deadline() const { return m_ping->deadline(); }
     bool isDone() const { return !m_ping; }
 
-    /// nameBeforeFetch() and nameAfterFetch() return the names acked by the two pings that identify
-    /// the sender of a member list, or an empty string. Normally one ping precedes the fetch and
-    /// one follows it. If no name was known in advance, the candidates come from the fetched list,
-    /// so both pings follow the fetch.
-    const std::string& nameBeforeFetch() const { return m_params.nameBeforeFetch; }
-    const std::string& nameAfterFetch() const { return m_nameAfterFetch; }
-    /// Returns true if the peer replied to a TCP ping with a push/pull instead of an ack. Pings
-    /// cannot identify such a peer, so its name must be taken from the member list entry for its
-    /// address.
-    bool peerIgnoresPingNames() const { return m_ignoresNames; }
-    /// Returns the last name that was pinged.
-    const std::string& lastTriedName() const { return m_lastTriedName; }
+    /// Returns the member list without the name of its sender.
+    const MemberView& view() const { return m_view; }
+    /// Returns the member list with the name of its sender, if one was identified, and updates
+    /// `responder`. Call once, after isDone().
+    MemberView takeResult(ResponderHistory& responder);
 
 private:
     void sendPing(base::Instant now, std::string name);
@@ -55,10 +38,23 @@ private:
     void handleNameMatch(base::Instant now);
 
     PollerContext& m_context;
-    Params m_params;
-    std::unique_ptr<StreamPing> m_ping;
+    MemberView m_view;
+    /// Candidate names, most likely first.
+    std::deque<std::string> m_names;
+    /// Names acked by the two pings that identify the sender, or empty. Normally one ping precedes
+    /// the fetch and one follows it. If no name was known in advance, both follow the fetch.
+    std::string m_nameBeforeFetch;
     std::string m_nameAfterFetch;
+    /// True if `m_nameBeforeFetch` was acked in an earlier poll round instead of just before this
+    /// fetch. Such a name is discarded unless a ping for it is acked again.
+    bool m_isFromEarlierRound;
+    /// An acked name is normally pinged a second time to rule out a load balancer. If true, that
+    /// ping is skipped when the name equals the one acked before the fetch.
+    bool m_singleAckSuffices;
+    std::unique_ptr<StreamPing> m_ping;
     std::string m_lastTriedName;
+    /// True if the peer replied to a TCP ping with a push/pull instead of an ack. Pings cannot
+    /// identify such a peer, so its name is taken from the member list entry for its address.
     bool m_ignoresNames = false;
     /// True once a timed-out ping has been retried.
     bool m_retried = false;
