@@ -2,23 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en">
     <context>
-        <name>EventText</name>
-        <message numerus="yes">
-            <source>Join push/pull with %1 completed (%n node(s) received)</source>
-            <translation>
-                <numerusform>Join push/pull with %1 completed (%n node received)</numerusform>
-                <numerusform>Join push/pull with %1 completed (%n nodes received)</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Push/pull with %1 completed (%n node(s) received)</source>
-            <translation>
-                <numerusform>Push/pull with %1 completed (%n node received)</numerusform>
-                <numerusform>Push/pull with %1 completed (%n nodes received)</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>EventsPage</name>
         <message numerus="yes">
             <source>%1 of %n event(s)</source>

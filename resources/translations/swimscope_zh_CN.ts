@@ -4627,6 +4627,312 @@
             <source>Cannot finish the command: the local node has stopped</source>
             <translation>无法完成命令：本地节点已停止</translation>
         </message>
+        <message>
+            <source>local probe</source>
+            <translation>本地探测</translation>
+        </message>
+        <message>
+            <source>local node</source>
+            <translation>本地节点</translation>
+        </message>
+        <message>
+            <source>session</source>
+            <translation>会话</translation>
+        </message>
+        <message>
+            <source>rejected</source>
+            <translation>拒绝</translation>
+        </message>
+        <message>
+            <source>join</source>
+            <translation>加入</translation>
+        </message>
+        <message>
+            <source>Alive at {0} (incarnation {1})</source>
+            <translation>存活，地址 {0}（incarnation {1}）</translation>
+        </message>
+        <message>
+            <source>Suspected by {0}; will be declared dead in {1} unless refuted</source>
+            <translation>被 {0} 怀疑；若不反驳，将在 {1}后判定失效</translation>
+        </message>
+        <message>
+            <source>confirm</source>
+            <translation>确认</translation>
+        </message>
+        <message>
+            <source>Suspicion confirmed by {0} (confirmations: {1}); will be declared dead in {2} unless refuted</source>
+            <translation>{0} 确认了怀疑（确认次数：{1}）；若未反驳，将在 {2} 后被判定失效</translation>
+        </message>
+        <message>
+            <source>refute</source>
+            <translation>反驳</translation>
+        </message>
+        <message>
+            <source>Refuted the suspicion with incarnation {0}</source>
+            <translation>以 incarnation {0} 反驳了怀疑</translation>
+        </message>
+        <message>
+            <source>Declared dead</source>
+            <translation>判定失效</translation>
+        </message>
+        <message>
+            <source>Declared dead by {0}</source>
+            <translation>被 {0} 判定失效</translation>
+        </message>
+        <message>
+            <source>leave</source>
+            <translation>离开</translation>
+        </message>
+        <message>
+            <source>Left gracefully</source>
+            <translation>已正常离开</translation>
+        </message>
+        <message>
+            <source>update</source>
+            <translation>更新</translation>
+        </message>
+        <message>
+            <source>Metadata removed</source>
+            <translation>元数据已移除</translation>
+        </message>
+        <message>
+            <source>Metadata updated</source>
+            <translation>元数据已更新</translation>
+        </message>
+        <message>
+            <source>conflict</source>
+            <translation>冲突</translation>
+        </message>
+        <message>
+            <source>Name conflict: the node at {0} claims a name already used by the node at {1}</source>
+            <translation>名称冲突：位于 {0} 的节点声明的名称已被位于 {1} 的节点使用</translation>
+        </message>
+        <message>
+            <source>reap</source>
+            <translation>清除</translation>
+        </message>
+        <message>
+            <source>Reaped from the local node&apos;s member list</source>
+            <translation>已从本地节点的成员表中清除</translation>
+        </message>
+        <message>
+            <source>Cannot refute a report about the local node: the report has the maximum incarnation, so peers will ignore the local node&apos;s updates</source>
+            <translation>无法反驳关于本地节点的报告：该报告的 incarnation 已达最大值，其他节点将忽略本地节点的更新</translation>
+        </message>
+        <message>
+            <source>Cannot refute the suspicion from {0}: the local node&apos;s incarnation is already at its maximum</source>
+            <translation>无法反驳来自 {0} 的怀疑：本地节点的 incarnation 已达到最大值</translation>
+        </message>
+        <message>
+            <source>The local node refuted an incorrect report of its state (new incarnation: {0})</source>
+            <translation>本地节点以 incarnation {0} 反驳了关于自身状态的错误报告</translation>
+        </message>
+        <message>
+            <source>The local node refuted a suspicion raised by {0} (new incarnation: {1})</source>
+            <translation>本地节点以 incarnation {1} 反驳了 {0} 的怀疑</translation>
+        </message>
+        <message>
+            <source>suspected</source>
+            <translation>被怀疑</translation>
+        </message>
+        <message>
+            <source>Name conflict resolved</source>
+            <translation>名称冲突已解决</translation>
+        </message>
+        <message>
+            <source>Peers still list the local node&apos;s name with a different address ({0}). The join cannot complete until that entry is reaped.</source>
+            <translation>其他节点仍将本地节点的名称记录在另一个地址（{0}）下。该条目被清除后才能完成加入。</translation>
+        </message>
+        <message>
+            <source>probe</source>
+            <translation>探测</translation>
+        </message>
+        <message>
+            <source>Probe failed: no ack received</source>
+            <translation>探测失败：未收到应答</translation>
+        </message>
+        <message>
+            <source>Probe failed: no ack received; {0} of {1} indirect probes returned a nack</source>
+            <translation>探测失败：未收到应答；{1} 次间接探测中有 {0} 次返回否定应答</translation>
+        </message>
+        <message>
+            <source>Responded only to the TCP fallback ping; UDP may be blocked</source>
+            <translation>仅响应了 TCP 后备 ping；UDP 可能被阻断</translation>
+        </message>
+        <message>
+            <source>health</source>
+            <translation>健康</translation>
+        </message>
+        <message>
+            <source>Local health score is 0 (healthy)</source>
+            <translation>本地健康分为 0（健康）</translation>
+        </message>
+        <message>
+            <source>Local health score is {0} (degraded); probing is less frequent</source>
+            <translation>本地健康分为 {0}（已降级）；探测已放缓</translation>
+        </message>
+        <message>
+            <source>Join push/pull with {0} completed ({1} received)</source>
+            <translation>已与 {0} 完成加入时的推拉同步（收到 {1}）</translation>
+        </message>
+        <message>
+            <source>Push/pull with {0} completed ({1} received)</source>
+            <translation>已与 {0} 完成推拉同步（收到 {1}）</translation>
+        </message>
+        <message>
+            <source>command</source>
+            <translation>命令</translation>
+        </message>
+        <message>
+            <source>user</source>
+            <translation>用户</translation>
+        </message>
+        <message>
+            <source>message</source>
+            <translation>消息</translation>
+        </message>
+        <message>
+            <source>user event</source>
+            <translation>用户事件</translation>
+        </message>
+        <message>
+            <source>gossip</source>
+            <translation>Gossip</translation>
+        </message>
+        <message>
+            <source>{0} (sent before this session)</source>
+            <translation>{0}（发送于本次会话之前）</translation>
+        </message>
+        <message>
+            <source>query</source>
+            <translation>查询</translation>
+        </message>
+        <message>
+            <source>status</source>
+            <translation>状态</translation>
+        </message>
+        <message>
+            <source>Serf status: {0}</source>
+            <translation>Serf 状态：{0}</translation>
+        </message>
+        <message>
+            <source>poll failed</source>
+            <translation>轮询失败</translation>
+        </message>
+        <message>
+            <source>Suspected by {0} (incarnation {1})</source>
+            <translation>被 {0} 怀疑（incarnation {1}）</translation>
+        </message>
+        <message>
+            <source>Left gracefully (incarnation {0})</source>
+            <translation>已正常离开（incarnation {0}）</translation>
+        </message>
+        <message>
+            <source>Declared dead by {0} (incarnation {1})</source>
+            <translation>被 {0} 判定失效（incarnation {1}）</translation>
+        </message>
+        <message>
+            <source>{0}; cannot be refuted</source>
+            <translation>{0}；无法反驳</translation>
+        </message>
+        <message>
+            <source>recovered</source>
+            <translation>恢复</translation>
+        </message>
+        <message>
+            <source>disputed</source>
+            <translation>有争议</translation>
+        </message>
+        <message>
+            <source>replaced</source>
+            <translation>被替换</translation>
+        </message>
+        <message>
+            <source>moved</source>
+            <translation>地址变更</translation>
+        </message>
+        <message>
+            <source>restart</source>
+            <translation>重启</translation>
+        </message>
+        <message>
+            <source>finding</source>
+            <translation>诊断</translation>
+        </message>
+        <message>
+            <source>resolved</source>
+            <translation>已解决</translation>
+        </message>
+        <message>
+            <source>offline</source>
+            <translation>连接中断</translation>
+        </message>
+        <message>
+            <source>reconnected</source>
+            <translation>连接恢复</translation>
+        </message>
+        <message>
+            <source>diagnosis</source>
+            <translation>诊断</translation>
+        </message>
+        <message>
+            <source>Started; listening on {0} (application {1}, encrypted)</source>
+            <translation>已启动，正在监听 {0}（应用 {1}，已加密）</translation>
+        </message>
+        <message>
+            <source>Started; listening on {0} (application {1})</source>
+            <translation>已启动，正在监听 {0}（应用 {1}）</translation>
+        </message>
+        <message>
+            <source>connection</source>
+            <translation>连接</translation>
+        </message>
+        <message>
+            <source>notice</source>
+            <translation>通知</translation>
+        </message>
+        <message>
+            <source>error</source>
+            <translation>错误</translation>
+        </message>
+        <message>
+            <source>warning</source>
+            <translation>警告</translation>
+        </message>
+        <message>
+            <source>resync</source>
+            <translation>重新同步</translation>
+        </message>
+        <message>
+            <source>Some events were dropped before they could be displayed; the member list was reloaded</source>
+            <translation>部分事件在显示前被丢弃；已重新加载成员表</translation>
+        </message>
+        <message>
+            <source>lab</source>
+            <translation>实验室</translation>
+        </message>
+        <message>
+            <source>Jumped to lab time {0} s; the log continues from this point</source>
+            <translation>已跳转到实验室时间 {0} 秒；日志从此处继续</translation>
+        </message>
+        <message>
+            <source>Now showing events from all nodes</source>
+            <translation>现在显示所有节点的事件</translation>
+        </message>
+        <message>
+            <source>Now showing events as seen by {0}</source>
+            <translation>现在显示 {0} 视角下的事件</translation>
+        </message>
+        <message>
+            <source>Session ended</source>
+            <translation>会话已结束</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} bytes</source>
+            <translation>
+                <numerusform>{0} 字节</numerusform>
+            </translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -4803,298 +5109,6 @@
         <message>
             <source>Source</source>
             <translation>来源</translation>
-        </message>
-    </context>
-    <context>
-        <name>EventText</name>
-        <message>
-            <source>%1 (%2 times, last at %3)</source>
-            <translation>%1（%2 次，最近一次在 %3）</translation>
-        </message>
-        <message>
-            <source>rejected</source>
-            <translation>拒绝</translation>
-        </message>
-        <message>
-            <source>multiple addresses</source>
-            <translation>多个地址</translation>
-        </message>
-        <message>
-            <source>More incoming traffic was rejected (too many distinct errors to list)</source>
-            <translation>另有流量被拒绝（错误种类过多，无法逐一列出）</translation>
-        </message>
-        <message>
-            <source>%1, %2</source>
-            <comment>event source: reporting node, origin of the information</comment>
-            <translation>%1，%2</translation>
-        </message>
-        <message>
-            <source>poll failed</source>
-            <translation>轮询失败</translation>
-        </message>
-        <message>
-            <source>gossip from %1</source>
-            <translation>%1 的 gossip</translation>
-        </message>
-        <message>
-            <source>join</source>
-            <translation>加入</translation>
-        </message>
-        <message>
-            <source>Reported alive (incarnation %1)</source>
-            <translation>被报告为存活（incarnation %1）</translation>
-        </message>
-        <message>
-            <source>suspect</source>
-            <translation>可疑</translation>
-        </message>
-        <message>
-            <source>Suspected by %1 (incarnation %2)</source>
-            <translation>被 %1 怀疑（incarnation %2）</translation>
-        </message>
-        <message>
-            <source>leave</source>
-            <translation>离开</translation>
-        </message>
-        <message>
-            <source>Left gracefully</source>
-            <translation>已正常离开</translation>
-        </message>
-        <message>
-            <source>dead</source>
-            <translation>失效</translation>
-        </message>
-        <message>
-            <source>Declared dead by %1</source>
-            <translation>被 %1 判定失效</translation>
-        </message>
-        <message>
-            <source>message</source>
-            <translation>消息</translation>
-        </message>
-        <message>
-            <source>%1 is alive at %2 (incarnation %3)</source>
-            <translation>%1 存活，地址 %2（incarnation %3）</translation>
-        </message>
-        <message>
-            <source>Suspected by %1; will be declared dead in %2 unless refuted</source>
-            <translation>被 %1 怀疑；若不反驳，将在 %2后判定失效</translation>
-        </message>
-        <message>
-            <source>confirm</source>
-            <translation>确认</translation>
-        </message>
-        <message>
-            <source>Suspicion confirmed by %1 (confirmations: %2); will be declared dead in %3 unless refuted</source>
-            <translation>%1 确认了怀疑（确认次数：%2）；若未反驳，将在 %3 后被判定失效</translation>
-        </message>
-        <message>
-            <source>refute</source>
-            <translation>反驳</translation>
-        </message>
-        <message>
-            <source>Refuted the suspicion with incarnation %1</source>
-            <translation>以 incarnation %1 反驳了怀疑</translation>
-        </message>
-        <message>
-            <source>Declared dead</source>
-            <translation>判定失效</translation>
-        </message>
-        <message>
-            <source>update</source>
-            <translation>更新</translation>
-        </message>
-        <message>
-            <source>Metadata removed</source>
-            <translation>元数据已移除</translation>
-        </message>
-        <message>
-            <source>Metadata updated: %1</source>
-            <translation>元数据已更新：%1</translation>
-        </message>
-        <message>
-            <source>conflict</source>
-            <translation>冲突</translation>
-        </message>
-        <message>
-            <source>Name conflict: the node at %1 claims a name already used by the node at %2</source>
-            <translation>名称冲突：位于 %1 的节点声明的名称已被位于 %2 的节点使用</translation>
-        </message>
-        <message>
-            <source>reap</source>
-            <translation>清除</translation>
-        </message>
-        <message>
-            <source>Reaped from the local node&apos;s member list</source>
-            <translation>已从本地节点的成员表中清除</translation>
-        </message>
-        <message>
-            <source>suspected</source>
-            <translation>被怀疑</translation>
-        </message>
-        <message>
-            <source>Cannot refute a report about the local node: the report has the maximum incarnation, so peers will ignore the local node&apos;s updates</source>
-            <translation>无法反驳关于本地节点的报告：该报告的 incarnation 已达最大值，其他节点将忽略本地节点的更新</translation>
-        </message>
-        <message>
-            <source>Cannot refute the suspicion from %1: the local node&apos;s incarnation is already at its maximum</source>
-            <translation>无法反驳来自 %1 的怀疑：本地节点的 incarnation 已达到最大值</translation>
-        </message>
-        <message>
-            <source>The local node refuted an incorrect report of its state (new incarnation: %1)</source>
-            <translation>本地节点以 incarnation %1 反驳了关于自身状态的错误报告</translation>
-        </message>
-        <message>
-            <source>The local node refuted a suspicion raised by %1 (new incarnation: %2)</source>
-            <translation>本地节点以 incarnation %2 反驳了 %1 的怀疑</translation>
-        </message>
-        <message>
-            <source>Name conflict resolved</source>
-            <translation>名称冲突已解决</translation>
-        </message>
-        <message>
-            <source>Peers still list the local node&apos;s name with a different address (%1). The join cannot complete until that entry is reaped.</source>
-            <translation>其他节点仍将本地节点的名称记录在另一个地址（%1）下。该条目被清除后才能完成加入。</translation>
-        </message>
-        <message>
-            <source>Probe failed: no ack received</source>
-            <translation>探测失败：未收到应答</translation>
-        </message>
-        <message>
-            <source>Probe failed: no ack received; %1 of %2 indirect probes returned a nack</source>
-            <translation>探测失败：未收到应答；%2 次间接探测中有 %1 次返回否定应答</translation>
-        </message>
-        <message>
-            <source>probe</source>
-            <translation>探测</translation>
-        </message>
-        <message>
-            <source>local probe</source>
-            <translation>本地探测</translation>
-        </message>
-        <message>
-            <source>Responded only to the TCP fallback ping; UDP may be blocked</source>
-            <translation>仅响应了 TCP 后备 ping；UDP 可能被阻断</translation>
-        </message>
-        <message>
-            <source>health</source>
-            <translation>健康</translation>
-        </message>
-        <message>
-            <source>Local health score is 0 (healthy)</source>
-            <translation>本地健康分为 0（健康）</translation>
-        </message>
-        <message>
-            <source>Local health score is %1 (degraded); probing is less frequent</source>
-            <translation>本地健康分为 %1（已降级）；探测已放缓</translation>
-        </message>
-        <message numerus="yes">
-            <source>Join push/pull with %1 completed (%n node(s) received)</source>
-            <translation>
-                <numerusform>已与 %1 完成加入时的推拉同步（收到 %n 个节点）</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Push/pull with %1 completed (%n node(s) received)</source>
-            <translation>
-                <numerusform>已与 %1 完成推拉同步（收到 %n 个节点）</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>push/pull</source>
-            <translation>推拉同步</translation>
-        </message>
-        <message>
-            <source>command</source>
-            <translation>命令</translation>
-        </message>
-        <message>
-            <source>user</source>
-            <translation>用户</translation>
-        </message>
-        <message>
-            <source>%1, %2: %3</source>
-            <translation>%1，%2：%3</translation>
-        </message>
-        <message>
-            <source>%1: %2</source>
-            <translation>%1：%2</translation>
-        </message>
-        <message>
-            <source>user event</source>
-            <translation>用户事件</translation>
-        </message>
-        <message>
-            <source>gossip</source>
-            <translation>gossip</translation>
-        </message>
-        <message>
-            <source>%1 (sent before this session)</source>
-            <translation>%1（发送于本次会话之前）</translation>
-        </message>
-        <message>
-            <source>query</source>
-            <translation>查询</translation>
-        </message>
-        <message>
-            <source>status</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>Serf</source>
-            <translation>Serf</translation>
-        </message>
-        <message>
-            <source>Serf status: %1</source>
-            <translation>Serf 状态：%1</translation>
-        </message>
-        <message>
-            <source>session</source>
-            <translation>会话</translation>
-        </message>
-        <message>
-            <source>Started; listening on %1</source>
-            <translation>已启动，正在监听 %1</translation>
-        </message>
-        <message>
-            <source>notice</source>
-            <translation>通知</translation>
-        </message>
-        <message>
-            <source>resync</source>
-            <translation>重新同步</translation>
-        </message>
-        <message>
-            <source>Some events were dropped before they could be displayed; the member list was reloaded</source>
-            <translation>部分事件在显示前被丢弃；已重新加载成员表</translation>
-        </message>
-        <message>
-            <source>diagnosis</source>
-            <translation>诊断</translation>
-        </message>
-        <message>
-            <source>lab</source>
-            <translation>实验室</translation>
-        </message>
-        <message>
-            <source>Jumped to lab time %1 s; the log continues from this point</source>
-            <translation>已跳转到实验室时间 %1 秒；日志从此处继续</translation>
-        </message>
-        <message>
-            <source>Now showing events from all nodes</source>
-            <translation>现在显示所有节点的事件</translation>
-        </message>
-        <message>
-            <source>Now showing events as seen by %1</source>
-            <translation>现在显示 %1 视角下的事件</translation>
-        </message>
-        <message>
-            <source>Session ended</source>
-            <translation>会话已结束</translation>
-        </message>
-        <message>
-            <source>local node</source>
-            <translation>本地节点</translation>
         </message>
     </context>
     <context>
@@ -10364,70 +10378,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
     </context>
     <context>
-        <name>ChangeText</name>
-        <message>
-            <source>join</source>
-            <translation>加入</translation>
-        </message>
-        <message>
-            <source>suspect</source>
-            <translation>可疑</translation>
-        </message>
-        <message>
-            <source>dead</source>
-            <translation>失效</translation>
-        </message>
-        <message>
-            <source>recovered</source>
-            <translation>恢复</translation>
-        </message>
-        <message>
-            <source>leave</source>
-            <translation>离开</translation>
-        </message>
-        <message>
-            <source>disputed</source>
-            <translation>有争议</translation>
-        </message>
-        <message>
-            <source>replaced</source>
-            <translation>被替换</translation>
-        </message>
-        <message>
-            <source>update</source>
-            <translation>更新</translation>
-        </message>
-        <message>
-            <source>moved</source>
-            <translation>地址变更</translation>
-        </message>
-        <message>
-            <source>restart</source>
-            <translation>重启</translation>
-        </message>
-        <message>
-            <source>finding</source>
-            <translation>诊断</translation>
-        </message>
-        <message>
-            <source>resolved</source>
-            <translation>已解决</translation>
-        </message>
-        <message>
-            <source>offline</source>
-            <translation>连接中断</translation>
-        </message>
-        <message>
-            <source>reconnected</source>
-            <translation>连接恢复</translation>
-        </message>
-        <message>
-            <source>diagnosis</source>
-            <comment>event source: derived from all member views</comment>
-            <translation>诊断</translation>
-        </message>
-    </context>
-    <context>
         <name>ClusterHeadline</name>
         <message>
             <source>Critical</source>
@@ -11815,6 +11765,22 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Peers still list the local node&apos;s name with a different address (%1). The join cannot complete until that entry is reaped.</source>
             <translation>其他节点仍将本地节点的名称记录在另一个地址（%1）下。该条目被清除后才能完成加入。</translation>
+        </message>
+    </context>
+    <context>
+        <name>EventLine</name>
+        <message>
+            <source>%1 (%2 times, last at %3)</source>
+            <translation>%1（%2 次，最近一次在 %3）</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <translation>%1：%2</translation>
+        </message>
+        <message>
+            <source>%1, %2</source>
+            <comment>event source: reporting node, origin of the information</comment>
+            <translation>%1，%2</translation>
         </message>
     </context>
 </TS>

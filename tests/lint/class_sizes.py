@@ -11,7 +11,6 @@ MAX_EXCEPTIONS = 47
 # The classes that may exceed the limits, as "layer::Class" or "gui::Class", each with its reason.
 # Keep the blank lines when removing an entry, so that concurrent removals merge cleanly.
 EXCEPTIONS = {
-    "apps::SerfProtocol": "Not split yet.",
 
 
 
@@ -26,7 +25,6 @@ EXCEPTIONS = {
 
     "diagnosis::ViewMatrix": "Not split yet.",
 
-    "poller::MemberFetch": "Not split yet.",
 
     "session::LiveCluster": "Implements LabWorld and HostControl, which alone have over 30 methods.",
 
@@ -63,7 +61,6 @@ EXCEPTIONS = {
 
     "gui::ConnectivityModel": "Not split yet.",
 
-    "gui::EventLineBuilder": "Not split yet.",
 
     "gui::MemberViewsModel": "Not split yet.",
 

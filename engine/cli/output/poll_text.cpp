@@ -9,7 +9,6 @@
 #include "engine/apps/user_state.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/diagnosis/state/ring_membership.h"
-#include "engine/swim/membership/transition.h"
 
 namespace swimscope::cli {
 
@@ -128,45 +127,6 @@ struct AppStateTextWriter {
     }
 };
 
-struct GossipTextWriter {
-    std::string operator()(const poller::GossipReceived& e) const {
-        if (!e.isFirst) {
-            return {};
-        }
-        const std::string via = " (via " + printableName(e.sender) + ")";
-        const bool final =
-            e.kind != poller::GossipKind::Alive && e.incarnation == swim::kMaxIncarnation;
-        const std::string incarnation = ", incarnation " + std::to_string(e.incarnation) +
-                                        (final ? ", cannot be refuted" : "") + via;
-        switch (e.kind) {
-            case poller::GossipKind::Alive:
-                return "alive      " + printableName(e.node) + " at " + e.address.toString() +
-                       incarnation;
-            case poller::GossipKind::Suspect:
-                return "suspected  " + printableName(e.node) + " by " + printableName(e.from) +
-                       incarnation;
-            case poller::GossipKind::Dead:
-                return (e.from == e.node ? "left       " : "died       ") + printableName(e.node) +
-                       (e.from == e.node ? "" : ", reported by " + printableName(e.from)) +
-                       incarnation;
-            case poller::GossipKind::User:
-                break;
-        }
-        return "message    " + pluralize(e.bytes.size(), "byte") + via;
-    }
-    std::string operator()(const poller::FetchFailed& e) const {
-        return "failed     " + (e.name.empty() ? e.address.toString() : printableName(e.name)) +
-               ": " + printable(e.reason);
-    }
-    std::string operator()(const poller::InputRejected& e) const {
-        return "rejected   " + e.from.toString() + ": " + printable(e.reason);
-    }
-    template <typename Other>
-    std::string operator()(const Other&) const {
-        return {};
-    }
-};
-
 }  // namespace
 
 std::string formatRtt(base::Duration duration) {
@@ -251,10 +211,6 @@ std::string trafficText(const events::PollerMetrics& cost) {
            pluralize(cost.gossip, "gossip retransmission") + " consumed; " +
            pluralize(cost.bytesSent, "byte") + " sent, " + std::to_string(cost.bytesReceived) +
            " received";
-}
-
-std::string gossipText(const poller::PollerEvent& event) {
-    return std::visit(GossipTextWriter(), event);
 }
 
 }  // namespace swimscope::cli

@@ -19,8 +19,6 @@ std::string viewText(const poller::MemberView& view, std::string_view app,
                      const TextStyle& style = {});
 std::string diagnosisText(const diagnosis::EndpointDiagnosis& finding);
 std::string trafficText(const events::PollerMetrics& cost);
-/// Returns a line for received gossip, a failed poll or rejected input. Empty for other events.
-std::string gossipText(const poller::PollerEvent& event);
 
 /// Returns the role if it has values for the TYPE, VERSION and DC columns, which only Consul and
 /// Nomad agents have. Otherwise returns an empty role.

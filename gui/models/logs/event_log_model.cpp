@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "gui/models/common/text_format.h"
-#include "gui/models/logs/event_text.h"
+#include "gui/models/logs/event_line.h"
 #include "gui/models/logs/filtered_log.h"
 #include "gui/models/nodes/node_store.h"
 
@@ -97,7 +97,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
         case NodeNameRole:
             return line.node;
         case MembersRole:
-            return line.nodeNames();
+            return line.nodeNames;
         case TimeRole:
             return line.at;
         case StateRole:
@@ -115,7 +115,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
             // Use the detail text without its repeat count, so that the filter also matches lines
             // with a different count.
             return index.column() == Detail ? line.detail
-                   : index.column() == Node ? line.nodeNames().value(0)
+                   : index.column() == Node ? line.nodeNames.value(0)
                                             : index.data();
         case Qt::DisplayRole:
             break;

@@ -207,9 +207,9 @@ TEST(NodeProgram, TextOutputHidesOwnJoinAndLeave) {
     program.input.write("quit\n");
     EXPECT_EQ(program.end(), 0);
     const std::string output = Program::readAll(program.output.ends[0]);
-    EXPECT_NE(output.find(" started    solo"), std::string::npos) << output;
-    EXPECT_EQ(output.find(" joined "), std::string::npos) << output;
-    EXPECT_EQ(output.find(" left "), std::string::npos) << output;
+    EXPECT_NE(output.find(" session    solo: Started"), std::string::npos) << output;
+    EXPECT_EQ(output.find(" join "), std::string::npos) << output;
+    EXPECT_EQ(output.find(" leave "), std::string::npos) << output;
 }
 
 TEST(NodeProgram, KeepsRunningAfterEndOfInput) {

@@ -20,7 +20,8 @@ TEST(EventText, EveryEventIsPrintableCompleteLines) {
 TEST(EventText, IncludesTimeNameAndAddress) {
     const std::string text =
         eventText(makeRecord(swim::Event(swim::NodeJoined{aliveMember("n1")})));
-    EXPECT_NE(text.find(":01.500 joined     n1 at 10.0.0.1:7946"), std::string::npos) << text;
+    EXPECT_NE(text.find(":01.500 join       n1: Alive at 10.0.0.1:7946"), std::string::npos)
+        << text;
 }
 
 TEST(EventText, RequestedMetricsYieldOneLineEach) {
@@ -36,8 +37,8 @@ TEST(EventText, DistinguishesStaleEntryFromSuspicion) {
     const auto textFor = [](const char* suspecter) {
         return eventText(makeRecord(swim::Event(swim::SelfRefuted{4, suspecter})));
     };
-    EXPECT_NE(textFor("").find("a stale record of the local node"), std::string::npos);
-    EXPECT_NE(textFor("n2").find("suspicion of the local node by n2"), std::string::npos);
+    EXPECT_NE(textFor("").find("an incorrect report of its state"), std::string::npos);
+    EXPECT_NE(textFor("n2").find("a suspicion raised by n2"), std::string::npos);
 }
 
 TEST(EventText, OmitsRoutineEvents) {

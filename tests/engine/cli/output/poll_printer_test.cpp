@@ -238,7 +238,8 @@ TEST(PollPrinter, GossipOptionStreamsGossipAndEndsWithTraffic) {
     PollProgramOptions options = printerOptions(PollSubcommand::Status, false, true);
     options.printGossip = true;
     PollPrinter printer(options);
-    EXPECT_NE(printer.handle(gossipRecord()).find("suspected  c by a"), std::string::npos);
+    EXPECT_NE(printer.handle(gossipRecord()).find("suspect    c: Suspected by a"),
+              std::string::npos);
     EXPECT_EQ(printer.handle(pingRecord("a", 1ms)), "");
     EXPECT_EQ(printer.handle(pingRecord("a", std::nullopt)), "");
     EXPECT_EQ(printer.handle(findingsRecord({makeFinding()})), "");

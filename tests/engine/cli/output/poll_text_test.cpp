@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/cli/output/event_text.h"
 #include "poll_builder.h"
 #include "tests/support/diagnosis_builder.h"
 
@@ -43,14 +44,15 @@ TEST(PollText, PrintsEachGossipMessageOnce) {
     gossip.node = "c";
     gossip.from = "a";
     gossip.sender = "b";
-    EXPECT_EQ(gossipText(gossip), "died       c, reported by a, incarnation 0 (via b)");
+    EXPECT_EQ(gossipText(gossip),
+              "dead       c: Declared dead by a (incarnation 0) (gossip from b)");
     gossip.from = "c";
-    EXPECT_EQ(gossipText(gossip), "left       c, incarnation 0 (via b)");
+    EXPECT_EQ(gossipText(gossip), "leave      c: Left gracefully (incarnation 0) (gossip from b)");
     gossip.kind = poller::GossipKind::Suspect;
     gossip.from = "a";
-    EXPECT_EQ(gossipText(gossip), "suspected  c by a, incarnation 0 (via b)");
+    EXPECT_EQ(gossipText(gossip), "suspect    c: Suspected by a (incarnation 0) (gossip from b)");
     gossip.kind = poller::GossipKind::User;
-    EXPECT_EQ(gossipText(gossip), "message    0 bytes (via b)");
+    EXPECT_EQ(gossipText(gossip), "message    0 bytes: \"\" (gossip from b)");
     gossip.isFirst = false;
     EXPECT_EQ(gossipText(gossip), "");
 }

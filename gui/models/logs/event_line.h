@@ -1,7 +1,7 @@
 #pragma once
 
-#include <QString>
-#include <memory>
+#include <QCoreApplication>
+#include <QStringList>
 #include <optional>
 
 #include "engine/events/event_record.h"
@@ -11,22 +11,34 @@ namespace swimscope::gui {
 
 /// One line of the event log.
 struct EventLine {
+    Q_DECLARE_TR_FUNCTIONS(EventLine)
+
+public:
+    /// The parts from which `kind`, `detail` and `source` are built, kept for retranslation.
+    struct UntranslatedText {
+        base::Phrase kind;
+        base::Phrase detail;
+        base::Phrase source;
+        /// Preview of the payload or metadata, which follows the detail.
+        QString content{};
+        /// Name of the reporting node if it precedes the source.
+        QString reporter{};
+        bool isCapitalized = false;
+    };
+
     /// Milliseconds since the epoch.
     qint64 at = 0;
+    base::Instant instant{};
     QString kind;
-    /// Node name, or a comma-separated list for a finding. Empty if the event concerns no node.
+    /// `nodeNames`, separated by commas.
     QString node;
     QString detail;
     QString source;
+    UntranslatedText text;
+    /// The nodes that the event concerns. A finding can name several.
+    QStringList nodeNames;
     EventLogModel::Severity severity = EventLogModel::Info;
     EventLogModel::Group group = EventLogModel::All;
-    /// The source event, kept for retranslation. Its payload is truncated.
-    std::shared_ptr<const events::EventRecord> record;
-    /// Name of the node that reported the event.
-    QString reporter;
-    /// True if `source` includes the reporter's name.
-    bool showReporter = false;
-    base::Instant instant{};
     /// The state that the node entered, if the event is a state change.
     std::optional<swim::State> state;
     /// True for events that peers can trigger at any rate. Such lines are merged if their source
@@ -38,8 +50,6 @@ struct EventLine {
 
     /// Returns the approximate size of the line in memory, in bytes.
     std::size_t memoryUsage() const;
-    /// Returns the names in `node` as a list.
-    QStringList nodeNames() const;
     /// Returns the detail text, followed by the repeat count if the event was repeated.
     QString detailWithCount() const;
     /// Rebuilds the text fields in the current UI language.

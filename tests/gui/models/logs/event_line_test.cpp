@@ -1,4 +1,4 @@
-#include "gui/models/logs/event_text.h"
+#include "gui/models/logs/event_line.h"
 
 #include <QtTest>
 
@@ -14,7 +14,7 @@ namespace base = swimscope::base;
 namespace events = swimscope::events;
 namespace swim = swimscope::swim;
 
-class EventTextTest : public QObject {
+class EventLineTest : public QObject {
     Q_OBJECT
 
     /// Formats the last event as "kind / node / detail / source / severity".
@@ -33,17 +33,16 @@ private Q_SLOTS:
     void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
 
     void describesNodeLifecycle() {
-        QCOMPARE(
-            line(EventBuilder().joined("web-1", 3)),
-            QStringLiteral(
-                "join / web-1 / web-1 is alive at 10.0.0.1:7946 (incarnation 3) / local node / 0"));
+        QCOMPARE(line(EventBuilder().joined("web-1", 3)),
+                 QStringLiteral(
+                     "join / web-1 / Alive at 10.0.0.1:7946 (incarnation 3) / local node / 0"));
         QCOMPARE(line(EventBuilder().after(50).suspected("web-1", "db-1", 5000)),
-                 QStringLiteral("suspect / web-1 / Suspected by db-1; will be declared dead in 5.0 "
+                 QStringLiteral("suspect / web-1 / Suspected by db-1; will be declared dead in 5 "
                                 "s unless refuted / gossip from db-1 / 2"));
         QCOMPARE(
             line(EventBuilder().confirmed("web-1", "db-2", 2000)),
             QStringLiteral("confirm / web-1 / Suspicion confirmed by db-2 (confirmations: 1); will "
-                           "be declared dead in 2.0 s unless refuted / gossip from db-2 / 1"));
+                           "be declared dead in 2 s unless refuted / gossip from db-2 / 1"));
         QCOMPARE(line(EventBuilder().refuted("web-1", 4)),
                  QStringLiteral(
                      "refute / web-1 / Refuted the suspicion with incarnation 4 / local node / 1"));
@@ -164,9 +163,9 @@ private Q_SLOTS:
 
     void describesMessagesAndUserEvents() {
         QCOMPARE(line(EventBuilder().message("web-1", "hi")),
-                 QStringLiteral("message / web-1 / message, 2 B: hi / web-1 / 0"));
+                 QStringLiteral("message / web-1 / 2 bytes: hi / web-1 / 0"));
         QCOMPARE(line(EventBuilder().message("", "hi")),
-                 QStringLiteral("message /  / message, 2 B: hi / 10.0.0.7:7946 / 0"));
+                 QStringLiteral("message /  / 2 bytes: hi / 10.0.0.7:7946 / 0"));
         QCOMPARE(line(EventBuilder().userEvent("deploy", "v42")),
                  QStringLiteral("user event /  / deploy: v42 / gossip / 0"));
         QCOMPARE(line(EventBuilder().status("a", "failed")),
@@ -188,5 +187,5 @@ private Q_SLOTS:
     }
 };
 
-SWIMSCOPE_GUI_TEST(EventTextTest)
-#include "event_text_test.moc"
+SWIMSCOPE_GUI_TEST(EventLineTest)
+#include "event_line_test.moc"

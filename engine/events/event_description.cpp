@@ -1,0 +1,488 @@
+#include "engine/events/event_description.h"
+
+#include <cstdio>
+
+#include "engine/apps/app_protocol.h"
+#include "engine/swim/membership/transition.h"
+
+namespace swimscope::events {
+
+namespace {
+
+using base::phrase;
+using base::Phrase;
+using Category = EventDescription::Category;
+using Severity = EventDescription::Severity;
+using Description = std::optional<EventDescription>;
+
+struct Context {
+    base::Instant now;
+    std::string reporter;
+};
+
+Phrase formatSize(std::size_t bytes) {
+    return base::counted(bytes, "{0} byte", "{0} bytes");
+}
+
+Phrase gossipSource(const std::string& from, const Context& context) {
+    return from.empty() || from == context.reporter ? phrase("local probe")
+                                                    : phrase("gossip from {0}", from);
+}
+
+EventDescription nodeEvent(Phrase kind, Severity severity, std::string_view node, Phrase summary,
+                           Phrase source = phrase("local node")) {
+    return {.kind = std::move(kind),
+            .severity = severity,
+            .node = std::string(node),
+            .source = std::move(source),
+            .summary = std::move(summary)};
+}
+
+EventDescription stateChange(Phrase kind, Severity severity, const swim::Member& member,
+                             Phrase summary, Phrase source = phrase("local node")) {
+    EventDescription result =
+        nodeEvent(std::move(kind), severity, member.name(), std::move(summary), std::move(source));
+    result.category = Category::Members;
+    result.state = member.state;
+    return result;
+}
+
+EventDescription peerEvent(Phrase kind, Severity severity, const base::Endpoint& peer,
+                           Phrase message = {}) {
+    return {.kind = std::move(kind),
+            .severity = severity,
+            .peer = peer,
+            .source = base::verbatim(peer.toString()),
+            .message = std::move(message)};
+}
+
+EventDescription sessionEvent(Phrase kind, Severity severity, Phrase summary, Phrase message = {}) {
+    return {.kind = std::move(kind),
+            .severity = severity,
+            .source = phrase("session"),
+            .summary = std::move(summary),
+            .message = std::move(message)};
+}
+
+EventDescription rejection(const base::Endpoint& from, const base::LocalizedText& reason) {
+    EventDescription result =
+        peerEvent(phrase("rejected"), Severity::Warning, from, reason.phrase());
+    result.isRepeatable = true;
+    return result;
+}
+
+template <typename Event>
+Description describe(const Event&, const Context&) {
+    return std::nullopt;
+}
+
+// Events of the local node
+
+Description describe(const swim::NodeJoined& event, const Context&) {
+    return stateChange(
+        phrase("join"), Severity::Info, event.member,
+        phrase("Alive at {0} (incarnation {1})", event.member.identity->address().toString(),
+               event.member.incarnation));
+}
+
+Description describe(const swim::NodeSuspected& event, const Context& context) {
+    return stateChange(phrase("suspect"), Severity::Warning, event.member,
+                       phrase("Suspected by {0}; will be declared dead in {1} unless refuted",
+                              event.from, base::formatDuration(event.deadline - context.now)),
+                       gossipSource(event.from, context));
+}
+
+Description describe(const swim::SuspicionConfirmed& event, const Context& context) {
+    return stateChange(
+        phrase("confirm"), Severity::Notice, event.member,
+        phrase("Suspicion confirmed by {0} (confirmations: {1}); will be declared dead in {2} "
+               "unless refuted",
+               event.from, event.confirmations, base::formatDuration(event.deadline - context.now)),
+        gossipSource(event.from, context));
+}
+
+Description describe(const swim::NodeRefuted& event, const Context&) {
+    return stateChange(
+        phrase("refute"), Severity::Notice, event.member,
+        phrase("Refuted the suspicion with incarnation {0}", event.member.incarnation));
+}
+
+Description describe(const swim::NodeDied& event, const Context& context) {
+    return stateChange(
+        phrase("dead"), Severity::Warning, event.member,
+        event.from.empty() ? phrase("Declared dead") : phrase("Declared dead by {0}", event.from),
+        gossipSource(event.from, context));
+}
+
+Description describe(const swim::NodeLeft& event, const Context&) {
+    return stateChange(phrase("leave"), Severity::Info, event.member, phrase("Left gracefully"));
+}
+
+Description describe(const swim::NodeUpdated& event, const Context&) {
+    std::string metadata = formatMetadata(event.member.identity->meta());
+    EventDescription result =
+        nodeEvent(phrase("update"), Severity::Info, event.member.name(),
+                  metadata.empty() ? phrase("Metadata removed") : phrase("Metadata updated"));
+    result.content = std::move(metadata);
+    return result;
+}
+
+Description describe(const swim::NodeNameConflict& event, const Context&) {
+    return nodeEvent(
+        phrase("conflict"), Severity::Error, event.existing.name(),
+        phrase("Name conflict: the node at {0} claims a name already used by the node at {1}",
+               event.other.toString(), event.existing.identity->address().toString()));
+}
+
+Description describe(const swim::NodeReaped& event, const Context&) {
+    return nodeEvent(phrase("reap"), Severity::Info, event.name,
+                     phrase("Reaped from the local node's member list"));
+}
+
+Phrase describeRefutation(const swim::SelfRefuted& event) {
+    if (event.incarnation == 0) {
+        return event.suspectedBy.empty()
+                   ? phrase(
+                         "Cannot refute a report about the local node: the report has the "
+                         "maximum incarnation, so peers will ignore the local node's updates")
+                   : phrase(
+                         "Cannot refute the suspicion from {0}: the local node's incarnation "
+                         "is already at its maximum",
+                         event.suspectedBy);
+    }
+    return event.suspectedBy.empty()
+               ? phrase(
+                     "The local node refuted an incorrect report of its state (new "
+                     "incarnation: {0})",
+                     event.incarnation)
+               : phrase("The local node refuted a suspicion raised by {0} (new incarnation: {1})",
+                        event.suspectedBy, event.incarnation);
+}
+
+Description describe(const swim::SelfRefuted& event, const Context& context) {
+    return nodeEvent(phrase("suspected"),
+                     event.incarnation == 0 ? Severity::Error : Severity::Notice, context.reporter,
+                     describeRefutation(event), gossipSource(event.suspectedBy, context));
+}
+
+Description describe(const swim::NameTaken& event, const Context& context) {
+    if (event.holder == base::Endpoint{}) {
+        return nodeEvent(phrase("conflict"), Severity::Notice, context.reporter,
+                         phrase("Name conflict resolved"));
+    }
+    return nodeEvent(phrase("conflict"), Severity::Error, context.reporter,
+                     phrase("Peers still list the local node's name with a different address "
+                            "({0}). The join cannot complete until that entry is reaped.",
+                            event.holder.toString()));
+}
+
+Description describe(const swim::ProbeFailed& event, const Context&) {
+    EventDescription result = nodeEvent(
+        phrase("probe"), Severity::Notice, event.node,
+        event.nacksExpected == 0
+            ? phrase("Probe failed: no ack received")
+            : phrase("Probe failed: no ack received; {0} of {1} indirect probes returned a nack",
+                     event.nacksReceived, event.nacksExpected),
+        phrase("local probe"));
+    result.category = Category::Traffic;
+    return result;
+}
+
+Description describe(const swim::UdpBlocked& event, const Context&) {
+    return nodeEvent(phrase("probe"), Severity::Warning, event.node,
+                     phrase("Responded only to the TCP fallback ping; UDP may be blocked"),
+                     phrase("local probe"));
+}
+
+Description describe(const swim::HealthChanged& event, const Context& context) {
+    if (event.score == 0) {
+        return nodeEvent(phrase("health"), Severity::Info, context.reporter,
+                         phrase("Local health score is 0 (healthy)"));
+    }
+    return nodeEvent(
+        phrase("health"), Severity::Notice, context.reporter,
+        phrase("Local health score is {0} (degraded); probing is less frequent", event.score));
+}
+
+Description describe(const swim::PushPullDone& event, const Context&) {
+    // An incoming push/pull without nodes is a poll by another monitor, which may be frequent.
+    if (!event.initiated && !event.join && event.nodes == 0) {
+        return std::nullopt;
+    }
+    const std::string peer = event.peer.toString();
+    const Phrase nodes = base::counted(event.nodes, "{0} node", "{0} nodes");
+    EventDescription result = peerEvent(phrase("push/pull"), Severity::Info, event.peer);
+    result.category = Category::Traffic;
+    result.summary = event.join
+                         ? phrase("Join push/pull with {0} completed ({1} received)", peer, nodes)
+                         : phrase("Push/pull with {0} completed ({1} received)", peer, nodes);
+    return result;
+}
+
+Description describe(const swim::PeerInputRejected& event, const Context&) {
+    return rejection(event.from, event.reason);
+}
+
+Description describe(const swim::CommandResult& event, const Context&) {
+    if (!event.final || event.ok) {
+        return std::nullopt;
+    }
+    return EventDescription{.kind = phrase("command"),
+                            .severity = Severity::Warning,
+                            .source = phrase("user"),
+                            .message = event.text.phrase()};
+}
+
+// Events of the application protocol
+
+Description describe(const apps::AppMessage& event, const Context&) {
+    const std::size_t size = event.bytes.size() + event.omitted;
+    return EventDescription{
+        .kind = phrase("message"),
+        .category = Category::Messages,
+        .node = event.sender,
+        .peer = event.from,
+        .source = base::verbatim(event.sender.empty() ? event.from.toString() : event.sender),
+        .summary = event.kind.empty() ? formatSize(size)
+                                      : phrase("{0} ({1})", event.kind, formatSize(size)),
+        .payload = event.bytes,
+        .isRepeatable = size == 0};
+}
+
+Description describe(const apps::UserEvent& event, const Context&) {
+    const std::string filters = event.consul ? event.consul->formatFilters() : "";
+    return EventDescription{.kind = phrase("user event"),
+                            .category = Category::Messages,
+                            .source = phrase("gossip"),
+                            .summary = event.historical
+                                           ? phrase("{0} (sent before this session)", event.name)
+                                           : phrase("{0}", event.name),
+                            .message = base::verbatim(filters),
+                            .payload = event.payload};
+}
+
+Description describe(const apps::QueryReceived& event, const Context&) {
+    EventDescription result = nodeEvent(phrase("query"), Severity::Info, event.from,
+                                        phrase("{0}", event.name), phrase("gossip"));
+    result.category = Category::Messages;
+    result.content = base::printable(event.summary);
+    return result;
+}
+
+Description describe(const apps::StatusChanged& event, const Context&) {
+    EventDescription result =
+        nodeEvent(phrase("status"), event.status == "failed" ? Severity::Notice : Severity::Info,
+                  event.node, phrase("Serf status: {0}", event.status), base::verbatim("Serf"));
+    result.category = Category::Members;
+    return result;
+}
+
+// Events of the poller
+
+Description describe(const poller::FetchFailed& event, const Context&) {
+    EventDescription result =
+        peerEvent(phrase("poll failed"), Severity::Warning, event.address, event.reason.phrase());
+    result.category = Category::Traffic;
+    result.node = event.name;
+    result.isRepeatable = true;
+    return result;
+}
+
+Description describe(const poller::InputRejected& event, const Context&) {
+    return rejection(event.from, event.reason);
+}
+
+EventDescription describeGossipContent(const poller::GossipReceived& event) {
+    switch (event.kind) {
+        case poller::GossipKind::Alive:
+            return nodeEvent(phrase("join"), Severity::Info, event.node,
+                             phrase("Alive at {0} (incarnation {1})", event.address.toString(),
+                                    event.incarnation));
+        case poller::GossipKind::Suspect:
+            return nodeEvent(
+                phrase("suspect"), Severity::Warning, event.node,
+                phrase("Suspected by {0} (incarnation {1})", event.from, event.incarnation));
+        case poller::GossipKind::Dead:
+            if (event.from == event.node) {
+                return nodeEvent(phrase("leave"), Severity::Info, event.node,
+                                 phrase("Left gracefully (incarnation {0})", event.incarnation));
+            }
+            return nodeEvent(
+                phrase("dead"), Severity::Warning, event.node,
+                phrase("Declared dead by {0} (incarnation {1})", event.from, event.incarnation));
+        case poller::GossipKind::User:
+            break;
+    }
+    return {.kind = phrase("message"),
+            .summary = formatSize(event.bytes.size()),
+            .payload = event.bytes};
+}
+
+Description describe(const poller::GossipReceived& event, const Context&) {
+    if (!event.isFirst) {
+        return std::nullopt;
+    }
+    EventDescription result = describeGossipContent(event);
+    result.category = result.payload ? Category::Messages : Category::Members;
+    result.source = phrase("gossip from {0}", event.sender);
+    if (event.kind != poller::GossipKind::Alive && event.incarnation == swim::kMaxIncarnation) {
+        result.summary = phrase("{0}; cannot be refuted", result.summary);
+    }
+    return result;
+}
+
+// Events of the diagnosis
+
+EventDescription describeChangeKind(diagnosis::Change::Kind kind) {
+    using Kind = diagnosis::Change::Kind;
+    const auto member = [](Phrase label, std::optional<swim::State> state = std::nullopt) {
+        return EventDescription{.kind = label, .category = Category::Members, .state = state};
+    };
+    const auto finding = [](Phrase label) {
+        return EventDescription{.kind = label, .category = Category::Findings};
+    };
+    switch (kind) {
+        case Kind::Joined:
+            return member(phrase("join"), swim::State::Alive);
+        case Kind::Suspected:
+            return member(phrase("suspect"), swim::State::Suspect);
+        case Kind::Died:
+            return member(phrase("dead"), swim::State::Dead);
+        case Kind::Returned:
+            return member(phrase("recovered"), swim::State::Alive);
+        case Kind::Left:
+            return member(phrase("leave"), swim::State::Left);
+        case Kind::Disputed:
+            return member(phrase("disputed"));
+        case Kind::Replaced:
+            return member(phrase("replaced"));
+        case Kind::TagsChanged:
+            return member(phrase("update"));
+        case Kind::Moved:
+            return member(phrase("moved"));
+        case Kind::Restarted:
+            return member(phrase("restart"));
+        case Kind::FindingBegan:
+            return finding(phrase("finding"));
+        case Kind::FindingEnded:
+            return finding(phrase("resolved"));
+        case Kind::ConnectionLost:
+            return finding(phrase("offline"));
+        case Kind::ConnectionRestored:
+            return finding(phrase("reconnected"));
+    }
+    return {};
+}
+
+Description describe(const diagnosis::Change& event, const Context&) {
+    EventDescription result = describeChangeKind(event.kind);
+    result.severity = event.severity == diagnosis::Severity::Critical  ? Severity::Error
+                      : event.severity == diagnosis::Severity::Warning ? Severity::Warning
+                                                                       : Severity::Info;
+    result.node = event.node;
+    result.source = phrase("diagnosis");
+    result.message = event.text;
+    return result;
+}
+
+Description describe(const EndpointDiagnosed& event, const Context&) {
+    // A separate notice reports a problem that the session has corrected.
+    if (event.autoFixed) {
+        return std::nullopt;
+    }
+    const diagnosis::EndpointDiagnosis& finding = *event.finding;
+    return peerEvent(phrase("diagnosis"), finding.isHealthy() ? Severity::Info : Severity::Error,
+                     finding.address, finding.text);
+}
+
+// Events of the session
+
+Description describe(const SessionStarted& event, const Context&) {
+    const std::string address = event.address.toString();
+    return nodeEvent(
+        phrase("session"), Severity::Info, event.name,
+        event.encrypted
+            ? phrase("Started; listening on {0} (application {1}, encrypted)", address, event.app)
+            : phrase("Started; listening on {0} (application {1})", address, event.app),
+        phrase("session"));
+}
+
+Description describe(const ConnectionState& event, const Context&) {
+    return sessionEvent(phrase("connection"), Severity::Info,
+                        base::verbatim(connectionStateName(event.kind)), event.text);
+}
+
+Description describe(const SessionNotice& event, const Context&) {
+    if (event.severity == SessionNotice::Severity::Info) {
+        return sessionEvent(phrase("notice"), Severity::Info, {}, event.text.phrase());
+    }
+    const bool isError = event.severity == SessionNotice::Severity::Error;
+    return sessionEvent(isError ? phrase("error") : phrase("warning"),
+                        isError ? Severity::Error : Severity::Warning, {}, event.text.phrase());
+}
+
+Description describe(const MemberListing& event, const Context&) {
+    if (!event.lost) {
+        return std::nullopt;
+    }
+    return sessionEvent(phrase("resync"), Severity::Warning,
+                        phrase("Some events were dropped before they could be displayed; the "
+                               "member list was reloaded"));
+}
+
+Description describe(const ViewpointChanged& event, const Context& context) {
+    if (event.reason == ViewpointChanged::Reason::Jump) {
+        char seconds[32];
+        std::snprintf(seconds, sizeof(seconds), "%.3f",
+                      base::toSeconds(context.now.time_since_epoch()));
+        return sessionEvent(phrase("lab"), Severity::Info,
+                            phrase("Jumped to lab time {0} s; the log continues from this point",
+                                   std::string(seconds)));
+    }
+    return nodeEvent(phrase("lab"), Severity::Info, event.name,
+                     event.name.empty() ? phrase("Now showing events from all nodes")
+                                        : phrase("Now showing events as seen by {0}", event.name),
+                     phrase("session"));
+}
+
+Description describe(const SessionEnded& event, const Context&) {
+    return sessionEvent(phrase("session"), Severity::Info,
+                        event.reason.empty() ? phrase("Session ended") : Phrase(),
+                        event.reason.phrase());
+}
+
+template <typename... Events>
+Description describe(const std::variant<Events...>& event, const Context& context) {
+    return std::visit([&](const auto& inner) { return describe(inner, context); }, event);
+}
+
+}  // namespace
+
+Phrase EventDescription::text() const {
+    return summary.empty()   ? message
+           : message.empty() ? summary
+                             : phrase("{0}: {1}", summary, message);
+}
+
+std::string EventDescription::subject() const {
+    return !node.empty() ? base::printableName(node) : peer.ip.empty() ? "" : peer.toString();
+}
+
+std::string formatMetadata(base::BytesView meta) {
+    std::string text;
+    for (const auto& [key, value] : apps::readTags(meta)) {
+        text += (text.empty() ? "" : " ") + base::printable(key) + "=" + base::printable(value);
+    }
+    if (!text.empty()) {
+        return text;
+    }
+    const base::BytesView raw = apps::displayableMeta(meta);
+    return base::isPrintableUtf8(raw) ? base::printable(base::asText(raw)) : base::toHex(raw);
+}
+
+std::optional<EventDescription> describeEvent(const EventRecord& record,
+                                              std::string_view reporter) {
+    return describe(record.event, Context{record.instant, std::string(reporter)});
+}
+
+}  // namespace swimscope::events

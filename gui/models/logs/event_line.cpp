@@ -1,0 +1,138 @@
+#include "gui/models/logs/event_line.h"
+
+#include <QCoreApplication>
+
+#include "engine/events/event_description.h"
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+#include "gui/models/common/wall_clock.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+using events::EventDescription;
+
+constexpr int kEventPreviewChars = 120;
+/// Approximate heap memory in bytes of the phrases of one line, without their arguments' text.
+constexpr std::size_t kPhraseOverheadBytes = 384;
+
+EventLogModel::Severity toLogSeverity(EventDescription::Severity severity) {
+    switch (severity) {
+        case EventDescription::Severity::Info:
+            return EventLogModel::Info;
+        case EventDescription::Severity::Notice:
+            return EventLogModel::Notice;
+        case EventDescription::Severity::Warning:
+            return EventLogModel::Warning;
+        case EventDescription::Severity::Error:
+            break;
+    }
+    return EventLogModel::Error;
+}
+
+EventLogModel::Group toLogGroup(EventDescription::Category category) {
+    switch (category) {
+        case EventDescription::Category::Members:
+            return EventLogModel::Members;
+        case EventDescription::Category::Findings:
+            return EventLogModel::Findings;
+        case EventDescription::Category::Messages:
+            return EventLogModel::Messages;
+        default:
+            return EventLogModel::All;
+    }
+}
+
+/// The status line shows the connection state and the poller's traffic. A failed poll is expected
+/// if the node is dead or has left.
+bool isOmittedFromLog(const events::SessionEvent& event) {
+    const auto* pollerEvent = std::get_if<poller::PollerEvent>(&event);
+    const auto* failure = std::get_if<poller::FetchFailed>(pollerEvent);
+    return std::holds_alternative<events::ConnectionState>(event) ||
+           std::get_if<poller::InputRejected>(pollerEvent) != nullptr ||
+           (failure != nullptr && failure->presumedDown);
+}
+
+/// A change has its own time, because it can be detected late, and a finding can blame several
+/// nodes.
+void applyChange(EventLine& line, const events::EventRecord& report,
+                 const diagnosis::Change& change) {
+    line.instant = change.at;
+    line.at = WallClock::fromEvent(report).toWallTime(change.at);
+    line.text.isCapitalized = true;
+    if (change.node.empty()) {
+        for (const std::string& name : change.culprits) {
+            line.nodeNames << TextFormat::nodeName(name);
+        }
+    }
+}
+
+}  // namespace
+
+std::size_t EventLine::memoryUsage() const {
+    const qsizetype chars = kind.size() + 2 * (node.size() + detail.size()) + source.size();
+    return sizeof(EventLine) + kPhraseOverheadBytes +
+           static_cast<std::size_t>(chars) * sizeof(QChar);
+}
+
+QString EventLine::detailWithCount() const {
+    return repeatCount < 2
+               ? detail
+               : tr("%1 (%2 times, last at %3)")
+                     .arg(detail, TextFormat::number(repeatCount), TextFormat::timeOfDay(lastAt));
+}
+
+void EventLine::retranslate() {
+    kind = translatePhrase(text.kind);
+    source = translatePhrase(text.source);
+    detail = text.isCapitalized ? translateCapitalized(text.detail) : translatePhrase(text.detail);
+    if (!text.content.isEmpty()) {
+        detail = tr("%1: %2").arg(detail, text.content);
+    }
+    if (!text.reporter.isEmpty()) {
+        source = tr("%1, %2", "event source: reporting node, origin of the information")
+                     .arg(text.reporter, source);
+    }
+}
+
+void EventLine::convertToOverflowLine() {
+    text = {.kind = base::phrase("rejected"),
+            .detail = base::phrase(
+                "More incoming traffic was rejected (too many distinct errors to list)"),
+            .source = base::phrase("multiple addresses")};
+    retranslate();
+}
+
+std::optional<EventLine> makeEventLine(const events::EventRecord& report, const QString& reporter,
+                                       bool showReporter) {
+    const auto event = events::describeEvent(report, TextFormat::unescapeNodeName(reporter));
+    if (!event || isOmittedFromLog(report.event)) {
+        return std::nullopt;
+    }
+    EventLine line;
+    line.instant = report.instant;
+    line.at = WallClock::fromEvent(report).toWallTime(report.instant);
+    line.severity = toLogSeverity(event->severity);
+    line.group = toLogGroup(event->category);
+    line.state = event->state;
+    line.isMergeable = event->isRepeatable;
+    line.text = {.kind = event->kind,
+                 .detail = event->text(),
+                 .source = event->source,
+                 .content = event->payload
+                                ? TextFormat::preview(*event->payload, kEventPreviewChars)
+                                : QString::fromStdString(event->content),
+                 .reporter = showReporter ? reporter : QString()};
+    if (!event->node.empty()) {
+        line.nodeNames << TextFormat::nodeName(event->node);
+    }
+    if (const auto* change = std::get_if<diagnosis::Change>(&report.event)) {
+        applyChange(line, report, *change);
+    }
+    line.node = line.nodeNames.join(QStringLiteral(", "));
+    line.retranslate();
+    return line;
+}
+
+}  // namespace swimscope::gui
