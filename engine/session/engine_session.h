@@ -5,6 +5,7 @@
 #include <memory>
 #include <stdexcept>
 #include <thread>
+#include <type_traits>
 #include <utility>
 
 #include "engine/events/event_queue.h"
@@ -12,6 +13,7 @@
 #include "engine/session/descriptors.h"
 #include "engine/session/limits.h"
 #include "engine/session/session.h"
+#include "engine/session/session_log.h"
 
 namespace swimscope::session {
 
@@ -23,7 +25,10 @@ class EngineSession : public Facade {
 public:
     EngineSession(Settings settings, std::function<void()> onWake)
         : m_engine(m_loop, std::move(settings),
-                   [this](events::EventRecord report) { m_queue.put(std::move(report)); }),
+                   [this](events::EventRecord report) {
+                       m_log.logEvent(report);
+                       m_queue.put(std::move(report));
+                   }),
           m_queue(
               kEventQueueCapacity, kEventQueueBytes, [this] { return m_engine.memberListing(); },
               std::move(onWake)) {
@@ -34,11 +39,13 @@ public:
         if (!m_thread.joinable()) {
             return;
         }
+        m_log.logStep("stopping");
         m_loop.post([this] {
             m_loop.after(kExitTimeout, [this] { m_loop.stop(); });
             m_engine.finish([this] { m_loop.stop(); });
         });
         m_thread.join();
+        m_log.logStep("stopped");
     }
 
     swim::CommandId submit(SessionCommand command) override { return post(std::move(command)); }
@@ -68,6 +75,7 @@ protected:
     swim::CommandId post(AnyCommand command) {
         const swim::CommandId id = ++m_lastId;
         m_loop.post([this, id, command = std::move(command)]() mutable {
+            m_log.logCommand(id, command);
             m_engine.execute(id, std::move(command));
         });
         return id;
@@ -89,10 +97,13 @@ private:
                 m_engine.start();
                 m_loop.run();
             });
+        } else {
+            m_log.logStartError(status.error().phrase());
         }
         return status;
     }
 
+    SessionLog m_log{std::is_same_v<Facade, Session> ? "session" : "lab"};
     net::Loop m_loop;
     Engine m_engine;
     events::EventQueue m_queue;

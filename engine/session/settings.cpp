@@ -159,6 +159,18 @@ base::Status checkAddresses(SessionConfig& config) {
 
 }  // namespace
 
+const char* timingName(swim::Timing timing) {
+    switch (timing) {
+        case swim::Timing::Lan:
+            return "lan";
+        case swim::Timing::Wan:
+            return "wan";
+        case swim::Timing::Local:
+            return "local";
+    }
+    return "lan";
+}
+
 std::string defaultNodeName() {
     const std::string host = platform::hostName();
     return host.empty() ? "swimscope" : "swimscope-" + host;

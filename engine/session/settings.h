@@ -37,6 +37,9 @@ struct SessionConfig {
 /// available to an agent on this host.
 std::string defaultNodeName();
 
+/// Returns "lan", "wan" or "local".
+const char* timingName(swim::Timing timing);
+
 /// Validates the settings as far as possible without network access.
 base::Result<SessionConfig> checkSettings(LiveSettings settings);
 

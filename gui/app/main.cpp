@@ -15,6 +15,7 @@
 
 #include "engine/session/descriptors.h"
 #include "gui/app/platform/command_line.h"
+#include "gui/app/platform/diagnostics.h"
 #include "gui/app/platform/termination_signals.h"
 #include "gui/app/platform/translator.h"
 #include "gui/app/window/main_window.h"
@@ -200,6 +201,7 @@ int main(int argc, char** argv) {
     const QtMessageHandler previousHandler = qInstallMessageHandler(handleStartupMessage);
     QApplication application(argc, arguments.data());
     qInstallMessageHandler(previousHandler);
+    installQtMessageLogger();
     QSettings::setDefaultFormat(QSettings::IniFormat);
     QApplication::setQuitOnLastWindowClosed(false);
     // QApplication has removed its own options from the arguments.

@@ -61,6 +61,7 @@ LIBRARIES = {
     r"google/protobuf/|.*\.pb\.h$": {"apps"},
     r"CLI/": {"command_line", "cli"},
     r"(spdlog|fmt)/": {"logging"},
+    r"cxxabi\.h": {"session"},
     r"swimscope/": {"examples"},
 }
 

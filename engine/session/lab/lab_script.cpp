@@ -3,23 +3,12 @@
 
 #include "engine/session/lab/lab_config.h"
 #include "engine/session/limits.h"
+#include "engine/session/settings.h"
 #include "engine/sim/script/fault_text.h"
 
 namespace swimscope::session {
 
 namespace {
-
-const char* timingName(swim::Timing timing) {
-    switch (timing) {
-        case swim::Timing::Lan:
-            return "lan";
-        case swim::Timing::Wan:
-            return "wan";
-        case swim::Timing::Local:
-            return "local";
-    }
-    return "lan";
-}
 
 std::string formatPercent(double share) {
     char text[32];

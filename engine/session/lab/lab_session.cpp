@@ -21,6 +21,7 @@ public:
 }  // namespace
 
 base::Result<std::unique_ptr<Lab>> startLab(LabSettings settings, std::function<void()> onWake) {
+    SessionLog("lab").logStep(settings.live ? "starting a live lab" : "starting a simulation");
     auto checked = parseLabConfig(std::move(settings));
     if (!checked) {
         return base::Error{checked.error()};

@@ -101,6 +101,21 @@ void showShortcuts(const WindowMenus& menus, QWidget* parent) {
     dialog.exec();
 }
 
+void showDiagnosticsCopied(QWidget* parent) {
+    QDialog dialog(parent);
+    QVBoxLayout* column = initDialog(dialog, QStringLiteral("diagnosticsDialog"),
+                                     HelpDialogs::tr("Diagnostics copied"));
+    auto* text = makeLabel(&dialog, QStringLiteral("diagnosticsText"));
+    text->setWordWrap(true);
+    text->setMinimumWidth(380);
+    text->setText(HelpDialogs::tr(
+        "The diagnostics are on the clipboard. They contain node names and addresses, but no keys "
+        "or payloads. Check the text before you paste it into a bug report."));
+    column->addWidget(text);
+    addCloseButton(dialog, *column);
+    dialog.exec();
+}
+
 void showAbout(QWidget* parent) {
     QDialog dialog(parent);
     QVBoxLayout* column =

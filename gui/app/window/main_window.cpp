@@ -11,6 +11,7 @@
 
 #include "gui/app/controllers/row_export.h"
 #include "gui/app/platform/desktop_alerts.h"
+#include "gui/app/platform/diagnostics.h"
 #include "gui/app/window/cluster_menus.h"
 #include "gui/app/window/help_dialogs.h"
 #include "gui/app/window/help_window.h"
@@ -217,6 +218,13 @@ void MainWindow::connectHelp() {
             [this, page] { HelpWindow::forWindow(*this).showPage(page()); });
     new DialogHelpFilter(page, this);
     connect(m_menus.shortcuts, &QAction::triggered, this, [this] { showShortcuts(m_menus, this); });
+    connect(m_menus.copyDiagnostics, &QAction::triggered, this, [this] {
+        const bool isLab = m_bridge.status().isLabView();
+        QApplication::clipboard()->setText(collectDiagnostics(
+            isLab ? nullptr : &m_connections.clusterProfile().settings,
+            m_bridge.status().connectionState(), m_bridge.findings().status().get()));
+        showDiagnosticsCopied(this);
+    });
     connect(m_menus.about, &QAction::triggered, this, [this] { showAbout(this); });
 }
 

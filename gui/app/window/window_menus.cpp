@@ -201,6 +201,7 @@ void WindowMenus::makeHelpMenu() {
     help = createAction(m_help, "actionHelp", QKeySequence(QStringLiteral("F1")),
                         QStringLiteral("help"));
     shortcuts = createAction(m_help, "actionShortcuts", QKeySequence(QStringLiteral("Ctrl+?")));
+    copyDiagnostics = createAction(m_help, "actionCopyDiagnostics");
     about = createAction(m_help, "actionAbout");
     about->setMenuRole(QAction::AboutRole);
 }
@@ -276,6 +277,7 @@ void WindowMenus::retranslate() {
     m_help->setTitle(tr("&Help"));
     help->setText(tr("Swimscope &help"));
     shortcuts->setText(tr("&Keyboard shortcuts"));
+    copyDiagnostics->setText(tr("Copy &diagnostics"));
     about->setText(tr("&About Swimscope"));
 }
 

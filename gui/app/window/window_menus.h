@@ -74,6 +74,7 @@ public:
     QAction* alerts;
     QAction* help;
     QAction* shortcuts;
+    QAction* copyDiagnostics;
     QAction* about;
 
 private:

@@ -510,6 +510,8 @@ private Q_SLOTS:
         lab.hide();
         checkDialog(QStringLiteral("shortcuts"),
                     [this] { m_fixture->action("actionShortcuts").trigger(); });
+        checkDialog(QStringLiteral("diagnostics"),
+                    [this] { m_fixture->action("actionCopyDiagnostics").trigger(); });
         checkDialog(QStringLiteral("about"),
                     [this] { m_fixture->action("actionAbout").trigger(); });
         ClusterProfile cluster;

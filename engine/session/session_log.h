@@ -1,0 +1,56 @@
+#pragma once
+
+#include <string>
+#include <typeinfo>
+#include <variant>
+
+#include "engine/events/event_description.h"
+#include "engine/session/session.h"
+
+namespace swimscope::session {
+
+/// Writes the commands and events of one session to the diagnostic log. Engine thread only.
+///
+/// Keys and payloads cannot reach the log, because this class selects what is written instead of
+/// filtering it. Of a command it logs the type. Of an event it logs the kind, subject and summary,
+/// and the message after redact().
+class SessionLog {
+public:
+    /// `component` prefixes each line and must be a string literal.
+    explicit SessionLog(const char* component) : m_component(component) {}
+
+    template <typename... Commands>
+    void logCommand(swim::CommandId id, const std::variant<Commands...>& command) const {
+        std::visit([&](const auto& inner) { this->logCommand(id, inner); }, command);
+    }
+    template <typename Command>
+    void logCommand(swim::CommandId id, const Command&) const {
+        logCommandType(id, typeid(Command));
+    }
+    void logEvent(const events::EventRecord& record);
+    void logStartError(const base::Phrase& error) const;
+    /// Logs a step of the session's life cycle. Thread-safe.
+    void logStep(std::string_view step) const;
+
+private:
+    void logCommandType(swim::CommandId id, const std::type_info& type) const;
+    template <typename Result>
+    void logResult(const Result& result) const;
+    void logDescription(const events::EventRecord& record, events::EventDescription description);
+
+    const char* m_component;
+    /// Provides the node names that redact() keeps.
+    diagnosis::ClusterStatusRef m_status;
+    /// Earliest time at which the next repeatable event is logged above the debug level.
+    base::Instant m_nextRepeatable{};
+};
+
+/// Renders a phrase in English without the input that it may quote. An argument is kept only if it
+/// is a short number, an address, an error text of the operating system or the name of a node in
+/// `status`, which may be null.
+std::string redact(const base::Phrase& phrase, const diagnosis::ClusterStatus* status);
+
+/// Formats the settings as one line. Keys, tags and metadata appear only as counts.
+std::string describeSettings(const LiveSettings& settings);
+
+}  // namespace swimscope::session

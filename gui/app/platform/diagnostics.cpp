@@ -1,0 +1,74 @@
+#include "gui/app/platform/diagnostics.h"
+
+#include <QGuiApplication>
+#include <QSysInfo>
+
+#include "engine/logging/log.h"
+#include "engine/session/session_log.h"
+#include "gui/bridge/settings_mapping.h"
+
+namespace swimscope::gui {
+
+namespace {
+
+QtMessageHandler previousMessageHandler = nullptr;
+
+void logQtMessage(QtMsgType type, const QMessageLogContext& context, const QString& message) {
+    const logging::Level level = type == QtDebugMsg     ? logging::Level::Debug
+                                 : type == QtInfoMsg    ? logging::Level::Info
+                                 : type == QtWarningMsg ? logging::Level::Warning
+                                                        : logging::Level::Error;
+    logging::write(level, "qt", message.toStdString());
+    // Qt aborts after a fatal message, possibly before the log's thread has written it.
+    if (type == QtFatalMsg || !logging::isEnabled(level) || !logging::isWritingToStderr()) {
+        previousMessageHandler(type, context, message);
+    }
+}
+
+std::string describeConnectionSettings(const ConnectionSettings* settings) {
+    if (settings == nullptr) {
+        return "lab";
+    }
+    const auto mapped = toLiveSettings(*settings);
+    return mapped ? session::describeSettings(*mapped) : "invalid";
+}
+
+std::string describeActiveFindings(const diagnosis::ClusterStatus* status) {
+    if (status == nullptr || status->findings.empty()) {
+        return "none\n";
+    }
+    std::string text;
+    for (const diagnosis::Finding& finding : status->findings) {
+        text += std::string(diagnosis::severityName(finding.severity)) + " " +
+                diagnosis::causeName(finding.cause) + ": " + session::redact(finding.text, status) +
+                "\n";
+    }
+    return text;
+}
+
+}  // namespace
+
+void installQtMessageLogger() {
+    previousMessageHandler = qInstallMessageHandler(logQtMessage);
+}
+
+QString collectDiagnostics(const ConnectionSettings* settings,
+                           const events::ConnectionState& connection,
+                           const diagnosis::ClusterStatus* status) {
+    const QString versions =
+        QStringLiteral("Swimscope: %1\nQt: %2 (%3)\nOS: %4 (kernel %5, %6)\n")
+            .arg(QCoreApplication::applicationVersion(), QLatin1String(qVersion()),
+                 QGuiApplication::platformName(), QSysInfo::prettyProductName(),
+                 QSysInfo::kernelVersion(), QSysInfo::currentCpuArchitecture());
+    const std::string state = connection.text.empty()
+                                  ? "none"
+                                  : std::string(events::connectionStateName(connection.kind)) +
+                                        " (" + session::redact(connection.text, status) + ")";
+    return versions +
+           QString::fromStdString("Settings: " + describeConnectionSettings(settings) +
+                                  "\nConnection state: " + state + "\n\nActive findings:\n" +
+                                  describeActiveFindings(status) + "\nRecent log:\n" +
+                                  logging::recentLines());
+}
+
+}  // namespace swimscope::gui
