@@ -5343,6 +5343,14 @@
             <source>Uses memberlist protocol version 2 (supports 1 to 5). Qt %1. License: Apache-2.0.</source>
             <translation>使用 memberlist 协议版本 2（支持 1 至 5）。Qt %1。许可证：Apache-2.0。</translation>
         </message>
+        <message>
+            <source>Diagnostics copied</source>
+            <translation>已复制诊断信息</translation>
+        </message>
+        <message>
+            <source>The diagnostics are on the clipboard. They contain node names and addresses, but no keys or payloads. Check the text before you paste it into a bug report.</source>
+            <translation>诊断信息已复制到剪贴板，其中包含节点名称和地址，但不含密钥或载荷。粘贴到问题报告之前，请先检查内容。</translation>
+        </message>
     </context>
     <context>
         <name>KeyStore</name>
@@ -6948,6 +6956,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>&amp;About Swimscope</source>
             <translation>关于 Swimscope(&amp;A)</translation>
+        </message>
+        <message>
+            <source>Copy &amp;diagnostics</source>
+            <translation>复制诊断信息(&amp;D)</translation>
         </message>
     </context>
     <context>
