@@ -47,7 +47,6 @@ constexpr std::array<const char*, kCauseCodeCount> kNames{
     "setting-differs",
     "version-differs",
     "state-diverged",
-    "state-near-limit",
     "unreachable",
     "suspected",
     "slow-link",

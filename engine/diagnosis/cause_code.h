@@ -52,7 +52,6 @@ enum class CauseCode : std::uint8_t {
     SettingDiffers,   ///< A node's timing or other setting differs from its peers'.
     VersionDiffers,   ///< A node's protocol version or build differs from its peers'.
     StateDiverged,    ///< A node's application state lacks data that peers have.
-    StateNearLimit,   ///< A member list or list of left nodes nears the protocol limit.
     Unreachable,      ///< Member lists could not be fetched from some nodes.
     Suspected,        ///< A node is suspected or disputed for no known reason.
     SlowLink,  ///< A link's round-trip time is much higher than is typical for the two nodes.

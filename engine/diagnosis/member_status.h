@@ -109,8 +109,7 @@ struct NodeEvaluation {
 };
 
 /// The identity and evaluation of one member. A member is kept until it has left or was replaced,
-/// even if no observer lists it. The object holds just two references to immutable data. Kept as
-/// one class because its methods are only accessors for that data.
+/// even if no observer lists it. The object holds just two references to immutable data.
 class MemberStatus {
 public:
     /// Creates an empty placeholder. Only identity() and evaluation() may be called on it.
@@ -141,9 +140,6 @@ public:
     bool isSwimscopeNode() const { return m_evaluation->isSwimscopeNode; }
     std::string_view serfStatus() const { return m_evaluation->serfStatus; }
     const base::Shared<apps::Tags>& ringTags() const { return m_evaluation->ringTags; }
-    const std::vector<apps::UndecodedPart>& undecodedParts() const {
-        return m_evaluation->undecodedParts;
-    }
     const std::optional<base::Instant>& joinedAt() const { return m_evaluation->joinedAt; }
     const std::optional<base::Instant>& reapedSince() const { return m_evaluation->reapedSince; }
     bool isReapTimeEstimated() const { return m_evaluation->isReapTimeEstimated; }
@@ -152,9 +148,6 @@ public:
     }
     const std::optional<double>& lossRate() const { return m_evaluation->lossRate; }
     std::uint32_t flapCount() const { return m_evaluation->flapCount; }
-    const std::optional<base::Instant>& linkFailureCutoff() const {
-        return m_evaluation->linkFailureCutoff;
-    }
 
     /// Returns true if the member is dead and its address is unknown. This happens when memberlist
     /// has reaped the node and only the application, such as Serf, still lists its name.

@@ -15,15 +15,8 @@ EXCEPTIONS = {
 
 
 
-    "diagnosis::Analyzer::Impl": "Not split yet.",
-
-    "diagnosis::MemberStatus": "Not split yet.",
-
-    "diagnosis::ClusterSnapshot": "Not split yet.",
-
-    "diagnosis::MemberTracker": "Not split yet.",
-
-    "diagnosis::ViewMatrix": "Not split yet.",
+    "diagnosis::ViewMatrix": "Each view updates the names, columns and cached counts together, and "
+                             "most methods are one-line queries of that table.",
 
 
     "session::LiveCluster": "Implements LabWorld and HostControl, which alone have over 30 methods.",

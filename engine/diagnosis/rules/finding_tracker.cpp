@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <tuple>
 
 #include "engine/diagnosis/formatting.h"
@@ -104,11 +103,10 @@ void FindingTracker::update(base::Instant now, std::vector<Finding> findings) {
         before.emplace(Key{finding.cause, finding.subject}, std::move(finding));
     }
     m_findings.clear();
-    std::set<Key> seenKeys;
     std::map<Key, DetectionState> trackings;
     for (Finding& finding : findings) {
         Key key{finding.cause, finding.subject};
-        if (!seenKeys.insert(key).second) {
+        if (trackings.contains(key)) {
             continue;
         }
         DetectionState tracking;
@@ -231,6 +229,7 @@ FindingBuilder::FindingBuilder(CauseCode cause, Severity severity, std::string_v
 }
 
 FindingBuilder::FindingBuilder(Finding finding) : m_finding(std::move(finding)) {
+    m_nodeSet.insert(m_finding.nodes.begin(), m_finding.nodes.end());
     m_lines = m_finding.evidence.size();
     m_evidenceFull = m_lines >= kMaxEvidenceLines;
 }
@@ -259,31 +258,13 @@ FindingBuilder& FindingBuilder::culprit(std::string_view name) {
 }
 
 FindingBuilder& FindingBuilder::node(std::string_view name) {
-    constexpr std::size_t kFew = 32;
-    auto& nodes = m_finding.nodes;
-    if (nodes.size() < kFew) {
-        if (std::find(nodes.begin(), nodes.end(), name) == nodes.end()) {
-            nodes.emplace_back(name);
-        }
-        return *this;
-    }
-    if (m_nodeSet.empty()) {
-        m_nodeSet.insert(nodes.begin(), nodes.end());
-    }
     if (m_nodeSet.emplace(name).second) {
-        nodes.emplace_back(name);
+        m_finding.nodes.emplace_back(name);
     }
     return *this;
 }
 
 FindingBuilder& FindingBuilder::nodes(const std::vector<std::string>& names) {
-    // Fast path for large clusters, whose names arrive sorted and unique.
-    const auto notBefore = [](const std::string& a, const std::string& b) { return a >= b; };
-    if (m_finding.nodes.empty() &&
-        std::adjacent_find(names.begin(), names.end(), notBefore) == names.end()) {
-        m_finding.nodes = names;
-        return *this;
-    }
     for (const std::string& name : names) {
         node(name);
     }

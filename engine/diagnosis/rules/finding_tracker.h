@@ -87,7 +87,7 @@ private:
     /// True if the finding passed to the constructor already had the maximum number of evidence
     /// lines.
     bool m_evidenceFull = false;
-    /// Detects duplicate nodes once the list is long.
+    /// The names in `m_finding.nodes`, to detect duplicates.
     std::unordered_set<std::string> m_nodeSet;
 };
 

@@ -5,6 +5,7 @@
 
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/rules/addresses.h"
+#include "engine/diagnosis/state/flapping.h"
 #include "engine/swim/membership/transition.h"
 
 namespace swimscope::diagnosis {
@@ -22,8 +23,8 @@ public:
 
     std::vector<Symptom> collect() {
         for (std::size_t responder = 0; responder < m_snapshot.responderCount(); ++responder) {
-            const auto row = m_snapshot.matrix().findMember(m_snapshot.responderName(responder));
-            m_swimscopeObservers += row && m_snapshot.status(*row).isSwimscopeNode() ? 1 : 0;
+            m_swimscopeObservers +=
+                isSwimscopeNode(m_snapshot, m_snapshot.responderName(responder)) ? 1 : 0;
         }
         for (const std::size_t member : m_snapshot.nontrivialRows()) {
             m_member = member;
@@ -91,14 +92,13 @@ private:
             return false;
         }
         const ObserversByState sides = m_snapshot.observersByState(m_member);
-        const auto isSwimscopeNode = [this](std::size_t responder) {
-            const auto row = m_snapshot.matrix().findMember(m_snapshot.responderName(responder));
-            return row && m_snapshot.status(*row).isSwimscopeNode();
+        const auto isMonitor = [this](std::size_t responder) {
+            return isSwimscopeNode(m_snapshot, m_snapshot.responderName(responder));
         };
-        return std::all_of(sides.dead.begin(), sides.dead.end(), isSwimscopeNode) &&
-               std::all_of(sides.suspect.begin(), sides.suspect.end(), isSwimscopeNode) &&
-               std::all_of(sides.left.begin(), sides.left.end(), isSwimscopeNode) &&
-               std::all_of(sides.absent.begin(), sides.absent.end(), isSwimscopeNode);
+        return std::all_of(sides.dead.begin(), sides.dead.end(), isMonitor) &&
+               std::all_of(sides.suspect.begin(), sides.suspect.end(), isMonitor) &&
+               std::all_of(sides.left.begin(), sides.left.end(), isMonitor) &&
+               std::all_of(sides.absent.begin(), sides.absent.end(), isMonitor);
     }
 
     /// Adds a symptom if the node still responds after peers have listed it as left for longer than
@@ -182,8 +182,9 @@ private:
         // Choose how long a node may be missing from a member list before that is reported. With
         // periodic polling, allow time for push/pull to add the entry. A one-time poll cannot wait
         // that long, so it allows time only for gossip.
-        const base::Duration timeout = m_snapshot.isOneShot() ? m_snapshot.gossipPropagationTime()
-                                                              : m_snapshot.pushPullRepairTime();
+        const base::Duration timeout = m_snapshot.isOneShot()
+                                           ? m_snapshot.gossipPropagationTime()
+                                           : estimateAntiEntropyTime(m_snapshot.memberCount());
         std::vector<std::size_t> without;
         for (const std::size_t responder : sides.absent) {
             if (m_snapshot.isPersistentConflict(m_member, responder, sides.alive, timeout)) {
@@ -249,15 +250,16 @@ private:
     }
 
     void checkRefutations(const MemberStatus& status) {
-        if (m_snapshot.isFlapping(m_member) && !m_snapshot.hasAnyPacketLoss()) {
+        if (isFlapping(m_snapshot.status(m_member), m_snapshot.now()) &&
+            !m_snapshot.hasAnyPacketLoss()) {
             const auto suspecters = m_context.suspicions.refutedSuspicionOrigins(status.name());
-            addSymptom(SymptomKind::RepeatedRefutes,
-                       phrase("{0} was suspected or marked dead and recovered {1} times",
-                              status.name(), m_snapshot.recoveryCount(m_member)),
-                       status.history()->refutations.empty()
-                           ? status.history()->disputes.front().from
-                           : status.history()->refutations.front(),
-                       suspecters.size() == 1 ? *suspecters.begin() : std::string());
+            addSymptom(
+                SymptomKind::RepeatedRefutes,
+                phrase("{0} was suspected or marked dead and recovered {1} times", status.name(),
+                       countRecoveries(m_snapshot.status(m_member), m_snapshot.now())),
+                status.history()->refutations.empty() ? status.history()->disputes.front().from
+                                                      : status.history()->refutations.front(),
+                suspecters.size() == 1 ? *suspecters.begin() : std::string());
         }
     }
 

@@ -4,7 +4,6 @@
 #include <map>
 
 #include "engine/diagnosis/state/member_tracker.h"
-#include "engine/swim/options.h"
 
 namespace swimscope::diagnosis {
 
@@ -16,17 +15,6 @@ using namespace std::chrono_literals;
 /// persists. No such request is made if the change needs longer than this to spread, so that a
 /// one-time poll does not wait too long.
 constexpr base::Duration kMaxRecheckDelay = 10s;
-/// memberlist's default retransmit multiplier and push/pull interval for a LAN, and its slower
-/// default gossip interval for a WAN.
-constexpr std::uint32_t kRetransmitMult = 4;
-constexpr base::Duration kGossipInterval = 500ms;
-constexpr base::Duration kPushPullInterval = 30s;
-/// This many recoveries within kFlapWindow count as flapping.
-constexpr std::int64_t kFlapThreshold = 3;
-constexpr base::Duration kFlapWindow = 10min;
-constexpr base::Duration kRecoveryMergeWindow = 8s;
-/// A node stops counting as flapping this long after its last recovery.
-constexpr base::Duration kFlapExpiry = 2min;
 
 std::vector<std::size_t>& observersForState(wire::NodeState state, ObserversByState& byState) {
     switch (state) {
@@ -45,14 +33,6 @@ std::vector<std::size_t>& observersForState(wire::NodeState state, ObserversBySt
 
 }  // namespace
 
-base::Duration ClusterSnapshot::estimateGossipPropagationTime(std::size_t clusterSize) {
-    return swim::retransmitLimit(kRetransmitMult, clusterSize) * kGossipInterval;
-}
-
-base::Duration ClusterSnapshot::estimateAntiEntropyTime(std::size_t clusterSize) {
-    return 2 * swim::pushPullScale(kPushPullInterval, clusterSize);
-}
-
 ClusterSnapshot::ClusterSnapshot(base::Instant now, const ViewMatrix& matrix,
                                  const MemberTracker& tracker,
                                  const ReachabilityTracker& reachability,
@@ -61,16 +41,14 @@ ClusterSnapshot::ClusterSnapshot(base::Instant now, const ViewMatrix& matrix,
       m_matrix(matrix),
       m_members(tracker.members()),
       m_nontrivialRows(tracker.nontrivialRows()),
-      m_traits(tracker.traits()),
       m_memberIndex(tracker.memberIndex()),
       m_reachability(reachability),
       m_cadence(cadence),
-      m_gossipPropagationTime(estimateGossipPropagationTime(m_members.size())),
-      m_pushPullRepairTime(estimateAntiEntropyTime(m_members.size())) {
+      m_gossipPropagationTime(estimateGossipPropagationTime(m_members.size())) {
     for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
         if (matrix.isResponding(i)) {
             m_responders.push_back(i);
-            m_partial.push_back(matrix.view(i)->partial ? 1 : 0);
+            m_isPartial.push_back(matrix.view(i)->partial);
         }
     }
     m_hasAnyPacketLoss =
@@ -94,48 +72,6 @@ bool ClusterSnapshot::usesMinorityKey(std::string_view name) const {
 bool ClusterSnapshot::isResponding(std::size_t member) const {
     const MemberStatus& status = m_members[member];
     return status.verdict() == Verdict::Alive && !status.nodeVerdict().indirect;
-}
-
-std::int64_t ClusterSnapshot::recoveryCount(std::size_t member) const {
-    const MemberStatus& status = m_members[member];
-    std::vector<base::Instant> times = status.history()->refutations;
-    for (const Absence& dispute : status.history()->disputes) {
-        times.push_back(dispute.until);
-    }
-    // Count only the recoveries from suspicion since the node's last restart. A restart is an
-    // outage in which connections were refused.
-    const auto& absences = status.history()->absences;
-    const auto ended = std::find_if(absences.rbegin(), absences.rend(),
-                                    [](const Absence& absence) { return absence.refused; });
-    std::erase_if(times, [&](base::Instant time) {
-        return ended != absences.rend() && time <= ended->until;
-    });
-    std::sort(times.begin(), times.end());
-    // Recoveries that are close together are one event, seen by different observers.
-    std::int64_t count = 0;
-    base::Instant last{};
-    for (const base::Instant time : times) {
-        if (m_now < time + kFlapWindow && (count == 0 || time > last + kRecoveryMergeWindow)) {
-            ++count;
-            last = time;
-        }
-    }
-    return count;
-}
-
-bool ClusterSnapshot::isFlapping(std::size_t member) const {
-    const MemberStatus& status = m_members[member];
-    base::Instant last{};
-    if (!status.history()->refutations.empty()) {
-        last = status.history()->refutations.back();
-    }
-    if (!status.history()->disputes.empty()) {
-        last = std::max(last, status.history()->disputes.back().until);
-    }
-    // A node that is down or in an unknown state is not reported as flapping.
-    return !status.isSwimscopeNode() && !status.history()->currentAbsence &&
-           status.verdict() != Verdict::Unknown && m_now < last + kFlapExpiry &&
-           recoveryCount(member) >= kFlapThreshold;
 }
 
 const std::string& ClusterSnapshot::responderName(std::size_t responder) const {
@@ -165,15 +101,14 @@ base::Instant ClusterSnapshot::reportStartTime(std::size_t member, std::size_t r
 
 ObserversByState ClusterSnapshot::observersByState(std::size_t member) const {
     ObserversByState observersByState;
-    const std::size_t selfIndex =
-        findResponder(this->memberName(member)).value_or(m_responders.size());
+    const std::size_t selfIndex = findResponder(memberName(member)).value_or(m_responders.size());
     for (std::size_t responder = 0; responder < m_responders.size(); ++responder) {
-        const std::optional<wire::NodeState> reported = this->reportedState(member, responder);
+        const std::optional<wire::NodeState> reported = reportedState(member, responder);
         if (responder == selfIndex) {
             observersByState.selfRow = row(member, responder);
         } else if (reported) {
             observersForState(*reported, observersByState).push_back(responder);
-        } else if (m_partial[responder] == 0) {
+        } else if (!m_isPartial[responder]) {
             observersByState.absent.push_back(responder);
         }
     }
@@ -181,10 +116,9 @@ ObserversByState ClusterSnapshot::observersByState(std::size_t member) const {
 }
 
 std::vector<std::string> ClusterSnapshot::responderNames(
-    const std::vector<std::size_t>& responderCount) const {
+    const std::vector<std::size_t>& responders) const {
     std::vector<std::string> names;
-    names.reserve(responderCount.size());
-    for (const std::size_t responder : responderCount) {
+    for (const std::size_t responder : responders) {
         names.push_back(responderName(responder));
     }
     return names;

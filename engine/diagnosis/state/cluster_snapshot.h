@@ -7,8 +7,8 @@
 
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/state/member_index.h"
-#include "engine/diagnosis/state/member_traits.h"
 #include "engine/diagnosis/state/poll_cadence.h"
+#include "engine/diagnosis/state/propagation.h"
 #include "engine/diagnosis/state/reachability.h"
 #include "engine/diagnosis/state/view_matrix.h"
 
@@ -37,8 +37,7 @@ struct ObserversByState {
 };
 
 /// A read-only view of the cluster for one evaluation: verdicts, responding observers (responders),
-/// reachability and propagation times. Kept as one class because every rule needs all of these for
-/// the same rows.
+/// reachability and propagation times.
 class ClusterSnapshot {
 public:
     /// Copies `cadence`. The other arguments must outlive the snapshot.
@@ -59,18 +58,12 @@ public:
     /// member is reported alive by all observers, and nothing else is known about it: it has never
     /// been polled or suspected and has no history. In a large cluster, this skips most members.
     const std::vector<std::size_t>& nontrivialRows() const { return m_nontrivialRows; }
-    const MemberTraits& traits(std::size_t member) const { return m_traits[member]; }
     const MemberIndex& memberIndex() const { return m_memberIndex; }
     std::string_view memberName(std::size_t number) const { return m_members[number].name(); }
     const MemberStatus& status(std::size_t member) const { return m_members[member]; }
-    Verdict verdict(std::size_t member) const { return traits(member).verdict(); }
+    Verdict verdict(std::size_t member) const { return status(member).verdict(); }
     /// Returns true if the member has responded in the current round.
     bool isResponding(std::size_t member) const;
-    /// Returns how often the member recently recovered from being reported down by peers, although
-    /// it kept responding to polls.
-    std::int64_t recoveryCount(std::size_t member) const;
-    /// Returns true if the member has recently recovered too often for chance.
-    bool isFlapping(std::size_t member) const;
     /// Returns true if any node has packet loss, which can explain suspicions and refutations
     /// throughout the cluster.
     bool hasAnyPacketLoss() const { return m_hasAnyPacketLoss; }
@@ -96,17 +89,10 @@ public:
     }
     base::Instant reportStartTime(std::size_t member, std::size_t responder) const;
     ObserversByState observersByState(std::size_t member) const;
-    std::vector<std::string> responderNames(const std::vector<std::size_t>& responderCount) const;
+    std::vector<std::string> responderNames(const std::vector<std::size_t>& responders) const;
 
-    /// Returns the maximum time for gossip to reach all nodes: memberlist's retransmit limit
-    /// (protocol.md 5.5) times the slowest default gossip interval.
+    /// Returns estimateGossipPropagationTime() for this cluster.
     base::Duration gossipPropagationTime() const { return m_gossipPropagationTime; }
-    /// Returns the approximate time for push/pull to repair what gossip has missed.
-    base::Duration pushPullRepairTime() const { return m_pushPullRepairTime; }
-    /// Time within which a suspected node receives the suspicion and refutes it.
-    static constexpr base::Duration kRefuteTime = std::chrono::seconds(8);
-    static base::Duration estimateGossipPropagationTime(std::size_t clusterSize);
-    static base::Duration estimateAntiEntropyTime(std::size_t clusterSize);
 
     /// Returns true if `responder` disagrees with `peers` about `member` and propagation delay
     /// cannot explain it. Both sides must have been polled at least `timeout` after the later of
@@ -125,23 +111,33 @@ private:
     const ViewMatrix& m_matrix;
     const MemberStatuses& m_members;
     const std::vector<std::size_t>& m_nontrivialRows;
-    const std::vector<MemberTraits>& m_traits;
     const MemberIndex& m_memberIndex;
     const ReachabilityTracker& m_reachability;
     PollCadence m_cadence;
     /// The matrix column of each node whose member list was fetched recently (a responder), in
     /// ascending order.
     std::vector<std::size_t> m_responders;
-    /// For each responding node, whether its member list was received incompletely.
-    std::vector<char> m_partial;
+    /// For each responder, whether its member list was received incompletely.
+    std::vector<bool> m_isPartial;
     /// Index of the key that most responders use. Empty if all respond in plaintext.
     std::optional<std::size_t> m_majorityKey;
     bool m_hasAnyPacketLoss = false;
     base::Duration m_gossipPropagationTime;
-    base::Duration m_pushPullRepairTime;
     /// The time after which another poll is needed. Mutable because the diagnosis rules request
     /// that poll through a const snapshot.
     mutable std::optional<base::Instant> m_recheckTime;
 };
+
+/// Returns the status of the member with this name, or null if there is none.
+inline const MemberStatus* findStatus(const ClusterSnapshot& snapshot, std::string_view name) {
+    const auto member = snapshot.matrix().findMember(name);
+    return member ? &snapshot.status(*member) : nullptr;
+}
+
+/// Returns true if the node is run by a Swimscope instance, and so only monitors the cluster.
+inline bool isSwimscopeNode(const ClusterSnapshot& snapshot, std::string_view name) {
+    const MemberStatus* status = findStatus(snapshot, name);
+    return status && status->isSwimscopeNode();
+}
 
 }  // namespace swimscope::diagnosis

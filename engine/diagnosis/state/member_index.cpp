@@ -1,60 +1,58 @@
 #include "engine/diagnosis/state/member_index.h"
 
-#include <array>
+#include <algorithm>
 #include <bit>
-#include <cstdint>
-#include <optional>
+#include <map>
+#include <numeric>
+
+#include "engine/base/endpoint_hash.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
 
-/// Returns the rows whose address hash collides with that of another row. The hash is rotated by
-/// `rotation` bits, and only its low bits are compared. About 1 in 16 rows is returned as a false
-/// positive.
-template <typename RowOf>
-std::vector<std::size_t> findHashCollisions(std::span<const MemberTraits> members, std::size_t rows,
-                                            RowOf rowOf, int rotation) {
-    const std::size_t size = std::bit_ceil(16 * rows);
+/// Keeps the rows whose address hash collides with that of another row. The hash is rotated by
+/// `rotation` bits, and only its low bits are compared, so about 1 in 16 other rows is kept too.
+void keepHashCollisions(std::vector<std::size_t>& rows, const std::vector<std::uint32_t>& hashes,
+                        int rotation) {
+    const std::size_t size = std::bit_ceil(16 * rows.size());
     std::vector<bool> once(size);
     std::vector<bool> twice(size);
-    const auto bitOf = [&](std::size_t i) {
-        return std::rotr(members[rowOf(i)].addressHash, rotation) & (size - 1);
+    const auto bitOf = [&](std::size_t row) {
+        return std::rotr(hashes[row], rotation) & (size - 1);
     };
-    for (std::size_t i = 0; i < rows; ++i) {
-        const std::size_t bit = bitOf(i);
-        (once[bit] ? twice : once)[bit] = true;
+    for (const std::size_t row : rows) {
+        (once[bitOf(row)] ? twice : once)[bitOf(row)] = true;
     }
-    std::vector<std::size_t> left;
-    for (std::size_t i = 0; i < rows; ++i) {
-        if (twice[bitOf(i)]) {
-            left.push_back(rowOf(i));
-        }
-    }
-    return left;
+    std::erase_if(rows, [&](std::size_t row) { return !twice[bitOf(row)]; });
 }
 
-std::vector<std::size_t> findAddressCollisions(std::span<const MemberTraits> members) {
-    const std::vector<std::size_t> some = findHashCollisions(
-        members, members.size(), [](std::size_t i) { return i; }, /*rotation=*/0);
-    return findHashCollisions(
-        members, some.size(), [&some](std::size_t i) { return some[i]; }, /*rotation=*/16);
+std::vector<std::size_t> findAddressCollisions(const MemberStatuses& members) {
+    std::vector<std::uint32_t> hashes;
+    for (const MemberStatus& member : members) {
+        hashes.push_back(static_cast<std::uint32_t>(base::EndpointHash()(member.address())));
+    }
+    std::vector<std::size_t> rows(members.size());
+    std::iota(rows.begin(), rows.end(), std::size_t{0});
+    keepHashCollisions(rows, hashes, /*rotation=*/0);
+    keepHashCollisions(rows, hashes, /*rotation=*/16);
+    return rows;
 }
 
-std::vector<std::size_t> selectOnePerVersion(std::span<const MemberTraits> members) {
+std::vector<std::size_t> selectOnePerVersion(const MemberStatuses& members) {
     std::vector<std::size_t> found;
-    std::array<std::optional<std::size_t>, MemberTraits::kOverflowId + 1> slotByVersion;
+    std::map<std::string_view, std::size_t> slots;
     for (std::size_t row = 0; row < members.size(); ++row) {
-        const MemberTraits& traits = members[row];
-        if (!traits.wasEverListed || traits.isSwimscopeNode) {
+        const MemberStatus& member = members[row];
+        if (!member.wasEverListed() || member.isSwimscopeNode()) {
             continue;
         }
-        std::optional<std::size_t>& slot = slotByVersion[traits.versionId];
-        if (!slot || traits.versionId == MemberTraits::kOverflowId) {
-            slot = found.size();
+        const auto [slot, isNew] =
+            slots.try_emplace(base::asText(member.identity()->versionBytes()), found.size());
+        if (isNew) {
             found.push_back(row);
-        } else if (members[found[*slot]].verdict() != Verdict::Alive) {
-            found[*slot] = row;
+        } else if (members[found[slot->second]].verdict() != Verdict::Alive) {
+            found[slot->second] = row;
         }
     }
     return found;
@@ -62,29 +60,51 @@ std::vector<std::size_t> selectOnePerVersion(std::span<const MemberTraits> membe
 
 }  // namespace
 
-MemberIndex::MemberIndex(std::span<const MemberTraits> members)
+bool isLivePeer(const MemberStatus& member) {
+    return member.wasEverListed() && !member.isSwimscopeNode() &&
+           member.verdict() != Verdict::Dead && member.verdict() != Verdict::Left;
+}
+
+bool isDialablePeer(const MemberStatus& member) {
+    const base::IpAddress ip = member.address().ip;
+    return isLivePeer(member) && !ip.empty() && !ip.isUnspecified();
+}
+
+bool isNormalizedName(std::string_view name) {
+    return !name.empty() && std::all_of(name.begin(), name.end(), [](char letter) {
+        return letter > ' ' && letter < 0x7f && !(letter >= 'A' && letter <= 'Z');
+    });
+}
+
+MemberIndex::MemberIndex(const MemberStatuses& members)
     : addressCollisions(findAddressCollisions(members)),
       versionSamples(selectOnePerVersion(members)) {
-    constexpr std::uint8_t kNoProduct = 0;
-    std::uint8_t product = kNoProduct;
+    std::string_view product;
     for (std::size_t row = 0; row < members.size(); ++row) {
-        const MemberTraits& traits = members[row];
-        counts.add(traits.nodeVerdict);
-        if (traits.isLivePeer() && (!traits.hasNormalizedName || traits.hasNodeId)) {
+        const MemberStatus& member = members[row];
+        const apps::MemberRole& role = *member.role();
+        counts.add(member.nodeVerdict());
+        if (isLivePeer(member) && (!isNormalizedName(member.name()) || !role.nodeId.empty())) {
             ambiguousIdentities.push_back(row);
         }
-        if (traits.isDialable()) {
-            loopbackCount += traits.loopback ? 1 : 0;
+        if (isDialablePeer(member)) {
+            loopbackCount += member.address().ip.isLoopback() ? 1 : 0;
         } else {
             undialableOrAbsent.push_back(row);
         }
-        if (traits.productId != kNoProduct) {
-            hasSingleProduct = hasSingleProduct && traits.productId != MemberTraits::kOverflowId &&
-                               (product == kNoProduct || product == traits.productId);
-            product = traits.productId;
+        if (!role.product.empty()) {
+            hasSingleProduct = hasSingleProduct && (product.empty() || product == role.product);
+            product = role.product;
         }
-        hasNewMembers = hasNewMembers || traits.isNew;
+        hasNewMembers = hasNewMembers || member.joinedAt();
     }
+}
+
+bool MemberIndex::isAffected(const MemberStatus& before, const MemberStatus& after) {
+    return before.identity() != after.identity() || before.nodeVerdict() != after.nodeVerdict() ||
+           before.role() != after.role() || before.joinedAt() != after.joinedAt() ||
+           before.wasEverListed() != after.wasEverListed() ||
+           before.isSwimscopeNode() != after.isSwimscopeNode();
 }
 
 }  // namespace swimscope::diagnosis

@@ -1,19 +1,28 @@
 #pragma once
 
 #include <cstddef>
-#include <span>
+#include <string_view>
 #include <vector>
 
 #include "engine/diagnosis/cluster_status.h"
-#include "engine/diagnosis/state/member_traits.h"
 
 namespace swimscope::diagnosis {
 
-/// Precomputed results of a scan over all members, for rules that compare members. The index is
-/// rebuilt only when a member's summary (MemberTraits) changes, so an idle cluster is not
-/// rescanned. All lists hold row indexes in ascending order.
+/// Returns true if the member has appeared in a member list, is neither dead nor left, and is not a
+/// Swimscope node. Only such members are compared with each other.
+bool isLivePeer(const MemberStatus& member);
+/// Returns true for a live peer whose address is neither empty nor unspecified.
+bool isDialablePeer(const MemberStatus& member);
+/// Returns true if `name` has no characters that DNS or Consul would fold or ignore.
+bool isNormalizedName(std::string_view name);
+
+/// Results of a scan over all members, for rules that compare members. The index is kept between
+/// evaluations, because a scan of 50,000 members takes many times longer than the rest of an
+/// evaluation (tests/bench/diagnosis_bench.cpp). All lists contain rows in ascending order.
 struct MemberIndex {
-    explicit MemberIndex(std::span<const MemberTraits> members);
+    explicit MemberIndex(const MemberStatuses& members);
+    /// Returns true if replacing `before` with `after` can change the index.
+    static bool isAffected(const MemberStatus& before, const MemberStatus& after);
 
     VerdictCounts counts;
     /// Members that may share an address with another member. Includes a few false positives.
@@ -21,9 +30,8 @@ struct MemberIndex {
     /// Live peers that must be checked for duplicate IDs or similar names, because they have a node
     /// ID or a name that is not normalized.
     std::vector<std::size_t> ambiguousIdentities;
-    /// `undialableOrAbsent` lists the members that have no usable address, are dead or left, never
-    /// appeared in a member list, or are run by Swimscope (see MemberTraits::isDialable()).
-    /// `loopbackCount` is the number of other members that have a loopback address.
+    /// The members for which isDialablePeer() is false, and the number of other members that have a
+    /// loopback address.
     std::vector<std::size_t> undialableOrAbsent;
     std::size_t loopbackCount = 0;
     /// One representative member for each distinct set of protocol versions. It is the first alive

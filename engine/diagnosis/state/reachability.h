@@ -179,7 +179,8 @@ private:
     void handleUdpRestored(base::Instant now);
 
     std::map<std::string, Reachability, std::less<>> m_members;
-    /// Hash index into m_members for find(), which every rule calls for every member.
+    /// Hash index into m_members for find(), which every rule calls for every member. Without it,
+    /// an evaluation of 1,000 nodes is over 15% slower (tests/bench/diagnosis_bench.cpp).
     std::unordered_map<std::string_view, Reachability*> m_byName;
     std::set<base::IpAddress> m_localAddresses;
     /// The name that last responded at each address.

@@ -12,8 +12,7 @@ void SerfStatusTracker::handleView(const poller::MemberView& view,
     }
     const auto isLive = [&view](std::string_view name) {
         const poller::ViewRow* row = view.find(name);
-        return row &&
-               (row->state == wire::NodeState::Alive || row->state == wire::NodeState::Suspect);
+        return row && wire::isLiveState(row->state);
     };
     DepartedMembers departed;
     for (apps::SerfListEntry& member : apps::buildSerfMemberList(state, isLive)) {

@@ -57,29 +57,26 @@ bool hasRespondedSince(const ClusterSnapshot& snapshot, std::string_view member,
     return last && *last > at && !reach->isFetchFailing();
 }
 
+bool overlapsAny(const std::vector<Absence>& periods, base::Instant at) {
+    return std::any_of(periods.begin(), periods.end(), [at](const Absence& period) {
+        return period.from <= at + kOrderingTolerance && at <= period.until + kOrderingTolerance;
+    });
+}
+
 /// Returns true if the node was down around `at`, so suspecting it was correct.
 bool wasDown(const MemberStatus& status, base::Instant at) {
-    return std::any_of(status.history()->absences.begin(), status.history()->absences.end(),
-                       [at](const Absence& item) {
-                           return item.from <= at + kOrderingTolerance &&
-                                  at <= item.until + kOrderingTolerance;
-                       });
+    return overlapsAny(status.history()->absences, at);
 }
 
 /// Returns true if at least half of the peers did not report the node alive around `at`.
 bool wasIsolated(const ClusterSnapshot& snapshot, std::string_view name, base::Instant at) {
-    const auto member = snapshot.matrix().findMember(name);
-    if (!member) {
+    const MemberStatus* status = findStatus(snapshot, name);
+    if (!status) {
         return false;
     }
-    const MemberStatus& status = snapshot.status(*member);
-    return (status.history()->disputedSince &&
-            *status.history()->disputedSince <= at + kOrderingTolerance) ||
-           std::any_of(status.history()->disputes.begin(), status.history()->disputes.end(),
-                       [at](const Absence& item) {
-                           return item.from <= at + kOrderingTolerance &&
-                                  at <= item.until + kOrderingTolerance;
-                       });
+    const MemberHistory& history = status->history();
+    return (history.disputedSince && *history.disputedSince <= at + kOrderingTolerance) ||
+           overlapsAny(history.disputes, at);
 }
 
 }  // namespace
@@ -286,9 +283,6 @@ void SuspicionTracker::withdrawSuspicions(const ViewMatrix& matrix, const std::s
 
 void SuspicionTracker::closeIfAlive(const ViewMatrix& matrix, std::size_t member,
                                     const std::string& target, TargetState& entry) {
-    if (!entry.open) {
-        return;
-    }
     std::size_t alive = 0;
     std::uint32_t newest = 0;
     for (std::size_t column = 0; column < matrix.observers().size(); ++column) {
@@ -306,7 +300,6 @@ void SuspicionTracker::closeIfAlive(const ViewMatrix& matrix, std::size_t member
 
 std::vector<std::string_view> SuspicionTracker::trackedNodes() const {
     std::vector<std::string_view> all;
-    all.reserve(m_targets.size());
     for (const auto& entry : m_targets) {
         all.emplace_back(entry.first);
     }

@@ -39,11 +39,6 @@ bool hasSameName(const poller::ViewRow& a, const poller::ViewRow& b) {
     return a.identity == b.identity || a.name() == b.name();
 }
 
-/// Returns true if two views are equal, which is the usual case between rounds in an idle cluster.
-bool hasSameContents(const poller::MemberView& a, const poller::MemberView& b) {
-    return a.partial == b.partial && a.rows == b.rows;
-}
-
 }  // namespace
 
 bool isSameMetadata(base::BytesView a, base::BytesView b) {
@@ -107,10 +102,6 @@ bool ViewMatrix::updateView(poller::MemberViewRef view) {
         m_epoch = view->receivedAt;
     }
     Column& column = m_columns[findOrAddColumn(observer, view->receivedAt)];
-    if (column.responding && !column.hasEntryChanged && hasSameContents(*column.view, *view)) {
-        column.view = std::move(view);
-        return true;
-    }
     fillColumn(column, observer, *view);
     m_revision += column.responding && column.view->partial == view->partial ? 0 : 1;
     if (column.responding) {
@@ -144,21 +135,14 @@ void ViewMatrix::fillColumn(Column& column, const std::string& observer,
     const std::uint64_t now = toTimestamp(view.receivedAt);
     const poller::MemberViewRef before = column.view;
     const std::shared_ptr<const std::vector<Id>> oldIds = column.ids;
-    std::vector<Slot> slots = column.slots ? *column.slots : std::vector<Slot>();
+    std::vector<Slot> slots(column.slotSpan.begin(), column.slotSpan.end());
     std::vector<Id> ids;
     ids.reserve(view.rows.size());
-    if (view.rows.size() > 2 * m_names->byId.size()) {
-        // Reserve only for a large batch. For a few new members, geometric growth is cheaper.
-        m_names.edit().byId.reserve(m_names->byId.size() + view.rows.size());
-        m_names.edit().order.reserve(m_names->byId.capacity());
-        slots.reserve(m_names->byId.capacity());
-    }
     const std::size_t oldRows = before ? before->rows.size() : 0;
     const bool wasComplete = before && !before->partial;
     const bool alike = column.responding && wasComplete == !view.partial;
     std::size_t old = 0;
     std::size_t from = 0;
-    column.hasEntryChanged = false;
     const auto markChanged = [&](Id id) {
         ++m_revision;
         invalidateSummary(id);
@@ -179,8 +163,6 @@ void ViewMatrix::fillColumn(Column& column, const std::string& observer,
     };
     for (std::size_t i = 0; i < view.rows.size(); ++i) {
         const poller::ViewRow& row = view.rows[i];
-        if (old == oldRows || before->rows[old].identity != row.identity) {
-        }
         dropUntil(&row);
         const bool known = old < oldRows && hasSameName(before->rows[old], row);
         const Id id = known ? (*oldIds)[old] : findOrAddId(row.identity, from);
@@ -190,7 +172,6 @@ void ViewMatrix::fillColumn(Column& column, const std::string& observer,
             slots.resize(std::max<std::size_t>(m_names->byId.size(), id + 1));
         }
         const bool same = was && isSameEntry(*was, row);
-        column.hasEntryChanged = column.hasEntryChanged || (!same && before);
         slots[id] = {static_cast<std::uint32_t>(i + 1), static_cast<std::uint32_t>(row.state),
                      !same && before ? 1u : 0u, same ? slots[id].since : now};
         if (!was || !alike || was->state != row.state) {

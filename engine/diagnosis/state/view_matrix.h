@@ -89,8 +89,7 @@ private:
 ///
 /// Views are sorted by name, so one pass finds the added, removed and changed entries, and only
 /// those are recounted. Copies share names and columns, so one thread can update a matrix while
-/// another reads a copy. Kept as one class because names, columns and counts change together with
-/// each new view.
+/// another reads a copy.
 class ViewMatrix {
 private:
     /// Identifies a member for as long as it has a row.
@@ -112,7 +111,8 @@ private:
 
 public:
     /// Gives fast access to one observer's column, for loops over many members. Valid until the
-    /// matrix changes.
+    /// matrix changes. Without it and the compact vectors of Column, evaluating 1,000 views takes
+    /// about 40% longer (tests/bench/diagnosis_bench.cpp).
     class ColumnReader {
     public:
         /// Returns the reported state of `member`, or nullopt if it is not listed.
@@ -221,8 +221,6 @@ private:
         /// When the observer's first view was received.
         base::Instant first{};
         bool responding = false;
-        /// True if some entries of `view` differ from the previous view.
-        bool hasEntryChanged = false;
         /// `ids` maps each row of the view to its member Id. `slots` is indexed by Id, and an Id
         /// beyond its end is not listed in the view. Copies of the matrix share both vectors.
         std::shared_ptr<const std::vector<Id>> ids;

@@ -173,8 +173,8 @@ bool ConnectivityModel::updateAvailability(const WallClock& clock,
         }
         if (status.connectionLostSince) {
             nodeInfo.failuresValidFrom = std::numeric_limits<qint64>::max();
-        } else if (member.linkFailureCutoff()) {
-            nodeInfo.failuresValidFrom = clock.toWallTime(*member.linkFailureCutoff());
+        } else if (member.evaluation()->linkFailureCutoff) {
+            nodeInfo.failuresValidFrom = clock.toWallTime(*member.evaluation()->linkFailureCutoff);
         }
         if (nodeInfo != Availability()) {
             availability.emplace(known->second, nodeInfo);

@@ -25,7 +25,7 @@ QString metadataText(const NodeRecord& record) {
 QString undecodedStateText(const NodeRecord& record) {
     QStringList lines;
     if (record.memberStatus) {
-        for (const apps::UndecodedPart& part : record.memberStatus->undecodedParts()) {
+        for (const apps::UndecodedPart& part : record.memberStatus->evaluation()->undecodedParts) {
             const QString size = TextFormat::byteSize(static_cast<qint64>(part.size));
             lines << (part.name.empty() ? size
                                         : NodeProperties::tr("%1, %2", "part name, size")

@@ -224,9 +224,9 @@ TEST(Analyzer, ListsUndecodedApplicationState) {
     scenario.pollAll({"n1", "n2"}, [](ViewBuilder& view) {
         view.state(view.build()->observer == "n1" ? base::toBytes("hello") : base::Bytes());
     });
-    EXPECT_EQ(scenario.status().find("n1")->undecodedParts(),
+    EXPECT_EQ(scenario.status().find("n1")->evaluation()->undecodedParts,
               (std::vector<apps::UndecodedPart>{{"", 5}}));
-    EXPECT_TRUE(scenario.status().find("n2")->undecodedParts().empty());
+    EXPECT_TRUE(scenario.status().find("n2")->evaluation()->undecodedParts.empty());
 }
 
 TEST(Analyzer, SeparateClustersWithDeadNodeAreNotAPartition) {
@@ -745,7 +745,7 @@ TEST(Analyzer, LostPingsAreNotDowntime) {
         scenario.pollRound({"a", "b", "c"});
     }
     EXPECT_EQ(scenario.count(CauseCode::UdpBlocked), 1u) << scenario.dump();
-    EXPECT_FALSE(scenario.status().find("c")->linkFailureCutoff());
+    EXPECT_FALSE(scenario.status().find("c")->evaluation()->linkFailureCutoff);
 }
 
 /// While the local node is joining, its member list briefly has no peers. That list must not count

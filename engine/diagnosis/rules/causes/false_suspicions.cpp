@@ -4,6 +4,7 @@
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/rules/causes/causes.h"
 #include "engine/diagnosis/rules/finding_tracker.h"
+#include "engine/diagnosis/state/flapping.h"
 
 namespace swimscope::diagnosis {
 
@@ -22,7 +23,8 @@ bool involvesFlappingNode(const ClusterSnapshot& snapshot, const FalseSuspecter&
     std::vector<std::int64_t> recoveries;
     const auto add = [&](const std::string& name) {
         const auto member = snapshot.matrix().findMember(name);
-        recoveries.push_back(member ? snapshot.recoveryCount(*member) : 0);
+        recoveries.push_back(member ? countRecoveries(snapshot.status(*member), snapshot.now())
+                                    : 0);
     };
     add(suspecter.name);
     std::for_each(suspecter.targets.begin(), suspecter.targets.end(), add);
@@ -86,8 +88,7 @@ void detectFalseSuspicions(const RuleContext& context, Hypotheses& out) {
     for (const FalseSuspecter& suspecter :
          context.suspicions.findFalseSuspecters(context.snapshot)) {
         const std::string& name = suspecter.name;
-        const auto row = context.snapshot.matrix().findMember(name);
-        if (row && context.snapshot.status(*row).isSwimscopeNode()) {
+        if (isSwimscopeNode(context.snapshot, name)) {
             continue;
         }
         // Skip weak evidence. A single refuted suspicion is normal, and a few unresolved suspicions

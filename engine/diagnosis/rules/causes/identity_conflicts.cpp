@@ -36,16 +36,6 @@ constexpr base::Duration kLeaveGrace = 10s;
 /// nodes are still polled in every round.
 constexpr base::Duration kMaxResponseAge = 30s;
 
-bool isLivePeer(const MemberStatus& status) {
-    return status.wasEverListed() && !status.isSwimscopeNode() &&
-           status.verdict() != Verdict::Dead && status.verdict() != Verdict::Left;
-}
-
-const MemberStatus* findStatus(const ClusterSnapshot& snapshot, const std::string& name) {
-    const auto member = snapshot.matrix().findMember(name);
-    return member ? &snapshot.status(*member) : nullptr;
-}
-
 /// Returns true if the node advertises `address`. Prefers the node's own member list if available.
 bool advertisesAddress(const ClusterSnapshot& snapshot, const std::string& name,
                        const base::Endpoint& address) {
@@ -550,7 +540,7 @@ void detectSimilarIdentities(const ClusterSnapshot& snapshot, Hypotheses& out) {
     // names that are already normalized cannot collide, because member names are unique.
     for (const std::size_t member : snapshot.memberIndex().ambiguousIdentities) {
         const MemberStatus& status = snapshot.status(member);
-        if (!snapshot.traits(member).hasNormalizedName) {
+        if (!isNormalizedName(status.name())) {
             names[normalizeName(std::string(status.name()))].emplace_back(status.name());
         }
         if (!status.role()->nodeId.empty()) {

@@ -5,6 +5,7 @@
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/rules/causes/causes.h"
 #include "engine/diagnosis/rules/finding_tracker.h"
+#include "engine/diagnosis/state/flapping.h"
 
 namespace swimscope::diagnosis {
 
@@ -84,8 +85,7 @@ using Groups = std::vector<std::vector<std::size_t>>;
 Groups findPeerGroups(const RuleContext& context) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const auto isPeer = [&](std::size_t responder) {
-        const auto known = snapshot.matrix().findMember(snapshot.responderName(responder));
-        return !(known && snapshot.status(*known).isSwimscopeNode());
+        return !isSwimscopeNode(snapshot, snapshot.responderName(responder));
     };
     Groups groups;
     for (const auto& group : context.partitions.groups()) {
@@ -101,8 +101,7 @@ Groups findPeerGroups(const RuleContext& context) {
 /// diagnosed as isolation.
 bool isPersistentlyDisputed(const ClusterSnapshot& snapshot, std::size_t member) {
     const auto& since = snapshot.status(member).history()->disputedSince;
-    return since &&
-           (snapshot.isOneShot() || snapshot.now() > *since + ClusterSnapshot::kRefuteTime);
+    return since && (snapshot.isOneShot() || snapshot.now() > *since + kRefuteTime);
 }
 
 /// Returns true if the node uses a different key or another node responds at its advertised
@@ -144,8 +143,8 @@ bool detectConfirmedPartition(const RuleContext& context, Hypotheses& out) {
     const std::string isolatedName =
         isSingleNode ? snapshot.responderName(groups[1][0]) : std::string();
     const auto member = snapshot.matrix().findMember(isolatedName);
-    if (isSingleNode &&
-        (!member || snapshot.isFlapping(*member) || !isPersistentlyDisputed(snapshot, *member))) {
+    if (isSingleNode && (!member || isFlapping(snapshot.status(*member), snapshot.now()) ||
+                         !isPersistentlyDisputed(snapshot, *member))) {
         return false;
     }
     if (std::all_of(groups[1].begin(), groups[1].end(), [&](std::size_t responder) {
@@ -221,7 +220,7 @@ void detectIsolatedNodes(const RuleContext& context, Hypotheses& out) {
         const MemberStatus& status = snapshot.status(member);
         const Tally tally = snapshot.matrix().tally(member);
         if (isPersistentlyDisputed(snapshot, member) && !status.isSwimscopeNode() &&
-            tally.total() > 1 && !snapshot.isFlapping(member) &&
+            tally.total() > 1 && !isFlapping(snapshot.status(member), snapshot.now()) &&
             !hasKeyOrAddressFault(context, member)) {
             names.emplace_back(status.name());
             of = tally;

@@ -4,6 +4,7 @@
 #include "engine/diagnosis/rules/addresses.h"
 #include "engine/diagnosis/rules/causes/causes.h"
 #include "engine/diagnosis/rules/finding_tracker.h"
+#include "engine/diagnosis/state/flapping.h"
 
 namespace swimscope::diagnosis {
 
@@ -128,7 +129,7 @@ FindingBuilder makeRestartFinding(const RestartSummary& restarts) {
 /// is probably the next one being restarted, not a separate failure.
 bool isLikelyNextToRestart(const RuleContext& context, std::size_t member) {
     const ClusterSnapshot& snapshot = context.snapshot;
-    const base::Instant cutoff = snapshot.now() - ClusterSnapshot::kRefuteTime;
+    const base::Instant cutoff = snapshot.now() - kRefuteTime;
     const auto suspicions = context.suspicions.openSuspicions(snapshot.memberName(member));
     const Tally tally = snapshot.matrix().tally(member);
     if (tally.dead > 0) {
@@ -229,13 +230,13 @@ void detectFlapping(const RuleContext& context, Hypotheses& out) {
     std::optional<std::size_t> worst;
     std::int64_t second = 0;
     for (const std::size_t member : snapshot.nontrivialRows()) {
-        if (!snapshot.isFlapping(member)) {
+        if (!isFlapping(snapshot.status(member), snapshot.now())) {
             continue;
         }
         flappingNodes.emplace_back(snapshot.memberName(member));
-        const std::int64_t recoveries = snapshot.recoveryCount(member);
-        if (!worst || recoveries > snapshot.recoveryCount(*worst)) {
-            second = worst ? snapshot.recoveryCount(*worst) : 0;
+        const std::int64_t recoveries = countRecoveries(snapshot.status(member), snapshot.now());
+        if (!worst || recoveries > countRecoveries(snapshot.status(*worst), snapshot.now())) {
+            second = worst ? countRecoveries(snapshot.status(*worst), snapshot.now()) : 0;
             worst = member;
         } else {
             second = std::max(second, recoveries);
@@ -247,7 +248,7 @@ void detectFlapping(const RuleContext& context, Hypotheses& out) {
     const bool isFalselySuspected =
         worst &&
         context.suspicions.refutedSuspicionOrigins(snapshot.memberName(*worst)).size() == 1 &&
-        2 * second > snapshot.recoveryCount(*worst);
+        2 * second > countRecoveries(snapshot.status(*worst), snapshot.now());
     if (!worst || isFalselySuspected) {
         return;
     }

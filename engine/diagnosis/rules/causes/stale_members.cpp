@@ -156,7 +156,7 @@ void detectStaleAliveEntry(const ClusterSnapshot& snapshot, std::size_t member,
         return;
     }
     const base::Duration timeout = sides.absent.size() > sides.dead.size() + sides.left.size()
-                                       ? snapshot.pushPullRepairTime()
+                                       ? estimateAntiEntropyTime(snapshot.memberCount())
                                        : snapshot.gossipPropagationTime();
     for (const std::size_t reporter : mergeSorted(sides.alive, sides.suspect)) {
         if (snapshot.isPersistentConflict(member, reporter, stale.dissenters, timeout)) {

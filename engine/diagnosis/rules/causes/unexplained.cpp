@@ -128,7 +128,7 @@ void reportIncompleteMemberLists(std::vector<Symptom>& symptoms, std::vector<Fin
 /// Returns true if the suspicion is so recent that it may still be refuted.
 bool isNewSuspicion(const ClusterSnapshot& snapshot, const Symptom& symptom) {
     return symptom.kind == SymptomKind::ReportedSuspect && !snapshot.isOneShot() &&
-           snapshot.now() < symptom.since + ClusterSnapshot::kRefuteTime;
+           snapshot.now() < symptom.since + kRefuteTime;
 }
 
 CauseCode fallbackCause(SymptomKind kind) {

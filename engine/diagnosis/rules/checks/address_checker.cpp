@@ -229,10 +229,9 @@ void AddressChecker::collectFindings(const ClusterSnapshot& snapshot,
     std::size_t elsewhere =
         names.size() - memberIndex.undialableOrAbsent.size() - memberIndex.loopbackCount;
     for (const std::size_t member : unusual) {
-        const MemberTraits& traits = snapshot.traits(member);
-        elsewhere -= traits.isDialable() && !traits.loopback ? 1 : 0;
         const std::string_view name = names[member];
         const MemberStatus& status = snapshot.status(member);
+        elsewhere -= isDialablePeer(status) && !status.address().ip.isLoopback() ? 1 : 0;
         if (status.verdict() == Verdict::Left || !status.wasEverListed()) {
             continue;
         }
@@ -255,7 +254,7 @@ void AddressChecker::collectFindings(const ClusterSnapshot& snapshot,
     }
     const bool mixed = elsewhere > 0 && memberIndex.loopbackCount > 0;
     for (std::size_t member = 0; mixed && member < names.size(); ++member) {
-        if (snapshot.traits(member).loopback && !unusual.contains(member)) {
+        if (snapshot.status(member).address().ip.isLoopback() && !unusual.contains(member)) {
             loopback.insert(member);
         }
     }

@@ -114,7 +114,7 @@ bool LinkChecker::shouldReport(const ClusterSnapshot& snapshot, const Partitions
             (reach && reach->hasAmbiguousAddress())) {
             return false;
         }
-        const auto& from = snapshot.status(*member).linkFailureCutoff();
+        const auto& from = snapshot.status(*member).evaluation()->linkFailureCutoff;
         if (from && link.last <= *from) {
             return false;
         }

@@ -50,8 +50,7 @@ void SerfStateChecker::handleView(const poller::MemberView& view, const apps::Se
     FirstSeenMap failed;
     for (const auto& [name, ltime] : state.statusLTimes) {
         const poller::ViewRow* row = view.find(name);
-        const bool present =
-            row && (row->state == wire::NodeState::Alive || row->state == wire::NodeState::Suspect);
+        const bool present = row && wire::isLiveState(row->state);
         if (!present && left.count(name) == 0) {
             keep(agent.failed, failed, name);
         }
@@ -73,7 +72,7 @@ SerfStateChecker::ClockLag SerfStateChecker::measureLag(std::size_t clockIndex, 
                                                         const poller::MemberView& view) {
     std::deque<LamportClockPeak>& peaks = m_peaks[clockIndex];
     const base::Instant reportedAt =
-        view.requestedAt - ClusterSnapshot::estimateGossipPropagationTime(view.rows.size());
+        view.requestedAt - estimateGossipPropagationTime(view.rows.size());
     const auto known = std::find_if(
         peaks.rbegin(), peaks.rend(),
         [reportedAt](const LamportClockPeak& entry) { return entry.since <= reportedAt; });

@@ -8,6 +8,7 @@
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/rules/checks/version_findings.h"
 #include "engine/diagnosis/rules/finding_tracker.h"
+#include "engine/diagnosis/state/flapping.h"
 
 namespace swimscope::diagnosis {
 
@@ -92,13 +93,6 @@ bool isVersionRangeSuperset(base::BytesView other, base::BytesView typical) {
            other[3] <= typical[3] && other[4] >= typical[4];
 }
 
-/// Returns true if the node is run by a Swimscope instance. Such a node only monitors the cluster,
-/// so its differing settings are not reported.
-bool isSwimscopeNode(const ClusterSnapshot& snapshot, const std::string& name) {
-    const auto member = snapshot.matrix().findMember(name);
-    return member && snapshot.status(*member).isSwimscopeNode();
-}
-
 /// Returns true if the observer reports at most half of its members alive.
 bool hasLostMostPeers(const ClusterSnapshot& snapshot, std::size_t responder) {
     const auto& rows = snapshot.view(responder).rows;
@@ -115,7 +109,8 @@ bool isUnhealthy(const ClusterSnapshot& snapshot, std::size_t member) {
     const Reachability* reach = snapshot.reachability().find(status.name());
     return !status.isSwimscopeNode() && status.verdict() != Verdict::Left &&
            (status.verdict() == Verdict::Suspect || status.history()->disputedSince ||
-            status.history()->currentAbsence || snapshot.recoveryCount(member) > 0 ||
+            status.history()->currentAbsence ||
+            countRecoveries(snapshot.status(member), snapshot.now()) > 0 ||
             (reach && (reach->unadvertisedAddress || reach->hasPacketLoss() ||
                        reach->isUnresponsive() || reach->isTcpOnly())));
 }

@@ -194,19 +194,17 @@ std::vector<std::string> reportConflict(const std::vector<NodeVersions>& all,
 }  // namespace
 
 VersionGroups groupByVersions(const ClusterSnapshot& snapshot) {
-    VersionGroups groups(MemberTraits::kOverflowId);
+    VersionGroups groups;
+    std::map<std::string_view, std::size_t> indexes;
     for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
-        const MemberTraits& traits = snapshot.traits(member);
-        if (!traits.wasEverListed || traits.isSwimscopeNode) {
-            continue;
-        }
-        if (traits.versionId != MemberTraits::kOverflowId) {
-            groups[traits.versionId].push_back(member);
-        } else {
-            groups.push_back({member});
+        const MemberStatus& status = snapshot.status(member);
+        if (status.wasEverListed() && !status.isSwimscopeNode()) {
+            const std::string_view versions = base::asText(status.identity()->versionBytes());
+            const std::size_t group = indexes.try_emplace(versions, groups.size()).first->second;
+            groups.resize(indexes.size());
+            groups[group].push_back(member);
         }
     }
-    std::erase_if(groups, [](const auto& group) { return group.empty(); });
     return groups;
 }
 

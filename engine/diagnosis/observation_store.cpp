@@ -1,0 +1,348 @@
+#include "engine/diagnosis/observation_store.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// A node's member list is discarded after the node has not responded for this long.
+constexpr base::Duration kStaleViewRetention = 10min;
+
+/// Stores one input. Each overload returns true if the input requires a new evaluation.
+struct InputVisitor {
+    ObservationStore& store;
+    base::Instant now;
+
+    bool operator()(const poller::FetchSucceeded& event) {
+        if (!event.view) {
+            return false;
+        }
+        const poller::MemberView& view = *event.view;
+        // The local node's member list is not a response, because it arrives periodically even when
+        // the network is down. It requires an evaluation only if it has changed.
+        const bool isResponse = store.self.empty() || view.observer != store.self;
+        if (isResponse) {
+            store.reachability.handleView(view);
+            store.names.handleView(view);
+        }
+        const std::uint64_t revision = store.matrix.revision();
+        if (store.matrix.updateView(event.view)) {
+            store.suspicions.handleView(store.matrix, view);
+            store.checks.handleView(view, store.appStates.handleView(view));
+        }
+        return isResponse || store.matrix.revision() != revision;
+    }
+
+    bool operator()(poller::FetchFailed event) {
+        if (event.name.empty()) {
+            event.name = store.tracker.findUniqueMemberByAddress(event.address);
+        }
+        store.reachability.handleFetchFailure(now, event);
+        return true;
+    }
+    bool operator()(const poller::PollProgress& event) {
+        const auto before = std::pair(store.cadence.isOneShot(), store.cadence.hasCompletedRound());
+        store.cadence.handleProgress(event);
+        return before != std::pair(store.cadence.isOneShot(), store.cadence.hasCompletedRound());
+    }
+    bool operator()(const poller::GossipReceived& event) {
+        store.suspicions.handleGossip(now, event);
+        store.checks.handle(now, event);
+        return true;
+    }
+    bool operator()(const poller::PingCompleted& event) {
+        store.reachability.handlePing(now, event);
+        store.checks.handle(event);
+        return true;
+    }
+    bool operator()(const poller::LinkProbed& event) {
+        store.links.handleLinkProbe(now, event);
+        store.checks.handle(event);
+        return true;
+    }
+    bool operator()(const poller::ReverseProbeReceived& event) {
+        store.reachability.handleReverseProbe(now, event);
+        store.checks.handle(event);
+        return true;
+    }
+    /// A join requires an evaluation only if it ends a suspicion, because thousands of nodes may
+    /// join at once. They are evaluated together when the local node next delivers its member list.
+    bool operator()(const swim::NodeJoined& event) {
+        return store.suspicions.handleAlive(event.member.name(), event.member.incarnation);
+    }
+    bool operator()(const swim::NodeJoinBatch& event) {
+        bool endsSuspicion = false;
+        for (const swim::Member& member : event.members) {
+            endsSuspicion |= store.suspicions.handleAlive(member.name(), member.incarnation);
+        }
+        return endsSuspicion;
+    }
+    bool operator()(const swim::NodeSuspected& event) {
+        return recordLocalGossip(poller::GossipKind::Suspect, event.member, event.from);
+    }
+    bool operator()(const swim::SuspicionConfirmed& event) {
+        return recordLocalGossip(poller::GossipKind::Suspect, event.member, event.from);
+    }
+    bool operator()(const swim::NodeDied& event) {
+        return recordLocalGossip(poller::GossipKind::Dead, event.member, event.from);
+    }
+    bool operator()(const swim::NodeRefuted& event) {
+        return recordLocalGossip(poller::GossipKind::Alive, event.member, {});
+    }
+    bool operator()(const swim::NameTaken& event) {
+        store.nameConflict = {event.holder, std::nullopt};
+        return true;
+    }
+    bool operator()(const swim::ProbeFailed& event) {
+        store.reachability.handlePing(now, makeLostPing(event.node));
+        return true;
+    }
+    bool operator()(const WallClockSynced& input) {
+        store.wallInstant = now;
+        store.wallTime = input.time;
+        store.checks.syncWallClock(now, input.time);
+        return false;
+    }
+    bool operator()(const SystemResumed&) {
+        store.cadence.handleSystemResume(now);
+        return true;
+    }
+    bool operator()(const LocalAddressesFound& input) {
+        store.reachability.addLocalAddresses(input.addresses);
+        return false;
+    }
+    bool operator()(const LocalNodeStarted& input) {
+        store.self = input.name;
+        store.nameConflict = {};
+        return true;
+    }
+    bool operator()(const InboundUdpChecked& input) {
+        return std::exchange(store.inboundUdpBlocked, !input.reachable) == input.reachable;
+    }
+    bool operator()(const NodeAcknowledged& input) {
+        return store.tracker.acknowledge(input.node, input.acknowledged);
+    }
+
+    /// Records an ack to one of the local node's SWIM probes in the ping statistics. An ack that
+    /// arrived indirectly or over TCP counts as a lost UDP ping, because the direct ping timed out.
+    /// A direct ack is routine, so it triggers an evaluation only if the probed node is new or has
+    /// lost pings before.
+    bool operator()(const swim::ProbeAnswered& event) {
+        if (event.node == store.self) {
+            // A node never probes itself, so this ack comes from another node with the same name.
+            const bool hasConflict = store.nameConflict.address != base::Endpoint{};
+            if (hasConflict) {
+                store.nameConflict.seenAt = now;
+            }
+            return hasConflict;
+        }
+        if (event.rtt) {
+            const Reachability* reach = store.reachability.find(event.node);
+            const bool isRoutine = reach && reach->lostBits == 0;
+            (*this)(poller::PingCompleted{event.node, {}, event.rtt, event.payload});
+            return !isRoutine;
+        }
+        if (event.kind == swim::ProbeKind::Stream) {
+            store.reachability.handlePing(
+                now, {event.node, {}, base::Duration::zero(), {}, /*viaTcp=*/true});
+        }
+        if (event.kind == swim::ProbeKind::Indirect) {
+            store.reachability.handleIndirectAck(now, makeLostPing(event.node));
+        } else {
+            store.reachability.handlePing(now, makeLostPing(event.node));
+        }
+        return true;
+    }
+
+    bool operator()(const MembersRestored& input) {
+        for (const SavedMember& member : input.members) {
+            NodeEvaluation saved;
+            saved.nodeVerdict.verdict = member.verdict;
+            // A node that was alive may have been down between the runs, so its uptime restarts
+            // now.
+            const bool wasAlive = member.verdict == Verdict::Alive;
+            saved.since = wasAlive ? now
+                                   : store.wallInstant - std::chrono::duration_cast<base::Duration>(
+                                                             store.wallTime - member.since);
+            saved.isStartTimeEstimated = wasAlive || member.isStartTimeEstimated;
+            store.tracker.restore(
+                {wire::Identity::create(member.name, member.address, {}, {}), std::move(saved)});
+            store.matrix.addMember(member.name);
+        }
+        return true;
+    }
+
+    bool operator()(const LocalNodeStopped& input) {
+        const std::string name = std::exchange(store.self, {});
+        store.nameConflict = {};
+        store.matrix.removeObserver(input.address);
+        store.matrix.removeObserver(name);
+        store.suspicions.removeSuspecter(store.matrix, name);
+        const auto row = store.matrix.findMember(name);
+        const poller::ViewRow* reported = row ? store.matrix.newestEntry(*row) : nullptr;
+        store.reachability.remove(name);
+        if (!reported || reported->identity->address().toString() != input.address) {
+            store.tracker.remove(name);
+        }
+        if (row && !reported) {
+            // No stored member list includes the local node, so its row is no longer needed.
+            store.matrix.removeMembers({name});
+        }
+        return true;
+    }
+
+    /// Records a state change in the local node's member list as gossip sent by the local node.
+    bool recordLocalGossip(poller::GossipKind kind, const swim::Member& member,
+                           const std::string& from) {
+        poller::GossipReceived gossip;
+        gossip.kind = kind;
+        gossip.node = member.name();
+        gossip.incarnation = member.incarnation;
+        gossip.from = from;
+        gossip.sender = store.self;
+        store.suspicions.handleGossip(now, gossip);
+        return true;
+    }
+
+    /// Returns a timed-out ping to the address that the local node has for `node`.
+    poller::PingCompleted makeLostPing(const std::string& node) const {
+        const auto localColumn = store.matrix.findObserver(store.self);
+        const poller::ViewRow* row =
+            localColumn ? store.matrix.view(*localColumn)->find(node) : nullptr;
+        return {node, row ? row->identity->address() : base::Endpoint{}, std::nullopt, {}};
+    }
+};
+
+/// Drops a member list whose sender is unknown if a known node responds at the same address. A
+/// push/pull response does not name its sender, so one node's list can be stored under both its
+/// address and its name, and would then count twice.
+void dropDuplicateViews(ViewMatrix& matrix) {
+    std::set<base::Endpoint> named;
+    std::vector<base::Endpoint> unnamed;
+    for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
+        const poller::MemberView& view = *matrix.view(i);
+        if (view.observer.empty()) {
+            unnamed.push_back(view.address);
+        } else if (matrix.isResponding(i)) {
+            named.insert(view.address);
+        }
+    }
+    for (const base::Endpoint& address : unnamed) {
+        if (named.contains(address)) {
+            matrix.removeObserver(address.toString());
+        }
+    }
+}
+
+}  // namespace
+
+bool ObservationStore::apply(base::Instant now, const Input& input) {
+    return std::visit(InputVisitor{*this, now}, input);
+}
+
+/// Without periodic polling, the cutoff is measured from the newest response instead of from `now`.
+base::Instant ObservationStore::freshnessCutoff(base::Instant now) const {
+    if (const auto timeout = cadence.staleTimeout()) {
+        return std::max(now - *timeout, cadence.lastResumeTime());
+    }
+    base::Instant newest{};
+    for (const auto& entry : reachability.all()) {
+        newest = std::max(newest, entry.second.fetchedAt.value_or(base::Instant{}));
+    }
+    return std::max(newest - PollCadence::kOneShotWindow, cadence.lastResumeTime());
+}
+
+void ObservationStore::updateResponders(base::Instant now) {
+    const base::Instant from = freshnessCutoff(now);
+    const auto responders = reachability.referenceNodes();
+    const bool connectionLost =
+        std::none_of(responders.begin(), responders.end(), [](const auto* responder) {
+            return !responder->second.isUnresponsive() || responder->second.isHostReachable();
+        });
+    bool anyPeerResponds = false;
+    for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
+        const std::string& name = matrix.observers()[i];
+        if (!self.empty() && name == self) {
+            continue;
+        }
+        const Reachability* reach = reachability.find(name);
+        const bool responding = reach && reach->fetchedAt && !reach->isFetchFailing() &&
+                                !reach->isUnresponsive() && *reach->fetchedAt >= from &&
+                                !(connectionLost && reachability.isOnThisHost(*reach));
+        matrix.setResponding(i, responding);
+        anyPeerResponds = anyPeerResponds || responding;
+    }
+    dropDuplicateViews(matrix);
+    const auto localColumn = self.empty() ? std::nullopt : matrix.findObserver(self);
+    // Count the local node's member list only if it includes peers and some peer responds.
+    // Otherwise a network failure on this host would make all peers appear dead.
+    if (localColumn) {
+        const bool hasPeers = matrix.view(*localColumn)->rows.size() > 1;
+        matrix.setResponding(*localColumn,
+                             hasPeers && (anyPeerResponds || matrix.observers().size() == 1));
+    }
+}
+
+void ObservationStore::pruneStaleState(base::Instant now) {
+    std::vector<std::string> old;
+    for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
+        if (!matrix.isResponding(i) && now > matrix.view(i)->receivedAt + kStaleViewRetention) {
+            old.push_back(matrix.observers()[i]);
+        }
+    }
+    const std::vector<std::string> expired = tracker.takeExpiredMembers();
+    old.insert(old.end(), expired.begin(), expired.end());
+    for (const std::string& name : old) {
+        matrix.removeObserver(name);
+        appStates.remove(name);
+    }
+    if (!expired.empty()) {
+        matrix.removeMembers(expired);
+        for (const std::string& name : expired) {
+            // Keep the expired node's data if its matrix row was not removed. The row stays while
+            // any stored member list still includes the node.
+            if (!matrix.findMember(name)) {
+                reachability.remove(name);
+                tracker.remove(name);
+            }
+        }
+    }
+}
+
+std::optional<base::Instant> ObservationStore::connectionLostSince(base::Instant now) const {
+    const base::Instant from = freshnessCutoff(now);
+    base::Instant last{};
+    for (const ReachabilityTracker::Entry* responder : reachability.referenceNodes()) {
+        const Reachability& reach = responder->second;
+        const auto answer = reach.lastResponseTime();
+        if (answer && *answer >= from && !reach.isUnresponsive()) {
+            return std::nullopt;
+        }
+        last = std::max(last, answer.value_or(base::Instant{}));
+    }
+    return last == base::Instant{} ? std::nullopt : std::optional(last);
+}
+
+std::vector<base::Endpoint> ObservationStore::unreachableAddresses(base::Instant now) const {
+    const base::Instant from = freshnessCutoff(now);
+    std::vector<base::Endpoint> addresses;
+    for (const auto& [name, reach] : reachability.all()) {
+        if (reach.isFetchFailing() && reach.lastFailureAt >= from &&
+            name == reach.address.toString()) {
+            addresses.push_back(reach.address);
+        }
+    }
+    return addresses;
+}
+
+std::chrono::system_clock::time_point ObservationStore::toWallTime(base::Instant instant) const {
+    using WallDuration = std::chrono::system_clock::duration;
+    return wallTime + std::chrono::duration_cast<WallDuration>(instant - wallInstant);
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,58 @@
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/diagnosis/input.h"
+#include "engine/diagnosis/rules/checks/consistency_checks.h"
+#include "engine/diagnosis/rules/checks/link_checker.h"
+#include "engine/diagnosis/state/address_history.h"
+#include "engine/diagnosis/state/member_tracker.h"
+#include "engine/diagnosis/state/poll_cadence.h"
+
+namespace swimscope::diagnosis {
+
+/// The state that the analyzer has accumulated from its inputs. It passes each input to the
+/// trackers that use it, and decides which of the stored data is still current.
+struct ObservationStore {
+    /// Stores an input. Returns true if it requires a new evaluation.
+    bool apply(base::Instant now, const Input& input);
+
+    /// Returns the time before which responses count as stale.
+    base::Instant freshnessCutoff(base::Instant now) const;
+    /// Marks each observer in `matrix` as responding or not.
+    void updateResponders(base::Instant now);
+    /// Removes the member lists of nodes that have long stopped responding, and expired members.
+    void pruneStaleState(base::Instant now);
+    /// Returns the time of the last response if no node responds any longer, and otherwise nullopt.
+    std::optional<base::Instant> connectionLostSince(base::Instant now) const;
+    /// See ClusterStatus::unreachableAddresses.
+    std::vector<base::Endpoint> unreachableAddresses(base::Instant now) const;
+    std::chrono::system_clock::time_point toWallTime(base::Instant instant) const;
+
+    ViewMatrix matrix;
+    ReachabilityTracker reachability;
+    AppStateTracker appStates;
+    SuspicionTracker suspicions;
+    AddressHistory names;
+    LinkChecker links;
+    ConsistencyChecks checks;
+    PollCadence cadence;
+    MemberTracker tracker;
+    /// Name of the local node, or empty if not joined.
+    std::string self;
+    /// Address of another node that uses the local node's name, and when that node last responded.
+    struct {
+        base::Endpoint address;
+        std::optional<base::Instant> seenAt;
+    } nameConflict;
+    /// True if nodes were asked to ping this host and no ping arrived.
+    bool inboundUdpBlocked = false;
+    /// The same moment on the monotonic clock and on the wall clock.
+    base::Instant wallInstant{};
+    std::chrono::system_clock::time_point wallTime;
+};
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,60 @@
+#include "engine/diagnosis/state/flapping.h"
+
+#include <algorithm>
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// This many recoveries within kFlapWindow count as flapping.
+constexpr std::int64_t kFlapThreshold = 3;
+constexpr base::Duration kFlapWindow = 10min;
+constexpr base::Duration kRecoveryMergeWindow = 8s;
+/// A node stops counting as flapping this long after its last recovery.
+constexpr base::Duration kFlapExpiry = 2min;
+
+}  // namespace
+
+std::int64_t countRecoveries(const MemberStatus& status, base::Instant now) {
+    std::vector<base::Instant> times = status.history()->refutations;
+    for (const Absence& dispute : status.history()->disputes) {
+        times.push_back(dispute.until);
+    }
+    // Count only the recoveries from suspicion since the node's last restart. A restart is an
+    // outage in which connections were refused.
+    const auto& absences = status.history()->absences;
+    const auto ended = std::find_if(absences.rbegin(), absences.rend(),
+                                    [](const Absence& absence) { return absence.refused; });
+    std::erase_if(times, [&](base::Instant time) {
+        return ended != absences.rend() && time <= ended->until;
+    });
+    std::sort(times.begin(), times.end());
+    // Recoveries that are close together are one event, seen by different observers.
+    std::int64_t count = 0;
+    base::Instant last{};
+    for (const base::Instant time : times) {
+        if (now < time + kFlapWindow && (count == 0 || time > last + kRecoveryMergeWindow)) {
+            ++count;
+            last = time;
+        }
+    }
+    return count;
+}
+
+bool isFlapping(const MemberStatus& status, base::Instant now) {
+    base::Instant last{};
+    if (!status.history()->refutations.empty()) {
+        last = status.history()->refutations.back();
+    }
+    if (!status.history()->disputes.empty()) {
+        last = std::max(last, status.history()->disputes.back().until);
+    }
+    // A node that is down or in an unknown state is not reported as flapping.
+    return !status.isSwimscopeNode() && !status.history()->currentAbsence &&
+           status.verdict() != Verdict::Unknown && now < last + kFlapExpiry &&
+           countRecoveries(status, now) >= kFlapThreshold;
+}
+
+}  // namespace swimscope::diagnosis

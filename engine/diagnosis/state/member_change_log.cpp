@@ -1,0 +1,141 @@
+#include "engine/diagnosis/state/member_change_log.h"
+
+#include <utility>
+
+#include "engine/apps/app_protocol.h"
+#include "engine/diagnosis/formatting.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// At least this many simultaneous joins are reported as one change.
+constexpr std::size_t kJoinBatchSize = 16;
+
+std::string formatTagValue(const std::string& value) {
+    return value.empty() ? "\"\"" : base::truncateText(value, 80);
+}
+
+/// Formats the added, changed and removed tags with their old and new values.
+Phrase formatTagChanges(base::BytesView before, base::BytesView now) {
+    const apps::Tags old = apps::readTags(before);
+    const apps::Tags added = apps::readTags(now);
+    std::vector<Phrase> parts;
+    for (const auto& [key, value] : added) {
+        const auto was = old.find(key);
+        if (was == old.end()) {
+            parts.push_back(phrase("added {0}={1}", key, formatTagValue(value)));
+        } else if (was->second != value) {
+            parts.push_back(phrase("changed {0} from {1} to {2}", key, formatTagValue(was->second),
+                                   formatTagValue(value)));
+        }
+    }
+    for (const auto& [key, value] : old) {
+        if (added.count(key) == 0) {
+            parts.push_back(phrase("removed {0}={1}", key, formatTagValue(value)));
+        }
+    }
+    if (parts.empty()) {
+        return phrase("metadata changed from {0} to {1} bytes", before.size(), now.size());
+    }
+    return formatList(std::move(parts));
+}
+
+}  // namespace
+
+void MemberChangeLog::addJoin(base::Instant at, const MemberStatus& now) {
+    if (now.verdict() == Verdict::Left || now.verdict() == Verdict::Unknown) {
+        return;
+    }
+    if (m_changes.empty() || m_changes.back().kind != Change::Kind::Joined) {
+        add(Change::Kind::Joined, Severity::Info, at, {}, {});
+    }
+    m_changes.back().newcomers.push_back(now.identity());
+}
+
+void MemberChangeLog::addChanges(base::Instant at, const MemberStatus& before,
+                                 const base::Ref<NodeEvaluation>& lastKnown,
+                                 const MemberStatus& now) {
+    if (lastKnown && lastKnown->verdict() != now.verdict()) {
+        addVerdictChange(lastKnown->verdict(), now);
+    }
+    if (now.nodeVerdict().disputed && !before.nodeVerdict().disputed) {
+        add(Change::Kind::Disputed, Severity::Warning, at, now.name(),
+            phrase("Inconsistent views: {2} of {3} nodes report {0} as {1}", now.name(),
+                   formatVerdict(now.verdict()), now.agreeingObserverCount(), now.observerCount()));
+    } else if (before.nodeVerdict().disputed && !now.nodeVerdict().disputed &&
+               before.verdict() == now.verdict()) {
+        add(Change::Kind::Returned, Severity::Info, at, now.name(),
+            phrase("Views consistent again: all nodes report {0} as {1}", now.name(),
+                   formatVerdict(now.verdict())));
+    }
+    if (before.wasEverListed() && before.identity() != now.identity()) {
+        addIdentityChange(at, *before.identity(), *now.identity());
+    }
+}
+
+void MemberChangeLog::addSerfReap(base::Instant at, std::string_view node) {
+    add(Change::Kind::Left, Severity::Info, at, node,
+        phrase("Failed node {0} was reaped by all agents", node));
+}
+
+std::vector<Change> MemberChangeLog::take() {
+    std::vector<Change> all;
+    for (Change& change : std::exchange(m_changes, {})) {
+        if (change.kind != Change::Kind::Joined || change.newcomers.size() >= kJoinBatchSize) {
+            all.push_back(std::move(change));
+            continue;
+        }
+        for (const wire::IdentityRef& newcomer : change.newcomers) {
+            all.push_back(makeJoinChange(*newcomer, change.at));
+        }
+    }
+    return all;
+}
+
+void MemberChangeLog::addVerdictChange(Verdict before, const MemberStatus& now) {
+    switch (now.verdict()) {
+        case Verdict::Unknown:
+            break;
+        case Verdict::Alive:
+            add(Change::Kind::Returned, Severity::Info, now.verdictSince(), now.name(),
+                phrase("{0} recovered (was {1})", now.name(), formatVerdict(before)));
+            break;
+        case Verdict::Suspect:
+            add(Change::Kind::Suspected, Severity::Warning, now.verdictSince(), now.name(),
+                now.suspectedBy().empty()
+                    ? phrase("{0} is suspected", now.name())
+                    : phrase("{0} is suspected by {1}", now.name(), formatList(now.suspectedBy())));
+            break;
+        case Verdict::Dead:
+            add(Change::Kind::Died, Severity::Critical, now.verdictSince(), now.name(),
+                phrase("{0} was marked dead by {1} of {2} nodes", now.name(),
+                       now.agreeingObserverCount(), now.observerCount()));
+            break;
+        case Verdict::Left:
+            add(Change::Kind::Left, Severity::Info, now.verdictSince(), now.name(),
+                phrase("{0} left", now.name()));
+            break;
+    }
+}
+
+void MemberChangeLog::addIdentityChange(base::Instant at, const wire::Identity& before,
+                                        const wire::Identity& now) {
+    if (!isSameMetadata(before.meta(), now.meta())) {
+        add(Change::Kind::TagsChanged, Severity::Info, at, now.name(),
+            phrase("Tags updated on {0}: {1}", now.name(),
+                   formatTagChanges(before.meta(), now.meta())));
+    }
+    if (!before.address().isSameAddress(now.address())) {
+        add(Change::Kind::Moved, Severity::Info, at, now.name(),
+            phrase("{0} moved from {1} to {2}", now.name(), before.address().toString(),
+                   now.address().toString()));
+    }
+}
+
+void MemberChangeLog::add(Change::Kind kind, Severity severity, base::Instant at,
+                          std::string_view node, base::Phrase text) {
+    m_changes.push_back({kind, at, std::string(node), severity, std::move(text)});
+}
+
+}  // namespace swimscope::diagnosis

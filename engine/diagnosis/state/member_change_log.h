@@ -1,0 +1,34 @@
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "engine/diagnosis/cluster_status.h"
+
+namespace swimscope::diagnosis {
+
+/// Collects the changes between successive statuses of members.
+class MemberChangeLog {
+public:
+    /// Adds the join of a new member, unless its verdict is left or unknown.
+    void addJoin(base::Instant at, const MemberStatus& now);
+    /// Adds the differences between two statuses of a member. `lastKnown` is its last evaluation
+    /// with a known verdict, or null.
+    void addChanges(base::Instant at, const MemberStatus& before,
+                    const base::Ref<NodeEvaluation>& lastKnown, const MemberStatus& now);
+    /// Adds the removal of a failed member by all Serf agents.
+    void addSerfReap(base::Instant at, std::string_view node);
+    /// Returns and clears the changes, oldest first. A mass join is returned as one change.
+    std::vector<Change> take();
+
+private:
+    void addVerdictChange(Verdict before, const MemberStatus& now);
+    void addIdentityChange(base::Instant at, const wire::Identity& before,
+                           const wire::Identity& now);
+    void add(Change::Kind kind, Severity severity, base::Instant at, std::string_view node,
+             base::Phrase text);
+
+    std::vector<Change> m_changes;
+};
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,379 @@
+#include "engine/diagnosis/state/member_evaluation.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/apps/member_role.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/state/propagation.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// A member that has left, or a failed member that Serf has removed, stays visible for this long
+/// after all observers have reaped it.
+constexpr base::Duration kLeftRetention = 60s;
+/// Time that it takes to detect a link failure. Failures reported within this time after a node
+/// returns may stem from its downtime and are ignored.
+constexpr base::Duration kLinkFailureDelay = 3s;
+
+template <typename T>
+void appendBounded(std::vector<T>& all, const T& item, std::size_t limit) {
+    if (all.size() >= limit) {
+        all.erase(all.begin());
+    }
+    all.push_back(item);
+}
+
+/// Returns the entry with the highest incarnation that any observer has for a member. For the local
+/// node, returns the node's own entry, because peers may still have a higher incarnation from an
+/// earlier run under the same name.
+const poller::ViewRow* selectNewestEntry(const EvaluationInputs& inputs, std::size_t row) {
+    const std::string_view name = inputs.matrix.members()[row];
+    const bool isLocal = !name.empty() && name == inputs.self;
+    const auto column = isLocal ? inputs.matrix.findObserver(name) : std::nullopt;
+    const poller::ViewRow* selfEntry = column ? inputs.matrix.row(row, *column) : nullptr;
+    return selfEntry ? selfEntry : inputs.matrix.newestEntry(row);
+}
+
+/// Returns true if the member joined so recently that some peers may not list it yet.
+bool isRecentJoin(const EvaluationInputs& inputs, const RowUpdate& update) {
+    const MemberStatus* before = update.before;
+    if (!before) {
+        return update.hasBaseline;
+    }
+    return before->joinedAt() &&
+           inputs.now <
+               *before->joinedAt() + estimateAntiEntropyTime(inputs.matrix.members().size());
+}
+
+bool isStartTimeUnknown(base::Instant now, const RowUpdate& update) {
+    const bool arrives =
+        update.hasBaseline && !update.before && update.evaluation.verdict() == Verdict::Alive;
+    return !arrives && !(update.tracking.observedSince && *update.tracking.observedSince < now);
+}
+
+VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& update) {
+    const std::size_t row = update.row;
+    const std::string_view name = update.name;
+    const Reachability* reach = update.reach;
+    TrackingState& tracking = update.tracking;
+    VerdictInputs votes;
+    votes.tally = inputs.matrix.tally(row);
+    if (reach) {
+        const auto last = reach->lastResponseTime();
+        votes.responds = last && *last >= inputs.freshnessCutoff && !reach->isUnresponsive();
+    }
+    votes.responds = votes.responds || (!name.empty() && name == inputs.self);
+    votes.isRecentJoin = isRecentJoin(inputs, update) && !(reach && reach->isFetchFailing());
+    votes.reportsSelfAsLeft = reportsSelfAsLeft(inputs.matrix, row);
+    if (const auto counts = inputs.serf.find(name); counts != inputs.serf.end()) {
+        votes.serfFailed = counts->second.failed;
+        votes.serfLeft = counts->second.left;
+    }
+    if (update.lastKnown) {
+        // Use the previous verdict only after all nodes have been polled. An earlier verdict is
+        // based on too few member lists.
+        if (inputs.isPolling && inputs.hasCompletedRound) {
+            votes.previous = update.lastKnown->verdict();
+        }
+        const poller::ViewRow* newest = inputs.matrix.newestEntry(row);
+        votes.hasLeft = update.lastKnown->verdict() == Verdict::Left &&
+                        (!newest || newest->incarnation <= update.lastKnown->incarnation);
+    }
+    if (!name.empty() && name == inputs.self) {
+        // This member is the running local node. Any leave recorded under its name belongs to an
+        // earlier local node, so ignore that leave.
+        votes.hasLeft = false;
+        votes.reportsSelfAsLeft = false;
+    }
+    if (!hasConflict(votes.tally, votes.responds)) {
+        tracking.conflictSince.reset();
+        tracking.reportedGone = false;
+        return votes;
+    }
+    tracking.conflictSince = tracking.conflictSince.value_or(inputs.now);
+    const std::size_t members = inputs.matrix.members().size();
+    tracking.reportedGone = tracking.reportedGone || votes.tally.dead + votes.tally.left > 0;
+    const base::Duration timeout = tracking.reportedGone ? estimateGossipPropagationTime(members)
+                                                         : estimateAntiEntropyTime(members);
+    votes.hasPersistentConflict = inputs.topology != Topology::SeparateClusters &&
+                                  (inputs.topology == Topology::Partitioned ||
+                                   inputs.now >= *tracking.conflictSince + timeout);
+    return votes;
+}
+
+void updateIdentity(const poller::ViewRow* newest, RowUpdate& update) {
+    const MemberStatus* before = update.before;
+    NodeEvaluation& now = update.evaluation;
+    if (newest) {
+        const bool same = before && before->wasEverListed() &&
+                          isSameIdentity(before->identity(), newest->identity);
+        update.identity = same ? before->identity() : newest->identity;
+        now.incarnation = newest->incarnation;
+    } else if (before) {
+        update.identity = before->identity();
+        now.incarnation = before->incarnation();
+    }
+    now.wasEverListed = newest || (before && before->wasEverListed());
+    if (!now.wasEverListed) {
+        const base::Endpoint polledAddress =
+            update.reach ? update.reach->address : base::Endpoint{};
+        if (!before || (update.reach && before->address() != polledAddress)) {
+            update.identity = wire::Identity::create(update.name, polledAddress, {}, {});
+        }
+        return;
+    }
+    // The role (such as server or client) is decoded from the member's metadata, so reuse it if the
+    // identity is unchanged. Decode it again if it includes hash ring data, which can change
+    // independently. Also decode it again for a node run by Swimscope, because another node may
+    // have taken that name.
+    if (before && before->identity() == update.identity && before->ringTags()->empty() &&
+        !before->isSwimscopeNode()) {
+        now.role = before->role();
+        return;
+    }
+    now.role = apps::describeMember(update.identity->meta());
+    now.isSwimscopeNode = apps::isSwimscope(update.identity->meta());
+}
+
+void countAgreeingObservers(const EvaluationInputs& inputs, const VerdictInputs& votes,
+                            RowUpdate& update) {
+    const std::size_t row = update.row;
+    NodeEvaluation& now = update.evaluation;
+    const Tally& tally = votes.tally;
+    const auto column = inputs.matrix.selfColumn(row);
+    const std::uint32_t selfVote = column && inputs.matrix.isResponding(*column) ? 1 : 0;
+    now.observerCount = tally.total() + selfVote;
+    switch (now.verdict()) {
+        case Verdict::Alive:
+            now.agreeingObserverCount = tally.alive + selfVote;
+            break;
+        case Verdict::Suspect:
+            now.agreeingObserverCount = tally.suspect;
+            break;
+        case Verdict::Dead:
+            now.agreeingObserverCount = tally.dead + tally.absent;
+            break;
+        case Verdict::Left:
+            now.agreeingObserverCount = tally.left + tally.absent;
+            break;
+        case Verdict::Unknown:
+            break;
+    }
+    now.suspectedBy = inputs.suspicions.suspectedBy(update.name);
+    if (tally.suspect + tally.dead == 0) {
+        return;
+    }
+    const std::size_t gossipedCount = now.suspectedBy.size();
+    const std::vector<std::string>& observers = inputs.matrix.observers();
+    for (std::size_t i = 0; i < observers.size() && now.suspectedBy.size() < kMaxNamedSuspecters;
+         ++i) {
+        const auto reported =
+            inputs.matrix.isResponding(i) ? inputs.matrix.columnReader(i).state(row) : std::nullopt;
+        const auto known = now.suspectedBy.begin() + static_cast<std::ptrdiff_t>(gossipedCount);
+        if ((reported == wire::NodeState::Suspect || reported == wire::NodeState::Dead) &&
+            std::find(now.suspectedBy.begin(), known, observers[i]) == known) {
+            now.suspectedBy.push_back(observers[i]);
+        }
+    }
+}
+
+void updateAbsence(const EvaluationInputs& inputs, const RowUpdate& update,
+                   MemberHistory& history) {
+    const Reachability* reach = update.reach;
+    const MemberStatus* before = update.before;
+    const NodeEvaluation& now = update.evaluation;
+    if (now.verdict() == Verdict::Left) {
+        history.currentAbsence.reset();
+        return;
+    }
+    // The member left and rejoined. Only a higher incarnation overrides a leave.
+    if (before && before->verdict() == Verdict::Left && now.verdict() == Verdict::Alive &&
+        now.incarnation > before->incarnation()) {
+        appendBounded(
+            history.absences,
+            Absence{before->verdictSince(), inputs.now, /*refused=*/true, /*graceful=*/true},
+            kMaxAbsences);
+        return;
+    }
+    // Failed polls count as downtime only for a member that has responded before. Exclude a member
+    // that responded at an address that it does not advertise, because its later polls are expected
+    // to fail even while it runs.
+    const bool silent = reach && reach->lastResponseTime() && reach->isUnresponsive() &&
+                        !reach->unadvertisedAddress;
+    const bool isUnknown = now.verdict() == Verdict::Unknown;
+    if (now.verdict() == Verdict::Dead || (silent && !isUnknown)) {
+        history.currentAbsence = history.currentAbsence.value_or(
+            Absence{silent ? reach->unresponsiveSince() : now.since, base::Instant{}, false});
+        history.currentAbsence->refused =
+            history.currentAbsence->refused ||
+            (reach && reach->isFetchFailing() && reach->failureKind == poller::FetchError::Refused);
+        return;
+    }
+    if (history.currentAbsence && now.verdict() == Verdict::Alive && !now.nodeVerdict.indirect) {
+        history.currentAbsence->until = inputs.now;
+        if (!inputs.reachability.wasLocalOutage(history.currentAbsence->from, inputs.now)) {
+            appendBounded(history.absences, *history.currentAbsence, kMaxAbsences);
+        }
+        history.currentAbsence.reset();
+        return;
+    }
+    const bool restarted =
+        reach && reach->restartedAt &&
+        (history.absences.empty() || *reach->restartedAt > history.absences.back().until);
+    if (restarted) {
+        appendBounded(history.absences, Absence{*reach->restartedAt, *reach->restartedAt, true},
+                      kMaxAbsences);
+        return;
+    }
+    const bool refuted = before && before->identity() == update.identity &&
+                         before->incarnation() > 0 && now.incarnation > before->incarnation() &&
+                         now.verdict() == Verdict::Alive;
+    if (refuted) {
+        appendBounded(history.refutations, inputs.now, kMaxRefutations);
+    }
+}
+
+void updateDispute(const EvaluationInputs& inputs, const Tally& tally, const RowUpdate& update,
+                   MemberHistory& history) {
+    const NodeEvaluation& now = update.evaluation;
+    // Peers need time to learn about a member that has just joined or returned. Until then, a
+    // member list that omits the member does not count as disagreement.
+    const base::Duration propagationTime = estimateAntiEntropyTime(inputs.matrix.members().size());
+    const bool isNew =
+        isRecentJoin(inputs, update) ||
+        (!history.absences.empty() && inputs.now < history.absences.back().until + propagationTime);
+    const std::uint32_t against = tally.dead + tally.suspect + (isNew ? 0 : tally.absent);
+    const bool answers = now.verdict() == Verdict::Alive && !now.nodeVerdict.indirect;
+    if (answers && against > 0 && 2 * against >= tally.total()) {
+        history.disputedSince = history.disputedSince.value_or(inputs.now);
+    } else if (history.disputedSince) {
+        appendBounded(history.disputes, Absence{*history.disputedSince, inputs.now, false},
+                      kMaxAbsences);
+        history.disputedSince.reset();
+    }
+}
+
+/// Sets the time up to which failed probes to or from the member are ignored, so that its downtime
+/// is not reported as broken links. The cutoff is shortly after the member's last outage ended. For
+/// a node run by Swimscope, it is shortly after the node's last state change instead, because such
+/// nodes often rejoin from a different address.
+void updateLinkFailureCutoff(RowUpdate& update) {
+    const Reachability* reach = update.reach;
+    NodeEvaluation& now = update.evaluation;
+    const base::Instant back = now.isSwimscopeNode ? now.since
+                               : reach             ? reach->returnedAt
+                                                   : base::Instant::min();
+    if (back != base::Instant::min()) {
+        now.linkFailureCutoff = back + kLinkFailureDelay;
+    }
+}
+
+/// Tracks how long a failed member has been missing from all Serf member lists, and returns true
+/// once that exceeds kLeftRetention. Serf keeps failed nodes for a day, so an earlier removal means
+/// that an operator pruned the node or all agents restarted.
+bool updateSerfReapState(const EvaluationInputs& inputs, bool unlisted, RowUpdate& update) {
+    TrackingState& tracking = update.tracking;
+    tracking.wasFailedInSerf = tracking.wasFailedInSerf || update.evaluation.serfStatus == "failed";
+    if (!unlisted || !tracking.wasFailedInSerf || update.evaluation.verdict() != Verdict::Dead) {
+        tracking.serfReapedSince.reset();
+        return false;
+    }
+    tracking.serfReapedSince = tracking.serfReapedSince.value_or(inputs.now);
+    return inputs.hasCompletedRound && inputs.now > *tracking.serfReapedSince + kLeftRetention;
+}
+
+}  // namespace
+
+void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
+    const NodeEvaluation* before = update.before ? &*update.before->evaluation() : nullptr;
+    const VerdictInputs votes = collectVerdictInputs(inputs, update);
+    NodeEvaluation& now = update.evaluation;
+    TrackingState& tracking = update.tracking;
+    updateIdentity(selectNewestEntry(inputs, update.row), update);
+    if (const apps::Tags& ring = inputs.apps.rings().memberTags(update.name); !ring.empty()) {
+        now.ringTags = ring;
+        now.role.modify([&ring](apps::MemberRole& role) { applyRingTags(ring, role); });
+    }
+    if (const auto state = inputs.apps.infos().find(update.name);
+        state != inputs.apps.infos().end()) {
+        now.undecodedParts = state->second.undecoded;
+        if (const std::string& product = state->second.product; !product.empty()) {
+            now.role.modify([&product](apps::MemberRole& role) { role.product = product; });
+        }
+    }
+    // During the first poll round, few member lists are available. Leave the member's state unknown
+    // until the member itself has been polled.
+    const bool early =
+        inputs.isPolling && !inputs.hasCompletedRound && !votes.responds && !update.reach;
+    now.nodeVerdict = early ? NodeVerdict() : computeVerdict(votes);
+    // The user's acknowledgment applies only to the current outage of the member. Keep it while the
+    // verdict is unknown, which happens when the connection to the cluster is lost.
+    tracking.acknowledged = tracking.acknowledged &&
+                            (now.verdict() == Verdict::Dead || now.verdict() == Verdict::Unknown);
+    now.isAcknowledged = tracking.acknowledged;
+    const NodeEvaluation* known = update.lastKnown ? &*update.lastKnown : nullptr;
+    const NodeEvaluation* last = now.verdict() == Verdict::Unknown ? before : known;
+    const bool same = last && last->verdict() == now.verdict() &&
+                      last->nodeVerdict.disputed == now.nodeVerdict.disputed;
+    now.since = same ? last->since : inputs.now;
+    now.isStartTimeEstimated =
+        same ? last->isStartTimeEstimated : isStartTimeUnknown(inputs.now, update);
+    now.flapCount = before ? before->flapCount : 0;
+    now.joinedAt = before               ? before->joinedAt
+                   : update.hasBaseline ? std::optional(inputs.now)
+                                        : std::nullopt;
+    const bool back = known && now.verdict() == Verdict::Alive &&
+                      (known->verdict() == Verdict::Dead || known->verdict() == Verdict::Suspect);
+    now.flapCount += back ? 1 : 0;
+    countAgreeingObservers(inputs, votes, update);
+    if (inputs.apps.serf().hasData()) {
+        now.serfStatus = votes.serfLeft > votes.serfFailed ? "left"
+                         : votes.serfFailed > 0            ? "failed"
+                         : votes.tally.liveCount() > 0     ? "alive"
+                                                           : "";
+    }
+    const bool isReaped =
+        inputs.matrix.responderCount() > 0 && votes.tally.listedCount() == 0 && !votes.responds;
+    if (isReaped) {
+        const bool longer = before && before->reapedSince;
+        now.reapedSince = longer ? before->reapedSince : inputs.now;
+        now.isReapTimeEstimated =
+            longer ? before->isReapTimeEstimated : isStartTimeUnknown(inputs.now, update);
+    }
+    if (update.reach) {
+        now.lastResponse = update.reach->lastResponseTime();
+        now.lossRate = update.reach->lossRate();
+    }
+    now.isSwimscopeNode =
+        now.isSwimscopeNode || (!update.name.empty() && update.name == inputs.self);
+    MemberHistory history = before ? *before->history : MemberHistory();
+    history.firstSuspicion = inputs.suspicions.firstSuspicion(update.name);
+    updateAbsence(inputs, update, history);
+    updateDispute(inputs, votes.tally, update, history);
+    now.history = before && *before->history == history
+                      ? before->history
+                      : base::Shared<MemberHistory>(std::move(history));
+    updateLinkFailureCutoff(update);
+}
+
+Expiry updateExpiry(const EvaluationInputs& inputs, RowUpdate& update) {
+    const NodeEvaluation& now = update.evaluation;
+    const bool unlisted = inputs.matrix.responderCount() > 0 &&
+                          inputs.matrix.tally(update.row).listedCount() == 0 &&
+                          !inputs.serf.contains(update.name);
+    const auto column = inputs.matrix.selfColumn(update.row);
+    const bool answers = column && inputs.matrix.isResponding(*column);
+    const bool left = now.verdict() == Verdict::Left && now.reapedSince && !answers &&
+                      inputs.now > *now.reapedSince + kLeftRetention;
+    if (updateSerfReapState(inputs, unlisted, update)) {
+        return Expiry::ReapedBySerf;
+    }
+    return unlisted && left ? Expiry::Left : Expiry::None;
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,89 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "engine/diagnosis/member_status.h"
+#include "engine/diagnosis/state/app_state_tracker.h"
+#include "engine/diagnosis/state/reachability.h"
+#include "engine/diagnosis/state/suspicion_tracker.h"
+#include "engine/diagnosis/state/view_matrix.h"
+
+namespace swimscope::diagnosis {
+
+/// Whether the responding nodes form one cluster, a partitioned cluster or several unrelated
+/// clusters.
+enum class Topology : std::uint8_t { Connected, Partitioned, SeparateClusters };
+
+/// The inputs of one evaluation that all members share.
+struct EvaluationInputs {
+    base::Instant now;
+    /// Responses older than this are stale.
+    base::Instant freshnessCutoff;
+    const ViewMatrix& matrix;
+    const ReachabilityTracker& reachability;
+    const SuspicionTracker& suspicions;
+    const AppStateTracker& apps;
+    /// The counts of the responding Serf agents.
+    const SerfStatusTracker::StatusCounts& serf;
+    /// `isPolling` is true if polling is periodic. `hasCompletedRound` is true once every node has
+    /// been polled. After that, a previously unknown node counts as newly joined.
+    bool isPolling = false;
+    bool hasCompletedRound = false;
+    /// Name of the local node, or empty if not joined.
+    const std::string& self;
+    /// During a partition, a member on which the observers disagree is marked as disputed
+    /// immediately, without waiting for gossip to spread.
+    Topology topology = Topology::Connected;
+};
+
+/// Internal per-member state that is not published.
+struct TrackingState {
+    /// The last evaluation with a known verdict. Set only while the verdict is unknown.
+    base::Ref<NodeEvaluation> lastKnown;
+    /// When the observers began to disagree about the member.
+    std::optional<base::Instant> conflictSince;
+    /// `wasFailedInSerf` is true if Serf has listed the member as failed. `serfReapedSince` is
+    /// the time since which no agent has listed the member.
+    bool wasFailedInSerf = false;
+    std::optional<base::Instant> serfReapedSince;
+    /// True if some observers reported the member dead or left, rather than just not listing
+    /// it.
+    bool reportedGone = false;
+    bool acknowledged = false;
+    /// True if reevaluating the member would give the same result, so it can be skipped.
+    bool stable = false;
+    /// The time since which the member has been monitored without interruption. The exact time
+    /// of a verdict change is known only if the change happened after this time.
+    std::optional<base::Instant> observedSince;
+
+    bool operator==(const TrackingState&) const = default;
+};
+
+/// Working data for the evaluation of one member.
+struct RowUpdate {
+    std::size_t row = 0;
+    std::string_view name;
+    const Reachability* reach = nullptr;
+    /// The previous status, or null for a new member.
+    const MemberStatus* before = nullptr;
+    /// The last evaluation with a known verdict, if any.
+    base::Ref<NodeEvaluation> lastKnown;
+    /// True once the first poll round has found the existing members.
+    bool hasBaseline = false;
+    TrackingState tracking;
+    wire::IdentityRef identity;
+    NodeEvaluation evaluation;
+};
+
+/// Computes the member's `identity` and `evaluation`, and updates its `tracking` state.
+void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update);
+
+/// Why the row of a member is no longer needed.
+enum class Expiry : std::uint8_t { None, Left, ReapedBySerf };
+/// Returns whether the member has expired. Call it after computeEvaluation().
+Expiry updateExpiry(const EvaluationInputs& inputs, RowUpdate& update);
+
+}  // namespace swimscope::diagnosis
