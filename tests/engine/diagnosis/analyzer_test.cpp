@@ -107,6 +107,20 @@ TEST(Analyzer, DeadSwimscopeNodeIsCountedAndReportedAsInfo) {
               "leaving)");
 }
 
+TEST(Analyzer, UnreachableSwimscopeNodeIsNotAdvisedForRemoval) {
+    const auto advisesRemoval = [](poller::FetchError error) {
+        AnalyzerFixture scenario;
+        scenario.feedNoResponse("watcher", error);
+        scenario.pollRound(memberNames("a", 3), [](ViewBuilder& view) {
+            view.alive("a-01").tags({{"role", "web"}}).dead("watcher").tags({{"swimscope", "1"}});
+        });
+        const Finding* finding = scenario.find(CauseCode::StaleSelfEntry);
+        return finding && finding->advisesRemoval;
+    };
+    EXPECT_TRUE(advisesRemoval(poller::FetchError::Refused));
+    EXPECT_FALSE(advisesRemoval(poller::FetchError::TimedOut));
+}
+
 TEST(Analyzer, ReportsDeathAtMaximumIncarnation) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);

@@ -91,7 +91,11 @@ void addDeadNodeAdvice(const ClusterSnapshot& snapshot, const MemberStatus& stat
 void reportStaleSelfEntry(const ClusterSnapshot& snapshot, const MemberStatus& status,
                           Hypotheses& out) {
     const std::string name(status.name());
-    const std::string command = apps::forceLeaveCommand(detectProduct(snapshot, status), name);
+    // A node whose polls time out may still be running behind a partition, so do not remove it.
+    const Reachability* reach = snapshot.reachability().find(name);
+    const std::string command = !reach || isConnectionRefused(reach)
+                                    ? apps::forceLeaveCommand(detectProduct(snapshot, status), name)
+                                    : std::string();
     FindingBuilder finding(CauseCode::StaleSelfEntry, Severity::Info, name);
     finding.culprit(name)
         .since(status.verdictSince(), status.isStartTimeEstimated())
