@@ -115,7 +115,9 @@ void JoinMachine::handleNodeEvent(const JoinContext& context, const swim::Event&
         handleLeaveEvent(context, event);
     } else if (result && result->id == kSeedJoinId) {
         m_seeds.handleResult(context, *result);
-    } else if (result && result->id == kLeaveId && result->final && in<join::Withdrawing>()) {
+    } else if (in<join::Withdrawing>() && m_peers.isLeaveAck(context.node, event)) {
+        m_state = join::Withdrawing{/*isAcked=*/true};
+    } else if (in<join::Withdrawing>() && result && result->id == kLeaveId && result->final) {
         restart(m_address.bound().port, /*keepsLostAddress=*/false);
     }
 }
@@ -385,22 +387,22 @@ void JoinMachine::leave(const JoinContext& context, swim::CommandId id) {
     std::stable_partition(
         command.priorityPeers.begin(), command.priorityPeers.end(),
         [this](const base::Endpoint& peer) { return !m_address.isOnThisHost(peer.ip); });
-    if (!in<join::Withdrawing>()) {
+    const auto* withdrawing = in<join::Withdrawing>();
+    if (!withdrawing) {
         m_actions.emplace_back(NodeCommand{std::move(command), kLeaveId});
     }
     m_seeds.stop();
     for (const swim::CommandId waiting : m_gate.cancelCommands()) {
         m_actions.emplace_back(makeFailure(waiting, describeLeave(/*hasLeft=*/false)));
     }
-    m_state = join::Leaving{id};
+    m_state = join::Leaving{id, /*isAcked=*/withdrawing && withdrawing->isAcked};
 }
 
 void JoinMachine::handleLeaveEvent(const JoinContext& context, const swim::Event& event) {
     auto& leaving = std::get<join::Leaving>(m_state);
     const auto* result = std::get_if<swim::CommandResult>(&event);
-    if (const auto* exchange = std::get_if<swim::PushPullDone>(&event)) {
-        leaving.isAcked = leaving.isAcked || (exchange->initiated && context.node.hasLeft() &&
-                                              !m_peers.isColocated(exchange->peer.ip));
+    if (m_peers.isLeaveAck(context.node, event)) {
+        leaving.isAcked = true;
     } else if (result && result->id == kLeaveId && result->final) {
         leaving.result = *result;
         leaving.deadline = context.now + kLeaveAckTimeout;

@@ -56,7 +56,10 @@ struct Moving {
     base::Instant deadline;
 };
 /// Leaves in order to restart with another address or port.
-struct Withdrawing {};
+struct Withdrawing {
+    /// Passed on to Leaving, which then sends no second leave message.
+    bool isAcked = false;
+};
 /// Waits for the owner to replace the node with a new one on `port` and to call start().
 struct Restarting {
     std::uint16_t port = 0;
@@ -65,8 +68,7 @@ struct Restarting {
 };
 struct Leaving {
     swim::CommandId id;
-    /// True once a peer has completed a push/pull with the node that has left. This counts as an
-    /// acknowledgment, because memberlist does not acknowledge the leave message itself.
+    /// See PeerTracker::isLeaveAck().
     bool isAcked = false;
     /// The node's result, withheld until the acknowledgment or `deadline`.
     std::optional<swim::CommandResult> result = {};

@@ -34,6 +34,11 @@ std::size_t PeerTracker::countLive(const swim::Node& node) const {
         }));
 }
 
+bool PeerTracker::isLeaveAck(const swim::Node& node, const swim::Event& event) const {
+    const auto* exchange = std::get_if<swim::PushPullDone>(&event);
+    return exchange && exchange->initiated && node.hasLeft() && !isColocated(exchange->peer.ip);
+}
+
 void PeerTracker::addResponding(const JoinContext& context) {
     for (const diagnosis::MemberStatus& member : context.status.members) {
         if (m_lastKnown.size() < kMaxLastKnownPeers && isRespondingPeer(member, context)) {

@@ -23,10 +23,9 @@ public:
     /// peer on another host, peers on this host are not counted. Otherwise, nodes on this host that
     /// lose the network together would keep each other as live peers and never rejoin.
     std::size_t countLive(const swim::Node& node) const;
-    /// Returns true if the peer at `ip` runs on this host, although the cluster has other hosts.
-    bool isColocated(const base::IpAddress& ip) const {
-        return m_hadRemotePeers && m_address.isOnThisHost(ip);
-    }
+    /// Returns true if `event` is a push/pull that `node` has completed after leaving. This counts
+    /// as an acknowledgment, because memberlist does not acknowledge the leave message itself.
+    bool isLeaveAck(const swim::Node& node, const swim::Event& event) const;
     bool hadPeers() const { return m_hadPeers; }
     /// Returns the addresses of the most recently seen live peers, which serve as additional seeds.
     const std::vector<std::string>& lastKnown() const { return m_lastKnown; }
@@ -52,6 +51,10 @@ private:
         bool isUnrefutable = false;
     };
 
+    /// Returns true if the peer at `ip` runs on this host, although the cluster has other hosts.
+    bool isColocated(const base::IpAddress& ip) const {
+        return m_hadRemotePeers && m_address.isOnThisHost(ip);
+    }
     void updateLastKnown(const swim::Node& node);
     void countListings(const JoinContext& context, JoinStateInputs& inputs) const;
 

@@ -184,6 +184,14 @@ TEST(SimulatedSession, LogoutLeavesGracefully) {
     EXPECT_TRUE(laptop.all<swim::CommandResult>().empty());
 }
 
+TEST(SimulatedSession, LogoutDuringAnAddressChangeLeavesGracefully) {
+    Laptop laptop;
+    laptop.join();
+    laptop.host.setAddress(laptopIp(1));
+    ASSERT_TRUE(laptop.await([&] { return laptop.countListing(swim::State::Left) > 0; }));
+    EXPECT_EQ(laptop.logOut(), "Left the cluster.") << laptop.transcript();
+}
+
 TEST(SimulatedSession, LogoutWithoutANetworkReportsTheLostLeave) {
     Laptop laptop;
     laptop.join();
