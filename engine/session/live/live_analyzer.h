@@ -46,6 +46,7 @@ public:
     const diagnosis::ClusterStatus& status() const { return *m_status; }
     /// Runs a final evaluation, writes the state file and stops evaluating.
     void close(base::Instant now);
+    bool isClosed() const { return m_closed; }
 
 private:
     void scheduleEvaluation(base::Instant now);

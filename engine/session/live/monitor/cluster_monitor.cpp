@@ -32,6 +32,10 @@ void ClusterMonitor::tick(base::Instant now) {
     if (m_config.settings.emitMetrics) {
         reportTraffic();
     }
+    // The status is frozen after close(), so it would trigger the same requests forever.
+    if (m_analyzer.isClosed()) {
+        return;
+    }
     m_polls.tick(status());
     updateAddresses(now);
     m_probes.tick(now);
@@ -42,6 +46,7 @@ void ClusterMonitor::tick(base::Instant now) {
 
 void ClusterMonitor::close(base::Instant now) {
     submitInternal(poller::StopPolling{});
+    m_polls.close();
     m_analyzer.close(now);
 }
 

@@ -34,7 +34,7 @@ public:
     Output drain(base::Instant now);
     /// Returns when LiveAnalyzer::evaluate() must be called.
     std::optional<base::Instant> deadline() const { return m_analyzer.deadline(); }
-    /// Stops polling and closes the analyzer.
+    /// Stops all automatic requests for good and closes the analyzer.
     void close(base::Instant now);
 
     /// Sets the access mode, which determines what the poller may send.

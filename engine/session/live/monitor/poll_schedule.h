@@ -18,6 +18,8 @@ public:
     /// earlier session, serve as additional seeds. A member that the configured seeds have reaped
     /// may be alive across a partition.
     void start(const diagnosis::ClusterStatus& restored);
+    /// Prevents any further round from being started by this class.
+    void close() { m_isStarted = false; }
     /// Adds the session's seeds and interval to a command that has no seeds.
     poller::PollCluster complete(poller::PollCluster command) const;
     /// Sets the address at which the local node serves as a seed.

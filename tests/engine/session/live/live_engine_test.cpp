@@ -228,14 +228,31 @@ TEST(SimulatedSession, StoppingWithoutHavingJoinedReportsNoLeave) {
     }
 }
 
-TEST(SimulatedSession, JoinsServerOnlyClusterOnlyWhenForced) {
+sim::ClusterOptions nomadCluster() {
     sim::ClusterOptions options = smallCluster();
     options.meta = [](sim::HostId) {
         const auto serf = apps::makeAppProtocol("serf", {});
         EXPECT_TRUE(serf->setTags({{"role", "nomad"}, {"region", "global"}}));
         return serf->nodeMeta(wire::kMaxMeta);
     };
-    Laptop laptop(options);
+    return options;
+}
+
+TEST(SimulatedSession, StopsPollingAfterARefusedNodeHasLeft) {
+    Laptop laptop(nomadCluster());
+    laptop.start();
+    ASSERT_TRUE(laptop.awaitState(StateKind::Refused));
+    laptop.execute(LeaveCommand{});
+    laptop.cluster.runFor(10s);
+    laptop.host.records.clear();
+    laptop.cluster.runFor(60s);
+    for (const events::EventRecord& record : laptop.host.records) {
+        ASSERT_FALSE(std::holds_alternative<poller::PollerEvent>(record.event));
+    }
+}
+
+TEST(SimulatedSession, JoinsServerOnlyClusterOnlyWhenForced) {
+    Laptop laptop(nomadCluster());
     laptop.start();
     laptop.cluster.runFor(20s);
     EXPECT_EQ(laptop.state().kind, StateKind::Refused);
