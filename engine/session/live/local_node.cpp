@@ -177,18 +177,19 @@ void LocalNode::injectGossip(base::Instant now, const poller::GossipMessage& mes
 
 bool LocalNode::drain(base::Instant now, bool isIdle) {
     bool isActive = false;
+    std::vector<apps::AppNode::AnyEvent> nodeEvents;
     do {
         for (JoinAction& action : m_machine.takeActions()) {
             perform(now, std::move(action));
         }
-        m_node->takeEvents(m_events);
-        for (apps::AppNode::AnyEvent& event : m_events) {
+        m_node->takeEvents(nodeEvents);
+        for (apps::AppNode::AnyEvent& event : nodeEvents) {
             auto* nodeEvent = std::get_if<swim::Event>(&event);
             isActive = isActive || !isRoutineEvent(nodeEvent);
             nodeEvent ? handleNodeEvent(now, std::move(*nodeEvent), isIdle && !isActive)
                       : handleAppEvent(now, std::get<apps::AppEvent>(std::move(event)));
         }
-    } while (!m_events.empty());
+    } while (!nodeEvents.empty());
     // While the join is refused, the cluster is displayed from the polled member lists only.
     if (m_machine.isAdmitted() != m_monitor.hasLocalNode()) {
         m_machine.isAdmitted() ? attachToMonitor(now)
@@ -230,7 +231,7 @@ void LocalNode::handleAppEvent(base::Instant now, apps::AppEvent event) {
     }
 }
 
-void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool defers) {
+void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDeferred) {
     m_machine.handleNodeEvent(context(now), event);
     warn(m_warnings.onEvent(event));
     if (isMembershipEvent(event)) {
@@ -267,7 +268,7 @@ void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool defer
             return;
         }
     }
-    defers ? m_outbox.defer(std::move(event)) : m_outbox.report(std::move(event));
+    isDeferred ? m_outbox.defer(std::move(event)) : m_outbox.report(std::move(event));
 }
 
 void LocalNode::tick(base::Instant now) {

@@ -59,7 +59,7 @@ private:
     void perform(base::Instant now, JoinAction action);
     void attachToMonitor(base::Instant now);
     void handleAppEvent(base::Instant now, apps::AppEvent event);
-    void handleNodeEvent(base::Instant now, swim::Event event, bool defers);
+    void handleNodeEvent(base::Instant now, swim::Event event, bool isDeferred);
     /// Fails the commands that the node has not finished and saves its keys for the next node.
     void releaseNode();
     void reportStarted();
@@ -77,7 +77,6 @@ private:
     /// The user's commands that the node has not finished.
     std::set<swim::CommandId> m_pendingCommands;
     events::NodeMetrics m_lastMetrics;
-    std::vector<apps::AppNode::AnyEvent> m_events;
 };
 
 }  // namespace swimscope::session

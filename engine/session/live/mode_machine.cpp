@@ -145,9 +145,10 @@ std::optional<base::Instant> ModeMachine::deadline() const {
         return std::nullopt;
     }
     const JoinMachine& machine = m_node->machine();
-    const bool isWaitingForOwner = machine.in<join::Restarting>() || machine.in<join::Left>() ||
-                                   machine.in<join::NameConflict>();
-    return isWaitingForOwner ? base::Instant{} : machine.deadline();
+    // The join machine cannot advance from these states by itself, so expire() is due at once.
+    const bool isDue = machine.in<join::Restarting>() || machine.in<join::Left>() ||
+                       machine.in<join::NameConflict>();
+    return isDue ? base::Instant{} : machine.deadline();
 }
 
 void ModeMachine::expire(base::Instant now) {

@@ -39,7 +39,7 @@ struct LookUpName {
 /// Reports events::SessionStarted again, because the application is now known.
 struct ReportStarted {};
 
-/// A request of the JoinMachine. Its owner performs the actions in order.
+/// A request of the JoinMachine. LocalNode performs the actions in order.
 using JoinAction = std::variant<NodeCommand, poller::PollerCommand, PollNow, LookUpName,
                                 ReportStarted, events::SessionEvent>;
 using JoinActions = std::vector<JoinAction>;

@@ -39,9 +39,10 @@ using Input = std::variant<Tick, Resumed, SelfConnected, NameClaimed, Force, Joi
                            poller::MemberViewRef, poller::ReverseProbeReceived,
                            diagnosis::EndpointDiagnosis, apps::SerfMemberAddress>;
 
-/// Waits until the JoinGate opens.
+/// Waits until the JoinGate has found in the polled member lists that a join is safe.
 struct Preparing {};
-/// Waits for a reverse probe, because peers would constantly suspect a node that they cannot ping.
+/// Waits for a reverse probe, which is a ping that a member sends to this host on request. Peers
+/// would constantly suspect a node that they cannot ping.
 struct CheckingUdp {
     base::Instant deadline;
 };
@@ -60,7 +61,7 @@ struct Withdrawing {
     /// Passed on to Leaving, which then sends no second leave message.
     bool isAcked = false;
 };
-/// Waits for the owner to replace the node with a new one on `port` and to call start().
+/// Waits for LocalNode to replace the node with a new one on `port` and to call start().
 struct Restarting {
     std::uint16_t port = 0;
     /// See NodeAddress::setBound().
@@ -79,7 +80,7 @@ struct Left {
     /// Text for events::SessionEnded.
     base::LocalizedText summary;
 };
-/// The node at `other` uses the local node's name. The owner must discard the machine.
+/// The node at `other` uses the local node's name. ModeMachine then discards this machine.
 struct NameConflict {
     base::Endpoint other;
     /// True if a Serf query reported the conflict, so both nodes have announced the name.
@@ -98,15 +99,16 @@ struct JoinOptions {
 };
 
 /// Decides when the local node joins, restarts and leaves. Performs no I/O. After each input, the
-/// owner performs takeActions() and then reads deadline(). Inputs never call back.
+/// caller performs takeActions() and then reads deadline(). Inputs never call back.
 ///
 /// The node is *announced* once it has contacted the seeds. It is *running* in the first five
 /// states. *Next* is the first of these that applies:
 ///
 /// 1. Restarting, if the address is lost and no peer can know the node by that address.
 /// 2. Unreachable, if the inbound UDP check has failed.
-/// 3. CheckingUdp, if that check is due. It becomes due with the first member list if the
-///    application is "auto", with a restart, and when peers add a node that is not announced.
+/// 3. CheckingUdp, if that check is due and the cluster admits the node. The check becomes due with
+///    the first member list if the application is "auto", with a restart after that list, when
+///    peers add a node that is not announced, and when an isolated node can still poll over TCP.
 /// 4. Preparing, if the JoinGate is closed.
 /// 5. Moving if the address is lost, and otherwise Announced. Both contact the seeds.
 ///
@@ -117,15 +119,18 @@ struct JoinOptions {
 /// | CheckingUdp | deadline, with live peers                          | Withdrawing        |
 /// | CheckingUdp | deadline, without live peers                       | Restarting         |
 /// | Unreachable | reverse probe, Force, address lost                 | Restarting         |
-/// | Announced   | no live peers, address lost, Resumed               | next               |
-/// | Moving      | address restored                                   | Announced          |
+/// | Announced   | no live peers, address lost                        | next               |
+/// | Moving      | address restored, or no other address remains      | Announced          |
+/// | Moving      | no live peers                                      | next               |
 /// | Moving      | a seed has responded, or deadline                  | Withdrawing        |
 /// | Withdrawing | leave sent                                         | Restarting         |
 /// | Restarting  | start()                                            | next               |
-/// | running     | Force                                              | next               |
+/// | running     | Force after a name refusal, before announcing      | Restarting         |
+/// | running     | any other Force, Resumed                           | next               |
+/// | running     | first member list confirms the "auto" application  | next               |
 /// | running     | first member list needs another protocol or family | Restarting         |
 /// | running     | node is isolated (see SilenceDetector)             | Restarting         |
-/// | running     | peers list another address of this host            | Restarting         |
+/// | running     | peers list another local address (not in Moving)   | Restarting         |
 /// | running     | a failed agent owns the name and the node's port   | Restarting         |
 /// | not leaving | name responds elsewhere before announcing          | NameConflict       |
 /// | not leaving | NameClaimed                                        | NameConflict       |

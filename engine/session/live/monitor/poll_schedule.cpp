@@ -29,7 +29,7 @@ void PollSchedule::start(const diagnosis::ClusterStatus& restored) {
 poller::PollCluster PollSchedule::complete(poller::PollCluster command) const {
     if (command.seeds.empty()) {
         command.interval = m_settings.pollInterval;
-        command.idleBackoff = m_settings.idleBackoff && m_pace != Pace::Attentive;
+        command.idleBackoff = m_settings.idleBackoff && m_pace != Pace::FullRate;
         for (const std::string& seed : m_settings.seeds) {
             // Strip the optional "NAME/" prefix.
             command.seeds.push_back(seed.substr(seed.find('/') + 1));
@@ -67,7 +67,7 @@ void PollSchedule::handleProgress(const poller::PollProgress& progress, std::siz
     if (!progress.done) {
         return;
     }
-    if (m_pace != Pace::Attentive) {
+    if (m_pace != Pace::FullRate) {
         m_pace = progress.interval > m_settings.pollInterval ? Pace::BackedOff : Pace::Normal;
     }
     if (std::exchange(m_skippedCount, progress.skipped) != progress.skipped &&
@@ -86,8 +86,8 @@ void PollSchedule::handleProgress(const poller::PollProgress& progress, std::siz
 
 void PollSchedule::tick(const diagnosis::ClusterStatus& status) {
     const bool attention = needsAttention(status);
-    if (m_pace == (attention ? Pace::BackedOff : Pace::Attentive)) {
-        m_pace = attention ? Pace::Attentive : Pace::Normal;
+    if (m_pace == (attention ? Pace::BackedOff : Pace::FullRate)) {
+        m_pace = attention ? Pace::FullRate : Pace::Normal;
         restart();
     }
 }

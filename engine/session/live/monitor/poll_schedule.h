@@ -38,9 +38,9 @@ public:
     bool isIdle(const diagnosis::ClusterStatus& status) const;
 
 private:
-    /// Normal allows the poller to back off. Attentive forbids that while the cluster has a problem
+    /// Normal allows the poller to back off. FullRate forbids that while the cluster has a problem
     /// or the state of a node is still unclear.
-    enum class Pace : std::uint8_t { Normal, BackedOff, Attentive };
+    enum class Pace : std::uint8_t { Normal, BackedOff, FullRate };
 
     const LiveSettings& m_settings;
     PollerHost& m_poller;

@@ -18,7 +18,7 @@ namespace swimscope::session {
 /// |-------------|--------------------------------------|-------------|
 /// | Off         | startSampling(), SampleGossip        | On          |
 /// | On          | no node acks UDP pings               | TcpFallback |
-/// | TcpFallback | a node acks a UDP ping               | On          |
+/// | TcpFallback | any UDP ack, startSampling()         | On          |
 /// | any         | StopPolling, negative SampleGossip   | Off         |
 class ProbeSchedule {
 public:
