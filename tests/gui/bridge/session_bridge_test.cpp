@@ -110,7 +110,7 @@ private Q_SLOTS:
         QVERIFY(sent[2].data(MessageLogModel::FailedRole).toBool());
         QVERIFY(!sent[0].data(MessageLogModel::FailedRole).toBool());
         QTRY_VERIFY_WITH_TIMEOUT(
-            rows(m_bridge->messages(), {MessageLogModel::Preview}).contains("echo: hello"),
+            rows(m_bridge->messages(), {MessageLogModel::Preview}).contains("text: echo: hello"),
             kTimeoutMs);
     }
 
