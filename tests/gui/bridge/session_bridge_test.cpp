@@ -172,7 +172,7 @@ private Q_SLOTS:
             rows(m_bridge->events(), {EventLogModel::Kind, EventLogModel::Node});
         QVERIFY2(events.contains("leave scope"), qPrintable(events.join('\n')));
         QCOMPARE(m_bridge->nodes().record("scope")->state(), MemberState::Left);
-        QCOMPARE(m_bridge->messages().rowCount(), 1);
+        QCOMPARE(sentMessages().size(), 1);
         QVERIFY2(!lastResult().contains("sending"), qPrintable(lastResult()));
     }
 

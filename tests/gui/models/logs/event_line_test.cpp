@@ -17,9 +17,15 @@ namespace swim = swimscope::swim;
 class EventLineTest : public QObject {
     Q_OBJECT
 
-    /// Formats the last event as "kind / node / detail / source / severity".
+    /// Formats the last event, ignoring status updates, as "kind / node / detail / source /
+    /// severity".
     static QString line(EventBuilder& events) {
-        const auto result = makeEventLine(events.take().back(), QStringLiteral("me"));
+        auto records = events.take();
+        std::erase_if(records, [](const events::EventRecord& record) {
+            return std::holds_alternative<events::StatusUpdated>(record.event) ||
+                   std::holds_alternative<swimscope::diagnosis::SuspectedNode>(record.event);
+        });
+        const auto result = makeEventLine(records.back(), QStringLiteral("me"));
         if (!result) {
             return QStringLiteral("no line");
         }
