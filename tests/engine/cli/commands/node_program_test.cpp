@@ -145,7 +145,6 @@ TEST(NodeProgram, AnswersCommandsAndLeavesOnQuit) {
     program.start();
     EXPECT_EQ(program.await("started")["node"], "solo");
     EXPECT_EQ(program.await("joined")["node"], "solo");
-    EXPECT_EQ(program.await("verdict")["verdict"], "alive");
     program.input.write("members\n");
     EXPECT_EQ(program.await("member")["state"], "alive");
     EXPECT_EQ(program.await("result")["id"], 1);
@@ -159,6 +158,12 @@ TEST(NodeProgram, AnswersCommandsAndLeavesOnQuit) {
     EXPECT_EQ(program.await("left")["node"], "solo");
     EXPECT_FALSE(program.await("ended").is_null());
     EXPECT_EQ(program.end(), 1) << "the script contained an invalid command";
+}
+
+TEST(NodeProgram, PrintsItsOwnVerdict) {
+    Program program;
+    program.start();
+    EXPECT_EQ(program.await("verdict")["verdict"], "alive");
 }
 
 TEST(NodeProgram, PipedCommandsWaitForTheJoin) {
