@@ -80,7 +80,7 @@ LabProgramOptions liveOptions() {
 TEST(LabProgram, PrintsJoinAddressAndExecutesCommands) {
     LabUnderTest lab(liveOptions());
     EXPECT_TRUE(lab.awaitOutput("Live lab started at 127.0.0.1:"));
-    EXPECT_TRUE(lab.awaitOutput("n-0003 at"));
+    EXPECT_TRUE(lab.awaitOutput("n-0003: Alive at"));
     lab.sendLine("kill n-0003");
     EXPECT_TRUE(lab.awaitOutput("kill n-0003"));
     EXPECT_TRUE(lab.awaitOutput("killed, reported as suspect"));

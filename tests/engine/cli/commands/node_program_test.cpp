@@ -213,8 +213,8 @@ TEST(NodeProgram, TextOutputHidesOwnJoinAndLeave) {
     EXPECT_EQ(program.end(), 0);
     const std::string output = Program::readAll(program.output.ends[0]);
     EXPECT_NE(output.find(" session    solo: Started"), std::string::npos) << output;
-    EXPECT_EQ(output.find(" join "), std::string::npos) << output;
-    EXPECT_EQ(output.find(" leave "), std::string::npos) << output;
+    EXPECT_EQ(output.find(" join   "), std::string::npos) << output;
+    EXPECT_EQ(output.find(" leave  "), std::string::npos) << output;
 }
 
 TEST(NodeProgram, KeepsRunningAfterEndOfInput) {
