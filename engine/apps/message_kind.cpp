@@ -85,16 +85,14 @@ bool containsKeys(base::BytesView bytes) {
         }
         case SerfType::QueryResponse: {
             const auto response = decodeSerfQueryResponse(bytes.subspan(1));
-            return response && !response->payload.empty() &&
-                   response->payload[0] == static_cast<std::uint8_t>(SerfType::KeyResponse);
+            return response && hasSerfType(response->payload, SerfType::KeyResponse);
         }
         case SerfType::Relay: {
             const auto relay = decodeSerfRelay(bytes.subspan(1));
             // A Serf relay message wraps another message, which could be a relay message again.
             // Search the wrapped message for keys only if it is a query response, so that nesting
             // cannot cause deep recursion.
-            return relay && !relay->inner.empty() &&
-                   relay->inner[0] == static_cast<std::uint8_t>(SerfType::QueryResponse) &&
+            return relay && hasSerfType(relay->inner, SerfType::QueryResponse) &&
                    containsKeys(relay->inner);
         }
         default:

@@ -98,7 +98,7 @@ std::optional<RingState> readRings(base::BytesView bytes) {
 UserState decodeUserState(base::BytesView state, std::string_view protocol) {
     const bool any = protocol.empty() || protocol == "auto";
     const bool serf = any || protocol == "serf";
-    if (serf && !state.empty() && state[0] == static_cast<std::uint8_t>(SerfType::PushPull)) {
+    if (serf && hasSerfType(state, SerfType::PushPull)) {
         if (auto decoded = decodeSerfPushPull(state)) {
             return std::move(*decoded);
         }

@@ -60,15 +60,10 @@ UserEvent decodeConsulEvent(UserEvent event) {
     std::string name;
     base::Bytes payload;
     Unpacker reader(event.payload);
-    const bool valid = reader.readMap([&](std::string_view key) {
-        return key == "ID"   ? reader.read(fields.id)
-               : key == "n"  ? reader.read(name)
-               : key == "p"  ? reader.read(payload)
-               : key == "nf" ? reader.read(fields.nodeFilter)
-               : key == "sf" ? reader.read(fields.serviceFilter)
-               : key == "tf" ? reader.read(fields.tagFilter)
-                             : reader.skip();
-    });
+    const bool valid =
+        reader.readFields(Field{"ID", fields.id}, Field{"n", name}, Field{"p", payload},
+                          Field{"nf", fields.nodeFilter}, Field{"sf", fields.serviceFilter},
+                          Field{"tf", fields.tagFilter});
     if (valid && !name.empty()) {
         event.name = std::move(name);
         event.payload = std::move(payload);

@@ -55,18 +55,8 @@ base::Duration distance(const Coordinate& a, const Coordinate& b) {
 base::Bytes encodeAckPayload(const Coordinate& coordinate) {
     base::Bytes out{kPingVersion};
     Packer packer(out);
-    packer.writeMapHeader(4);
-    packer.writeString("Adjustment");
-    packer.writeDouble(coordinate.adjustment);
-    packer.writeString("Error");
-    packer.writeDouble(coordinate.error);
-    packer.writeString("Height");
-    packer.writeDouble(coordinate.height);
-    packer.writeString("Vec");
-    packer.writeArrayHeader(coordinate.vec.size());
-    for (const double x : coordinate.vec) {
-        packer.writeDouble(x);
-    }
+    packer.writeFields(Field{"Adjustment", coordinate.adjustment}, Field{"Error", coordinate.error},
+                       Field{"Height", coordinate.height}, Field{"Vec", coordinate.vec});
     return out;
 }
 
@@ -77,24 +67,15 @@ base::Result<Coordinate> decodeAckPayload(base::BytesView payload) {
     Coordinate coordinate;
     coordinate.vec.clear();
     Unpacker reader(payload.subspan(1));
-    const bool ok = reader.readMap([&](std::string_view key) {
-        if (key == "Adjustment") {
-            return reader.read(coordinate.adjustment);
-        }
-        if (key == "Error") {
-            return reader.read(coordinate.error);
-        }
-        if (key == "Height") {
-            return reader.read(coordinate.height);
-        }
-        if (key != "Vec") {
-            return reader.skip();
-        }
+    const auto readVector = [&] {
         return reader.readArray([&] {
             return coordinate.vec.size() < kDimensions &&
                    reader.read(coordinate.vec.emplace_back());
         });
-    });
+    };
+    const bool ok = reader.readFields(Field{"Adjustment", coordinate.adjustment},
+                                      Field{"Error", coordinate.error},
+                                      Field{"Height", coordinate.height}, Field{"Vec", readVector});
     if (!ok || !isFinite(coordinate)) {
         return base::Error{base::phrase("malformed network coordinate")};
     }

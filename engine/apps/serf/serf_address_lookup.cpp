@@ -14,10 +14,6 @@ namespace {
 constexpr std::chrono::nanoseconds kTimeout = std::chrono::seconds(5);
 constexpr std::string_view kConflictQuery = "_serf_conflict";
 
-bool startsWithType(base::BytesView message, SerfType type) {
-    return !message.empty() && message.front() == static_cast<std::uint8_t>(type);
-}
-
 }  // namespace
 
 base::Bytes encodeAddressQuery(std::string_view name, std::uint64_t queryLTime, std::uint32_t id,
@@ -36,31 +32,24 @@ base::Bytes encodeAddressQuery(std::string_view name, std::uint64_t queryLTime, 
 }
 
 std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message) {
-    if (!startsWithType(message, SerfType::QueryResponse)) {
+    if (!hasSerfType(message, SerfType::QueryResponse)) {
         return std::nullopt;
     }
     const auto response = decodeSerfQueryResponse(message.subspan(1));
-    if (!response || !startsWithType(response->payload, SerfType::ConflictResponse)) {
+    if (!response || !hasSerfType(response->payload, SerfType::ConflictResponse)) {
         return std::nullopt;
     }
     SerfMemberAddress member;
     base::Bytes ip;
     Unpacker reader(base::BytesView(response->payload).subspan(1));
-    const bool ok = reader.readMap([&](std::string_view key) {
-        if (key == "Name") {
-            return reader.read(member.name);
-        }
-        if (key == "Addr") {
-            return reader.read(ip);
-        }
-        if (key == "Tags") {
-            return reader.readMap([&](std::string_view tag) {
-                member.isSwimscope = member.isSwimscope || tag == kSwimscopeTag;
-                return reader.skip();
-            });
-        }
-        return key == "Port" ? reader.read(member.address.port) : reader.skip();
-    });
+    const auto scanTags = [&] {
+        return reader.readMap([&](std::string_view tag) {
+            member.isSwimscope = member.isSwimscope || tag == kSwimscopeTag;
+            return reader.skip();
+        });
+    };
+    const bool ok = reader.readFields(Field{"Addr", ip}, Field{"Name", member.name},
+                                      Field{"Port", member.address.port}, Field{"Tags", scanTags});
     const auto known = base::IpAddress::fromBytes(ip);
     if (!ok || member.name.empty() || !known || !(known->isV4() || known->isV6())) {
         return std::nullopt;

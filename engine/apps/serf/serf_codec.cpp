@@ -1,6 +1,8 @@
 #include "engine/apps/serf/serf_codec.h"
 
 #include <limits>
+#include <tuple>
+#include <utility>
 
 #include "engine/apps/limits.h"
 #include "engine/apps/serf/msgpack.h"
@@ -30,118 +32,98 @@ bool readFilters(Unpacker& reader, std::vector<base::Bytes>& filters) {
         [&] { return filters.size() < kMaxFilters && reader.read(filters.emplace_back()); });
 }
 
-bool readDestination(Unpacker& reader, SerfRelay& relay) {
-    return reader.readMap([&](std::string_view key) {
-        if (key == "IP") {
-            return reader.read(relay.destAddr);
-        }
-        if (key == "Port") {
-            return reader.read(relay.destPort);
-        }
-        return key == "Zone" ? reader.read(relay.zone) : reader.skip();
-    });
+void writeFilters(Packer& packer, const std::vector<base::Bytes>& filters) {
+    if (filters.empty()) {
+        return packer.writeNil();
+    }
+    packer.writeArrayHeader(filters.size());
+    for (const base::Bytes& filter : filters) {
+        packer.writeBytes(filter);
+    }
 }
 
-void writeField(Packer& packer, std::string_view key, std::uint64_t value) {
-    packer.writeString(key);
-    packer.writeUint(value);
+// The fields of each message, sorted by key. `message` is const when it is being encoded.
+
+auto joinFields(auto& message) {
+    return std::tuple(Field{"LTime", message.ltime}, Field{"Node", message.node});
 }
 
-void writeField(Packer& packer, std::string_view key, std::string_view value) {
-    packer.writeString(key);
-    packer.writeString(value);
+auto leaveFields(auto& message) {
+    return std::tuple(Field{"LTime", message.ltime}, Field{"Node", message.node},
+                      Field{"Prune", message.prune});
 }
 
-void writePayload(Packer& packer, base::BytesView payload) {
-    packer.writeString("Payload");
-    packer.writeBytesOrNil(payload);
+auto userEventFields(auto& message) {
+    return std::tuple(Field{"CC", message.coalesce}, Field{"LTime", message.ltime},
+                      Field{"Name", message.name}, Field{"Payload", message.payload});
+}
+
+/// `filters` is the callback that reads or writes `message.filters`.
+auto queryFields(auto& message, auto filters) {
+    return std::tuple(Field{"Addr", message.addr}, Field{"Filters", std::move(filters)},
+                      Field{"Flags", message.flags}, Field{"ID", message.id},
+                      Field{"LTime", message.ltime}, Field{"Name", message.name},
+                      Field{"Payload", message.payload}, Field{"Port", message.port},
+                      Field{"RelayFactor", message.relayFactor},
+                      Field{"SourceNode", message.sourceNode}, Field{"Timeout", message.timeoutNs});
+}
+
+auto queryResponseFields(auto& message) {
+    return std::tuple(Field{"Flags", message.flags}, Field{"From", message.from},
+                      Field{"ID", message.id}, Field{"LTime", message.ltime},
+                      Field{"Payload", message.payload});
+}
+
+auto destinationFields(auto& message) {
+    return std::tuple(Field{"IP", message.destAddr}, Field{"Port", message.destPort},
+                      Field{"Zone", message.zone});
+}
+
+void packFields(Packer& packer, const auto& fields) {
+    std::apply([&](const auto&... each) { packer.writeFields(each...); }, fields);
+}
+
+bool unpackFields(Unpacker& reader, const auto& fields) {
+    return std::apply([&](const auto&... each) { return reader.readFields(each...); }, fields);
+}
+
+base::Bytes encodeMessage(SerfType type, const auto& fields) {
+    base::Bytes out = startMessage(type);
+    Packer packer(out);
+    packFields(packer, fields);
+    return out;
 }
 
 }  // namespace
 
 base::Bytes encode(const SerfJoin& message) {
-    base::Bytes out = startMessage(SerfType::Join);
-    Packer packer(out);
-    packer.writeMapHeader(2);
-    writeField(packer, "LTime", message.ltime);
-    writeField(packer, "Node", message.node);
-    return out;
+    return encodeMessage(SerfType::Join, joinFields(message));
 }
 
 base::Bytes encode(const SerfLeave& message) {
-    base::Bytes out = startMessage(SerfType::Leave);
-    Packer packer(out);
-    packer.writeMapHeader(3);
-    writeField(packer, "LTime", message.ltime);
-    writeField(packer, "Node", message.node);
-    packer.writeString("Prune");
-    packer.writeBool(message.prune);
-    return out;
+    return encodeMessage(SerfType::Leave, leaveFields(message));
 }
 
 base::Bytes encode(const SerfUserEvent& message) {
-    base::Bytes out = startMessage(SerfType::UserEvent);
-    Packer packer(out);
-    packer.writeMapHeader(4);
-    packer.writeString("CC");
-    packer.writeBool(message.coalesce);
-    writeField(packer, "LTime", message.ltime);
-    writeField(packer, "Name", message.name);
-    writePayload(packer, message.payload);
-    return out;
+    return encodeMessage(SerfType::UserEvent, userEventFields(message));
 }
 
 base::Bytes encode(const SerfQuery& message) {
     base::Bytes out = startMessage(SerfType::Query);
     Packer packer(out);
-    packer.writeMapHeader(11);
-    packer.writeString("Addr");
-    packer.writeBytesOrNil(message.addr);
-    packer.writeString("Filters");
-    if (message.filters.empty()) {
-        packer.writeNil();
-    } else {
-        packer.writeArrayHeader(message.filters.size());
-        for (const base::Bytes& filter : message.filters) {
-            packer.writeBytes(filter);
-        }
-    }
-    writeField(packer, "Flags", message.flags);
-    writeField(packer, "ID", message.id);
-    writeField(packer, "LTime", message.ltime);
-    writeField(packer, "Name", message.name);
-    writePayload(packer, message.payload);
-    writeField(packer, "Port", message.port);
-    writeField(packer, "RelayFactor", message.relayFactor);
-    writeField(packer, "SourceNode", message.sourceNode);
-    packer.writeString("Timeout");
-    packer.writeInt(message.timeoutNs);
+    packFields(packer, queryFields(message, [&] { writeFilters(packer, message.filters); }));
     return out;
 }
 
 base::Bytes encode(const SerfQueryResponse& message) {
-    base::Bytes out = startMessage(SerfType::QueryResponse);
-    Packer packer(out);
-    packer.writeMapHeader(5);
-    writeField(packer, "Flags", message.flags);
-    writeField(packer, "From", message.from);
-    writeField(packer, "ID", message.id);
-    writeField(packer, "LTime", message.ltime);
-    writePayload(packer, message.payload);
-    return out;
+    return encodeMessage(SerfType::QueryResponse, queryResponseFields(message));
 }
 
 base::Bytes encode(const SerfRelay& message) {
     base::Bytes out = startMessage(SerfType::Relay);
     Packer packer(out);
-    packer.writeMapHeader(2);
-    packer.writeString("DestAddr");
-    packer.writeMapHeader(3);
-    packer.writeString("IP");
-    packer.writeBytesOrNil(message.destAddr);
-    writeField(packer, "Port", message.destPort);
-    writeField(packer, "Zone", message.zone);
-    writeField(packer, "DestName", message.destName);
+    packer.writeFields(Field{"DestAddr", [&] { packFields(packer, destinationFields(message)); }},
+                       Field{"DestName", message.destName});
     out.insert(out.end(), message.inner.begin(), message.inner.end());
     return out;
 }
@@ -149,13 +131,7 @@ base::Bytes encode(const SerfRelay& message) {
 base::Result<SerfJoin> decodeSerfJoin(base::BytesView body) {
     SerfJoin message;
     Unpacker reader(body);
-    const bool ok = reader.readMap([&](std::string_view key) {
-        if (key == "LTime") {
-            return reader.read(message.ltime);
-        }
-        return key == "Node" ? reader.read(message.node) : reader.skip();
-    });
-    if (!ok) {
+    if (!unpackFields(reader, joinFields(message))) {
         return malformedError(SerfType::Join);
     }
     return message;
@@ -164,16 +140,7 @@ base::Result<SerfJoin> decodeSerfJoin(base::BytesView body) {
 base::Result<SerfLeave> decodeSerfLeave(base::BytesView body) {
     SerfLeave message;
     Unpacker reader(body);
-    const bool ok = reader.readMap([&](std::string_view key) {
-        if (key == "LTime") {
-            return reader.read(message.ltime);
-        }
-        if (key == "Node") {
-            return reader.read(message.node);
-        }
-        return key == "Prune" ? reader.read(message.prune) : reader.skip();
-    });
-    if (!ok) {
+    if (!unpackFields(reader, leaveFields(message))) {
         return malformedError(SerfType::Leave);
     }
     return message;
@@ -182,19 +149,7 @@ base::Result<SerfLeave> decodeSerfLeave(base::BytesView body) {
 base::Result<SerfUserEvent> decodeSerfUserEvent(base::BytesView body) {
     SerfUserEvent message;
     Unpacker reader(body);
-    const bool ok = reader.readMap([&](std::string_view key) {
-        if (key == "LTime") {
-            return reader.read(message.ltime);
-        }
-        if (key == "Name") {
-            return reader.read(message.name);
-        }
-        if (key == "Payload") {
-            return reader.read(message.payload);
-        }
-        return key == "CC" ? reader.read(message.coalesce) : reader.skip();
-    });
-    if (!ok) {
+    if (!unpackFields(reader, userEventFields(message))) {
         return malformedError(SerfType::UserEvent);
     }
     return message;
@@ -203,40 +158,8 @@ base::Result<SerfUserEvent> decodeSerfUserEvent(base::BytesView body) {
 base::Result<SerfQuery> decodeSerfQuery(base::BytesView body) {
     SerfQuery message;
     Unpacker reader(body);
-    const bool ok = reader.readMap([&](std::string_view key) {
-        if (key == "LTime") {
-            return reader.read(message.ltime);
-        }
-        if (key == "ID") {
-            return reader.read(message.id);
-        }
-        if (key == "Addr") {
-            return reader.read(message.addr);
-        }
-        if (key == "Port") {
-            return reader.read(message.port);
-        }
-        if (key == "SourceNode") {
-            return reader.read(message.sourceNode);
-        }
-        if (key == "Filters") {
-            return readFilters(reader, message.filters);
-        }
-        if (key == "Flags") {
-            return reader.read(message.flags);
-        }
-        if (key == "RelayFactor") {
-            return reader.read(message.relayFactor);
-        }
-        if (key == "Timeout") {
-            return reader.read(message.timeoutNs);
-        }
-        if (key == "Name") {
-            return reader.read(message.name);
-        }
-        return key == "Payload" ? reader.read(message.payload) : reader.skip();
-    });
-    if (!ok) {
+    const auto filters = [&] { return readFilters(reader, message.filters); };
+    if (!unpackFields(reader, queryFields(message, filters))) {
         return malformedError(SerfType::Query);
     }
     return message;
@@ -245,22 +168,7 @@ base::Result<SerfQuery> decodeSerfQuery(base::BytesView body) {
 base::Result<SerfQueryResponse> decodeSerfQueryResponse(base::BytesView body) {
     SerfQueryResponse message;
     Unpacker reader(body);
-    const bool ok = reader.readMap([&](std::string_view key) {
-        if (key == "LTime") {
-            return reader.read(message.ltime);
-        }
-        if (key == "ID") {
-            return reader.read(message.id);
-        }
-        if (key == "From") {
-            return reader.read(message.from);
-        }
-        if (key == "Flags") {
-            return reader.read(message.flags);
-        }
-        return key == "Payload" ? reader.read(message.payload) : reader.skip();
-    });
-    if (!ok) {
+    if (!unpackFields(reader, queryResponseFields(message))) {
         return malformedError(SerfType::QueryResponse);
     }
     return message;
@@ -269,13 +177,8 @@ base::Result<SerfQueryResponse> decodeSerfQueryResponse(base::BytesView body) {
 base::Result<SerfRelay> decodeSerfRelay(base::BytesView body) {
     SerfRelay message;
     Unpacker reader(body);
-    const bool ok = reader.readMap([&](std::string_view key) {
-        if (key == "DestAddr") {
-            return readDestination(reader, message);
-        }
-        return key == "DestName" ? reader.read(message.destName) : reader.skip();
-    });
-    if (!ok) {
+    const auto destination = [&] { return unpackFields(reader, destinationFields(message)); };
+    if (!reader.readFields(Field{"DestAddr", destination}, Field{"DestName", message.destName})) {
         return malformedError(SerfType::Relay);
     }
     message.inner = base::toBytes(reader.remainingBytes());

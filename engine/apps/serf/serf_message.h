@@ -26,6 +26,10 @@ enum class SerfType : std::uint8_t {
 };
 /// Returns a display name such as "leave intent" or "user event", or "unknown" for an invalid type.
 const char* serfTypeName(std::uint8_t type);
+/// Returns true if `message` starts with the type byte `type`.
+inline bool hasSerfType(base::BytesView message, SerfType type) {
+    return !message.empty() && message.front() == static_cast<std::uint8_t>(type);
+}
 
 /// Query flags. In a response, kSerfFlagAck marks an acknowledgment.
 inline constexpr std::uint32_t kSerfFlagAck = 1;

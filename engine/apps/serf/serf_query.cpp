@@ -55,12 +55,7 @@ bool matchesTagFilter(base::BytesView filter, const Tags& tags) {
     std::string expression;
     std::string tag;
     Unpacker reader(filter);
-    const bool ok = reader.readMap([&](std::string_view key) {
-        if (key == "Expr") {
-            return reader.read(expression);
-        }
-        return key == "Tag" ? reader.read(tag) : reader.skip();
-    });
+    const bool ok = reader.readFields(Field{"Expr", expression}, Field{"Tag", tag});
     const auto found = tags.find(tag);
     return ok && matchesExpression(expression, found == tags.end() ? "" : found->second);
 }
