@@ -3,7 +3,6 @@
 #include <utility>
 #include <variant>
 
-#include "engine/apps/serf/serf_address_lookup.h"
 #include "engine/apps/user_state.h"
 #include "engine/session/limits.h"
 
@@ -50,15 +49,11 @@ std::vector<poller::SendAppQuery> AddressLookup::takeDueQueries(base::Instant no
 }
 
 std::optional<poller::AddFormerMember> AddressLookup::handleResponse(
-    const poller::GossipReceived& gossip) {
-    if (gossip.kind != poller::GossipKind::User) {
+    const apps::SerfMemberAddress& member) {
+    if (m_nextQuery.erase(member.name) == 0) {
         return std::nullopt;
     }
-    const auto member = apps::decodeAddressResponse(gossip.bytes);
-    if (!member || m_nextQuery.erase(member->name) == 0) {
-        return std::nullopt;
-    }
-    return poller::AddFormerMember{member->name, member->address};
+    return poller::AddFormerMember{member.name, member.address};
 }
 
 }  // namespace swimscope::session

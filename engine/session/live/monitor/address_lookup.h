@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/apps/serf/serf_address_lookup.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/poller/command.h"
 #include "engine/poller/event.h"
@@ -32,9 +33,9 @@ public:
     /// poller's address.
     std::vector<poller::SendAppQuery> takeDueQueries(base::Instant now,
                                                      const base::Endpoint& replyTo);
-    /// If `gossip` is a Serf agent's response to a pending address query, returns a command to poll
-    /// the failed member at that address.
-    std::optional<poller::AddFormerMember> handleResponse(const poller::GossipReceived& gossip);
+    /// If `member` answers a pending address query, returns a command to poll the failed member at
+    /// that address.
+    std::optional<poller::AddFormerMember> handleResponse(const apps::SerfMemberAddress& member);
 
 private:
     /// Earliest time of the next query for each member name.

@@ -150,7 +150,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     if (auto member = gossip && gossip->kind == poller::GossipKind::User
                           ? apps::decodeAddressResponse(gossip->bytes)
                           : std::nullopt) {
-        if (auto command = m_addressLookup.handleResponse(*gossip)) {
+        if (auto command = m_addressLookup.handleResponse(*member)) {
             m_poller.submitInternal(*std::move(command));
         }
         return output.inputs.push_back(*std::move(member));

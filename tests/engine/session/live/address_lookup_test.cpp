@@ -47,16 +47,13 @@ poller::MemberViewRef makeAgentView(const std::vector<std::string>& names) {
     return view;
 }
 
-poller::GossipReceived makeResponse(const std::string& name) {
+apps::SerfMemberAddress makeResponse(const std::string& name) {
     apps::SerfQueryResponse response;
     response.payload = {
         6,    0x83, 0xa4, 'N', 'a', 'm',  'e',  0xa1, static_cast<std::uint8_t>(name[0]),
         0xa4, 'A',  'd',  'd', 'r', 0xa4, 10,   0,    0,
         5,    0xa4, 'P',  'o', 'r', 't',  0xcd, 0x1f, 0x0a};
-    poller::GossipReceived received;
-    received.kind = poller::GossipKind::User;
-    received.bytes = apps::encode(response);
-    return received;
+    return apps::decodeAddressResponse(apps::encode(response)).value();
 }
 
 TEST(AddressLookup, QueriesOnlyMembersWithoutAddressAtLimitedRate) {
