@@ -7,7 +7,6 @@
 
 #include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
-#include "engine/session/console_poller.h"
 #include "engine/session/console_tokenizer.h"
 #include "engine/session/limits.h"
 
@@ -279,13 +278,45 @@ ParseResult parseKeys(Arguments& arguments) {
     return toConsoleLine(std::move(keys));
 }
 
-template <base::Result<poller::PollerCommand> (*Parse)(Arguments&)>
-ParseResult parsePollerCommand(Arguments& arguments) {
-    auto command = Parse(arguments);
-    if (!command) {
-        return base::Error{command.error()};
+ParseResult parseFetch(Arguments& arguments) {
+    if (arguments.remaining() != 1) {
+        return base::Error{base::phrase("Usage: fetch HOST[:PORT]")};
     }
-    return toConsoleLine(*std::move(command));
+    return toConsoleLine(poller::FetchMembers{arguments.takeNext()});
+}
+
+ParseResult parsePoll(Arguments& arguments) {
+    const bool anySubnet = arguments.takeIf("--any-subnet");
+    return toConsoleLine(
+        poller::PollCluster{base::splitAddresses(arguments.takeAll()), {}, anySubnet});
+}
+
+ParseResult parseSampleGossip(Arguments& arguments) {
+    const bool off = arguments.takeIf("off");
+    if (!off) {
+        arguments.takeIf("on");
+    }
+    if (!arguments.empty()) {
+        return base::Error{base::phrase("Usage: gossip [on | off]")};
+    }
+    return toConsoleLine(poller::SampleGossip{off ? -1.0 : 0.0});
+}
+
+ParseResult parseDoctor(Arguments& arguments) {
+    if (arguments.remaining() != 1 && arguments.remaining() != 2) {
+        return base::Error{base::phrase("Usage: doctor HOST[:PORT] [NAME]")};
+    }
+    poller::CheckEndpoint diagnose;
+    diagnose.address = arguments.takeNext();
+    diagnose.name = arguments.empty() ? "" : arguments.takeNext();
+    return toConsoleLine(std::move(diagnose));
+}
+
+ParseResult parseStop(Arguments& arguments) {
+    if (!arguments.empty()) {
+        return base::Error{base::phrase("Usage: stop")};
+    }
+    return toConsoleLine(poller::StopPolling{});
 }
 
 struct CommandSpec {
@@ -341,21 +372,20 @@ constexpr std::array<CommandSpec, 25> kCommandSpecs{{
     {"locate", "locate",
      "Query Serf agents for the addresses of failed nodes that are no longer in any member list.",
      parseLocate},
-    {"fetch", "fetch HOST[:PORT]", "Fetch one node's member list without joining.",
-     parsePollerCommand<parseFetch>},
+    {"fetch", "fetch HOST[:PORT]", "Fetch one node's member list without joining.", parseFetch},
     {"poll", "poll [--any-subnet] [HOST[:PORT] ...]",
      "Poll every node that these seeds list (default: the current cluster). --any-subnet removes "
      "the limit on hosts outside the seeds' subnets.",
-     parsePollerCommand<parsePoll>},
+     parsePoll},
     {"gossip", "gossip [on | off]", "Start or stop pinging nodes to collect piggybacked gossip.",
-     parsePollerCommand<parseSampleGossip>},
+     parseSampleGossip},
     {"connectivity", "connectivity [--yes]",
      "Measure connectivity between all pairs of nodes. In observe-tcp mode, confirm with --yes.",
      parseConnectivity},
     {"doctor", "doctor HOST[:PORT] [NAME]", "Diagnose why an address cannot be polled or joined.",
-     parsePollerCommand<parseDoctor>},
+     parseDoctor},
     {"stop", "stop", "Stop polling, pings, connectivity measurements and reverse probes.",
-     parsePollerCommand<parseStop>},
+     parseStop},
     {"help", "help", "List the console commands.", nullptr},
     {"quit", "quit", "Leave the cluster and exit.", nullptr},
 }};
@@ -377,37 +407,20 @@ std::vector<std::string> filterByPrefix(const std::vector<std::string>& candidat
 }
 
 std::vector<std::string> commandOptions(std::string_view command) {
-    if (command == "send") {
-        return {"--best-effort", "--envelope", "--hex"};
-    }
-    if (command == "broadcast") {
-        return {"--envelope", "--hex"};
-    }
-    if (command == "event") {
-        return {"--coalesce"};
-    }
-    if (command == "acknowledge") {
-        return {"--undo"};
-    }
-    if (command == "connectivity") {
-        return {"--yes"};
-    }
-    if (command == "verify") {
-        return {"both", "incoming", "off", "on", "outgoing"};
-    }
-    if (command == "mode") {
-        return {"join", "observe", "observe-tcp"};
-    }
-    if (command == "poll") {
-        return {"--any-subnet"};
-    }
-    if (command == "gossip") {
-        return {"off", "on"};
-    }
-    if (command == "keys") {
-        return {"add", "list", "remove", "use"};
-    }
-    return {};
+    static const std::map<std::string_view, std::vector<std::string>> kOptions{
+        {"send", {"--best-effort", "--envelope", "--hex"}},
+        {"broadcast", {"--envelope", "--hex"}},
+        {"event", {"--coalesce"}},
+        {"acknowledge", {"--undo"}},
+        {"connectivity", {"--yes"}},
+        {"verify", {"both", "incoming", "off", "on", "outgoing"}},
+        {"mode", {"join", "observe", "observe-tcp"}},
+        {"poll", {"--any-subnet"}},
+        {"gossip", {"off", "on"}},
+        {"keys", {"add", "list", "remove", "use"}},
+    };
+    const auto found = kOptions.find(command);
+    return found == kOptions.end() ? std::vector<std::string>() : found->second;
 }
 
 }  // namespace
