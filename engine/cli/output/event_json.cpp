@@ -271,14 +271,16 @@ public:
     std::string operator()(const events::SessionEnded& e) {
         return beginLine("ended").add("reason", e.reason).finish();
     }
+    std::string operator()(const events::EndpointDiagnosed& e) {
+        return diagnosisJson(*e.finding, m_wall);
+    }
 
-    // Poller and diagnosis events are printed by PollPrinter.
+    // The remaining poller and diagnosis events are printed by PollPrinter.
 
     std::string operator()(const poller::PollerEvent&) { return {}; }
     std::string operator()(const events::StatusUpdated&) { return {}; }
     std::string operator()(const diagnosis::Change&) { return {}; }
     std::string operator()(const diagnosis::SuspectedNode&) { return {}; }
-    std::string operator()(const events::EndpointDiagnosed&) { return {}; }
     std::string operator()(const events::PollerMetrics&) { return {}; }
 
 private:
@@ -312,9 +314,6 @@ private:
 }  // namespace
 
 std::string eventJson(const events::EventRecord& report, std::string_view self) {
-    if (const auto* diagnosed = std::get_if<events::EndpointDiagnosed>(&report.event)) {
-        return diagnosisJson(*diagnosed->finding, report.wallTime);
-    }
     return std::visit(JsonWriter(report, self), report.event);
 }
 

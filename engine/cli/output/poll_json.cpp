@@ -43,19 +43,16 @@ struct AppStateJsonWriter {
 
     std::string operator()(const std::monostate&) const {
         return view.userState.empty() ? ""
-                                      : beginLine("appState", wall)
-                                            .add("observer", view.observer)
+                                      : beginLine("appState")
                                             .add("app", "")
                                             .add("bytes", std::uint64_t{view.userState.size()})
                                             .finish();
     }
     std::string operator()(const apps::RingState& state) const {
-        std::string lines =
-            beginLine("appState", wall).add("observer", view.observer).add("app", "dskit").finish();
+        std::string lines = beginLine("appState").add("app", "dskit").finish();
         for (const apps::RingState::Ring& ring : state.rings) {
             for (const apps::RingInstance& instance : ring.instances) {
-                lines += beginLine("ringInstance", wall)
-                             .add("observer", view.observer)
+                lines += beginLine("ringInstance")
                              .add("ring", ring.key)
                              .add("id", instance.id)
                              .add("address", instance.address)
@@ -68,8 +65,7 @@ struct AppStateJsonWriter {
         return lines + undecodedJson(state.undecoded);
     }
     std::string operator()(const apps::SerfPushPull& state) const {
-        std::string lines = beginLine("appState", wall)
-                                .add("observer", view.observer)
+        std::string lines = beginLine("appState")
                                 .add("app", "serf")
                                 .add("memberClock", state.ltime)
                                 .add("eventClock", state.eventLTime)
@@ -78,8 +74,7 @@ struct AppStateJsonWriter {
                                 .finish();
         for (const apps::SerfEventSlot& slot : apps::recentUserEvents(state)) {
             for (const apps::SerfSlotEvent& event : slot.events) {
-                lines += beginLine("userEvent", wall)
-                             .add("observer", view.observer)
+                lines += beginLine("userEvent")
                              .add("name", event.name)
                              .add("lamport", slot.ltime)
                              .addBytes(event.payload)
@@ -89,8 +84,7 @@ struct AppStateJsonWriter {
         return lines;
     }
     std::string operator()(const apps::AlertmanagerState& state) const {
-        std::string lines = beginLine("appState", wall)
-                                .add("observer", view.observer)
+        std::string lines = beginLine("appState")
                                 .add("app", "alertmanager")
                                 .add("product", state.product)
                                 .add("organizations", state.organizations)
@@ -103,11 +97,17 @@ struct AppStateJsonWriter {
         return lines + undecodedJson(state.undecoded);
     }
 
+    /// Starts a line that names the node whose state is being formatted.
+    JsonLine beginLine(const char* event) const {
+        JsonLine line = cli::beginLine(event, wall);
+        line.add("observer", view.observer);
+        return line;
+    }
+
     std::string undecodedJson(const std::vector<apps::UndecodedPart>& parts) const {
         std::string lines;
         for (const apps::UndecodedPart& part : parts) {
-            lines += beginLine("undecodedPart", wall)
-                         .add("observer", view.observer)
+            lines += beginLine("undecodedPart")
                          .add("name", part.name)
                          .add("bytes", std::uint64_t{part.size})
                          .finish();
@@ -120,9 +120,8 @@ struct AppStateJsonWriter {
         for (const apps::AlertmanagerMatcher& m : silence.matchers) {
             matchers.push_back(m.name + m.relation + m.pattern);
         }
-        JsonLine json = beginLine("silence", wall);
-        json.add("observer", view.observer)
-            .add("id", silence.id)
+        JsonLine json = beginLine("silence");
+        json.add("id", silence.id)
             .add("matchers", matchers)
             .add("createdBy", silence.createdBy)
             .add("comment", silence.comment);
