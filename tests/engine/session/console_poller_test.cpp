@@ -1,5 +1,3 @@
-#include "engine/session/console_poller.h"
-
 #include <gtest/gtest.h>
 
 #include "engine/session/console.h"
