@@ -51,7 +51,12 @@ LabPage::LabPage(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     m_endedLabel->setWordWrap(true);
     m_endedLabel->setContentsMargins(12, 4, 12, 4);
     m_endedLabel->hide();
-    makeViews();
+    m_map = new MapView(model, m_stack);
+    // The order must match the View enumeration.
+    m_stack->addWidget(m_map);
+    m_stack->addWidget(new SpaceTimeView(model, m_stack));
+    m_stack->addWidget(new CompareView(model, m_stack));
+    m_stack->addWidget(new DisseminationView(model, m_stack));
     m_lesson = new LessonCard(model, this);
     m_middle = new QVBoxLayout;
     m_middle->setContentsMargins(0, 0, 0, 0);
@@ -125,19 +130,20 @@ void LabPage::onSelectionChanged() {
 void LabPage::updateLayout() {
     const bool hasSide = view() != SpaceTime;
     const bool isWide = width() >= scaled(kMinWidthForSide);
-    setLessonAtSide(hasSide && m_lesson->hasLesson() && height() < scaled(kMinHeightForLesson));
-    m_sideButton->setVisible(hasSide && !isWide && !m_lessonAtSide);
-    m_side->setVisible(hasSide && (isWide || m_lessonAtSide || m_sideButton->isChecked()));
-    const bool lesson = m_lessonAtSide && !m_nodePanelReplacesLesson;
+    const bool lessonAtSide =
+        hasSide && m_lesson->hasLesson() && height() < scaled(kMinHeightForLesson);
+    setLessonAtSide(lessonAtSide);
+    m_sideButton->setVisible(hasSide && !isWide && !lessonAtSide);
+    m_side->setVisible(hasSide && (isWide || lessonAtSide || m_sideButton->isChecked()));
+    const bool lesson = lessonAtSide && !m_nodePanelReplacesLesson;
     m_lessonSide->setVisible(lesson && !m_messageOpen);
     m_node->setVisible(!lesson && !m_messageOpen);
 }
 
 void LabPage::setLessonAtSide(bool toSide) {
-    if (toSide == m_lessonAtSide) {
+    if (toSide == (m_lessonSide->widget() != nullptr)) {
         return;
     }
-    m_lessonAtSide = toSide;
     runPreservingFonts([this, toSide] {
         m_lesson->setNarrow(toSide);
         if (toSide) {
@@ -159,29 +165,6 @@ void LabPage::resizeEvent(QResizeEvent* event) {
     updateLayout();
 }
 
-void LabPage::makeViews() {
-    for (int view = 0; view < ViewCount; ++view) {
-        m_stack->addWidget(makeView(static_cast<View>(view)));
-    }
-}
-
-QWidget* LabPage::makeView(View view) {
-    switch (view) {
-        case Map:
-            m_map = new MapView(m_model, m_stack);
-            return m_map;
-        case SpaceTime:
-            return new SpaceTimeView(m_model, m_stack);
-        case Compare:
-            return new CompareView(m_model, m_stack);
-        case DisseminationRun:
-            return new DisseminationView(m_model, m_stack);
-        case ViewCount:
-            break;
-    }
-    return new QWidget(m_stack);
-}
-
 QWidget* LabPage::makeHeader() {
     QFrame* head = makePanel(this, QStringLiteral("labHead"), "chrome");
     setScaledHeight(*head, kPageHeaderHeight);
@@ -194,12 +177,13 @@ QWidget* LabPage::makeHeader() {
         connect(m_tabs[view], &QToolButton::clicked, this,
                 [this, view] { setView(static_cast<View>(view)); });
     }
-    m_viewpointLabel =
+    QLabel* label =
         makeLabel(head, QStringLiteral("labViewpointLabel"), FontRole::Body, "secondary");
     m_viewpoint = makeNodeComboBox(head, QStringLiteral("labViewpoint"));
-    m_viewpointLabel->setBuddy(m_viewpoint);
+    label->setBuddy(m_viewpoint);
+    onLanguageChange(*label, [label] { label->setText(tr("View from")); });
     row->addSpacing(10);
-    row->addWidget(m_viewpointLabel);
+    row->addWidget(label);
     row->addSpacing(6);
     row->addWidget(m_viewpoint);
     row->addStretch(1);
@@ -263,7 +247,6 @@ void LabPage::retranslate() {
         m_tabs[view]->setText(titles[static_cast<std::size_t>(view)]);
         m_tabs[view]->setAccessibleName(titles[static_cast<std::size_t>(view)]);
     }
-    m_viewpointLabel->setText(tr("View from"));
     m_endedLabel->setText(tr("The lab has ended. Showing its final state."));
     m_endedLabel->setAccessibleName(m_endedLabel->text());
     m_viewpoint->setAccessibleName(tr("Viewpoint node"));

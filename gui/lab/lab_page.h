@@ -18,8 +18,7 @@ class MapView;
 class NodePanel;
 
 /// The Lab page. It shows the current lab view, with the lesson card below it, a details panel
-/// beside it and the playback bar at the bottom. Each child widget reads the model directly. Kept
-/// as one class because the open view determines which panels fit beside that view.
+/// beside it and the playback bar at the bottom. Each child widget reads the model directly.
 class LabPage final : public QWidget {
     Q_OBJECT
 
@@ -40,8 +39,6 @@ protected:
 
 private:
     QWidget* makeHeader();
-    void makeViews();
-    QWidget* makeView(View view);
     void makeSidePanel();
     /// Adapts the layout to the page size. On a narrow page, a button toggles the side panel. On a
     /// short page, the lesson card moves into the side panel, where it shares its space with the
@@ -57,7 +54,6 @@ private:
 
     LabModel& m_model;
     QList<QToolButton*> m_tabs;
-    QLabel* m_viewpointLabel;
     QComboBox* m_viewpoint;
     QLabel* m_errorLabel;
     /// Notice that the lab has ended and the page shows its final state.
@@ -67,11 +63,10 @@ private:
     QWidget* m_side;
     QToolButton* m_sideButton;
     QVBoxLayout* m_middle;
-    MapView* m_map = nullptr;
+    MapView* m_map;
     NodePanel* m_node;
     LessonCard* m_lesson;
     QScrollArea* m_lessonSide;
-    bool m_lessonAtSide = false;
     bool m_nodePanelReplacesLesson = false;
     bool m_messageOpen = false;
 };

@@ -124,8 +124,9 @@ void RowMenu::addNodeActions(QMenu& menu, const QString& member, SideBar::View p
     }
     if (pageId != SideBar::MemberViews) {
         add("member-views", tr("Show in Member &views"), &RowMenu::memberViewsRequested,
-            m_memberViews.containsNode(member) ? QString()
-                                               : tr("This node is not in any polled member list"));
+            m_memberViews.snapshot().containsNode(member)
+                ? QString()
+                : tr("This node is not in any polled member list"));
     }
     add("observe", tr("Fetch member &list"), &RowMenu::fetchMemberListRequested,
         node ? fetchDisabledReason(*node) : QString());

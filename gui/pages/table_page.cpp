@@ -22,7 +22,7 @@ QList<int> rowIndexes(const QAbstractItemView& view, TablePage::RowScope which) 
 
 QList<int> rowIndexes(const MatrixView& matrix, TablePage::RowScope which) {
     const int selected = matrix.selectedRow();
-    return which == TablePage::RowScope::Visible ? allRows(matrix.rowCount())
+    return which == TablePage::RowScope::Visible ? allRows(matrix.rows())
            : selected < 0                        ? QList<int>()
                                                  : QList<int>{selected};
 }
@@ -31,8 +31,8 @@ QStringList selectedCellNodes(const MatrixView& matrix) {
     if (matrix.selectedRow() < 0) {
         return {};
     }
-    QStringList names{matrix.rowLabel(matrix.selectedRow()),
-                      matrix.columnLabel(matrix.selectedColumn())};
+    QStringList names{matrix.rowName(matrix.selectedRow()),
+                      matrix.columnName(matrix.selectedColumn())};
     names.removeDuplicates();
     return names;
 }

@@ -40,16 +40,6 @@
         </message>
     </context>
     <context>
-        <name>NodeDetailsView</name>
-        <message numerus="yes">
-            <source>%n suspicion(s)</source>
-            <translation>
-                <numerusform>%n suspicion</numerusform>
-                <numerusform>%n suspicions</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>NodesPage</name>
         <message numerus="yes">
             <source>%n node(s)</source>
@@ -516,6 +506,16 @@
             <translation>
                 <numerusform>%1, %n new node not measured</numerusform>
                 <numerusform>%1, %n new nodes not measured</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>NodeReportView</name>
+        <message numerus="yes">
+            <source>%n suspicion(s)</source>
+            <translation>
+                <numerusform>%n suspicion</numerusform>
+                <numerusform>%n suspicions</numerusform>
             </translation>
         </message>
     </context>

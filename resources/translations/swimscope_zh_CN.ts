@@ -5408,58 +5408,6 @@
             <translation>Ctrl+Enter</translation>
         </message>
         <message>
-            <source>There are no other nodes to send to.</source>
-            <translation>没有可接收消息的其他节点。</translation>
-        </message>
-        <message>
-            <source>Enter a name for the user event.</source>
-            <translation>请输入用户事件的名称。</translation>
-        </message>
-        <message>
-            <source>Invalid hex payload: expected pairs of digits (0-9, a-f).</source>
-            <translation>十六进制载荷无效：应为成对的数字（0-9、a-f）。</translation>
-        </message>
-        <message>
-            <source>The message is empty.</source>
-            <translation>消息为空。</translation>
-        </message>
-        <message>
-            <source>The message is too large to broadcast. Shorten it or send it to individual nodes.</source>
-            <translation>消息过大，无法广播。请缩短消息，或发送到单个节点。</translation>
-        </message>
-        <message>
-            <source>The user event exceeds Serf&apos;s size limit. Shorten the name or payload.</source>
-            <translation>用户事件超出 Serf 的大小限制。请缩短名称或载荷。</translation>
-        </message>
-        <message>
-            <source>The message is too large for a UDP packet. Shorten it or use reliable delivery.</source>
-            <translation>消息过大，无法放入一个 UDP 数据包。请缩短消息，或改用可靠发送。</translation>
-        </message>
-        <message>
-            <source>The message is too large to send over TCP. Shorten it.</source>
-            <translation>消息超出 TCP 消息的大小限制。请缩短消息。</translation>
-        </message>
-        <message>
-            <source>%1 of %2 B (including name and header)</source>
-            <translation>%1/%2 字节（含名称和消息头）</translation>
-        </message>
-        <message>
-            <source>%1 B</source>
-            <translation>%1 字节</translation>
-        </message>
-        <message>
-            <source>%1 of %2 B (packet limit)</source>
-            <translation>%1 / %2 B（数据包上限）</translation>
-        </message>
-        <message>
-            <source>%1 B (UDP limit: %2 B)</source>
-            <translation>%1 字节（UDP 上限：%2 字节）</translation>
-        </message>
-        <message>
-            <source>%1 B (exceeds the UDP limit of %2 B)</source>
-            <translation>%1 字节（超出 UDP 上限 %2 字节）</translation>
-        </message>
-        <message>
             <source>Event</source>
             <translation>事件</translation>
         </message>
@@ -5528,28 +5476,12 @@
             <translation>尽力而为</translation>
         </message>
         <message>
-            <source>Text</source>
-            <translation>文本</translation>
-        </message>
-        <message>
-            <source>Hex</source>
-            <translation>十六进制</translation>
-        </message>
-        <message>
             <source>Envelope</source>
             <translation>信封</translation>
         </message>
         <message>
             <source>Wrap the payload in an envelope with the sender, a timestamp and an ID. Only Swimscope nodes can decode it. If unchecked, the payload is sent unchanged.</source>
             <translation>将载荷封装在包含发送方、时间戳和 ID 的信封中。只有 Swimscope 节点能解码。未勾选时，载荷将原样发送。</translation>
-        </message>
-        <message>
-            <source>Message payload</source>
-            <translation>消息载荷</translation>
-        </message>
-        <message>
-            <source>Enter a message</source>
-            <translation>输入消息</translation>
         </message>
     </context>
     <context>
@@ -5700,40 +5632,6 @@
     </context>
     <context>
         <name>NodeDetailsView</name>
-        <message>
-            <source>State</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>address unknown</source>
-            <translation>地址未知</translation>
-        </message>
-        <message>
-            <source>incarnation %1</source>
-            <translation>Incarnation %1</translation>
-        </message>
-        <message>
-            <source>local node</source>
-            <translation>本地节点</translation>
-        </message>
-        <message>
-            <source>%1 of %2 nodes agree</source>
-            <translation>%1/%2 个节点一致</translation>
-        </message>
-        <message>
-            <source>no longer listed by any node</source>
-            <translation>已不在任何节点的成员表中</translation>
-        </message>
-        <message>
-            <source>as of %1 (connection lost)</source>
-            <translation>截至 %1（连接已中断）</translation>
-        </message>
-        <message numerus="yes">
-            <source>%n suspicion(s)</source>
-            <translation>
-                <numerusform>%n 次怀疑</numerusform>
-            </translation>
-        </message>
         <message>
             <source>Not available for the local node</source>
             <translation>不适用于本地节点</translation>
@@ -8444,14 +8342,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>Gossip 间隔</translation>
         </message>
         <message>
-            <source>Progress of the jump to the selected time</source>
-            <translation>跳转到所选时间的进度</translation>
-        </message>
-        <message>
-            <source>Cancel the jump to the selected time</source>
-            <translation>取消跳转到所选时间</translation>
-        </message>
-        <message>
             <source>Speed</source>
             <translation>速度</translation>
         </message>
@@ -8545,14 +8435,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Lab map</source>
             <translation>实验室节点图</translation>
-        </message>
-        <message>
-            <source>Creating %1 nodes…</source>
-            <translation>正在创建 %1 个节点…</translation>
-        </message>
-        <message>
-            <source>No nodes</source>
-            <translation>没有节点</translation>
         </message>
     </context>
     <context>
@@ -8660,6 +8542,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>%1 in-flight messages not shown</source>
             <translation>另有 %1 条传输中的消息未显示</translation>
+        </message>
+        <message>
+            <source>Creating %1 nodes…</source>
+            <translation>正在创建 %1 个节点…</translation>
+        </message>
+        <message>
+            <source>No nodes</source>
+            <translation>没有节点</translation>
         </message>
     </context>
     <context>
@@ -9547,30 +9437,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>实际：%1</translation>
         </message>
         <message>
-            <source>Restart</source>
-            <translation>重启</translation>
-        </message>
-        <message>
-            <source>Resume</source>
-            <translation>继续</translation>
-        </message>
-        <message>
-            <source>Heal</source>
-            <translation>恢复</translation>
-        </message>
-        <message>
-            <source>Restore all links and clear all partitions, slowdowns and pauses</source>
-            <translation>清除所有链路切断、网络分区、减速和暂停</translation>
-        </message>
-        <message>
-            <source>Pause</source>
-            <translation>暂停</translation>
-        </message>
-        <message>
-            <source>Kill</source>
-            <translation>终止</translation>
-        </message>
-        <message>
             <source>Link faults: %1</source>
             <translation>链路故障：%1</translation>
         </message>
@@ -9594,18 +9460,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Selected node</source>
             <translation>所选节点</translation>
-        </message>
-        <message>
-            <source>Cut…</source>
-            <translation>切断…</translation>
-        </message>
-        <message>
-            <source>Cut link</source>
-            <translation>切断链路</translation>
-        </message>
-        <message>
-            <source>More actions</source>
-            <translation>更多操作</translation>
         </message>
     </context>
     <context>
@@ -11793,6 +11647,167 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1, %2</source>
             <comment>event source: reporting node, origin of the information</comment>
             <translation>%1，%2</translation>
+        </message>
+    </context>
+    <context>
+        <name>FaultButtons</name>
+        <message>
+            <source>Cut…</source>
+            <translation>切断…</translation>
+        </message>
+        <message>
+            <source>Cut link</source>
+            <translation>切断链路</translation>
+        </message>
+        <message>
+            <source>More actions</source>
+            <translation>更多操作</translation>
+        </message>
+        <message>
+            <source>Restart</source>
+            <translation>重启</translation>
+        </message>
+        <message>
+            <source>Resume</source>
+            <translation>继续</translation>
+        </message>
+        <message>
+            <source>Heal</source>
+            <translation>恢复</translation>
+        </message>
+        <message>
+            <source>Restore all links and clear all partitions, slowdowns and pauses</source>
+            <translation>清除所有链路切断、网络分区、减速和暂停</translation>
+        </message>
+        <message>
+            <source>Pause</source>
+            <translation>暂停</translation>
+        </message>
+        <message>
+            <source>Kill</source>
+            <translation>终止</translation>
+        </message>
+    </context>
+    <context>
+        <name>MessageDraft</name>
+        <message>
+            <source>There are no other nodes to send to.</source>
+            <translation>没有可接收消息的其他节点。</translation>
+        </message>
+        <message>
+            <source>Enter a name for the user event.</source>
+            <translation>请输入用户事件的名称。</translation>
+        </message>
+        <message>
+            <source>Invalid hex payload: expected pairs of digits (0-9, a-f).</source>
+            <translation>十六进制载荷无效：应为成对的数字（0-9、a-f）。</translation>
+        </message>
+        <message>
+            <source>The message is empty.</source>
+            <translation>消息为空。</translation>
+        </message>
+        <message>
+            <source>The message is too large to broadcast. Shorten it or send it to individual nodes.</source>
+            <translation>消息过大，无法广播。请缩短消息，或发送到单个节点。</translation>
+        </message>
+        <message>
+            <source>The user event exceeds Serf&apos;s size limit. Shorten the name or payload.</source>
+            <translation>用户事件超出 Serf 的大小限制。请缩短名称或载荷。</translation>
+        </message>
+        <message>
+            <source>The message is too large for a UDP packet. Shorten it or use reliable delivery.</source>
+            <translation>消息过大，无法放入一个 UDP 数据包。请缩短消息，或改用可靠发送。</translation>
+        </message>
+        <message>
+            <source>The message is too large to send over TCP. Shorten it.</source>
+            <translation>消息超出 TCP 消息的大小限制。请缩短消息。</translation>
+        </message>
+        <message>
+            <source>%1 of %2 B (including name and header)</source>
+            <translation>%1/%2 字节（含名称和消息头）</translation>
+        </message>
+        <message>
+            <source>%1 B</source>
+            <translation>%1 字节</translation>
+        </message>
+        <message>
+            <source>%1 of %2 B (packet limit)</source>
+            <translation>%1 / %2 B（数据包上限）</translation>
+        </message>
+        <message>
+            <source>%1 B (UDP limit: %2 B)</source>
+            <translation>%1 字节（UDP 上限：%2 字节）</translation>
+        </message>
+        <message>
+            <source>%1 B (exceeds the UDP limit of %2 B)</source>
+            <translation>%1 字节（超出 UDP 上限 %2 字节）</translation>
+        </message>
+    </context>
+    <context>
+        <name>NodeReportView</name>
+        <message>
+            <source>State</source>
+            <translation>状态</translation>
+        </message>
+        <message>
+            <source>address unknown</source>
+            <translation>地址未知</translation>
+        </message>
+        <message>
+            <source>incarnation %1</source>
+            <translation>Incarnation %1</translation>
+        </message>
+        <message>
+            <source>local node</source>
+            <translation>本地节点</translation>
+        </message>
+        <message>
+            <source>%1 of %2 nodes agree</source>
+            <translation>%1/%2 个节点一致</translation>
+        </message>
+        <message>
+            <source>no longer listed by any node</source>
+            <translation>已不在任何节点的成员表中</translation>
+        </message>
+        <message>
+            <source>as of %1 (connection lost)</source>
+            <translation>截至 %1（连接已中断）</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n suspicion(s)</source>
+            <translation>
+                <numerusform>%n 次怀疑</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>PayloadEditor</name>
+        <message>
+            <source>Text</source>
+            <translation>文本</translation>
+        </message>
+        <message>
+            <source>Hex</source>
+            <translation>十六进制</translation>
+        </message>
+        <message>
+            <source>Message payload</source>
+            <translation>消息载荷</translation>
+        </message>
+        <message>
+            <source>Enter a message</source>
+            <translation>输入消息</translation>
+        </message>
+    </context>
+    <context>
+        <name>PlaybackClock</name>
+        <message>
+            <source>Progress of the jump to the selected time</source>
+            <translation>跳转到所选时间的进度</translation>
+        </message>
+        <message>
+            <source>Cancel the jump to the selected time</source>
+            <translation>取消跳转到所选时间</translation>
         </message>
     </context>
 </TS>

@@ -30,44 +30,28 @@ EXCEPTIONS = {
     "swim::Node": "The public facade of the protocol components. Twelve of its methods implement "
                   "io::StateMachine.",
 
-    "gui::WindowMenus": "Not split yet.",
+    "gui::WindowMenus": "A flat catalog with one member per menu action and no other state.",
 
-    "gui::WindowWidgets": "Not split yet.",
 
     "gui::SessionBridge": "The facade of the GUI: one accessor per model and one slot per request.",
 
-    "gui::LabPage": "Not split yet.",
-
-    "gui::LessonCard": "Not split yet.",
-
-    "gui::LabMap": "Not split yet.",
-
-    "gui::NodePanel": "Not split yet.",
-
-    "gui::CompareView": "Not split yet.",
-
-    "gui::SpaceTimeChart": "Not split yet.",
-
-    "gui::SpaceTimeView": "Not split yet.",
-
-    "gui::TimeBar": "Not split yet.",
-
-    "gui::ConnectivityModel": "Not split yet.",
 
 
-    "gui::MemberViewsModel": "Not split yet.",
 
-    "gui::NodeTableModel": "Not split yet.",
 
-    "gui::ConnectivityPage": "Not split yet.",
 
-    "gui::FindingCard": "Not split yet.",
 
-    "gui::MessageComposer": "Not split yet.",
 
-    "gui::NodeDetailsView": "Not split yet.",
 
-    "gui::MatrixView": "Not split yet.",
+
+
+
+    "gui::NodeTableModel": "Rows, order and filter must change together between Qt's model signals.",
+
+
+
+
+    "gui::MatrixView": "An item view: 18 of its methods are subclass hooks and Qt overrides.",
 }
 TABLE_PATH = "tests/lint/class_sizes.py"
 

@@ -7,6 +7,7 @@
 
 #include "gui/app/controllers/lab_controller.h"
 #include "gui/app/window/lab_menu.h"
+#include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/lesson_library.h"
@@ -66,7 +67,7 @@ void LabMenuBindings::connectMenus(LabModel& lab) {
     connect(m_menus.exportImage, &QAction::triggered, &m_labs, [this] {
         QWidget* page = m_widgets.pages->currentPage();
         QWidget& view = page == m_widgets.lab ? m_widgets.lab->currentView() : *page;
-        m_labs.exportView(view, {m_widgets.cluster->text(), view.accessibleName()});
+        m_labs.exportView(view, {m_widgets.toolBar->clusterButton().text(), view.accessibleName()});
     });
     connect(m_menus.undo, &QAction::triggered, &lab,
             [&lab] { lab.requestCommand(sim::UndoAction{}); });

@@ -149,7 +149,7 @@ void SendController::updateRecipients() {
         return record == nullptr || record->state() == MemberState::Left || record->reapedAt;
     });
     const bool serf = m_bridge.status().rawPayloadLimits().broadcastIsUserEvent;
-    MessageComposer::NodeApplicationMap applications;
+    NodeApplicationMap applications;
     for (const QString& name : std::as_const(peers)) {
         applications.insert(name, detectNodeApplication(*m_bridge.nodes().record(name), serf));
     }

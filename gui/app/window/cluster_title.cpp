@@ -7,6 +7,7 @@
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/controllers/lab_controller.h"
 #include "gui/app/window/help_dialogs.h"
+#include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
@@ -89,7 +90,7 @@ void ClusterTitle::refreshButton() {
     const SessionStatus& status = m_bridge.status();
     const QColor color =
         status.hasLab() ? theme().s3 : clusterColor(m_connections.clusterProfile().color);
-    QPushButton& button = *m_widgets.cluster;
+    QPushButton& button = m_widgets.toolBar->clusterButton();
     button.setText(name());
     button.setIcon(QIcon(clusterSwatch(color, kButtonSwatch)));
     button.setAccessibleName(tr("Cluster: %1").arg(name()));

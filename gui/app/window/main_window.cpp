@@ -15,6 +15,7 @@
 #include "gui/app/window/cluster_menus.h"
 #include "gui/app/window/help_dialogs.h"
 #include "gui/app/window/help_window.h"
+#include "gui/app/window/main_tool_bar.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/pages/connect/welcome_page.h"
 #include "gui/pages/connectivity/connectivity_page.h"
@@ -112,7 +113,7 @@ void MainWindow::connectSessionActions() {
     connect(welcome, &WelcomePage::demoRequested, this, &MainWindow::startDemo);
     connect(m_menus.openDemo, &QAction::triggered, this, [this] { startDemo(kDemoNodes); });
     connect(m_menus.connectTo, &QAction::triggered, this, [this] { m_connections.openDialog(); });
-    connect(m_widgets.cluster, &QPushButton::clicked, &m_connections,
+    connect(&m_widgets.toolBar->clusterButton(), &QPushButton::clicked, &m_connections,
             &ConnectionController::editCurrentConnection);
     setupRecentMenu(*m_menus.recent, m_connections);
     connect(&m_connections.recents(), &RecentClusters::changed, this,

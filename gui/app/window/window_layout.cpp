@@ -8,6 +8,7 @@
 #include <QStatusBar>
 #include <QToolBar>
 
+#include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/lab/lab_page.h"
@@ -73,9 +74,8 @@ void WindowLayout::setSessionVisible(bool visible) {
     m_sessionVisible = visible;
     m_widgets.centralStack->setCurrentIndex(visible ? 1 : 0);
     m_widgets.bannerBar->setVisible(visible);
-    for (QWidget* bar : {m_widgets.toolBar, m_widgets.sideToolBar}) {
-        bar->setVisible(visible && !m_zoomBeforeProjector);
-    }
+    m_widgets.toolBar->setVisible(visible && !m_zoomBeforeProjector);
+    m_widgets.sideToolBar->setVisible(visible && !m_zoomBeforeProjector);
     updateDocks();
     Q_EMIT sessionVisibilityChanged();
 }
@@ -106,7 +106,7 @@ void WindowLayout::fitToWidth() {
         return;
     }
     m_widgets.sideBar->setCompact(compact);
-    m_widgets.counts->setCompact(compact);
+    m_widgets.toolBar->counts().setCompact(compact);
     updateDocks();
 }
 

@@ -3,17 +3,13 @@
 #include <QDockWidget>
 #include <QHBoxLayout>
 #include <QMainWindow>
-#include <QMenu>
-#include <QPushButton>
 #include <QScrollArea>
 #include <QStackedWidget>
 #include <QStatusBar>
 #include <QToolBar>
-#include <QToolButton>
 #include <QVBoxLayout>
 
-#include "gui/app/window/cluster_menus.h"
-#include "gui/app/window/window_menus.h"
+#include "gui/app/window/main_tool_bar.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/lab/lab_page.h"
 #include "gui/pages/connect/welcome_page.h"
@@ -22,20 +18,16 @@
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
-#include "gui/pages/frame/state_counts.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/widgets/dock_title_bar.h"
-#include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
 
-constexpr int kToolBarHeight = 44;
-
-QToolBar* makeFixedToolBar(QMainWindow& window, Qt::ToolBarArea area, const QString& objectName) {
-    auto* bar = new QToolBar(&window);
+void addFixedToolBar(QMainWindow& window, Qt::ToolBarArea area, QToolBar* bar,
+                     const QString& objectName) {
     bar->setObjectName(objectName);
     bar->setMovable(false);
     bar->setFloatable(false);
@@ -43,24 +35,6 @@ QToolBar* makeFixedToolBar(QMainWindow& window, Qt::ToolBarArea area, const QStr
     bar->layout()->setContentsMargins(0, 0, 0, 0);
     bar->layout()->setSpacing(0);
     window.addToolBar(area, bar);
-    return bar;
-}
-
-QToolButton* makeToolButton(QWidget* parent, QAction* action, Qt::ToolButtonStyle style) {
-    auto* button = new QToolButton(parent);
-    button->setObjectName(action->objectName() + QStringLiteral("Button"));
-    button->setProperty("kind", QStringLiteral("tool"));
-    button->setDefaultAction(action);
-    button->setToolButtonStyle(style);
-    button->setIconSize(style == Qt::ToolButtonIconOnly ? QSize(16, 16) : QSize(20, 16));
-    button->setFocusPolicy(Qt::TabFocus);
-    const auto name = [button, action] {
-        button->setAccessibleName(action->iconText());
-        button->setAccessibleDescription(action->statusTip());
-    };
-    QObject::connect(action, &QAction::changed, button, name);
-    name();
-    return button;
 }
 
 QDockWidget* makeDock(QMainWindow& window, Qt::DockWidgetArea area, const QString& objectName) {
@@ -74,47 +48,18 @@ QDockWidget* makeDock(QMainWindow& window, Qt::DockWidgetArea area, const QStrin
 
 WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
                              ConnectionController& connections) {
-    makeMainToolBar(window, bridge, menus, connections);
+    toolBar = new MainToolBar(bridge.nodes(), menus, connections, &window);
+    addFixedToolBar(window, Qt::TopToolBarArea, toolBar, QStringLiteral("mainToolBar"));
     makeWindowBars(window, bridge);
     makeCentralWidget(window, bridge);
     makeDocks(window, bridge);
     retranslate();
 }
 
-void WindowWidgets::makeMainToolBar(QMainWindow& window, SessionBridge& bridge,
-                                    const WindowMenus& menus, ConnectionController& connections) {
-    toolBar = makeFixedToolBar(window, Qt::TopToolBarArea, QStringLiteral("mainToolBar"));
-    auto* row = new QFrame(toolBar);
-    row->setObjectName(QStringLiteral("toolRow"));
-    setScaledHeight(*row, kToolBarHeight);
-    row->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    cluster = makeButton(row, QStringLiteral("clusterButton"));
-    cluster->setFont(fontForRole(FontRole::Heading));
-    cluster->setIconSize({18, 10});
-    counts = new StateCounts(bridge.nodes(), row);
-    QToolButton* connectTo = makeToolButton(row, menus.connectTo, Qt::ToolButtonTextBesideIcon);
-    auto* saved = new QMenu(connectTo);
-    saved->setObjectName(QStringLiteral("savedMenu"));
-    saved->setToolTipsVisible(true);
-    setupProfilesMenu(*saved, connections);
-    connectTo->setMenu(saved);
-    connectTo->setPopupMode(QToolButton::MenuButtonPopup);
-    auto* layout = new QHBoxLayout(row);
-    layout->setContentsMargins(12, 0, 12, 0);
-    layout->setSpacing(6);
-    layout->addWidget(cluster);
-    layout->addWidget(connectTo);
-    layout->addWidget(makeToolButton(row, menus.disconnect, Qt::ToolButtonTextBesideIcon));
-    layout->addStretch(1);
-    layout->addWidget(counts);
-    layout->addWidget(makeToolButton(row, menus.find, Qt::ToolButtonIconOnly));
-    layout->addWidget(makeToolButton(row, menus.details, Qt::ToolButtonIconOnly));
-    toolBar->addWidget(row);
-}
-
 void WindowWidgets::makeWindowBars(QMainWindow& window, SessionBridge& bridge) {
     window.addToolBarBreak(Qt::TopToolBarArea);
-    bannerBar = makeFixedToolBar(window, Qt::TopToolBarArea, QStringLiteral("stripBar"));
+    bannerBar = new QToolBar(&window);
+    addFixedToolBar(window, Qt::TopToolBarArea, bannerBar, QStringLiteral("stripBar"));
     banner = new ConnectionBanner(bridge.status(), bannerBar);
     banner->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     auto* container = new QWidget(bannerBar);
@@ -125,7 +70,8 @@ void WindowWidgets::makeWindowBars(QMainWindow& window, SessionBridge& bridge) {
     column->addWidget(banner);
     column->addWidget(headline);
     bannerBar->addWidget(container);
-    sideToolBar = makeFixedToolBar(window, Qt::LeftToolBarArea, QStringLiteral("sideBarMenu"));
+    sideToolBar = new QToolBar(&window);
+    addFixedToolBar(window, Qt::LeftToolBarArea, sideToolBar, QStringLiteral("sideBarMenu"));
     sideBar = new SideBar(sideToolBar);
     sideBar->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Expanding);
     sideToolBar->addWidget(sideBar);

@@ -4,7 +4,6 @@
 
 class QDockWidget;
 class QMainWindow;
-class QPushButton;
 class QStackedWidget;
 class QToolBar;
 
@@ -14,11 +13,11 @@ class ConnectionController;
 class ConsoleView;
 class HeadlineBar;
 class LabPage;
+class MainToolBar;
 class NodeDetailsView;
 class ConnectionBanner;
 class SessionBridge;
 class SessionPages;
-class StateCounts;
 class StatusLine;
 class SideBar;
 class WelcomePage;
@@ -34,10 +33,7 @@ public:
                   ConnectionController& connections);
     void retranslate();
 
-    /// Top tool bar, with the connection buttons, the cluster name and the node counts by state.
-    QToolBar* toolBar;
-    QPushButton* cluster;
-    StateCounts* counts;
+    MainToolBar* toolBar;
     /// Second row, shown during a session: the connection banner and the cluster headline.
     QToolBar* bannerBar;
     ConnectionBanner* banner;
@@ -60,8 +56,6 @@ public:
     StatusLine* status;
 
 private:
-    void makeMainToolBar(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
-                         ConnectionController& connections);
     void makeWindowBars(QMainWindow& window, SessionBridge& bridge);
     void makeCentralWidget(QMainWindow& window, SessionBridge& bridge);
     void makeDocks(QMainWindow& window, SessionBridge& bridge);

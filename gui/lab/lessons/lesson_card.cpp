@@ -30,6 +30,18 @@ constexpr int kQuestionWidth = 280;
 constexpr int kExplanationWidth = 440;
 constexpr std::size_t kMaxProblems = 2;
 
+/// Creates the transcript dialog and returns its text view.
+QPlainTextEdit* makeTranscriptDialog(QWidget* parent) {
+    auto* dialog = new QDialog(parent);
+    dialog->setObjectName(QStringLiteral("lessonWhole"));
+    dialog->resize(scaled(560), scaled(420));
+    auto* text = new QPlainTextEdit(dialog);
+    text->setObjectName(QStringLiteral("lessonWholeText"));
+    text->setReadOnly(true);
+    makeColumnLayout(dialog)->addWidget(text);
+    return text;
+}
+
 }  // namespace
 
 LessonCard::LessonCard(LabModel& model, QWidget* parent)
@@ -68,7 +80,7 @@ QWidget* LessonCard::makeHeader() {
     m_title = makeLabel(head, QStringLiteral("lessonTitle"), FontRole::Small, "secondary");
     m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_progress = new LessonProgress(head);
-    m_transcriptButton =
+    QToolButton* transcript =
         makeIconButton(head, QStringLiteral("lessonAsText"), QStringLiteral("details"));
     m_collapseButton =
         makeIconButton(head, QStringLiteral("lessonFold"), QStringLiteral("chevron-down"));
@@ -79,10 +91,14 @@ QWidget* LessonCard::makeHeader() {
     row->addWidget(m_title, 1);
     row->addWidget(m_progress);
     row->addSpacing(4);
-    row->addWidget(m_transcriptButton);
+    row->addWidget(transcript);
     row->addWidget(m_collapseButton);
-    connect(m_collapseButton, &QToolButton::clicked, this, [this] { setCollapsed(!m_collapsed); });
-    connect(m_transcriptButton, &QToolButton::clicked, this, &LessonCard::showTranscript);
+    connect(m_collapseButton, &QToolButton::clicked, this, [this] { setCollapsed(!collapsed()); });
+    connect(transcript, &QToolButton::clicked, this, &LessonCard::showTranscript);
+    onLanguageChange(*transcript, [transcript] {
+        transcript->setToolTip(tr("Show transcript"));
+        transcript->setAccessibleName(transcript->toolTip());
+    });
     return head;
 }
 
@@ -131,7 +147,6 @@ void LessonCard::setAutoPlay(bool enabled) {
 }
 
 void LessonCard::setCollapsed(bool collapsed) {
-    m_collapsed = collapsed;
     m_body->setVisible(!collapsed);
     m_collapseButton->setIcon(
         icon(collapsed ? QStringLiteral("chevron-up") : QStringLiteral("chevron-down"),
@@ -169,7 +184,7 @@ void LessonCard::refresh() {
     const bool isPaused = m_guide->isPausedAtCaption() || m_guide->isAwaitingAnswer() ||
                           m_guide->isShowingExplanation();
     // Expand the card so that the reason for the pause is visible.
-    if (isPaused && m_collapsed) {
+    if (isPaused && collapsed()) {
         setCollapsed(false);
     }
     m_prediction->refresh();
@@ -225,34 +240,25 @@ void LessonCard::updateProblems() {
 }
 
 void LessonCard::showTranscript() {
-    if (m_transcriptDialog == nullptr) {
-        m_transcriptDialog = new QDialog(this);
-        m_transcriptDialog->setObjectName(QStringLiteral("lessonWhole"));
-        m_transcriptText = new QPlainTextEdit(m_transcriptDialog);
-        m_transcriptText->setObjectName(QStringLiteral("lessonWholeText"));
-        m_transcriptText->setReadOnly(true);
-        auto* column = new QVBoxLayout(m_transcriptDialog);
-        column->setContentsMargins(0, 0, 0, 0);
-        column->addWidget(m_transcriptText);
-        m_transcriptDialog->resize(scaled(560), scaled(420));
+    auto* text = findChild<QPlainTextEdit*>();
+    if (text == nullptr) {
+        text = makeTranscriptDialog(this);
     }
-    m_transcriptDialog->setWindowTitle(LessonText::localize(m_guide->script()->title));
-    m_transcriptText->setAccessibleName(tr("Lesson transcript"));
-    m_transcriptText->setPlainText(LessonText::formatTranscript(m_model, *m_guide->script()));
-    m_transcriptDialog->show();
-    m_transcriptDialog->raise();
+    text->setAccessibleName(tr("Lesson transcript"));
+    text->setPlainText(LessonText::formatTranscript(m_model, *m_guide->script()));
+    text->window()->setWindowTitle(LessonText::localize(m_guide->script()->title));
+    text->window()->show();
+    text->window()->raise();
 }
 
 void LessonCard::retranslate() {
     setAccessibleName(tr("Lesson"));
-    m_transcriptButton->setToolTip(tr("Show transcript"));
-    m_transcriptButton->setAccessibleName(tr("Show transcript"));
     m_autoPlay->setText(tr("Auto-play"));
     m_autoPlay->setAccessibleName(m_autoPlay->text());
     m_autoPlay->setToolTip(tr("Play the lesson without pausing at each caption"));
     m_continueButton->setText(tr("Continue"));
     m_continueButton->setAccessibleName(m_continueButton->text());
-    setCollapsed(m_collapsed);
+    setCollapsed(collapsed());
     refresh();
 }
 

@@ -6,9 +6,7 @@
 
 class QBoxLayout;
 class QCheckBox;
-class QDialog;
 class QLabel;
-class QPlainTextEdit;
 class QPushButton;
 class QToolButton;
 
@@ -21,15 +19,14 @@ class LessonProgress;
 class PredictionPanel;
 
 /// Shows the current lesson caption, its prediction question and any failed script assertions.
-/// Hidden if the script has no captions or questions. Kept as one class because the current step
-/// determines the state of every part.
+/// Hidden if the script has no captions or questions.
 class LessonCard final : public QFrame {
     Q_OBJECT
 
 public:
     explicit LessonCard(LabModel& model, QWidget* parent = nullptr);
     void setCollapsed(bool collapsed);
-    bool collapsed() const { return m_collapsed; }
+    bool collapsed() const { return m_body->isHidden(); }
     /// Returns true if the script has captions or questions.
     bool hasLesson() const;
     /// Stacks the caption and the question vertically instead of side by side.
@@ -64,7 +61,6 @@ private:
     QLabel* m_step;
     QLabel* m_title;
     LessonProgress* m_progress;
-    QToolButton* m_transcriptButton;
     QToolButton* m_collapseButton;
     QWidget* m_body;
     QBoxLayout* m_sides;
@@ -73,10 +69,7 @@ private:
     QPushButton* m_continueButton;
     QLabel* m_problems;
     PredictionPanel* m_prediction;
-    bool m_collapsed = false;
     std::pair<std::size_t, bool> m_lastStep;
-    QDialog* m_transcriptDialog = nullptr;
-    QPlainTextEdit* m_transcriptText = nullptr;
 };
 
 }  // namespace swimscope::gui

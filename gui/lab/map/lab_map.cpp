@@ -1,7 +1,6 @@
 #include "gui/lab/map/lab_map.h"
 
 #include <QAccessible>
-#include <QLocale>
 #include <QPaintEngine>
 #include <QPainter>
 #include <QResizeEvent>
@@ -13,7 +12,6 @@
 #include "gui/lab/map/painting/map_links.h"
 #include "gui/lab/map/painting/map_messages.h"
 #include "gui/lab/map/painting/map_overlay.h"
-#include "gui/widgets/style/icons.h"
 #include "gui/widgets/style/motion_settings.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
@@ -57,7 +55,7 @@ LabMap::LabMap(LabModel& model, QWidget* parent)
     connect(&MotionSettings::instance(), &MotionSettings::changed, this, [this] { onFrame(); });
     onLanguageChange(*this, [this] {
         setAccessibleName(tr("Lab map"));
-        announceNode(currentIndex());
+        announceCurrentNode();
         invalidateCache();
     });
     onNodesChanged();
@@ -78,14 +76,6 @@ void LabMap::setShape(std::optional<MapShape> shape) {
 void LabMap::setShowActualState(bool enabled) {
     m_scene.showActualState = enabled;
     update();
-}
-
-void LabMap::setPartitioning(bool on) {
-    if (on != m_partitioning) {
-        m_partitioning = on;
-        setCursor(on ? Qt::CrossCursor : Qt::ArrowCursor);
-        Q_EMIT partitioningChanged(on);
-    }
 }
 
 void LabMap::setFooterText(const QString& note) {
@@ -208,7 +198,7 @@ void LabMap::onAnimationTick() {
 void LabMap::onSelectionChanged() {
     m_scene.tally.update(m_model.frame(), m_model.currentHost());
     m_flights.setPreferredHosts(m_model.currentHost(), m_model.frame().viewpoint);
-    announceNode(currentIndex());
+    announceCurrentNode();
     update();
 }
 
@@ -218,8 +208,10 @@ void LabMap::invalidateCache() {
     update();
 }
 
-void LabMap::announceNode(int node) {
-    setAccessibleDescription(node >= 0 ? nodeDescription(node) : MapText::summary(m_scene));
+void LabMap::announceCurrentNode() {
+    const int node = m_scene.currentIndex();
+    setAccessibleDescription(node >= 0 ? MapText::describeNode(m_scene, node)
+                                       : MapText::summary(m_scene));
     if (node >= 0 && hasFocus() && QAccessible::isActive()) {
         QAccessibleEvent event(this, QAccessible::Focus);
         event.setChild(node);
@@ -230,12 +222,12 @@ void LabMap::announceNode(int node) {
 void LabMap::paintEvent(QPaintEvent*) {
     m_paintedAt = m_wallClock.elapsed();
     QPainter painter(this);
-    if (m_scene.count() == 0) {
-        paintEmptyState(painter);
-        return;
-    }
     m_scene.size = size();
     m_scene.devicePixelRatio = painter.paintEngine()->paintDevice()->devicePixelRatioF();
+    if (m_scene.count() == 0) {
+        paintEmptyMap(painter, m_scene);
+        return;
+    }
     m_scene.focused = hasFocus();
     m_flights.advanceTo(static_cast<double>(m_paintedAt));
     m_nodes.sync(m_scene, m_sprites);
@@ -255,7 +247,7 @@ void LabMap::paintEvent(QPaintEvent*) {
     paintSelection(painter, m_scene, m_nodes.labels());
     paintCornerCaptions(painter, m_scene, m_flights.omittedCount(), m_footerText);
     m_pointer.paint(painter);
-    if (hasFocus() && currentIndex() < 0) {
+    if (hasFocus() && m_scene.currentIndex() < 0) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setBrush(Qt::NoBrush);
         painter.setPen(QPen(theme().focus, 2));
@@ -280,34 +272,6 @@ void LabMap::paintRipples(QPainter& painter) {
     }
 }
 
-void LabMap::paintEmptyState(QPainter& painter) {
-    painter.fillRect(rect(), theme().surface);
-    const auto& script = m_model.frame().script;
-    const auto count = script == nullptr ? 0 : static_cast<qlonglong>(script->cluster.nodes);
-    const QString text =
-        count > 0 ? tr("Creating %1 nodes\u2026").arg(QLocale().toString(count)) : tr("No nodes");
-    painter.drawPixmap(QPoint(16, 16),
-                       iconPixmap(QStringLiteral("lab"), theme().text3, 20, devicePixelRatioF()));
-    painter.setFont(fontForRole(FontRole::Body));
-    painter.setPen(theme().text2);
-    painter.drawText(QRect(46, 16, width() - 60, 20), Qt::AlignLeft | Qt::AlignVCenter, text);
-}
-
-QRect LabMap::nodeRect(int node) const {
-    const double radius = std::max(m_scene.radius(), 2.0);
-    const QPointF at = m_scene.position(node);
-    return QRectF(at - QPointF(radius, radius), QSizeF(2 * radius, 2 * radius)).toAlignedRect();
-}
-
-QString LabMap::nodeDescription(int node) const {
-    return node < 0 || node >= m_scene.count() ? QString() : MapText::describeNode(m_scene, node);
-}
-
-int LabMap::nodeAt(const QPointF& pixel) const {
-    const double slack = 3 / std::max(m_scene.view.scale(), 0.1);
-    return m_scene.layout.nodeAt(m_scene.view.toLayout(pixel), slack);
-}
-
 void LabMap::resizeEvent(QResizeEvent*) {
     layOutNodes();
 }
@@ -319,13 +283,7 @@ void LabMap::showEvent(QShowEvent* event) {
 
 void LabMap::focusInEvent(QFocusEvent* event) {
     QWidget::focusInEvent(event);
-    announceNode(currentIndex());
-    update();
-}
-
-void LabMap::focusOutEvent(QFocusEvent* event) {
-    QWidget::focusOutEvent(event);
-    update();
+    announceCurrentNode();
 }
 
 }  // namespace swimscope::gui

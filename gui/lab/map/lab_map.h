@@ -18,7 +18,6 @@ namespace swimscope::gui {
 /// Widget that draws the cluster's nodes in a ring, in groups (zones) or in a matrix, together with
 /// the messages in flight. MapPointer and MapKeys handle input. MapNodesLayer caches the painted
 /// nodes, and animations are painted on top. A node index is a position in the frame's node list.
-/// Kept as one class because every change triggers a repaint from the same MapScene.
 class LabMap final : public QWidget {
     Q_OBJECT
 
@@ -28,13 +27,9 @@ public:
     /// Sets the layout shape, or picks one by node count if `shape` is empty. A shape that cannot
     /// hold all nodes is ignored.
     void setShape(std::optional<MapShape> shape);
-    MapShape shape() const { return m_scene.layout.shape(); }
     /// If enabled, shows each node's actual state in the simulation. Otherwise shows the states in
     /// the member list of the viewpoint node, which the user chooses.
     void setShowActualState(bool enabled);
-    /// When enabled, the next drag draws a lasso that partitions the network.
-    void setPartitioning(bool on);
-    bool isPartitioning() const { return m_partitioning; }
     /// Zooms around the given widget position, or around the center by default.
     void zoomBy(double factor, std::optional<QPointF> around = {});
     void pan(const QPointF& by);
@@ -47,12 +42,7 @@ public:
 
     const MapScene& scene() const { return m_scene; }
     const MapFlights& flights() const { return m_flights; }
-    /// Returns a node's bounding rectangle in widget coordinates, for tests and screen readers.
-    QRect nodeRect(int node) const;
-    QString nodeDescription(int node) const;
-    int currentIndex() const { return m_scene.indexOf(m_model.currentHost()); }
-    /// Returns the index of the node at a widget position, or -1.
-    int nodeAt(const QPointF& pixel) const;
+    MapPointer& pointer() { return m_pointer; }
     QSize sizeHint() const override { return {640, 460}; }
     QSize minimumSizeHint() const override { return {320, 240}; }
 
@@ -60,16 +50,12 @@ Q_SIGNALS:
     /// Emitted after the nodes are laid out again, for example when their number or the shape
     /// changes.
     void shapeChanged();
-    void partitioningChanged(bool on);
-    void messageSelected(quint64 serial);
-    void detailsRequested(swimscope::sim::HostId host);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void focusInEvent(QFocusEvent* event) override;
-    void focusOutEvent(QFocusEvent* event) override;
 
 private:
     void layOutNodes();
@@ -79,8 +65,7 @@ private:
     void startAnimation();
     void onAnimationTick();
     void paintRipples(QPainter& painter);
-    void paintEmptyState(QPainter& painter);
-    void announceNode(int node);
+    void announceCurrentNode();
     void invalidateCache();
 
     LabModel& m_model;
@@ -97,7 +82,6 @@ private:
     QTimer m_animationTimer;
     qint64 m_paintedAt = 0;
     bool m_fitted = true;
-    bool m_partitioning = false;
     MapPointer m_pointer;
     MapKeys m_keys;
 };

@@ -51,7 +51,7 @@ bool MapKeys::handleArrowKey(int key) {
     if (!direction || m_map.scene().count() == 0) {
         return false;
     }
-    const int from = m_map.currentIndex();
+    const int from = m_map.scene().currentIndex();
     const int start = std::max(0, m_map.scene().indexOf(m_model.frame().viewpoint));
     const int to = from < 0 ? start : m_map.scene().layout.neighbor(from, *direction);
     m_model.select({m_map.scene().hostAt(to)});
@@ -63,13 +63,14 @@ bool MapKeys::handleShortcut(int key) {
     switch (key) {
         case Qt::Key_Return:
         case Qt::Key_Enter:
-            if (m_map.currentIndex() >= 0) {
+            if (m_map.scene().currentIndex() >= 0) {
                 openFaultMenu(m_map, m_model,
-                              m_map.mapToGlobal(m_map.nodeRect(m_map.currentIndex()).center()));
+                              m_map.mapToGlobal(
+                                  m_map.scene().nodeRect(m_map.scene().currentIndex()).center()));
             }
             return true;
         case Qt::Key_Escape:
-            m_map.setPartitioning(false);
+            m_map.pointer().setPartitioning(false);
             m_model.select({});
             return true;
         case Qt::Key_Plus:

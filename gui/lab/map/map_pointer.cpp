@@ -33,6 +33,14 @@ MapPointer::MapPointer(LabMap& map, LabModel& model) : QObject(&map), m_map(map)
     connect(&model, &LabModel::frameChanged, this, &MapPointer::onFrame);
 }
 
+void MapPointer::setPartitioning(bool on) {
+    if (on != m_partitioning) {
+        m_partitioning = on;
+        m_map.setCursor(on ? Qt::CrossCursor : Qt::ArrowCursor);
+        Q_EMIT partitioningChanged(on);
+    }
+}
+
 bool MapPointer::eventFilter(QObject*, QEvent* event) {
     switch (event->type()) {
         case QEvent::MouseButtonPress:
@@ -47,10 +55,9 @@ bool MapPointer::eventFilter(QObject*, QEvent* event) {
             return true;
         case QEvent::MouseButtonDblClick: {
             const auto& click = static_cast<const QMouseEvent&>(*event);
-            const int node = m_map.nodeAt(click.position());
+            const int node = m_map.scene().nodeAt(click.position());
             if (click.button() == Qt::LeftButton && node >= 0) {
                 selectNode(node, /*add=*/false);
-                Q_EMIT m_map.detailsRequested(m_map.scene().hostAt(node));
             }
             return true;
         }
@@ -125,13 +132,13 @@ void MapPointer::handlePress(const QMouseEvent& event) {
 }
 
 void MapPointer::beginDrag(const QPointF& pixel, Qt::KeyboardModifiers modifiers) {
-    if (m_map.isPartitioning() || (modifiers & Qt::ShiftModifier) != 0) {
+    if (m_partitioning || (modifiers & Qt::ShiftModifier) != 0) {
         m_drag = Drag::Lasso;
         m_lasso = QPolygonF{{pixel}};
         return;
     }
     const bool add = (modifiers & Qt::ControlModifier) != 0;
-    const int node = m_map.nodeAt(pixel);
+    const int node = m_map.scene().nodeAt(pixel);
     if (node >= 0) {
         // Close the message details so that the side panel shows the node.
         if (m_model.frame().inspection != nullptr) {
@@ -142,7 +149,6 @@ void MapPointer::beginDrag(const QPointF& pixel, Qt::KeyboardModifiers modifiers
     }
     if (const VisibleFlight* flight = flightAt(m_map.scene(), m_map.flights().visible(), pixel)) {
         m_model.requestCommand(sim::InspectPacket{flight->message.serial});
-        Q_EMIT m_map.messageSelected(flight->message.serial);
         return;
     }
     m_drag = Drag::Ready;
@@ -189,7 +195,7 @@ void MapPointer::endDrag(Qt::KeyboardModifiers modifiers) {
             m_model.select({});
             break;
         case Drag::Pan:
-            m_map.setCursor(m_map.isPartitioning() ? Qt::CrossCursor : Qt::ArrowCursor);
+            m_map.setCursor(m_partitioning ? Qt::CrossCursor : Qt::ArrowCursor);
             break;
         case Drag::None:
             return;
@@ -225,7 +231,7 @@ std::vector<int> MapPointer::nodesInLasso() const {
 void MapPointer::partitionByLasso() {
     const std::vector<int> nodes = nodesInLasso();
     m_lasso.clear();
-    m_map.setPartitioning(false);
+    setPartitioning(false);
     if (nodes.empty() || static_cast<int>(nodes.size()) == m_map.scene().count()) {
         return;
     }
@@ -237,10 +243,10 @@ void MapPointer::partitionByLasso() {
 }
 
 void MapPointer::updateHover(const QPointF& pixel) {
-    const int node = m_map.nodeAt(pixel);
+    const int node = m_map.scene().nodeAt(pixel);
     const bool message =
         node < 0 && flightAt(m_map.scene(), m_map.flights().visible(), pixel) != nullptr;
-    if (!m_map.isPartitioning()) {
+    if (!m_partitioning) {
         m_map.setCursor(node >= 0 || message ? Qt::PointingHandCursor : Qt::ArrowCursor);
     }
     m_map.setHoveredNode(node);
@@ -256,11 +262,12 @@ void MapPointer::onFrame() {
 }
 
 void MapPointer::showToolTip(const QPoint& pos, const QPoint& global) {
-    const int node = m_map.nodeAt(pos);
+    const int node = m_map.scene().nodeAt(pos);
     const VisibleFlight* flight =
         node < 0 ? flightAt(m_map.scene(), m_map.flights().visible(), pos) : nullptr;
     if (flight == nullptr) {
-        QToolTip::showText(global, TextFormat::toolTip(m_map.nodeDescription(node)), &m_map);
+        QToolTip::showText(global, TextFormat::toolTip(MapText::describeNode(m_map.scene(), node)),
+                           &m_map);
         return;
     }
     // The simulator decodes the message asynchronously. onFrame() updates the tooltip when the
@@ -278,7 +285,7 @@ void MapPointer::showToolTip(const QPoint& pos, const QPoint& global) {
 }
 
 void MapPointer::openMenu(const QContextMenuEvent& event) {
-    const int node = m_map.nodeAt(event.pos());
+    const int node = m_map.scene().nodeAt(event.pos());
     if (node >= 0 && !m_model.selection().contains(m_map.scene().hostAt(node))) {
         selectNode(node, /*add=*/false);
     }

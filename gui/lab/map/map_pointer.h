@@ -25,6 +25,12 @@ public:
     MapPointer(LabMap& map, LabModel& model);
     /// Paints the selection box or lasso of the current drag.
     void paint(QPainter& painter) const;
+    /// When enabled, the next drag draws a lasso that partitions the network.
+    void setPartitioning(bool on);
+    bool isPartitioning() const { return m_partitioning; }
+
+Q_SIGNALS:
+    void partitioningChanged(bool on);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -53,6 +59,7 @@ private:
     QPointF m_pressPos;
     QPointF m_lastPos;
     QPolygonF m_lasso;
+    bool m_partitioning = false;
     bool m_spaceHeld = false;
     bool m_spacePanned = false;
     /// Serial number of the message whose tooltip is waiting for its content (0 for none), and the

@@ -112,6 +112,17 @@ const sim::LabDissemination* MapScene::trackedGossip() const {
     return spreads ? gossip.get() : nullptr;
 }
 
+int MapScene::nodeAt(const QPointF& pixel) const {
+    const double slack = 3 / std::max(view.scale(), 0.1);
+    return layout.nodeAt(view.toLayout(pixel), slack);
+}
+
+QRect MapScene::nodeRect(int index) const {
+    const double half = std::max(radius(), 2.0);
+    const QPointF at = position(index);
+    return QRectF(at - QPointF(half, half), QSizeF(2 * half, 2 * half)).toAlignedRect();
+}
+
 NodeStyle MapScene::nodeStyle(int index) const {
     const sim::LabNode& labNode = node(index);
     NodeStyle style;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QRect>
 #include <QSize>
 #include <algorithm>
 #include <cstdint>
@@ -96,6 +97,12 @@ struct MapScene {
     }
     /// Returns the host's node index, or -1 if it is not on the map.
     int indexOf(sim::HostId host) const;
+    /// Returns the index of the model's current node, or -1.
+    int currentIndex() const { return indexOf(model.currentHost()); }
+    /// Returns the index of the node at a widget position, or -1.
+    int nodeAt(const QPointF& pixel) const;
+    /// Returns a node's bounding rectangle in widget coordinates.
+    QRect nodeRect(int index) const;
     sim::HostId hostAt(int index) const { return static_cast<sim::HostId>(index + 1); }
     NodeStyle nodeStyle(int index) const;
     /// Returns how far the gossip update that the user chose to track has spread, or null if no

@@ -36,9 +36,8 @@ MapView::MapView(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     column->addWidget(m_map, 1);
     makeZoomButtons();
     connect(m_map, &LabMap::shapeChanged, this, &MapView::onShapeChanged);
-    connect(m_map, &LabMap::partitioningChanged, m_partition, &QToolButton::setChecked);
-    connect(m_map, &LabMap::messageSelected, this, &MapView::messageSelected);
-    connect(m_map, &LabMap::detailsRequested, this, &MapView::detailsRequested);
+    connect(&m_map->pointer(), &MapPointer::partitioningChanged, m_partition,
+            &QToolButton::setChecked);
     onLanguageChange(*this, [this] { retranslate(); });
 }
 
@@ -67,7 +66,7 @@ QWidget* MapView::makeToolBar() {
     row->addSpacing(10);
     row->addWidget(m_legend, 1);
     connect(m_actualStateBox, &QCheckBox::toggled, m_map, &LabMap::setShowActualState);
-    connect(m_partition, &QToolButton::toggled, m_map, &LabMap::setPartitioning);
+    connect(m_partition, &QToolButton::toggled, &m_map->pointer(), &MapPointer::setPartitioning);
     return bar;
 }
 
@@ -135,7 +134,7 @@ void MapView::onShapeChanged() {
                             locale.toString(count)));
         m_shapes[shape]->setAccessibleDescription(m_shapes[shape]->toolTip());
     }
-    m_shapes[static_cast<int>(m_map->shape())]->setChecked(true);
+    m_shapes[static_cast<int>(m_map->scene().layout.shape())]->setChecked(true);
     m_map->setFooterText(count > MapLayout::kMaxZoneNodes
                              ? tr("Labs with more than %1 nodes use the matrix layout.")
                                    .arg(locale.toString(MapLayout::kMaxZoneNodes))

@@ -26,10 +26,6 @@ public:
     /// Hides the toolbar controls. If the view is short, also hides the legend.
     void setPresentationMode(bool enabled);
 
-Q_SIGNALS:
-    void messageSelected(quint64 serial);
-    void detailsRequested(swimscope::sim::HostId host);
-
 protected:
     void resizeEvent(QResizeEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;

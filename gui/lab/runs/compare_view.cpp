@@ -46,7 +46,10 @@ CompareView::CompareView(LabModel& model, QWidget* parent) : QWidget(parent), m_
     column->addWidget(m_stack, 1);
     connect(&model, &LabModel::frameChanged, this, &CompareView::onFrame);
     onLanguageChange(*this, [this] {
-        retranslate();
+        setAccessibleName(tr("Compare two runs"));
+        m_example->setText(tr("Run Lifeguard example"));
+        m_killsTitle->setText(tr("Failure detection times"));
+        updateEmptyText();
         if (m_comparison != nullptr) {
             showComparison(*m_comparison);
         }
@@ -77,9 +80,10 @@ QWidget* CompareView::makeEmptyState() {
 }
 
 QWidget* CompareView::makeContent() {
-    m_scroll = makeScrollArea(m_stack, QStringLiteral("compareScroll"));
-    enableKeyboardScrolling(*m_scroll);
-    QFrame* content = makePanel(m_scroll, QStringLiteral("compareContent"), "surface");
+    QScrollArea* scroll = makeScrollArea(m_stack, QStringLiteral("compareScroll"));
+    enableKeyboardScrolling(*scroll);
+    onLanguageChange(*scroll, [scroll] { scroll->setAccessibleName(tr("Comparison")); });
+    QFrame* content = makePanel(scroll, QStringLiteral("compareContent"), "surface");
     m_headline = makeLabel(content, QStringLiteral("compareHeadline"), FontRole::Title);
     m_differences =
         makeLabel(content, QStringLiteral("compareSummary"), FontRole::Small, "secondary");
@@ -103,8 +107,8 @@ QWidget* CompareView::makeContent() {
     column->addWidget(m_killsTitle);
     column->addWidget(m_kills);
     column->addStretch(1);
-    m_scroll->setWidget(content);
-    return m_scroll;
+    scroll->setWidget(content);
+    return scroll;
 }
 
 QWidget* CompareView::makeMetricsTable(QWidget* parent) {
@@ -171,12 +175,7 @@ void CompareView::arrangeCharts() {
 void CompareView::startExampleComparison() {
     constexpr int kStallSeconds = 6;
     constexpr std::size_t kMaxStalledNodes = 4;
-    const OptionOverrides options = ComparisonFormatter::presets().front().options;
-    sim::StartComparison compare;
-    for (auto it = options.begin(); it != options.end(); ++it) {
-        compare.options[it.key().toStdString()] = it.value().toStdString();
-    }
-    m_model.requestCommand(compare);
+    m_model.requestCommand(makeComparisonCommand(ComparisonFormatter::presets().front().options));
     const std::size_t nodes = m_model.frame().nodes.size();
     const std::size_t stalled = std::clamp<std::size_t>(nodes / 8, 1, kMaxStalledNodes);
     for (std::size_t i = 0; i < stalled && nodes > 1; ++i) {
@@ -199,11 +198,7 @@ void CompareView::onFrame() {
     m_example->setEnabled(frame.nodes.size() > 1);
     m_example->setToolTip(frame.nodes.size() > 1 ? QString()
                                                  : tr("Requires a lab with at least two nodes"));
-    const bool live = frame.live;
-    if (m_emptyText->property("live").toBool() != live) {
-        m_emptyText->setProperty("live", live);
-        retranslate();
-    }
+    updateEmptyText();
     if (frame.comparison == m_comparison && m_comparison != nullptr) {
         return;
     }
@@ -278,8 +273,7 @@ void CompareView::resizeEvent(QResizeEvent* event) {
     arrangeCharts();
 }
 
-void CompareView::retranslate() {
-    setAccessibleName(tr("Compare two runs"));
+void CompareView::updateEmptyText() {
     m_emptyText->setText(
         m_model.frame().live
             ? tr("Comparison is available only in a simulation because a live lab cannot be "
@@ -289,10 +283,6 @@ void CompareView::retranslate() {
                  "the other run above, or try the example, which stalls a few nodes for 6 s at a "
                  "time and disables Lifeguard in the other run. You can undo the example's "
                  "faults."));
-    m_example->setText(tr("Run Lifeguard example"));
-    m_example->setAccessibleName(m_example->text());
-    m_killsTitle->setText(tr("Failure detection times"));
-    m_scroll->setAccessibleName(tr("Comparison"));
 }
 
 }  // namespace swimscope::gui

@@ -9,7 +9,6 @@
 class QGridLayout;
 class QLabel;
 class QPushButton;
-class QScrollArea;
 class QStackedWidget;
 
 namespace swimscope::gui {
@@ -21,7 +20,7 @@ class RunChart;
 
 /// Compares two runs that share a seed and script but use different options. Shows a summary, a
 /// metrics table, charts over virtual time and the detection times of killed nodes. Updates only
-/// while visible. Kept as one class because the table and charts present the same comparison.
+/// while visible.
 class CompareView final : public QWidget {
     Q_OBJECT
 
@@ -40,10 +39,10 @@ private:
     void arrangeCharts();
     void startExampleComparison();
     void onFrame();
+    void updateEmptyText();
     void showComparison(const sim::LabComparison& comparison);
     void showMetrics(const sim::LabComparison& comparison);
     void showCharts(const sim::LabComparison& comparison);
-    void retranslate();
 
     LabModel& m_model;
     std::shared_ptr<const sim::LabComparison> m_comparison;
@@ -51,7 +50,6 @@ private:
     QStackedWidget* m_stack;
     QLabel* m_emptyText;
     QPushButton* m_example;
-    QScrollArea* m_scroll;
     QLabel* m_headline;
     QLabel* m_differences;
     QLabel* m_caveat;

@@ -345,4 +345,12 @@ std::vector<ComparisonFormatter::ChartSpec> ComparisonFormatter::chartSpecs() {
     };
 }
 
+sim::StartComparison makeComparisonCommand(const OptionOverrides& options) {
+    sim::StartComparison command;
+    for (auto it = options.begin(); it != options.end(); ++it) {
+        command.options[it.key().toStdString()] = it.value().toStdString();
+    }
+    return command;
+}
+
 }  // namespace swimscope::gui

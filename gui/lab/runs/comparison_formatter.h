@@ -8,11 +8,15 @@
 #include <vector>
 
 #include "engine/sim/frame/lab_frame.h"
+#include "engine/sim/timeline/lab_command.h"
 #include "gui/lab/runs/run_chart.h"
 
 namespace swimscope::gui {
 
 using OptionOverrides = QMap<QString, QString>;
+
+/// Returns the command that starts a second run with these options.
+sim::StartComparison makeComparisonCommand(const OptionOverrides& options);
 
 /// Builds the text, metrics and chart data for a comparison of two runs.
 class ComparisonFormatter {

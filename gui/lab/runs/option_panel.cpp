@@ -110,12 +110,8 @@ void OptionPanel::onPresetSelected(int row) {
     } else if (row == 0) {
         m_model.requestCommand(sim::StopComparison{});
     } else {
-        sim::StartComparison compare;
-        const OptionOverrides& options = presets[static_cast<std::size_t>(row - 1)].options;
-        for (auto it = options.begin(); it != options.end(); ++it) {
-            compare.options[it.key().toStdString()] = it.value().toStdString();
-        }
-        m_model.requestCommand(compare);
+        m_model.requestCommand(
+            makeComparisonCommand(presets[static_cast<std::size_t>(row - 1)].options));
     }
 }
 
@@ -138,11 +134,7 @@ void OptionPanel::compareWithCustomOptions() {
     if (!error.isEmpty()) {
         return;
     }
-    sim::StartComparison compare;
-    for (auto it = options.begin(); it != options.end(); ++it) {
-        compare.options[it.key().toStdString()] = it.value().toStdString();
-    }
-    m_model.requestCommand(compare);
+    m_model.requestCommand(makeComparisonCommand(options));
 }
 
 void OptionPanel::showError(const QString& error) {

@@ -3,9 +3,9 @@
 #include <QAbstractScrollArea>
 #include <QPixmap>
 #include <memory>
-#include <optional>
 #include <set>
 
+#include "gui/lab/space_time/space_time_input.h"
 #include "gui/lab/space_time/space_time_paint.h"
 
 namespace swimscope::gui {
@@ -13,8 +13,7 @@ namespace swimscope::gui {
 class LabModel;
 
 /// Space-time diagram with one horizontal lane per node and one arrow per message. It displays the
-/// messages recorded in a time window and requests a new window when the user pans or zooms. Kept
-/// as one class because painting, input and accessibility share the same geometry.
+/// messages recorded in a time window. SpaceTimeInput handles the mouse and the keyboard.
 class SpaceTimeChart final : public QAbstractScrollArea {
     Q_OBJECT
 
@@ -30,60 +29,35 @@ public:
     void setLaneFilter(LaneFilter choice);
     LaneFilter laneFilter() const { return m_laneFilter; }
     void setMessageStyleVisible(MessageStyle style, bool state);
-    bool isMessageStyleVisible(MessageStyle style) const { return !m_hidden.contains(style); }
     void setWindow(base::Instant from, base::Duration width);
     base::Instant windowStart() const { return m_windowStart; }
     base::Duration windowDuration() const { return m_windowDuration; }
 
+    SpaceTimeInput& input() { return m_input; }
+    /// Returns the displayed state. The result is valid until the chart changes.
+    SpaceTimeScene scene() const;
     SpaceTimeScale scale() const;
-    int currentLane() const { return m_lane; }
+    /// Returns the area of the lanes, without the time axis and the node names.
+    QRectF plotRect() const;
     void setCurrentLane(int lane);
-    /// Returns the index into traceLayout().arrows of the arrow near `point`, or -1.
-    int arrowAt(const QPointF& point) const;
-    int currentArrow() const { return m_arrow; }
     /// Highlights an arrow as if it were hovered. Pass -1 for none.
     void setCurrentArrow(int arrow);
-    QString laneDescription(int lane) const;
-    /// Returns a lane's rectangle in widget coordinates.
-    QRect laneRect(int lane) const;
 
 Q_SIGNALS:
-    /// Emitted when the user pans or zooms to another time window.
-    void windowRequested(swimscope::base::Instant from, swimscope::base::Duration width);
-    /// Emitted when the user asks to return to the run's current time.
-    void goToCurrentTimeRequested();
     void traceLayoutChanged();
 
 protected:
-    bool viewportEvent(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
-    void scrollContentsBy(int dx, int dy) override;
-    void focusInEvent(QFocusEvent* event) override;
-    void focusOutEvent(QFocusEvent* event) override;
-    void mousePressEvent(QMouseEvent* event) override;
-    void mouseMoveEvent(QMouseEvent* event) override;
-    void mouseReleaseEvent(QMouseEvent* event) override;
-    void wheelEvent(QWheelEvent* event) override;
-    void keyPressEvent(QKeyEvent* event) override;
 
 private:
     /// Discards the cached pixmap, which holds everything except the playhead and the highlighted
     /// arrow.
     void invalidateCache();
-    void renderStaticLayerCache();
     void paintStaticLayer(QPainter& painter) const;
-    SpaceTimeScene scene() const;
-    QRectF plotRect() const;
-    double nameColumnWidth() const;
     double laneHeight() const;
     void rebuildTraceLayout();
     void updateScrollBar();
-    void pan(double fraction);
-    void zoomAround(double x, double factor);
-    void requestWindow(base::Instant from, base::Duration width);
-    void updateHover(const QPointF& point);
-    bool handleKey(int key);
     void updateAccessibleText();
 
     LabModel& m_model;
@@ -96,9 +70,7 @@ private:
     QPixmap m_cache;
     int m_lane = -1;
     int m_arrow = -1;
-    bool m_onAxis = false;
-    std::optional<QPointF> m_dragStart;
-    base::Instant m_dragStartTime{};
+    SpaceTimeInput m_input;
 };
 
 }  // namespace swimscope::gui

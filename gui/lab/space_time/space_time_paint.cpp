@@ -99,6 +99,26 @@ std::optional<Glyph> annotationGlyph(const TraceAnnotation& note) {
 
 }  // namespace
 
+int SpaceTimeScene::arrowAt(const QPointF& point) const {
+    constexpr double kArrowHitRadius = 6;
+    int best = -1;
+    double nearest = kArrowHitRadius;
+    for (std::size_t i = 0; i < traceLayout.arrows.size(); ++i) {
+        const TraceArrow& arrow = traceLayout.arrows[i];
+        if (!isVisible(arrow)) {
+            continue;
+        }
+        const bool lost = trace.messages[arrow.message].lost;
+        const double gap =
+            distanceToLine(point, scale.arrowStart(arrow), scale.arrowEnd(arrow, lost));
+        if (gap <= nearest) {
+            nearest = gap;
+            best = static_cast<int>(i);
+        }
+    }
+    return best;
+}
+
 QColor arrowColor(const sim::TraceMessage& message) {
     if (!message.update) {
         return messageColor(messageStyle(message.kind));

@@ -30,6 +30,8 @@ struct SpaceTimeScene {
     bool isVisible(const TraceArrow& arrow) const {
         return !hidden.contains(messageStyle(trace.messages[arrow.message].kind));
     }
+    /// Returns the index into `traceLayout.arrows` of the visible arrow near `point`, or -1.
+    int arrowAt(const QPointF& point) const;
 };
 
 QColor arrowColor(const sim::TraceMessage& message);

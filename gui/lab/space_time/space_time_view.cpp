@@ -26,14 +26,6 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kSpaceTimeBar = 40;
-/// Minimum time between requests to the simulator for the messages in the displayed time window.
-constexpr int kMinRequestIntervalMs = 500;
-/// While the time window follows playback, this fraction of the window lies before the current
-/// time.
-constexpr double kPastFraction = 0.8;
-/// While the time window follows playback, its messages are requested again once the simulation has
-/// advanced by this fraction of the window's duration.
-constexpr double kRefreshThreshold = 0.01;
 constexpr std::array kWindowSeconds = {0.5, 1.0, 3.0, 10.0, 30.0};
 constexpr int kDefaultWindowIndex = 2;
 
@@ -43,7 +35,8 @@ base::Duration secondsToDuration(double seconds) {
 
 }  // namespace
 
-SpaceTimeView::SpaceTimeView(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
+SpaceTimeView::SpaceTimeView(LabModel& model, QWidget* parent)
+    : QWidget(parent), m_model(model), m_requester(model) {
     setObjectName(QStringLiteral("spaceTimeView"));
     m_chart = new SpaceTimeChart(model, this);
     m_side = new SpaceTimeSidePanel(model, *m_chart, this);
@@ -63,13 +56,13 @@ SpaceTimeView::SpaceTimeView(LabModel& model, QWidget* parent) : QWidget(parent)
     auto* column = makeColumnLayout(this);
     column->addWidget(makeToolBar());
     column->addWidget(m_stack, 1);
-    m_requestTimer.setSingleShot(true);
-    connect(&m_requestTimer, &QTimer::timeout, this, &SpaceTimeView::requestTrace);
+    connect(&m_requester, &TraceRequester::changed, this, &SpaceTimeView::showStatus);
     connect(&model, &LabModel::frameChanged, this, &SpaceTimeView::onFrame);
     connect(&model, &LabModel::nodesChanged, this, &SpaceTimeView::populateSubjects);
     connect(&model, &LabModel::selectionChanged, this, &SpaceTimeView::onSelectionChanged);
-    connect(m_chart, &SpaceTimeChart::windowRequested, this, &SpaceTimeView::onWindowRequested);
-    connect(m_chart, &SpaceTimeChart::goToCurrentTimeRequested, this,
+    connect(&m_chart->input(), &SpaceTimeInput::windowRequested, &m_requester,
+            &TraceRequester::setWindow);
+    connect(&m_chart->input(), &SpaceTimeInput::goToCurrentTimeRequested, this,
             &SpaceTimeView::goToCurrentTime);
     connect(m_chart, &SpaceTimeChart::traceLayoutChanged, this,
             &SpaceTimeView::onTraceLayoutChanged);
@@ -82,9 +75,11 @@ SpaceTimeView::SpaceTimeView(LabModel& model, QWidget* parent) : QWidget(parent)
 QWidget* SpaceTimeView::makeToolBar() {
     QFrame* bar = makePanel(this, QStringLiteral("spaceTimeBar"), "bar");
     setScaledHeight(*bar, kSpaceTimeBar);
-    m_subjectLabel = makeLabel(bar, QStringLiteral("spaceTimeAbout"), FontRole::Body, "secondary");
+    QLabel* subjectLabel =
+        makeLabel(bar, QStringLiteral("spaceTimeAbout"), FontRole::Body, "secondary");
     m_subjects = makeNodeComboBox(bar, QStringLiteral("spaceTimeSubject"));
-    m_subjectLabel->setBuddy(m_subjects);
+    subjectLabel->setBuddy(m_subjects);
+    onLanguageChange(*bar, [subjectLabel] { subjectLabel->setText(tr("State of")); });
     m_lanes = new QComboBox(bar);
     m_lanes->setObjectName(QStringLiteral("spaceTimeLanes"));
     m_lanes->addItems({QString(), QString()});
@@ -99,7 +94,7 @@ QWidget* SpaceTimeView::makeToolBar() {
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(12, 4, 12, 4);
     row->setSpacing(8);
-    row->addWidget(m_subjectLabel);
+    row->addWidget(subjectLabel);
     row->addWidget(m_subjects);
     row->addWidget(m_lanes);
     row->addWidget(m_windows);
@@ -110,7 +105,8 @@ QWidget* SpaceTimeView::makeToolBar() {
     connect(filter, &SpaceTimeFilter::visibilityChanged, m_chart,
             &SpaceTimeChart::setMessageStyleVisible);
     row->addStretch(1);
-    connect(m_subjects, &QComboBox::activated, this, &SpaceTimeView::onSubjectSelected);
+    connect(m_subjects, &QComboBox::activated, this,
+            [this](int index) { m_model.select({m_subjects->itemData(index).toUInt()}); });
     connect(m_windows, &QComboBox::activated, this, &SpaceTimeView::onWindowDurationSelected);
     connect(m_present, &QToolButton::clicked, this, &SpaceTimeView::goToCurrentTime);
     connect(m_lanes, &QComboBox::activated, m_chart,
@@ -134,8 +130,8 @@ void SpaceTimeView::populateSubjects() {
     for (const sim::LabNode& node : m_model.frame().nodes) {
         m_subjects->addItem(m_model.nodeName(node.id), node.id);
     }
-    if (m_subject > m_model.frame().nodes.size()) {
-        m_subject = sim::kNoHost;
+    if (m_requester.subject() > m_model.frame().nodes.size()) {
+        m_requester.setSubject(sim::kNoHost);
     }
     onSelectionChanged();
     onFrame();
@@ -145,7 +141,7 @@ void SpaceTimeView::populateSubjects() {
 /// node yet, uses the most recently suspected node.
 void SpaceTimeView::onSelectionChanged() {
     sim::HostId target = m_model.currentHost();
-    if (target == sim::kNoHost && m_subject == sim::kNoHost && m_model.hasNodes()) {
+    if (target == sim::kNoHost && m_requester.subject() == sim::kNoHost && m_model.hasNodes()) {
         target = 1;
         if (const auto& marks = m_model.frame().marks) {
             const auto suspicion =
@@ -155,88 +151,32 @@ void SpaceTimeView::onSelectionChanged() {
             target = suspicion == marks->rend() ? target : suspicion->host;
         }
     }
-    if (target != sim::kNoHost && target != m_subject) {
-        m_subject = target;
-        scheduleTraceRequest();
+    if (target != sim::kNoHost && target != m_requester.subject()) {
+        m_requester.setSubject(target);
     }
     const QSignalBlocker blocker(m_subjects);
-    m_subjects->setCurrentIndex(m_subjects->findData(m_subject));
-}
-
-void SpaceTimeView::onSubjectSelected(int row) {
-    m_model.select({m_subjects->itemData(row).toUInt()});
+    m_subjects->setCurrentIndex(m_subjects->findData(m_requester.subject()));
 }
 
 void SpaceTimeView::onWindowDurationSelected(int row) {
-    const base::Instant middle = windowStart() + m_width / 2;
-    m_width = secondsToDuration(m_windows->itemData(row).toDouble());
-    m_from = middle.time_since_epoch() < m_width / 2 ? base::Instant{} : middle - m_width / 2;
-    m_chart->setWindow(windowStart(), m_width);
-    scheduleTraceRequest();
-}
-
-base::Instant SpaceTimeView::windowStart() const {
-    const base::Instant now = m_model.frame().now;
-    const base::Duration past = scaleDuration(m_width, kPastFraction);
-    if (!m_followingPlayhead) {
-        return m_from;
-    }
-    return now.time_since_epoch() < past ? base::Instant{} : now - past;
-}
-
-void SpaceTimeView::onWindowRequested(base::Instant from, base::Duration width) {
-    m_followingPlayhead = false;
-    m_from = from;
-    m_width = width;
-    scheduleTraceRequest();
+    m_requester.setDuration(secondsToDuration(m_windows->itemData(row).toDouble()));
+    showRequestedWindow();
 }
 
 void SpaceTimeView::goToCurrentTime() {
-    m_followingPlayhead = true;
-    m_chart->setWindow(windowStart(), m_width);
-    scheduleTraceRequest();
+    m_requester.followPlayhead();
+    showRequestedWindow();
 }
 
 void SpaceTimeView::goToLastSuspicion() {
     if (const auto suspicion = m_side->lastSuspicionTime()) {
-        onWindowRequested(suspicion->time_since_epoch() < m_width / 2 ? base::Instant{}
-                                                                      : *suspicion - m_width / 2,
-                          m_width);
-        m_chart->setWindow(m_from, m_width);
+        m_requester.setWindow(*suspicion - m_requester.duration() / 2, m_requester.duration());
+        showRequestedWindow();
     }
 }
 
-bool SpaceTimeView::isTraceOutdated() const {
-    const sim::LabFrame& frame = m_model.frame();
-    const base::Duration elapsed =
-        frame.now > m_requestedAt ? frame.now - m_requestedAt : m_requestedAt - frame.now;
-    return frame.branch != m_requestedBranch ||
-           (m_followingPlayhead && elapsed > m_width * kRefreshThreshold);
-}
-
-void SpaceTimeView::scheduleTraceRequest() {
-    showStatus();
-    if (!isVisible() || m_requestTimer.isActive()) {
-        return;
-    }
-    const qint64 elapsedMs =
-        m_sinceRequest.isValid() ? m_sinceRequest.elapsed() : kMinRequestIntervalMs;
-    if (elapsedMs >= kMinRequestIntervalMs) {
-        requestTrace();
-    } else {
-        m_requestTimer.start(static_cast<int>(kMinRequestIntervalMs - elapsedMs));
-    }
-}
-
-void SpaceTimeView::requestTrace() {
-    const sim::LabFrame& frame = m_model.frame();
-    if (!isVisible() || m_subject == sim::kNoHost || frame.live) {
-        return;
-    }
-    m_sinceRequest.restart();
-    m_requestedAt = frame.now;
-    m_requestedBranch = frame.branch;
-    m_model.requestCommand(sim::StartTrace{windowStart(), windowStart() + m_width, m_subject});
+void SpaceTimeView::showRequestedWindow() {
+    m_chart->setWindow(m_requester.start(), m_requester.duration());
 }
 
 void SpaceTimeView::onFrame() {
@@ -250,14 +190,12 @@ void SpaceTimeView::onFrame() {
         applyTrace(m_lastTrace);
     }
     m_side->onFrame();
-    if (isTraceOutdated()) {
-        scheduleTraceRequest();
-    }
+    m_requester.refreshIfOutdated();
 }
 
 void SpaceTimeView::applyTrace(const std::shared_ptr<const sim::MessageTrace>& trace) {
-    if (trace->window.subject == m_subject && !trace->progress) {
-        if (m_followingPlayhead) {
+    if (trace->window.subject == m_requester.subject() && !trace->progress) {
+        if (m_requester.isFollowingPlayhead()) {
             m_chart->setWindow(trace->window.from, trace->window.to - trace->window.from);
         }
         m_chart->setTrace(trace);
@@ -288,7 +226,7 @@ void SpaceTimeView::updateEmptyState() {
 
 void SpaceTimeView::showStatus() {
     const sim::MessageTrace& content = m_chart->trace();
-    QStringList parts{tr("Time range: %1").arg(TimeText::formatDuration(m_width))};
+    QStringList parts{tr("Time range: %1").arg(TimeText::formatDuration(m_requester.duration()))};
     if (m_lastTrace != nullptr && m_lastTrace->progress) {
         parts << tr("replaying (%1%)").arg(qRound(*m_lastTrace->progress * 100));
     }
@@ -301,10 +239,11 @@ void SpaceTimeView::showStatus() {
         parts << tr("%n hidden for readability", nullptr, static_cast<int>(omitted));
     }
     m_status->setText(parts.join(QStringLiteral("  ·  ")));
-    m_present->setEnabled(!m_followingPlayhead);
-    m_present->setToolTip(m_followingPlayhead ? tr("The diagram already shows the current time")
-                                              : tr("Go to current time (Home)"));
-    const double seconds = base::toSeconds(m_width);
+    m_present->setEnabled(!m_requester.isFollowingPlayhead());
+    m_present->setToolTip(m_requester.isFollowingPlayhead()
+                              ? tr("The diagram already shows the current time")
+                              : tr("Go to current time (Home)"));
+    const double seconds = base::toSeconds(m_requester.duration());
     const auto usual = std::find(kWindowSeconds.begin(), kWindowSeconds.end(), seconds);
     m_windows->setPlaceholderText(tr("%1 s").arg(QLocale().toString(seconds, 'g', 3)));
     m_windows->setCurrentIndex(
@@ -313,19 +252,16 @@ void SpaceTimeView::showStatus() {
 
 void SpaceTimeView::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    m_chart->setWindow(windowStart(), m_width);
+    showRequestedWindow();
     onSelectionChanged();
+    m_requester.setActive(true);
     onFrame();
-    scheduleTraceRequest();
 }
 
 void SpaceTimeView::hideEvent(QHideEvent* event) {
     QWidget::hideEvent(event);
-    m_requestTimer.stop();
     m_lastTrace = nullptr;
-    if (m_model.hasNodes() && !m_model.frame().live) {
-        m_model.requestCommand(sim::StopTrace{});
-    }
+    m_requester.setActive(false);
 }
 
 void SpaceTimeView::retranslateLanes() {
@@ -342,7 +278,6 @@ void SpaceTimeView::retranslateLanes() {
 
 void SpaceTimeView::retranslate() {
     setAccessibleName(tr("Space-time"));
-    m_subjectLabel->setText(tr("State of"));
     m_subjects->setAccessibleName(tr("Node to trace"));
     m_lanes->setAccessibleName(tr("Nodes to show"));
     m_windows->setAccessibleName(tr("Time range"));

@@ -1,14 +1,11 @@
 #include "gui/lab/timeline/time_bar.h"
 
 #include <QComboBox>
-#include <QFontMetrics>
 #include <QHBoxLayout>
 #include <QLabel>
-#include <QProgressBar>
 #include <QPushButton>
 #include <QShortcut>
 #include <QSignalBlocker>
-#include <QStackedWidget>
 #include <QTimer>
 #include <QToolButton>
 #include <array>
@@ -16,6 +13,7 @@
 
 #include "gui/lab/panels/fault_formatter.h"
 #include "gui/lab/timeline/branch_list.h"
+#include "gui/lab/timeline/playback_clock.h"
 #include "gui/lab/timeline/time_slider.h"
 #include "gui/lab/timeline/time_text.h"
 #include "gui/models/lab/lab_model.h"
@@ -27,7 +25,6 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kBarHeight = 53;
-constexpr int kProgressDelayMs = 150;
 /// Text labels are hidden below this width.
 constexpr int kMinWidthForLabels = 1000;
 constexpr std::array kSpeeds{0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 50.0, 100.0};
@@ -47,7 +44,7 @@ TimeBar::TimeBar(LabModel& model, QWidget* page) : QFrame(page), m_model(model),
     setProperty("panel", QStringLiteral("chrome"));
     setScaledHeight(*this, kBarHeight);
     makePlaybackControls();
-    makeClock();
+    m_clock = new PlaybackClock(model, this);
     makeSpeedControls();
     makeBranchControls();
     buildLayout();
@@ -55,6 +52,7 @@ TimeBar::TimeBar(LabModel& model, QWidget* page) : QFrame(page), m_model(model),
         bindKeys(*page);
     }
     connect(&model, &LabModel::frameChanged, this, &TimeBar::onFrame);
+    connect(&Zoom::instance(), &Zoom::changed, this, &TimeBar::adaptToWidth);
     onLanguageChange(*this, [this] { retranslate(); });
 }
 
@@ -81,34 +79,6 @@ TimeRequests::Unit TimeBar::stepUnit() const {
     return static_cast<TimeRequests::Unit>(m_unit->currentData().toInt());
 }
 
-void TimeBar::makeClock() {
-    m_clock = new QStackedWidget(this);
-    m_clock->setObjectName(QStringLiteral("labClock"));
-    m_clock->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
-    m_time = makeLabel(m_clock, QStringLiteral("labTime"), FontRole::Title);
-    auto* seeking = new QWidget(m_clock);
-    m_progress = new QProgressBar(seeking);
-    m_progress->setObjectName(QStringLiteral("labSeekProgress"));
-    m_progress->setRange(0, 100);
-    m_progress->setTextVisible(false);
-    m_progress->setFixedHeight(scaled(6));
-    m_cancel = makeIconButton(seeking, QStringLiteral("labCancelSeek"), QStringLiteral("close"));
-    auto* row = new QHBoxLayout(seeking);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(6);
-    row->addWidget(m_progress, 1);
-    row->addWidget(m_cancel);
-    m_clock->addWidget(m_time);
-    m_clock->addWidget(seeking);
-    connect(&Zoom::instance(), &Zoom::changed, this, &TimeBar::adaptToWidth);
-    m_progressDelay = new QTimer(this);
-    m_progressDelay->setSingleShot(true);
-    m_progressDelay->setInterval(kProgressDelayMs);
-    connect(m_progressDelay, &QTimer::timeout, this, [this] { m_clock->setCurrentIndex(1); });
-    connect(m_cancel, &QToolButton::clicked, this,
-            [this] { m_model.requestCommand(sim::CancelSeek{}); });
-}
-
 void TimeBar::makeSpeedControls() {
     m_speedLabel = makeLabel(this, QStringLiteral("labSpeedCaption"), FontRole::Body, "secondary");
     m_speed = new QComboBox(this);
@@ -128,12 +98,12 @@ void TimeBar::makeBranchControls() {
     m_undo = makeIconButton(this, QStringLiteral("labUndo"), QStringLiteral("undo"));
     m_redo = makeIconButton(this, QStringLiteral("labRedo"), QStringLiteral("redo"));
     m_branches = makeButton(this, QStringLiteral("labBranches"), "flat", QStringLiteral("branch"));
-    m_list = new BranchList(m_model, this);
     connect(m_undo, &QToolButton::clicked, this,
             [this] { m_model.requestCommand(sim::UndoAction{}); });
     connect(m_redo, &QToolButton::clicked, this,
             [this] { m_model.requestCommand(sim::RedoAction{}); });
-    connect(m_branches, &QPushButton::clicked, this, [this] { m_list->popUp(*m_branches); });
+    auto* list = new BranchList(m_model, this);
+    connect(m_branches, &QPushButton::clicked, this, [this, list] { list->popUp(*m_branches); });
 }
 
 void TimeBar::buildLayout() {
@@ -167,33 +137,18 @@ void TimeBar::bindKeys(QWidget& page) {
 }
 
 void TimeBar::onFrame() {
-    showTime();
-    showSeekProgress();
+    showRunButton();
     showSpeed();
     showBranches();
     updateEnabledState();
 }
 
-void TimeBar::showTime() {
+void TimeBar::showRunButton() {
     const sim::LabFrame& frame = m_model.frame();
-    m_time->setText(TimeText::formatTime(frame.now));
     if (frame.running != m_showsPause) {
         m_showsPause = frame.running;
         m_run->setIcon(icon(m_showsPause ? QStringLiteral("pause") : QStringLiteral("run"),
                             IconTone::OnAccent));
-    }
-}
-
-void TimeBar::showSeekProgress() {
-    const auto& seeking = m_model.frame().seekProgress;
-    if (!seeking) {
-        m_progressDelay->stop();
-        m_clock->setCurrentIndex(0);
-        return;
-    }
-    m_progress->setValue(static_cast<int>(100 * *seeking));
-    if (m_clock->currentIndex() == 0 && !m_progressDelay->isActive()) {
-        m_progressDelay->start();
     }
 }
 
@@ -215,9 +170,9 @@ void TimeBar::showSpeed() {
     const QString actual =
         TimeText::formatSpeed(*frame.achievedSpeed < 10 ? std::round(*frame.achievedSpeed * 10) / 10
                                                         : std::round(*frame.achievedSpeed));
-    const bool isWide = width() >= scaled(kMinWidthForLabels);
     m_actualSpeed->setText(
-        isWide ? tr("%2 (%1 requested)").arg(TimeText::formatSpeed(frame.speed), actual) : actual);
+        isWide() ? tr("%2 (%1 requested)").arg(TimeText::formatSpeed(frame.speed), actual)
+                 : actual);
     m_actualSpeed->setToolTip(tr("This host can only run the simulation at %2 (%1 requested).")
                                   .arg(TimeText::formatSpeed(frame.speed), actual));
     m_actualSpeed->show();
@@ -226,7 +181,7 @@ void TimeBar::showSpeed() {
 void TimeBar::showBranches() {
     const auto& branches = m_model.frame().branches;
     const int count = branches != nullptr ? static_cast<int>(branches->size()) : 0;
-    const QString text = m_wide ? tr("%n branch(es)", nullptr, count) : QString::number(count);
+    const QString text = isWide() ? tr("%n branch(es)", nullptr, count) : QString::number(count);
     if (m_branches->text() != text) {
         m_branches->setText(text);
         m_branches->setAccessibleName(tr("%n branch(es)", nullptr, count));
@@ -276,11 +231,12 @@ void TimeBar::updateEnabledState() {
     m_slider->setToolTip(live);
 }
 
+bool TimeBar::isWide() const {
+    return width() >= scaled(kMinWidthForLabels);
+}
+
 void TimeBar::adaptToWidth() {
-    m_wide = width() >= scaled(kMinWidthForLabels);
-    m_speedLabel->setVisible(m_wide);
-    const QFontMetrics metrics(m_time->font());
-    m_clock->setFixedWidth(metrics.horizontalAdvance(QStringLiteral("0000.000 s")) + 4);
+    m_speedLabel->setVisible(isWide());
     showSpeed();
     showBranches();
 }
@@ -289,7 +245,7 @@ void TimeBar::resizeEvent(QResizeEvent* event) {
     QFrame::resizeEvent(event);
     // adaptToWidth() shows or hides widgets, and the layout pass that is in progress would ignore
     // those changes. Defer the call to the event loop.
-    if (m_wide != (width() >= scaled(kMinWidthForLabels))) {
+    if (m_speedLabel->isHidden() == isWide()) {
         QTimer::singleShot(0, this, &TimeBar::adaptToWidth);
     }
 }
@@ -304,9 +260,6 @@ void TimeBar::retranslate() {
     for (std::size_t i = 0; i < units.size(); ++i) {
         m_unit->setItemText(static_cast<int>(i), units[i]);
     }
-    m_progress->setAccessibleName(tr("Progress of the jump to the selected time"));
-    m_cancel->setAccessibleName(tr("Cancel the jump to the selected time"));
-    m_cancel->setToolTip(tr("Cancel the jump to the selected time"));
     m_speedLabel->setText(tr("Speed"));
     m_speed->setAccessibleName(tr("Speed"));
     for (int row = 0; row < m_speed->count(); ++row) {

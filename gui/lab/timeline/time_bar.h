@@ -7,22 +7,18 @@
 
 class QComboBox;
 class QLabel;
-class QProgressBar;
 class QPushButton;
-class QStackedWidget;
-class QTimer;
 class QToolButton;
 
 namespace swimscope::gui {
 
-class BranchList;
 class LabModel;
+class PlaybackClock;
 class TimeSlider;
 
 /// The lab's playback bar: run, pause, step, clock, timeline, speed, branches (alternative
 /// histories) and undo. A live lab runs in real time, so the controls are disabled there and a
-/// tooltip explains why. The bar's shortcuts apply to the whole page. Kept as one class because the
-/// state of every control follows from the current lab snapshot.
+/// tooltip explains why. The bar's shortcuts apply to the whole page.
 class TimeBar final : public QFrame {
     Q_OBJECT
 
@@ -34,14 +30,12 @@ protected:
 
 private:
     void makePlaybackControls();
-    void makeClock();
     void makeSpeedControls();
     void makeBranchControls();
     void buildLayout();
     void bindKeys(QWidget& page);
     void onFrame();
-    void showTime();
-    void showSeekProgress();
+    void showRunButton();
     void showSpeed();
     void showBranches();
     void updateEnabledState();
@@ -49,6 +43,8 @@ private:
     /// Describes the action that the next undo would revert. Returns an empty string if there is
     /// none.
     QString lastActionText() const;
+    /// Returns true if the bar is wide enough for text labels.
+    bool isWide() const;
     void adaptToWidth();
     void retranslate();
 
@@ -58,12 +54,7 @@ private:
     QPushButton* m_run;
     QToolButton* m_forward;
     QComboBox* m_unit;
-    QStackedWidget* m_clock;
-    QLabel* m_time;
-    QProgressBar* m_progress;
-    QToolButton* m_cancel;
-    /// Delays the seek progress bar so that it does not flash during quick seeks.
-    QTimer* m_progressDelay;
+    PlaybackClock* m_clock;
     TimeSlider* m_slider;
     QLabel* m_speedLabel;
     QComboBox* m_speed;
@@ -71,10 +62,7 @@ private:
     QToolButton* m_undo;
     QToolButton* m_redo;
     QPushButton* m_branches;
-    BranchList* m_list;
     bool m_showsPause = false;
-    /// True if the bar is wide enough for text labels.
-    bool m_wide = true;
 };
 
 }  // namespace swimscope::gui

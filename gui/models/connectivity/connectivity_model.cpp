@@ -1,7 +1,6 @@
 #include "gui/models/connectivity/connectivity_model.h"
 
 #include <algorithm>
-#include <cmath>
 #include <limits>
 #include <tuple>
 #include <utility>
@@ -15,11 +14,6 @@ namespace {
 
 using Verdict = poller::LinkProbed::Verdict;
 
-constexpr int kHeatSteps = 5;
-/// Limits for the heat map's color scale: the smallest round-trip time threshold, and the smallest
-/// ratio between adjacent thresholds. Finer color steps would show only measurement noise.
-constexpr double kMinThresholdMs = 1;
-constexpr double kMinThresholdRatio = 1.25;
 /// A link is asymmetric only if one direction is slower by both this factor and this many
 /// milliseconds. Smaller differences are caused by processing delay on the node that relays the
 /// indirect probe.
@@ -65,20 +59,6 @@ std::optional<LinkAnomaly::Kind> classifyAnomaly(const LinkMeasurement& forward,
     return std::nullopt;
 }
 
-/// Histogram buckets are 1% wide, so percentiles can be updated without sorting all results. Times
-/// up to one microsecond share a bucket.
-constexpr double kBucketRatio = 1.01;
-constexpr double kMinBucketMs = 0.001;
-
-int rttToBucket(double rttMs) {
-    return static_cast<int>(std::lround(std::log(std::max(rttMs, kMinBucketMs) / kMinBucketMs) /
-                                        std::log(kBucketRatio)));
-}
-
-double bucketToRtt(int bucket) {
-    return kMinBucketMs * std::pow(kBucketRatio, bucket);
-}
-
 }  // namespace
 
 ConnectivityModel::ConnectivityModel(QObject* parent) : QObject(parent) {}
@@ -107,10 +87,7 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
     m_failure = {};
     const auto [slot, inserted] = m_links.try_emplace(pairKey(from, to));
     if (!inserted && slot->second.rttMs >= 0) {
-        const auto bucket = m_histogram.find(rttToBucket(slot->second.rttMs));
-        if (--bucket->second == 0) {
-            m_histogram.erase(bucket);
-        }
+        m_heatScale.remove(slot->second.rttMs);
     }
     const auto before = m_previousLinks.find(pairKey(from, to));
     link.previousRttMs = !inserted                         ? slot->second.rttMs
@@ -120,7 +97,7 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
         (link.verdict == Verdict::HelperUnresponsive ? 1 : 0) -
         (!inserted && slot->second.verdict == Verdict::HelperUnresponsive ? 1 : 0);
     if (link.rttMs >= 0) {
-        ++m_histogram[rttToBucket(link.rttMs)];
+        m_heatScale.add(link.rttMs);
     }
     slot->second = link;
     updateAnomaly(from, to);
@@ -260,7 +237,7 @@ void ConnectivityModel::clearLinks() {
     m_untestedPairCount = 0;
     m_anomalyByPair.clear();
     m_sortedAnomalies.clear();
-    m_histogram.clear();
+    m_heatScale = {};
     m_failure = {};
 }
 
@@ -270,24 +247,7 @@ void ConnectivityModel::rebuildDisplayData() {
         std::sort(m_order.begin(), m_order.end(),
                   [this](auto a, auto b) { return m_names[a] < m_names[b]; });
     }
-    std::size_t measured = 0;
-    for (const auto& bucket : m_histogram) {
-        measured += bucket.second;
-    }
-    m_thresholds.clear();
-    std::size_t passed = 0;
-    double minimum = m_histogram.empty()
-                         ? 0
-                         : std::max(kMinThresholdMs,
-                                    kMinThresholdRatio * bucketToRtt(m_histogram.begin()->first));
-    for (const auto& [bucket, count] : m_histogram) {
-        passed += count;
-        while (m_thresholds.size() < kHeatSteps &&
-               passed > (measured - 1) * (m_thresholds.size() + 1) / (kHeatSteps + 1)) {
-            m_thresholds.push_back(std::max(minimum, bucketToRtt(bucket)));
-            minimum = kMinThresholdRatio * m_thresholds.back();
-        }
-    }
+    m_heatScale.updateThresholds();
     m_anomalies.clear();
     for (auto anomaly = m_sortedAnomalies.begin();
          anomaly != m_sortedAnomalies.end() && m_anomalies.size() < kMaxAnomalies; ++anomaly) {
@@ -351,11 +311,6 @@ int ConnectivityModel::indexOf(const QString& name) const {
 
 const LinkMeasurement* ConnectivityModel::link(int from, int to) const {
     return findLink(m_order[static_cast<std::size_t>(from)], m_order[static_cast<std::size_t>(to)]);
-}
-
-int ConnectivityModel::heatLevel(double rttMs) const {
-    return static_cast<int>(std::upper_bound(m_thresholds.begin(), m_thresholds.end(), rttMs) -
-                            m_thresholds.begin());
 }
 
 ExportTable ConnectivityModel::exportRows(const QList<int>& from) const {

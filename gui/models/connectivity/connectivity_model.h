@@ -12,6 +12,7 @@
 
 #include "engine/events/event_record.h"
 #include "gui/models/common/wall_clock.h"
+#include "gui/models/connectivity/heat_scale.h"
 #include "gui/models/export/export_table.h"
 
 namespace swimscope::gui {
@@ -52,8 +53,7 @@ struct LinkAnomaly {
 };
 
 /// Matrix of link measurements, with source nodes as rows and targets as columns, sorted by name.
-/// The cost of adding a result does not depend on the number of pairs already measured. Kept as one
-/// class because each result updates the matrix, the anomaly list and the color scale together.
+/// The cost of adding a result does not depend on the number of pairs already measured.
 class ConnectivityModel final : public QObject {
     Q_OBJECT
 
@@ -89,12 +89,7 @@ public:
     /// Returns the number of live nodes that joined after the session began and are not part of the
     /// measurement.
     int unmeasuredNodeCount() const { return m_unmeasuredNodes; }
-    /// Returns five round-trip times that divide the results into color levels with about the same
-    /// number of results each. The gaps between the thresholds are larger than measurement noise.
-    /// The list is empty before the first result.
-    const std::vector<double>& heatThresholds() const { return m_thresholds; }
-    /// Returns the color level of a round-trip time, from 0 to 5; see heatThresholds().
-    int heatLevel(double rttMs) const;
+    const HeatScale& heatScale() const { return m_heatScale; }
     /// Exports the measurements from the given source nodes, with one record per pair.
     ExportTable exportRows(const QList<int>& from) const;
 
@@ -141,9 +136,7 @@ private:
     std::unordered_map<std::uint64_t, LinkAnomaly> m_anomalyByPair;
     std::set<LinkAnomaly> m_sortedAnomalies;
     std::vector<LinkAnomaly> m_anomalies;
-    /// Number of round-trip times in each bucket; see rttToBucket().
-    std::map<int, std::size_t> m_histogram;
-    std::vector<double> m_thresholds;
+    HeatScale m_heatScale;
 };
 
 }  // namespace swimscope::gui

@@ -85,8 +85,6 @@ MemberViewsModel::MemberViewsModel(QObject* parent)
     connect(&m_timer, &QTimer::timeout, this, &MemberViewsModel::startPendingBuild);
 }
 
-MemberViewsModel::~MemberViewsModel() = default;
-
 void MemberViewsModel::apply(const std::vector<events::EventRecord>& reports) {
     bool progressChanged = false;
     bool polling = m_polling;
@@ -103,7 +101,6 @@ void MemberViewsModel::apply(const std::vector<events::EventRecord>& reports) {
             polling = true;
             if (const auto* progress = std::get_if<poller::PollProgress>(event)) {
                 m_pollProgress = *progress;
-                m_pollCompleted = m_pollCompleted || progress->done;
                 progressChanged = true;
             }
         }
@@ -154,7 +151,6 @@ void MemberViewsModel::clear() {
     m_timer.setInterval(kMinRefreshIntervalMs);
     m_building = false;
     m_pollProgress = {};
-    m_pollCompleted = false;
     m_polling = false;
     Q_EMIT changed();
     Q_EMIT pollProgressChanged();
@@ -215,55 +211,11 @@ int MemberViewsModel::rowCount() const {
                                : static_cast<int>(m_snapshot->rows.size());
 }
 
-QString MemberViewsModel::rowName(int row) const {
-    return TextFormat::nodeName(matrix().members()[nodeAt(row)]);
-}
-
-QString MemberViewsModel::columnName(int column) const {
-    return TextFormat::nodeName(matrix().observers()[observerAt(column)]);
-}
-
 int MemberViewsModel::findRow(const QString& name) const {
-    const auto found = matrix().findMember(TextFormat::unescapeNodeName(name));
+    const auto found = m_snapshot->matrix().findMember(TextFormat::unescapeNodeName(name));
     const auto last = m_snapshot->rows.begin() + rowCount();
     const auto at = found ? std::find(m_snapshot->rows.begin(), last, *found) : last;
     return at == last ? -1 : static_cast<int>(at - m_snapshot->rows.begin());
-}
-
-bool MemberViewsModel::containsNode(const QString& name) const {
-    return matrix().findMember(TextFormat::unescapeNodeName(name)).has_value();
-}
-
-int MemberViewsModel::findColumn(const QString& name) const {
-    const auto found = matrix().findObserver(TextFormat::unescapeNodeName(name));
-    const auto& columns = m_snapshot->columns;
-    const auto at = found ? std::find(columns.begin(), columns.end(), *found) : columns.end();
-    return at == columns.end() ? -1 : static_cast<int>(at - columns.begin());
-}
-
-diagnosis::ViewCell MemberViewsModel::cell(int row, int column) const {
-    return matrix().cell(nodeAt(row), observerAt(column));
-}
-
-const poller::ViewRow* MemberViewsModel::entry(int row, int column) const {
-    return matrix().row(nodeAt(row), observerAt(column));
-}
-
-bool MemberViewsModel::isSelf(int row, int column) const {
-    return m_snapshot->observerNodeIndices[static_cast<std::size_t>(column)] == nodeAt(row);
-}
-
-bool MemberViewsModel::hasEntryChanged(int row, int column) const {
-    return matrix().hasEntryChanged(nodeAt(row), observerAt(column));
-}
-
-QString MemberViewsModel::partialResponseReason(int column) const {
-    const poller::MemberView& view = *matrix().view(observerAt(column));
-    return view.partial ? translatePhrase(view.reason) : QString();
-}
-
-qint64 MemberViewsModel::toWallTime(base::Instant instant) const {
-    return m_snapshot->clock.toWallTime(instant);
 }
 
 qint64 MemberViewsModel::referenceTime(qint64 wall) const {
@@ -272,30 +224,26 @@ qint64 MemberViewsModel::referenceTime(qint64 wall) const {
     }
     qint64 latest = 0;
     for (int column = 0; column < columnCount(); ++column) {
-        latest = std::max(latest, responseTime(column));
+        latest = std::max(latest, m_snapshot->responseTime(column));
     }
     return latest;
 }
 
-qint64 MemberViewsModel::responseTime(int column) const {
-    return toWallTime(matrix().view(observerAt(column))->receivedAt);
-}
-
 ViewCellDetails MemberViewsModel::cellDetails(int row, int column) const {
-    const std::size_t observed = nodeAt(row);
-    const std::string_view raw = matrix().members()[observed];
+    const std::size_t observed = m_snapshot->nodeAt(row);
+    const std::string_view raw = m_snapshot->matrix().members()[observed];
     ViewCellDetails details;
-    details.node = rowName(row);
-    details.observer = columnName(column);
-    details.cell = cell(row, column);
-    details.isSelf = isSelf(row, column);
-    details.since = toWallTime(details.cell.since);
-    details.responseTime = responseTime(column);
-    if (const auto selfIndex = matrix().findObserver(raw)) {
-        details.selfReported = matrix().cell(observed, *selfIndex);
+    details.node = m_snapshot->rowName(row);
+    details.observer = m_snapshot->columnName(column);
+    details.cell = m_snapshot->cell(row, column);
+    details.isSelf = m_snapshot->isSelf(row, column);
+    details.since = m_snapshot->clock.toWallTime(details.cell.since);
+    details.responseTime = m_snapshot->responseTime(column);
+    if (const auto selfIndex = m_snapshot->matrix().findObserver(raw)) {
+        details.selfReported = m_snapshot->matrix().cell(observed, *selfIndex);
     }
-    const diagnosis::MemberStatus& status = memberStatus(row);
-    details.partialResponseReason = partialResponseReason(column);
+    const diagnosis::MemberStatus& status = m_snapshot->memberStatus(row);
+    details.partialResponseReason = m_snapshot->partialResponseReason(column);
     details.agreeing = static_cast<int>(status.agreeingObserverCount());
     details.observers = static_cast<int>(status.observerCount());
     details.verdict = status.nodeVerdict();
@@ -311,27 +259,28 @@ ViewCellDetails MemberViewsModel::cellDetails(int row, int column) const {
 /// node's entry was seen to change, because the time of an unchanged entry is unknown and may
 /// precede the session.
 void MemberViewsModel::findFirstReport(std::size_t member, ViewCellDetails& details) const {
+    const diagnosis::ViewMatrix& matrix = m_snapshot->matrix();
     std::optional<base::Instant> first;
     const auto consider = [&](const std::string& reporter, base::Instant at, bool viaGossip) {
         if (!first || at < *first) {
             first = at;
             details.firstReporter = TextFormat::nodeName(reporter);
-            details.firstReportAt = toWallTime(at);
+            details.firstReportAt = m_snapshot->clock.toWallTime(at);
             details.firstReportViaGossip = viaGossip;
         }
     };
-    if (const auto suspected = m_suspicions.find(matrix().members()[member]);
+    if (const auto suspected = m_suspicions.find(matrix.members()[member]);
         suspected != m_suspicions.end()) {
         for (const diagnosis::SuspicionRecord& item : suspected->second) {
             consider(item.suspecter, item.at, /*viaGossip=*/true);
         }
     }
-    for (std::size_t observer = 0; observer < matrix().observers().size(); ++observer) {
-        const poller::ViewRow* row = matrix().row(member, observer);
+    for (std::size_t observer = 0; observer < matrix.observers().size(); ++observer) {
+        const poller::ViewRow* row = matrix.row(member, observer);
         const bool isDown = row != nullptr && (row->state == wire::NodeState::Suspect ||
                                                row->state == wire::NodeState::Dead);
-        if (isDown && matrix().hasEntryChanged(member, observer)) {
-            consider(matrix().observers()[observer], matrix().reportStartTime(member, observer),
+        if (isDown && matrix.hasEntryChanged(member, observer)) {
+            consider(matrix.observers()[observer], matrix.reportStartTime(member, observer),
                      /*viaGossip=*/false);
         }
     }

@@ -48,14 +48,12 @@ struct ViewCellDetails {
 /// by partition group. Each column is an observer. Columns are ordered by partition group, and
 /// observers that differ most from the majority come first.
 /// Sorting runs on the task executor, so the work on the GUI thread does not depend on the number
-/// of cells. Larger clusters are sorted less often. Kept as one class because rows, columns and
-/// cells must change in one step between model signals.
+/// of cells. Larger clusters are sorted less often.
 class MemberViewsModel final : public QObject {
     Q_OBJECT
 
 public:
     explicit MemberViewsModel(QObject* parent = nullptr);
-    ~MemberViewsModel() override;
 
     /// Sets the executor that builds snapshots. By default they are built synchronously.
     void setTaskExecutor(TaskExecutor executor) { m_runTask = std::move(executor); }
@@ -75,40 +73,15 @@ public:
 
     int rowCount() const;
     int columnCount() const { return static_cast<int>(m_snapshot->columns.size()); }
-    QString rowName(int row) const;
-    QString columnName(int column) const;
+    /// Returns the row of a node, or -1 if the node is unknown or hidden by the filter.
     int findRow(const QString& name) const;
-    /// Returns true if any member list contains the node, even if the filter hides its row.
-    bool containsNode(const QString& name) const;
-    int findColumn(const QString& name) const;
-    diagnosis::ViewCell cell(int row, int column) const;
-    /// Returns the observer's entry, or null if it does not list the node. Cheaper than cell().
-    const poller::ViewRow* entry(int row, int column) const;
-    bool isSelf(int row, int column) const;
-    /// Returns true if the entry differs from the observer's previous member list.
-    bool hasEntryChanged(int row, int column) const;
-    /// Returns the reason why the observer's response is incomplete, or an empty string.
-    QString partialResponseReason(int column) const;
-    bool isPartialResponse(int column) const { return matrix().view(observerAt(column))->partial; }
-    /// Returns true if the column's observer has stopped responding, so its view no longer counts.
-    bool isStale(int column) const { return !matrix().isResponding(observerAt(column)); }
-    /// Returns the aggregated status of the row's node.
-    const diagnosis::MemberStatus& memberStatus(int row) const {
-        return m_snapshot->status->members[nodeAt(row)];
-    }
-    /// Returns the time of the observer's last response, in milliseconds since the epoch.
-    qint64 responseTime(int column) const;
+    /// Returns the displayed cells. The reference is valid until the next changed() signal.
+    const MemberViewsSnapshot& snapshot() const { return *m_snapshot; }
     /// Returns the time from which ages are measured, which is normally the wall-clock time `wall`.
     /// A lab has its own clock, so in a lab this function returns the time of the latest member
     /// view.
     qint64 referenceTime(qint64 wall) const;
     ViewCellDetails cellDetails(int row, int column) const;
-    /// Returns the partition groups: two or more, or none if the cluster is not partitioned.
-    const std::vector<PartitionBlock>& partitionBlocks() const { return m_snapshot->groups; }
-    /// Returns the number of leading rows on which observers disagree.
-    int disputedRowCount() const { return m_snapshot->disputedRowCount; }
-    /// Returns the number of cells that differ from the majority state.
-    qint64 disagreeingCellCount() const { return m_snapshot->disagreeingCellCount; }
     /// Returns how many observers responded. The cluster summary (ClusterHeadline) uses the same
     /// counts.
     diagnosis::ResponseCount responseCounts() const {
@@ -116,7 +89,6 @@ public:
     }
     /// Returns the progress of the latest poll round.
     const poller::PollProgress& pollProgress() const { return m_pollProgress; }
-    bool hasCompletedPoll() const { return m_pollCompleted; }
     /// Returns true if the session polls the cluster and can therefore start a poll on request.
     /// This is known once the first poller event has arrived.
     bool isPolling() const { return m_polling; }
@@ -136,12 +108,6 @@ private:
     /// Schedules a snapshot build, replacing any pending one.
     void scheduleBuild(std::function<SnapshotPtr()> build, int delayMs);
     void setSnapshot(SnapshotPtr snapshot, int delayMs);
-    const diagnosis::ViewMatrix& matrix() const { return m_snapshot->status->matrix; }
-    std::size_t nodeAt(int row) const { return m_snapshot->rows[static_cast<std::size_t>(row)]; }
-    std::size_t observerAt(int column) const {
-        return m_snapshot->columns[static_cast<std::size_t>(column)];
-    }
-    qint64 toWallTime(base::Instant instant) const;
     void findFirstReport(std::size_t member, ViewCellDetails& details) const;
 
     TaskExecutor m_runTask = runSynchronously;
@@ -165,7 +131,6 @@ private:
     bool m_building = false;
     bool m_disagreementsOnly = false;
     poller::PollProgress m_pollProgress;
-    bool m_pollCompleted = false;
     bool m_polling = false;
 };
 

@@ -6,6 +6,9 @@
 #include <tuple>
 #include <utility>
 
+#include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
+
 namespace swimscope::gui {
 
 namespace {
@@ -172,6 +175,49 @@ std::shared_ptr<MemberViewsSnapshot> buildMemberViewsSnapshot(diagnosis::Cluster
     arrangeRows(*snapshot, disputed);
     computePartitionBlocks(*snapshot, groupIndices);
     return snapshot;
+}
+
+QString MemberViewsSnapshot::rowName(int row) const {
+    return TextFormat::nodeName(matrix().members()[nodeAt(row)]);
+}
+
+QString MemberViewsSnapshot::columnName(int column) const {
+    return TextFormat::nodeName(matrix().observers()[observerAt(column)]);
+}
+
+bool MemberViewsSnapshot::containsNode(const QString& name) const {
+    return matrix().findMember(TextFormat::unescapeNodeName(name)).has_value();
+}
+
+int MemberViewsSnapshot::findColumn(const QString& name) const {
+    const auto found = matrix().findObserver(TextFormat::unescapeNodeName(name));
+    const auto at = found ? std::find(columns.begin(), columns.end(), *found) : columns.end();
+    return at == columns.end() ? -1 : static_cast<int>(at - columns.begin());
+}
+
+diagnosis::ViewCell MemberViewsSnapshot::cell(int row, int column) const {
+    return matrix().cell(nodeAt(row), observerAt(column));
+}
+
+const poller::ViewRow* MemberViewsSnapshot::entry(int row, int column) const {
+    return matrix().row(nodeAt(row), observerAt(column));
+}
+
+bool MemberViewsSnapshot::isSelf(int row, int column) const {
+    return observerNodeIndices[static_cast<std::size_t>(column)] == nodeAt(row);
+}
+
+bool MemberViewsSnapshot::hasEntryChanged(int row, int column) const {
+    return matrix().hasEntryChanged(nodeAt(row), observerAt(column));
+}
+
+QString MemberViewsSnapshot::partialResponseReason(int column) const {
+    const poller::MemberView& view = *matrix().view(observerAt(column));
+    return view.partial ? translatePhrase(view.reason) : QString();
+}
+
+qint64 MemberViewsSnapshot::responseTime(int column) const {
+    return clock.toWallTime(matrix().view(observerAt(column))->receivedAt);
 }
 
 }  // namespace swimscope::gui

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QString>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -43,6 +44,32 @@ struct MemberViewsSnapshot {
     std::size_t nodes = 0;
     bool isTruncated = false;
     WallClock clock;
+
+    const diagnosis::ViewMatrix& matrix() const { return status->matrix; }
+    std::size_t nodeAt(int row) const { return rows[static_cast<std::size_t>(row)]; }
+    std::size_t observerAt(int column) const { return columns[static_cast<std::size_t>(column)]; }
+    QString rowName(int row) const;
+    QString columnName(int column) const;
+    /// Returns true if any member list contains the node.
+    bool containsNode(const QString& name) const;
+    int findColumn(const QString& name) const;
+    diagnosis::ViewCell cell(int row, int column) const;
+    /// Returns the observer's entry, or null if it does not list the node. Cheaper than cell().
+    const poller::ViewRow* entry(int row, int column) const;
+    bool isSelf(int row, int column) const;
+    /// Returns true if the entry differs from the observer's previous member list.
+    bool hasEntryChanged(int row, int column) const;
+    /// Returns the reason why the observer's response is incomplete, or an empty string.
+    QString partialResponseReason(int column) const;
+    bool isPartialResponse(int column) const { return matrix().view(observerAt(column))->partial; }
+    /// Returns true if the column's observer has stopped responding, so its view no longer counts.
+    bool isStale(int column) const { return !matrix().isResponding(observerAt(column)); }
+    /// Returns the aggregated status of the row's node.
+    const diagnosis::MemberStatus& memberStatus(int row) const {
+        return status->members[nodeAt(row)];
+    }
+    /// Returns the time of the observer's last response, in milliseconds since the epoch.
+    qint64 responseTime(int column) const;
 };
 
 /// Sorts the rows and columns of `status` for display. This visits every cell of the disputed rows,

@@ -18,8 +18,7 @@ namespace swimscope::gui {
 /// Table model of the cluster's nodes. It sorts and filters with its own index, because proxy
 /// models stall at tens of thousands of rows. Events are pushed to the model through apply(). By
 /// default, suspect and dead nodes come first and nodes that left come last, with ties sorted by
-/// name. Kept as one class because rows, order and filter must change in one step between model
-/// signals.
+/// name.
 class NodeTableModel final : public QAbstractTableModel {
     Q_OBJECT
 

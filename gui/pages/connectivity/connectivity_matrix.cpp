@@ -96,7 +96,8 @@ void ConnectivityMatrix::paintCell(QPainter& painter, const QRect& cell, int row
 void ConnectivityMatrix::paintLink(QPainter& painter, const QRect& box,
                                    const LinkMeasurement& link) const {
     if (link.verdict == Verdict::Reachable) {
-        const auto heat = static_cast<std::size_t>(m_model.heatLevel(std::max(0.0, link.rttMs)));
+        const auto heat =
+            static_cast<std::size_t>(m_model.heatScale().level(std::max(0.0, link.rttMs)));
         painter.fillRect(box, theme().heat[std::min<std::size_t>(heat, 5)]);
         return;
     }

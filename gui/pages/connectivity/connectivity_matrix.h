@@ -13,16 +13,16 @@ public:
     explicit ConnectivityMatrix(const ConnectivityModel& model, QWidget* parent = nullptr);
     /// Adopts the model's new node order. The selected pair stays selected.
     void syncWithModel();
+    int rows() const override { return m_model.nodeCount(); }
+    int columns() const override { return m_model.nodeCount(); }
+    QString rowName(int row) const override { return m_model.nodeNameAt(row); }
+    QString columnName(int column) const override { return m_model.nodeNameAt(column); }
     QString cellText(int row, int column) const override;
     /// Returns a translated description of a link, such as "reachable (RTT 0.9 ms)",
     /// "unreachable" or "not measured".
     QString describeLink(int from, int to) const;
 
 protected:
-    int rows() const override { return m_model.nodeCount(); }
-    int columns() const override { return m_model.nodeCount(); }
-    QString rowName(int row) const override { return m_model.nodeNameAt(row); }
-    QString columnName(int column) const override { return m_model.nodeNameAt(column); }
     void paintCell(QPainter& painter, const QRect& cell, int row, int column) override;
 
 private:

@@ -71,8 +71,8 @@ private:
         painter.setFont(fontForRole(FontRole::Tiny));
         painter.setPen(theme().text2);
         QString last;
-        for (int i = 0; i < static_cast<int>(m_model.heatThresholds().size()); ++i) {
-            const double step = m_model.heatThresholds()[static_cast<std::size_t>(i)];
+        for (int i = 0; i < static_cast<int>(m_model.heatScale().thresholds().size()); ++i) {
+            const double step = m_model.heatScale().thresholds()[static_cast<std::size_t>(i)];
             const QString text = QLocale().toString(step, 'f', step < 1 ? 2 : step < 10 ? 1 : 0);
             // Skip a label that rounds to the same text as the previous one.
             if (text != std::exchange(last, text)) {
@@ -114,7 +114,8 @@ ConnectivityPage::ConnectivityPage(ConnectivityModel& model, QWidget* parent)
     auto* column = makeColumnLayout(left);
     column->addWidget(makeToolBar());
     column->addWidget(m_stack, 1);
-    column->addWidget(makeLegend());
+    m_legend = makeLegend();
+    column->addWidget(m_legend);
     auto* row = makeRowLayout(this);
     row->addWidget(left, 1);
     row->addWidget(makeSidePanel());
@@ -129,15 +130,18 @@ ConnectivityPage::ConnectivityPage(ConnectivityModel& model, QWidget* parent)
 QWidget* ConnectivityPage::makeToolBar() {
     auto* bar = gui::makePanel(this, QStringLiteral("linksBar"), "bar");
     setScaledHeight(*bar, kConnectivityBarHeight);
-    m_note = makeLabel(bar, QStringLiteral("linksNote"), FontRole::Small, "secondary");
-    m_note->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    QLabel* note = makeLabel(bar, QStringLiteral("linksNote"), FontRole::Small, "secondary");
+    note->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    onLanguageChange(*note, [note] {
+        note->setText(tr("Rows: source. Columns: target. Measured with indirect probes."));
+    });
     m_progress = makeLabel(bar, QStringLiteral("linksProgress"), FontRole::Small, "secondary");
     m_measure =
         makeButton(bar, QStringLiteral("measureLinks"), nullptr, QStringLiteral("connectivity"));
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(12, 0, 12, 0);
     row->setSpacing(8);
-    row->addWidget(m_note, 1);
+    row->addWidget(note, 1);
     row->addWidget(m_progress);
     row->addWidget(m_measure);
     connect(m_measure, &QPushButton::clicked, this, &ConnectivityPage::measureRequested);
@@ -206,23 +210,30 @@ QWidget* ConnectivityPage::makeSidePanel() {
 QWidget* ConnectivityPage::makeLegend() {
     QFrame* legend = gui::makePanel(this, QStringLiteral("linksKey"), "foot");
     setScaledHeight(*legend, kLegendHeight);
-    m_legendTitle =
+    QLabel* title =
         makeLabel(legend, QStringLiteral("linksKeyTitle"), FontRole::Small, "secondary");
     auto* row = new QHBoxLayout(legend);
     row->setContentsMargins(12, 0, 12, 0);
     row->setSpacing(8);
-    row->addWidget(m_legendTitle);
+    row->addWidget(title);
     row->addWidget(new LinkLegendIcon(LinkLegendIcon::Heat, m_model, legend));
+    QList<QLabel*> labels;
     for (const auto kind :
          {LinkLegendIcon::Unreachable, LinkLegendIcon::Unresponsive, LinkLegendIcon::NotMeasured}) {
-        m_legendLabels << makeLabel(legend, QStringLiteral("linkKeyCaption"), FontRole::Small);
+        labels << makeLabel(legend, QStringLiteral("linkKeyCaption"), FontRole::Small);
         row->addSpacing(8);
         row->addWidget(new LinkLegendIcon(kind, m_model, legend));
         // Let long translations shrink instead of overlapping.
-        m_legendLabels.last()->setMinimumWidth(1);
-        row->addWidget(m_legendLabels.last());
+        labels.last()->setMinimumWidth(1);
+        row->addWidget(labels.last());
     }
     row->addStretch(1);
+    onLanguageChange(*legend, [title, labels] {
+        title->setText(tr("RTT (ms)"));
+        labels[0]->setText(tr("unreachable"));
+        labels[1]->setText(tr("no response"));
+        labels[2]->setText(tr("not measured"));
+    });
     return legend;
 }
 
@@ -311,9 +322,8 @@ void ConnectivityPage::refresh() {
     m_now = QDateTime::currentMSecsSinceEpoch();
     const bool any = m_model.nodeCount() > 0 && m_model.failureReason().empty();
     m_stack->setCurrentIndex(any ? 1 : 0);
-    QWidget* legend = m_legendTitle->parentWidget();
-    legend->setVisible(any);
-    legend->findChild<QWidget*>(QStringLiteral("linkKey"))->update();
+    m_legend->setVisible(any);
+    m_legend->findChild<QWidget*>(QStringLiteral("linkKey"))->update();
     m_progress->setText(any ? progressText() : QString());
     updateMeasureButtons();
     m_matrix->syncWithModel();
@@ -381,7 +391,6 @@ void ConnectivityPage::showLinkDetails() {
 void ConnectivityPage::retranslate() {
     setAccessibleName(tr("Connectivity"));
     m_matrix->setAccessibleName(tr("Connectivity matrix (rows are sources, columns are targets)"));
-    m_note->setText(tr("Rows: source. Columns: target. Measured with indirect probes."));
     m_measure->setText(tr("Measure"));
     m_measure->setAccessibleName(tr("Measure connectivity between all nodes"));
     m_emptyMeasure->setText(tr("Measure connectivity"));
@@ -389,11 +398,6 @@ void ConnectivityPage::retranslate() {
     updateMeasureButtons();
     m_anomalyTitle->setText(tr("Link problems (%1)").arg(m_anomalyList->count()));
     m_anomalyList->setAccessibleName(tr("Link problems"));
-    m_legendTitle->setText(tr("RTT (ms)"));
-    const QStringList labels{tr("unreachable"), tr("no response"), tr("not measured")};
-    for (int i = 0; i < m_legendLabels.size(); ++i) {
-        m_legendLabels[i]->setText(labels[i]);
-    }
     showLinkDetails();
 }
 

@@ -16,8 +16,7 @@ class ConnectivityMatrix;
 class ConnectivityModel;
 
 /// The Connectivity page: reachability and round-trip times between nodes, measured with indirect
-/// probes, and a list of anomalous links. Kept as one class because the matrix, the list and the
-/// details share one selection.
+/// probes, and a list of anomalous links.
 class ConnectivityPage final : public QWidget, public TablePage {
     Q_OBJECT
 
@@ -55,7 +54,6 @@ private:
     void retranslate();
 
     ConnectivityModel& m_model;
-    QLabel* m_note;
     QLabel* m_progress;
     QPushButton* m_measure;
     QStackedWidget* m_stack;
@@ -67,8 +65,7 @@ private:
     QLabel* m_pair;
     QLabel* m_summary;
     PropertyGrid* m_grid;
-    QLabel* m_legendTitle;
-    QList<QLabel*> m_legendLabels;
+    QWidget* m_legend;
     qint64 m_now = 0;
     QString m_unavailableReason;
 };

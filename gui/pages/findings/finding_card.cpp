@@ -83,7 +83,12 @@ QWidget* FindingCard::makeFooter() {
     m_show = makeButton(footer, QStringLiteral("findingShow"), "primary");
     m_recheckButton =
         makeButton(footer, QStringLiteral("findingCheck"), nullptr, QStringLiteral("observe"));
-    m_copy = makeButton(footer, QStringLiteral("findingCopy"), nullptr, QStringLiteral("copy"));
+    QPushButton* copy =
+        makeButton(footer, QStringLiteral("findingCopy"), nullptr, QStringLiteral("copy"));
+    onLanguageChange(*copy, [copy] {
+        copy->setText(tr("Copy report"));
+        copy->setAccessibleName(tr("Copy the finding as text"));
+    });
     m_mute = makeButton(footer, QStringLiteral("findingMute"), "flat");
     m_mute->setCheckable(true);
     m_mute->hide();
@@ -92,7 +97,7 @@ QWidget* FindingCard::makeFooter() {
     row->setSpacing(8);
     row->addWidget(m_show);
     row->addWidget(m_recheckButton);
-    row->addWidget(m_copy);
+    row->addWidget(copy);
     row->addStretch(1);
     row->addWidget(m_mute);
     connect(m_show, &QPushButton::clicked, this, [this] {
@@ -104,12 +109,12 @@ QWidget* FindingCard::makeFooter() {
     });
     connect(m_recheckButton, &QPushButton::clicked, this,
             [this] { m_isLinkFinding ? Q_EMIT measureRequested() : Q_EMIT pollRequested(); });
-    connect(m_copy, &QPushButton::clicked, this, &FindingCard::copyRequested);
+    connect(copy, &QPushButton::clicked, this, &FindingCard::copyRequested);
     connect(m_mute, &QPushButton::clicked, this, &FindingCard::muteRequested);
     return footer;
 }
 
-void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
+void FindingCard::showFinding(const QModelIndex& finding, qint64 now, bool canLookUpAddresses) {
     const qint64 since = finding.data(FindingsModel::SinceRole).toLongLong();
     const qint64 until = finding.data(FindingsModel::UntilRole).toLongLong();
     const bool before = finding.data(FindingsModel::StartTimeEstimatedRole).toBool();
@@ -139,7 +144,7 @@ void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
     RowMenu::updateAcknowledgeButton(*m_acknowledge, m_deadNodes);
     m_isLinkFinding = finding.data(FindingsModel::IsConnectivityRole).toBool();
     updateRecheckAccessibleName();
-    m_lookupButton->setVisible(m_manualAddressLookup &&
+    m_lookupButton->setVisible(canLookUpAddresses &&
                                finding.data(FindingsModel::AddressUnknownRole).toBool());
 }
 
@@ -154,10 +159,6 @@ void FindingCard::updateRecheckAccessibleName() {
     m_recheckButton->setAccessibleName(m_isLinkFinding
                                            ? tr("Measure connectivity between all nodes again")
                                            : tr("Poll all nodes again"));
-}
-
-void FindingCard::setManualAddressLookup(bool manual) {
-    m_manualAddressLookup = manual;
 }
 
 void FindingCard::setMuteState(bool available, bool muted) {
@@ -178,8 +179,6 @@ void FindingCard::retranslate() {
     m_lookupButton->setToolTip(
         tr("Query Serf agents for the last known addresses of these nodes. This sends one message "
            "per node, even in Observe (TCP only) mode, which is otherwise read-only."));
-    m_copy->setText(tr("Copy report"));
-    m_copy->setAccessibleName(tr("Copy the finding as text"));
     m_mute->setAccessibleName(tr("Mute desktop notifications for this finding"));
     m_mute->setToolTip(tr("Mute desktop notifications for this finding, even if it recurs"));
     setMuteState(!m_mute->isHidden(), m_mute->isChecked());

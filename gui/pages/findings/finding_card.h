@@ -13,18 +13,17 @@ namespace swimscope::gui {
 class GlyphLabel;
 
 /// Shows the details of one finding (title, start time, evidence and advice) with its action
-/// buttons. Kept as one class because every part refers to the selected finding.
+/// buttons.
 class FindingCard final : public QFrame {
     Q_OBJECT
 
 public:
     explicit FindingCard(QWidget* parent = nullptr);
     /// Shows a row of FindingsModel. `now`, in milliseconds since the epoch, is used to compute the
-    /// finding's age.
-    void showFinding(const QModelIndex& finding, qint64 now);
+    /// finding's age. `canLookUpAddresses` offers the button that queries Serf agents for unknown
+    /// node addresses.
+    void showFinding(const QModelIndex& finding, qint64 now, bool canLookUpAddresses);
     void setPollEnabled(bool enabled);
-    /// Sets whether Serf agents are queried for node addresses only at the user's request.
-    void setManualAddressLookup(bool manual);
     /// Updates the Mute button. It is hidden unless `available` is true, because there is nothing
     /// to mute without desktop alerts.
     void setMuteState(bool available, bool muted);
@@ -58,11 +57,9 @@ private:
     QPushButton* m_recheckButton;
     QPushButton* m_lookupButton;
     QPushButton* m_acknowledge;
-    QPushButton* m_copy;
     QPushButton* m_mute;
     QStringList m_nodes;
     DeadNodes m_deadNodes;
-    bool m_manualAddressLookup = false;
     bool m_isLinkFinding = false;
 };
 

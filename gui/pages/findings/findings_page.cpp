@@ -234,7 +234,7 @@ void FindingsPage::setPollEnabled(bool enabled) {
 }
 
 void FindingsPage::setManualAddressLookup(bool manual) {
-    m_card->setManualAddressLookup(manual);
+    m_manualAddressLookup = manual;
     showSelectedFinding();
 }
 
@@ -294,7 +294,7 @@ void FindingsPage::showSelectedFinding() {
         return;
     }
     const QModelIndex index = m_model.index(row, FindingsModel::Text);
-    m_card->showFinding(index, m_now);
+    m_card->showFinding(index, m_now, m_manualAddressLookup);
     m_card->setMuteState(m_isMuted != nullptr,
                          m_isMuted && m_isMuted(index.data(FindingsModel::KeyRole).toString()));
 }

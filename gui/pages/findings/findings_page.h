@@ -31,7 +31,7 @@ public:
     QString selectedText() const override;
     void tick(qint64 now);
     void setPollEnabled(bool enabled);
-    /// See FindingCard::setManualAddressLookup().
+    /// Sets whether Serf agents are queried for node addresses only at the user's request.
     void setManualAddressLookup(bool manual);
     /// Sets the function that returns whether a finding's alerts are muted. Null means that alerts
     /// are disabled.
@@ -63,6 +63,7 @@ private:
     QLabel* m_checked;
     QListView* m_list;
     FindingCard* m_card;
+    bool m_manualAddressLookup = false;
     QLabel* m_empty;
     std::function<bool(const QString&)> m_isMuted;
     QString m_key;

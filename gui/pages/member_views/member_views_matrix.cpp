@@ -44,8 +44,8 @@ MemberViewsMatrix::MemberViewsMatrix(const MemberViewsModel& model, QWidget* par
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this,
             [this] { m_stateIconCache.clear(); });
     connect(this, &MatrixView::cellSelected, this, [this](int row, int column) {
-        m_row = m_model.rowName(row);
-        m_column = m_model.columnName(column);
+        m_row = m_model.snapshot().rowName(row);
+        m_column = m_model.snapshot().columnName(column);
     });
 }
 
@@ -62,7 +62,7 @@ void MemberViewsMatrix::tick(qint64 now) {
 void MemberViewsMatrix::syncWithModel() {
     std::vector<int> rowBreaks;
     std::vector<int> columnBreaks;
-    for (const PartitionBlock& group : m_model.partitionBlocks()) {
+    for (const PartitionBlock& group : m_model.snapshot().groups) {
         if (group.rows > 0) {
             // Insert a gap above every partition group, including the first, because the group's
             // title is drawn in that gap.
@@ -74,8 +74,8 @@ void MemberViewsMatrix::syncWithModel() {
             columnBreaks.push_back(group.firstColumn + group.columns);
         }
     }
-    rowBreaks.push_back(m_model.disputedRowCount());
-    const bool titled = !m_model.partitionBlocks().empty();
+    rowBreaks.push_back(m_model.snapshot().disputedRowCount);
+    const bool titled = !m_model.snapshot().groups.empty();
     const auto normalize = [](std::vector<int>& breaks, int minimum, int count) {
         std::sort(breaks.begin(), breaks.end());
         breaks.erase(std::unique(breaks.begin(), breaks.end()), breaks.end());
@@ -87,18 +87,19 @@ void MemberViewsMatrix::syncWithModel() {
                    titled ? scaled(kGroupTitleHeight) : 0);
     rebuild();
     if (!m_row.isEmpty()) {
-        setSelectedCell(m_model.findRow(m_row), m_model.findColumn(m_column));
+        setSelectedCell(m_model.findRow(m_row), m_model.snapshot().findColumn(m_column));
     }
 }
 
 QString MemberViewsMatrix::cellText(int row, int column) const {
     QString text = tr("%2 as reported by %1: %3")
-                       .arg(m_model.columnName(column), m_model.rowName(row),
-                            MemberViewsText::describeCell(m_model.cell(row, column)));
-    if (m_model.hasEntryChanged(row, column)) {
+                       .arg(m_model.snapshot().columnName(column), m_model.snapshot().rowName(row),
+                            MemberViewsText::describeCell(m_model.snapshot().cell(row, column)));
+    if (m_model.snapshot().hasEntryChanged(row, column)) {
         text += QLatin1Char('\n') + tr("Changed since the previous response");
     }
-    if (const QString reason = m_model.partialResponseReason(column); !reason.isEmpty()) {
+    if (const QString reason = m_model.snapshot().partialResponseReason(column);
+        !reason.isEmpty()) {
         text += QLatin1Char('\n') + tr("Partial response: %1").arg(reason);
     }
     return text;
@@ -173,16 +174,16 @@ void MemberViewsMatrix::paintMetadata(QPainter& painter, const QRect& cell, bool
 }
 
 void MemberViewsMatrix::paintCell(QPainter& painter, const QRect& cell, int row, int column) {
-    painter.setOpacity(m_model.isStale(column) ? kPastColumnOpacity : 1);
+    painter.setOpacity(m_model.snapshot().isStale(column) ? kPastColumnOpacity : 1);
     paintEntry(painter, cell, row, column);
     painter.setOpacity(1);
 }
 
 void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row, int column) {
-    const poller::ViewRow* reported = m_model.entry(row, column);
+    const poller::ViewRow* reported = m_model.snapshot().entry(row, column);
     if (reported == nullptr) {
         painter.setPen(theme().text3);
-        if (m_model.isPartialResponse(column)) {
+        if (m_model.snapshot().isPartialResponse(column)) {
             // Draw a question mark. The observer's response was incomplete, so the node may be in
             // its member list even though the response omitted it.
             painter.setFont(fontForRole(FontRole::Tiny));
@@ -192,7 +193,7 @@ void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row
         return;
     }
     if (m_mode == Metadata) {
-        return paintMetadata(painter, cell, m_model.cell(row, column).hasMinorityMeta);
+        return paintMetadata(painter, cell, m_model.snapshot().cell(row, column).hasMinorityMeta);
     }
     if (m_mode == Incarnation) {
         fillTint(painter, cell, stateTint(reported->state));
@@ -201,12 +202,12 @@ void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row
         painter.drawText(cell, Qt::AlignCenter, incarnationText(reported->incarnation));
         return;
     }
-    paintState(painter, cell, *reported, m_model.isSelf(row, column),
-               m_model.hasEntryChanged(row, column));
+    paintState(painter, cell, *reported, m_model.snapshot().isSelf(row, column),
+               m_model.snapshot().hasEntryChanged(row, column));
 }
 
 QString MemberViewsMatrix::rowNote(int row) const {
-    const diagnosis::MemberStatus& member = m_model.memberStatus(row);
+    const diagnosis::MemberStatus& member = m_model.snapshot().memberStatus(row);
     return tr("%1 %2/%3", "verdict, agreeing observers, total observers")
         .arg(TextFormat::stateLabel(toMemberState(member.nodeVerdict())))
         .arg(member.agreeingObserverCount())
@@ -214,12 +215,13 @@ QString MemberViewsMatrix::rowNote(int row) const {
 }
 
 QColor MemberViewsMatrix::rowNoteColor(int row) const {
-    return stateColors(toMemberState(m_model.memberStatus(row).nodeVerdict())).text;
+    return stateColors(toMemberState(m_model.snapshot().memberStatus(row).nodeVerdict())).text;
 }
 
 QString MemberViewsMatrix::columnNote(int column) const {
-    const QString age = MemberViewsText::formatShortAge(m_now - m_model.responseTime(column));
-    return m_model.isPartialResponse(column) ? age + QLatin1Char('*') : age;
+    const QString age =
+        MemberViewsText::formatShortAge(m_now - m_model.snapshot().responseTime(column));
+    return m_model.snapshot().isPartialResponse(column) ? age + QLatin1Char('*') : age;
 }
 
 void MemberViewsMatrix::paintOverlay(QPainter& painter) {
@@ -228,7 +230,7 @@ void MemberViewsMatrix::paintOverlay(QPainter& painter) {
     painter.setBrush(Qt::NoBrush);
     painter.setFont(fontForRole(FontRole::SmallStrong));
     int number = 0;
-    for (const PartitionBlock& group : m_model.partitionBlocks()) {
+    for (const PartitionBlock& group : m_model.snapshot().groups) {
         ++number;
         if (group.rows == 0 || group.columns == 0) {
             continue;

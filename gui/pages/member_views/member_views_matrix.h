@@ -24,13 +24,13 @@ public:
     void tick(qint64 now);
     /// Adopts the model's new row and column order. The selected node and observer stay selected.
     void syncWithModel();
+    int rows() const override { return m_model.rowCount(); }
+    int columns() const override { return m_model.columnCount(); }
+    QString rowName(int row) const override { return m_model.snapshot().rowName(row); }
+    QString columnName(int column) const override { return m_model.snapshot().columnName(column); }
     QString cellText(int row, int column) const override;
 
 protected:
-    int rows() const override { return m_model.rowCount(); }
-    int columns() const override { return m_model.columnCount(); }
-    QString rowName(int row) const override { return m_model.rowName(row); }
-    QString columnName(int column) const override { return m_model.columnName(column); }
     void paintCell(QPainter& painter, const QRect& cell, int row, int column) override;
     QString rowNote(int row) const override;
     QString columnNote(int column) const override;

@@ -110,7 +110,7 @@ void MemberViewsPage::selectNode(const QString& name) {
     }
     int column = 0;
     for (int at = 0; at < m_model.columnCount(); ++at) {
-        const poller::ViewRow* reported = m_model.entry(row, at);
+        const poller::ViewRow* reported = m_model.snapshot().entry(row, at);
         if (reported == nullptr || reported->state != wire::NodeState::Alive) {
             column = at;
             break;
@@ -126,7 +126,7 @@ void MemberViewsPage::selectCell(const QString& node, const QString& observer) {
         m_disagreementsOnly->setChecked(false);
     }
     const int row = m_model.findRow(node);
-    const int column = m_model.findColumn(observer);
+    const int column = m_model.snapshot().findColumn(observer);
     if (row < 0 || column < 0) {
         selectNode(node);
         return;

@@ -2,43 +2,32 @@
 
 #include <QByteArray>
 #include <QFrame>
-#include <QHash>
 #include <QList>
 #include <QStringList>
 #include <optional>
 
-#include "engine/apps/delivery.h"
-#include "gui/models/connection/message_size_limits.h"
+#include "gui/models/connection/message_draft.h"
 #include "gui/models/connection/outgoing_message.h"
 
 class QCheckBox;
 class QComboBox;
 class QLabel;
-class QPlainTextEdit;
 class QPushButton;
 class QRadioButton;
 class QToolButton;
 
 namespace swimscope::gui {
 
+class PayloadEditor;
 class UserEventFields;
-
-/// Parses pairs of hexadecimal digits, ignoring spaces between them. Returns nullopt for any other
-/// input.
-std::optional<QByteArray> parseHex(const QString& text);
 
 /// Form for composing a message: recipient, delivery mode and payload. If the message cannot be
 /// sent, the form shows the reason before the user tries. In a Serf cluster, a broadcast is sent as
-/// a user event. Kept as one class because the recipient, delivery mode and payload are validated
-/// against each other.
+/// a user event.
 class MessageComposer final : public QFrame {
     Q_OBJECT
 
 public:
-    /// The application protocol of each node, by node name. A missing node counts as
-    /// Application::Unknown.
-    using NodeApplicationMap = QHash<QString, apps::Application>;
-
     explicit MessageComposer(QWidget* parent = nullptr);
     /// Sets the possible recipients. The selected node stays selected if it is among them.
     void setNodes(const QStringList& names, const NodeApplicationMap& applications = {});
@@ -68,7 +57,6 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    enum class DeliveryMode { Stream, Packet, Gossip, Event };
     /// The reason why sending is disabled, and the label of the button that enables it.
     struct SendLock {
         QString reason;
@@ -77,20 +65,7 @@ private:
 
     QWidget* makeTargetRow();
     QWidget* makeDeliveryRow();
-    QWidget* makePayloadBox();
-    DeliveryMode deliveryMode() const;
-    bool isHex() const;
-    /// Returns why a recipient would discard or misread the message, or an empty string.
-    QString recipientError() const;
-    bool isConsulEvent() const;
-    const MessageSizeLimits& activePayloadLimits() const;
-    std::optional<QByteArray> payload() const;
-    /// Returns the encoded size of the message in bytes, for comparison with sizeLimit().
-    int encodedSize(const QByteArray& payload) const;
-    /// Returns the size limit of the selected delivery mode, in bytes.
-    int sizeLimit() const;
-    QString formatSize(int bytes) const;
-    QString tooLongError() const;
+    MessageDraft draft() const;
     void send();
     void refresh();
     void retranslate();
@@ -102,10 +77,7 @@ private:
     QList<QToolButton*> m_deliveryButtons;
     QLabel* m_deliveryHint;
     UserEventFields* m_event;
-    QList<QToolButton*> m_format;
-    QPlainTextEdit* m_text;
-    QLabel* m_errorLabel;
-    QLabel* m_size;
+    PayloadEditor* m_editor;
     QPushButton* m_unlock;
     QPushButton* m_send;
     QCheckBox* m_envelope;
@@ -113,7 +85,6 @@ private:
     MessageSizeLimits m_rawLimits;
     MessageSizeLimits m_envelopeLimits;
     NodeApplicationMap m_applications;
-    bool m_wasReliable = true;
     std::optional<SendLock> m_sendLock = SendLock();
 };
 

@@ -8,16 +8,11 @@ class QPushButton;
 
 namespace swimscope::gui {
 
-class GlyphLabel;
-class NodeProperties;
+class NodeReportView;
 class NodeTableModel;
-class RoundTripSection;
-class StateHistoryBar;
-class ReportedStatesView;
 struct NodeRecord;
 
-/// Dock that shows one node's status summary, metrics and supporting evidence. Kept as one class
-/// because all sections describe the same node at the same time.
+/// Dock that shows the report on the selected node and the buttons that act on that node.
 class NodeDetailsView final : public QFrame {
     Q_OBJECT
 
@@ -47,11 +42,8 @@ Q_SIGNALS:
     void memberViewRequested(const QString& node, const QString& observer);
 
 private:
-    QWidget* makeHeader();
-    QWidget* makeHistorySection();
     QWidget* makeFooter();
-    void showRecord(const NodeRecord& record);
-    void showStatusBanner(const NodeRecord& record);
+    void updateButtons(const NodeRecord& record);
     void retranslate();
 
     const NodeTableModel& m_model;
@@ -61,17 +53,8 @@ private:
     std::optional<bool> m_isLabNodeRunning;
     qint64 m_now = 0;
 
-    QWidget* m_body;
+    NodeReportView* m_body;
     QLabel* m_empty;
-    GlyphLabel* m_glyph;
-    QLabel* m_name;
-    QLabel* m_summary;
-    QLabel* m_statusText;
-    RoundTripSection* m_roundTrip;
-    QLabel* m_historyNumbers;
-    StateHistoryBar* m_historyBar;
-    ReportedStatesView* m_reportedStates;
-    NodeProperties* m_properties;
     /// Explains why a footer button is disabled.
     QLabel* m_disabledReason;
     QPushButton* m_ping;

@@ -16,10 +16,10 @@ struct CellItems {
     static constexpr QAccessible::Role kRole = QAccessible::Cell;
 
     static bool contains(const MatrixView& view, const Key& at) {
-        return at.first < view.rowCount() && at.second < view.columnCount();
+        return at.first < view.rows() && at.second < view.columns();
     }
     static QString text(const MatrixView& view, const Key& at) {
-        return view.cellLabel(at.first, at.second);
+        return view.cellText(at.first, at.second);
     }
     static QRect rect(const MatrixView& view, const Key& at) {
         const QRect cell = view.cellRect(at.first, at.second);
@@ -28,7 +28,7 @@ struct CellItems {
     static void fillState(const MatrixView& view, const Key& at, QAccessible::State& state) {
         state.selected = at == Key(view.selectedRow(), view.selectedColumn());
         state.focused = state.selected && view.hasFocus();
-        state.offscreen = !view.isCellVisible(at.first, at.second);
+        state.offscreen = !view.visibleCells().contains(at.second, at.first);
     }
 };
 
@@ -95,11 +95,11 @@ void* MatrixAccessible::interface_cast(QAccessible::InterfaceType type) {
 }
 
 int MatrixAccessible::rowCount() const {
-    return view().rowCount();
+    return view().rows();
 }
 
 int MatrixAccessible::columnCount() const {
-    return view().columnCount();
+    return view().columns();
 }
 
 int MatrixAccessible::childCount() const {
@@ -153,11 +153,11 @@ QList<QAccessibleInterface*> MatrixAccessible::selectedCells() const {
 }
 
 QString MatrixAccessible::columnDescription(int column) const {
-    return column < 0 || column >= columnCount() ? QString() : view().columnLabel(column);
+    return column < 0 || column >= columnCount() ? QString() : view().columnName(column);
 }
 
 QString MatrixAccessible::rowDescription(int row) const {
-    return row < 0 || row >= rowCount() ? QString() : view().rowLabel(row);
+    return row < 0 || row >= rowCount() ? QString() : view().rowName(row);
 }
 
 }  // namespace

@@ -10,13 +10,19 @@ namespace swimscope::gui {
 /// Cells grow with the available space up to maxCellSize(), and column headers are horizontal if
 /// they fit and slanted otherwise. Only visible cells are painted, so 5,000 by 5,000 costs no more
 /// than 50 by 50. The arrow, Home, End and page keys move the selection. Screen readers see a
-/// table. Kept as one class because painting, keyboard, mouse and accessibility share the cell
-/// geometry.
+/// table.
 class MatrixView : public QAbstractScrollArea {
     Q_OBJECT
 
 public:
     explicit MatrixView(QWidget* parent = nullptr);
+
+    virtual int rows() const = 0;
+    virtual int columns() const = 0;
+    virtual QString rowName(int row) const = 0;
+    virtual QString columnName(int column) const = 0;
+    /// Returns a cell's description for the tooltip and screen readers.
+    virtual QString cellText(int row, int column) const = 0;
 
     /// Recomputes the layout. Call this after the content has changed.
     void rebuild();
@@ -26,15 +32,9 @@ public:
     int selectedColumn() const { return m_selected.x(); }
     /// Returns a cell's rectangle in viewport coordinates.
     QRect cellRect(int row, int column) const;
-    int rowCount() const { return rows(); }
-    int columnCount() const { return columns(); }
-    QString rowLabel(int row) const { return rowName(row); }
-    QString columnLabel(int column) const { return columnName(column); }
-    QString cellLabel(int row, int column) const { return cellText(row, column); }
     /// Returns the range of visible cells, with columns as x and rows as y. The rectangle is empty
     /// if there are no cells.
     QRect visibleCells() const;
-    bool isCellVisible(int row, int column) const { return visibleCells().contains(column, row); }
     /// Returns the cell at a viewport position as (column, row), or (-1, -1) if there is none.
     QPoint cellAt(const QPoint& pos) const;
     /// Reports the selected cell's rectangle so that the menu key opens the context menu there.
@@ -44,13 +44,7 @@ Q_SIGNALS:
     void cellSelected(int row, int column);
 
 protected:
-    virtual int rows() const = 0;
-    virtual int columns() const = 0;
-    virtual QString rowName(int row) const = 0;
-    virtual QString columnName(int column) const = 0;
     virtual void paintCell(QPainter& painter, const QRect& cell, int row, int column) = 0;
-    /// Returns a cell's description for the tooltip and screen readers.
-    virtual QString cellText(int row, int column) const = 0;
     /// Annotations that are drawn to the right of a row and below a column's header.
     virtual QString rowNote(int) const { return {}; }
     virtual QString columnNote(int) const { return {}; }

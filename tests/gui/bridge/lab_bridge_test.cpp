@@ -119,16 +119,16 @@ private Q_SLOTS:
         const auto& views = m_bridge->memberViews();
         QTRY_COMPARE_WITH_TIMEOUT(views.columnCount(), 10, kLabTimeoutMs);
         QVERIFY(views.isFromLab());
-        QVERIFY(views.partitionBlocks().empty());
+        QVERIFY(views.snapshot().groups.empty());
         // The age of a member view is measured against the lab's simulated clock, so the reference
         // time must not follow the wall-clock time passed in.
         const qint64 present = views.referenceTime(std::numeric_limits<qint64>::max());
         QVERIFY(present < std::numeric_limits<qint64>::max());
-        QVERIFY(views.responseTime(0) <= present);
+        QVERIFY(views.snapshot().responseTime(0) <= present);
         lab().requestFault(sim::Partition{{{1, 2, 3, 4}}});
-        QTRY_COMPARE_WITH_TIMEOUT(views.partitionBlocks().size(), std::size_t(2), kLabTimeoutMs);
-        QCOMPARE(views.partitionBlocks()[0].columns + views.partitionBlocks()[1].columns, 10);
-        QCOMPARE(std::min(views.partitionBlocks()[0].columns, views.partitionBlocks()[1].columns),
+        QTRY_COMPARE_WITH_TIMEOUT(views.snapshot().groups.size(), std::size_t(2), kLabTimeoutMs);
+        QCOMPARE(views.snapshot().groups[0].columns + views.snapshot().groups[1].columns, 10);
+        QCOMPARE(std::min(views.snapshot().groups[0].columns, views.snapshot().groups[1].columns),
                  4);
     }
 

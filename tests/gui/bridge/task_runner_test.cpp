@@ -122,7 +122,7 @@ private Q_SLOTS:
         }
         QCOMPARE(model.columnCount(), 100);
         QCOMPARE(model.rowCount(), 5000);
-        QCOMPARE(model.disputedRowCount(), 715);
+        QCOMPARE(model.snapshot().disputedRowCount, 715);
         qInfo("100 views of 5,000 nodes: longest event loop iteration %.2f ms, %.2f ms of work",
               longest, longestWork);
     }

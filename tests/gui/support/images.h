@@ -1,7 +1,10 @@
 #pragma once
 
+#include <QAbstractButton>
+#include <QAccessible>
 #include <QColor>
 #include <QImage>
+#include <QLabel>
 #include <QPainter>
 #include <QStringList>
 #include <QWidget>
@@ -62,17 +65,25 @@ inline double contrast(const QColor& a, const QColor& b) {
     return (std::max(first, second) + 0.05) / (std::min(first, second) + 0.05);
 }
 
+/// Returns the name that a screen reader announces. A button or a label falls back to its text.
+/// Other widgets need an explicit accessible name.
+inline QString screenReaderName(QWidget& widget) {
+    const bool hasText = qobject_cast<QAbstractButton*>(&widget) || qobject_cast<QLabel*>(&widget);
+    return hasText ? QAccessible::queryAccessibleInterface(&widget)->text(QAccessible::Name)
+                   : widget.accessibleName();
+}
+
 /// Lists the visible, tab-focusable widgets under `root` that lack an object name or an accessible
 /// name. Qt's internal widgets ("qt_" prefix) and popups are skipped.
 inline QStringList findUnnamedWidgets(const QWidget& root) {
     QStringList found;
-    for (const QWidget* widget : root.findChildren<QWidget*>()) {
+    for (QWidget* widget : root.findChildren<QWidget*>()) {
         if (!(widget->focusPolicy() & Qt::TabFocus) || !widget->isVisibleTo(&root) ||
             widget->window() != root.window() ||
             widget->objectName().startsWith(QLatin1String("qt_"))) {
             continue;
         }
-        if (widget->objectName().isEmpty() || widget->accessibleName().isEmpty()) {
+        if (widget->objectName().isEmpty() || screenReaderName(*widget).isEmpty()) {
             found << QStringLiteral("%1 \"%2\" in %3")
                          .arg(QLatin1String(widget->metaObject()->className()),
                               widget->objectName(), widget->parentWidget()->objectName());

@@ -7,6 +7,7 @@
 #include "gui/lab/map/map_text.h"
 #include "gui/lab/map/painting/key_badges.h"
 #include "gui/lab/panels/fault_formatter.h"
+#include "gui/widgets/style/icons.h"
 #include "gui/widgets/style/motion_settings.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/theme.h"
@@ -168,6 +169,21 @@ void paintCornerCaptions(QPainter& painter, const MapScene& scene, std::size_t o
     if (!note.isEmpty()) {
         painter.drawText(foot, Qt::AlignLeft | Qt::AlignBottom, note);
     }
+}
+
+void paintEmptyMap(QPainter& painter, const MapScene& scene) {
+    painter.fillRect(QRect(QPoint(), scene.size), theme().surface);
+    const auto& script = scene.model.frame().script;
+    const auto count = script == nullptr ? 0 : static_cast<qlonglong>(script->cluster.nodes);
+    const QString text = count > 0
+                             ? MapText::tr("Creating %1 nodes\u2026").arg(QLocale().toString(count))
+                             : MapText::tr("No nodes");
+    painter.drawPixmap(QPoint(16, 16), iconPixmap(QStringLiteral("lab"), theme().text3, 20,
+                                                  scene.devicePixelRatio));
+    painter.setFont(fontForRole(FontRole::Body));
+    painter.setPen(theme().text2);
+    painter.drawText(QRect(46, 16, scene.size.width() - 60, 20), Qt::AlignLeft | Qt::AlignVCenter,
+                     text);
 }
 
 void paintRubberBand(QPainter& painter, const QRectF& box) {

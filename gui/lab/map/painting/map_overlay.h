@@ -18,6 +18,8 @@ void paintSelection(QPainter& painter, const MapScene& scene, const MapLabels& l
 /// messages not drawn, and the footer text `note`.
 void paintCornerCaptions(QPainter& painter, const MapScene& scene, std::size_t omittedMessages,
                          const QString& note);
+/// Paints a note that explains why the map has no nodes.
+void paintEmptyMap(QPainter& painter, const MapScene& scene);
 /// Paints the selection rectangle during a drag.
 void paintRubberBand(QPainter& painter, const QRectF& box);
 void paintLasso(QPainter& painter, const QPolygonF& lasso, const QString& text);

@@ -12,6 +12,7 @@
 #include <QtTest>
 
 #include "gui/lab/map/lab_map.h"
+#include "gui/lab/map/map_text.h"
 #include "gui/lab/map/painting/map_messages.h"
 #include "gui/lab/timeline/time_slider.h"
 #include "gui/models/member_views/member_views_model.h"
@@ -44,7 +45,7 @@ class LabEndToEndTest : public QObject {
     void press(const char* button) {
         QTest::mouseClick(&m_fixture->find<QAbstractButton>(button), Qt::LeftButton);
     }
-    QPoint nodeCenter(sim::HostId host) { return map().nodeRect(int(host) - 1).center(); }
+    QPoint nodeCenter(sim::HostId host) { return map().scene().nodeRect(int(host) - 1).center(); }
     /// Opens the context menu at `position` and triggers `entry`.
     void triggerContextMenuEntry(const QPoint& position, const char* menuName,
                                  const QString& entry) {
@@ -91,7 +92,8 @@ class LabEndToEndTest : public QObject {
         m_fixture->window->showView(gui::SideBar::MemberViews);
         MemberViewsModel& views = m_fixture->bridge->memberViews();
         const int row = views.findRow(lab().nodeName(kKilledNode));
-        const Verdict verdict = row < 0 ? Verdict::Unknown : views.memberStatus(row).verdict();
+        const Verdict verdict =
+            row < 0 ? Verdict::Unknown : views.snapshot().memberStatus(row).verdict();
         m_fixture->window->showView(gui::SideBar::Lab);
         return verdict;
     }
@@ -117,15 +119,15 @@ private Q_SLOTS:
         // missed.
         press("labRun");
         QTRY_VERIFY_WITH_TIMEOUT(reportedState(kKilledNode) == swim::State::Suspect, kTimeoutMs);
-        QVERIFY2(map().nodeDescription(kKilledNode - 1).contains("suspect"),
-                 qPrintable(map().nodeDescription(kKilledNode - 1)));
+        QVERIFY2(MapText::describeNode(map().scene(), kKilledNode - 1).contains("suspect"),
+                 qPrintable(MapText::describeNode(map().scene(), kKilledNode - 1)));
         QTRY_VERIFY_WITH_TIMEOUT(
             matrixVerdict() == Verdict::Suspect || matrixVerdict() == Verdict::Dead, kTimeoutMs);
         setMaxSpeed();
         QTRY_VERIFY_WITH_TIMEOUT(reportedState(kKilledNode) == swim::State::Dead, kTimeoutMs);
         pause();
-        QVERIFY2(map().nodeDescription(kKilledNode - 1).contains("dead"),
-                 qPrintable(map().nodeDescription(kKilledNode - 1)));
+        QVERIFY2(MapText::describeNode(map().scene(), kKilledNode - 1).contains("dead"),
+                 qPrintable(MapText::describeNode(map().scene(), kKilledNode - 1)));
         QTRY_COMPARE_WITH_TIMEOUT(matrixVerdict(), Verdict::Dead, kTimeoutMs);
         press("labUndo");
         QTRY_VERIFY_WITH_TIMEOUT(lab().node(kKilledNode)->truth == sim::HostStatus::Running,
@@ -158,7 +160,7 @@ private Q_SLOTS:
             return suspects;
         };
         QTRY_VERIFY_WITH_TIMEOUT(countNotAlive() >= 20, kTimeoutMs);
-        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->memberViews().partitionBlocks().size(), 2,
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->memberViews().snapshot().groups.size(), 2,
                                   kTimeoutMs);
         pause();
         lab().select({1});
@@ -166,7 +168,7 @@ private Q_SLOTS:
         setMaxSpeed();
         press("labRun");
         QTRY_VERIFY_WITH_TIMEOUT(countNotAlive() == 0, kTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->memberViews().partitionBlocks().empty(),
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->bridge->memberViews().snapshot().groups.empty(),
                                  kTimeoutMs);
         QVERIFY(lab().frame().problems.empty());
     }
@@ -195,7 +197,7 @@ private Q_SLOTS:
                 // pixels.
                 const QPointF at =
                     gui::makeMessagePath(map().scene(), from, to).at(candidate.progress).toPoint();
-                if (candidate.message.serial != 0 && map().nodeAt(at) < 0 &&
+                if (candidate.message.serial != 0 && map().scene().nodeAt(at) < 0 &&
                     gui::flightAt(map().scene(), map().flights().visible(), at) == &candidate) {
                     flight = &candidate;
                     position = at;

@@ -86,19 +86,19 @@ private Q_SLOTS:
         QVERIFY(externalNode()->external);
         auto& map = m_fixture->find<LabMap>("labMap");
         const int index = static_cast<int>(externalNode()->id) - 1;
-        QVERIFY2(map.nodeDescription(index).contains("pupil"),
-                 qPrintable(map.nodeDescription(index)));
+        QVERIFY2(MapText::describeNode(map.scene(), index).contains("pupil"),
+                 qPrintable(MapText::describeNode(map.scene(), index)));
 
         m_agent.kill();
         QTRY_VERIFY_WITH_TIMEOUT(externalNode()->reportedState == swim::State::Suspect, kTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(externalNode()->reportedState == swim::State::Dead, kTimeoutMs);
-        QVERIFY2(map.nodeDescription(index).contains("dead"),
-                 qPrintable(map.nodeDescription(index)));
+        QVERIFY2(MapText::describeNode(map.scene(), index).contains("dead"),
+                 qPrintable(MapText::describeNode(map.scene(), index)));
         m_fixture->window->showView(SideBar::MemberViews);
         MemberViewsModel& views = m_fixture->bridge->memberViews();
         QTRY_VERIFY_WITH_TIMEOUT(
             views.findRow(QStringLiteral("pupil")) >= 0 &&
-                views.memberStatus(views.findRow(QStringLiteral("pupil"))).verdict() ==
+                views.snapshot().memberStatus(views.findRow(QStringLiteral("pupil"))).verdict() ==
                     swimscope::diagnosis::Verdict::Dead,
             kTimeoutMs);
     }
@@ -107,5 +107,6 @@ private Q_SLOTS:
 }  // namespace
 
 SWIMSCOPE_GUI_TEST(LiveLabEndToEndTest)
+#include "gui/lab/map/map_text.h"
 #include "live_lab_end_to_end_test.moc"
 #include "tests/gui/support/addresses.h"

@@ -111,8 +111,9 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!firstReporter().isEmpty(), kTimeoutMs);
         QVERIFY2(firstReporter() == "s1" || firstReporter() == "s2", qPrintable(firstReporter()));
 
-        QTRY_COMPARE_WITH_TIMEOUT(model.memberStatus(model.findRow(QStringLiteral("s3"))).verdict(),
-                                  swimscope::diagnosis::Verdict::Dead, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(
+            model.snapshot().memberStatus(model.findRow(QStringLiteral("s3"))).verdict(),
+            swimscope::diagnosis::Verdict::Dead, kTimeoutMs);
         memberViewsPage().selectNode(QStringLiteral("s3"));
         m_fixture->find<QAction>("actionCopyJson").trigger();
         const QByteArray copied = QGuiApplication::clipboard()->text().toUtf8();

@@ -22,6 +22,7 @@
 #include "gui/lab/runs/new_lab_dialog.h"
 #include "gui/pages/connect/connection_dialog.h"
 #include "gui/pages/findings/finding_card.h"
+#include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/widgets/style/eliding_proxy_style.h"
 #include "gui/widgets/style/motion_settings.h"
@@ -415,7 +416,7 @@ private Q_SLOTS:
             }
             window().showView(SideBar::Findings);
             auto& card = m_fixture->find<FindingCard>("findingDetails");
-            card.setManualAddressLookup(true);
+            window().findChild<FindingsPage*>()->setManualAddressLookup(true);
             auto& list = m_fixture->find<QListView>("findingsList");
             for (int row = 0; row < list.model()->rowCount(); ++row) {
                 list.setCurrentIndex(list.model()->index(row, 0));

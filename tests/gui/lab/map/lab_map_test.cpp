@@ -28,16 +28,16 @@ private Q_SLOTS:
         LabMap map(model);
         map.resize(700, 500);
         model.setFrame(labFrame(50));
-        QCOMPARE(map.shape(), MapShape::Ring);
+        QCOMPARE(map.scene().layout.shape(), MapShape::Ring);
         map.setShape(MapShape::Matrix);
-        QCOMPARE(map.shape(), MapShape::Matrix);
+        QCOMPARE(map.scene().layout.shape(), MapShape::Matrix);
         map.setShape({});
         model.setFrame(labFrame(1000));
-        QCOMPARE(map.shape(), MapShape::Zones);
+        QCOMPARE(map.scene().layout.shape(), MapShape::Zones);
         map.setShape(MapShape::Ring);
-        QCOMPARE(map.shape(), MapShape::Zones);
+        QCOMPARE(map.scene().layout.shape(), MapShape::Zones);
         model.setFrame(labFrame(6000));
-        QCOMPARE(map.shape(), MapShape::Matrix);
+        QCOMPARE(map.scene().layout.shape(), MapShape::Matrix);
     }
 
     void paintsNodeStates() {
@@ -83,11 +83,11 @@ private Q_SLOTS:
         LabMap map(model);
         map.resize(600, 500);
         model.setFrame(labFrame(12));
-        const QRect before = map.nodeRect(0);
+        const QRect before = map.scene().nodeRect(0);
         map.zoomBy(2);
-        QVERIFY(map.nodeRect(0) != before);
+        QVERIFY(map.scene().nodeRect(0) != before);
         map.zoomToFit();
-        QCOMPARE(map.nodeRect(0), before);
+        QCOMPARE(map.scene().nodeRect(0), before);
     }
 
     void paintsAnyClusterSize() {

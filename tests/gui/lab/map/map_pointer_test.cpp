@@ -25,7 +25,7 @@ struct MapPointerFixture {
         map.show();
         model.setFrame(frame);
     }
-    QPoint at(int node) const { return map.nodeRect(node).center(); }
+    QPoint at(int node) const { return map.scene().nodeRect(node).center(); }
     void drag(const QList<QPoint>& path, Qt::KeyboardModifiers modifiers = Qt::NoModifier,
               Qt::MouseButton button = Qt::LeftButton) {
         QTest::mousePress(&map, button, modifiers, path.first());
@@ -80,13 +80,13 @@ private Q_SLOTS:
 
     void lassoCreatesPartition() {
         MapPointerFixture fixture(labFrame(8));
-        fixture.map.setPartitioning(true);
+        fixture.map.pointer().setPartitioning(true);
         fixture.drag(fixture.rightHalf());
         QCOMPARE(fixture.requested.size(), 1);
         const auto fault = std::get<sim::Fault>(fixture.request<sim::ApplyAction>(0).action);
         QCOMPARE(std::get<sim::Partition>(fault).groups,
                  (std::vector<std::vector<sim::HostId>>{{2, 3, 4}}));
-        QVERIFY(!fixture.map.isPartitioning());
+        QVERIFY(!fixture.map.pointer().isPartitioning());
     }
 
     void shiftDragPartitionsUnlessEmpty() {
@@ -116,9 +116,7 @@ private Q_SLOTS:
 
     void clickInspectsMessage() {
         MapPointerFixture fixture(frameWithPing());
-        QSignalSpy chosen(&fixture.map, &LabMap::messageSelected);
         QTest::mouseClick(&fixture.map, Qt::LeftButton, {}, QPoint(300, 250));
-        QCOMPARE(chosen.size(), 1);
         QCOMPARE(fixture.request<sim::InspectPacket>(0).serial, std::uint64_t(77));
     }
 
@@ -149,11 +147,10 @@ private Q_SLOTS:
         menu->close();
     }
 
-    void doubleClickRequestsDetails() {
+    void doubleClickSelectsNode() {
         MapPointerFixture fixture(labFrame(8));
-        QSignalSpy details(&fixture.map, &LabMap::detailsRequested);
         QTest::mouseDClick(&fixture.map, Qt::LeftButton, {}, fixture.at(1));
-        QCOMPARE(details.size(), 1);
+        QCOMPARE(fixture.map.scene().currentIndex(), 1);
     }
 
     void clickingNodeClosesMessage() {

@@ -38,7 +38,7 @@ private Q_SLOTS:
         MapView view(model);
         model.setFrame(labFrame(20));
         QTest::mouseClick(view.findChild<QToolButton*>("mapShape2"), Qt::LeftButton);
-        QCOMPARE(view.map().shape(), MapShape::Matrix);
+        QCOMPARE(view.map().scene().layout.shape(), MapShape::Matrix);
     }
 
     void toolButtonsControlMap() {
@@ -51,8 +51,8 @@ private Q_SLOTS:
         QVERIFY(view.map().scene().showActualState);
         auto* partition = view.findChild<QToolButton*>("mapPartition");
         partition->click();
-        QVERIFY(view.map().isPartitioning());
-        view.map().setPartitioning(false);
+        QVERIFY(view.map().pointer().isPartitioning());
+        view.map().pointer().setPartitioning(false);
         QVERIFY(!partition->isChecked());
         view.findChild<QToolButton*>("mapZoomIn")->click();
         QVERIFY(view.map().scene().view.scale() > 1);

@@ -61,19 +61,20 @@ private Q_SLOTS:
 
     void hitTestFindsArrow() {
         ChartFixture fixture;
-        const int arrow = fixture.chart.arrowAt(fixture.arrowMidpoint(ArrowRole::Suspicion));
+        const int arrow =
+            fixture.chart.scene().arrowAt(fixture.arrowMidpoint(ArrowRole::Suspicion));
         QVERIFY(arrow >= 0);
         QVERIFY(fixture.chart.traceLayout().arrows[static_cast<std::size_t>(arrow)].role ==
                 ArrowRole::Suspicion);
-        QCOMPARE(fixture.chart.arrowAt({5, 5}), -1);
+        QCOMPARE(fixture.chart.scene().arrowAt({5, 5}), -1);
     }
 
     void hitTestSkipsHiddenArrows() {
         ChartFixture fixture;
         fixture.chart.setMessageStyleVisible(MessageStyle::Gossip, false);
-        QCOMPARE(fixture.chart.arrowAt(fixture.arrowMidpoint(ArrowRole::Suspicion)), -1);
+        QCOMPARE(fixture.chart.scene().arrowAt(fixture.arrowMidpoint(ArrowRole::Suspicion)), -1);
         fixture.chart.setMessageStyleVisible(MessageStyle::Gossip, true);
-        QVERIFY(fixture.chart.arrowAt(fixture.arrowMidpoint(ArrowRole::Suspicion)) >= 0);
+        QVERIFY(fixture.chart.scene().arrowAt(fixture.arrowMidpoint(ArrowRole::Suspicion)) >= 0);
     }
 
     void clickingAxisSeeks() {
@@ -90,7 +91,7 @@ private Q_SLOTS:
 
     void draggingRequestsNewWindow() {
         ChartFixture fixture;
-        QSignalSpy windows(&fixture.chart, &SpaceTimeChart::windowRequested);
+        QSignalSpy windows(&fixture.chart.input(), &SpaceTimeInput::windowRequested);
         QTest::mousePress(fixture.chart.viewport(), Qt::LeftButton, {}, {600, 200});
         QTest::mouseMove(fixture.chart.viewport(), {500, 200});
         QTest::mouseRelease(fixture.chart.viewport(), Qt::LeftButton, {}, {500, 200});
@@ -109,11 +110,11 @@ private Q_SLOTS:
         QTest::keyClick(&fixture.chart, Qt::Key_Plus);
         QVERIFY(fixture.chart.windowDuration() < seconds(5));
         QTest::keyClick(&fixture.chart, Qt::Key_Down);
-        QCOMPARE(fixture.chart.currentLane(), 0);
+        QCOMPARE(fixture.chart.scene().currentLane, 0);
         QVERIFY(fixture.chart.accessibleDescription().contains(QStringLiteral("n-02")));
         QTest::keyClick(&fixture.chart, Qt::Key_Return);
         QCOMPARE(fixture.model.currentHost(), sim::HostId{2});
-        QSignalSpy present(&fixture.chart, &SpaceTimeChart::goToCurrentTimeRequested);
+        QSignalSpy present(&fixture.chart.input(), &SpaceTimeInput::goToCurrentTimeRequested);
         QTest::keyClick(&fixture.chart, Qt::Key_Home);
         QCOMPARE(present.count(), 1);
     }
@@ -123,7 +124,7 @@ private Q_SLOTS:
         fixture.chart.setCurrentLane(3);
         fixture.chart.setLaneFilter(LaneFilter::All);
         QCOMPARE(fixture.chart.traceLayout().lanes.size(), std::size_t{6});
-        QCOMPARE(fixture.chart.currentLane(), 3);
+        QCOMPARE(fixture.chart.scene().currentLane, 3);
     }
 
     void scrollsToCurrentLane() {

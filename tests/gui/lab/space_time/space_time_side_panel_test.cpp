@@ -51,7 +51,7 @@ private Q_SLOTS:
         // Long rows are elided in the middle so that the trailing "lost" stays visible.
         QCOMPARE(list->textElideMode(), Qt::ElideMiddle);
         list->setCurrentRow(lost);
-        QVERIFY(chart.currentArrow() >= 0);
+        QVERIFY(chart.scene().currentArrow >= 0);
         QSignalSpy requested(&model, &LabModel::commandRequested);
         Q_EMIT list->itemActivated(list->item(lost));
         QCOMPARE(requested.count(), 1);

@@ -103,14 +103,14 @@ private Q_SLOTS:
         model.select({3});
         SpaceTimeView view(model);
         view.show();
-        QVERIFY(view.isFollowingPlayhead());
+        QVERIFY(view.requester().isFollowingPlayhead());
         QTest::keyClick(&view.chart(), Qt::Key_Left);
-        QVERIFY(!view.isFollowingPlayhead());
+        QVERIFY(!view.requester().isFollowingPlayhead());
         const auto from = view.chart().windowStart();
         model.setFrame(frameAtSecond(12));
         QCOMPARE(view.chart().windowStart(), from);
         QTest::mouseClick(view.findChild<QToolButton*>("spaceTimePresent"), Qt::LeftButton);
-        QVERIFY(view.isFollowingPlayhead());
+        QVERIFY(view.requester().isFollowingPlayhead());
     }
 
     void filterButtonHidesMessageKind() {
@@ -121,8 +121,8 @@ private Q_SLOTS:
         auto* gossip = view.findChild<QToolButton*>(
             QStringLiteral("spaceTimeKind%1").arg(static_cast<int>(MessageStyle::Gossip)));
         QTest::mouseClick(gossip, Qt::LeftButton);
-        QVERIFY(!view.chart().isMessageStyleVisible(MessageStyle::Gossip));
-        QVERIFY(view.chart().isMessageStyleVisible(MessageStyle::Ping));
+        QVERIFY(view.chart().scene().hidden.contains(MessageStyle::Gossip));
+        QVERIFY(!view.chart().scene().hidden.contains(MessageStyle::Ping));
     }
 
     void changingSubjectSelectsNode() {
@@ -130,12 +130,12 @@ private Q_SLOTS:
         model.setFrame(frameAtSecond(4));
         SpaceTimeView view(model);
         view.show();
-        QCOMPARE(view.subject(), sim::HostId{1});
+        QCOMPARE(view.requester().subject(), sim::HostId{1});
         auto* subjects = view.findChild<QComboBox*>("spaceTimeSubject");
         subjects->setCurrentIndex(4);
         Q_EMIT subjects->activated(4);
         QCOMPARE(model.currentHost(), sim::HostId{5});
-        QCOMPARE(view.subject(), sim::HostId{5});
+        QCOMPARE(view.requester().subject(), sim::HostId{5});
     }
 
     void emptyStateOffersRunButton() {

@@ -79,10 +79,10 @@ private Q_SLOTS:
             addProbeResult(events, "n" + std::to_string(i), "m", Verdict::Reachable, i);
         }
         model.apply(events.take());
-        QCOMPARE(model.heatThresholds().size(), std::size_t{5});
-        QCOMPARE(model.heatLevel(0), 0);
-        QCOMPARE(model.heatLevel(59), 5);
-        QVERIFY(model.heatLevel(20) < model.heatLevel(40));
+        QCOMPARE(model.heatScale().thresholds().size(), std::size_t{5});
+        QCOMPARE(model.heatScale().level(0), 0);
+        QCOMPARE(model.heatScale().level(59), 5);
+        QVERIFY(model.heatScale().level(20) < model.heatScale().level(40));
     }
 
     void similarRttsShareALevel() {
@@ -93,14 +93,14 @@ private Q_SLOTS:
         }
         addProbeResult(events, "far", "m", Verdict::Reachable, 90);
         model.apply(events.take());
-        QCOMPARE(model.heatLevel(20), 0);
-        QCOMPARE(model.heatLevel(23), 0);
-        QCOMPARE(model.heatLevel(90), 5);
+        QCOMPARE(model.heatScale().level(20), 0);
+        QCOMPARE(model.heatScale().level(23), 0);
+        QCOMPARE(model.heatScale().level(90), 5);
         model.clear();
         addProbeResult(events, "a", "m", Verdict::Reachable, 0);
         addProbeResult(events, "b", "m", Verdict::Reachable, 1);
         model.apply(events.take());
-        QCOMPARE(model.heatLevel(0.26), model.heatLevel(0.9));
+        QCOMPARE(model.heatScale().level(0.26), model.heatScale().level(0.9));
     }
 
     void countsUnmeasuredNewNodes() {
@@ -143,9 +143,9 @@ private Q_SLOTS:
         model.apply(events.take());
         QVERIFY(model.anomalies().empty());
         QCOMPARE(model.measuredPairCount(), qint64{2});
-        QVERIFY(model.heatThresholds().back() < 10);
+        QVERIFY(model.heatScale().thresholds().back() < 10);
         model.clear();
-        QVERIFY(model.heatThresholds().empty());
+        QVERIFY(model.heatScale().thresholds().empty());
     }
 
     void asymmetryRequiresTwoSlowMeasurements() {

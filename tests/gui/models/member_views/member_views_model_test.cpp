@@ -22,7 +22,7 @@ class MemberViewsModelTest : public QObject {
     static QStringList rowNames(const MemberViewsModel& model) {
         QStringList names;
         for (int row = 0; row < model.rowCount(); ++row) {
-            names << model.rowName(row);
+            names << model.snapshot().rowName(row);
         }
         return names;
     }
@@ -32,7 +32,7 @@ private Q_SLOTS:
         MemberViewsModel model;
         QCOMPARE(model.rowCount(), 0);
         QCOMPARE(model.columnCount(), 0);
-        QVERIFY(!model.hasCompletedPoll());
+        QVERIFY(!model.pollProgress().done);
     }
 
     void storesReportedStates() {
@@ -42,14 +42,14 @@ private Q_SLOTS:
                               MemberViewBuilder("b").add("a").add("b", wire::NodeState::Alive, 5)});
         applyAndRefresh(model, events);
         QCOMPARE(rowNames(model), QStringList({"b", "a"}));
-        QCOMPARE(model.columnName(0), QStringLiteral("a"));
-        const auto cell = model.cell(0, 0);
+        QCOMPARE(model.snapshot().columnName(0), QStringLiteral("a"));
+        const auto cell = model.snapshot().cell(0, 0);
         QCOMPARE(cell.state, wire::NodeState::Suspect);
         QCOMPARE(cell.incarnation, 4u);
-        QVERIFY(model.isSelf(0, 1));
-        QVERIFY(!model.isSelf(0, 0));
-        QCOMPARE(model.disputedRowCount(), 1);
-        QCOMPARE(model.responseTime(0), events.now());
+        QVERIFY(model.snapshot().isSelf(0, 1));
+        QVERIFY(!model.snapshot().isSelf(0, 0));
+        QCOMPARE(model.snapshot().disputedRowCount, 1);
+        QCOMPARE(model.snapshot().responseTime(0), events.now());
     }
 
     void groupsPartitionsAndSortsDisagreementsFirst() {
@@ -59,15 +59,15 @@ private Q_SLOTS:
         addPollRound(events, partitionedCluster());
         applyAndRefresh(model, events);
         QCOMPARE(rowNames(model), QStringList({"a", "b", "c", "d", "e", "x"}));
-        QCOMPARE(model.disputedRowCount(), 5);
-        QCOMPARE(model.partitionBlocks().size(), std::size_t{2});
-        const PartitionBlock& second = model.partitionBlocks()[1];
+        QCOMPARE(model.snapshot().disputedRowCount, 5);
+        QCOMPARE(model.snapshot().groups.size(), std::size_t{2});
+        const PartitionBlock& second = model.snapshot().groups[1];
         QCOMPARE(second.firstColumn, 3);
         QCOMPARE(second.columns, 2);
         QCOMPARE(second.firstRow, 3);
         QCOMPARE(second.rows, 2);
-        QCOMPARE(model.memberStatus(5).agreeingObserverCount(), 5u);
-        QVERIFY(model.disagreeingCellCount() > 0);
+        QCOMPARE(model.snapshot().memberStatus(5).agreeingObserverCount(), 5u);
+        QVERIFY(model.snapshot().disagreeingCellCount > 0);
     }
 
     void filtersToDisagreements() {
@@ -81,7 +81,7 @@ private Q_SLOTS:
         QCOMPARE(model.rowCount(), 5);
         QCOMPARE(model.findRow("x"), -1);
         QCOMPARE(model.findRow("e"), 4);
-        QCOMPARE(model.findColumn("e"), 4);
+        QCOMPARE(model.snapshot().findColumn("e"), 4);
     }
 
     void findsFirstReporter() {
@@ -96,7 +96,7 @@ private Q_SLOTS:
         addPollRound(events, {MemberViewBuilder("b").add("a").add("b")});
         applyAndRefresh(model, events);
         const ViewCellDetails details =
-            model.cellDetails(model.findRow("b"), model.findColumn("a"));
+            model.cellDetails(model.findRow("b"), model.snapshot().findColumn("a"));
         QCOMPARE(details.firstReporter, QStringLiteral("a"));
         QCOMPARE(details.firstReportAt, noticed);
         QCOMPARE(details.since, noticed);
@@ -159,9 +159,9 @@ private Q_SLOTS:
         addPollRound(events, {MemberViewBuilder("a").truncate("truncated response"),
                               MemberViewBuilder("b").add("a").add("b")});
         applyAndRefresh(model, events);
-        QVERIFY(model.isPartialResponse(model.findColumn("a")));
-        QVERIFY(!model.isPartialResponse(model.findColumn("b")));
-        QCOMPARE(model.cellDetails(0, model.findColumn("a")).partialResponseReason,
+        QVERIFY(model.snapshot().isPartialResponse(model.snapshot().findColumn("a")));
+        QVERIFY(!model.snapshot().isPartialResponse(model.snapshot().findColumn("b")));
+        QCOMPARE(model.cellDetails(0, model.snapshot().findColumn("a")).partialResponseReason,
                  QStringLiteral("truncated response"));
         QVERIFY(toTsv(model.exportRows({0})).contains("truncated response"));
     }
@@ -174,10 +174,10 @@ private Q_SLOTS:
         progress.answered = 2;
         EventBuilder events;
         model.apply(events.add(poller::PollerEvent{progress}).take());
-        QVERIFY(!model.hasCompletedPoll());
+        QVERIFY(!model.pollProgress().done);
         progress.done = true;
         model.apply(events.add(poller::PollerEvent{progress}).take());
-        QVERIFY(model.hasCompletedPoll());
+        QVERIFY(model.pollProgress().done);
         QCOMPARE(moved.count(), 2);
         QCOMPARE(model.pollProgress().answered, std::size_t{2});
     }
@@ -190,7 +190,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(model.columnCount(), 5, 30000);
         model.clear();
         QCOMPARE(model.columnCount(), 0);
-        QVERIFY(model.partitionBlocks().empty());
+        QVERIFY(model.snapshot().groups.empty());
     }
 };
 

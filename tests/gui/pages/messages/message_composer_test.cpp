@@ -10,6 +10,7 @@
 #include <QSignalSpy>
 #include <QToolButton>
 
+#include "gui/pages/messages/payload_editor.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
 

@@ -1,0 +1,51 @@
+#pragma once
+
+#include <QCoreApplication>
+#include <QHash>
+#include <optional>
+
+#include "engine/apps/delivery.h"
+#include "gui/models/connection/message_size_limits.h"
+
+namespace swimscope::gui {
+
+/// The application protocol of each node, by node name. A missing node counts as
+/// Application::Unknown.
+using NodeApplicationMap = QHash<QString, apps::Application>;
+
+/// A message that the user is composing, with the rules that decide whether it can be sent.
+struct MessageDraft {
+    Q_DECLARE_TR_FUNCTIONS(MessageDraft)
+
+public:
+    enum class DeliveryMode { Stream, Packet, Gossip, Event };
+
+    bool isBroadcast = false;
+    /// `node` and `reliable` are ignored for a broadcast.
+    QString node;
+    bool reliable = true;
+    bool envelope = false;
+    QString eventName;
+    /// Unset if the input is not valid hexadecimal.
+    std::optional<QByteArray> payload;
+    MessageSizeLimits limits;
+    NodeApplicationMap applications;
+
+    DeliveryMode deliveryMode() const;
+    bool isConsulEvent() const;
+    bool isTooLong() const { return encodedSize() > sizeLimit(); }
+    /// Returns why the message cannot be sent, or an empty string if it can.
+    QString error() const;
+    /// Returns why a recipient would discard or misread the message, or an empty string.
+    QString recipientError() const;
+    /// Returns the size together with the limit that applies, as in "12 of 1,300 B".
+    QString sizeText() const;
+
+private:
+    /// These return the encoded size and the limit of the delivery mode, in bytes.
+    int encodedSize() const;
+    int sizeLimit() const;
+    QString tooLongError() const;
+};
+
+}  // namespace swimscope::gui

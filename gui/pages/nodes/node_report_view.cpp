@@ -1,0 +1,151 @@
+#include "gui/pages/nodes/node_report_view.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <algorithm>
+
+#include "gui/models/common/text_format.h"
+#include "gui/models/nodes/node_table_model.h"
+#include "gui/models/nodes/node_text.h"
+#include "gui/pages/nodes/node_properties.h"
+#include "gui/pages/nodes/node_status_text.h"
+#include "gui/pages/nodes/reported_states_view.h"
+#include "gui/pages/nodes/round_trip_section.h"
+#include "gui/widgets/charts/state_history_bar.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/widget_kit.h"
+
+namespace swimscope::gui {
+namespace {
+
+constexpr int kNameGlyph = 18;
+
+QHBoxLayout* makeHeadingRow(QLabel* title, QLabel* numbers) {
+    auto* row = new QHBoxLayout;
+    row->addWidget(title);
+    row->addStretch(1);
+    row->addWidget(numbers);
+    // Let the label shrink, because the details do not scroll horizontally.
+    numbers->setMinimumWidth(1);
+    return row;
+}
+
+}  // namespace
+
+NodeReportView::NodeReportView(QWidget* parent) : QWidget(parent) {
+    setObjectName(QStringLiteral("nodeDetailsBody"));
+    auto* sections = new QVBoxLayout(this);
+    sections->setContentsMargins(12, 12, 12, 12);
+    sections->setSpacing(16);
+    sections->addWidget(makeHeader());
+    m_roundTrip = new RoundTripSection(this);
+    sections->addWidget(m_roundTrip);
+    sections->addWidget(makeHistorySection());
+    m_reportedStates = new ReportedStatesView(this);
+    sections->addWidget(m_reportedStates);
+    connect(m_reportedStates, &ReportedStatesView::observerSelected, this,
+            &NodeReportView::observerSelected);
+    m_properties = new NodeProperties(this);
+    sections->addWidget(m_properties);
+    sections->addStretch(1);
+}
+
+QWidget* NodeReportView::makeHeader() {
+    auto* header = new QWidget(this);
+    header->setObjectName(QStringLiteral("nodeHead"));
+    m_glyph = new GlyphLabel(Glyph::Unknown, kNameGlyph, header);
+    m_name = makeLabel(header, QStringLiteral("nodeName"), FontRole::Page);
+    m_name->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_summary = makeLabel(header, QStringLiteral("nodeSummary"), FontRole::Small, "secondary");
+    m_summary->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_summary->setWordWrap(true);
+    auto* banner = new QFrame(header);
+    banner->setObjectName(QStringLiteral("nodeBanner"));
+    m_statusText = makeLabel(banner, QStringLiteral("nodeMessage"));
+    m_statusText->setTextFormat(Qt::RichText);
+    m_statusText->setWordWrap(true);
+    auto* inside = new QVBoxLayout(banner);
+    inside->setContentsMargins(10, 8, 10, 8);
+    inside->addWidget(m_statusText);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(8);
+    row->addWidget(m_glyph);
+    row->addWidget(m_name, 1);
+    auto* column = new QVBoxLayout(header);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(2);
+    column->addLayout(row);
+    column->addWidget(m_summary);
+    column->addSpacing(6);
+    column->addWidget(banner);
+    return header;
+}
+
+QWidget* NodeReportView::makeHistorySection() {
+    auto* section = new QWidget(this);
+    section->setObjectName(QStringLiteral("historySection"));
+    QLabel* title = makeLabel(section, QStringLiteral("historyTitle"), FontRole::Heading);
+    onLanguageChange(*title, [title] { title->setText(tr("State")); });
+    m_historyNumbers =
+        makeLabel(section, QStringLiteral("historyNumbers"), FontRole::Small, "secondary");
+    m_historyBar = new StateHistoryBar(section);
+    auto* column = new QVBoxLayout(section);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(6);
+    column->addLayout(makeHeadingRow(title, m_historyNumbers));
+    column->addWidget(m_historyBar);
+    return section;
+}
+
+void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& record, qint64 now) {
+    m_glyph->setGlyph(severityGlyph(record.state()));
+    m_glyph->setAccessibleName(TextFormat::stateLabel(record.state()));
+    m_name->setText(record.name);
+    m_name->setToolTip(TextFormat::toolTip(record.name));
+    QStringList summary{record.address.isEmpty() ? tr("address unknown") : record.address,
+                        stateText(record)};
+    if (!record.isListedOnlyByApp()) {
+        summary << tr("incarnation %1").arg(record.incarnation);
+    }
+    if (record.isLocal) {
+        summary << tr("local node");
+    }
+    const std::vector<ReportedStateRow> reports = model.reportedStates(record.name);
+    const bool isListed = std::any_of(
+        reports.begin(), reports.end(),
+        [](const ReportedStateRow& report) { return report.isResponding && report.listed; });
+    if (record.observerCount() > 0) {
+        // If no observer lists the node any longer, "nodes agree" would be misleading, so use a
+        // separate text.
+        summary << (isListed ? tr("%1 of %2 nodes agree")
+                                   .arg(record.agreeingCount())
+                                   .arg(record.observerCount())
+                             : tr("no longer listed by any node"));
+    }
+    if (const auto lostSince = model.connectionLostSince()) {
+        summary << tr("as of %1 (connection lost)").arg(TextFormat::shortTime(*lostSince));
+    }
+    m_summary->setText(summary.join(QStringLiteral("  ·  ")));
+    showStatusBanner(record, now);
+    m_roundTrip->showNode(record, now);
+    m_historyBar->setHistory(record.history, now);
+    // Count only the suspect periods shown in the history bar. A suspicion reported by only one of
+    // many observers does not change the node's state, so it is not counted.
+    const int suspicions = m_historyBar->suspicionCount();
+    m_historyNumbers->setText(suspicions > 0 ? tr("%n suspicion(s)", nullptr, suspicions)
+                                             : QString());
+    m_properties->showRecord(record);
+    m_reportedStates->setReportedStates(reports, now);
+}
+
+void NodeReportView::showStatusBanner(const NodeRecord& record, qint64 now) {
+    const QString text = nodeStatusText(record, now);
+    setStyleProperty(*m_statusText->parentWidget(), "banner",
+                     QString::fromLatin1(memberStateName(record.state())));
+    m_statusText->setText(text);
+    m_statusText->parentWidget()->setVisible(!text.isEmpty());
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_node_report_view.cpp"

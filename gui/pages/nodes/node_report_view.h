@@ -1,0 +1,46 @@
+#pragma once
+
+#include <QWidget>
+
+class QLabel;
+
+namespace swimscope::gui {
+
+class GlyphLabel;
+class NodeProperties;
+class NodeTableModel;
+class ReportedStatesView;
+class RoundTripSection;
+class StateHistoryBar;
+struct NodeRecord;
+
+/// Shows one node's status summary, metrics and supporting evidence.
+class NodeReportView final : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit NodeReportView(QWidget* parent = nullptr);
+    /// Shows a record of `model`. `now` is in milliseconds since the epoch.
+    void showNode(const NodeTableModel& model, const NodeRecord& record, qint64 now);
+
+Q_SIGNALS:
+    /// Emitted when the user picks one of the observers that report a state for the node.
+    void observerSelected(const QString& observer);
+
+private:
+    QWidget* makeHeader();
+    QWidget* makeHistorySection();
+    void showStatusBanner(const NodeRecord& record, qint64 now);
+
+    GlyphLabel* m_glyph;
+    QLabel* m_name;
+    QLabel* m_summary;
+    QLabel* m_statusText;
+    RoundTripSection* m_roundTrip;
+    QLabel* m_historyNumbers;
+    StateHistoryBar* m_historyBar;
+    ReportedStatesView* m_reportedStates;
+    NodeProperties* m_properties;
+};
+
+}  // namespace swimscope::gui
