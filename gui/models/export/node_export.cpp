@@ -2,7 +2,7 @@
 
 #include "engine/apps/app_protocol.h"
 #include "gui/models/common/text_format.h"
-#include "gui/models/nodes/node_table_model.h"
+#include "gui/models/nodes/node_columns.h"
 #include "gui/models/nodes/node_text.h"
 
 namespace swimscope::gui {
@@ -27,13 +27,21 @@ struct NodeExportRow {
     std::uint32_t incarnation = 0;
     QString status;
     base::Bytes meta;
+    /// Texts of the columns that have a NodeColumn::exportName.
+    QStringList texts;
     /// Parsed from `meta` when the row is written.
     apps::Tags tags = {};
 };
 
 using NodeField = ExportField<NodeExportRow>;
 
-NodeExportRow makeNodeExportRow(const NodeRecord& node) {
+NodeExportRow makeNodeExportRow(const NodeRecord& node, qint64 now) {
+    QStringList texts;
+    for (const NodeColumn& column : nodeColumns()) {
+        if (column.exportName != nullptr) {
+            texts << column.text(node, now);
+        }
+    }
     return {node.name,
             node.address,
             node.verdict,
@@ -47,7 +55,8 @@ NodeExportRow makeNodeExportRow(const NodeRecord& node) {
             node.reapedAt,
             node.incarnation,
             node.serfStatus,
-            node.meta};
+            node.meta,
+            texts};
 }
 
 /// Creates a field for an observer count. The cell is empty if no observer has responded.
@@ -56,16 +65,6 @@ NodeField makeCountField(const char* name, std::uint32_t diagnosis::NodeEvaluati
                 return node.memberStatus && node.memberStatus->observerCount() > 0
                            ? QVariant((*node.memberStatus->evaluation()).*count)
                            : QVariant();
-            }};
-}
-
-/// Creates a field for a value that appears in the product's own member listing, such as `consul
-/// members`.
-NodeField makeRoleField(const char* name, std::string apps::MemberRole::*part) {
-    return {name, [part](const NodeExportRow& node) {
-                return node.memberStatus ? makeTextCell(TextFormat::escapeForDisplay(
-                                               (*node.memberStatus->role()).*part))
-                                         : QVariant();
             }};
 }
 
@@ -83,7 +82,7 @@ base::BytesView nonTagMetadata(const NodeExportRow& node) {
 }
 
 std::vector<NodeField> nodeFields() {
-    return {
+    std::vector<NodeField> fields{
         {"node", [](const NodeExportRow& n) { return n.name; }},
         {"address", [](const NodeExportRow& n) { return makeTextCell(n.address); }},
         {"verdict",
@@ -105,11 +104,22 @@ std::vector<NodeField> nodeFields() {
          }},
         {"incarnation", [](const NodeExportRow& n) { return n.incarnation; }},
         {"status", [](const NodeExportRow& n) { return makeTextCell(n.status); }},
-        makeRoleField("product", &apps::MemberRole::product),
-        makeRoleField("role", &apps::MemberRole::role),
-        makeRoleField("version", &apps::MemberRole::version),
-        makeRoleField("datacenter", &apps::MemberRole::datacenter),
-        makeRoleField("segment", &apps::MemberRole::segment),
+        {"product",
+         [](const NodeExportRow& n) {
+             return n.memberStatus ? makeTextCell(TextFormat::escapeForDisplay(
+                                         n.memberStatus->role()->product))
+                                   : QVariant();
+         }},
+    };
+    qsizetype at = 0;
+    for (const NodeColumn& column : nodeColumns()) {
+        if (column.exportName != nullptr) {
+            fields.push_back({column.exportName, [i = at++](const NodeExportRow& n) {
+                                  return makeTextCell(n.texts[i]);
+                              }});
+        }
+    }
+    const std::vector<NodeField> metadata{
         {"tags", [](const NodeExportRow& n) { return makeTagsCell(n.tags); }},
         {"ring",
          [](const NodeExportRow& n) {
@@ -118,6 +128,8 @@ std::vector<NodeField> nodeFields() {
         {"meta", [](const NodeExportRow& n) { return makePrintableCell(nonTagMetadata(n)); }},
         {"metaHex", [](const NodeExportRow& n) { return makeHexCell(nonTagMetadata(n)); }},
     };
+    fields.insert(fields.end(), metadata.begin(), metadata.end());
+    return fields;
 }
 
 }  // namespace
@@ -127,7 +139,8 @@ ExportTable exportNodes(const NodeTableModel& model, const QList<int>& rows) {
     nodes->reserve(static_cast<std::size_t>(rows.size()));
     for (const int row : rows) {
         const QVariant record = model.index(row, 0).data(NodeTableModel::RecordRole);
-        nodes->push_back(makeNodeExportRow(*static_cast<const NodeRecord*>(record.value<void*>())));
+        nodes->push_back(makeNodeExportRow(*static_cast<const NodeRecord*>(record.value<void*>()),
+                                           model.referenceTime()));
     }
     return makeExportTable(QStringLiteral("nodes"), nodeFields(), rows.size(),
                            [nodes](qsizetype at) {

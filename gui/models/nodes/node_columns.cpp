@@ -107,6 +107,15 @@ int flapCount(const Node& node) {
     return node.memberStatus ? static_cast<int>(node.memberStatus->flapCount()) : 0;
 }
 
+bool isProductNode(const Node& node) {
+    return node.memberStatus && (node.memberStatus->role()->product == "Consul" ||
+                                 node.memberStatus->role()->product == "Nomad");
+}
+
+bool hasSegment(const Node& node) {
+    return isProductNode(node) && !node.memberStatus->role()->segment.empty();
+}
+
 /// Returns a field as a command such as `consul members` would show it, or an empty string if the
 /// node's metadata lacks the field.
 template <std::string apps::MemberRole::*Part>
@@ -163,23 +172,31 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .title = [] { return NodeColumns::tr("Type"); },
      .headerToolTip = [] { return NodeColumns::tr("Server or client, based on the node's tags"); },
      .width = 56,
+     .hasData = &isProductNode,
+     .exportName = "role",
      .text = &roleText<&apps::MemberRole::role>,
      .filter = &makeRoleFilterTerm<&apps::MemberRole::role>},
     {.column = Model::Build,
      .title = [] { return NodeColumns::tr("Build"); },
      .headerToolTip = [] { return NodeColumns::tr("Product version"); },
      .width = 62,
+     .hasData = &isProductNode,
+     .exportName = "version",
      .text = &roleText<&apps::MemberRole::version>,
      .filter = &makeRoleFilterTerm<&apps::MemberRole::version>},
     {.column = Model::Datacenter,
      .title = [] { return NodeColumns::tr("DC", "short for datacenter"); },
      .headerToolTip = [] { return NodeColumns::tr("Datacenter"); },
      .width = 62,
+     .hasData = &isProductNode,
+     .exportName = "datacenter",
      .text = &roleText<&apps::MemberRole::datacenter>,
      .filter = &makeRoleFilterTerm<&apps::MemberRole::datacenter>},
     {.column = Model::Segment,
      .title = [] { return NodeColumns::tr("Segment"); },
      .width = 80,
+     .hasData = &hasSegment,
+     .exportName = "segment",
      .text = &roleText<&apps::MemberRole::segment>,
      .filter = &makeRoleFilterTerm<&apps::MemberRole::segment>},
     {.column = Model::Rtt,
@@ -188,6 +205,7 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .width = 112,
      .isNumber = true,
      .changeFlag = NodeStore::Rtt,
+     .hiddenIn = NodeColumn::ObserveTcp,
      .text = &rttText,
      .toolTip = &rttToolTip,
      .sortKey = [](const Node& node) { return displayedRtt(node).value_or(kMissing); },
@@ -200,6 +218,7 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
          },
      .width = 62,
      .isNumber = true,
+     .hiddenIn = NodeColumn::Observe | NodeColumn::ObserveTcp,
      .text = &lossText,
      .toolTip = &rttToolTip,
      .sortKey = [](const Node& node) { return displayedLoss(node).value_or(kMissing); },
@@ -215,6 +234,7 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .width = 88,
      .isNumber = true,
      .changeFlag = NodeStore::Agreement,
+     .hiddenIn = NodeColumn::Join,
      .text = &agreementText,
      .toolTip = &agreementToolTip,
      .accessibleText = &agreementToolTip,
@@ -234,6 +254,7 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
          },
      .width = 104,
      .changeFlag = NodeStore::Suspicion,
+     .hiddenIn = NodeColumn::Join,
      .text = [](const Node& node, qint64) { return suspectedByText(node); },
      .toolTip = &suspectedByToolTip,
      .sortKey = [](const Node& node) -> double { return -node.suspecterCount; },
@@ -246,6 +267,8 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .headerToolTip = [] { return NodeColumns::tr("Time since the last state change"); },
      .width = 114,
      .isNumber = true,
+     .isTimeDependent = true,
+     .hiddenIn = NodeColumn::Observe,
      .text = &ageText,
      .toolTip = &ageToolTip,
      .sortKey = [](const Node& node) { return -static_cast<double>(node.since); }},
@@ -262,6 +285,8 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
          },
      .width = 80,
      .isNumber = true,
+     .isTimeDependent = true,
+     .hiddenIn = NodeColumn::Join | NodeColumn::Observe | NodeColumn::Product,
      .text = &lastSeenText,
      .toolTip = &lastSeenToolTip,
      .sortKey =
@@ -285,6 +310,7 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
          },
      .width = 52,
      .isNumber = true,
+     .hiddenIn = NodeColumn::AllModes,
      .text = [](const Node& node, qint64) { return TextFormat::number(flapCount(node)); },
      .sortKey = [](const Node& node) -> double { return -flapCount(node); },
      .filter =
@@ -302,6 +328,7 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .width = 48,
      .isNumber = true,
      .changeFlag = NodeStore::Incarnation,
+     .hiddenIn = NodeColumn::Observe | NodeColumn::ObserveTcp,
      .text = [](const Node& node, qint64) { return TextFormat::number(node.incarnation); },
      .sortKey = [](const Node& node) -> double { return node.incarnation; },
      .filter = [](const Node& node,
@@ -312,6 +339,7 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
          [] { return NodeColumns::tr("Tags, or raw metadata if the node has no tags"); },
      .width = 80,
      .changeFlag = NodeStore::Metadata,
+     .hiddenIn = NodeColumn::Product,
      .text = [](const Node& node, qint64) { return tagsText(node); },
      .toolTip = [](const Node& node,
                    qint64) { return tagsText(node).replace(QLatin1Char(' '), QLatin1Char('\n')); },
@@ -334,6 +362,10 @@ int columnAlignment(const NodeColumn& column) {
 }
 
 }  // namespace
+
+std::span<const NodeColumn> nodeColumns() {
+    return kColumns;
+}
 
 const NodeColumn& nodeColumn(int column) {
     return kColumns.at(static_cast<std::size_t>(column));

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QVariant>
+#include <span>
 
 #include "gui/models/nodes/node_record.h"
 #include "gui/models/nodes/node_table_model.h"
@@ -11,6 +12,8 @@ namespace swimscope::gui {
 /// since the epoch.
 struct NodeColumn {
     using Text = QString (*)(const NodeRecord& record, qint64 now);
+    /// Flags for the column layouts: one per access mode, and one for Consul and Nomad clusters.
+    enum Layout : unsigned { Join = 1, Observe = 2, ObserveTcp = 4, AllModes = 7, Product = 8 };
 
     NodeTableModel::Column column;
     QString (*title)();
@@ -23,6 +26,15 @@ struct NodeColumn {
     /// The NodeStore::Field flag for this column, or 0 for none. A cell is highlighted when that
     /// field of its node changes.
     unsigned changeFlag = 0;
+    /// True if the text changes as time passes, so that the column is repainted on every tick.
+    bool isTimeDependent = false;
+    /// The Layout flags of the layouts in which the column is hidden by default.
+    unsigned hiddenIn = 0;
+    /// If set, the column is also hidden by default until this returns true for some node.
+    bool (*hasData)(const NodeRecord& record) = nullptr;
+    /// If set, `text` is exported under this field name. Fields with other types, such as numbers
+    /// and times, are listed in node_export.cpp.
+    const char* exportName = nullptr;
     Text text;
     /// Tool tip of a cell. Defaults to `text`.
     Text toolTip = nullptr;
@@ -35,6 +47,8 @@ struct NodeColumn {
     Text filter = nullptr;
 };
 
+/// Returns the definitions of all columns, in the order of NodeTableModel::Column.
+std::span<const NodeColumn> nodeColumns();
 /// Returns the definition of a NodeTableModel::Column.
 const NodeColumn& nodeColumn(int column);
 

@@ -146,9 +146,16 @@ void NodeTableModel::tick(qint64 now) {
         setRows(m_frozen ? visibleRecords(allRecords()) : sortRecords(matchingRecords()));
     }
     if (!m_order.empty()) {
-        // Repaint only the two time columns, which are adjacent.
-        const int last = rowCount() - 1;
-        Q_EMIT dataChanged(index(0, TimeInState), index(last, LastSeen),
+        // Repaint only the range of the time columns.
+        int first = ColumnCount;
+        int last = 0;
+        for (const NodeColumn& column : nodeColumns()) {
+            if (column.isTimeDependent) {
+                first = std::min<int>(first, column.column);
+                last = column.column;
+            }
+        }
+        Q_EMIT dataChanged(index(0, first), index(rowCount() - 1, last),
                            {Qt::DisplayRole, Qt::ToolTipRole, Qt::AccessibleTextRole});
     }
 }
@@ -292,11 +299,9 @@ void NodeTableModel::updateCounts() {
     for (int i = 0; i < m_store.size(); ++i) {
         const NodeRecord& record = m_store.at(i);
         ++m_counts.states[static_cast<std::size_t>(record.state())];
-        if (record.memberStatus && (record.memberStatus->role()->product == "Consul" ||
-                                    record.memberStatus->role()->product == "Nomad")) {
-            m_counts.populatedColumns << Type << Build << Datacenter;
-            if (!record.memberStatus->role()->segment.empty()) {
-                m_counts.populatedColumns << Segment;
+        for (const NodeColumn& column : nodeColumns()) {
+            if (column.hasData != nullptr && column.hasData(record)) {
+                m_counts.populatedColumns << column.column;
             }
         }
     }

@@ -23,6 +23,7 @@ class NodeTableModel final : public QAbstractTableModel {
     Q_OBJECT
 
 public:
+    /// Each column is defined by an entry of the table in node_columns.cpp.
     enum Column {
         StateColumn,
         Name,
@@ -97,8 +98,7 @@ public:
     /// Returns the time since which no node has responded, in milliseconds since the epoch. The
     /// table has not been updated since that time.
     std::optional<qint64> connectionLostSince() const { return m_store.connectionLostSince(); }
-    /// Returns true if a Consul or Nomad node supplies data for `column`, which is Type, Build,
-    /// Datacenter or Segment.
+    /// Returns true if NodeColumn::hasData of `column` is true for some node.
     bool hasColumnData(int column) const { return m_counts.populatedColumns.contains(column); }
 
     /// Returns the number of records, including reaped and filtered-out nodes.
@@ -169,7 +169,7 @@ private:
     std::optional<qint64> m_labTime;
     struct Counts {
         std::array<int, kMemberStates.size()> states{};
-        /// The product columns (Type, Build, Datacenter and Segment) for which some node has data.
+        /// The columns for which hasColumnData() is true.
         QSet<int> populatedColumns;
     };
     Counts m_counts;

@@ -12,29 +12,10 @@
 namespace swimscope::gui {
 namespace {
 
-/// Returns the columns that are hidden by default, either because they have no data in this access
-/// mode or to save space. For Consul and Nomad clusters, the product-specific columns are shown
-/// instead of the Tags column.
-QList<int> defaultHiddenColumns(AccessMode mode, const NodeTableModel& model) {
-    using Model = NodeTableModel;
-    QList<int> hidden{Model::Flaps};
-    for (int column = Model::Type; column <= Model::Segment; ++column) {
-        if (!model.hasColumnData(column)) {
-            hidden << column;
-        }
-    }
-    if (model.hasColumnData(Model::Type)) {
-        hidden << Model::Tags << Model::LastSeen;
-    }
-    switch (mode) {
-        case AccessMode::Join:
-            return hidden << Model::Agreement << Model::SuspectedBy << Model::LastSeen;
-        case AccessMode::ObserveTcp:
-            return hidden << Model::Rtt << Model::Loss << Model::Incarnation;
-        case AccessMode::Observe:
-            break;
-    }
-    return hidden << Model::Loss << Model::TimeInState << Model::LastSeen << Model::Incarnation;
+NodeColumn::Layout layoutForMode(AccessMode mode) {
+    return mode == AccessMode::Join      ? NodeColumn::Join
+           : mode == AccessMode::Observe ? NodeColumn::Observe
+                                         : NodeColumn::ObserveTcp;
 }
 
 /// The row order is unfrozen after the pointer has been idle this long.
@@ -138,12 +119,14 @@ void NodeTableView::resizeEvent(QResizeEvent* event) {
 }
 
 void NodeTableView::resetColumns() {
-    for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
-        setColumnWidth(column, defaultWidth(column));
+    unsigned layout = layoutForMode(m_columnLayoutId.mode);
+    if (m_model->hasColumnData(NodeTableModel::Type)) {
+        layout |= NodeColumn::Product;
     }
-    const QList<int> hidden = defaultHiddenColumns(m_columnLayoutId.mode, *m_model);
-    for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
-        setColumnHidden(column, hidden.contains(column));
+    for (const NodeColumn& spec : nodeColumns()) {
+        const bool lacksData = spec.hasData != nullptr && !m_model->hasColumnData(spec.column);
+        setColumnWidth(spec.column, defaultWidth(spec.column));
+        setColumnHidden(spec.column, (spec.hiddenIn & layout) != 0 || lacksData);
     }
     fitColumns();
 }
