@@ -16,7 +16,10 @@
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/state_counts.h"
+#include "gui/pages/nodes/node_table_view.h"
+#include "gui/pages/nodes/nodes_page.h"
 #include "gui/pages/nodes/selection_summary.h"
+#include "gui/pages/row_menu.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
 
@@ -66,8 +69,11 @@ void WindowLayout::connectDocks() {
     });
     connect(m_widgets.pages, &SessionPages::consoleRequested, this,
             [this] { setConsoleVisible(true); });
-    connect(&m_widgets.pages->selectionSummary(), &SelectionSummary::detailsRequested, this,
-            [this] { setDetailsVisible(true); });
+    const auto showDetails = [this] { setDetailsVisible(true); };
+    SessionPages& pages = *m_widgets.pages;
+    connect(&pages.selectionSummary(), &SelectionSummary::detailsRequested, this, showDetails);
+    connect(&pages.nodes().table(), &NodeTableView::detailsRequested, this, showDetails);
+    connect(&pages.rowMenu(), &RowMenu::detailsRequested, this, showDetails);
 }
 
 void WindowLayout::setSessionVisible(bool visible) {

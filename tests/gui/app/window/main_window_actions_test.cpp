@@ -49,6 +49,21 @@ private Q_SLOTS:
         ThemeNotifier::instance().apply(ThemeChoice::Light);
     }
 
+    void nodeTableAndRowMenuOpenDetails() {
+        m_fixture->window->resize(1280, 800);
+        QCOMPARE(m_fixture->startDemo(1), QString());
+        QAction& details = m_fixture->action("actionDetails");
+        QTRY_VERIFY_WITH_TIMEOUT(details.isChecked(), kTimeoutMs);
+        details.trigger();
+        QVERIFY(!details.isChecked());
+        QTest::keyClick(&m_fixture->find<NodeTableView>("nodeTable"), Qt::Key_Return);
+        QVERIFY(details.isChecked());
+        details.trigger();
+        QVERIFY(!details.isChecked());
+        Q_EMIT m_fixture->window->findChild<RowMenu*>()->detailsRequested(m_fixture->peer());
+        QVERIFY(details.isChecked());
+    }
+
     void restoresAppearance() {
         m_fixture->window->resize(1280, 800);
         QCOMPARE(m_fixture->startDemo(1), QString());
