@@ -1,7 +1,6 @@
 #include <QApplication>
 #include <QScopeGuard>
 #include <QSettings>
-#include <QStyle>
 #include <QTimer>
 #include <algorithm>
 #include <csignal>
@@ -110,13 +109,6 @@ void leaveAtExit() {
     }
 }
 
-/// Frees Qt's style sheet cache, which takes over 10 kB for each widget of every page although only
-/// one page is visible. Qt recomputes the rules on demand.
-void clearStyleSheetCache() {
-    QApplication::style()->unpolish(qApp);
-    QApplication::style()->polish(qApp);
-}
-
 int run(const StartOptions& options) {
     Translator translator;
     translator.setLanguage(optionOrSetting(options.language, "language"));
@@ -143,7 +135,6 @@ int run(const StartOptions& options) {
     const TerminationSignals signals;
     QObject::connect(&signals, &TerminationSignals::received, &window, &QWidget::close);
     window.show();
-    clearStyleSheetCache();
     if (takesScreenshots) {
         ScreenshotTour::captureWelcomeScreen(window, options.screenshotDirectory);
     }

@@ -37,10 +37,6 @@ void PropertyGrid::setRow(int row, const QString& name, const QString& value) {
     m_values[row]->setVisible(!value.isEmpty());
 }
 
-QString PropertyGrid::value(int row) const {
-    return m_values[row]->text();
-}
-
 }  // namespace swimscope::gui
 
 #include "moc_property_grid.cpp"

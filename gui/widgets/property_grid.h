@@ -2,7 +2,6 @@
 
 #include <QWidget>
 
-class QGridLayout;
 class QLabel;
 
 namespace swimscope::gui {
@@ -15,7 +14,6 @@ public:
     /// Creates one row for each object name in `rowNames`.
     PropertyGrid(QWidget* parent, const QString& objectName, const QStringList& rowNames);
     void setRow(int row, const QString& name, const QString& value);
-    QString value(int row) const;
 
 private:
     QList<QLabel*> m_names;

@@ -132,10 +132,6 @@ void DeadlineCard::refresh() {
     }
 }
 
-QString DeadlineCard::summaryText() const {
-    return m_summary->text();
-}
-
 }  // namespace swimscope::gui
 
 #include "moc_deadline_card.cpp"

@@ -19,7 +19,6 @@ class DeadlineCard final : public QFrame {
 public:
     explicit DeadlineCard(QWidget* parent = nullptr);
     void show(const std::optional<sim::LabSuspicion>& suspicion, base::Instant now);
-    QString summaryText() const;
 
 private:
     struct Row {

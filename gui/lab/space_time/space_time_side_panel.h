@@ -8,7 +8,6 @@
 
 class QLabel;
 class QListWidget;
-class QListWidgetItem;
 class QPushButton;
 
 namespace swimscope::gui {

@@ -266,16 +266,6 @@ QString ProfileStore::save(ClusterProfile& profile) {
     return {};
 }
 
-QString ProfileStore::rename(const QString& id, const QString& name) {
-    const ClusterProfile* found = find(id);
-    if (!found) {
-        return tr("Profile not found");
-    }
-    ClusterProfile profile = *found;
-    profile.name = name;
-    return save(profile);
-}
-
 QString ProfileStore::copy(const QString& id, QString& newId) {
     const ClusterProfile* found = find(id);
     if (!found) {

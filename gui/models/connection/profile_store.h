@@ -56,7 +56,6 @@ public:
     /// Saves a profile. A profile without an ID is added and assigned one; otherwise the existing
     /// profile is replaced.
     QString save(ClusterProfile& profile);
-    QString rename(const QString& id, const QString& name);
     /// Duplicates a profile under a unique name. Keys are not copied.
     QString copy(const QString& id, QString& newId);
     QString remove(const QString& id);

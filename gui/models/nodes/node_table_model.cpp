@@ -83,14 +83,9 @@ QString NodeTableModel::setFilter(const QString& text) {
         return hint;
     }
     m_filter = std::move(parsed.filter);
-    m_filterText = text;
     setRows(sortRecords(matchingRecords()));
     Q_EMIT countsChanged();
     return {};
-}
-
-QString NodeTableModel::filterText() const {
-    return m_filterText;
 }
 
 FilterVocabulary NodeTableModel::filterVocabulary() const {

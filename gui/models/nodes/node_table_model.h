@@ -71,7 +71,6 @@ public:
     /// Sets the filter expression; see NodeFilter for the syntax. Returns an error message, or an
     /// empty string on success. An invalid expression leaves the previous filter in effect.
     QString setFilter(const QString& text);
-    QString filterText() const;
     /// Returns true if the last expression was rejected only because it is unfinished.
     bool isFilterIncomplete() const { return m_filterIncomplete; }
     /// Returns a bounded sample of node names, tags and tag values for filter completion.
@@ -149,7 +148,6 @@ private:
 
     NodeStore m_store;
     NodeFilter m_filter;
-    QString m_filterText;
     bool m_filterIncomplete = false;
     /// Record index by row, and row by record index (-1 if hidden).
     std::vector<int> m_order;

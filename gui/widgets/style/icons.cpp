@@ -11,9 +11,6 @@
 namespace swimscope::gui {
 namespace {
 
-/// Larger icons are requested only once, by the desktop, so caching them would waste memory.
-constexpr int kMaxCachedSize = 48;
-
 QByteArray readIconSvg(const QString& name) {
     QFile file(QStringLiteral(":/swimscope/icons/%1.svg").arg(name));
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
@@ -107,9 +104,7 @@ QPixmap iconPixmap(const QString& name, const QColor& color, int size, qreal dev
         renderer.render(&painter, QRectF(0, 0, pixels, pixels));
     }
     pixmap.setDevicePixelRatio(devicePixelRatio);
-    if (size <= kMaxCachedSize) {
-        QPixmapCache::insert(key, pixmap);
-    }
+    QPixmapCache::insert(key, pixmap);
     return pixmap;
 }
 

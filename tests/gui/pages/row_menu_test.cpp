@@ -3,6 +3,7 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QContextMenuEvent>
+#include <QLineEdit>
 #include <QListView>
 #include <QMenu>
 #include <QSignalSpy>
@@ -193,7 +194,8 @@ private Q_SLOTS:
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
             findAction(menu, "Filter by state:suspect")->trigger();
         }));
-        QCOMPARE(m_window->nodes.filterText(), QStringLiteral("7946 state:suspect"));
+        QCOMPARE(m_window->pages.nodes().findChild<QLineEdit*>()->text(),
+                 QStringLiteral("7946 state:suspect"));
         QCOMPARE(m_window->nodes.rowCount(), 1);
         table.setCurrentIndex(m_window->nodes.index(0, NodeTableModel::TimeInState));
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {

@@ -15,7 +15,7 @@ private Q_SLOTS:
         grid.show();
         grid.setRow(0, "Since", "now");
         grid.setRow(1, "Until", {});
-        QCOMPARE(grid.value(0), QStringLiteral("now"));
+        QCOMPARE(grid.findChild<QLabel*>("one")->text(), QStringLiteral("now"));
         QVERIFY(grid.findChild<QLabel*>("one")->isVisible());
         QCOMPARE(grid.findChild<QLabel*>("one")->accessibleName(), QStringLiteral("Since"));
         QVERIFY(!grid.findChild<QLabel*>("two")->isVisible());

@@ -37,7 +37,7 @@ private Q_SLOTS:
     void showsDeadlinePerConfirmation() {
         DeadlineCard card;
         card.show(makeSuspicion(0), base::Instant(seconds(15)));
-        QCOMPARE(card.summaryText(),
+        QCOMPARE(card.findChild<QLabel*>("deadlineMessage")->text(),
                  QStringLiteral(
                      "The node will be declared dead in 31.0 s unless it refutes the suspicion."));
         QCOMPARE(text(card, "deadlineLeft0"), QStringLiteral("31.0 s"));

@@ -82,14 +82,19 @@ private Q_SLOTS:
         ProfileStore store(m_directory->path());
         ClusterProfile profile = makeFullProfile();
         QCOMPARE(store.save(profile), QString());
-        QCOMPARE(store.rename(profile.id, "  staging  "), QString());
+        const auto rename = [&store](const QString& id, const QString& name) {
+            ClusterProfile renamed = *store.find(id);
+            renamed.name = name;
+            return store.save(renamed);
+        };
+        QCOMPARE(rename(profile.id, "  staging  "), QString());
         QCOMPARE(store.find(profile.id)->name, QStringLiteral("staging"));
         QString copied;
         QCOMPARE(store.copy(profile.id, copied), QString());
         QVERIFY(copied != profile.id);
         QCOMPARE(store.find(copied)->name, QStringLiteral("staging 2"));
-        QVERIFY(!store.rename(copied, "STAGING").isEmpty());
-        QVERIFY(!store.rename(copied, " ").isEmpty());
+        QVERIFY(!rename(copied, "STAGING").isEmpty());
+        QVERIFY(!rename(copied, " ").isEmpty());
         QFile record(store.stateFile(copied));
         QVERIFY(record.open(QIODevice::WriteOnly));
         QCOMPARE(store.remove(copied), QString());

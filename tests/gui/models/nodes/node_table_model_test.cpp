@@ -178,7 +178,6 @@ private Q_SLOTS:
         applyEvents(events.joined("a").joined("b"));
         QCOMPARE(m_model->setFilter("name:a"), QString());
         QVERIFY(!m_model->setFilter("name:a color:red").isEmpty());
-        QCOMPARE(m_model->filterText(), QStringLiteral("name:a"));
         QCOMPARE(table(), (QStringList{"alive a"}));
     }
 

@@ -45,7 +45,7 @@ private Q_SLOTS:
         QVERIFY(showsPlaceholder());
         m_view->findChild<QPushButton*>("clearFilterButton")->click();
         QVERIFY(!showsPlaceholder());
-        QCOMPARE(m_model->filterText(), QString());
+        QCOMPARE(m_model->rowCount(), m_model->totalCount());
     }
 
     void countsVisibleRows() {
