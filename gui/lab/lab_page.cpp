@@ -236,7 +236,6 @@ void LabPage::onFrame() {
 
 void LabPage::showError(const QString& message) {
     m_errorLabel->setText(message);
-    m_errorLabel->setAccessibleName(message);
     m_errorLabel->setVisible(!message.isEmpty());
 }
 
@@ -248,7 +247,6 @@ void LabPage::retranslate() {
         m_tabs[view]->setAccessibleName(titles[static_cast<std::size_t>(view)]);
     }
     m_endedLabel->setText(tr("The lab has ended. Showing its final state."));
-    m_endedLabel->setAccessibleName(m_endedLabel->text());
     m_viewpoint->setAccessibleName(tr("Viewpoint node"));
     m_sideButton->setAccessibleName(tr("Details panel"));
     m_sideButton->setToolTip(tr("Details panel"));

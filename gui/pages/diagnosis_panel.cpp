@@ -138,15 +138,12 @@ void DiagnosisPanel::refresh() {
     m_evidenceName->setText(tr("Evidence"));
     m_bytesName->setText(tr("Bytes"));
     m_toggle->setText(m_evidenceVisible ? tr("Hide evidence") : tr("Show evidence"));
-    m_toggle->setAccessibleName(m_toggle->text());
     m_toggle->setVisible(m_hasEvidence);
     m_body->setVisible(m_hasEvidence && m_evidenceVisible);
     m_bytesName->setVisible(!m_bytes->text().isEmpty());
     m_bytes->setVisible(!m_bytes->text().isEmpty());
     m_evidence->setAccessibleName(tr("Requests and responses"));
     m_bytes->setAccessibleName(tr("Raw response bytes"));
-    m_summary->setAccessibleName(m_summary->text());
-    m_advice->setAccessibleName(m_advice->text());
     setAccessibleName(m_summary->text().isEmpty() ? tr("Diagnosis") : m_summary->text());
 }
 

@@ -169,7 +169,6 @@ void RowMenu::addAcknowledgeActions(QMenu& menu, const QStringList& members) {
 void RowMenu::updateAcknowledgeButton(QAbstractButton& button, const DeadNodes& nodes) {
     button.setVisible(!nodes.names.isEmpty());
     button.setText(nodes.acknowledged ? tr("Undo acknowledgment") : tr("Acknowledge"));
-    button.setAccessibleName(button.text());
     button.setToolTip(acknowledgeToolTip());
 }
 

@@ -17,7 +17,6 @@ constexpr int kQuestionWidth = 420;
 
 QLabel* setWrappedText(QLabel* label, const QString& text) {
     label->setText(text);
-    label->setAccessibleName(text);
     label->setWordWrap(true);
     label->setMinimumWidth(kQuestionWidth);
     label->setVisible(!text.isEmpty());
@@ -59,9 +58,6 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
                     (text == name ? m_confirmButton : cancel)->setDefault(true);
                     m_confirmButton->setToolTip(text == name ? QString() : request);
                 });
-    }
-    for (QPushButton* button : {cancel, m_confirmButton}) {
-        button->setAccessibleName(button->text());
     }
     auto* top = new QHBoxLayout;
     top->setSpacing(12);

@@ -40,7 +40,6 @@ DockTitleBar::DockTitleBar(QDockWidget* dock) : QFrame(dock), m_dock(dock) {
 void DockTitleBar::retranslate() {
     const QString title = m_dock->windowTitle();
     m_title->setText(title);
-    m_title->setAccessibleName(title);
     setAccessibleName(title);
     m_float->setToolTip(tr("Float or dock"));
     m_float->setAccessibleName(tr("Float or dock %1").arg(title));

@@ -145,12 +145,6 @@ void setDisabledReason(QAction& action, const QString& reason) {
     action.setStatusTip(reason);
 }
 
-void setObjectAndAccessibleNames(QWidget& widget, const QString& objectName,
-                                 const QString& accessibleName) {
-    widget.setObjectName(objectName);
-    widget.setAccessibleName(accessibleName);
-}
-
 void addClearButton(QLineEdit& field) {
     QAction* clear = field.addAction(icon(QStringLiteral("close"), IconTone::Secondary),
                                      QLineEdit::TrailingPosition);

@@ -34,9 +34,6 @@ void onWidgetEvents(QWidget& widget, const QList<QEvent::Type>& types,
 /// Disables the action and shows `reason` as its tooltip and status tip. An empty `reason` enables
 /// the action.
 void setDisabledReason(QAction& action, const QString& reason);
-/// Sets the object name, which tests use, and the accessible name, which screen readers use.
-void setObjectAndAccessibleNames(QWidget& widget, const QString& objectName,
-                                 const QString& accessibleName = {});
 
 /// Adds a clear button to the field. Qt's built-in clear button is avoided because it searches the
 /// desktop's icon themes, which takes 5% of the startup time.

@@ -27,7 +27,8 @@ struct HelpDialogs {
 };
 
 QVBoxLayout* initDialog(QDialog& dialog, const QString& objectName, const QString& title) {
-    setObjectAndAccessibleNames(dialog, objectName, title);
+    dialog.setObjectName(objectName);
+    dialog.setAccessibleName(title);
     dialog.setWindowTitle(title);
     auto* column = new QVBoxLayout(&dialog);
     column->setContentsMargins(20, 16, 20, 16);
@@ -43,7 +44,8 @@ QString stripMnemonic(const QAction& action) {
 
 void addCloseButton(QDialog& dialog, QVBoxLayout& column) {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, &dialog);
-    setObjectAndAccessibleNames(*buttons, QStringLiteral("closeButtons"), HelpDialogs::tr("Close"));
+    buttons->setObjectName(QStringLiteral("closeButtons"));
+    buttons->setAccessibleName(HelpDialogs::tr("Close"));
     QObject::connect(buttons, &QDialogButtonBox::rejected, &dialog, &QDialog::reject);
     column.addWidget(buttons);
 }

@@ -207,7 +207,6 @@ void LessonCard::updateCaption() {
     const QString text = caption != nullptr ? LessonText::localize(caption->text)
                                             : tr("Run the simulation to start the lesson.");
     m_caption->setText(text);
-    m_caption->setAccessibleName(text);
     Q_EMIT captionChanged(text);
 }
 
@@ -254,10 +253,8 @@ void LessonCard::showTranscript() {
 void LessonCard::retranslate() {
     setAccessibleName(tr("Lesson"));
     m_autoPlay->setText(tr("Auto-play"));
-    m_autoPlay->setAccessibleName(m_autoPlay->text());
     m_autoPlay->setToolTip(tr("Play the lesson without pausing at each caption"));
     m_continueButton->setText(tr("Continue"));
-    m_continueButton->setAccessibleName(m_continueButton->text());
     setCollapsed(collapsed());
     refresh();
 }

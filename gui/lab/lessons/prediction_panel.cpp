@@ -238,9 +238,7 @@ bool PredictionPanel::eventFilter(QObject* watched, QEvent* event) {
 
 void PredictionPanel::retranslate() {
     m_resumeButton->setText(tr("Continue"));
-    m_resumeButton->setAccessibleName(m_resumeButton->text());
     m_next->setText(tr("Next lesson"));
-    m_next->setAccessibleName(m_next->text());
     refresh();
 }
 

@@ -150,7 +150,6 @@ void MapView::retranslate() {
         m_shapes[shape]->setAccessibleName(titles[static_cast<std::size_t>(shape)]);
     }
     m_actualStateBox->setText(tr("Show actual state"));
-    m_actualStateBox->setAccessibleName(m_actualStateBox->text());
     m_actualStateBox->setToolTip(
         tr("Show the actual state of each node instead of the state reported in member lists."));
     m_partition->setToolTip(tr(

@@ -22,7 +22,6 @@ constexpr int kInvitationWidth = 560;
 void setLabelText(QLabel& label, const QString& text) {
     if (label.text() != text) {
         label.setText(text);
-        label.setAccessibleName(text);
     }
     label.setVisible(!text.isEmpty());
 }
@@ -110,7 +109,6 @@ void InvitationWindow::updateProgramButtons() {
         QPushButton* button = makeButton(m_programs, QStringLiteral("invitation") + language,
                                          nullptr, QStringLiteral("copy"));
         button->setText(language);
-        button->setAccessibleName(language);
         row->addWidget(button);
         connect(button, &QPushButton::clicked, this, [this, program] { copyProgram(program); });
     }
@@ -131,7 +129,6 @@ void InvitationWindow::retranslate() {
     setAccessibleName(windowTitle());
     setLabelText(*m_heading, tr("Join address"));
     m_openToNetwork->setText(tr("Allow network access…"));
-    m_openToNetwork->setAccessibleName(m_openToNetwork->text());
     if (m_invitation == nullptr) {
         return;
     }

@@ -183,9 +183,6 @@ void MessagePanel::retranslate() {
     m_drop->setText(tr("Drop"));
     m_delay->setText(tr("Delay 100 ms"));
     m_delayLong->setText(tr("Delay 1 s"));
-    for (QPushButton* button : {m_drop, m_delay, m_delayLong}) {
-        button->setAccessibleName(button->text());
-    }
     showContent();
     onFrame();
 }

@@ -193,7 +193,6 @@ void DisseminationView::onFrame() {
 void DisseminationView::updateBroadcastButton() {
     const sim::LabFrame& frame = m_model.frame();
     m_start->setText(tr("Broadcast from %1").arg(m_model.nodeName(broadcastOrigin())));
-    m_start->setAccessibleName(m_start->text());
     // Disable the broadcast button unless the sending node is running. A graceful leave has the
     // same precondition, so reuse the check for Leave. The simulator checks any other conditions.
     const QString disabledReason =

@@ -61,7 +61,6 @@ QWidget* NewLabDialog::makeKindSelector() {
     m_kinds[0]->setText(tr("Simulation"));
     m_kinds[1]->setText(tr("Live (on this host)"));
     for (QToolButton* kind : std::as_const(m_kinds)) {
-        kind->setAccessibleName(kind->text());
         kind->setMinimumHeight(30);
         row->addWidget(kind);
         connect(kind, &QToolButton::clicked, this, &NewLabDialog::updateControls);
@@ -176,7 +175,6 @@ QWidget* NewLabDialog::makeButtonRow() {
     row->setSpacing(8);
     row->addStretch(1);
     for (QPushButton* button : {cancel, m_open}) {
-        button->setAccessibleName(button->text());
         row->addWidget(button);
     }
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
@@ -201,7 +199,6 @@ void NewLabDialog::updateControls() {
                         "this host can join. Undo is not available.")
                    : tr("Runs in virtual time with no network traffic. You can pause, step, rewind "
                         "and undo."));
-    m_description->setAccessibleName(m_description->text());
     m_nodes->setMaximum(isLive() ? kMaxLiveNodes : kMaxNodes);
     m_seed->setEnabled(!isLive());
     m_bind->setEnabled(isLive());

@@ -192,13 +192,11 @@ void OptionPanel::retranslate() {
     m_baselineLabel->setText(tr("This run"));
     m_variantLabel->setText(tr("vs."));
     m_presets->setAccessibleName(tr("Comparison preset"));
-    setObjectAndAccessibleNames(*m_options, m_options->objectName(),
-                                tr("Options for the other run"));
+    m_options->setAccessibleName(tr("Options for the other run"));
     m_options->setPlaceholderText(tr("suspicionMult 6, gossipNodes 2"));
     m_compare->setText(tr("Compare"));
     m_compare->setAccessibleName(tr("Compare with these options"));
     m_stop->setText(tr("Stop comparing"));
-    m_stop->setAccessibleName(m_stop->text());
 }
 
 }  // namespace swimscope::gui

@@ -171,7 +171,6 @@ void SpaceTimeSidePanel::retranslate() {
     m_chartTitle->setText(tr("Suspicion over time"));
     m_legendTitle->setText(tr("Legend"));
     m_lastSuspicionButton->setText(tr("Go to last suspicion"));
-    m_lastSuspicionButton->setAccessibleName(m_lastSuspicionButton->text());
 }
 
 }  // namespace swimscope::gui

@@ -288,7 +288,6 @@ void SpaceTimeView::retranslate() {
     }
     m_present->setAccessibleName(tr("Go to current time"));
     m_run->setText(tr("Run"));
-    m_run->setAccessibleName(m_run->text());
     retranslateLanes();
     updateEmptyState();
     showStatus();

@@ -89,7 +89,6 @@ void ConnectionCheck::showDiagnoses(const diagnosis::EndpointDiagnoses& findings
                          : &field == &m_form.lineEdit(ConnectionForm::Field::Label)
                              ? tr("Edit label")
                              : tr("Edit address"));
-    m_fixButton->setAccessibleName(m_fixButton->text());
     m_fixButton->setVisible(!worst.responds || keys);
     m_panel->show();
     // Defer scrolling until the layout has positioned the panel.
@@ -153,7 +152,6 @@ QLineEdit& ConnectionCheck::fieldCausingFailure() const {
 
 void ConnectionCheck::retranslate() {
     m_testButton->setText(tr("Test connection"));
-    m_testButton->setAccessibleName(m_testButton->text());
     m_stopButton->setText(tr("Cancel"));
     m_stopButton->setAccessibleName(tr("Cancel test"));
 }

@@ -147,7 +147,6 @@ QString ConnectionDialog::validationError() const {
 
 void ConnectionDialog::showConnectionError(const QString& message) {
     m_failure->setText(message);
-    m_failure->setAccessibleName(message);
     m_failure->setVisible(!message.isEmpty());
 }
 
@@ -308,7 +307,6 @@ void ConnectionDialog::validate() {
     m_connect->setText(settings.mode != AccessMode::Join ? tr("Observe cluster")
                        : settings.seeds.isEmpty()        ? tr("Start new cluster")
                                                          : tr("Join cluster"));
-    m_connect->setAccessibleName(m_connect->text());
     updateSaveButton();
     m_check->updateButton();
 }
@@ -318,7 +316,6 @@ void ConnectionDialog::updateSaveButton() {
                            : !m_baseline.id.isEmpty() && !isModified() ? tr("No unsaved changes")
                                                                        : QString();
     m_save->setText(m_baseline.id.isEmpty() ? tr("Save") : tr("Save changes"));
-    m_save->setAccessibleName(m_save->text());
     m_save->setEnabled(reason.isEmpty());
     m_save->setToolTip(reason);
     m_save->setAccessibleDescription(reason);
@@ -328,7 +325,6 @@ void ConnectionDialog::retranslate() {
     setWindowTitle(tr("Connect to cluster"));
     setAccessibleName(windowTitle());
     m_cancel->setText(tr("Cancel"));
-    m_cancel->setAccessibleName(m_cancel->text());
     m_check->retranslate();
 }
 

@@ -218,7 +218,6 @@ void ConnectionForm::setAdvancedVisible(bool visible) {
         m_form->setRowVisible(lineEdit(field).parentWidget(), visible);
     }
     m_advanced->setText(visible ? tr("Hide advanced settings") : tr("Show advanced settings"));
-    m_advanced->setAccessibleName(m_advanced->text());
 }
 
 void ConnectionForm::onFieldChanged() {
@@ -444,7 +443,6 @@ void ConnectionForm::retranslateProfileInfo() {
         m_profileInfo.color->setItemData(i, names[i], Qt::ToolTipRole);
     }
     m_profileInfo.production->setText(tr("Production"));
-    m_profileInfo.production->setAccessibleName(m_profileInfo.production->text());
     m_profileInfo.production->setToolTip(
         tr("Require additional confirmation before sending messages to this cluster"));
 }

@@ -98,7 +98,6 @@ bool ModeSelector::eventFilter(QObject* watched, QEvent* event) {
 void ModeSelector::retranslate() {
     const auto setTexts = [](const Card& card, const QString& name, const QString& description) {
         card.button->setText(name);
-        card.button->setAccessibleName(name);
         card.button->setAccessibleDescription(description);
         card.text->setText(description);
     };
@@ -110,7 +109,6 @@ void ModeSelector::retranslate() {
              tr("Joins the cluster as a node that can send messages. Swimscope appears in member "
                 "lists, and other nodes probe it."));
     m_tcpOnly->setText(tr("TCP only"));
-    m_tcpOnly->setAccessibleName(m_tcpOnly->text());
     m_tcpOnly->setToolTip(
         tr("Poll over TCP and ping a node over UDP only if its poll fails. RTT is not measured."));
 }

@@ -40,7 +40,6 @@ QWidget* makeProfileRow(QWidget* parent, const ClusterProfile& profile, const QS
         QLabel* badge =
             makeLabel(row, QStringLiteral("profileBadge"), FontRole::Tiny, "production");
         badge->setText(badgeText);
-        badge->setAccessibleName(badgeText);
         line->addWidget(badge);
     }
     return row;

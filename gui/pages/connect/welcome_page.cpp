@@ -122,7 +122,6 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
     if (recent.production) {
         QLabel* badge = makeLabel(row, QStringLiteral("recentBadge"), FontRole::Tiny, "production");
         badge->setText(WelcomePage::tr("production"));
-        badge->setAccessibleName(badge->text());
         line->addWidget(badge);
     }
     line->addWidget(when);
@@ -250,7 +249,6 @@ void WelcomePage::requestObserve() {
 
 void WelcomePage::setError(const QString& message) {
     m_error->setText(message);
-    m_error->setAccessibleName(message);
     m_error->setVisible(!message.isEmpty());
 }
 
@@ -341,9 +339,6 @@ QWidget* WelcomePage::makeLabCard() {
         m_lessonsTitle->setText(tr("Lessons"));
         newLab->setText(tr("Custom lab…"));
         openRun->setText(tr("Open run or script…"));
-        for (QPushButton* button : {newLab, openRun}) {
-            button->setAccessibleName(button->text());
-        }
     });
     connect(newLab, &QPushButton::clicked, this, &WelcomePage::newLabRequested);
     connect(openRun, &QPushButton::clicked, this, &WelcomePage::openSavedRunRequested);

@@ -248,9 +248,6 @@ void FindingsPage::refresh() {
     m_filterButtons[All]->setText(tr("All"));
     m_filterButtons[Active]->setText(tr("Active (%1)").arg(activeCount));
     m_filterButtons[Resolved]->setText(tr("Resolved (%1)").arg(m_model.rowCount() - activeCount));
-    for (QToolButton* segment : std::as_const(m_filterButtons)) {
-        segment->setAccessibleName(segment->text());
-    }
     const diagnosis::Severity severities[] = {
         diagnosis::Severity::Critical, diagnosis::Severity::Warning, diagnosis::Severity::Info};
     for (int i = 0; i < std::ssize(severities); ++i) {

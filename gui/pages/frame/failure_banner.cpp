@@ -100,7 +100,6 @@ void FailureBanner::refresh() {
     m_connect->setText(tr("Connect…"));
     m_connect->setToolTip(tr("Edit the connection settings or connect to another cluster"));
     for (QPushButton* button : {m_retry, m_diagnose, m_connect}) {
-        button->setAccessibleName(button->text());
         button->setAccessibleDescription(button->toolTip());
     }
     m_dismiss->setToolTip(tr("Dismiss"));

@@ -98,7 +98,6 @@ QWidget* MemberViewsPage::makeEmptyView() {
 void MemberViewsPage::setCaption(const QString& caption) {
     if (caption != m_caption->text()) {
         m_caption->setText(caption);
-        m_caption->setAccessibleName(caption);
         m_caption->setVisible(!caption.isEmpty());
     }
 }
@@ -201,7 +200,6 @@ void MemberViewsPage::retranslate() {
         m_modes[i]->setAccessibleName(tr("Cell content: %1").arg(modes[i]));
     }
     m_disagreementsOnly->setText(tr("Disagreements only"));
-    m_disagreementsOnly->setAccessibleName(m_disagreementsOnly->text());
     m_pollButton->setText(tr("Refresh"));
     m_pollButton->setAccessibleName(tr("Poll all nodes again"));
     m_pollButton->setToolTip(m_pollEnabled ? m_pollButton->accessibleName()

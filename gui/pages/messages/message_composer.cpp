@@ -264,7 +264,6 @@ void MessageComposer::refresh() {
                                   : tr("Uses gossip. Not relayed by other nodes."));
     m_deliveryHint->parentWidget()->setToolTip(m_deliveryHint->text());
     m_unlock->setText(m_sendLock ? m_sendLock->unlockLabel : tr("Send user event…"));
-    m_unlock->setAccessibleName(m_unlock->text());
     m_unlock->setAccessibleDescription(error);
     m_unlock->setVisible(m_sendLock ? !m_sendLock->unlockLabel.isEmpty()
                                     : refused && !everyone && message.limits.broadcastIsUserEvent);
@@ -280,7 +279,6 @@ void MessageComposer::refresh() {
                     : recipient.isEmpty() ? tr("Send")
                                           : tr("Send to %1").arg(recipient));
     m_send->setToolTip(error);
-    m_send->setAccessibleName(m_send->text());
     m_send->setAccessibleDescription(error);
 }
 

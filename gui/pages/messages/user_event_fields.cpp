@@ -60,7 +60,6 @@ void UserEventFields::retranslate() {
     m_name->setPlaceholderText(tr("Name, e.g. deploy"));
     m_name->setAccessibleName(tr("User event name"));
     m_coalesce->setText(tr("Coalesce"));
-    m_coalesce->setAccessibleName(m_coalesce->text());
     m_coalesce->setToolTip(
         tr("If several events with this name arrive in quick succession, handlers receive only the "
            "last one"));

@@ -145,7 +145,6 @@ void ReportedStatesView::updateCountLabel() {
                                          m_model.rowCount())
                                           .arg(dissenters)
                                     : tr("All nodes agree"));
-    m_count->setAccessibleName(m_count->text());
 }
 
 void ReportedStatesView::activateRow(const QModelIndex& index) {

@@ -77,7 +77,6 @@ void SelectionSummary::tick(qint64 now) {
     m_name->setText(record->name);
     m_name->setAccessibleName(record->name);
     m_summary->setText(summaryText(*record, now));
-    m_summary->setAccessibleName(m_summary->text());
 }
 
 void SelectionSummary::retranslate() {

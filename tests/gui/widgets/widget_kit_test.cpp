@@ -17,13 +17,6 @@ class WidgetKitTest : public QObject {
     QWidget m_parent;
 
 private Q_SLOTS:
-    void setsObjectAndAccessibleName() {
-        QWidget widget;
-        setObjectAndAccessibleNames(widget, "thing", "A thing");
-        QCOMPARE(widget.objectName(), QStringLiteral("thing"));
-        QCOMPARE(widget.accessibleName(), QStringLiteral("A thing"));
-    }
-
     void labelsUsePlainText() {
         QLabel* label = makeLabel(&m_parent, "label", FontRole::Small, "hint");
         QCOMPARE(label->textFormat(), Qt::PlainText);
