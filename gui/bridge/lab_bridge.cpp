@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "gui/models/common/engine_text.h"
-#include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
 

@@ -1,6 +1,5 @@
 #include "gui/widgets/confirm_dialog.h"
 
-#include <QFrame>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>

@@ -1,7 +1,5 @@
 #include "gui/app/controllers/page_navigator.h"
 
-#include <algorithm>
-
 #include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"

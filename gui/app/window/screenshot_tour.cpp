@@ -1,10 +1,8 @@
 #include "gui/app/window/screenshot_tour.h"
 
-#include <QApplication>
 #include <QCursor>
 #include <QEventLoop>
 #include <QFile>
-#include <QLocale>
 #include <QTemporaryDir>
 #include <QTextStream>
 #include <QTimer>

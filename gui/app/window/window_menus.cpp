@@ -40,40 +40,35 @@ bool WindowMenus::eventFilter(QObject* watched, QEvent* event) {
     return false;
 }
 
-QMenu* WindowMenus::addMenu(const char* name) {
-    QMenu* menu = m_window.menuBar()->addMenu(QString());
+template <typename Parent>
+QMenu* WindowMenus::addMenu(Parent* parent, const char* name, const char* text) {
+    QMenu* menu = parent->addMenu(QString());
     menu->setObjectName(QLatin1String(name));
     // Disabled actions show the reason in their tool tip.
     menu->setToolTipsVisible(true);
+    m_texts.append({menu->menuAction(), text});
     return menu;
 }
 
-QMenu* WindowMenus::addSubmenu(QMenu* menu, const char* name) {
-    QMenu* submenu = menu->addMenu(QString());
-    submenu->setObjectName(QLatin1String(name));
-    submenu->setToolTipsVisible(true);
-    return submenu;
-}
-
-QAction* WindowMenus::createAction(QMenu* menu, const char* name, const QKeySequence& key,
-                                   const QString& iconName) {
+QAction* WindowMenus::createAction(QMenu* menu, const char* name, const char* text, const char* key,
+                                   const char* iconName) {
     auto* action = new QAction(&m_window);
     action->setObjectName(QLatin1String(name));
-    action->setShortcut(key);
-    if (!iconName.isEmpty()) {
-        action->setIcon(icon(iconName));
+    action->setShortcut(QKeySequence(QLatin1String(key)));
+    if (iconName != nullptr) {
+        action->setIcon(icon(QLatin1String(iconName)));
     }
     menu->addAction(action);
     m_window.addAction(action);
-    m_all << action;
+    m_texts.append({action, text});
     return action;
 }
 
-QList<QAction*> WindowMenus::addChoices(QMenu* menu, const QStringList& names) {
+QList<QAction*> WindowMenus::addChoices(QMenu* menu, std::initializer_list<Choice> choices) {
     auto* group = new QActionGroup(this);
     QList<QAction*> actions;
-    for (const QString& name : names) {
-        QAction* action = createAction(menu, name.toLatin1().constData());
+    for (const Choice& choice : choices) {
+        QAction* action = createAction(menu, choice.name, choice.text);
         action->setCheckable(true);
         group->addAction(action);
         actions << action;
@@ -82,208 +77,147 @@ QList<QAction*> WindowMenus::addChoices(QMenu* menu, const QStringList& names) {
 }
 
 void WindowMenus::makeFileMenu() {
-    m_file = addMenu("fileMenu");
-    connectTo = createAction(m_file, "actionConnect", QKeySequence(QStringLiteral("Ctrl+K")),
-                             QStringLiteral("connect"));
-    recent = addSubmenu(m_file, "recentMenu");
-    startPage = createAction(m_file, "actionStartPage");
-    m_file->addSeparator();
-    openDemo = createAction(m_file, "actionDemo", {}, QStringLiteral("nodes"));
-    openLab = createAction(m_file, "actionOpenLab", QKeySequence(QStringLiteral("Ctrl+L")),
-                           QStringLiteral("lab"));
-    lessons = addSubmenu(m_file, "lessonsMenu");
+    QMenu* menu = addMenu(m_window.menuBar(), "fileMenu", QT_TR_NOOP("&File"));
+    connectTo = createAction(menu, "actionConnect", QT_TR_NOOP("&Connect…"), "Ctrl+K", "connect");
+    recent = addMenu(menu, "recentMenu", QT_TR_NOOP("&Recent connections"));
+    startPage = createAction(menu, "actionStartPage", QT_TR_NOOP("Start &page"));
+    menu->addSeparator();
+    openDemo = createAction(menu, "actionDemo", QT_TR_NOOP("Open &demo cluster"), "", "nodes");
+    openLab = createAction(menu, "actionOpenLab", QT_TR_NOOP("New &lab…"), "Ctrl+L", "lab");
+    lessons = addMenu(menu, "lessonsMenu", QT_TR_NOOP("Lesso&ns"));
     lessons->setIcon(icon(QStringLiteral("lab")));
-    copyLesson = createAction(lessons, "actionCopyLesson", {}, QStringLiteral("copy"));
-    userLessons = createAction(lessons, "actionCustomLessons");
-    openRun = createAction(m_file, "actionOpenRun", QKeySequence(QStringLiteral("Ctrl+O")));
-    saveRun = createAction(m_file, "actionSaveRun", QKeySequence(QStringLiteral("Ctrl+S")));
-    exportImage =
-        createAction(m_file, "actionExportImage", QKeySequence(QStringLiteral("Ctrl+Shift+E")),
-                     QStringLiteral("export"));
-    exportRows = createAction(m_file, "actionExportRows", QKeySequence(QStringLiteral("Ctrl+E")));
-    exportCounters = createAction(m_file, "actionExportCounters");
-    disconnect =
-        createAction(m_file, "actionDisconnect", QKeySequence(QStringLiteral("Ctrl+Shift+K")),
-                     QStringLiteral("disconnect"));
-    m_file->addSeparator();
-    quit = createAction(m_file, "actionQuit", QKeySequence(QStringLiteral("Ctrl+Q")));
+    copyLesson = createAction(lessons, "actionCopyLesson",
+                              QT_TR_NOOP("Save a &copy of this lesson…"), "", "copy");
+    userLessons =
+        createAction(lessons, "actionCustomLessons", QT_TR_NOOP("Open custom lessons &folder"));
+    openRun = createAction(menu, "actionOpenRun", QT_TR_NOOP("&Open lab run or script…"), "Ctrl+O");
+    saveRun = createAction(menu, "actionSaveRun", QT_TR_NOOP("&Save lab run…"), "Ctrl+S");
+    exportImage = createAction(menu, "actionExportImage", QT_TR_NOOP("&Export as image…"),
+                               "Ctrl+Shift+E", "export");
+    exportRows = createAction(menu, "actionExportRows", QT_TR_NOOP("Export ta&ble…"), "Ctrl+E");
+    exportCounters =
+        createAction(menu, "actionExportCounters", QT_TR_NOOP("Export lab coun&ters…"));
+    disconnect = createAction(menu, "actionDisconnect", QT_TR_NOOP("D&isconnect"), "Ctrl+Shift+K",
+                              "disconnect");
+    menu->addSeparator();
+    quit = createAction(menu, "actionQuit", QT_TR_NOOP("&Quit"), "Ctrl+Q");
     quit->setMenuRole(QAction::QuitRole);
 }
 
 void WindowMenus::makeEditMenu() {
-    m_edit = addMenu("editMenu");
+    QMenu* menu = addMenu(m_window.menuBar(), "editMenu", QT_TR_NOOP("&Edit"));
     // These actions have no shortcuts. The lab page handles the undo and redo keys itself, so that
     // the keys keep working in text fields.
-    undo = createAction(m_edit, "actionUndo");
-    redo = createAction(m_edit, "actionRedo");
-    m_edit->addSeparator();
-    find = createAction(m_edit, "actionFind", QKeySequence(QStringLiteral("Ctrl+F")),
-                        QStringLiteral("search"));
-    m_edit->addSeparator();
-    copyRows = createAction(m_edit, "actionCopyRows", {}, QStringLiteral("copy"));
-    copyJson = createAction(m_edit, "actionCopyJson", QKeySequence(QStringLiteral("Ctrl+Shift+C")));
-    m_edit->addSeparator();
-    clearConsole = createAction(m_edit, "actionClearConsole");
+    undo = createAction(menu, "actionUndo", QT_TR_NOOP("&Undo lab action"));
+    redo = createAction(menu, "actionRedo", QT_TR_NOOP("&Redo lab action"));
+    menu->addSeparator();
+    find = createAction(menu, "actionFind", QT_TR_NOOP("&Find"), "Ctrl+F", "search");
+    menu->addSeparator();
+    copyRows = createAction(menu, "actionCopyRows", QT_TR_NOOP("&Copy rows"), "", "copy");
+    copyJson =
+        createAction(menu, "actionCopyJson", QT_TR_NOOP("Copy rows as &JSON"), "Ctrl+Shift+C");
+    menu->addSeparator();
+    clearConsole = createAction(menu, "actionClearConsole", QT_TR_NOOP("Clear con&sole"));
 }
 
 void WindowMenus::makeViewMenu() {
-    m_view = addMenu("viewMenu");
-    const QStringList names{QStringLiteral("nodes"),        QStringLiteral("member-views"),
-                            QStringLiteral("connectivity"), QStringLiteral("findings"),
-                            QStringLiteral("events"),       QStringLiteral("messages"),
-                            QStringLiteral("lab")};
-    for (int i = 0; i < names.size(); ++i) {
-        const QString name = QStringLiteral("actionView%1").arg(i);
-        views << createAction(m_view, name.toLatin1().constData(),
-                              QKeySequence(QStringLiteral("Ctrl+%1").arg(i + 1)), names[i]);
-    }
-    m_view->addSeparator();
-    details = createAction(m_view, "actionDetails", QKeySequence(QStringLiteral("F9")),
-                           QStringLiteral("details"));
-    console = createAction(m_view, "actionConsole", QKeySequence(QStringLiteral("Ctrl+`")),
-                           QStringLiteral("console"));
+    QMenu* menu = addMenu(m_window.menuBar(), "viewMenu", QT_TR_NOOP("&View"));
+    const auto addPage = [&](const char* text, const char* iconName) {
+        const QByteArray name = "actionView" + QByteArray::number(views.size());
+        const QByteArray key = "Ctrl+" + QByteArray::number(views.size() + 1);
+        views << createAction(menu, name, text, key, iconName);
+    };
+    addPage(QT_TR_NOOP("&Nodes"), "nodes");
+    addPage(QT_TR_NOOP("Member &views"), "member-views");
+    addPage(QT_TR_NOOP("Connectivit&y"), "connectivity");
+    addPage(QT_TR_NOOP("Find&ings"), "findings");
+    addPage(QT_TR_NOOP("&Events"), "events");
+    addPage(QT_TR_NOOP("&Messages"), "messages");
+    addPage(QT_TR_NOOP("L&ab"), "lab");
+    menu->addSeparator();
+    details = createAction(menu, "actionDetails", QT_TR_NOOP("Node &details"), "F9", "details");
+    console = createAction(menu, "actionConsole", QT_TR_NOOP("&Console"), "Ctrl+`", "console");
     details->setCheckable(true);
     console->setCheckable(true);
-    m_view->addSeparator();
-    m_theme = addSubmenu(m_view, "themeMenu");
-    themes = addChoices(m_theme,
-                        {QStringLiteral("actionThemeSystem"), QStringLiteral("actionThemeLight"),
-                         QStringLiteral("actionThemeDark")});
-    m_language = addSubmenu(m_view, "languageMenu");
-    languages = addChoices(m_language, {QStringLiteral("actionLanguageSystem"),
-                                        QStringLiteral("actionLanguageEnglish"),
-                                        QStringLiteral("actionLanguageChinese")});
-    m_motion = addSubmenu(m_view, "motionMenu");
-    motions = addChoices(m_motion,
-                         {QStringLiteral("actionMotionSystem"), QStringLiteral("actionMotionFull"),
-                          QStringLiteral("actionMotionReduced")});
-    m_view->addSeparator();
-    zoomIn = createAction(m_view, "actionZoomIn", QKeySequence(QStringLiteral("Ctrl++")));
+    menu->addSeparator();
+    QMenu* themeMenu = addMenu(menu, "themeMenu", QT_TR_NOOP("&Theme"));
+    themes = addChoices(themeMenu, {{"actionThemeSystem", QT_TR_NOOP("System")},
+                                    {"actionThemeLight", QT_TR_NOOP("Light")},
+                                    {"actionThemeDark", QT_TR_NOOP("Dark")}});
+    QMenu* languageMenu = addMenu(menu, "languageMenu", QT_TR_NOOP("&Language"));
+    languages = addChoices(languageMenu, {{"actionLanguageSystem", QT_TR_NOOP("System")},
+                                          {"actionLanguageEnglish", "English"},
+                                          {"actionLanguageChinese", "简体中文"}});
+    QMenu* motionMenu = addMenu(menu, "motionMenu", QT_TR_NOOP("Animati&ons"));
+    motions = addChoices(motionMenu, {{"actionMotionSystem", QT_TR_NOOP("System")},
+                                      {"actionMotionFull", QT_TR_NOOP("Full")},
+                                      {"actionMotionReduced", QT_TR_NOOP("Reduced")}});
+    menu->addSeparator();
+    zoomIn = createAction(menu, "actionZoomIn", QT_TR_NOOP("&Zoom in"), "Ctrl++");
     // Also accept Ctrl+=, because + requires Shift on many keyboards.
     zoomIn->setShortcuts({zoomIn->shortcut(), QKeySequence(QStringLiteral("Ctrl+="))});
-    zoomOut = createAction(m_view, "actionZoomOut", QKeySequence(QStringLiteral("Ctrl+-")));
-    zoomReset = createAction(m_view, "actionZoomReset", QKeySequence(QStringLiteral("Ctrl+0")));
-    m_view->addSeparator();
-    resetLayout = createAction(m_view, "actionResetLayout");
-    fullScreen = createAction(m_view, "actionFullScreen", QKeySequence(QStringLiteral("F11")));
+    zoomOut = createAction(menu, "actionZoomOut", QT_TR_NOOP("Zoom o&ut"), "Ctrl+-");
+    zoomReset = createAction(menu, "actionZoomReset", QT_TR_NOOP("Actual &size"), "Ctrl+0");
+    menu->addSeparator();
+    resetLayout = createAction(menu, "actionResetLayout", QT_TR_NOOP("&Reset layout"));
+    fullScreen = createAction(menu, "actionFullScreen", QT_TR_NOOP("&Full screen"), "F11");
     fullScreen->setCheckable(true);
-    projector = createAction(m_view, "actionProjector", QKeySequence(QStringLiteral("Shift+F11")));
+    projector = createAction(menu, "actionProjector", QT_TR_NOOP("&Projector mode"), "Shift+F11");
     projector->setCheckable(true);
 }
 
 void WindowMenus::makeClusterMenu() {
-    m_cluster = addMenu("clusterMenu");
-    m_accessMode = addSubmenu(m_cluster, "modeMenu");
-    accessModes = addChoices(
-        m_accessMode, {QStringLiteral("actionModeObserve"), QStringLiteral("actionModeTcpOnly"),
-                       QStringLiteral("actionModeJoin")});
+    QMenu* menu = addMenu(m_window.menuBar(), "clusterMenu", QT_TR_NOOP("&Cluster"));
+    QMenu* modeMenu = addMenu(menu, "modeMenu", QT_TR_NOOP("M&ode"));
+    accessModes = addChoices(modeMenu, {{"actionModeObserve", QT_TR_NOOP("&Observe")},
+                                        {"actionModeTcpOnly", QT_TR_NOOP("Observe (&TCP only)")},
+                                        {"actionModeJoin", QT_TR_NOOP("&Join")}});
     // The menu shows Observe first, but the list is indexed by AccessMode.
     accessModes.swapItemsAt(0, 1);
-    m_cluster->addSeparator();
-    nextNode = createAction(m_cluster, "actionNextNode", QKeySequence(QStringLiteral("Ctrl+Down")));
+    menu->addSeparator();
+    nextNode = createAction(menu, "actionNextNode", QT_TR_NOOP("Ne&xt node"), "Ctrl+Down");
     previousNode =
-        createAction(m_cluster, "actionPreviousNode", QKeySequence(QStringLiteral("Ctrl+Up")));
-    m_cluster->addSeparator();
-    ping = createAction(m_cluster, "actionPing", {}, QStringLiteral("send"));
-    message = createAction(m_cluster, "actionMessage", {}, QStringLiteral("messages"));
-    m_cluster->addSeparator();
-    kill = createAction(m_cluster, "actionKill", {}, QStringLiteral("kill"));
-    restart = createAction(m_cluster, "actionRestart", {}, QStringLiteral("restart"));
-    m_cluster->addSeparator();
-    copyAddress = createAction(m_cluster, "actionCopyAddress", {}, QStringLiteral("copy"));
-    m_cluster->addSeparator();
-    alerts = createAction(m_cluster, "actionAlerts");
+        createAction(menu, "actionPreviousNode", QT_TR_NOOP("&Previous node"), "Ctrl+Up");
+    menu->addSeparator();
+    ping = createAction(menu, "actionPing", QT_TR_NOOP("P&ing node"), "", "send");
+    message =
+        createAction(menu, "actionMessage", QT_TR_NOOP("Send &message to node…"), "", "messages");
+    menu->addSeparator();
+    kill = createAction(menu, "actionKill", QT_TR_NOOP("&Kill node"), "", "kill");
+    restart = createAction(menu, "actionRestart", QT_TR_NOOP("&Restart node"), "", "restart");
+    menu->addSeparator();
+    copyAddress =
+        createAction(menu, "actionCopyAddress", QT_TR_NOOP("Copy join &address"), "", "copy");
+    menu->addSeparator();
+    alerts = createAction(menu, "actionAlerts", QT_TR_NOOP("&Desktop notifications"));
     alerts->setCheckable(true);
 }
 
 void WindowMenus::makeHelpMenu() {
-    m_help = addMenu("helpMenu");
-    help = createAction(m_help, "actionHelp", QKeySequence(QStringLiteral("F1")),
-                        QStringLiteral("help"));
-    shortcuts = createAction(m_help, "actionShortcuts", QKeySequence(QStringLiteral("Ctrl+?")));
-    copyDiagnostics = createAction(m_help, "actionCopyDiagnostics");
-    about = createAction(m_help, "actionAbout");
+    m_help = addMenu(m_window.menuBar(), "helpMenu", QT_TR_NOOP("&Help"));
+    help = createAction(m_help, "actionHelp", QT_TR_NOOP("Swimscope &help"), "F1", "help");
+    shortcuts =
+        createAction(m_help, "actionShortcuts", QT_TR_NOOP("&Keyboard shortcuts"), "Ctrl+?");
+    copyDiagnostics =
+        createAction(m_help, "actionCopyDiagnostics", QT_TR_NOOP("Copy &diagnostics"));
+    about = createAction(m_help, "actionAbout", QT_TR_NOOP("&About Swimscope"));
     about->setMenuRole(QAction::AboutRole);
 }
 
 void WindowMenus::retranslate() {
     m_window.menuBar()->setAccessibleName(tr("Menu bar"));
-    m_file->setTitle(tr("&File"));
-    connectTo->setText(tr("&Connect…"));
+    for (const auto& [action, text] : m_texts) {
+        action->setText(tr(text));
+    }
     connectTo->setIconText(tr("Connect"));
-    recent->setTitle(tr("&Recent connections"));
-    startPage->setText(tr("Start &page"));
-    openDemo->setText(tr("Open &demo cluster"));
-    openLab->setText(tr("New &lab…"));
-    lessons->setTitle(tr("Lesso&ns"));
-    copyLesson->setText(tr("Save a &copy of this lesson…"));
-    userLessons->setText(tr("Open custom lessons &folder"));
-    openRun->setText(tr("&Open lab run or script…"));
-    saveRun->setText(tr("&Save lab run…"));
-    exportImage->setText(tr("&Export as image…"));
-    exportRows->setText(tr("Export ta&ble…"));
-    exportCounters->setText(tr("Export lab coun&ters…"));
-    disconnect->setText(tr("D&isconnect"));
     disconnect->setIconText(tr("Disconnect"));
-    quit->setText(tr("&Quit"));
-    m_edit->setTitle(tr("&Edit"));
-    undo->setText(tr("&Undo lab action") + QStringLiteral("\tCtrl+Z"));
-    redo->setText(tr("&Redo lab action") + QStringLiteral("\tCtrl+Shift+Z"));
-    find->setText(tr("&Find"));
-    copyRows->setText(tr("&Copy rows"));
-    copyJson->setText(tr("Copy rows as &JSON"));
-    clearConsole->setText(tr("Clear con&sole"));
-    m_view->setTitle(tr("&View"));
-    views[0]->setText(tr("&Nodes"));
-    views[1]->setText(tr("Member &views"));
-    views[2]->setText(tr("Connectivit&y"));
-    views[3]->setText(tr("Find&ings"));
-    views[4]->setText(tr("&Events"));
-    views[5]->setText(tr("&Messages"));
-    views[6]->setText(tr("L&ab"));
-    details->setText(tr("Node &details"));
-    console->setText(tr("&Console"));
-    m_theme->setTitle(tr("&Theme"));
-    themes[0]->setText(tr("System"));
-    themes[1]->setText(tr("Light"));
-    themes[2]->setText(tr("Dark"));
-    m_language->setTitle(tr("&Language"));
-    m_motion->setTitle(tr("Animati&ons"));
-    motions[0]->setText(tr("System"));
-    motions[1]->setText(tr("Full"));
-    motions[2]->setText(tr("Reduced"));
-    languages[0]->setText(tr("System"));
-    languages[1]->setText(QStringLiteral("English"));
-    languages[2]->setText(QStringLiteral("简体中文"));
-    zoomIn->setText(tr("&Zoom in"));
-    zoomOut->setText(tr("Zoom o&ut"));
-    zoomReset->setText(tr("Actual &size"));
-    resetLayout->setText(tr("&Reset layout"));
-    fullScreen->setText(tr("&Full screen"));
-    projector->setText(tr("&Projector mode"));
-    m_cluster->setTitle(tr("&Cluster"));
-    m_accessMode->setTitle(tr("M&ode"));
-    accessModes[0]->setText(tr("Observe (&TCP only)"));
-    accessModes[1]->setText(tr("&Observe"));
-    accessModes[2]->setText(tr("&Join"));
-    nextNode->setText(tr("Ne&xt node"));
-    previousNode->setText(tr("&Previous node"));
-    ping->setText(tr("P&ing node"));
-    message->setText(tr("Send &message to node…"));
-    kill->setText(tr("&Kill node"));
-    restart->setText(tr("&Restart node"));
-    copyAddress->setText(tr("Copy join &address"));
-    alerts->setText(tr("&Desktop notifications"));
-    m_help->setTitle(tr("&Help"));
-    help->setText(tr("Swimscope &help"));
-    shortcuts->setText(tr("&Keyboard shortcuts"));
-    copyDiagnostics->setText(tr("Copy &diagnostics"));
-    about->setText(tr("&About Swimscope"));
+    undo->setText(undo->text() + QStringLiteral("\tCtrl+Z"));
+    redo->setText(redo->text() + QStringLiteral("\tCtrl+Shift+Z"));
 }
 
 QList<QAction*> WindowMenus::actionsWithShortcuts() const {
     QList<QAction*> result;
-    for (QAction* action : m_all) {
+    for (const auto& [action, text] : m_texts) {
         if (!action->shortcut().isEmpty()) {
             result << action;
         }

@@ -4,6 +4,7 @@
 #include <QActionGroup>
 #include <QList>
 #include <QObject>
+#include <utility>
 
 class QMainWindow;
 class QMenu;
@@ -78,11 +79,17 @@ public:
     QAction* about;
 
 private:
-    QAction* createAction(QMenu* menu, const char* name, const QKeySequence& key = {},
-                          const QString& iconName = {});
-    QList<QAction*> addChoices(QMenu* menu, const QStringList& names);
-    QMenu* addMenu(const char* name);
-    QMenu* addSubmenu(QMenu* menu, const char* name);
+    struct Choice {
+        const char* name;
+        const char* text;
+    };
+
+    /// In these functions, `name` is the object name and `text` is the untranslated title.
+    template <typename Parent>
+    QMenu* addMenu(Parent* parent, const char* name, const char* text);
+    QAction* createAction(QMenu* menu, const char* name, const char* text, const char* key = "",
+                          const char* iconName = nullptr);
+    QList<QAction*> addChoices(QMenu* menu, std::initializer_list<Choice> choices);
     void makeFileMenu();
     void makeEditMenu();
     void makeViewMenu();
@@ -90,16 +97,9 @@ private:
     void makeHelpMenu();
 
     QMainWindow& m_window;
-    QMenu* m_file;
-    QMenu* m_edit;
-    QMenu* m_view;
-    QMenu* m_theme;
-    QMenu* m_motion;
-    QMenu* m_language;
-    QMenu* m_cluster;
-    QMenu* m_accessMode;
     QMenu* m_help;
-    QList<QAction*> m_all;
+    /// All actions and menus with their untranslated text, in menu order.
+    QList<std::pair<QAction*, const char*>> m_texts;
 };
 
 }  // namespace swimscope::gui

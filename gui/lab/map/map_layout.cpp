@@ -2,9 +2,7 @@
 
 #include <QMap>
 #include <algorithm>
-#include <array>
 #include <cmath>
-#include <limits>
 
 #include "gui/widgets/style/zoom.h"
 

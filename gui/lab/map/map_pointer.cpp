@@ -8,7 +8,6 @@
 #include <QMouseEvent>
 #include <QToolTip>
 #include <QWheelEvent>
-#include <algorithm>
 #include <cmath>
 
 #include "gui/lab/map/lab_map.h"

@@ -2,7 +2,6 @@
 
 #include <QList>
 #include <QWidget>
-#include <memory>
 #include <vector>
 
 #include "engine/sim/frame/lab_frame.h"

@@ -2,7 +2,6 @@
 
 #include <QCoreApplication>
 #include <QString>
-#include <optional>
 
 #include "engine/sim/frame/lab_frame.h"
 

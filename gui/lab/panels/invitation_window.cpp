@@ -8,7 +8,6 @@
 #include <QVBoxLayout>
 
 #include "gui/models/common/engine_text.h"
-#include "gui/models/common/text_format.h"
 #include "gui/models/lab/lab_model.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"

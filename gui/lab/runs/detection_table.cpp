@@ -8,7 +8,6 @@
 #include "gui/lab/timeline/time_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/lab/lab_model.h"
-#include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 

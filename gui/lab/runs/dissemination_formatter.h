@@ -3,7 +3,6 @@
 #include <QCoreApplication>
 #include <QList>
 #include <QString>
-#include <optional>
 
 #include "engine/sim/frame/lab_frame.h"
 #include "gui/lab/runs/run_chart.h"

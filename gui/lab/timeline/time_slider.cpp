@@ -14,7 +14,6 @@
 #include "gui/lab/timeline/time_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/lab/lab_model.h"
-#include "gui/widgets/style/icons.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"

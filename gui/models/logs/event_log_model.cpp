@@ -141,19 +141,8 @@ QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};
     }
-    switch (section) {
-        case Time:
-            return tr("Time");
-        case Kind:
-            return tr("Type");
-        case Node:
-            return tr("Node");
-        case Detail:
-            return tr("Details");
-        case Source:
-            return tr("Source");
-    }
-    return {};
+    const QStringList titles{tr("Time"), tr("Type"), tr("Node"), tr("Details"), tr("Source")};
+    return titles.value(section);
 }
 
 /// Formats the line's time. A simulation uses simulated seconds, like the lab views.

@@ -94,23 +94,9 @@ QVariant MessageLogModel::headerData(int section, Qt::Orientation orientation, i
     if (role != Qt::DisplayRole) {
         return {};
     }
-    switch (section) {
-        case Time:
-            return tr("Time");
-        case Direction:
-            return tr("In/out");
-        case Peer:
-            return tr("Peer");
-        case Delivery:
-            return tr("Delivery");
-        case Bytes:
-            return tr("Bytes");
-        case Result:
-            return tr("Result");
-        case Preview:
-            return tr("Preview");
-    }
-    return {};
+    const QStringList titles{tr("Time"),  tr("In/out"), tr("Peer"),   tr("Delivery"),
+                             tr("Bytes"), tr("Result"), tr("Preview")};
+    return titles.value(section);
 }
 
 void MessageLogModel::addSentMessage(swim::CommandId id, const QString& peer, bool reliable,

@@ -3,7 +3,6 @@
 #include <QAbstractTableModel>
 #include <QHash>
 #include <functional>
-#include <memory>
 #include <optional>
 #include <vector>
 

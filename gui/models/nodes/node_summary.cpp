@@ -2,7 +2,6 @@
 
 #include <QSet>
 #include <algorithm>
-#include <utility>
 #include <vector>
 
 #include "gui/models/common/text_format.h"

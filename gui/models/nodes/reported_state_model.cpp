@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "gui/models/common/text_format.h"
-#include "gui/models/member_views/member_views_text.h"
 
 namespace swimscope::gui {
 

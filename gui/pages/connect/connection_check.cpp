@@ -7,7 +7,6 @@
 #include <QTimer>
 #include <algorithm>
 #include <iterator>
-#include <utility>
 
 #include "gui/models/common/engine_text.h"
 #include "gui/pages/connect/connection_form.h"

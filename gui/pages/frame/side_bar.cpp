@@ -1,6 +1,5 @@
 #include "gui/pages/frame/side_bar.h"
 
-#include <QButtonGroup>
 #include <QLabel>
 #include <QPainter>
 #include <QVBoxLayout>

@@ -1,6 +1,5 @@
 #include "gui/pages/messages/messages_page.h"
 
-#include <QFontMetrics>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>

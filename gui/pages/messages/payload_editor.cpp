@@ -6,7 +6,6 @@
 #include <QToolButton>
 
 #include "engine/base/bytes.h"
-#include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/widget_kit.h"
 

@@ -1,6 +1,5 @@
 #include "gui/pages/nodes/selection_summary.h"
 
-#include <QDateTime>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>

@@ -1,6 +1,5 @@
 #include "gui/widgets/style/motion_settings.h"
 
-#include <QApplication>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QStyle>

@@ -1,7 +1,6 @@
 #include "gui/widgets/style/state_glyph.h"
 
 #include <QPainter>
-#include <QPainterPath>
 #include <QtMath>
 
 #include "gui/widgets/style/theme.h"
