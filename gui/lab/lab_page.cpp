@@ -2,13 +2,11 @@
 
 #include <QComboBox>
 #include <QFrame>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QScrollArea>
 #include <QSignalBlocker>
 #include <QStackedWidget>
 #include <QToolButton>
-#include <QVBoxLayout>
 #include <array>
 
 #include "gui/lab/lessons/lesson_card.h"
@@ -41,14 +39,11 @@ constexpr int kMinHeightForLesson = 560;
 
 LabPage::LabPage(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("labPage"));
-    m_stack = new QStackedWidget(this);
-    m_stack->setObjectName(QStringLiteral("labStack"));
-    m_errorLabel = makeLabel(this, QStringLiteral("labProblem"), FontRole::Small, "error");
-    m_errorLabel->setWordWrap(true);
+    m_stack = makeWidget<QStackedWidget>(this, QStringLiteral("labStack"));
+    m_errorLabel = makeParagraph(this, QStringLiteral("labProblem"), FontRole::Small, "error");
     m_errorLabel->setContentsMargins(12, 4, 12, 4);
     m_errorLabel->hide();
-    m_endedLabel = makeLabel(this, QStringLiteral("labFinished"), FontRole::Small, "secondary");
-    m_endedLabel->setWordWrap(true);
+    m_endedLabel = makeParagraph(this, QStringLiteral("labFinished"), FontRole::Small, "secondary");
     m_endedLabel->setContentsMargins(12, 4, 12, 4);
     m_endedLabel->hide();
     m_map = new MapView(model, m_stack);
@@ -58,22 +53,11 @@ LabPage::LabPage(LabModel& model, QWidget* parent) : QWidget(parent), m_model(mo
     m_stack->addWidget(new CompareView(model, m_stack));
     m_stack->addWidget(new DisseminationView(model, m_stack));
     m_lesson = new LessonCard(model, this);
-    m_middle = new QVBoxLayout;
-    m_middle->setContentsMargins(0, 0, 0, 0);
-    m_middle->setSpacing(0);
-    m_middle->addWidget(makeHeader());
-    m_middle->addWidget(m_endedLabel);
-    m_middle->addWidget(m_errorLabel);
-    m_middle->addWidget(m_stack, 1);
-    m_middle->addWidget(m_lesson);
+    m_middle = makeColumnLayout(nullptr,
+                                {makeHeader(), m_endedLabel, m_errorLabel, {m_stack, 1}, m_lesson});
     makeSidePanel();
-    auto* upper = new QHBoxLayout;
-    upper->setSpacing(0);
-    upper->addLayout(m_middle, 1);
-    upper->addWidget(m_side);
-    auto* column = makeColumnLayout(this);
-    column->addLayout(upper, 1);
-    column->addWidget(new TimeBar(model, this));
+    auto* upper = makeRowLayout(nullptr, {{m_middle, 1}, m_side});
+    makeColumnLayout(this, {{upper, 1}, new TimeBar(model, this)});
     connect(&model, &LabModel::nodesChanged, this, &LabPage::populateViewpoints);
     connect(&model, &LabModel::frameChanged, this, &LabPage::onFrame);
     connect(&model, &LabModel::requestFailed, this, &LabPage::showError);
@@ -93,9 +77,7 @@ void LabPage::makeSidePanel() {
     enableKeyboardScrolling(*m_lessonSide);
     m_node = new NodePanel(m_model, m_side);
     auto* message = new MessagePanel(m_model, m_side);
-    auto* column = new QVBoxLayout(m_side);
-    column->setContentsMargins(1, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeColumnLayout(m_side, {}, {.margins = {1, 0, 0, 0}});
     for (QWidget* part : std::initializer_list<QWidget*>{m_lessonSide, m_node, message}) {
         column->addWidget(part, 1);
     }
@@ -169,9 +151,7 @@ QWidget* LabPage::makeHeader() {
     QFrame* head = makePanel(this, QStringLiteral("labHead"), "chrome");
     setScaledHeight(*head, kPageHeaderHeight);
     m_tabs = makeSegmentButtons(head, QStringLiteral("labTab"), ViewCount);
-    auto* row = new QHBoxLayout(head);
-    row->setContentsMargins(12, 4, 12, 4);
-    row->setSpacing(0);
+    auto* row = makeRowLayout(head, {}, {.margins = {12, 4, 12, 4}});
     for (int view = 0; view < ViewCount; ++view) {
         row->addWidget(m_tabs[view]);
         connect(m_tabs[view], &QToolButton::clicked, this,

@@ -1,10 +1,8 @@
 #include "gui/pages/diagnosis_panel.h"
 
 #include <QGridLayout>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
@@ -29,27 +27,19 @@ void makeSelectable(QLabel& label) {
 DiagnosisPanel::DiagnosisPanel(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("verdictPanel"));
     setProperty("panel", QStringLiteral("verdict"));
-    auto* header = new QFrame(this);
-    header->setObjectName(QStringLiteral("verdictHead"));
+    auto* header = makeWidget<QFrame>(this, QStringLiteral("verdictHead"));
     m_glyph = new GlyphLabel(Glyph::Info, 18, header);
     m_summary = makeLabel(header, QStringLiteral("verdictMessage"), FontRole::Heading);
     m_advice = makeLabel(header, QStringLiteral("verdictFix"));
     makeSelectable(*m_summary);
     makeSelectable(*m_advice);
     m_toggle = makeButton(header, QStringLiteral("verdictToggle"), "link");
-    auto* textLayout = new QVBoxLayout;
-    textLayout->setSpacing(2);
-    textLayout->addWidget(m_summary);
-    textLayout->addWidget(m_advice);
-    textLayout->addWidget(m_toggle, 0, Qt::AlignLeft);
-    m_buttonLayout = new QHBoxLayout;
-    m_buttonLayout->setSpacing(8);
-    auto* line = new QHBoxLayout(header);
-    line->setContentsMargins(12, 8, 12, 8);
-    line->setSpacing(12);
-    line->addWidget(m_glyph, 0, Qt::AlignTop);
-    line->addLayout(textLayout, 1);
-    line->addLayout(m_buttonLayout);
+    auto* textLayout = makeColumnLayout(
+        nullptr, {m_summary, m_advice, {m_toggle, 0, Qt::AlignLeft}}, {.spacing = 2});
+    m_buttonLayout = makeRowLayout(nullptr, {}, {.spacing = 8});
+    auto* line =
+        makeRowLayout(header, {{m_glyph, 0, Qt::AlignTop}, {textLayout, 1}, m_buttonLayout},
+                      {.margins = {12, 8, 12, 8}, .spacing = 12});
     line->setAlignment(m_buttonLayout, Qt::AlignTop);
     m_body = makePanel(this, QStringLiteral("verdictBody"), "verdictBody");
     auto* grid = new QGridLayout(m_body);
@@ -67,11 +57,7 @@ DiagnosisPanel::DiagnosisPanel(QWidget* parent) : QFrame(parent) {
     grid->addWidget(m_evidence, 0, 1);
     grid->addWidget(m_bytesName, 1, 0, Qt::AlignTop);
     grid->addWidget(m_bytes, 1, 1);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(1, 1, 1, 1);
-    column->setSpacing(0);
-    column->addWidget(header);
-    column->addWidget(m_body);
+    makeColumnLayout(this, {header, m_body}, {.margins = {1, 1, 1, 1}});
     connect(m_toggle, &QPushButton::clicked, this,
             [this] { setEvidenceVisible(!m_evidenceVisible); });
     onLanguageChange(*this, [this] {

@@ -1,10 +1,8 @@
 #include "gui/widgets/confirm_dialog.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/widget_kit.h"
@@ -28,13 +26,14 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
     setObjectName(QStringLiteral("confirmDialog"));
     setWindowTitle(question.title);
     setAccessibleName(question.title);
-    auto* textLayout = new QVBoxLayout;
-    textLayout->setSpacing(8);
-    textLayout->addWidget(setWrappedText(
-        makeLabel(this, QStringLiteral("confirmMessage"), FontRole::Title), question.message));
-    textLayout->addWidget(setWrappedText(
-        makeLabel(this, QStringLiteral("confirmDetail"), FontRole::Body, "secondary"),
-        question.detail));
+    auto* textLayout = makeColumnLayout(
+        nullptr,
+        {setWrappedText(makeLabel(this, QStringLiteral("confirmMessage"), FontRole::Title),
+                        question.message),
+         setWrappedText(
+             makeLabel(this, QStringLiteral("confirmDetail"), FontRole::Body, "secondary"),
+             question.detail)},
+        {.spacing = 8});
     auto* cancel = makeButton(this, QStringLiteral("confirmCancel"));
     cancel->setText(tr("Cancel"));
     m_confirmButton = makeButton(this, QStringLiteral("confirmDo"), "danger");
@@ -43,8 +42,7 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
         const QString request = tr("Type %1 to confirm").arg(question.requiredInput);
         textLayout->addWidget(setWrappedText(
             makeLabel(this, QStringLiteral("confirmTypeLabel"), FontRole::Body), request));
-        m_input = new QLineEdit(this);
-        m_input->setObjectName(QStringLiteral("confirmTyped"));
+        m_input = makeWidget<QLineEdit>(this, QStringLiteral("confirmTyped"));
         m_input->setAccessibleName(request);
         textLayout->addWidget(m_input);
         m_confirmButton->setEnabled(false);
@@ -58,20 +56,11 @@ ConfirmDialog::ConfirmDialog(const Confirmation& question, QWidget* parent) : QD
                     m_confirmButton->setToolTip(text == name ? QString() : request);
                 });
     }
-    auto* top = new QHBoxLayout;
-    top->setSpacing(12);
-    top->addWidget(new GlyphLabel(Glyph::Warning, 20, this), 0, Qt::AlignTop);
-    top->addLayout(textLayout, 1);
-    auto* footer = new QHBoxLayout;
-    footer->setSpacing(8);
-    footer->addStretch(1);
-    footer->addWidget(cancel);
-    footer->addWidget(m_confirmButton);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(20, 16, 20, 16);
-    column->setSpacing(16);
-    column->addLayout(top);
-    column->addLayout(footer);
+    auto* top = makeRowLayout(
+        nullptr, {{new GlyphLabel(Glyph::Warning, 20, this), 0, Qt::AlignTop}, {textLayout, 1}},
+        {.spacing = 12});
+    auto* footer = makeRowLayout(nullptr, {Stretch{}, cancel, m_confirmButton}, {.spacing = 8});
+    makeColumnLayout(this, {top, footer}, {.margins = {20, 16, 20, 16}, .spacing = 16});
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_confirmButton, &QPushButton::clicked, this, &QDialog::accept);
     // Cancel is the default so that pressing Enter cannot confirm by accident.

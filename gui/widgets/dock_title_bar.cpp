@@ -1,7 +1,6 @@
 #include "gui/widgets/dock_title_bar.h"
 
 #include <QDockWidget>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QToolButton>
 
@@ -22,13 +21,8 @@ DockTitleBar::DockTitleBar(QDockWidget* dock) : QFrame(dock), m_dock(dock) {
     m_title = makeLabel(this, QStringLiteral("dockTitleText"), FontRole::Heading);
     m_float = makeIconButton(this, QStringLiteral("dockFloatButton"), QStringLiteral("float"));
     m_close = makeIconButton(this, QStringLiteral("dockCloseButton"), QStringLiteral("close"));
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(12, 0, 6, 0);
-    row->setSpacing(2);
-    row->addWidget(m_title);
-    row->addStretch(1);
-    row->addWidget(m_float);
-    row->addWidget(m_close);
+    makeRowLayout(this, {m_title, Stretch{}, m_float, m_close},
+                  {.margins = {12, 0, 6, 0}, .spacing = 2});
     connect(m_float, &QToolButton::clicked, dock,
             [dock] { dock->setFloating(!dock->isFloating()); });
     connect(m_close, &QToolButton::clicked, dock, &QWidget::close);

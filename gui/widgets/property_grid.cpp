@@ -17,8 +17,7 @@ PropertyGrid::PropertyGrid(QWidget* parent, const QString& objectName, const QSt
     grid->setColumnStretch(1, 1);
     for (const QString& rowName : rowNames) {
         auto* name = makeLabel(this, rowName + QStringLiteral("Name"), FontRole::Body, "secondary");
-        auto* value = makeLabel(this, rowName);
-        value->setWordWrap(true);
+        auto* value = makeParagraph(this, rowName);
         value->setTextInteractionFlags(Qt::TextSelectableByMouse);
         value->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
         const int row = static_cast<int>(m_names.size());

@@ -6,7 +6,6 @@
 #include <QComboBox>
 #include <QFrame>
 #include <QGridLayout>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -14,7 +13,6 @@
 #include <QSet>
 #include <QStyle>
 #include <QToolButton>
-#include <QVBoxLayout>
 #include <utility>
 
 #include "gui/widgets/style/zoom.h"
@@ -110,6 +108,23 @@ private:
     QList<QWidget*> m_stops;
 };
 
+void fillLayout(QBoxLayout& layout, std::initializer_list<LayoutItem> items,
+                const LayoutMetrics& metrics) {
+    layout.setContentsMargins(metrics.margins);
+    layout.setSpacing(metrics.spacing);
+    for (const LayoutItem& item : items) {
+        if (const auto* widget = std::get_if<QWidget*>(&item.content)) {
+            layout.addWidget(*widget, item.stretch, item.alignment);
+        } else if (const auto* nested = std::get_if<QLayout*>(&item.content)) {
+            layout.addLayout(*nested, item.stretch);
+        } else if (const auto* spacing = std::get_if<Spacing>(&item.content)) {
+            layout.addSpacing(spacing->pixels);
+        } else {
+            layout.addStretch(1);
+        }
+    }
+}
+
 }  // namespace
 
 void setStyleProperty(QWidget& widget, const char* property, const QVariant& value) {
@@ -155,8 +170,7 @@ void addClearButton(QLineEdit& field) {
 }
 
 QLabel* makeLabel(QWidget* parent, const QString& objectName, FontRole role, const char* tone) {
-    auto* label = new QLabel(parent);
-    label->setObjectName(objectName);
+    auto* label = makeWidget<QLabel>(parent, objectName);
     label->setFont(fontForRole(role));
     label->setTextFormat(Qt::PlainText);
     if (tone != nullptr) {
@@ -165,10 +179,15 @@ QLabel* makeLabel(QWidget* parent, const QString& objectName, FontRole role, con
     return label;
 }
 
+QLabel* makeParagraph(QWidget* parent, const QString& objectName, FontRole role, const char* tone) {
+    QLabel* label = makeLabel(parent, objectName, role, tone);
+    label->setWordWrap(true);
+    return label;
+}
+
 QPushButton* makeButton(QWidget* parent, const QString& objectName, const char* kind,
                         const QString& iconName) {
-    auto* button = new QPushButton(parent);
-    button->setObjectName(objectName);
+    auto* button = makeWidget<QPushButton>(parent, objectName);
     if (kind != nullptr) {
         button->setProperty("kind", QLatin1String(kind));
     }
@@ -181,8 +200,7 @@ QPushButton* makeButton(QWidget* parent, const QString& objectName, const char* 
 }
 
 QToolButton* makeIconButton(QWidget* parent, const QString& objectName, const QString& iconName) {
-    auto* button = new QToolButton(parent);
-    button->setObjectName(objectName);
+    auto* button = makeWidget<QToolButton>(parent, objectName);
     button->setIcon(icon(iconName, IconTone::Secondary));
     button->setIconSize({16, 16});
     button->setProperty("kind", QStringLiteral("icon"));
@@ -192,8 +210,7 @@ QToolButton* makeIconButton(QWidget* parent, const QString& objectName, const QS
 
 QComboBox* makeNodeComboBox(QWidget* parent, const QString& objectName) {
     constexpr int kMaxWidth = 150;
-    auto* choice = new QComboBox(parent);
-    choice->setObjectName(objectName);
+    auto* choice = makeWidget<QComboBox>(parent, objectName);
     choice->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     choice->setMaximumWidth(scaled(kMaxWidth));
     return choice;
@@ -217,61 +234,52 @@ QList<QToolButton*> makeSegmentButtons(QWidget* parent, const QString& objectNam
 }
 
 QFrame* makePanel(QWidget* parent, const QString& objectName, const char* panel) {
-    auto* frame = new QFrame(parent);
-    frame->setObjectName(objectName);
+    auto* frame = makeWidget<QFrame>(parent, objectName);
     frame->setProperty("panel", QLatin1String(panel));
     return frame;
 }
 
 QFrame* makeHairline(QWidget* parent) {
-    auto* line = new QFrame(parent);
-    line->setObjectName(QStringLiteral("hairline"));
+    auto* line = makeWidget<QFrame>(parent, QStringLiteral("hairline"));
     line->setProperty("tone", QStringLiteral("hairline"));
     line->setFixedHeight(1);
     return line;
 }
 
-QHBoxLayout* makeRowLayout(QWidget* parent) {
-    auto* row = new QHBoxLayout(parent);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
-    return row;
+QHBoxLayout* makeRowLayout(QWidget* parent, std::initializer_list<LayoutItem> items,
+                           const LayoutMetrics& metrics) {
+    auto* layout = new QHBoxLayout(parent);
+    fillLayout(*layout, items, metrics);
+    return layout;
 }
 
-QVBoxLayout* makeColumnLayout(QWidget* parent) {
-    auto* column = new QVBoxLayout(parent);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    return column;
+QVBoxLayout* makeColumnLayout(QWidget* parent, std::initializer_list<LayoutItem> items,
+                              const LayoutMetrics& metrics) {
+    auto* layout = new QVBoxLayout(parent);
+    fillLayout(*layout, items, metrics);
+    return layout;
 }
 
 EmptyPage makeEmptyPage(QWidget* parent, const QString& name, const QString& buttonName,
                         const QString& iconName) {
     QFrame* page = makePanel(parent, name + QStringLiteral("EmptyPage"), "surface");
-    QLabel* reason = makeLabel(page, name + QStringLiteral("Empty"), FontRole::Body, "secondary");
-    reason->setWordWrap(true);
+    QLabel* reason =
+        makeParagraph(page, name + QStringLiteral("Empty"), FontRole::Body, "secondary");
     QPushButton* button = makeButton(page, buttonName, "primary", iconName);
-    auto* column = new QVBoxLayout(page);
-    column->setContentsMargins(20, 20, 20, 20);
-    column->setSpacing(12);
-    column->addWidget(reason);
-    column->addWidget(button, 0, Qt::AlignLeft);
-    column->addStretch(1);
+    makeColumnLayout(page, {reason, {button, 0, Qt::AlignLeft}, Stretch{}},
+                     {.margins = {20, 20, 20, 20}, .spacing = 12});
     return {page, reason, button};
 }
 
 QLabel* makePlaceholderLabel(QAbstractScrollArea& view, const QString& objectName) {
-    QLabel* note = makeLabel(view.viewport(), objectName, FontRole::Body, "secondary");
-    note->setWordWrap(true);
-    auto* column = new QVBoxLayout(view.viewport());
-    column->setContentsMargins(8, 6, 8, 6);
-    column->addWidget(note, 0, Qt::AlignTop);
+    QLabel* note = makeParagraph(view.viewport(), objectName, FontRole::Body, "secondary");
+    makeColumnLayout(view.viewport(), {{note, 0, Qt::AlignTop}},
+                     {.margins = {8, 6, 8, 6}, .spacing = kInheritedSpacing});
     return note;
 }
 
 QScrollArea* makeScrollArea(QWidget* parent, const QString& objectName, QWidget* body) {
-    auto* scroll = new QScrollArea(parent);
-    scroll->setObjectName(objectName);
+    auto* scroll = makeWidget<QScrollArea>(parent, objectName);
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setWidgetResizable(true);
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);

@@ -1,10 +1,15 @@
 #pragma once
 
+#include <QBoxLayout>
 #include <QEvent>
 #include <QList>
 #include <QString>
 #include <QVariant>
+#include <QWidget>
+#include <concepts>
 #include <functional>
+#include <initializer_list>
+#include <variant>
 
 #include "gui/widgets/style/icons.h"
 #include "gui/widgets/style/type_scale.h"
@@ -13,14 +18,11 @@ class QAbstractScrollArea;
 class QAction;
 class QComboBox;
 class QFrame;
-class QHBoxLayout;
 class QLabel;
 class QLineEdit;
 class QPushButton;
 class QScrollArea;
 class QToolButton;
-class QVBoxLayout;
-class QWidget;
 
 namespace swimscope::gui {
 
@@ -38,8 +40,18 @@ void setDisabledReason(QAction& action, const QString& reason);
 /// Adds a clear button to the field. Qt's built-in clear button is avoided because it searches the
 /// desktop's icon themes, which takes 5% of the startup time.
 void addClearButton(QLineEdit& field);
+/// Creates a widget with an object name, which the style sheet and the tests use to find it.
+template <typename Widget>
+Widget* makeWidget(QWidget* parent, const QString& objectName) {
+    auto* widget = new Widget(parent);
+    widget->setObjectName(objectName);
+    return widget;
+}
 QLabel* makeLabel(QWidget* parent, const QString& objectName, FontRole role = FontRole::Body,
                   const char* tone = nullptr);
+/// Like makeLabel(), with word wrapping.
+QLabel* makeParagraph(QWidget* parent, const QString& objectName, FontRole role = FontRole::Body,
+                      const char* tone = nullptr);
 QPushButton* makeButton(QWidget* parent, const QString& objectName, const char* kind = nullptr,
                         const QString& iconName = {});
 /// Creates a flat, icon-only 24 px button.
@@ -51,9 +63,37 @@ QList<QToolButton*> makeSegmentButtons(QWidget* parent, const QString& objectNam
 /// Creates a frame whose background and border come from the style sheet.
 QFrame* makePanel(QWidget* parent, const QString& objectName, const char* panel);
 QFrame* makeHairline(QWidget* parent);
-/// Creates a horizontal or vertical layout without spacing or margins.
-QHBoxLayout* makeRowLayout(QWidget* parent);
-QVBoxLayout* makeColumnLayout(QWidget* parent);
+
+/// Empty layout items: one that takes the spare space, and one of a fixed size.
+struct Stretch {};
+struct Spacing {
+    int pixels;
+};
+/// An item of a box layout. The arguments are those of QBoxLayout::addWidget() and addLayout().
+struct LayoutItem {
+    using Content = std::variant<QWidget*, QLayout*, Stretch, Spacing>;
+
+    template <std::convertible_to<Content> T>
+    LayoutItem(T item, int stretchFactor = 0, Qt::Alignment align = {})
+        : content(item), stretch(stretchFactor), alignment(align) {}
+
+    Content content;
+    int stretch;
+    Qt::Alignment alignment;
+};
+/// Margins and spacing of a layout, in pixels.
+struct LayoutMetrics {
+    QMargins margins = {};
+    int spacing = 0;
+};
+/// Selects the spacing of the enclosing layout or of the style.
+constexpr int kInheritedSpacing = -1;
+/// Creates a horizontal or vertical layout. Pass a null `parent` for a nested layout.
+QHBoxLayout* makeRowLayout(QWidget* parent, std::initializer_list<LayoutItem> items = {},
+                           const LayoutMetrics& metrics = {});
+QVBoxLayout* makeColumnLayout(QWidget* parent, std::initializer_list<LayoutItem> items = {},
+                              const LayoutMetrics& metrics = {});
+
 /// Placeholder for a view without content. It consists of an explanation with the object name
 /// `name` + "Empty" and an action button with the object name `buttonName`.
 struct EmptyPage {

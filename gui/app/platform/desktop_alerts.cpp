@@ -12,6 +12,7 @@
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_status.h"
 #include "gui/widgets/style/severity_glyph.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
@@ -105,8 +106,7 @@ void DesktopAlerts::updateTray() {
     }
     if (m_tray == nullptr) {
         m_tray = new QSystemTrayIcon(this);
-        auto* menu = new QMenu(&m_window);
-        menu->setObjectName(QStringLiteral("trayMenu"));
+        auto* menu = makeWidget<QMenu>(&m_window, QStringLiteral("trayMenu"));
         menu->addAction(tr("Show window"), this, [this] { raiseWindow({}); });
         menu->addAction(&m_enabledAction);
         connect(m_tray, &QObject::destroyed, menu, &QObject::deleteLater);

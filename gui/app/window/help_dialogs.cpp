@@ -8,7 +8,6 @@
 #include <QRegularExpression>
 #include <QScrollArea>
 #include <QScrollBar>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "gui/app/window/window_menus.h"
@@ -30,9 +29,7 @@ QVBoxLayout* initDialog(QDialog& dialog, const QString& objectName, const QStrin
     dialog.setObjectName(objectName);
     dialog.setAccessibleName(title);
     dialog.setWindowTitle(title);
-    auto* column = new QVBoxLayout(&dialog);
-    column->setContentsMargins(20, 16, 20, 16);
-    column->setSpacing(12);
+    auto* column = makeColumnLayout(&dialog, {}, {.margins = {20, 16, 20, 16}, .spacing = 12});
     return column;
 }
 
@@ -126,8 +123,7 @@ void showAbout(QWidget* parent) {
     mark->setPixmap(iconPixmap(QStringLiteral("swimscope"), theme().text, kLogoSize, 2.0));
     auto* name = makeLabel(&dialog, QStringLiteral("aboutName"), FontRole::Page);
     name->setText(QStringLiteral("Swimscope %1").arg(QCoreApplication::applicationVersion()));
-    auto* text = makeLabel(&dialog, QStringLiteral("aboutText"), FontRole::Body, "secondary");
-    text->setWordWrap(true);
+    auto* text = makeParagraph(&dialog, QStringLiteral("aboutText"), FontRole::Body, "secondary");
     text->setMinimumWidth(380);
     text->setText(
         HelpDialogs::tr("A real-time monitor for gossip clusters based on HashiCorp memberlist, "

@@ -2,7 +2,6 @@
 
 #include <QApplication>
 #include <QFile>
-#include <QHBoxLayout>
 #include <QHash>
 #include <QKeyEvent>
 #include <QLineEdit>
@@ -11,7 +10,6 @@
 #include <QScrollBar>
 #include <QTextBlock>
 #include <QTextBrowser>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
 
@@ -45,24 +43,16 @@ HelpWindow::HelpWindow(QWidget* parent) : QDialog(parent) {
     setObjectName(QStringLiteral("helpWindow"));
     QFrame* side = makePanel(this, QStringLiteral("helpSide"), "profiles");
     side->setFixedWidth(scaled(kContentsWidth));
-    m_search = new QLineEdit(side);
-    m_search->setObjectName(QStringLiteral("helpSearch"));
+    m_search = makeWidget<QLineEdit>(side, QStringLiteral("helpSearch"));
     addClearButton(*m_search);
     m_search->installEventFilter(this);
-    m_contents = new QListWidget(side);
-    m_contents->setObjectName(QStringLiteral("helpContents"));
+    m_contents = makeWidget<QListWidget>(side, QStringLiteral("helpContents"));
     m_contents->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_text = new QTextBrowser(this);
-    m_text->setObjectName(QStringLiteral("helpText"));
+    m_text = makeWidget<QTextBrowser>(this, QStringLiteral("helpText"));
     m_text->document()->setDocumentMargin(kTextMargin);
-    auto* column = new QVBoxLayout(side);
-    column->setContentsMargins(12, 12, 12, 12);
-    column->setSpacing(8);
-    column->addWidget(m_search);
-    column->addWidget(m_contents, 1);
-    auto* sides = makeRowLayout(this);
-    sides->addWidget(side);
-    sides->addWidget(m_text, 1);
+    makeColumnLayout(side, {m_search, {m_contents, 1}},
+                     {.margins = {12, 12, 12, 12}, .spacing = 8});
+    makeRowLayout(this, {side, {m_text, 1}});
     connect(m_search, &QLineEdit::textChanged, this, &HelpWindow::refresh);
     connect(m_contents, &QListWidget::currentItemChanged, this, [this](QListWidgetItem* item) {
         if (item != nullptr) {

@@ -1,6 +1,5 @@
 #include "gui/app/window/main_tool_bar.h"
 
-#include <QHBoxLayout>
 #include <QMenu>
 #include <QPushButton>
 #include <QToolButton>
@@ -17,8 +16,7 @@ namespace {
 constexpr int kToolBarHeight = 44;
 
 QToolButton* makeToolButton(QWidget* parent, QAction* action, Qt::ToolButtonStyle style) {
-    auto* button = new QToolButton(parent);
-    button->setObjectName(action->objectName() + QStringLiteral("Button"));
+    auto* button = makeWidget<QToolButton>(parent, action->objectName() + QStringLiteral("Button"));
     button->setProperty("kind", QStringLiteral("tool"));
     button->setDefaultAction(action);
     button->setToolButtonStyle(style);
@@ -38,8 +36,7 @@ QToolButton* makeToolButton(QWidget* parent, QAction* action, Qt::ToolButtonStyl
 MainToolBar::MainToolBar(NodeTableModel& nodes, const WindowMenus& menus,
                          ConnectionController& connections, QWidget* parent)
     : QToolBar(parent) {
-    auto* row = new QFrame(this);
-    row->setObjectName(QStringLiteral("toolRow"));
+    auto* row = makeWidget<QFrame>(this, QStringLiteral("toolRow"));
     setScaledHeight(*row, kToolBarHeight);
     row->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_cluster = makeButton(row, QStringLiteral("clusterButton"));
@@ -47,22 +44,17 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const WindowMenus& menus,
     m_cluster->setIconSize({18, 10});
     m_counts = new StateCounts(nodes, row);
     QToolButton* connectTo = makeToolButton(row, menus.connectTo, Qt::ToolButtonTextBesideIcon);
-    auto* saved = new QMenu(connectTo);
-    saved->setObjectName(QStringLiteral("savedMenu"));
+    auto* saved = makeWidget<QMenu>(connectTo, QStringLiteral("savedMenu"));
     saved->setToolTipsVisible(true);
     setupProfilesMenu(*saved, connections);
     connectTo->setMenu(saved);
     connectTo->setPopupMode(QToolButton::MenuButtonPopup);
-    auto* layout = new QHBoxLayout(row);
-    layout->setContentsMargins(12, 0, 12, 0);
-    layout->setSpacing(6);
-    layout->addWidget(m_cluster);
-    layout->addWidget(connectTo);
-    layout->addWidget(makeToolButton(row, menus.disconnect, Qt::ToolButtonTextBesideIcon));
-    layout->addStretch(1);
-    layout->addWidget(m_counts);
-    layout->addWidget(makeToolButton(row, menus.find, Qt::ToolButtonIconOnly));
-    layout->addWidget(makeToolButton(row, menus.details, Qt::ToolButtonIconOnly));
+    makeRowLayout(
+        row,
+        {m_cluster, connectTo, makeToolButton(row, menus.disconnect, Qt::ToolButtonTextBesideIcon),
+         Stretch{}, m_counts, makeToolButton(row, menus.find, Qt::ToolButtonIconOnly),
+         makeToolButton(row, menus.details, Qt::ToolButtonIconOnly)},
+        {.margins = {12, 0, 12, 0}, .spacing = 6});
     addWidget(row);
 }
 

@@ -1,13 +1,11 @@
 #include "gui/app/window/window_widgets.h"
 
 #include <QDockWidget>
-#include <QHBoxLayout>
 #include <QMainWindow>
 #include <QScrollArea>
 #include <QStackedWidget>
 #include <QStatusBar>
 #include <QToolBar>
-#include <QVBoxLayout>
 
 #include "gui/app/window/main_tool_bar.h"
 #include "gui/bridge/session_bridge.h"
@@ -38,8 +36,7 @@ void addFixedToolBar(QMainWindow& window, Qt::ToolBarArea area, QToolBar* bar,
 }
 
 QDockWidget* makeDock(QMainWindow& window, Qt::DockWidgetArea area, const QString& objectName) {
-    auto* dock = new QDockWidget(&window);
-    dock->setObjectName(objectName);
+    auto* dock = makeWidget<QDockWidget>(&window, objectName);
     window.addDockWidget(area, dock);
     return dock;
 }
@@ -62,13 +59,10 @@ void WindowWidgets::makeWindowBars(QMainWindow& window, SessionBridge& bridge) {
     addFixedToolBar(window, Qt::TopToolBarArea, bannerBar, QStringLiteral("stripBar"));
     banner = new ConnectionBanner(bridge.status(), bannerBar);
     banner->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    auto* container = new QWidget(bannerBar);
-    container->setObjectName(QStringLiteral("modeBars"));
+    auto* container = makeWidget<QWidget>(bannerBar, QStringLiteral("modeBars"));
     container->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     headline = new HeadlineBar(bridge.findings(), container);
-    auto* column = makeColumnLayout(container);
-    column->addWidget(banner);
-    column->addWidget(headline);
+    makeColumnLayout(container, {banner, headline});
     bannerBar->addWidget(container);
     sideToolBar = new QToolBar(&window);
     addFixedToolBar(window, Qt::LeftToolBarArea, sideToolBar, QStringLiteral("sideBarMenu"));
@@ -84,8 +78,7 @@ void WindowWidgets::makeWindowBars(QMainWindow& window, SessionBridge& bridge) {
 }
 
 void WindowWidgets::makeCentralWidget(QMainWindow& window, SessionBridge& bridge) {
-    centralStack = new QStackedWidget(&window);
-    centralStack->setObjectName(QStringLiteral("middle"));
+    centralStack = makeWidget<QStackedWidget>(&window, QStringLiteral("middle"));
     welcome = new WelcomePage(centralStack);
     pages = new SessionPages(
         {bridge.nodes(), bridge.memberViews(), bridge.connectivity(), bridge.findings(),

@@ -2,13 +2,11 @@
 
 #include <QCheckBox>
 #include <QDialog>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QStringList>
 #include <QToolButton>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "gui/lab/lessons/lesson_cues.h"
@@ -32,11 +30,9 @@ constexpr std::size_t kMaxProblems = 2;
 
 /// Creates the transcript dialog and returns its text view.
 QPlainTextEdit* makeTranscriptDialog(QWidget* parent) {
-    auto* dialog = new QDialog(parent);
-    dialog->setObjectName(QStringLiteral("lessonWhole"));
+    auto* dialog = makeWidget<QDialog>(parent, QStringLiteral("lessonWhole"));
     dialog->resize(scaled(560), scaled(420));
-    auto* text = new QPlainTextEdit(dialog);
-    text->setObjectName(QStringLiteral("lessonWholeText"));
+    auto* text = makeWidget<QPlainTextEdit>(dialog, QStringLiteral("lessonWholeText"));
     text->setReadOnly(true);
     makeColumnLayout(dialog)->addWidget(text);
     return text;
@@ -52,15 +48,11 @@ LessonCard::LessonCard(LabModel& model, QWidget* parent)
     setObjectName(QStringLiteral("lessonCard"));
     setProperty("panel", QStringLiteral("foot"));
     m_body = new QWidget(this);
-    m_sides = new QHBoxLayout(m_body);
-    m_sides->setContentsMargins(0, 0, 0, 0);
-    m_sides->addWidget(makeCaptionArea(), 1);
+    m_sides = makeRowLayout(m_body, {{makeCaptionArea(), 1}}, {.spacing = kInheritedSpacing});
     m_prediction = new PredictionPanel(*m_guide, m_body);
     m_sides->addWidget(m_prediction);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 8, 12, 10);
-    column->setSpacing(6);
-    column->addWidget(makeHeader());
+    auto* column =
+        makeColumnLayout(this, {makeHeader()}, {.margins = {16, 8, 12, 10}, .spacing = 6});
     setNarrow(false);
     column->addWidget(m_body);
     connect(m_guide, &LessonGuide::changed, this, &LessonCard::refresh);
@@ -84,15 +76,9 @@ QWidget* LessonCard::makeHeader() {
         makeIconButton(head, QStringLiteral("lessonAsText"), QStringLiteral("details"));
     m_collapseButton =
         makeIconButton(head, QStringLiteral("lessonFold"), QStringLiteral("chevron-down"));
-    auto* row = new QHBoxLayout(head);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
-    row->addWidget(m_step);
-    row->addWidget(m_title, 1);
-    row->addWidget(m_progress);
-    row->addSpacing(4);
-    row->addWidget(transcript);
-    row->addWidget(m_collapseButton);
+    makeRowLayout(head,
+                  {m_step, {m_title, 1}, m_progress, Spacing{4}, transcript, m_collapseButton},
+                  {.spacing = 8});
     connect(m_collapseButton, &QToolButton::clicked, this, [this] { setCollapsed(!collapsed()); });
     connect(transcript, &QToolButton::clicked, this, &LessonCard::showTranscript);
     onLanguageChange(*transcript, [transcript] {
@@ -110,33 +96,22 @@ QWidget* LessonCard::makeCaptionArea() {
     m_caption->setFont(large);
     m_caption->setWordWrap(true);
     m_caption->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_problems = makeLabel(area, QStringLiteral("lessonProblems"), FontRole::Small, "error");
-    m_problems->setWordWrap(true);
-    auto* column = new QVBoxLayout(area);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(6);
-    column->addWidget(m_caption);
-    column->addStretch(1);
-    column->addWidget(m_problems);
-    column->addWidget(makePlaybackRow());
+    m_problems = makeParagraph(area, QStringLiteral("lessonProblems"), FontRole::Small, "error");
+    makeColumnLayout(area, {m_caption, Stretch{}, m_problems, makePlaybackRow()}, {.spacing = 6});
     return area;
 }
 
 QWidget* LessonCard::makePlaybackRow() {
     auto* container = new QWidget(m_body);
-    m_autoPlay = new QCheckBox(container);
-    m_autoPlay->setObjectName(QStringLiteral("lessonAutoPlay"));
+    m_autoPlay = makeWidget<QCheckBox>(container, QStringLiteral("lessonAutoPlay"));
     m_continueButton = makeButton(container, QStringLiteral("lessonContinue"), "primary");
     // The Continue button is visible only while the lesson is paused. Reserve its space, so that
     // the map above is not resized at every pause.
     QSizePolicy policy = m_continueButton->sizePolicy();
     policy.setRetainSizeWhenHidden(true);
     m_continueButton->setSizePolicy(policy);
-    auto* row = new QHBoxLayout(container);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(m_autoPlay);
-    row->addStretch(1);
-    row->addWidget(m_continueButton);
+    makeRowLayout(container, {m_autoPlay, Stretch{}, m_continueButton},
+                  {.spacing = kInheritedSpacing});
     connect(m_autoPlay, &QCheckBox::toggled, m_guide, &LessonGuide::setAutoPlay);
     connect(m_continueButton, &QPushButton::clicked, m_guide, &LessonGuide::resume);
     return container;

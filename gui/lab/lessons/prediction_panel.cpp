@@ -2,11 +2,9 @@
 
 #include <QButtonGroup>
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QRadioButton>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "gui/lab/lessons/lesson_guide.h"
@@ -27,29 +25,18 @@ constexpr int kResultIconSize = 14;
 
 PredictionPanel::PredictionPanel(LessonGuide& guide, QWidget* parent)
     : QWidget(parent), m_guide(guide) {
-    m_question = makeLabel(this, QStringLiteral("lessonQuestion"), FontRole::Heading);
-    m_question->setWordWrap(true);
+    m_question = makeParagraph(this, QStringLiteral("lessonQuestion"), FontRole::Heading);
     m_group = new QButtonGroup(this);
-    m_choiceColumn = new QVBoxLayout;
-    m_choiceColumn->setSpacing(4);
-    m_resultLabel = makeLabel(this, QStringLiteral("lessonVerdict"), FontRole::Small, "secondary");
-    m_resultLabel->setWordWrap(true);
-    m_explanationLabel = makeLabel(this, QStringLiteral("lessonBecause"), FontRole::Body);
-    m_explanationLabel->setWordWrap(true);
+    m_choiceColumn = makeColumnLayout(nullptr, {}, {.spacing = 4});
+    m_resultLabel =
+        makeParagraph(this, QStringLiteral("lessonVerdict"), FontRole::Small, "secondary");
+    m_explanationLabel = makeParagraph(this, QStringLiteral("lessonBecause"), FontRole::Body);
     m_resumeButton = makeButton(this, QStringLiteral("lessonPlayOn"), "primary");
     m_next = makeButton(this, QStringLiteral("lessonNext"), "primary");
-    auto* foot = new QHBoxLayout;
-    foot->addWidget(m_resultLabel, 1);
-    foot->addWidget(m_resumeButton);
-    foot->addWidget(m_next);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 4, 0);
-    column->setSpacing(6);
-    column->addWidget(m_question);
-    column->addLayout(m_choiceColumn);
-    column->addWidget(m_explanationLabel);
-    column->addStretch(1);
-    column->addLayout(foot);
+    auto* foot = makeRowLayout(nullptr, {{m_resultLabel, 1}, m_resumeButton, m_next},
+                               {.spacing = kInheritedSpacing});
+    makeColumnLayout(this, {m_question, m_choiceColumn, m_explanationLabel, Stretch{}, foot},
+                     {.margins = {0, 0, 4, 0}, .spacing = 6});
     connect(m_resumeButton, &QPushButton::clicked, this, &PredictionPanel::resume);
     connect(m_next, &QPushButton::clicked, this, &PredictionPanel::nextLessonRequested);
     connect(m_group, &QButtonGroup::idClicked, this, &PredictionPanel::choose);
@@ -61,18 +48,12 @@ PredictionPanel::Choice& PredictionPanel::choice(int index) {
     while (m_choices.size() <= index) {
         const auto number = static_cast<int>(m_choices.size());
         auto* line = new QWidget(this);
-        auto* button = new QRadioButton(line);
-        button->setObjectName(QStringLiteral("lessonChoice%1").arg(number));
-        auto* text = makeLabel(line, QStringLiteral("lessonChoiceText%1").arg(number));
-        text->setWordWrap(true);
+        auto* button = makeWidget<QRadioButton>(line, QStringLiteral("lessonChoice%1").arg(number));
+        auto* text = makeParagraph(line, QStringLiteral("lessonChoiceText%1").arg(number));
         text->installEventFilter(this);
         auto* resultIcon = new GlyphLabel(Glyph::Ok, scaled(kResultIconSize), line);
-        auto* row = new QHBoxLayout(line);
-        row->setContentsMargins(0, 0, 0, 0);
-        row->setSpacing(2);
-        row->addWidget(button, 0, Qt::AlignTop);
-        row->addWidget(text, 1);
-        row->addWidget(resultIcon, 0, Qt::AlignTop);
+        makeRowLayout(line, {{button, 0, Qt::AlignTop}, {text, 1}, {resultIcon, 0, Qt::AlignTop}},
+                      {.spacing = 2});
         m_group->addButton(button, number);
         m_choiceColumn->addWidget(line);
         m_choices.append({line, button, text, resultIcon});

@@ -16,6 +16,7 @@
 #include "gui/lab/map/painting/map_overlay.h"
 #include "gui/lab/panels/fault_menu.h"
 #include "gui/models/common/text_format.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 
@@ -303,8 +304,7 @@ void MapPointer::openMenu(const QContextMenuEvent& event) {
 }
 
 void MapPointer::openMessageMenu(std::uint64_t serial, const QPoint& global) {
-    auto* menu = new QMenu(&m_map);
-    menu->setObjectName(QStringLiteral("mapMessageMenu"));
+    auto* menu = makeWidget<QMenu>(&m_map, QStringLiteral("mapMessageMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setToolTipsVisible(true);
     const auto add = [&](const QString& text, const sim::LabCommand& command) {

@@ -3,10 +3,8 @@
 #include <QCheckBox>
 #include <QEvent>
 #include <QFrame>
-#include <QHBoxLayout>
 #include <QLocale>
 #include <QToolButton>
-#include <QVBoxLayout>
 #include <array>
 
 #include "gui/lab/map/lab_map.h"
@@ -31,9 +29,7 @@ constexpr int kZoomMargin = 10;
 MapView::MapView(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("mapView"));
     m_map = new LabMap(model, this);
-    auto* column = makeColumnLayout(this);
-    column->addWidget(makeToolBar());
-    column->addWidget(m_map, 1);
+    makeColumnLayout(this, {makeToolBar(), {m_map, 1}});
     makeZoomButtons();
     connect(m_map, &LabMap::shapeChanged, this, &MapView::onShapeChanged);
     connect(&m_map->pointer(), &MapPointer::partitioningChanged, m_partition,
@@ -46,14 +42,11 @@ QWidget* MapView::makeToolBar() {
     m_bar = bar;
     setScaledHeight(*bar, kToolRow);
     m_shapes = makeSegmentButtons(bar, QStringLiteral("mapShape"), kShapes);
-    m_actualStateBox = new QCheckBox(bar);
-    m_actualStateBox->setObjectName(QStringLiteral("mapActualState"));
+    m_actualStateBox = makeWidget<QCheckBox>(bar, QStringLiteral("mapActualState"));
     m_partition = makeIconButton(bar, QStringLiteral("mapPartition"), QStringLiteral("partition"));
     m_partition->setCheckable(true);
     m_legend = new MessageLegend(bar);
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(12, 4, 12, 4);
-    row->setSpacing(0);
+    auto* row = makeRowLayout(bar, {}, {.margins = {12, 4, 12, 4}});
     for (int shape = 0; shape < kShapes; ++shape) {
         row->addWidget(m_shapes[shape]);
         connect(m_shapes[shape], &QToolButton::clicked, this,
@@ -71,14 +64,11 @@ QWidget* MapView::makeToolBar() {
 }
 
 void MapView::makeZoomButtons() {
-    m_zoom = new QWidget(m_map);
-    m_zoom->setObjectName(QStringLiteral("mapZoom"));
+    m_zoom = makeWidget<QWidget>(m_map, QStringLiteral("mapZoom"));
     m_zoomOut = makeIconButton(m_zoom, QStringLiteral("mapZoomOut"), QStringLiteral("minus"));
     m_zoomIn = makeIconButton(m_zoom, QStringLiteral("mapZoomIn"), QStringLiteral("plus"));
     m_fit = makeIconButton(m_zoom, QStringLiteral("mapFit"), QStringLiteral("fit"));
-    auto* row = new QHBoxLayout(m_zoom);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
+    auto* row = makeRowLayout(m_zoom, {}, {.spacing = 4});
     for (QToolButton* button : {m_zoomOut, m_zoomIn, m_fit}) {
         row->addWidget(button);
     }

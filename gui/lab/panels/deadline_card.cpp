@@ -55,8 +55,7 @@ DeadlineCard::DeadlineCard(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("deadlineCard"));
     setProperty("panel", QStringLiteral("card"));
     m_title = makeLabel(this, QStringLiteral("deadlineTitle"), FontRole::Heading);
-    m_summary = makeLabel(this, QStringLiteral("deadlineMessage"));
-    m_summary->setWordWrap(true);
+    m_summary = makeParagraph(this, QStringLiteral("deadlineMessage"));
     m_summary->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(12, 10, 12, 12);

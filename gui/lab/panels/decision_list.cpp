@@ -4,11 +4,9 @@
 #include <QEvent>
 #include <QFrame>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QScrollArea>
 #include <QToolButton>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "gui/lab/panels/refresh_throttle.h"
@@ -27,8 +25,7 @@ namespace {
 constexpr int kDecisionHeaderHeight = 32;
 
 QLabel* makeWrappingLabel(QWidget* parent, const QString& name, FontRole role) {
-    QLabel* label = makeLabel(parent, name, role);
-    label->setWordWrap(true);
+    QLabel* label = makeParagraph(parent, name, role);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     label->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Minimum);
     return label;
@@ -38,9 +35,7 @@ QLabel* makeWrappingLabel(QWidget* parent, const QString& name, FontRole role) {
 
 DecisionList::DecisionList(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("decisionList"));
-    auto* column = makeColumnLayout(this);
-    column->addWidget(makeHeader());
-    column->addWidget(makeDecisionRows(), 1);
+    makeColumnLayout(this, {makeHeader(), {makeDecisionRows(), 1}});
     m_throttle = new RefreshThrottle(
         model, [this] { refresh(); }, this);
     onLanguageChange(*this, [this] { retranslate(); });
@@ -56,14 +51,8 @@ QWidget* DecisionList::makeHeader() {
     m_title = makeLabel(head, QStringLiteral("decisionTitle"), FontRole::Heading);
     m_timeLabel = makeLabel(head, QStringLiteral("decisionTime"), FontRole::Small, "secondary");
     m_copy = makeIconButton(head, QStringLiteral("decisionCopy"), QStringLiteral("copy"));
-    auto* row = new QHBoxLayout(head);
-    row->setContentsMargins(12, 0, 8, 0);
-    row->setSpacing(8);
-    row->addWidget(mark);
-    row->addWidget(m_title);
-    row->addStretch(1);
-    row->addWidget(m_timeLabel);
-    row->addWidget(m_copy);
+    makeRowLayout(head, {mark, m_title, Stretch{}, m_timeLabel, m_copy},
+                  {.margins = {12, 0, 8, 0}, .spacing = 8});
     connect(m_copy, &QToolButton::clicked, this, &DecisionList::copyToClipboard);
     return head;
 }
@@ -74,9 +63,7 @@ QWidget* DecisionList::makeDecisionRows() {
     area->setMinimumHeight(scaled(60));
     m_scroll = area;
     auto* body = makePanel(area, QStringLiteral("decisionBody"), "surface");
-    auto* column = new QVBoxLayout(body);
-    column->setContentsMargins(12, 12, 12, 12);
-    column->setSpacing(8);
+    auto* column = makeColumnLayout(body, {}, {.margins = {12, 12, 12, 12}, .spacing = 8});
     m_headline = makeWrappingLabel(body, QStringLiteral("decisionHeadline"), FontRole::Title);
     column->addWidget(m_headline);
     column->addSpacing(2);
@@ -98,12 +85,11 @@ DecisionList::Row DecisionList::makeRow(int row) {
                makeWrappingLabel(line, QStringLiteral("decisionStep%1").arg(row), FontRole::Body)};
     result.time->setFixedWidth(std::max(
         scaled(66), result.time->fontMetrics().horizontalAdvance(QStringLiteral("0,000.000"))));
-    auto* columns = new QHBoxLayout(line);
-    columns->setContentsMargins(0, 0, 0, 0);
-    columns->setSpacing(6);
-    columns->addWidget(result.time, 0, Qt::AlignTop);
-    columns->addWidget(result.glyph, 0, Qt::AlignTop);
-    columns->addWidget(result.description, 1, Qt::AlignTop);
+    makeRowLayout(line,
+                  {{result.time, 0, Qt::AlignTop},
+                   {result.glyph, 0, Qt::AlignTop},
+                   {result.description, 1, Qt::AlignTop}},
+                  {.spacing = 6});
     return result;
 }
 

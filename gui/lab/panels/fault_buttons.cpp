@@ -1,6 +1,5 @@
 #include "gui/lab/panels/fault_buttons.h"
 
-#include <QHBoxLayout>
 #include <QMenu>
 #include <QPushButton>
 #include <QToolButton>
@@ -13,15 +12,12 @@
 namespace swimscope::gui {
 
 FaultButtons::FaultButtons(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
-    m_menu = new QMenu(this);
-    m_menu->setObjectName(QStringLiteral("nodeFaultMenu"));
+    m_menu = makeWidget<QMenu>(this, QStringLiteral("nodeFaultMenu"));
     m_first = makeButton(this, QStringLiteral("nodeFirstFault"));
     m_second = makeButton(this, QStringLiteral("nodeSecondFault"));
     m_cut = makeButton(this, QStringLiteral("nodeCut"), nullptr, QStringLiteral("cut-link"));
     QToolButton* more = makeIconButton(this, QStringLiteral("nodeMore"), QStringLiteral("more"));
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(6);
+    auto* row = makeRowLayout(this, {}, {.spacing = 6});
     for (QPushButton* button : {m_first, m_second, m_cut}) {
         button->setIconSize({16, 16});
         row->addWidget(button, 1);

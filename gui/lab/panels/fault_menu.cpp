@@ -383,8 +383,7 @@ void fillFaultMenu(QMenu& menu, LabModel& model) {
 }
 
 void openFaultMenu(QWidget& parent, LabModel& model, const QPoint& global) {
-    auto* menu = new QMenu(&parent);
-    menu->setObjectName(QStringLiteral("mapNodeMenu"));
+    auto* menu = makeWidget<QMenu>(&parent, QStringLiteral("mapNodeMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setToolTipsVisible(true);
     fillFaultMenu(*menu, model);

@@ -2,10 +2,8 @@
 
 #include <QClipboard>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include "gui/models/common/engine_text.h"
 #include "gui/models/lab/lab_model.h"
@@ -35,15 +33,15 @@ InvitationWindow::InvitationWindow(LabModel& model, QWidget* parent)
     m_address->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_label = makeLabel(this, QStringLiteral("invitationLabel"), FontRole::Page);
     m_externalCount = makeLabel(this, QStringLiteral("invitationExternalNodes"), FontRole::Page);
-    m_reachability = makeLabel(this, QStringLiteral("invitationReach"), FontRole::Body);
-    m_accessNote = makeLabel(this, QStringLiteral("invitationNodes"), FontRole::Body, "secondary");
+    m_reachability = makeParagraph(this, QStringLiteral("invitationReach"), FontRole::Body);
+    m_accessNote =
+        makeParagraph(this, QStringLiteral("invitationNodes"), FontRole::Body, "secondary");
     m_openToNetwork = makeButton(this, QStringLiteral("invitationOpen"));
     m_programsNote =
-        makeLabel(this, QStringLiteral("invitationOffer"), FontRole::Body, "secondary");
-    m_copied = makeLabel(this, QStringLiteral("invitationCopied"), FontRole::Small, "secondary");
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(24, 20, 24, 20);
-    column->setSpacing(8);
+        makeParagraph(this, QStringLiteral("invitationOffer"), FontRole::Body, "secondary");
+    m_copied =
+        makeParagraph(this, QStringLiteral("invitationCopied"), FontRole::Small, "secondary");
+    auto* column = makeColumnLayout(this, {}, {.margins = {24, 20, 24, 20}, .spacing = 8});
     for (QLabel* label :
          {m_heading, m_address, m_label, m_externalCount, m_reachability, m_accessNote}) {
         column->addWidget(label);
@@ -54,9 +52,6 @@ InvitationWindow::InvitationWindow(LabModel& model, QWidget* parent)
     column->addWidget(makeProgramRow());
     column->addWidget(m_copied);
     column->addStretch(1);
-    for (QLabel* label : {m_reachability, m_accessNote, m_programsNote, m_copied}) {
-        label->setWordWrap(true);
-    }
     m_copied->hide();
     setMinimumWidth(scaled(kInvitationWidth));
     connect(m_openToNetwork, &QPushButton::clicked, &model, &LabModel::requestNetworkAccess);
@@ -66,9 +61,7 @@ InvitationWindow::InvitationWindow(LabModel& model, QWidget* parent)
 
 QWidget* InvitationWindow::makeProgramRow() {
     m_programs = new QWidget(this);
-    auto* row = new QHBoxLayout(m_programs);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
+    makeRowLayout(m_programs, {}, {.spacing = 8});
     return m_programs;
 }
 

@@ -1,13 +1,11 @@
 #include "gui/lab/panels/message_panel.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLocale>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QStringList>
 #include <QToolButton>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "gui/lab/map/painting/message_glyph.h"
@@ -42,10 +40,7 @@ const sim::LabMessage* findInFlight(const sim::LabFrame& frame, const sim::LabMe
 MessagePanel::MessagePanel(LabModel& model, QWidget* parent) : QFrame(parent), m_model(model) {
     setObjectName(QStringLiteral("messagePanel"));
     setProperty("panel", QStringLiteral("surface"));
-    auto* column = makeColumnLayout(this);
-    column->addWidget(makeHeader());
-    column->addWidget(makeContent(), 1);
-    column->addWidget(makeButtons());
+    makeColumnLayout(this, {makeHeader(), {makeContent(), 1}, makeButtons()});
     connect(&model, &LabModel::frameChanged, this, &MessagePanel::onFrame);
     connect(&model, &LabModel::selectionChanged, this, [this] {
         if (m_inspection != nullptr && m_model.currentHost() != sim::kNoHost) {
@@ -60,10 +55,8 @@ QWidget* MessagePanel::makeHeader() {
     setScaledHeight(*head, kMessageHeaderHeight);
     m_title = makeLabel(head, QStringLiteral("messageTitle"), FontRole::Heading);
     m_close = makeIconButton(head, QStringLiteral("messageClose"), QStringLiteral("close"));
-    auto* row = new QHBoxLayout(head);
-    row->setContentsMargins(12, 0, 8, 0);
-    row->addWidget(m_title, 1);
-    row->addWidget(m_close);
+    makeRowLayout(head, {{m_title, 1}, m_close},
+                  {.margins = {12, 0, 8, 0}, .spacing = kInheritedSpacing});
     connect(m_close, &QToolButton::clicked, this,
             [this] { m_model.requestCommand(sim::InspectPacket{0}); });
     return head;
@@ -72,26 +65,18 @@ QWidget* MessagePanel::makeHeader() {
 QWidget* MessagePanel::makeContent() {
     auto* body = new QWidget(this);
     m_route = makeLabel(body, QStringLiteral("messageRoute"), FontRole::Heading);
-    m_status = makeLabel(body, QStringLiteral("messageFlight"), FontRole::Small, "secondary");
-    m_status->setWordWrap(true);
+    m_status = makeParagraph(body, QStringLiteral("messageFlight"), FontRole::Small, "secondary");
     QScrollArea* area = makeScrollArea(body, QStringLiteral("messageScroll"));
     enableKeyboardScrolling(*area);
     m_scroll = area;
     auto* background = makePanel(area, QStringLiteral("messageGround"), "surface");
-    m_content = makeLabel(background, QStringLiteral("messageContent"), FontRole::Mono);
-    m_content->setWordWrap(true);
+    m_content = makeParagraph(background, QStringLiteral("messageContent"), FontRole::Mono);
     m_content->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_content->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    auto* inner = new QVBoxLayout(background);
-    inner->setContentsMargins(0, 0, 0, 0);
-    inner->addWidget(m_content);
+    makeColumnLayout(background, {m_content}, {.spacing = kInheritedSpacing});
     area->setWidget(background);
-    auto* column = new QVBoxLayout(body);
-    column->setContentsMargins(12, 8, 12, 4);
-    column->setSpacing(4);
-    column->addWidget(m_route);
-    column->addWidget(m_status);
-    column->addWidget(area, 1);
+    makeColumnLayout(body, {m_route, m_status, {area, 1}},
+                     {.margins = {12, 8, 12, 4}, .spacing = 4});
     return body;
 }
 
@@ -100,9 +85,7 @@ QWidget* MessagePanel::makeButtons() {
     m_drop = makeButton(buttons, QStringLiteral("messageDrop"));
     m_delay = makeButton(buttons, QStringLiteral("messageDelay"));
     m_delayLong = makeButton(buttons, QStringLiteral("messageDelayLong"));
-    auto* row = new QHBoxLayout(buttons);
-    row->setContentsMargins(12, 4, 12, 12);
-    row->setSpacing(6);
+    auto* row = makeRowLayout(buttons, {}, {.margins = {12, 4, 12, 12}, .spacing = 6});
     for (QPushButton* button : {m_drop, m_delay, m_delayLong}) {
         row->addWidget(button, 1);
     }

@@ -1,8 +1,6 @@
 #include "gui/lab/panels/node_panel.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
-#include <QVBoxLayout>
 
 #include "gui/lab/map/map_text.h"
 #include "gui/lab/panels/deadline_card.h"
@@ -44,20 +42,13 @@ NodePanel::NodePanel(LabModel& model, QWidget* parent) : QWidget(parent), m_mode
     setObjectName(QStringLiteral("nodePanel"));
     auto* decisions = new DecisionList(model, this);
     m_deadline = new DeadlineCard(this);
-    m_health = makeLabel(this, QStringLiteral("nodeHealth"), FontRole::Small, "secondary");
-    m_health->setWordWrap(true);
-    auto* foot = new QVBoxLayout;
-    foot->setContentsMargins(12, 8, 12, 12);
-    foot->setSpacing(10);
-    m_links = makeLabel(this, QStringLiteral("nodeLinks"), FontRole::Small, "error");
-    m_links->setWordWrap(true);
+    m_health = makeParagraph(this, QStringLiteral("nodeHealth"), FontRole::Small, "secondary");
+    auto* foot = makeColumnLayout(nullptr, {}, {.margins = {12, 8, 12, 12}, .spacing = 10});
+    m_links = makeParagraph(this, QStringLiteral("nodeLinks"), FontRole::Small, "error");
     foot->addWidget(m_links);
     foot->addWidget(m_deadline);
     foot->addWidget(m_health);
-    auto* column = makeColumnLayout(this);
-    column->addWidget(makeHeader());
-    column->addWidget(decisions, 1);
-    column->addLayout(foot);
+    makeColumnLayout(this, {makeHeader(), {decisions, 1}, foot});
     new RefreshThrottle(
         model, [this] { refresh(); }, this);
     onLanguageChange(*this, [this] {
@@ -74,19 +65,10 @@ QWidget* NodePanel::makeHeader() {
     m_state = makeLabel(head, QStringLiteral("nodeState"));
     m_actualState =
         makeLabel(head, QStringLiteral("nodeActualState"), FontRole::Small, "secondary");
-    auto* names = new QHBoxLayout;
-    names->setSpacing(8);
-    names->addWidget(m_glyph);
-    names->addWidget(m_name);
-    names->addWidget(m_state);
-    names->addStretch(1);
-    names->addWidget(m_actualState);
+    auto* names = makeRowLayout(nullptr, {m_glyph, m_name, m_state, Stretch{}, m_actualState},
+                                {.spacing = 8});
     m_buttons = new FaultButtons(m_model, head);
-    auto* column = new QVBoxLayout(head);
-    column->setContentsMargins(12, 10, 12, 12);
-    column->setSpacing(10);
-    column->addLayout(names);
-    column->addWidget(m_buttons);
+    makeColumnLayout(head, {names, m_buttons}, {.margins = {12, 10, 12, 12}, .spacing = 10});
     return head;
 }
 

@@ -2,12 +2,10 @@
 
 #include <QFrame>
 #include <QGridLayout>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <array>
 
@@ -37,13 +35,10 @@ CompareView::CompareView(LabModel& model, QWidget* parent) : QWidget(parent), m_
     inBar->setContentsMargins(0, 0, 0, 0);
     m_options = new OptionPanel(model, bar);
     inBar->addWidget(m_options);
-    m_stack = new QStackedWidget(this);
-    m_stack->setObjectName(QStringLiteral("compareStack"));
+    m_stack = makeWidget<QStackedWidget>(this, QStringLiteral("compareStack"));
     m_stack->addWidget(makeEmptyState());
     m_stack->addWidget(makeContent());
-    auto* column = makeColumnLayout(this);
-    column->addWidget(bar);
-    column->addWidget(m_stack, 1);
+    makeColumnLayout(this, {bar, {m_stack, 1}});
     connect(&model, &LabModel::frameChanged, this, &CompareView::onFrame);
     onLanguageChange(*this, [this] {
         setAccessibleName(tr("Compare two runs"));
@@ -58,18 +53,15 @@ CompareView::CompareView(LabModel& model, QWidget* parent) : QWidget(parent), m_
 
 QWidget* CompareView::makeEmptyState() {
     QFrame* empty = makePanel(m_stack, QStringLiteral("compareEmpty"), "surface");
-    QLabel* title = makeLabel(empty, QStringLiteral("compareEmptyTitle"), FontRole::Title);
-    m_emptyText = makeLabel(empty, QStringLiteral("compareEmptyText"), FontRole::Body, "secondary");
+    QLabel* title = makeParagraph(empty, QStringLiteral("compareEmptyTitle"), FontRole::Title);
+    m_emptyText =
+        makeParagraph(empty, QStringLiteral("compareEmptyText"), FontRole::Body, "secondary");
     for (QLabel* label : {title, m_emptyText}) {
-        label->setWordWrap(true);
         label->setMaximumWidth(scaled(560));
     }
     m_example = makeButton(empty, QStringLiteral("compareExample"), "primary");
     connect(m_example, &QPushButton::clicked, this, &CompareView::startExampleComparison);
-    auto* column = new QVBoxLayout(empty);
-    column->setContentsMargins(24, 24, 24, 24);
-    column->setSpacing(10);
-    column->addWidget(title);
+    auto* column = makeColumnLayout(empty, {title}, {.margins = {24, 24, 24, 24}, .spacing = 10});
     onLanguageChange(*title,
                      [title] { title->setText(tr("Compare this run with different options")); });
     column->addWidget(m_emptyText);
@@ -84,36 +76,23 @@ QWidget* CompareView::makeContent() {
     enableKeyboardScrolling(*scroll);
     onLanguageChange(*scroll, [scroll] { scroll->setAccessibleName(tr("Comparison")); });
     QFrame* content = makePanel(scroll, QStringLiteral("compareContent"), "surface");
-    m_headline = makeLabel(content, QStringLiteral("compareHeadline"), FontRole::Title);
+    m_headline = makeParagraph(content, QStringLiteral("compareHeadline"), FontRole::Title);
     m_differences =
-        makeLabel(content, QStringLiteral("compareSummary"), FontRole::Small, "secondary");
-    m_caveat = makeLabel(content, QStringLiteral("compareCaveat"), FontRole::Small, "warning");
+        makeParagraph(content, QStringLiteral("compareSummary"), FontRole::Small, "secondary");
+    m_caveat = makeParagraph(content, QStringLiteral("compareCaveat"), FontRole::Small, "warning");
     m_killsTitle = makeLabel(content, QStringLiteral("compareKillsTitle"), FontRole::Heading);
     m_kills = new DetectionTable(content);
-    for (QLabel* label : {m_headline, m_differences, m_caveat}) {
-        label->setWordWrap(true);
-    }
-    auto* column = new QVBoxLayout(content);
-    column->setContentsMargins(16, 12, 16, 16);
-    column->setSpacing(6);
-    column->addWidget(m_headline);
-    column->addWidget(m_differences);
-    column->addWidget(m_caveat);
-    column->addSpacing(6);
-    column->addWidget(makeMetricsTable(content));
-    column->addSpacing(8);
-    column->addWidget(makeCharts(content));
-    column->addSpacing(8);
-    column->addWidget(m_killsTitle);
-    column->addWidget(m_kills);
-    column->addStretch(1);
+    makeColumnLayout(
+        content,
+        {m_headline, m_differences, m_caveat, Spacing{6}, makeMetricsTable(content), Spacing{8},
+         makeCharts(content), Spacing{8}, m_killsTitle, m_kills, Stretch{}},
+        {.margins = {16, 12, 16, 16}, .spacing = 6});
     scroll->setWidget(content);
     return scroll;
 }
 
 QWidget* CompareView::makeMetricsTable(QWidget* parent) {
-    auto* metrics = new QWidget(parent);
-    metrics->setObjectName(QStringLiteral("compareMetrics"));
+    auto* metrics = makeWidget<QWidget>(parent, QStringLiteral("compareMetrics"));
     auto* grid = new QGridLayout(metrics);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setHorizontalSpacing(20);
@@ -137,8 +116,7 @@ QWidget* CompareView::makeMetricsTable(QWidget* parent) {
 }
 
 QWidget* CompareView::makeCharts(QWidget* parent) {
-    auto* charts = new QWidget(parent);
-    charts->setObjectName(QStringLiteral("compareCharts"));
+    auto* charts = makeWidget<QWidget>(parent, QStringLiteral("compareCharts"));
     m_chartGrid = new QGridLayout(charts);
     m_chartGrid->setContentsMargins(0, 0, 0, 0);
     m_chartGrid->setHorizontalSpacing(16);

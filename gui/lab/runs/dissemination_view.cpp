@@ -2,13 +2,11 @@
 
 #include <QFrame>
 #include <QGridLayout>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLocale>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 #include <array>
 
 #include "gui/lab/panels/process_fault.h"
@@ -33,17 +31,11 @@ constexpr int kSpreadChartHeight = 230;
 DisseminationView::DisseminationView(LabModel& model, QWidget* parent)
     : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("disseminationView"));
-    m_stack = new QStackedWidget(this);
-    m_stack->setObjectName(QStringLiteral("disseminationStack"));
+    m_stack = makeWidget<QStackedWidget>(this, QStringLiteral("disseminationStack"));
     m_stack->addWidget(makeEmptyState());
     m_stack->addWidget(makeContent());
-    auto* row = new QHBoxLayout;
-    row->setSpacing(0);
-    row->addWidget(makeUpdateList());
-    row->addWidget(m_stack, 1);
-    auto* column = makeColumnLayout(this);
-    column->addWidget(makeToolBar());
-    column->addLayout(row, 1);
+    auto* row = makeRowLayout(nullptr, {makeUpdateList(), {m_stack, 1}});
+    makeColumnLayout(this, {makeToolBar(), {row, 1}});
     connect(&model, &LabModel::frameChanged, this, &DisseminationView::onFrame);
     connect(&model, &LabModel::selectionChanged, this, &DisseminationView::updateBroadcastButton);
     onLanguageChange(*this, [this] {
@@ -57,13 +49,8 @@ DisseminationView::DisseminationView(LabModel& model, QWidget* parent)
 QWidget* DisseminationView::makeToolBar() {
     QFrame* bar = makePanel(this, QStringLiteral("disseminationBar"), "bar");
     m_start = makeButton(bar, QStringLiteral("broadcastStart"), "primary");
-    m_note = makeLabel(bar, QStringLiteral("broadcastNote"), FontRole::Small, "secondary");
-    m_note->setWordWrap(true);
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(12, 8, 12, 8);
-    row->setSpacing(12);
-    row->addWidget(m_start);
-    row->addWidget(m_note, 1);
+    m_note = makeParagraph(bar, QStringLiteral("broadcastNote"), FontRole::Small, "secondary");
+    makeRowLayout(bar, {m_start, {m_note, 1}}, {.margins = {12, 8, 12, 8}, .spacing = 12});
     connect(m_start, &QPushButton::clicked, this, &DisseminationView::startBroadcast);
     return bar;
 }
@@ -75,11 +62,7 @@ QWidget* DisseminationView::makeUpdateList() {
     m_listTitle->setIndent(12);
     m_listTitle->setMinimumHeight(scaled(30));
     m_list = new DisseminationList(m_model, chooser);
-    auto* column = new QVBoxLayout(chooser);
-    column->setContentsMargins(0, 0, 1, 0);
-    column->setSpacing(0);
-    column->addWidget(m_listTitle);
-    column->addWidget(m_list, 1);
+    makeColumnLayout(chooser, {m_listTitle, {m_list, 1}}, {.margins = {0, 0, 1, 0}});
     connect(m_list, &DisseminationList::updateSelected, this,
             [this](const sim::TimelineMark& mark) {
                 m_model.requestCommand(sim::TrackDissemination{mark});
@@ -89,54 +72,38 @@ QWidget* DisseminationView::makeUpdateList() {
 
 QWidget* DisseminationView::makeEmptyState() {
     QFrame* empty = makePanel(m_stack, QStringLiteral("disseminationEmpty"), "surface");
-    m_emptyTitle = makeLabel(empty, QStringLiteral("disseminationEmptyTitle"), FontRole::Title);
+    m_emptyTitle = makeParagraph(empty, QStringLiteral("disseminationEmptyTitle"), FontRole::Title);
     m_emptyText =
-        makeLabel(empty, QStringLiteral("disseminationEmptyText"), FontRole::Body, "secondary");
+        makeParagraph(empty, QStringLiteral("disseminationEmptyText"), FontRole::Body, "secondary");
     for (QLabel* label : {m_emptyTitle, m_emptyText}) {
-        label->setWordWrap(true);
         label->setMaximumWidth(scaled(520));
     }
-    auto* column = new QVBoxLayout(empty);
-    column->setContentsMargins(24, 24, 24, 24);
-    column->setSpacing(10);
-    column->addWidget(m_emptyTitle);
-    column->addWidget(m_emptyText);
-    column->addStretch(1);
+    makeColumnLayout(empty, {m_emptyTitle, m_emptyText, Stretch{}},
+                     {.margins = {24, 24, 24, 24}, .spacing = 10});
     return empty;
 }
 
 QWidget* DisseminationView::makeContent() {
     QScrollArea* scroll = makeScrollArea(m_stack, QStringLiteral("disseminationScroll"));
     QFrame* content = makePanel(scroll, QStringLiteral("disseminationContent"), "surface");
-    m_title = makeLabel(content, QStringLiteral("disseminationTitle"), FontRole::Title);
-    m_progress =
-        makeLabel(content, QStringLiteral("disseminationProgress"), FontRole::Body, "secondary");
-    m_formula = makeLabel(content, QStringLiteral("disseminationFormula"), FontRole::Small, "hint");
-    for (QLabel* label : {m_title, m_progress, m_formula}) {
-        label->setWordWrap(true);
-    }
+    m_title = makeParagraph(content, QStringLiteral("disseminationTitle"), FontRole::Title);
+    m_progress = makeParagraph(content, QStringLiteral("disseminationProgress"), FontRole::Body,
+                               "secondary");
+    m_formula =
+        makeParagraph(content, QStringLiteral("disseminationFormula"), FontRole::Small, "hint");
     m_chart = new RunChart(content);
     m_chart->setObjectName(QStringLiteral("disseminationChart"));
     setScaledHeight(*m_chart, kSpreadChartHeight);
-    auto* column = new QVBoxLayout(content);
-    column->setContentsMargins(16, 12, 16, 16);
-    column->setSpacing(6);
-    column->addWidget(m_title);
-    column->addWidget(m_progress);
-    column->addSpacing(4);
-    column->addWidget(m_chart);
-    column->addSpacing(6);
-    column->addWidget(makeMetricsTable(content));
-    column->addSpacing(4);
-    column->addWidget(m_formula);
-    column->addStretch(1);
+    makeColumnLayout(content,
+                     {m_title, m_progress, Spacing{4}, m_chart, Spacing{6},
+                      makeMetricsTable(content), Spacing{4}, m_formula, Stretch{}},
+                     {.margins = {16, 12, 16, 16}, .spacing = 6});
     scroll->setWidget(content);
     return scroll;
 }
 
 QWidget* DisseminationView::makeMetricsTable(QWidget* parent) {
-    auto* metrics = new QWidget(parent);
-    metrics->setObjectName(QStringLiteral("disseminationMetrics"));
+    auto* metrics = makeWidget<QWidget>(parent, QStringLiteral("disseminationMetrics"));
     auto* grid = new QGridLayout(metrics);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setHorizontalSpacing(20);

@@ -3,13 +3,11 @@
 #include <QComboBox>
 #include <QDoubleSpinBox>
 #include <QFormLayout>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSpinBox>
 #include <QToolButton>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "gui/widgets/style/zoom.h"
@@ -42,12 +40,8 @@ NewLabDialog::NewLabDialog(const QList<LabNetwork>& networks, QWidget* parent) :
     setObjectName(QStringLiteral("newLabDialog"));
     setWindowTitle(tr("New lab"));
     setAccessibleName(windowTitle());
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(20, 16, 20, 16);
-    column->setSpacing(12);
-    column->addWidget(makeKindSelector());
-    column->addWidget(makeForm(networks));
-    column->addWidget(makeButtonRow());
+    makeColumnLayout(this, {makeKindSelector(), makeForm(networks), makeButtonRow()},
+                     {.margins = {20, 16, 20, 16}, .spacing = 12});
     setMinimumWidth(scaled(kDialogWidth));
     setRequest({});
 }
@@ -65,20 +59,14 @@ QWidget* NewLabDialog::makeKindSelector() {
         connect(kind, &QToolButton::clicked, this, &NewLabDialog::updateControls);
     }
     row->addStretch(1);
-    m_description = makeLabel(box, QStringLiteral("labKindText"), FontRole::Small, "secondary");
-    m_description->setWordWrap(true);
-    auto* column = new QVBoxLayout(box);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(8);
-    column->addLayout(row);
-    column->addWidget(m_description);
+    m_description = makeParagraph(box, QStringLiteral("labKindText"), FontRole::Small, "secondary");
+    makeColumnLayout(box, {row, m_description}, {.spacing = 8});
     return box;
 }
 
 QSpinBox* NewLabDialog::addSpinBox(QFormLayout& form, const char* name, const QString& label,
                                    int minimum, int maximum) {
-    auto* box = new QSpinBox(this);
-    box->setObjectName(QLatin1String(name));
+    auto* box = makeWidget<QSpinBox>(this, QLatin1String(name));
     box->setRange(minimum, maximum);
     box->setAccessibleName(label);
     form.addRow(label, box);
@@ -87,8 +75,7 @@ QSpinBox* NewLabDialog::addSpinBox(QFormLayout& form, const char* name, const QS
 
 QDoubleSpinBox* NewLabDialog::addPercentBox(QFormLayout& form, const char* name,
                                             const QString& label) {
-    auto* box = new QDoubleSpinBox(this);
-    box->setObjectName(QLatin1String(name));
+    auto* box = makeWidget<QDoubleSpinBox>(this, QLatin1String(name));
     box->setRange(0, kMaxPercent);
     box->setDecimals(1);
     box->setSuffix(QStringLiteral(" %"));
@@ -100,8 +87,7 @@ QDoubleSpinBox* NewLabDialog::addPercentBox(QFormLayout& form, const char* name,
 /// Adds the settings that matter only when other programs (external nodes) join the lab, such as
 /// the listen address.
 void NewLabDialog::addExternalNodeRows(QFormLayout& form, const QList<LabNetwork>& networks) {
-    m_bind = new QComboBox(this);
-    m_bind->setObjectName(QStringLiteral("newLabBind"));
+    m_bind = makeWidget<QComboBox>(this, QStringLiteral("newLabBind"));
     m_bind->addItem(tr("This host only"), LabRequest().bind);
     for (const LabNetwork& network : networks) {
         m_bind->addItem(tr("Network: %1 (%2)").arg(network.address, network.interface),
@@ -110,8 +96,7 @@ void NewLabDialog::addExternalNodeRows(QFormLayout& form, const QList<LabNetwork
     m_bind->setAccessibleName(tr("Allow joins from"));
     form.addRow(tr("Allow joins from"), m_bind);
     connect(m_bind, &QComboBox::currentIndexChanged, this, &NewLabDialog::updateControls);
-    m_appProtocol = new QComboBox(this);
-    m_appProtocol->setObjectName(QStringLiteral("newLabExternalNodes"));
+    m_appProtocol = makeWidget<QComboBox>(this, QStringLiteral("newLabExternalNodes"));
     m_appProtocol->addItem(tr("memberlist (e.g. a Go program)"), QStringLiteral("plain"));
     m_appProtocol->addItem(QStringLiteral("Serf"), QStringLiteral("serf"));
     m_appProtocol->setAccessibleName(tr("External node application"));
@@ -119,8 +104,7 @@ void NewLabDialog::addExternalNodeRows(QFormLayout& form, const QList<LabNetwork
         tr("Application protocol that external nodes must use to join the lab"));
     form.addRow(tr("Application"), m_appProtocol);
     connect(m_appProtocol, &QComboBox::currentIndexChanged, this, &NewLabDialog::updateControls);
-    m_label = new QLineEdit(this);
-    m_label->setObjectName(QStringLiteral("newLabLabel"));
+    m_label = makeWidget<QLineEdit>(this, QStringLiteral("newLabLabel"));
     m_label->setMaxLength(kMaxLabelLength);
     m_label->setPlaceholderText(tr("None"));
     m_label->setAccessibleName(tr("Label"));
@@ -139,15 +123,13 @@ QWidget* NewLabDialog::makeForm(const QList<LabNetwork>& networks) {
     m_nodes = addSpinBox(*form, "newLabNodes", tr("Nodes"), 1, kMaxNodes);
     m_seed = addSpinBox(*form, "newLabSeed", tr("Random seed"), 1, 999999999);
     m_seed->setToolTip(tr("Use the same seed to reproduce a run"));
-    m_timing = new QComboBox(box);
-    m_timing->setObjectName(QStringLiteral("newLabTiming"));
+    m_timing = makeWidget<QComboBox>(box, QStringLiteral("newLabTiming"));
     m_timing->addItem(tr("LAN (1 s probe interval)"), QStringLiteral("lan"));
     m_timing->addItem(tr("WAN (5 s probe interval)"), QStringLiteral("wan"));
     m_timing->addItem(tr("Local (1 s probe interval, short timeouts)"), QStringLiteral("local"));
     m_timing->setAccessibleName(tr("Timing"));
     form->addRow(tr("Timing"), m_timing);
-    m_variant = new QComboBox(box);
-    m_variant->setObjectName(QStringLiteral("newLabVariant"));
+    m_variant = makeWidget<QComboBox>(box, QStringLiteral("newLabVariant"));
     m_variant->addItem(tr("SWIM with Lifeguard (memberlist default)"));
     m_variant->addItem(tr("SWIM with suspicion, without Lifeguard"));
     m_variant->setAccessibleName(tr("Protocol"));
@@ -169,10 +151,7 @@ QWidget* NewLabDialog::makeButtonRow() {
     m_open = makeButton(box, QStringLiteral("newLabOpen"), "primary");
     m_open->setText(tr("Open lab"));
     m_open->setDefault(true);
-    auto* row = new QHBoxLayout(box);
-    row->setContentsMargins(0, 4, 0, 0);
-    row->setSpacing(8);
-    row->addStretch(1);
+    auto* row = makeRowLayout(box, {Stretch{}}, {.margins = {0, 4, 0, 0}, .spacing = 8});
     for (QPushButton* button : {cancel, m_open}) {
         row->addWidget(button);
     }

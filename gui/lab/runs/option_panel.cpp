@@ -2,14 +2,12 @@
 
 #include <QComboBox>
 #include <QCompleter>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
 #include <QSignalBlocker>
 #include <QStringListModel>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "gui/models/lab/lab_model.h"
@@ -53,38 +51,31 @@ OptionPanel::OptionPanel(LabModel& model, QWidget* parent) : QWidget(parent), m_
     setObjectName(QStringLiteral("optionPanel"));
     m_baselineLabel = makeLabel(this, QStringLiteral("compareBaseline"), FontRole::BodyStrong);
     m_variantLabel = makeLabel(this, QStringLiteral("compareVariant"), FontRole::BodyStrong);
-    m_presets = new QComboBox(this);
-    m_presets->setObjectName(QStringLiteral("comparePreset"));
+    m_presets = makeWidget<QComboBox>(this, QStringLiteral("comparePreset"));
     m_variantLabel->setBuddy(m_presets);
-    m_options = new QLineEdit(this);
-    m_options->setObjectName(QStringLiteral("compareOptions"));
+    m_options = makeWidget<QLineEdit>(this, QStringLiteral("compareOptions"));
     m_completer = new QCompleter(this);
     m_completer->setModel(new QStringListModel(m_completer));
     m_completer->setCaseSensitivity(Qt::CaseInsensitive);
     m_options->setCompleter(m_completer);
     m_compare = makeButton(this, QStringLiteral("compareStart"), "primary");
     m_stop = makeButton(this, QStringLiteral("compareStop"), "flat");
-    m_errorLabel = makeLabel(this, QStringLiteral("compareError"), FontRole::Small, "error");
-    m_errorLabel->setWordWrap(true);
+    m_errorLabel = makeParagraph(this, QStringLiteral("compareError"), FontRole::Small, "error");
     m_errorLabel->hide();
 
-    auto* row = new QHBoxLayout;
-    row->setSpacing(8);
-    row->addWidget(new LineSample(0, this));
-    row->addWidget(m_baselineLabel);
-    row->addSpacing(12);
-    row->addWidget(new LineSample(1, this));
-    row->addWidget(m_variantLabel);
-    row->addWidget(m_presets);
-    row->addWidget(m_options, 1);
-    row->addWidget(m_compare);
-    row->addWidget(m_stop);
+    auto* row = makeRowLayout(nullptr,
+                              {new LineSample(0, this),
+                               m_baselineLabel,
+                               Spacing{12},
+                               new LineSample(1, this),
+                               m_variantLabel,
+                               m_presets,
+                               {m_options, 1},
+                               m_compare,
+                               m_stop},
+                              {.spacing = 8});
     row->addStretch();
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(12, 8, 12, 8);
-    column->setSpacing(4);
-    column->addLayout(row);
-    column->addWidget(m_errorLabel);
+    makeColumnLayout(this, {row, m_errorLabel}, {.margins = {12, 8, 12, 8}, .spacing = 4});
     connect(m_presets, &QComboBox::activated, this, &OptionPanel::onPresetSelected);
     connect(m_options, &QLineEdit::textEdited, this, &OptionPanel::onTextEdited);
     connect(m_options, &QLineEdit::returnPressed, this, &OptionPanel::compareWithCustomOptions);

@@ -1,6 +1,5 @@
 #include "gui/lab/space_time/space_time_filter.h"
 
-#include <QHBoxLayout>
 #include <QPainter>
 #include <QToolButton>
 
@@ -31,9 +30,7 @@ QPixmap makeFilterIcon(MessageStyle style, bool visible) {
 
 SpaceTimeFilter::SpaceTimeFilter(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("spaceTimeFilter"));
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(2);
+    auto* row = makeRowLayout(this, {}, {.spacing = 2});
     for (int style = 0; style < kFilters; ++style) {
         QToolButton* button = makeIconButton(this, QStringLiteral("spaceTimeKind%1").arg(style),
                                              QStringLiteral("check"));

@@ -5,7 +5,6 @@
 #include <QListWidget>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "gui/lab/space_time/space_time_chart.h"
@@ -33,11 +32,9 @@ SpaceTimeSidePanel::SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, Q
     QScrollArea* scroll = makeScrollArea(this, QStringLiteral("spaceTimeScroll"));
     QFrame* panel = makePanel(scroll, QStringLiteral("spaceTimePanel"), "chrome");
     scroll->setWidget(panel);
-    m_summary = makeLabel(panel, QStringLiteral("spaceTimeSummary"), FontRole::BodyStrong);
-    m_summary->setWordWrap(true);
+    m_summary = makeParagraph(panel, QStringLiteral("spaceTimeSummary"), FontRole::BodyStrong);
     m_lastSuspicionButton = makeButton(panel, QStringLiteral("spaceTimeToSuspicion"));
-    m_list = new QListWidget(panel);
-    m_list->setObjectName(QStringLiteral("spaceTimeSteps"));
+    m_list = makeWidget<QListWidget>(panel, QStringLiteral("spaceTimeSteps"));
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setFont(fontForRole(FontRole::Small));
     m_list->setMinimumHeight(scaled(kStepsHeight));
@@ -45,27 +42,23 @@ SpaceTimeSidePanel::SpaceTimeSidePanel(LabModel& model, SpaceTimeChart& chart, Q
     // Elide in the middle, because the end of a row shows whether the message was lost.
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_chartTitle = makeLabel(panel, QStringLiteral("spaceTimeSpreads"), FontRole::BodyStrong);
-    m_count = makeLabel(panel, QStringLiteral("spaceTimeCount"), FontRole::Small, "secondary");
-    m_count->setWordWrap(true);
+    m_count = makeParagraph(panel, QStringLiteral("spaceTimeCount"), FontRole::Small, "secondary");
     m_suspicionChart = new SuspicionChart(panel);
     m_legendTitle = makeLabel(panel, QStringLiteral("spaceTimeKeyTitle"), FontRole::BodyStrong);
     m_legend = new SpaceTimeLegend(panel);
-    auto* column = new QVBoxLayout(panel);
-    column->setContentsMargins(12, 10, 12, 10);
-    column->setSpacing(6);
-    column->addWidget(m_summary);
-    column->addWidget(m_lastSuspicionButton, 0, Qt::AlignLeft);
-    column->addWidget(m_list, 1);
-    column->addWidget(makeHairline(panel));
-    column->addWidget(m_chartTitle);
-    column->addWidget(m_count);
-    column->addWidget(m_suspicionChart);
-    column->addWidget(makeHairline(panel));
-    column->addWidget(m_legendTitle);
-    column->addWidget(m_legend);
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(0, 0, 0, 0);
-    outer->addWidget(scroll);
+    makeColumnLayout(panel,
+                     {m_summary,
+                      {m_lastSuspicionButton, 0, Qt::AlignLeft},
+                      {m_list, 1},
+                      makeHairline(panel),
+                      m_chartTitle,
+                      m_count,
+                      m_suspicionChart,
+                      makeHairline(panel),
+                      m_legendTitle,
+                      m_legend},
+                     {.margins = {12, 10, 12, 10}, .spacing = 6});
+    makeColumnLayout(this, {scroll}, {.spacing = kInheritedSpacing});
     connect(m_lastSuspicionButton, &QPushButton::clicked, this,
             &SpaceTimeSidePanel::goToLastSuspicionRequested);
     connect(m_list, &QListWidget::currentRowChanged, this, [this](int row) {

@@ -2,14 +2,12 @@
 
 #include <QComboBox>
 #include <QFrame>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLocale>
 #include <QPushButton>
 #include <QSignalBlocker>
 #include <QStackedWidget>
 #include <QToolButton>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <array>
 
@@ -43,19 +41,12 @@ SpaceTimeView::SpaceTimeView(LabModel& model, QWidget* parent)
     m_status = makeLabel(this, QStringLiteral("spaceTimeStatus"), FontRole::Tiny, "secondary");
     m_status->setContentsMargins(12, 2, 12, 4);
     auto* content = new QWidget(this);
-    auto* left = new QVBoxLayout;
-    left->setSpacing(0);
-    left->addWidget(m_chart, 1);
-    left->addWidget(m_status);
-    auto* row = makeRowLayout(content);
-    row->addLayout(left, 1);
-    row->addWidget(m_side);
+    auto* left = makeColumnLayout(nullptr, {{m_chart, 1}, m_status});
+    makeRowLayout(content, {{left, 1}, m_side});
     m_stack = new QStackedWidget(this);
     m_stack->addWidget(content);
     m_stack->addWidget(makeEmptyState());
-    auto* column = makeColumnLayout(this);
-    column->addWidget(makeToolBar());
-    column->addWidget(m_stack, 1);
+    makeColumnLayout(this, {makeToolBar(), {m_stack, 1}});
     connect(&m_requester, &TraceRequester::changed, this, &SpaceTimeView::showStatus);
     connect(&model, &LabModel::frameChanged, this, &SpaceTimeView::onFrame);
     connect(&model, &LabModel::nodesChanged, this, &SpaceTimeView::populateSubjects);
@@ -80,26 +71,18 @@ QWidget* SpaceTimeView::makeToolBar() {
     m_subjects = makeNodeComboBox(bar, QStringLiteral("spaceTimeSubject"));
     subjectLabel->setBuddy(m_subjects);
     onLanguageChange(*bar, [subjectLabel] { subjectLabel->setText(tr("State of")); });
-    m_lanes = new QComboBox(bar);
-    m_lanes->setObjectName(QStringLiteral("spaceTimeLanes"));
+    m_lanes = makeWidget<QComboBox>(bar, QStringLiteral("spaceTimeLanes"));
     m_lanes->addItems({QString(), QString()});
     m_lanes->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_windows = new QComboBox(bar);
-    m_windows->setObjectName(QStringLiteral("spaceTimeWindow"));
+    m_windows = makeWidget<QComboBox>(bar, QStringLiteral("spaceTimeWindow"));
     for (const double seconds : kWindowSeconds) {
         m_windows->addItem(QString(), seconds);
     }
     m_windows->setCurrentIndex(kDefaultWindowIndex);
     m_present = makeIconButton(bar, QStringLiteral("spaceTimePresent"), QStringLiteral("step"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(12, 4, 12, 4);
-    row->setSpacing(8);
-    row->addWidget(subjectLabel);
-    row->addWidget(m_subjects);
-    row->addWidget(m_lanes);
-    row->addWidget(m_windows);
-    row->addWidget(m_present);
-    row->addSpacing(4);
+    auto* row =
+        makeRowLayout(bar, {subjectLabel, m_subjects, m_lanes, m_windows, m_present, Spacing{4}},
+                      {.margins = {12, 4, 12, 4}, .spacing = 8});
     auto* filter = new SpaceTimeFilter(bar);
     row->addWidget(filter);
     connect(filter, &SpaceTimeFilter::visibilityChanged, m_chart,

@@ -8,7 +8,6 @@
 #include <QSignalBlocker>
 #include <QTreeWidget>
 #include <QTreeWidgetItemIterator>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "gui/lab/panels/fault_formatter.h"
@@ -55,8 +54,7 @@ BranchList::BranchList(LabModel& model, QWidget* parent)
     : QFrame(parent, Qt::Popup), m_model(model) {
     setObjectName(QStringLiteral("branchList"));
     setProperty("panel", QStringLiteral("card"));
-    m_tree = new QTreeWidget(this);
-    m_tree->setObjectName(QStringLiteral("branchTree"));
+    m_tree = makeWidget<QTreeWidget>(this, QStringLiteral("branchTree"));
     m_tree->setColumnCount(ColumnCount);
     m_tree->setUniformRowHeights(true);
     m_tree->setEditTriggers(QAbstractItemView::EditKeyPressed);
@@ -65,11 +63,7 @@ BranchList::BranchList(LabModel& model, QWidget* parent)
     m_tree->setAllColumnsShowFocus(true);
     m_hint = makeLabel(this, QStringLiteral("branchHint"), FontRole::Small, "secondary");
     m_hint->setContentsMargins(8, 4, 8, 0);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(6, 6, 6, 8);
-    column->setSpacing(2);
-    column->addWidget(m_tree);
-    column->addWidget(m_hint);
+    makeColumnLayout(this, {m_tree, m_hint}, {.margins = {6, 6, 6, 8}, .spacing = 2});
     connect(m_tree, &QTreeWidget::itemClicked, this, &BranchList::switchToBranch);
     connect(m_tree, &QTreeWidget::itemActivated, this, &BranchList::switchToBranch);
     connect(m_tree, &QTreeWidget::itemChanged, this, &BranchList::rename);

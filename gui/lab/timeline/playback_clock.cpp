@@ -1,6 +1,5 @@
 #include "gui/lab/timeline/playback_clock.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QProgressBar>
 #include <QToolButton>
@@ -33,18 +32,13 @@ PlaybackClock::PlaybackClock(LabModel& model, QWidget* parent)
 
 QWidget* PlaybackClock::makeSeekProgress() {
     auto* seeking = new QWidget(this);
-    m_progress = new QProgressBar(seeking);
-    m_progress->setObjectName(QStringLiteral("labSeekProgress"));
+    m_progress = makeWidget<QProgressBar>(seeking, QStringLiteral("labSeekProgress"));
     m_progress->setRange(0, 100);
     m_progress->setTextVisible(false);
     m_progress->setFixedHeight(scaled(6));
     QToolButton* cancel =
         makeIconButton(seeking, QStringLiteral("labCancelSeek"), QStringLiteral("close"));
-    auto* row = new QHBoxLayout(seeking);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(6);
-    row->addWidget(m_progress, 1);
-    row->addWidget(cancel);
+    makeRowLayout(seeking, {{m_progress, 1}, cancel}, {.spacing = 6});
     connect(cancel, &QToolButton::clicked, this,
             [this] { m_model.requestCommand(sim::CancelSeek{}); });
     onLanguageChange(*seeking, [this, cancel] {

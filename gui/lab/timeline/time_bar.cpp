@@ -1,7 +1,6 @@
 #include "gui/lab/timeline/time_bar.h"
 
 #include <QComboBox>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QShortcut>
@@ -61,8 +60,7 @@ void TimeBar::makePlaybackControls() {
     m_run = makeButton(this, QStringLiteral("labRun"), "primary", QStringLiteral("run"));
     m_run->setFixedWidth(scaled(40));
     m_forward = makeIconButton(this, QStringLiteral("labStepForward"), QStringLiteral("step"));
-    m_unit = new QComboBox(this);
-    m_unit->setObjectName(QStringLiteral("labStepUnit"));
+    m_unit = makeWidget<QComboBox>(this, QStringLiteral("labStepUnit"));
     for (const auto each : {TimeRequests::Unit::Event, TimeRequests::Unit::ProbePeriod,
                             TimeRequests::Unit::GossipTick}) {
         m_unit->addItem(QString(), static_cast<int>(each));
@@ -81,8 +79,7 @@ TimeRequests::Unit TimeBar::stepUnit() const {
 
 void TimeBar::makeSpeedControls() {
     m_speedLabel = makeLabel(this, QStringLiteral("labSpeedCaption"), FontRole::Body, "secondary");
-    m_speed = new QComboBox(this);
-    m_speed->setObjectName(QStringLiteral("labSpeed"));
+    m_speed = makeWidget<QComboBox>(this, QStringLiteral("labSpeed"));
     m_speedLabel->setBuddy(m_speed);
     for (const double factor : kSpeeds) {
         m_speed->addItem(QString(), factor);
@@ -107,9 +104,7 @@ void TimeBar::makeBranchControls() {
 }
 
 void TimeBar::buildLayout() {
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(12, 0, 12, 0);
-    row->setSpacing(6);
+    auto* row = makeRowLayout(this, {}, {.margins = {12, 0, 12, 0}, .spacing = 6});
     const auto add = [row](std::initializer_list<QWidget*> widgets) {
         for (QWidget* widget : widgets) {
             row->addWidget(widget, 0, Qt::AlignVCenter);

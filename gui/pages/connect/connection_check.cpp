@@ -1,6 +1,5 @@
 #include "gui/pages/connect/connection_check.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -25,8 +24,7 @@ ConnectionCheck::ConnectionCheck(const ConnectionForm& form, QWidget* parent)
     m_panel->hide();
     m_testButton =
         makeButton(parent, QStringLiteral("testButton"), nullptr, QStringLiteral("diagnose"));
-    m_statusLabel = makeLabel(parent, QStringLiteral("testNote"), FontRole::Small, "secondary");
-    m_statusLabel->setWordWrap(true);
+    m_statusLabel = makeParagraph(parent, QStringLiteral("testNote"), FontRole::Small, "secondary");
     connect(m_testButton, &QPushButton::clicked, this, [this] {
         m_running = true;
         Q_EMIT testRequested();

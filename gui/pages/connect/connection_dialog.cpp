@@ -1,13 +1,11 @@
 #include "gui/pages/connect/connection_dialog.h"
 
 #include <QFrame>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
-#include <QVBoxLayout>
 
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/connection_check.h"
@@ -32,13 +30,8 @@ ConnectionDialog::ConnectionDialog(ProfileStore& store, KeyStore& keyStore, QWid
     m_profiles = new ProfileList(store, this);
     QWidget* sheet = makeFormPanel();
     m_scroll = makeScrollArea(this, QStringLiteral("connectionScroll"), sheet);
-    auto* sides = new QHBoxLayout;
-    sides->setSpacing(0);
-    sides->addWidget(m_profiles);
-    sides->addWidget(m_scroll, 1);
-    auto* column = makeColumnLayout(this);
-    column->addLayout(sides, 1);
-    column->addWidget(makeFooter());
+    auto* sides = makeRowLayout(nullptr, {m_profiles, {m_scroll, 1}});
+    makeColumnLayout(this, {{sides, 1}, makeFooter()});
     connectSignals();
     retranslate();
     editProfile(makeDefaultProfile());
@@ -55,36 +48,24 @@ QWidget* ConnectionDialog::makeFormPanel() {
     QFrame* sheet = makePanel(this, QStringLiteral("connectionSheet"), "surface");
     m_form = new ConnectionForm(m_keyStore, sheet);
     m_check = new ConnectionCheck(*m_form, sheet);
-    auto* inside = new QVBoxLayout(sheet);
-    inside->setContentsMargins(20, 16, 20, 16);
-    inside->setSpacing(14);
-    inside->addWidget(m_form);
-    inside->addWidget(&m_check->panel());
-    inside->addStretch(1);
+    makeColumnLayout(sheet, {m_form, &m_check->panel(), Stretch{}},
+                     {.margins = {20, 16, 20, 16}, .spacing = 14});
     return sheet;
 }
 
 QWidget* ConnectionDialog::makeFooter() {
     QFrame* footer = makePanel(this, QStringLiteral("connectionFooter"), "chrome");
-    m_failure = makeLabel(footer, QStringLiteral("connectionFailure"), FontRole::Body, "error");
-    m_failure->setWordWrap(true);
+    m_failure = makeParagraph(footer, QStringLiteral("connectionFailure"), FontRole::Body, "error");
     m_failure->hide();
     m_cancel = makeButton(footer, QStringLiteral("cancelButton"));
     m_save = makeButton(footer, QStringLiteral("saveButton"));
     m_connect = makeButton(footer, QStringLiteral("connectButton"), "primary");
     m_connect->setDefault(true);
-    auto* row = new QHBoxLayout;
-    row->setSpacing(8);
-    row->addWidget(&m_check->testButton());
-    row->addWidget(&m_check->statusLabel(), 1);
-    row->addWidget(m_cancel);
-    row->addWidget(m_save);
-    row->addWidget(m_connect);
-    auto* column = new QVBoxLayout(footer);
-    column->setContentsMargins(20, 12, 20, 12);
-    column->setSpacing(8);
-    column->addWidget(m_failure);
-    column->addLayout(row);
+    auto* row = makeRowLayout(
+        nullptr,
+        {&m_check->testButton(), {&m_check->statusLabel(), 1}, m_cancel, m_save, m_connect},
+        {.spacing = 8});
+    makeColumnLayout(footer, {m_failure, row}, {.margins = {20, 12, 20, 12}, .spacing = 8});
     connect(m_cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_save, &QPushButton::clicked, this, &ConnectionDialog::save);
     connect(m_connect, &QPushButton::clicked, this, &QDialog::accept);

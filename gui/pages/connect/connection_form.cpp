@@ -11,7 +11,6 @@
 #include <QSignalBlocker>
 #include <QSysInfo>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/connection_fields.h"
@@ -29,8 +28,7 @@ constexpr int kLineHeight = 28;
 using Field = ConnectionForm::Field;
 
 QLineEdit* makeLineEdit(QWidget* parent, const QString& objectName) {
-    auto* edit = new QLineEdit(parent);
-    edit->setObjectName(objectName);
+    auto* edit = makeWidget<QLineEdit>(parent, objectName);
     edit->setMinimumWidth(kFieldWidth);
     setScaledHeight(*edit, kLineHeight);
     return edit;
@@ -94,21 +92,17 @@ void ConnectionForm::addProfileInfoFields() {
     setScaledHeight(*m_profileInfo.label, kLineHeight);
     m_profileInfo.name = makeLineEdit(this, QStringLiteral("titleEdit"));
     m_profileInfo.label->setBuddy(m_profileInfo.name);
-    m_profileInfo.color = new QComboBox(this);
-    m_profileInfo.color->setObjectName(QStringLiteral("colorChoice"));
+    m_profileInfo.color = makeWidget<QComboBox>(this, QStringLiteral("colorChoice"));
     for (const QString& color : clusterColors()) {
         m_profileInfo.color->addItem(QIcon(clusterSwatch(clusterColor(color), 14)), QString(),
                                      color);
     }
     m_profileInfo.color->setFixedWidth(64);
     setScaledHeight(*m_profileInfo.color, kLineHeight);
-    m_profileInfo.production = new QCheckBox(this);
-    m_profileInfo.production->setObjectName(QStringLiteral("productionBox"));
-    auto* line = new QHBoxLayout;
-    line->setSpacing(12);
-    line->addWidget(m_profileInfo.name, 1);
-    line->addWidget(m_profileInfo.color);
-    line->addWidget(m_profileInfo.production);
+    m_profileInfo.production = makeWidget<QCheckBox>(this, QStringLiteral("productionBox"));
+    auto* line = makeRowLayout(
+        nullptr, {{m_profileInfo.name, 1}, m_profileInfo.color, m_profileInfo.production},
+        {.spacing = 12});
     m_form->addRow(m_profileInfo.label, line);
     connect(m_profileInfo.name, &QLineEdit::textChanged, this, &ConnectionForm::profileInfoEdited);
     connect(m_profileInfo.color, &QComboBox::currentIndexChanged, this,
@@ -126,11 +120,8 @@ void ConnectionForm::addModeSelector() {
 }
 
 void ConnectionForm::addField(Field which, const QString& objectName) {
-    auto* box = new QWidget(this);
-    box->setObjectName(objectName + QStringLiteral("Box"));
-    auto* column = new QVBoxLayout(box);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(2);
+    auto* box = makeWidget<QWidget>(this, objectName + QStringLiteral("Box"));
+    auto* column = makeColumnLayout(box, {}, {.spacing = 2});
     Row& field = m_fields[static_cast<std::size_t>(which)];
     field = {makeLabel(this, objectName + QStringLiteral("Label"), FontRole::Body, "secondary"),
              makeLineEdit(box, objectName + QStringLiteral("Edit")),
@@ -153,8 +144,7 @@ ConnectionForm::Choice ConnectionForm::addChoice(const QString& objectName,
                                                  const QStringList& values) {
     QLabel* label =
         makeLabel(this, objectName + QStringLiteral("Label"), FontRole::Body, "secondary");
-    auto* choice = new QComboBox(this);
-    choice->setObjectName(objectName + QStringLiteral("Choice"));
+    auto* choice = makeWidget<QComboBox>(this, objectName + QStringLiteral("Choice"));
     for (const QString& value : values) {
         choice->addItem(value, value);
     }
@@ -181,8 +171,7 @@ void ConnectionForm::addKeyControls() {
     line->addWidget(&keys, 1);
     line->addWidget(show);
     column->insertLayout(0, line);
-    m_keyringWarning = makeLabel(box, QStringLiteral("keyringNotice"), FontRole::Small, "hint");
-    m_keyringWarning->setWordWrap(true);
+    m_keyringWarning = makeParagraph(box, QStringLiteral("keyringNotice"), FontRole::Small, "hint");
     column->addWidget(m_keyringWarning);
     connect(&keys, &QLineEdit::textEdited, this, [this] {
         m_keys = {/*edited=*/true, /*required=*/false};

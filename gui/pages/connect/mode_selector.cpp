@@ -4,10 +4,8 @@
 #include <QCheckBox>
 #include <QEvent>
 #include <QFrame>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QRadioButton>
-#include <QVBoxLayout>
 
 #include "gui/widgets/widget_kit.h"
 
@@ -22,9 +20,7 @@ ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
     connect(m_tcpOnly, &QCheckBox::toggled, this, &ModeSelector::modeChanged);
     m_join = makeCard("Join", "join");
     auto* group = new QButtonGroup(this);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
+    auto* row = makeRowLayout(this, {}, {.spacing = 8});
     for (const Card& card : {m_observe, m_join}) {
         row->addWidget(card.frame, 1);
         group->addButton(card.button);
@@ -46,18 +42,13 @@ ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
 ModeSelector::Card ModeSelector::makeCard(const char* name, const char* iconName) {
     const QLatin1String suffix(name);
     QFrame* frame = makePanel(this, QStringLiteral("modeCard") + suffix, "choice");
-    auto* button = new QRadioButton(frame);
-    button->setObjectName(QStringLiteral("mode") + suffix);
+    auto* button = makeWidget<QRadioButton>(frame, QStringLiteral("mode") + suffix);
     button->setFont(fontForRole(FontRole::Heading));
     button->setIcon(icon(QLatin1String(iconName)));
     QLabel* text =
-        makeLabel(frame, QStringLiteral("modeText") + suffix, FontRole::Small, "secondary");
-    text->setWordWrap(true);
-    auto* column = new QVBoxLayout(frame);
-    column->setContentsMargins(12, 10, 12, 10);
-    column->setSpacing(4);
-    column->addWidget(button);
-    column->addWidget(text, 1, Qt::AlignTop);
+        makeParagraph(frame, QStringLiteral("modeText") + suffix, FontRole::Small, "secondary");
+    makeColumnLayout(frame, {button, {text, 1, Qt::AlignTop}},
+                     {.margins = {12, 10, 12, 10}, .spacing = 4});
     frame->installEventFilter(this);
     return {frame, button, text};
 }

@@ -1,12 +1,10 @@
 #include "gui/pages/connect/profile_list.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QListWidget>
 #include <QPushButton>
 #include <QSignalBlocker>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/profile_store.h"
@@ -21,8 +19,7 @@ constexpr int kSwatchSize = 10;
 
 /// Creates the item widget for a profile. A widget is needed to right-align the production badge.
 QWidget* makeProfileRow(QWidget* parent, const ClusterProfile& profile, const QString& badgeText) {
-    auto* row = new QWidget(parent);
-    row->setObjectName(QStringLiteral("profileRow"));
+    auto* row = makeWidget<QWidget>(parent, QStringLiteral("profileRow"));
     row->setAttribute(Qt::WA_TransparentForMouseEvents);
     QLabel* swatch = makeLabel(row, QStringLiteral("profileSwatch"));
     swatch->setPixmap(clusterSwatch(clusterColor(profile.color), kSwatchSize));
@@ -31,11 +28,7 @@ QWidget* makeProfileRow(QWidget* parent, const ClusterProfile& profile, const QS
     name->setText(profile.name);
     name->setAccessibleName(profile.name);
     name->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    auto* line = new QHBoxLayout(row);
-    line->setContentsMargins(8, 0, 8, 0);
-    line->setSpacing(8);
-    line->addWidget(swatch);
-    line->addWidget(name, 1);
+    auto* line = makeRowLayout(row, {swatch, {name, 1}}, {.margins = {8, 0, 8, 0}, .spacing = 8});
     if (profile.production) {
         QLabel* badge =
             makeLabel(row, QStringLiteral("profileBadge"), FontRole::Tiny, "production");
@@ -53,26 +46,17 @@ ProfileList::ProfileList(const ProfileStore& store, QWidget* parent)
     setProperty("panel", QStringLiteral("profiles"));
     setFixedWidth(kProfilesWidth);
     m_title = makeLabel(this, QStringLiteral("profilesTitle"), FontRole::Small, "secondary");
-    m_list = new QListWidget(this);
-    m_list->setObjectName(QStringLiteral("profileList"));
+    m_list = makeWidget<QListWidget>(this, QStringLiteral("profileList"));
     m_list->setUniformItemSizes(true);
     m_list->setIconSize({12, 12});
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_title->setBuddy(m_list);
-    m_empty = makeLabel(this, QStringLiteral("profilesEmpty"), FontRole::Small, "hint");
-    m_empty->setWordWrap(true);
+    m_empty = makeParagraph(this, QStringLiteral("profilesEmpty"), FontRole::Small, "hint");
     m_loadErrorLabel =
-        makeLabel(this, QStringLiteral("profileProblems"), FontRole::Small, "warning");
-    m_loadErrorLabel->setWordWrap(true);
+        makeParagraph(this, QStringLiteral("profileProblems"), FontRole::Small, "warning");
     m_loadErrorLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(12, 14, 12, 12);
-    column->setSpacing(8);
-    column->addWidget(m_title);
-    column->addWidget(m_list, 1);
-    column->addWidget(m_empty);
-    column->addWidget(m_loadErrorLabel);
-    column->addWidget(makeButtonBar());
+    makeColumnLayout(this, {m_title, {m_list, 1}, m_empty, m_loadErrorLabel, makeButtonBar()},
+                     {.margins = {12, 14, 12, 12}, .spacing = 8});
     connect(m_list, &QListWidget::currentItemChanged, this, [this](QListWidgetItem* item) {
         if (item && item->data(Qt::UserRole).toString() != m_selectedId) {
             m_selectedId = item->data(Qt::UserRole).toString();
@@ -85,27 +69,14 @@ ProfileList::ProfileList(const ProfileStore& store, QWidget* parent)
 }
 
 QWidget* ProfileList::makeButtonBar() {
-    auto* tools = new QWidget(this);
-    tools->setObjectName(QStringLiteral("profileTools"));
+    auto* tools = makeWidget<QWidget>(this, QStringLiteral("profileTools"));
     m_copy = makeIconButton(tools, QStringLiteral("copyProfile"), QStringLiteral("copy"));
     m_delete = makeIconButton(tools, QStringLiteral("deleteProfile"), QStringLiteral("minus"));
     m_import = makeButton(tools, QStringLiteral("importProfile"), "link");
     m_export = makeButton(tools, QStringLiteral("exportProfile"), "link");
-    auto* line = new QHBoxLayout;
-    line->setSpacing(2);
-    line->addWidget(m_copy);
-    line->addWidget(m_delete);
-    line->addStretch(1);
-    auto* files = new QHBoxLayout;
-    files->setSpacing(12);
-    files->addWidget(m_import);
-    files->addWidget(m_export);
-    files->addStretch(1);
-    auto* both = new QVBoxLayout(tools);
-    both->setContentsMargins(0, 0, 0, 0);
-    both->setSpacing(4);
-    both->addLayout(line);
-    both->addLayout(files);
+    auto* line = makeRowLayout(nullptr, {m_copy, m_delete, Stretch{}}, {.spacing = 2});
+    auto* files = makeRowLayout(nullptr, {m_import, m_export, Stretch{}}, {.spacing = 12});
+    makeColumnLayout(tools, {line, files}, {.spacing = 4});
     connect(m_copy, &QToolButton::clicked, this, &ProfileList::copyRequested);
     connect(m_delete, &QToolButton::clicked, this, &ProfileList::deleteRequested);
     connect(m_import, &QPushButton::clicked, this, &ProfileList::importRequested);

@@ -2,13 +2,11 @@
 
 #include <QFrame>
 #include <QGridLayout>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPainter>
 #include <QPushButton>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -45,10 +43,7 @@ QPushButton* makeCardIcon(QWidget* parent, const QString& name) {
 }
 
 QHBoxLayout* makeTitleRow(QWidget* iconWidget, QLabel* title) {
-    auto* row = new QHBoxLayout;
-    row->setSpacing(8);
-    row->addWidget(iconWidget);
-    row->addWidget(title, 1);
+    auto* row = makeRowLayout(nullptr, {iconWidget, {title, 1}}, {.spacing = 8});
     return row;
 }
 
@@ -89,8 +84,7 @@ protected:
 };
 
 QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QString& last) {
-    auto* row = new QWidget(parent);
-    row->setObjectName(QStringLiteral("recentRow"));
+    auto* row = makeWidget<QWidget>(parent, QStringLiteral("recentRow"));
     row->setAttribute(Qt::WA_TransparentForMouseEvents);
     QLabel* swatch = makeLabel(row, QStringLiteral("recentSwatch"));
     swatch->setPixmap(clusterSwatch(clusterColor(recent.color), 10));
@@ -113,12 +107,7 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
     when->setText(last);
     name->setAccessibleName(recent.name);
     when->setAccessibleName(last);
-    auto* line = new QHBoxLayout(row);
-    line->setContentsMargins(0, 0, 0, 0);
-    line->setSpacing(8);
-    line->addWidget(swatch);
-    line->addWidget(name);
-    line->addWidget(address, 1);
+    auto* line = makeRowLayout(row, {swatch, name, {address, 1}}, {.spacing = 8});
     if (recent.production) {
         QLabel* badge = makeLabel(row, QStringLiteral("recentBadge"), FontRole::Tiny, "production");
         badge->setText(WelcomePage::tr("production"));
@@ -132,23 +121,15 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
 
 WelcomePage::WelcomePage(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("welcomeView"));
-    auto* middle = new QWidget(this);
-    middle->setObjectName(QStringLiteral("welcomeContent"));
+    auto* middle = makeWidget<QWidget>(this, QStringLiteral("welcomeContent"));
     middle->setMaximumWidth(kContentWidth);
-    auto* content = new QVBoxLayout(middle);
-    content->setContentsMargins(0, 0, 0, 0);
-    content->setSpacing(24);
-    content->addWidget(makeHeader());
-    auto* cards = new QHBoxLayout;
-    cards->setSpacing(20);
-    cards->addWidget(makeObserveCard(), 11);
-    cards->addWidget(makeLabCard(), 10);
+    auto* content = makeColumnLayout(middle, {makeHeader()}, {.spacing = 24});
+    auto* cards =
+        makeRowLayout(nullptr, {{makeObserveCard(), 11}, {makeLabCard(), 10}}, {.spacing = 20});
     content->addLayout(cards);
     content->addWidget(makeDemoRow());
-    auto* center = new QHBoxLayout;
-    center->addStretch(1);
-    center->addWidget(middle, 1000);
-    center->addStretch(1);
+    auto* center = makeRowLayout(nullptr, {Stretch{}, {middle, 1000}, Stretch{}},
+                                 {.spacing = kInheritedSpacing});
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(24, 24, 24, 24);
     column->addStretch(2);
@@ -159,8 +140,7 @@ WelcomePage::WelcomePage(QWidget* parent) : QWidget(parent) {
 }
 
 QWidget* WelcomePage::makeHeader() {
-    auto* header = new QWidget(this);
-    header->setObjectName(QStringLiteral("welcomeHead"));
+    auto* header = makeWidget<QWidget>(this, QStringLiteral("welcomeHead"));
     QLabel* mark = makeLabel(header, QStringLiteral("welcomeMark"));
     mark->setPixmap(iconPixmap(QStringLiteral("swimscope"), theme().text, kWelcomeMarkSize, 2.0));
     QLabel* name = makeLabel(header, QStringLiteral("welcomeName"), FontRole::Page);
@@ -171,63 +151,47 @@ QWidget* WelcomePage::makeHeader() {
         mark->setAccessibleName(tr("Swimscope logo"));
         slogan->setText(tr("Monitor and diagnose memberlist (SWIM) clusters"));
     });
-    auto* textLayout = new QVBoxLayout;
-    textLayout->setSpacing(0);
-    textLayout->addWidget(name);
-    textLayout->addWidget(slogan);
-    auto* row = new QHBoxLayout(header);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(14);
-    row->addWidget(mark);
-    row->addLayout(textLayout, 1);
+    auto* textLayout = makeColumnLayout(nullptr, {name, slogan});
+    makeRowLayout(header, {mark, {textLayout, 1}}, {.spacing = 14});
     return header;
 }
 
 QWidget* WelcomePage::makeObserveCard() {
     QFrame* card = makePanel(this, QStringLiteral("observeCard"), "card");
     QLabel* title = makeLabel(card, QStringLiteral("observeTitle"), FontRole::Title);
-    QLabel* text = makeLabel(card, QStringLiteral("observeText"), FontRole::Body, "secondary");
-    text->setWordWrap(true);
+    QLabel* text = makeParagraph(card, QStringLiteral("observeText"), FontRole::Body, "secondary");
     onLanguageChange(*card, [title, text] {
         title->setText(tr("Observe a cluster"));
         text->setText(tr("Monitor a cluster without joining it."));
     });
-    m_seed = new QLineEdit(card);
-    m_seed->setObjectName(QStringLiteral("welcomeSeed"));
+    m_seed = makeWidget<QLineEdit>(card, QStringLiteral("welcomeSeed"));
     m_seed->setMinimumHeight(32);
     m_observeButton = makeButton(card, QStringLiteral("welcomeObserve"), "primary");
     m_observeButton->setMinimumHeight(32);
-    m_error = makeLabel(card, QStringLiteral("welcomeProblem"), FontRole::Small, "error");
-    m_error->setWordWrap(true);
+    m_error = makeParagraph(card, QStringLiteral("welcomeProblem"), FontRole::Small, "error");
     m_error->hide();
     m_recentTitle = makeLabel(card, QStringLiteral("recentTitle"), FontRole::Small, "secondary");
-    m_recent = new QListWidget(card);
-    m_recent->setObjectName(QStringLiteral("recentList"));
+    m_recent = makeWidget<QListWidget>(card, QStringLiteral("recentList"));
     m_recent->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     // QListWidget lays out its rows again after a resize only if word wrap is on. Without it, rows
     // would keep their initial width.
     m_recent->setWordWrap(true);
     m_recentTitle->setBuddy(m_recent);
-    m_noRecent = makeLabel(card, QStringLiteral("noRecent"), FontRole::Small, "hint");
-    m_noRecent->setWordWrap(true);
+    m_noRecent = makeParagraph(card, QStringLiteral("noRecent"), FontRole::Small, "hint");
     m_more = makeButton(card, QStringLiteral("welcomeMore"), "link");
-    auto* line = new QHBoxLayout;
-    line->setSpacing(8);
-    line->addWidget(m_seed, 1);
-    line->addWidget(m_observeButton);
-    auto* column = new QVBoxLayout(card);
-    column->setContentsMargins(20, 16, 20, 16);
-    column->setSpacing(8);
-    column->addLayout(makeTitleRow(makeCardIcon(card, QStringLiteral("observe")), title));
-    column->addWidget(text);
-    column->addSpacing(6);
-    column->addLayout(line);
-    column->addWidget(m_error);
-    column->addWidget(m_recentTitle);
-    column->addWidget(m_noRecent);
-    column->addWidget(m_recent);
-    column->addWidget(m_more, 0, Qt::AlignLeft);
-    column->addStretch(1);
+    auto* line = makeRowLayout(nullptr, {{m_seed, 1}, m_observeButton}, {.spacing = 8});
+    makeColumnLayout(card,
+                     {makeTitleRow(makeCardIcon(card, QStringLiteral("observe")), title),
+                      text,
+                      Spacing{6},
+                      line,
+                      m_error,
+                      m_recentTitle,
+                      m_noRecent,
+                      m_recent,
+                      {m_more, 0, Qt::AlignLeft},
+                      Stretch{}},
+                     {.margins = {20, 16, 20, 16}, .spacing = 8});
     connect(m_observeButton, &QPushButton::clicked, this, &WelcomePage::requestObserve);
     connect(m_seed, &QLineEdit::returnPressed, this, &WelcomePage::requestObserve);
     connect(m_seed, &QLineEdit::textEdited, this, [this] { setError({}); });
@@ -297,8 +261,7 @@ void WelcomePage::openRecentCluster(int row) {
 QWidget* WelcomePage::makeLabCard() {
     QFrame* card = makePanel(this, QStringLiteral("labCard"), "card");
     QLabel* title = makeLabel(card, QStringLiteral("labTitle"), FontRole::Title);
-    QLabel* text = makeLabel(card, QStringLiteral("labText"), FontRole::Body, "secondary");
-    text->setWordWrap(true);
+    QLabel* text = makeParagraph(card, QStringLiteral("labText"), FontRole::Body, "secondary");
     auto* line = new QHBoxLayout;
     line->setSpacing(8);
     for (const int size : kLabSizes) {
@@ -317,20 +280,11 @@ QWidget* WelcomePage::makeLabCard() {
     m_lessons->setVerticalSpacing(2);
     QPushButton* newLab = makeButton(card, QStringLiteral("welcomeNewLab"), "link");
     QPushButton* openRun = makeButton(card, QStringLiteral("welcomeOpenRun"), "link");
-    auto* column = new QVBoxLayout(card);
-    column->setContentsMargins(20, 16, 20, 16);
-    column->setSpacing(8);
-    column->addLayout(makeTitleRow(makeCardIcon(card, QStringLiteral("lab")), title));
-    column->addWidget(text);
-    column->addSpacing(6);
-    column->addLayout(line);
-    column->addWidget(m_lessonsTitle);
-    column->addLayout(m_lessons);
-    auto* more = new QHBoxLayout;
-    more->setSpacing(16);
-    more->addWidget(newLab);
-    more->addWidget(openRun);
-    more->addStretch(1);
+    auto* column = makeColumnLayout(card,
+                                    {makeTitleRow(makeCardIcon(card, QStringLiteral("lab")), title),
+                                     text, Spacing{6}, line, m_lessonsTitle, m_lessons},
+                                    {.margins = {20, 16, 20, 16}, .spacing = 8});
+    auto* more = makeRowLayout(nullptr, {newLab, openRun, Stretch{}}, {.spacing = 16});
     column->addLayout(more);
     column->addStretch(1);
     onLanguageChange(*card, [this, title, text, newLab, openRun] {
@@ -348,19 +302,14 @@ QWidget* WelcomePage::makeLabCard() {
 QWidget* WelcomePage::makeDemoRow() {
     QFrame* card = makePanel(this, QStringLiteral("demoCard"), "card");
     QLabel* title = makeLabel(card, QStringLiteral("demoTitle"), FontRole::Heading);
-    QLabel* text = makeLabel(card, QStringLiteral("demoText"), FontRole::Small, "secondary");
-    text->setWordWrap(true);
+    QLabel* text = makeParagraph(card, QStringLiteral("demoText"), FontRole::Small, "secondary");
     onLanguageChange(*card, [title, text] {
         title->setText(tr("Start a demo cluster"));
         text->setText(tr("Run real nodes on this host. Any memberlist program can join."));
     });
-    auto* line = new QHBoxLayout(card);
-    line->setContentsMargins(20, 12, 20, 12);
-    line->setSpacing(8);
-    line->addWidget(makeCardIcon(card, QStringLiteral("nodes")));
-    line->addWidget(title);
-    line->addSpacing(4);
-    line->addWidget(text, 1);
+    auto* line = makeRowLayout(
+        card, {makeCardIcon(card, QStringLiteral("nodes")), title, Spacing{4}, {text, 1}},
+        {.margins = {20, 12, 20, 12}, .spacing = 8});
     for (const int size : kDemoSizes) {
         auto* button = makeButton(card, QStringLiteral("demo%1").arg(size));
         connect(button, &QPushButton::clicked, this, [this, size] { Q_EMIT demoRequested(size); });

@@ -1,14 +1,12 @@
 #include "gui/pages/connectivity/connectivity_page.h"
 
 #include <QDateTime>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QListWidget>
 #include <QPainter>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 #include <utility>
 
 #include "gui/models/common/engine_text.h"
@@ -104,21 +102,15 @@ QString describeAnomaly(const LinkAnomaly& anomaly, const QString& from, const Q
 ConnectivityPage::ConnectivityPage(ConnectivityModel& model, QWidget* parent)
     : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("linksView"));
-    auto* left = new QWidget(this);
-    left->setObjectName(QStringLiteral("linksLeft"));
+    auto* left = makeWidget<QWidget>(this, QStringLiteral("linksLeft"));
     m_matrix = new ConnectivityMatrix(model, left);
-    m_stack = new QStackedWidget(left);
-    m_stack->setObjectName(QStringLiteral("linksStack"));
+    m_stack = makeWidget<QStackedWidget>(left, QStringLiteral("linksStack"));
     m_stack->addWidget(makeEmptyView());
     m_stack->addWidget(m_matrix);
-    auto* column = makeColumnLayout(left);
-    column->addWidget(makeToolBar());
-    column->addWidget(m_stack, 1);
+    auto* column = makeColumnLayout(left, {makeToolBar(), {m_stack, 1}});
     m_legend = makeLegend();
     column->addWidget(m_legend);
-    auto* row = makeRowLayout(this);
-    row->addWidget(left, 1);
-    row->addWidget(makeSidePanel());
+    makeRowLayout(this, {{left, 1}, makeSidePanel()});
     connect(&model, &ConnectivityModel::changed, this, &ConnectivityPage::refresh);
     connect(m_matrix, &MatrixView::cellSelected, this, &ConnectivityPage::showLinkDetails);
     onLanguageChange(*this, [this] {
@@ -138,12 +130,8 @@ QWidget* ConnectivityPage::makeToolBar() {
     m_progress = makeLabel(bar, QStringLiteral("linksProgress"), FontRole::Small, "secondary");
     m_measure =
         makeButton(bar, QStringLiteral("measureLinks"), nullptr, QStringLiteral("connectivity"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(12, 0, 12, 0);
-    row->setSpacing(8);
-    row->addWidget(note, 1);
-    row->addWidget(m_progress);
-    row->addWidget(m_measure);
+    makeRowLayout(bar, {{note, 1}, m_progress, m_measure},
+                  {.margins = {12, 0, 12, 0}, .spacing = 8});
     connect(m_measure, &QPushButton::clicked, this, &ConnectivityPage::measureRequested);
     return bar;
 }
@@ -164,11 +152,8 @@ QWidget* ConnectivityPage::makeSidePanel() {
     auto* bar = gui::makePanel(panel, QStringLiteral("linksPanelBar"), "dockTitle");
     setScaledHeight(*bar, 32);
     m_anomalyTitle = makeLabel(bar, QStringLiteral("linkProblemsTitle"), FontRole::Heading);
-    auto* barRow = new QHBoxLayout(bar);
-    barRow->setContentsMargins(12, 0, 12, 0);
-    barRow->addWidget(m_anomalyTitle);
-    m_anomalyList = new QListWidget(panel);
-    m_anomalyList->setObjectName(QStringLiteral("linkProblems"));
+    makeRowLayout(bar, {m_anomalyTitle}, {.margins = {12, 0, 12, 0}, .spacing = kInheritedSpacing});
+    m_anomalyList = makeWidget<QListWidget>(panel, QStringLiteral("linkProblems"));
     m_anomalyList->setFrameShape(QFrame::NoFrame);
     m_anomalyList->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_anomalyList->setWordWrap(true);
@@ -178,32 +163,18 @@ QWidget* ConnectivityPage::makeSidePanel() {
             selectPair(anomaly.from, anomaly.to);
         }
     });
-    auto* body = new QWidget(panel);
-    body->setObjectName(QStringLiteral("linkBody"));
-    m_pair = makeLabel(body, QStringLiteral("linkPair"), FontRole::Title);
-    m_summary = makeLabel(body, QStringLiteral("linkMessage"));
-    for (QLabel* label : {m_pair, m_summary}) {
-        label->setWordWrap(true);
-    }
+    auto* body = makeWidget<QWidget>(panel, QStringLiteral("linkBody"));
+    m_pair = makeParagraph(body, QStringLiteral("linkPair"), FontRole::Title);
+    m_summary = makeParagraph(body, QStringLiteral("linkMessage"));
     m_grid = new PropertyGrid(body, QStringLiteral("linkFacts"),
                               {QStringLiteral("linkForward"), QStringLiteral("linkReverse"),
                                QStringLiteral("linkMeasured"), QStringLiteral("linkTimeout"),
                                QStringLiteral("linkDelivers")});
-    auto* column = new QVBoxLayout(body);
-    column->setContentsMargins(12, 12, 12, 12);
-    column->setSpacing(10);
-    column->addWidget(m_pair);
-    column->addWidget(m_summary);
-    column->addWidget(m_grid);
-    column->addStretch(1);
+    makeColumnLayout(body, {m_pair, m_summary, m_grid, Stretch{}},
+                     {.margins = {12, 12, 12, 12}, .spacing = 10});
     QScrollArea* scroll = makeScrollArea(panel, QStringLiteral("linkScroll"), body);
-    auto* layout = new QVBoxLayout(panel);
-    layout->setContentsMargins(1, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(bar);
-    layout->addWidget(m_anomalyList, 1);
-    layout->addWidget(makeHairline(panel));
-    layout->addWidget(scroll, 1);
+    makeColumnLayout(panel, {bar, {m_anomalyList, 1}, makeHairline(panel), {scroll, 1}},
+                     {.margins = {1, 0, 0, 0}});
     return panel;
 }
 
@@ -212,11 +183,9 @@ QWidget* ConnectivityPage::makeLegend() {
     setScaledHeight(*legend, kLegendHeight);
     QLabel* title =
         makeLabel(legend, QStringLiteral("linksKeyTitle"), FontRole::Small, "secondary");
-    auto* row = new QHBoxLayout(legend);
-    row->setContentsMargins(12, 0, 12, 0);
-    row->setSpacing(8);
-    row->addWidget(title);
-    row->addWidget(new LinkLegendIcon(LinkLegendIcon::Heat, m_model, legend));
+    auto* row =
+        makeRowLayout(legend, {title, new LinkLegendIcon(LinkLegendIcon::Heat, m_model, legend)},
+                      {.margins = {12, 0, 12, 0}, .spacing = 8});
     QList<QLabel*> labels;
     for (const auto kind :
          {LinkLegendIcon::Unreachable, LinkLegendIcon::Unresponsive, LinkLegendIcon::NotMeasured}) {

@@ -1,6 +1,5 @@
 #include "gui/pages/events/events_page.h"
 
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
 #include <QPainter>
@@ -8,7 +7,6 @@
 #include <QScrollBar>
 #include <QTableView>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include "gui/models/common/saturating.h"
 #include "gui/models/logs/event_log_model.h"
@@ -97,9 +95,7 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
     m_newEventsButton = makeButton(this, QStringLiteral("newEventsButton"), nullptr,
                                    QStringLiteral("chevron-down"));
     m_newEventsButton->hide();
-    auto* layout = makeColumnLayout(this);
-    layout->addWidget(m_filter);
-    layout->addWidget(m_table, 1);
+    makeColumnLayout(this, {m_filter, {m_table, 1}});
 
     connect(m_filter, &FilterBar::filterChanged, this, [this](const QString& text) {
         m_model.setFilter(text);
@@ -133,8 +129,7 @@ EventsPage::~EventsPage() {
 }
 
 void EventsPage::addCategoryButtons() {
-    auto* groups = new QWidget(m_filter);
-    groups->setObjectName(QStringLiteral("eventGroups"));
+    auto* groups = makeWidget<QWidget>(m_filter, QStringLiteral("eventGroups"));
     auto* row = makeRowLayout(groups);
     m_groups = makeSegmentButtons(groups, QStringLiteral("eventGroup"), 4);
     for (int group = 0; group < m_groups.size(); ++group) {

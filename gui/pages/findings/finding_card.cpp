@@ -1,10 +1,8 @@
 #include "gui/pages/findings/finding_card.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QVBoxLayout>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"
@@ -26,11 +24,7 @@ FindingCard::FindingCard(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("findingDetails"));
     setProperty("panel", QStringLiteral("side"));
     QScrollArea* scroll = makeScrollArea(this, QStringLiteral("findingScroll"), makeBody());
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(1, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(scroll, 1);
-    layout->addWidget(makeFooter());
+    makeColumnLayout(this, {{scroll, 1}, makeFooter()}, {.margins = {1, 0, 0, 0}});
     onLanguageChange(*this, [this] { retranslate(); });
 }
 
@@ -38,12 +32,12 @@ QWidget* FindingCard::makeBody() {
     auto* body = new QWidget;
     body->setObjectName(QStringLiteral("findingBody"));
     m_glyph = new GlyphLabel(Glyph::Info, 20, body);
-    m_title = makeLabel(body, QStringLiteral("findingTitle"), FontRole::Page);
+    m_title = makeParagraph(body, QStringLiteral("findingTitle"), FontRole::Page);
     m_since = makeLabel(body, QStringLiteral("findingSince"), FontRole::Small, "secondary");
     m_evidenceTitle = makeLabel(body, QStringLiteral("evidenceTitle"), FontRole::Heading);
-    m_evidence = makeLabel(body, QStringLiteral("findingEvidence"));
+    m_evidence = makeParagraph(body, QStringLiteral("findingEvidence"));
     m_adviceTitle = makeLabel(body, QStringLiteral("adviceTitle"), FontRole::Heading);
-    m_advice = makeLabel(body, QStringLiteral("findingAdvice"));
+    m_advice = makeParagraph(body, QStringLiteral("findingAdvice"));
     m_lookupButton =
         makeButton(body, QStringLiteral("findingSearch"), nullptr, QStringLiteral("search"));
     connect(m_lookupButton, &QPushButton::clicked, this, &FindingCard::addressLookupRequested);
@@ -52,29 +46,25 @@ QWidget* FindingCard::makeBody() {
         Q_EMIT acknowledgeRequested(QStringList(m_deadNodes.names), !m_deadNodes.acknowledged);
     });
     for (QLabel* label : {m_title, m_evidence, m_advice}) {
-        label->setWordWrap(true);
         // Text received from peers must never be interpreted as markup.
         label->setTextFormat(Qt::PlainText);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
-    auto* header = new QHBoxLayout;
-    header->setSpacing(10);
-    header->addWidget(m_glyph, 0, Qt::AlignTop);
-    header->addWidget(m_title, 1);
-    auto* column = new QVBoxLayout(body);
-    column->setContentsMargins(20, 16, 20, 16);
-    column->setSpacing(6);
-    column->addLayout(header);
-    column->addWidget(m_since);
-    column->addSpacing(12);
-    column->addWidget(m_evidenceTitle);
-    column->addWidget(m_evidence);
-    column->addSpacing(12);
-    column->addWidget(m_adviceTitle);
-    column->addWidget(m_advice);
-    column->addWidget(m_lookupButton, 0, Qt::AlignLeft);
-    column->addWidget(m_acknowledge, 0, Qt::AlignLeft);
-    column->addStretch(1);
+    auto* header =
+        makeRowLayout(nullptr, {{m_glyph, 0, Qt::AlignTop}, {m_title, 1}}, {.spacing = 10});
+    makeColumnLayout(body,
+                     {header,
+                      m_since,
+                      Spacing{12},
+                      m_evidenceTitle,
+                      m_evidence,
+                      Spacing{12},
+                      m_adviceTitle,
+                      m_advice,
+                      {m_lookupButton, 0, Qt::AlignLeft},
+                      {m_acknowledge, 0, Qt::AlignLeft},
+                      Stretch{}},
+                     {.margins = {20, 16, 20, 16}, .spacing = 6});
     return body;
 }
 
@@ -92,14 +82,8 @@ QWidget* FindingCard::makeFooter() {
     m_mute = makeButton(footer, QStringLiteral("findingMute"), "flat");
     m_mute->setCheckable(true);
     m_mute->hide();
-    auto* row = new QHBoxLayout(footer);
-    row->setContentsMargins(20, 10, 20, 10);
-    row->setSpacing(8);
-    row->addWidget(m_show);
-    row->addWidget(m_recheckButton);
-    row->addWidget(copy);
-    row->addStretch(1);
-    row->addWidget(m_mute);
+    makeRowLayout(footer, {m_show, m_recheckButton, copy, Stretch{}, m_mute},
+                  {.margins = {20, 10, 20, 10}, .spacing = 8});
     connect(m_show, &QPushButton::clicked, this, [this] {
         if (!m_nodes.isEmpty()) {
             // Pass a copy to the signal, because a connected slot may replace m_nodes and

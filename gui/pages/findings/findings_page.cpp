@@ -3,13 +3,11 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QDateTime>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QListView>
 #include <QPainter>
 #include <QStyledItemDelegate>
 #include <QToolButton>
-#include <QVBoxLayout>
 #include <utility>
 
 #include "gui/models/common/text_format.h"
@@ -119,8 +117,7 @@ private:
 FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("findingsView"));
-    m_list = new QListView(this);
-    m_list->setObjectName(QStringLiteral("findingsList"));
+    m_list = makeWidget<QListView>(this, QStringLiteral("findingsList"));
     m_list->setModel(&model);
     m_list->setModelColumn(FindingsModel::Text);
     m_list->setItemDelegate(new FindingDelegate(model, m_list));
@@ -130,19 +127,12 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_list->setResizeMode(QListView::Adjust);
-    m_empty = makeLabel(this, QStringLiteral("findingsEmpty"), FontRole::Body, "secondary");
+    m_empty = makeParagraph(this, QStringLiteral("findingsEmpty"), FontRole::Body, "secondary");
     m_empty->setContentsMargins(20, 20, 20, 20);
     m_empty->setAlignment(Qt::AlignCenter);
-    m_empty->setWordWrap(true);
     m_card = new FindingCard(this);
-    auto* row = new QHBoxLayout;
-    row->setSpacing(0);
-    row->addWidget(m_list);
-    row->addWidget(m_card, 1);
-    row->addWidget(m_empty, 1);
-    auto* column = makeColumnLayout(this);
-    column->addWidget(makeToolBar());
-    column->addLayout(row, 1);
+    auto* row = makeRowLayout(nullptr, {m_list, {m_card, 1}, {m_empty, 1}});
+    makeColumnLayout(this, {makeToolBar(), {row, 1}});
     connect(&model, &FindingsModel::statusUpdated, this, &FindingsPage::refresh);
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
             [this](const QModelIndex& current) {
@@ -170,9 +160,7 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
 QWidget* FindingsPage::makeToolBar() {
     auto* bar = makePanel(this, QStringLiteral("findingsBar"), "bar");
     setScaledHeight(*bar, kFindingBarHeight);
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(12, 0, 12, 0);
-    row->setSpacing(0);
+    auto* row = makeRowLayout(bar, {}, {.margins = {12, 0, 12, 0}});
     m_filterButtons = makeSegmentButtons(bar, QStringLiteral("findingsShown"), 3);
     for (QToolButton* segment : std::as_const(m_filterButtons)) {
         row->addWidget(segment);

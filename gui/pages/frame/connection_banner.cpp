@@ -2,7 +2,6 @@
 
 #include <QDateTime>
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPainter>
 #include <QTextDocument>
@@ -68,21 +67,19 @@ ConnectionBanner::ConnectionBanner(const SessionStatus& status, QWidget* parent)
     m_description->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_health = makeLabel(this, QStringLiteral("stripHealth"));
     m_health->setTextFormat(Qt::RichText);
-    m_sendToggle = new QToolButton(this);
-    m_sendToggle->setObjectName(QStringLiteral("sendingPill"));
+    m_sendToggle = makeWidget<QToolButton>(this, QStringLiteral("sendingPill"));
     m_sendToggle->setProperty("kind", QStringLiteral("pill"));
     m_sendToggle->setCheckable(true);
     m_sendToggle->setFont(fontForRole(FontRole::SmallStrong));
     m_sendToggle->setFocusPolicy(Qt::TabFocus);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(kEdgeWidth + 14, 0, 12, 0);
-    row->setSpacing(10);
-    row->addWidget(m_icon);
-    row->addWidget(m_modeLabel);
-    row->addWidget(m_production, 0, Qt::AlignVCenter);
-    row->addWidget(m_description, 1);
-    row->addWidget(m_sendToggle);
-    row->addWidget(m_health);
+    makeRowLayout(this,
+                  {m_icon,
+                   m_modeLabel,
+                   {m_production, 0, Qt::AlignVCenter},
+                   {m_description, 1},
+                   m_sendToggle,
+                   m_health},
+                  {.margins = {kEdgeWidth + 14, 0, 12, 0}, .spacing = 10});
     connect(m_sendToggle, &QToolButton::toggled, this, [this](bool allowed) {
         refresh();
         Q_EMIT sendingAllowedChanged(allowed);

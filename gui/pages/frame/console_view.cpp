@@ -1,14 +1,12 @@
 #include "gui/pages/frame/console_view.h"
 
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListView>
 #include <QPainter>
 #include <QStyledItemDelegate>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "gui/widgets/style/theme.h"
@@ -67,8 +65,7 @@ QString commonPrefix(const QStringList& candidates) {
 ConsoleView::ConsoleView(ConsoleModel& model, QWidget* parent) : QFrame(parent), m_model(model) {
     setObjectName(QStringLiteral("consoleView"));
     setProperty("panel", QStringLiteral("surface"));
-    m_log = new QListView(this);
-    m_log->setObjectName(QStringLiteral("consoleLog"));
+    m_log = makeWidget<QListView>(this, QStringLiteral("consoleLog"));
     m_log->setModel(&model);
     m_log->setItemDelegate(new LineDelegate(m_log));
     m_log->setFrameShape(QFrame::NoFrame);
@@ -77,23 +74,16 @@ ConsoleView::ConsoleView(ConsoleModel& model, QWidget* parent) : QFrame(parent),
     m_log->installEventFilter(this);
     m_prompt = makeLabel(this, QStringLiteral("consolePrompt"), FontRole::Mono, "hint");
     m_prompt->setText(QStringLiteral("›"));
-    m_input = new QLineEdit(this);
-    m_input->setObjectName(QStringLiteral("consoleInput"));
+    m_input = makeWidget<QLineEdit>(this, QStringLiteral("consoleInput"));
     m_input->setFont(fontForRole(FontRole::Mono));
     m_input->installEventFilter(this);
     m_candidates = makeLabel(this, QStringLiteral("consoleCandidates"), FontRole::Small, "hint");
     m_candidates->hide();
-    auto* line = new QHBoxLayout;
-    line->setContentsMargins(12, 4, 12, 8);
-    line->setSpacing(8);
-    line->addWidget(m_prompt);
-    line->addWidget(m_input, 1);
+    auto* line =
+        makeRowLayout(nullptr, {m_prompt, {m_input, 1}}, {.margins = {12, 4, 12, 8}, .spacing = 8});
     m_candidates->setContentsMargins(30, 0, 12, 0);
     m_candidates->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    auto* column = makeColumnLayout(this);
-    column->addWidget(m_log, 1);
-    column->addWidget(m_candidates);
-    column->addLayout(line);
+    makeColumnLayout(this, {{m_log, 1}, m_candidates, line});
     connect(&model, &QAbstractItemModel::rowsInserted, m_log, [this] { m_log->scrollToBottom(); });
     connect(m_input, &QLineEdit::returnPressed, this, &ConsoleView::submitLine);
     connect(m_input, &QLineEdit::textEdited, this, [this] {

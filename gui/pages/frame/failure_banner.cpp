@@ -1,11 +1,9 @@
 #include "gui/pages/frame/failure_banner.h"
 
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include "gui/models/status/session_status.h"
 #include "gui/pages/diagnosis_panel.h"

@@ -1,6 +1,5 @@
 #include "gui/pages/frame/notice_banner.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QToolButton>
 
@@ -14,16 +13,11 @@ NoticeBanner::NoticeBanner(const SessionStatus& status, QWidget* parent)
     : QFrame(parent), m_status(status) {
     setObjectName(QStringLiteral("noticeBanner"));
     m_glyph = new GlyphLabel(Glyph::Warning, 16, this);
-    m_text = makeLabel(this, QStringLiteral("noticeText"));
-    m_text->setWordWrap(true);
+    m_text = makeParagraph(this, QStringLiteral("noticeText"));
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_dismiss = makeIconButton(this, QStringLiteral("noticeDismiss"), QStringLiteral("close"));
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(12, 6, 8, 6);
-    row->setSpacing(8);
-    row->addWidget(m_glyph);
-    row->addWidget(m_text, 1);
-    row->addWidget(m_dismiss);
+    makeRowLayout(this, {m_glyph, {m_text, 1}, m_dismiss},
+                  {.margins = {12, 6, 8, 6}, .spacing = 8});
     connect(m_dismiss, &QToolButton::clicked, this, [this] {
         m_dismissed = m_status.notices().text();
         refresh();

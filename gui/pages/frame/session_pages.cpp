@@ -1,12 +1,10 @@
 #include "gui/pages/frame/session_pages.h"
 
 #include <QFrame>
-#include <QHBoxLayout>
 #include <QListView>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QTableView>
-#include <QVBoxLayout>
 
 #include "gui/models/logs/event_log_model.h"
 #include "gui/models/logs/message_log_model.h"
@@ -52,8 +50,7 @@ bool focusFirstVisible(const QWidget& page) {
 
 SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("sessionPages"));
-    m_stack = new QStackedWidget(this);
-    m_stack->setObjectName(QStringLiteral("viewStack"));
+    m_stack = makeWidget<QStackedWidget>(this, QStringLiteral("viewStack"));
     m_nodes = new NodesPage(models.nodes, m_stack);
     m_memberViews = new MemberViewsPage(models.memberViews, m_stack);
     m_connectivity = new ConnectivityPage(models.connectivity, m_stack);
@@ -75,12 +72,11 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_stack->addWidget(m_findings);
     m_stack->addWidget(m_events);
     m_stack->addWidget(m_messages);
-    auto* column = makeColumnLayout(this);
-    column->addWidget(m_failureBanner);
-    column->addWidget(new NoticeBanner(models.status, this));
-    column->addWidget(m_stack, 1);
-    column->addWidget(m_selectionSummary);
-    column->addWidget(makeConsoleBar());
+    makeColumnLayout(this, {m_failureBanner,
+                            new NoticeBanner(models.status, this),
+                            {m_stack, 1},
+                            m_selectionSummary,
+                            makeConsoleBar()});
     onLanguageChange(*this, [this] { retranslate(); });
 }
 
@@ -93,11 +89,8 @@ QWidget* SessionPages::makeConsoleBar() {
                                   QStringLiteral("chevron-up"));
     m_consoleChevron->setIconSize({16, 16});
     m_consoleChevron->setFocusPolicy(Qt::NoFocus);
-    auto* row = new QHBoxLayout(m_consoleBar);
-    row->setContentsMargins(4, 1, 4, 1);
-    row->addWidget(m_consoleButton);
-    row->addStretch(1);
-    row->addWidget(m_consoleChevron);
+    makeRowLayout(m_consoleBar, {m_consoleButton, Stretch{}, m_consoleChevron},
+                  {.margins = {4, 1, 4, 1}, .spacing = kInheritedSpacing});
     connect(m_consoleButton, &QPushButton::clicked, this, &SessionPages::consoleRequested);
     connect(m_consoleChevron, &QPushButton::clicked, this, &SessionPages::consoleRequested);
     return m_consoleBar;

@@ -2,7 +2,6 @@
 
 #include <QLabel>
 #include <QPainter>
-#include <QVBoxLayout>
 
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
@@ -129,10 +128,8 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
             << new SideBarItem(QStringLiteral("sideBarEvents"), QStringLiteral("events"), this)
             << new SideBarItem(QStringLiteral("sideBarMessages"), QStringLiteral("messages"), this)
             << new SideBarItem(QStringLiteral("sideBarLab"), QStringLiteral("lab"), this);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 8, 0, 8);
-    column->setSpacing(1);
-    column->addWidget(m_clusterTitle);
+    auto* column =
+        makeColumnLayout(this, {m_clusterTitle}, {.margins = {0, 8, 0, 8}, .spacing = 1});
     for (const View view : {Nodes, MemberViews, Connectivity, Findings}) {
         column->addWidget(m_items[view]);
     }

@@ -1,6 +1,5 @@
 #include "gui/pages/frame/status_line.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLocale>
 #include <QTimer>
@@ -39,10 +38,7 @@ StatusLine::StatusLine(const SessionStatus& status, const NodeTableModel& nodes,
     m_traffic = label("statusFlow");
     m_dropCountLabel = label("statusLost");
     m_cluster = label("statusCluster");
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(12, 0, 12, 0);
-    row->setSpacing(12);
-    row->addWidget(m_connection);
+    auto* row = makeRowLayout(this, {m_connection}, {.margins = {12, 0, 12, 0}, .spacing = 12});
     for (QLabel* item : {m_count, m_traffic, m_dropCountLabel}) {
         row->addWidget(makeDivider(this));
         row->addWidget(item);

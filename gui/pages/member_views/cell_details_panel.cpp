@@ -1,11 +1,9 @@
 #include "gui/pages/member_views/cell_details_panel.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QVBoxLayout>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/member_views/member_views_text.h"
@@ -72,36 +70,24 @@ CellDetailsPanel::CellDetailsPanel(QWidget* parent) : QFrame(parent) {
     auto* bar = makePanel(this, QStringLiteral("viewPanelBar"), "dockTitle");
     setScaledHeight(*bar, kPanelTitleHeight);
     m_title = makeLabel(bar, QStringLiteral("viewPanelTitle"), FontRole::Heading);
-    auto* barRow = new QHBoxLayout(bar);
-    barRow->setContentsMargins(12, 0, 12, 0);
-    barRow->addWidget(m_title);
+    makeRowLayout(bar, {m_title}, {.margins = {12, 0, 12, 0}, .spacing = kInheritedSpacing});
     auto* body = new QWidget;
     body->setObjectName(QStringLiteral("viewPanelBody"));
-    m_hint = makeLabel(body, QStringLiteral("viewHint"), FontRole::Body, "secondary");
-    m_hint->setWordWrap(true);
-    auto* column = new QVBoxLayout(body);
-    column->setContentsMargins(12, 14, 12, 12);
-    column->setSpacing(14);
-    column->addWidget(m_hint);
+    m_hint = makeParagraph(body, QStringLiteral("viewHint"), FontRole::Body, "secondary");
+    auto* column = makeColumnLayout(body, {m_hint}, {.margins = {12, 14, 12, 12}, .spacing = 14});
     m_cell = makeCellSection();
     column->addWidget(m_cell);
     column->addWidget(makeHairline(body));
     column->addWidget(makeLegend());
     column->addStretch(1);
     QScrollArea* scroll = makeScrollArea(this, QStringLiteral("viewPanelScroll"), body);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(1, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(bar);
-    layout->addWidget(scroll, 1);
+    makeColumnLayout(this, {bar, {scroll, 1}}, {.margins = {1, 0, 0, 0}});
     onLanguageChange(*this, [this] { retranslate(); });
 }
 
 QWidget* CellDetailsPanel::makeCellSection() {
-    auto* cell = new QWidget(this);
-    cell->setObjectName(QStringLiteral("viewCell"));
-    m_pair = makeLabel(cell, QStringLiteral("viewPair"), FontRole::Title);
-    m_pair->setWordWrap(true);
+    auto* cell = makeWidget<QWidget>(this, QStringLiteral("viewCell"));
+    m_pair = makeParagraph(cell, QStringLiteral("viewPair"), FontRole::Title);
     m_pair->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_glyph = new GlyphLabel(Glyph::Unknown, 14, cell);
     m_state = makeLabel(cell, QStringLiteral("viewCaption"));
@@ -110,14 +96,11 @@ QWidget* CellDetailsPanel::makeCellSection() {
                                QStringLiteral("viewSelfReported"), QStringLiteral("viewFirst"),
                                QStringLiteral("viewSuspectedBy"), QStringLiteral("viewAgree"),
                                QStringLiteral("viewPartial")});
-    m_banner = new QFrame(cell);
-    m_banner->setObjectName(QStringLiteral("viewBanner"));
+    m_banner = makeWidget<QFrame>(cell, QStringLiteral("viewBanner"));
     m_banner->setProperty("banner", QStringLiteral("info"));
-    m_explanation = makeLabel(m_banner, QStringLiteral("viewMeaning"));
-    m_explanation->setWordWrap(true);
-    auto* inside = new QVBoxLayout(m_banner);
-    inside->setContentsMargins(10, 8, 10, 8);
-    inside->addWidget(m_explanation);
+    m_explanation = makeParagraph(m_banner, QStringLiteral("viewMeaning"));
+    makeColumnLayout(m_banner, {m_explanation},
+                     {.margins = {10, 8, 10, 8}, .spacing = kInheritedSpacing});
     m_showNode = makeButton(cell, QStringLiteral("viewShowNode"), nullptr, QStringLiteral("nodes"));
     connect(m_showNode, &QPushButton::clicked, this, [this] {
         if (m_details) {
@@ -126,29 +109,16 @@ QWidget* CellDetailsPanel::makeCellSection() {
             Q_EMIT nodeRequested(QString(m_details->node));
         }
     });
-    auto* line = new QHBoxLayout;
-    line->setSpacing(8);
-    line->addWidget(m_glyph);
-    line->addWidget(m_state, 1);
-    auto* column = new QVBoxLayout(cell);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(10);
-    column->addWidget(m_pair);
-    column->addLayout(line);
-    column->addWidget(m_grid);
-    column->addWidget(m_banner);
-    column->addWidget(m_showNode, 0, Qt::AlignLeft);
+    auto* line = makeRowLayout(nullptr, {m_glyph, {m_state, 1}}, {.spacing = 8});
+    makeColumnLayout(cell, {m_pair, line, m_grid, m_banner, {m_showNode, 0, Qt::AlignLeft}},
+                     {.spacing = 10});
     return cell;
 }
 
 QWidget* CellDetailsPanel::makeLegend() {
-    auto* legend = new QWidget(this);
-    legend->setObjectName(QStringLiteral("viewKey"));
+    auto* legend = makeWidget<QWidget>(this, QStringLiteral("viewKey"));
     m_legendTitle = makeLabel(legend, QStringLiteral("viewKeyTitle"), FontRole::Heading);
-    auto* column = new QVBoxLayout(legend);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(6);
-    column->addWidget(m_legendTitle);
+    auto* column = makeColumnLayout(legend, {m_legendTitle}, {.spacing = 6});
     const QList<QWidget*> marks{new MatrixLegendIcon(MatrixLegendIcon::Dot, legend),
                                 new GlyphLabel(Glyph::Suspect, 14, legend),
                                 new GlyphLabel(Glyph::Dead, 14, legend),
@@ -161,10 +131,7 @@ QWidget* CellDetailsPanel::makeLegend() {
     for (QWidget* mark : marks) {
         m_legendLabels << makeLabel(legend, QStringLiteral("viewKeyCaption"));
         m_legendLabels.last()->setWordWrap(true);
-        auto* row = new QHBoxLayout;
-        row->setSpacing(12);
-        row->addWidget(mark);
-        row->addWidget(m_legendLabels.last(), 1);
+        auto* row = makeRowLayout(nullptr, {mark, {m_legendLabels.last(), 1}}, {.spacing = 12});
         column->addLayout(row);
     }
     return legend;

@@ -2,12 +2,10 @@
 
 #include <QCheckBox>
 #include <QDateTime>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include "gui/models/member_views/member_views_model.h"
 #include "gui/models/member_views/member_views_text.h"
@@ -26,31 +24,22 @@ constexpr int kToolBarHeight = 40;
 MemberViewsPage::MemberViewsPage(MemberViewsModel& model, QWidget* parent)
     : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("memberViewsView"));
-    auto* left = new QWidget(this);
-    left->setObjectName(QStringLiteral("memberViewsLeft"));
+    auto* left = makeWidget<QWidget>(this, QStringLiteral("memberViewsLeft"));
     m_matrix = new MemberViewsMatrix(model, left);
-    m_stack = new QStackedWidget(left);
-    m_stack->setObjectName(QStringLiteral("memberViewsStack"));
+    m_stack = makeWidget<QStackedWidget>(left, QStringLiteral("memberViewsStack"));
     m_stack->addWidget(makeEmptyView());
     m_stack->addWidget(m_matrix);
-    auto* column = makeColumnLayout(left);
-    column->addWidget(makeToolBar());
-    column->addWidget(m_stack, 1);
-    m_caption = makeLabel(left, QStringLiteral("memberViewsCaption"), FontRole::Title);
-    m_caption->setWordWrap(true);
+    auto* column = makeColumnLayout(left, {makeToolBar(), {m_stack, 1}});
+    m_caption = makeParagraph(left, QStringLiteral("memberViewsCaption"), FontRole::Title);
     m_caption->setContentsMargins(12, 8, 12, 8);
     m_caption->hide();
     column->addWidget(m_caption);
     QFrame* footer = makePanel(left, QStringLiteral("memberViewsFooter"), "foot");
     m_progress = makeLabel(footer, QStringLiteral("pollProgress"), FontRole::Small, "secondary");
-    auto* line = new QHBoxLayout(footer);
-    line->setContentsMargins(12, 5, 12, 5);
-    line->addWidget(m_progress);
+    makeRowLayout(footer, {m_progress}, {.margins = {12, 5, 12, 5}, .spacing = kInheritedSpacing});
     column->addWidget(footer);
     m_panel = new CellDetailsPanel(this);
-    auto* row = makeRowLayout(this);
-    row->addWidget(left, 1);
-    row->addWidget(m_panel);
+    makeRowLayout(this, {{left, 1}, m_panel});
     connect(&model, &MemberViewsModel::changed, this, &MemberViewsPage::refresh);
     connect(&model, &MemberViewsModel::pollProgressChanged, this, &MemberViewsPage::refresh);
     connect(m_matrix, &MatrixView::cellSelected, this, &MemberViewsPage::showCellDetails);
@@ -65,12 +54,9 @@ QWidget* MemberViewsPage::makeToolBar() {
     auto* bar = makePanel(this, QStringLiteral("memberViewsBar"), "bar");
     setScaledHeight(*bar, kToolBarHeight);
     m_modes = makeSegmentButtons(bar, QStringLiteral("viewMode"), 3);
-    m_disagreementsOnly = new QCheckBox(bar);
-    m_disagreementsOnly->setObjectName(QStringLiteral("disagreementsOnly"));
+    m_disagreementsOnly = makeWidget<QCheckBox>(bar, QStringLiteral("disagreementsOnly"));
     m_pollButton = makeButton(bar, QStringLiteral("pollAgain"), nullptr, QStringLiteral("observe"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(12, 0, 12, 0);
-    row->setSpacing(0);
+    auto* row = makeRowLayout(bar, {}, {.margins = {12, 0, 12, 0}});
     for (int i = 0; i < m_modes.size(); ++i) {
         row->addWidget(m_modes[i]);
         connect(m_modes[i], &QToolButton::clicked, this,

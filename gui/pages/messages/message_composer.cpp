@@ -4,14 +4,12 @@
 #include <QComboBox>
 #include <QEvent>
 #include <QGridLayout>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QRadioButton>
 #include <QToolButton>
-#include <QVBoxLayout>
 #include <utility>
 
 #include "gui/pages/messages/payload_editor.h"
@@ -35,11 +33,8 @@ constexpr int kShortPageHeight = 340;
 
 QWidget* makeRowWidget(QWidget* parent, const QString& name, const QList<QWidget*>& widgets,
                        int spacing) {
-    auto* row = new QWidget(parent);
-    row->setObjectName(name);
-    auto* layout = new QHBoxLayout(row);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(spacing);
+    auto* row = makeWidget<QWidget>(parent, name);
+    auto* layout = makeRowLayout(row, {}, {.spacing = spacing});
     for (QWidget* widget : widgets) {
         layout->addWidget(widget);
     }
@@ -76,8 +71,7 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     m_editor->textEdit().installEventFilter(this);
     connect(m_editor, &PayloadEditor::changed, this, &MessageComposer::refresh);
     grid->addWidget(m_editor, 2, 1, 1, 2);
-    m_envelope = new QCheckBox(this);
-    m_envelope->setObjectName(QStringLiteral("envelope"));
+    m_envelope = makeWidget<QCheckBox>(this, QStringLiteral("envelope"));
     connect(m_envelope, &QCheckBox::toggled, this, &MessageComposer::refresh);
     QLabel* shortcut = makeLabel(this, QStringLiteral("sendShortcut"), FontRole::Small, "hint");
     onLanguageChange(*shortcut, [shortcut] { shortcut->setText(tr("Ctrl+Enter")); });
@@ -92,14 +86,11 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
         m_event->setFocus();
     });
     const QList<QToolButton*>& format = m_editor->formatButtons();
-    auto* footer = new QHBoxLayout;
-    footer->setSpacing(8);
-    footer->addWidget(makeRowWidget(this, QStringLiteral("formatRow"), {format[0], format[1]}, 0));
-    footer->addWidget(m_envelope);
-    footer->addWidget(m_unlock);
-    footer->addStretch(1);
-    footer->addWidget(shortcut);
-    footer->addWidget(m_send);
+    auto* footer =
+        makeRowLayout(nullptr,
+                      {makeRowWidget(this, QStringLiteral("formatRow"), {format[0], format[1]}, 0),
+                       m_envelope, m_unlock, Stretch{}, shortcut, m_send},
+                      {.spacing = 8});
     grid->addLayout(footer, 3, 1, 1, 2);
     adaptToHeight(kShortPageHeight);
     for (QToolButton* button : m_deliveryButtons) {
@@ -110,13 +101,10 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
 }
 
 QWidget* MessageComposer::makeTargetRow() {
-    m_toNode = new QRadioButton(this);
-    m_toNode->setObjectName(QStringLiteral("toNode"));
+    m_toNode = makeWidget<QRadioButton>(this, QStringLiteral("toNode"));
     m_toNode->setChecked(true);
-    m_toAll = new QRadioButton(this);
-    m_toAll->setObjectName(QStringLiteral("toAllNodes"));
-    m_nodes = new QComboBox(this);
-    m_nodes->setObjectName(QStringLiteral("targetNode"));
+    m_toAll = makeWidget<QRadioButton>(this, QStringLiteral("toAllNodes"));
+    m_nodes = makeWidget<QComboBox>(this, QStringLiteral("targetNode"));
     m_nodes->setMinimumWidth(200);
     m_nodes->setMaxVisibleItems(16);
     connect(m_toAll, &QRadioButton::toggled, this,

@@ -1,13 +1,11 @@
 #include "gui/pages/messages/messages_page.h"
 
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
 #include <QTableView>
-#include <QVBoxLayout>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/message_log_model.h"
@@ -93,10 +91,7 @@ MessagesPage::MessagesPage(MessageLogModel& model, QWidget* parent)
     // In a short window, let the message history table shrink before the composer does.
     m_table->setMinimumHeight(1);
     m_empty = makePlaceholderLabel(*m_table, QStringLiteral("messagesEmpty"));
-    auto* layout = makeColumnLayout(this);
-    layout->addWidget(m_composer);
-    layout->addWidget(makeHistoryBar());
-    layout->addWidget(m_table, 1);
+    makeColumnLayout(this, {m_composer, makeHistoryBar(), {m_table, 1}});
     connect(&model, &QAbstractItemModel::rowsInserted, this, [this] {
         m_table->scrollToBottom();
         refresh();
@@ -115,22 +110,15 @@ QWidget* MessagesPage::makeHistoryBar() {
     QFrame* bar = makePanel(this, QStringLiteral("historyBar"), "surface");
     setScaledHeight(*bar, kMessagesBarHeight);
     m_title = makeLabel(bar, QStringLiteral("historyTitle"), FontRole::Heading);
-    m_filter = new QLineEdit(bar);
-    m_filter->setObjectName(QStringLiteral("historyFilter"));
+    m_filter = makeWidget<QLineEdit>(bar, QStringLiteral("historyFilter"));
     m_filter->setFixedWidth(260);
     addClearButton(*m_filter);
     m_filter->addAction(icon(QStringLiteral("filter"), IconTone::Secondary),
                         QLineEdit::LeadingPosition);
     m_truncatedNote = makeLabel(bar, QStringLiteral("historyOlder"), FontRole::Small, "secondary");
     m_edit = makeButton(bar, QStringLiteral("editAsNewButton"), "flat", QStringLiteral("copy"));
-    auto* row = new QHBoxLayout(bar);
-    row->setContentsMargins(12, 0, 12, 0);
-    row->setSpacing(8);
-    row->addWidget(m_title);
-    row->addWidget(m_filter);
-    row->addWidget(m_truncatedNote);
-    row->addStretch(1);
-    row->addWidget(m_edit);
+    makeRowLayout(bar, {m_title, m_filter, m_truncatedNote, Stretch{}, m_edit},
+                  {.margins = {12, 0, 12, 0}, .spacing = 8});
     connect(m_filter, &QLineEdit::textChanged, this, [this](const QString& text) {
         m_model.setFilter(text);
         refresh();

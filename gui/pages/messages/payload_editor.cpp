@@ -1,6 +1,5 @@
 #include "gui/pages/messages/payload_editor.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QToolButton>
@@ -22,25 +21,17 @@ std::optional<QByteArray> parseHex(const QString& text) {
 PayloadEditor::PayloadEditor(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("payloadBox"));
     setProperty("panel", QStringLiteral("editor"));
-    m_text = new QPlainTextEdit(this);
-    m_text->setObjectName(QStringLiteral("payloadText"));
+    m_text = makeWidget<QPlainTextEdit>(this, QStringLiteral("payloadText"));
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setFont(fontForRole(FontRole::Mono));
     m_text->setTabChangesFocus(true);
     m_text->viewport()->setAutoFillBackground(false);
     QFrame* footer = makePanel(this, QStringLiteral("payloadFooter"), "editorFooter");
-    m_errorLabel = makeLabel(footer, QStringLiteral("payloadVerdict"), FontRole::Small, "hint");
-    m_errorLabel->setWordWrap(true);
+    m_errorLabel = makeParagraph(footer, QStringLiteral("payloadVerdict"), FontRole::Small, "hint");
     m_size = makeLabel(footer, QStringLiteral("sizeMeter"), FontRole::Small, "secondary");
-    auto* line = new QHBoxLayout(footer);
-    line->setContentsMargins(10, 5, 10, 5);
-    line->addWidget(m_errorLabel, 1);
-    line->addWidget(m_size);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(1, 1, 1, 1);
-    column->setSpacing(0);
-    column->addWidget(m_text, 1);
-    column->addWidget(footer);
+    makeRowLayout(footer, {{m_errorLabel, 1}, m_size},
+                  {.margins = {10, 5, 10, 5}, .spacing = kInheritedSpacing});
+    makeColumnLayout(this, {{m_text, 1}, footer}, {.margins = {1, 1, 1, 1}});
     connect(m_text, &QPlainTextEdit::textChanged, this, &PayloadEditor::changed);
     m_format = makeSegmentButtons(parent, QStringLiteral("format"), 2);
     connect(m_format[1], &QToolButton::toggled, this, &PayloadEditor::changed);

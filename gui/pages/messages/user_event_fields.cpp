@@ -1,7 +1,6 @@
 #include "gui/pages/messages/user_event_fields.h"
 
 #include <QCheckBox>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 
@@ -11,21 +10,13 @@ namespace swimscope::gui {
 
 UserEventFields::UserEventFields(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("userEventFields"));
-    m_name = new QLineEdit(this);
-    m_name->setObjectName(QStringLiteral("eventName"));
+    m_name = makeWidget<QLineEdit>(this, QStringLiteral("eventName"));
     m_name->setMinimumWidth(100);
     m_name->setMaximumWidth(200);
     setFocusProxy(m_name);
-    m_coalesce = new QCheckBox(this);
-    m_coalesce->setObjectName(QStringLiteral("coalesce"));
+    m_coalesce = makeWidget<QCheckBox>(this, QStringLiteral("coalesce"));
     m_hint = makeLabel(this, QStringLiteral("eventHint"), FontRole::Small, "secondary");
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(12);
-    row->addWidget(m_name);
-    row->addWidget(m_coalesce);
-    row->addWidget(m_hint);
-    row->addStretch(1);
+    makeRowLayout(this, {m_name, m_coalesce, m_hint, Stretch{}}, {.spacing = 12});
     connect(m_name, &QLineEdit::textChanged, this, &UserEventFields::changed);
     onLanguageChange(*this, [this] { retranslate(); });
 }

@@ -1,10 +1,8 @@
 #include "gui/pages/nodes/node_details_view.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QVBoxLayout>
 
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/pages/nodes/node_report_view.h"
@@ -21,13 +19,9 @@ NodeDetailsView::NodeDetailsView(const NodeTableModel& model, QWidget* parent)
         Q_EMIT memberViewRequested(QString(m_node), observer);
     });
     QScrollArea* scroll = makeScrollArea(this, QStringLiteral("nodeDetailsScroll"), m_body);
-    m_empty = makeLabel(this, QStringLiteral("nodeDetailsEmpty"), FontRole::Body, "secondary");
-    m_empty->setWordWrap(true);
+    m_empty = makeParagraph(this, QStringLiteral("nodeDetailsEmpty"), FontRole::Body, "secondary");
     m_empty->setContentsMargins(12, 12, 12, 12);
-    auto* column = makeColumnLayout(this);
-    column->addWidget(m_empty);
-    column->addWidget(scroll, 1);
-    column->addWidget(makeFooter());
+    makeColumnLayout(this, {m_empty, {scroll, 1}, makeFooter()});
     connect(&model, &NodeTableModel::nodeChanged, this, [this](const QString& name) {
         if (name == m_node) {
             tick(m_model.referenceTime());
@@ -42,11 +36,8 @@ QWidget* NodeDetailsView::makeFooter() {
     m_message = makeButton(footer, QStringLiteral("messageButton"));
     m_kill = makeButton(footer, QStringLiteral("killButton"), nullptr, QStringLiteral("kill"));
     m_disabledReason =
-        makeLabel(footer, QStringLiteral("nodeFooterHint"), FontRole::Small, "secondary");
-    m_disabledReason->setWordWrap(true);
-    auto* column = new QVBoxLayout(footer);
-    column->setContentsMargins(12, 10, 12, 10);
-    column->setSpacing(6);
+        makeParagraph(footer, QStringLiteral("nodeFooterHint"), FontRole::Small, "secondary");
+    auto* column = makeColumnLayout(footer, {}, {.margins = {12, 10, 12, 10}, .spacing = 6});
     auto* row = new QHBoxLayout;
     row->setSpacing(6);
     column->addLayout(row);

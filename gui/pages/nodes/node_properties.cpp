@@ -1,7 +1,6 @@
 #include "gui/pages/nodes/node_properties.h"
 
 #include <QLabel>
-#include <QVBoxLayout>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_text.h"
@@ -53,9 +52,7 @@ QString versionText(const NodeRecord& record) {
 
 NodeProperties::NodeProperties(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("factsSection"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    makeColumnLayout(this, {}, {.spacing = 4});
     m_suspectedBy = makeSection(QStringLiteral("suspectedBy"));
     m_meta = makeSection(QStringLiteral("meta"));
     m_meta.value->setTextFormat(Qt::RichText);

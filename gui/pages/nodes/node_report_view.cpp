@@ -1,6 +1,5 @@
 #include "gui/pages/nodes/node_report_view.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <algorithm>
 
@@ -21,10 +20,7 @@ namespace {
 constexpr int kNameGlyph = 18;
 
 QHBoxLayout* makeHeadingRow(QLabel* title, QLabel* numbers) {
-    auto* row = new QHBoxLayout;
-    row->addWidget(title);
-    row->addStretch(1);
-    row->addWidget(numbers);
+    auto* row = makeRowLayout(nullptr, {title, Stretch{}, numbers}, {.spacing = kInheritedSpacing});
     // Let the label shrink, because the details do not scroll horizontally.
     numbers->setMinimumWidth(1);
     return row;
@@ -34,10 +30,8 @@ QHBoxLayout* makeHeadingRow(QLabel* title, QLabel* numbers) {
 
 NodeReportView::NodeReportView(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("nodeDetailsBody"));
-    auto* sections = new QVBoxLayout(this);
-    sections->setContentsMargins(12, 12, 12, 12);
-    sections->setSpacing(16);
-    sections->addWidget(makeHeader());
+    auto* sections =
+        makeColumnLayout(this, {makeHeader()}, {.margins = {12, 12, 12, 12}, .spacing = 16});
     m_roundTrip = new RoundTripSection(this);
     sections->addWidget(m_roundTrip);
     sections->addWidget(makeHistorySection());
@@ -51,49 +45,31 @@ NodeReportView::NodeReportView(QWidget* parent) : QWidget(parent) {
 }
 
 QWidget* NodeReportView::makeHeader() {
-    auto* header = new QWidget(this);
-    header->setObjectName(QStringLiteral("nodeHead"));
+    auto* header = makeWidget<QWidget>(this, QStringLiteral("nodeHead"));
     m_glyph = new GlyphLabel(Glyph::Unknown, kNameGlyph, header);
     m_name = makeLabel(header, QStringLiteral("nodeName"), FontRole::Page);
     m_name->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_summary = makeLabel(header, QStringLiteral("nodeSummary"), FontRole::Small, "secondary");
+    m_summary = makeParagraph(header, QStringLiteral("nodeSummary"), FontRole::Small, "secondary");
     m_summary->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_summary->setWordWrap(true);
-    auto* banner = new QFrame(header);
-    banner->setObjectName(QStringLiteral("nodeBanner"));
-    m_statusText = makeLabel(banner, QStringLiteral("nodeMessage"));
+    auto* banner = makeWidget<QFrame>(header, QStringLiteral("nodeBanner"));
+    m_statusText = makeParagraph(banner, QStringLiteral("nodeMessage"));
     m_statusText->setTextFormat(Qt::RichText);
-    m_statusText->setWordWrap(true);
-    auto* inside = new QVBoxLayout(banner);
-    inside->setContentsMargins(10, 8, 10, 8);
-    inside->addWidget(m_statusText);
-    auto* row = new QHBoxLayout;
-    row->setSpacing(8);
-    row->addWidget(m_glyph);
-    row->addWidget(m_name, 1);
-    auto* column = new QVBoxLayout(header);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(2);
-    column->addLayout(row);
-    column->addWidget(m_summary);
-    column->addSpacing(6);
-    column->addWidget(banner);
+    makeColumnLayout(banner, {m_statusText},
+                     {.margins = {10, 8, 10, 8}, .spacing = kInheritedSpacing});
+    auto* row = makeRowLayout(nullptr, {m_glyph, {m_name, 1}}, {.spacing = 8});
+    makeColumnLayout(header, {row, m_summary, Spacing{6}, banner}, {.spacing = 2});
     return header;
 }
 
 QWidget* NodeReportView::makeHistorySection() {
-    auto* section = new QWidget(this);
-    section->setObjectName(QStringLiteral("historySection"));
+    auto* section = makeWidget<QWidget>(this, QStringLiteral("historySection"));
     QLabel* title = makeLabel(section, QStringLiteral("historyTitle"), FontRole::Heading);
     onLanguageChange(*title, [title] { title->setText(tr("State")); });
     m_historyNumbers =
         makeLabel(section, QStringLiteral("historyNumbers"), FontRole::Small, "secondary");
     m_historyBar = new StateHistoryBar(section);
-    auto* column = new QVBoxLayout(section);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(6);
-    column->addLayout(makeHeadingRow(title, m_historyNumbers));
-    column->addWidget(m_historyBar);
+    makeColumnLayout(section, {makeHeadingRow(title, m_historyNumbers), m_historyBar},
+                     {.spacing = 6});
     return section;
 }
 

@@ -1,10 +1,8 @@
 #include "gui/pages/nodes/nodes_page.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include "gui/models/export/node_export.h"
 #include "gui/models/filter/filter_tokens.h"
@@ -29,16 +27,10 @@ NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : QWidget(parent), 
     m_empty->setObjectName(QStringLiteral("nodesEmpty"));
     m_emptyText = makeLabel(m_empty, QStringLiteral("nodesEmptyText"), FontRole::Body, "secondary");
     m_clearFilter = makeButton(m_empty, QStringLiteral("clearFilterButton"));
-    auto* line = new QHBoxLayout(m_empty);
-    line->setContentsMargins(8, 12, 8, 12);
-    line->setSpacing(12);
-    line->addWidget(m_emptyText);
-    line->addWidget(m_clearFilter);
-    line->addStretch(1);
+    makeRowLayout(m_empty, {m_emptyText, m_clearFilter, Stretch{}},
+                  {.margins = {8, 12, 8, 12}, .spacing = 12});
 
-    auto* column = makeColumnLayout(this);
-    column->addWidget(m_filter);
-    column->addWidget(m_table, 1);
+    makeColumnLayout(this, {m_filter, {m_table, 1}});
 
     m_filter->setCompleter([this](const QString& upToCursor) {
         return completeFilter(upToCursor, m_model.filterVocabulary());

@@ -2,14 +2,12 @@
 
 #include <QEvent>
 #include <QFontMetrics>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QListView>
 #include <QPainter>
 #include <QPushButton>
 #include <QStyledItemDelegate>
-#include <QVBoxLayout>
 #include <utility>
 
 #include "gui/widgets/style/state_glyph.h"
@@ -99,14 +97,12 @@ private:
 ReportedStatesView::ReportedStatesView(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("reportedBy"));
     m_title = makeLabel(this, QStringLiteral("reportedByTitle"), FontRole::Heading);
-    m_count = makeLabel(this, QStringLiteral("reportedByCount"), FontRole::Small, "secondary");
-    m_count->setWordWrap(true);
+    m_count = makeParagraph(this, QStringLiteral("reportedByCount"), FontRole::Small, "secondary");
     m_all = makeButton(this, QStringLiteral("reportedByAll"), "link");
     // Let these widgets shrink, because the list does not scroll horizontally.
     m_title->setMinimumWidth(1);
     m_all->setMinimumWidth(1);
-    m_list = new QListView(this);
-    m_list->setObjectName(QStringLiteral("reportedByList"));
+    m_list = makeWidget<QListView>(this, QStringLiteral("reportedByList"));
     m_list->setModel(&m_model);
     m_list->setItemDelegate(new ReportedStateDelegate(m_list));
     m_list->setFrameShape(QFrame::NoFrame);
@@ -116,16 +112,9 @@ ReportedStatesView::ReportedStatesView(QWidget* parent) : QWidget(parent) {
     m_list->viewport()->setAutoFillBackground(false);
     m_list->viewport()->setCursor(Qt::PointingHandCursor);
     m_list->installEventFilter(this);
-    auto* header = new QHBoxLayout;
-    header->addWidget(m_title);
-    header->addStretch(1);
-    header->addWidget(m_all);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(2);
-    column->addLayout(header);
-    column->addWidget(m_count);
-    column->addWidget(m_list);
+    auto* header =
+        makeRowLayout(nullptr, {m_title, Stretch{}, m_all}, {.spacing = kInheritedSpacing});
+    makeColumnLayout(this, {header, m_count, m_list}, {.spacing = 2});
     connect(m_list, &QListView::clicked, this, &ReportedStatesView::activateRow);
     connect(m_all, &QPushButton::clicked, this, [this] { Q_EMIT observerSelected({}); });
     onLanguageChange(*this, [this] { retranslate(); });

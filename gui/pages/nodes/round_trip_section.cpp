@@ -2,7 +2,6 @@
 
 #include <QLabel>
 #include <QLocale>
-#include <QVBoxLayout>
 #include <optional>
 
 #include "gui/models/common/text_format.h"
@@ -21,15 +20,9 @@ QString formatTwoDecimals(std::optional<double> value) {
 RoundTripSection::RoundTripSection(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("rttSection"));
     QLabel* title = makeLabel(this, QStringLiteral("rttTitle"), FontRole::Heading);
-    m_statistics = makeLabel(this, QStringLiteral("rttNumbers"), FontRole::Small, "secondary");
-    m_statistics->setWordWrap(true);
+    m_statistics = makeParagraph(this, QStringLiteral("rttNumbers"), FontRole::Small, "secondary");
     m_chart = new RttChart(this);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
-    column->addWidget(title);
-    column->addWidget(m_statistics);
-    column->addWidget(m_chart);
+    makeColumnLayout(this, {title, m_statistics, m_chart}, {.spacing = 4});
     onLanguageChange(*title, [title] { title->setText(tr("Round-trip time")); });
 }
 

@@ -1,6 +1,5 @@
 #include "gui/pages/nodes/selection_summary.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 
@@ -41,13 +40,8 @@ SelectionSummary::SelectionSummary(const NodeTableModel& model, QWidget* parent)
     m_summary->setTextFormat(Qt::RichText);
     m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_details = makeButton(this, QStringLiteral("summaryDetails"), "link");
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(12, 0, 12, 0);
-    row->setSpacing(10);
-    row->addWidget(m_glyph);
-    row->addWidget(m_name);
-    row->addWidget(m_summary, 1);
-    row->addWidget(m_details);
+    makeRowLayout(this, {m_glyph, m_name, {m_summary, 1}, m_details},
+                  {.margins = {12, 0, 12, 0}, .spacing = 10});
     connect(m_details, &QPushButton::clicked, this, &SelectionSummary::detailsRequested);
     onLanguageChange(*this, [this] { retranslate(); });
 }

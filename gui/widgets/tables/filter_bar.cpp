@@ -8,7 +8,6 @@
 #include <QLineEdit>
 #include <QStringListModel>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
@@ -24,8 +23,7 @@ constexpr int kFilterBarHeight = 40;
 FilterBar::FilterBar(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("filterBar"));
     setProperty("panel", QStringLiteral("bar"));
-    m_field = new QLineEdit(this);
-    m_field->setObjectName(QStringLiteral("filterField"));
+    m_field = makeWidget<QLineEdit>(this, QStringLiteral("filterField"));
     setScaledHeight(*m_field, kFieldHeight);
     m_field->setMinimumWidth(160);
     m_field->setMaximumWidth(340);
@@ -42,17 +40,11 @@ FilterBar::FilterBar(QWidget* parent) : QFrame(parent) {
     m_error->hide();
     m_count = makeLabel(this, QStringLiteral("filterCount"), FontRole::Small, "secondary");
 
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(12, 0, 12, 0);
-    column->setSpacing(0);
-    auto* line = new QWidget(this);
-    line->setObjectName(QStringLiteral("filterLine"));
+    auto* column = makeColumnLayout(this, {}, {.margins = {12, 0, 12, 0}});
+    auto* line = makeWidget<QWidget>(this, QStringLiteral("filterLine"));
     setScaledHeight(*line, kFilterBarHeight);
-    m_row = new QHBoxLayout(line);
-    m_row->setContentsMargins(0, 0, 0, 0);
-    m_row->setSpacing(8);
-    m_chips = new QHBoxLayout;
-    m_chips->setSpacing(8);
+    m_row = makeRowLayout(line, {}, {.spacing = 8});
+    m_chips = makeRowLayout(nullptr, {}, {.spacing = 8});
     m_row->addWidget(m_field, 3);
     m_row->addLayout(m_chips);
     m_row->addStretch(1);
@@ -106,8 +98,7 @@ void FilterBar::setCountText(const QString& text) {
 }
 
 QToolButton* FilterBar::addChip(const QString& objectName, const QString& filter) {
-    auto* chip = new QToolButton(this);
-    chip->setObjectName(objectName);
+    auto* chip = makeWidget<QToolButton>(this, objectName);
     chip->setProperty("kind", QStringLiteral("chip"));
     chip->setProperty("filter", filter);
     chip->setFont(fontForRole(FontRole::Small));

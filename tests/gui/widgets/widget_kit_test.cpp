@@ -17,6 +17,23 @@ class WidgetKitTest : public QObject {
     QWidget m_parent;
 
 private Q_SLOTS:
+    void buildsLayoutFromItems() {
+        QWidget parent;
+        auto* label = makeWidget<QLabel>(&parent, "label");
+        QVBoxLayout* nested = makeColumnLayout(nullptr);
+        const QHBoxLayout* row =
+            makeRowLayout(&parent, {{label, 2, Qt::AlignTop}, Spacing{7}, nested, Stretch{}},
+                          {.margins = {1, 2, 3, 4}, .spacing = 5});
+        QCOMPARE(row->contentsMargins(), QMargins(1, 2, 3, 4));
+        QCOMPARE(row->spacing(), 5);
+        QCOMPARE(row->itemAt(0)->widget(), parent.findChild<QWidget*>("label"));
+        QCOMPARE(row->itemAt(0)->alignment(), Qt::AlignTop);
+        QCOMPARE(row->stretch(0), 2);
+        QCOMPARE(row->itemAt(1)->sizeHint().width(), 7);
+        QCOMPARE(row->itemAt(2)->layout(), nested);
+        QCOMPARE(row->stretch(3), 1);
+    }
+
     void labelsUsePlainText() {
         QLabel* label = makeLabel(&m_parent, "label", FontRole::Small, "hint");
         QCOMPARE(label->textFormat(), Qt::PlainText);
