@@ -40,13 +40,10 @@ target_link_libraries(diagnosis_test PRIVATE swimscope_sim)
 
 add_dependencies(unit_tests swimscope-node)
 
-# Every demo runs as a simulation through the CLI.
-file(GLOB demos CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/demos/*.demo)
-foreach(demo ${demos})
-  get_filename_component(name ${demo} NAME_WE)
-  add_test(NAME sim.demo.${name} COMMAND swimscope-node simulate --script ${demo})
-  set_tests_properties(sim.demo.${name} PROPERTIES LABELS unit TIMEOUT 900)
-endforeach()
+# tests/studies runs every demo. This test covers the CLI's script option.
+add_test(NAME cli.simulate_script COMMAND swimscope-node simulate
+  --script ${CMAKE_SOURCE_DIR}/resources/demos/02-crash.demo)
+set_tests_properties(cli.simulate_script PROPERTIES LABELS unit TIMEOUT 900)
 
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 

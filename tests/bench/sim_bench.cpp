@@ -4,10 +4,10 @@
 #include <malloc.h>
 
 #include "engine/base/random.h"
-#include "engine/sim/checks/invariant_checker.h"
 #include "engine/sim/cluster/cluster.h"
 #include "engine/sim/timeline/timeline.h"
 #include "tests/studies/chaos_runner.h"
+#include "tests/studies/checks/invariant_listener.h"
 
 namespace {
 
@@ -124,8 +124,8 @@ void invariantChecks(benchmark::State& state) {
         sim::ClusterOptions options;
         options.nodes = 100;
         sim::Cluster cluster(options);
-        const auto checker = sim::InvariantChecker::withAllInvariants(options.node);
-        cluster.setChecker(state.range(0) == 1 ? checker.get() : nullptr);
+        const auto invariants =
+            state.range(0) == 1 ? std::make_unique<sim::InvariantListener>(cluster) : nullptr;
         cluster.runFor(30s);
         benchmark::DoNotOptimize(unused);
     }

@@ -1,8 +1,11 @@
-# The chaos test and the diagnosis study (docs/simulator.md). Nothing in this folder is installed.
+# The invariant checks, the chaos test and the diagnosis study (docs/simulator.md). Nothing in this
+# folder is installed.
 find_package(CLI11 REQUIRED CONFIG)
 
 add_library(swimscope_studies STATIC chaos_runner.cpp diagnosis_study.cpp incident.cpp
-  incident_environment.cpp incident_oracle.cpp scenario.cpp)
+  incident_environment.cpp incident_oracle.cpp scenario.cpp checks/invariant_checker.cpp
+  checks/invariant_listener.cpp checks/row_invariants.cpp checks/row_tracker.cpp
+  checks/run_invariants.cpp)
 target_link_libraries(swimscope_studies PUBLIC swimscope_sim)
 if(SWIMSCOPE_FAST_ENGINE)
   # The scoring runs for every node in every simulated second.
@@ -13,11 +16,21 @@ endif()
 add_executable(swimscope-study main.cpp diagnosis_report.cpp)
 target_link_libraries(swimscope-study PRIVATE swimscope_studies CLI11::CLI11)
 
-add_executable(studies_test chaos_runner_test.cpp incident_test.cpp symptom_counts_test.cpp)
+add_executable(studies_test chaos_runner_test.cpp incident_test.cpp symptom_counts_test.cpp
+  checks/invariant_checker_test.cpp checks/row_invariants_test.cpp checks/row_tracker_test.cpp
+  checks/run_invariants_test.cpp)
 target_link_libraries(studies_test PRIVATE swimscope_studies GTest::gtest_main)
 gtest_discover_tests(studies_test TEST_PREFIX "studies." DISCOVERY_TIMEOUT 60
   PROPERTIES LABELS unit TIMEOUT 900)
 add_dependencies(unit_tests swimscope-study studies_test)
+
+# Every demo must satisfy its assertions and the invariants.
+file(GLOB demos CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/demos/*.demo)
+foreach(demo ${demos})
+  get_filename_component(name ${demo} NAME_WE)
+  add_test(NAME sim.demo.${name} COMMAND swimscope-study check ${demo})
+  set_tests_properties(sim.demo.${name} PROPERTIES LABELS unit TIMEOUT 900)
+endforeach()
 
 set(program $<TARGET_FILE:swimscope-study>)
 add_test(NAME studies.program COMMAND Python3::Interpreter -B

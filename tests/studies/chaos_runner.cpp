@@ -3,8 +3,8 @@
 #include <bit>
 #include <utility>
 
-#include "engine/sim/checks/invariant_checker.h"
 #include "engine/sim/script/fault_text.h"
+#include "tests/studies/checks/invariant_listener.h"
 
 namespace swimscope::sim {
 
@@ -152,17 +152,15 @@ HostId ChaosRunner::randomUnpausedHost(const Cluster& cluster) {
 
 ChaosResult ChaosRunner::run(RunListener* listener) {
     Cluster cluster(m_options);
-    const auto checker = InvariantChecker::withAllInvariants(m_options.node);
-    cluster.setChecker(checker.get());
+    InvariantListener invariants(cluster);
     if (listener != nullptr) {
         cluster.addListener(listener);
     }
     cluster.runFor(seconds(5));
     injectFaults(cluster, cluster.now() + randomDuration(seconds(20), seconds(90)));
     heal(cluster);
-    checker->finish(cluster);
-    for (const Violation& violation : checker->violations().stored()) {
-        m_result.problems.push_back(InvariantChecker::describe(cluster.truth(), violation));
+    for (const std::string& violation : invariants.finish()) {
+        m_result.problems.push_back(violation);
     }
     m_result.hash = cluster.traceHash();
     m_result.virtualTime = cluster.now().time_since_epoch();

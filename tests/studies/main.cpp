@@ -1,5 +1,5 @@
-// swimscope-study, the developer program for the chaos test and the diagnosis study. See
-// docs/simulator.md.
+// swimscope-study, the developer program for the invariant checks, the chaos test and the diagnosis
+// study. See docs/simulator.md.
 #include <cstdint>
 #include <iostream>
 #include <string>
@@ -7,7 +7,10 @@
 
 #include <CLI/CLI.hpp>
 
+#include "engine/base/text_file.h"
+#include "engine/sim/script/script_player.h"
 #include "tests/studies/chaos_runner.h"
+#include "tests/studies/checks/invariant_listener.h"
 #include "tests/studies/diagnosis_report.h"
 #include "tests/studies/scenario.h"
 
@@ -30,6 +33,31 @@ struct DiagnosisOptions {
     bool train = false;
     bool json = false;
 };
+
+/// Runs a script and prints the failed assertions and the violated invariants.
+int checkScript(const std::string& path) {
+    constexpr std::size_t kMaxScriptBytes = 1 << 20;
+    const auto text = base::readTextFile(path, kMaxScriptBytes);
+    const auto script = text ? sim::readScript(*text) : base::Error{text.error()};
+    if (!script) {
+        std::cerr << "swimscope-study: " << script.error().phrase().english() << '\n';
+        return kExitError;
+    }
+    sim::Cluster cluster(script->cluster);
+    sim::InvariantListener invariants(cluster);
+    sim::ScriptPlayer player(cluster, *script);
+    cluster.runFor(script->duration);
+    player.finish();
+    std::vector<std::string> problems = invariants.finish();
+    for (const base::Phrase& failure : player.failures()) {
+        problems.push_back(failure.english());
+    }
+    for (const std::string& problem : problems) {
+        std::cout << problem << '\n';
+    }
+    std::cout << problems.size() << " failed, hash " << std::hex << cluster.traceHash() << '\n';
+    return problems.empty() ? 0 : kExitFailed;
+}
 
 void printChaosFailure(const sim::ChaosResult& result) {
     for (const std::string& problem : result.problems) {
@@ -160,6 +188,10 @@ void addDiagnosisCommand(CLI::App& app, DiagnosisOptions& options) {
 int main(int argc, char** argv) {
     CLI::App app("Test the protocol and the diagnosis in simulation.");
     app.require_subcommand(1);
+    std::string script;
+    CLI::App* check = app.add_subcommand(
+        "check", "Run a script and check its assertions and the protocol invariants");
+    check->add_option("script", script, "Read the script from this file")->required();
     ChaosOptions chaosOptions;
     DiagnosisOptions diagnosisOptions;
     const CLI::App* chaos = addChaosCommand(app, chaosOptions);
@@ -169,7 +201,9 @@ int main(int argc, char** argv) {
     } catch (const CLI::ParseError& error) {
         return app.exit(error) == 0 ? 0 : kExitError;
     }
-    const int status = chaos->parsed() ? runChaos(chaosOptions) : runDiagnosis(diagnosisOptions);
+    const int status = check->parsed()   ? checkScript(script)
+                       : chaos->parsed() ? runChaos(chaosOptions)
+                                         : runDiagnosis(diagnosisOptions);
     if (!std::cout.flush()) {
         std::cerr << "swimscope-study: Cannot write output\n";
         return kExitError;

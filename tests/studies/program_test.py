@@ -4,6 +4,7 @@
 import json
 import subprocess
 import sys
+import tempfile
 import unittest
 
 PROGRAM = sys.argv.pop(1)
@@ -15,6 +16,14 @@ def run(arguments, stdout=subprocess.PIPE):
 
 
 class StudyProgramTest(unittest.TestCase):
+    def test_check_reports_failed_assertions(self):
+        for assertion, status in (("converged", 0), ("diverged", 1)):
+            with self.subTest(assertion), tempfile.NamedTemporaryFile("w") as script:
+                print(f"nodes 3\nrun 5s\nexpect {assertion}", file=script, flush=True)
+                result = run(f"check {script.name}")
+                self.assertEqual(result.returncode, status, result.stdout)
+                self.assertIn(f"{status} failed", result.stdout)
+
     def test_chaos_runs_consecutive_seeds(self):
         result = run("chaos --seed 3 --runs 2")
         self.assertEqual(result.returncode, 0, result.stdout)
@@ -42,7 +51,8 @@ class StudyProgramTest(unittest.TestCase):
         self.assertIn("Cannot write output", result.stderr)
 
     def test_invalid_options_exit_with_two(self):
-        for arguments in ("", "chaos --runs 0", "diagnosis --cause x", "diagnosis --mode x"):
+        for arguments in ("", "check", "check absent.demo", "chaos --runs 0",
+                          "diagnosis --cause x", "diagnosis --mode x"):
             with self.subTest(arguments):
                 self.assertEqual(run(arguments).returncode, 2)
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <memory>
 #include <string>
 
 #include "engine/base/text_file.h"
@@ -12,7 +11,6 @@
 #include "engine/command_line/shared_options.h"
 #include "engine/platform/resource_usage.h"
 #include "engine/session/limits.h"
-#include "engine/sim/checks/invariant_checker.h"
 #include "engine/sim/limits.h"
 #include "engine/sim/script/script.h"
 #include "engine/sim/script/script_player.h"
@@ -93,8 +91,6 @@ int runScript(const SimulateOptions& options, int output, int errors) {
     script->duration = options.duration.value_or(script->duration);
     const double cpuBefore = platform::cpuSeconds();
     sim::Cluster cluster(script->cluster);
-    const auto checker = sim::InvariantChecker::withAllInvariants(script->cluster.node);
-    cluster.setChecker(checker.get());
     sim::ScriptPlayer player(cluster, *script);
     if (options.duration || options.converged || !options.script.empty()) {
         runWithProgress(cluster, script->duration, errors);
@@ -102,14 +98,10 @@ int runScript(const SimulateOptions& options, int output, int errors) {
         runUntilConverged(cluster, errors);
     }
     player.finish();
-    checker->finish(cluster);
     SimulationResult result = collectResult(cluster);
     result.cpuSeconds = platform::cpuSeconds() - cpuBefore;
     result.peakBytes = platform::peakMemoryBytes();
     result.problems = base::english(player.failures());
-    for (const sim::Violation& violation : checker->violations().stored()) {
-        result.problems.push_back(sim::InvariantChecker::describe(cluster.truth(), violation));
-    }
     return exitCodeAfterWrite(
         writeText(output, options.json ? resultJson(result) : resultText(result)), errors,
         result.problems.empty() ? 0 : 1);
@@ -177,8 +169,7 @@ command_line::Parsed<SimulateOptions> parseSimulateOptions(command_line::Argumen
     app.add_flag("--converged", options.converged, "Start with complete member lists on all nodes");
     command_line::addJson(app, options.json);
     app.footer(
-        "The exit status is 1 if an invariant or a script assertion fails, or if a replay differs "
-        "from the saved run.");
+        "The exit status is 1 if a script assertion fails or a replay differs from the saved run.");
     return command_line::parse(app, std::move(arguments), options, [&] {
         command_line::checkRange("--nodes", double(options.nodes.value_or(1)), 1, sim::kMaxHosts);
         command_line::rejectCombination(app, "--replay",

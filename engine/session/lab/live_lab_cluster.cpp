@@ -43,9 +43,7 @@ LiveCluster::LiveCluster(net::Loop& loop, LiveClusterOptions options, EventHandl
                          return peer.host != nullptr && peer.host->hasOutboundConnection(from);
                      });
                  }}),
-      m_nextPort(m_options.address.isLoopback() ? kLivePort : kDefaultPort) {
-    m_truth.lossy = m_options.cluster.link.loss > 0;
-}
+      m_nextPort(m_options.address.isLoopback() ? kLivePort : kDefaultPort) {}
 
 LiveCluster::~LiveCluster() = default;
 

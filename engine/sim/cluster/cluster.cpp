@@ -13,7 +13,6 @@ Cluster::Cluster(ClusterOptions options)
       m_attached(m_clock, m_transport),
       m_hosts(m_options, m_clock, m_transport, m_monitor, m_truth, m_random),
       m_faults(*this, m_hosts, m_transport.network(), m_truth) {
-    m_truth.lossy = m_options.link.loss > 0;
     m_hosts.start();
 }
 

@@ -92,10 +92,9 @@ public:
     /// has queued. Call this after calling the machine directly.
     void drainActions(HostId id) { m_attached.drainActions(id); }
 
-    /// Listeners and the checker must outlive the cluster or be removed first.
+    /// Listeners must outlive the cluster or be removed first.
     void addListener(RunListener* listener) { m_monitor.addListener(listener); }
     void removeListener(RunListener* listener) { m_monitor.removeListener(listener); }
-    void setChecker(RunChecker* checker) { m_monitor.setChecker(checker); }
 
 private:
     void dispatch(const ScheduledEvent& event);

@@ -248,7 +248,6 @@ base::Status FaultApplier::operator()(const Heal&) {
     m_network.healAll();
     m_network.resetLinks();
     m_network.setDefaultLink(initial);
-    m_truth.lossy = initial.loss > 0;
     for (std::size_t i = 0; i < m_truth.size(); ++i) {
         const auto id = static_cast<HostId>(i + 1);
         if (!m_truth.host(id).external) {
@@ -267,7 +266,6 @@ base::Status FaultApplier::changeLinks(const LinkSelector& where,
         Link link = m_network.defaultLink();
         change(link);
         m_network.setDefaultLink(link);
-        m_truth.lossy = link.loss > 0;
         return {};
     }
     if (auto status = requireKnownHost(where.from); !status) {

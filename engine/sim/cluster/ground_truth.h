@@ -45,8 +45,7 @@ struct ActualHostState {
     }
 };
 
-/// The actual state of the cluster. Invariants and statistics compare it with what the nodes
-/// report.
+/// The actual state of the cluster. The statistics compare it with what the nodes report.
 class GroundTruth {
 public:
     HostId add(std::string name) {
@@ -73,8 +72,6 @@ public:
     /// True if some node uses a memberlist name other than the name of the simulated host that runs
     /// it. Host names are unique, but node names may then be duplicated.
     bool hasRenamedNodes = false;
-    /// True if links lose packets at random, so any node may be suspected.
-    bool lossy = false;
     /// True if a process or link was ever paused, slowed, cut or otherwise degraded. Nodes may then
     /// gossip incorrect states. The flag is never reset.
     bool degraded = false;

@@ -130,7 +130,6 @@ base::Status HostManager::prepareRestart(const Restart& restart) {
 void HostManager::boot(HostId id) {
     Host& host = createProcess(id);
     m_monitor.convergence().addParticipant(id, host.name(), m_clock.now());
-    m_monitor.onBoot(m_clock.now(), id);
     host.node().start(m_clock.now());
     m_runner.drainOutput(host);
 }

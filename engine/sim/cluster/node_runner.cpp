@@ -64,7 +64,7 @@ void NodeRunner::handleDeadline(Host& host, std::uint64_t sequence) {
 void NodeRunner::runExpiredTimers(Host& host) {
     host.node().expire(m_clock.now());
     drainOutput(host);
-    m_monitor.onTimersExpired(m_clock.now(), m_clock.stepCount(), host);
+    m_monitor.onTimersExpired(host.id());
 }
 
 void NodeRunner::drainOutput(Host& host) {

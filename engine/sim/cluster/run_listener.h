@@ -2,15 +2,12 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <optional>
 
 #include "engine/events/event_record.h"
 #include "engine/sim/cluster/fault.h"
-#include "engine/sim/cluster/ground_truth.h"
+#include "engine/sim/ids.h"
 #include "engine/sim/network/packet_pool.h"
-#include "engine/swim/event.h"
 
-/// Interfaces for observing a running cluster.
 namespace swimscope::sim {
 
 /// A message in flight, as passed to listeners. Valid only during the call.
@@ -38,30 +35,8 @@ public:
     virtual void onMessageLost(const MessageView&) {}
     virtual void onMessageArrived(const MessageView&) {}
     virtual void onFaultApplied(base::Instant, const Fault&) {}
-};
-
-/// A node's externally visible state after an input, passed to a RunChecker.
-struct NodeSample {
-    base::Instant now{};
-    /// True if this step was triggered by a timer, through a call to the node's expire().
-    bool expired = false;
-    std::optional<base::Instant> deadline;
-    /// Number of queued broadcasts. Measuring the queue is expensive, so it is done only
-    /// occasionally, and the value is 0 in all other samples.
-    std::uint64_t queued = 0;
-};
-
-/// Checks a run while it executes (see invariant_checker.h). Like a RunListener, it must not modify
-/// the cluster.
-class RunChecker {
-public:
-    virtual ~RunChecker() = default;
-    virtual void onNodeEvent(const GroundTruth& truth, HostId observer, base::Instant now,
-                             const swim::Event& event) = 0;
-    virtual void onSample(const GroundTruth& truth, HostId observer, const NodeSample& sample) = 0;
-    virtual void onBoot(const GroundTruth& truth, HostId host, base::Instant now) = 0;
-    virtual void onFaultApplied(const GroundTruth& truth, base::Instant now,
-                                const Fault& fault) = 0;
+    /// Called after the node of a host has run its expired timers.
+    virtual void onTimersExpired(HostId) {}
 };
 
 }  // namespace swimscope::sim

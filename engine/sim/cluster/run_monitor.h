@@ -1,19 +1,16 @@
 #pragma once
 
-#include <cstdint>
 #include <vector>
 
 #include "engine/sim/cluster/convergence_tracker.h"
 #include "engine/sim/cluster/ground_truth.h"
-#include "engine/sim/cluster/host.h"
 #include "engine/sim/cluster/run_listener.h"
 #include "engine/sim/cluster/statistics.h"
 #include "engine/sim/cluster/trace_hash.h"
 
 namespace swimscope::sim {
 
-/// Distributes the events of a simulation to the trace hash, the statistics, the optional checker
-/// and the listeners.
+/// Distributes the events of a simulation to the trace hash, the statistics and the listeners.
 class RunMonitor {
 public:
     explicit RunMonitor(const GroundTruth& truth) : m_truth(truth) {}
@@ -27,17 +24,14 @@ public:
     const std::vector<RunListener*>& listeners() const { return m_listeners; }
     void addListener(RunListener* listener) { m_listeners.push_back(listener); }
     void removeListener(RunListener* listener) { std::erase(m_listeners, listener); }
-    void setChecker(RunChecker* checker) { m_checker = checker; }
 
-    void onBoot(base::Instant now, HostId host);
     void onFaultApplied(base::Instant now, const Fault& fault);
     /// Adds a node event to the hash and statistics of the run. This does not notify listeners. The
     /// caller does that with publishEvent(), except for results of commands that the simulation
     /// issued by itself.
     void recordEvent(base::Instant now, HostId host, const swim::Event& event);
     void publishEvent(base::Instant now, HostId host, swim::Event&& event);
-    /// Called after a node has run its timers. `steps` is the number of simulation events so far.
-    void onTimersExpired(base::Instant now, std::uint64_t steps, const Host& host);
+    void onTimersExpired(HostId host);
 
 private:
     const GroundTruth& m_truth;
@@ -45,7 +39,6 @@ private:
     Statistics m_statistics;
     TraceHash m_trace;
     std::vector<RunListener*> m_listeners;
-    RunChecker* m_checker = nullptr;
 };
 
 }  // namespace swimscope::sim

@@ -11,7 +11,7 @@
 #include "engine/sim/tracking/dissemination_model.h"
 
 // Checks that every lesson is readable during playback, that its assertions hold, and that its task
-// can be solved. The sim.demo.NAME tests also run the lessons through the executable.
+// can be solved. The sim.demo.NAME tests also check the protocol invariants on the lessons.
 namespace swimscope::sim {
 namespace {
 

@@ -1,4 +1,4 @@
-#include "engine/sim/checks/row_invariants.h"
+#include "tests/studies/checks/row_invariants.h"
 
 #include <string>
 #include <variant>

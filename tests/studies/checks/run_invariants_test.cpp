@@ -1,9 +1,9 @@
-#include "engine/sim/checks/run_invariants.h"
+#include "tests/studies/checks/run_invariants.h"
 
 #include <gtest/gtest.h>
 
 #include "engine/swim/limits.h"
-#include "tests/support/sim_events.h"
+#include "tests/studies/checks/invariant_fixture.h"
 
 namespace swimscope::sim {
 namespace {
@@ -61,7 +61,9 @@ TEST(RunInvariants, AllowsFalseDeathInDegradedCluster) {
 
 TEST(RunInvariants, AllowsSuspicionUnderPacketLoss) {
     InvariantFixture<NoFalseDeath> trial;
-    trial.truth.lossy = true;
+    ClusterOptions options;
+    options.link.loss = 0.1;
+    trial.checker = InvariantChecker::withAllInvariants(options);
     trial.feed(swim::ProbeFailed{"n-0002", 0, 0});
     trial.feed(swim::NodeDied{simMember("n-0002", 1, State::Dead), "n-0003"});
     EXPECT_EQ(trial.violations(), 0u);

@@ -4,28 +4,29 @@
 #include <string>
 #include <vector>
 
-#include "engine/sim/checks/invariant.h"
-#include "engine/sim/checks/row_tracker.h"
 #include "engine/sim/cluster/cluster.h"
+#include "tests/studies/checks/invariant.h"
+#include "tests/studies/checks/row_tracker.h"
 
 namespace swimscope::sim {
 
 /// Checks a run for invariant violations. Tracks every node's member list entries and passes each
 /// event to every invariant.
-class InvariantChecker final : public RunChecker {
+class InvariantChecker {
 public:
     /// Creates a checker with no invariants.
     InvariantChecker() = default;
-    /// Creates a checker with all invariants, configured for nodes with the given options.
-    static std::unique_ptr<InvariantChecker> withAllInvariants(const swim::Options& node);
+    /// Creates a checker with all invariants that apply to a cluster with the given options.
+    static InvariantChecker withAllInvariants(const ClusterOptions& options);
 
     void add(std::unique_ptr<Invariant> invariant) { m_invariants.push_back(std::move(invariant)); }
 
     void onNodeEvent(const GroundTruth& truth, HostId observer, base::Instant now,
-                     const swim::Event& event) override;
-    void onSample(const GroundTruth& truth, HostId observer, const NodeSample& sample) override;
-    void onBoot(const GroundTruth& truth, HostId host, base::Instant now) override;
-    void onFaultApplied(const GroundTruth& truth, base::Instant now, const Fault& fault) override;
+                     const swim::Event& event);
+    void onSample(const GroundTruth& truth, HostId observer, const NodeSample& sample);
+    /// Records that the checker receives every event of the current process of `host`.
+    void onBoot(const GroundTruth& truth, HostId host);
+    void onFaultApplied(const GroundTruth& truth, base::Instant now, const Fault& fault);
 
     /// Compares the member list of each running node with the entries reconstructed from its
     /// events.

@@ -1,8 +1,8 @@
-#include "engine/sim/checks/row_invariants.h"
+#include "tests/studies/checks/row_invariants.h"
 
 #include <gtest/gtest.h>
 
-#include "tests/support/sim_events.h"
+#include "tests/studies/checks/invariant_fixture.h"
 
 namespace swimscope::sim {
 namespace {

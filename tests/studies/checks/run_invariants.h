@@ -5,7 +5,7 @@
 #include <set>
 #include <vector>
 
-#include "engine/sim/checks/invariant.h"
+#include "tests/studies/checks/invariant.h"
 
 /// Invariants on whole nodes and on the cluster.
 namespace swimscope::sim {

@@ -1,4 +1,4 @@
-#include "engine/sim/checks/row_tracker.h"
+#include "tests/studies/checks/row_tracker.h"
 
 namespace swimscope::sim {
 

@@ -1,4 +1,4 @@
-#include "engine/sim/checks/run_invariants.h"
+#include "tests/studies/checks/run_invariants.h"
 
 #include <string>
 #include <variant>
@@ -29,7 +29,7 @@ void DeadlinesInFuture::onSample(const GroundTruth&, HostId observer, const Node
 
 void NoFalseDeath::onEvent(const RowChange& change, Violations& violations) {
     const GroundTruth& truth = change.truth;
-    if (truth.lossy || truth.host(change.observer).affected) {
+    if (truth.host(change.observer).affected) {
         return;
     }
     const auto healthy = [&truth](HostId id) {
@@ -52,7 +52,7 @@ void NoFalseDeath::onEvent(const RowChange& change, Violations& violations) {
 void BroadcastsDelivered::onFaultApplied(const GroundTruth& truth, base::Instant now,
                                          const Fault& fault, Violations&) {
     const auto* broadcast = std::get_if<BroadcastText>(&fault);
-    if (broadcast == nullptr || truth.lossy || truth.degraded ||
+    if (broadcast == nullptr || truth.degraded ||
         swim::retransmitLimit(m_retransmitMult, truth.size()) < kMinRetransmitLimit) {
         return;
     }
@@ -80,7 +80,7 @@ void BroadcastsDelivered::onEvent(const RowChange& change, Violations&) {
 
 void BroadcastsDelivered::onRunEnded(const GroundTruth& truth, base::Instant now,
                                      Violations& violations) {
-    if (truth.lossy || truth.degraded) {
+    if (truth.degraded) {
         return;
     }
     for (const auto& [bytes, sent] : m_sent) {

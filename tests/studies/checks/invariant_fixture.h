@@ -4,8 +4,8 @@
 #include <memory>
 #include <string>
 
-#include "engine/sim/checks/invariant_checker.h"
 #include "engine/swim/event.h"
+#include "tests/studies/checks/invariant_checker.h"
 
 /// Helpers that feed hand-made events to an invariant checker in tests.
 namespace swimscope::test {
@@ -27,7 +27,7 @@ public:
             const sim::HostId id = truth.add(name);
             truth.host(id).running = true;
             truth.host(id).generation = 1;
-            checker.onBoot(truth, id, {});
+            checker.onBoot(truth, id);
         }
     }
 

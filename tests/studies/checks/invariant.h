@@ -7,9 +7,10 @@
 #include <vector>
 
 #include "engine/base/time.h"
-#include "engine/sim/cluster/cluster.h"
+#include "engine/sim/cluster/fault.h"
 #include "engine/sim/cluster/ground_truth.h"
 #include "engine/sim/ids.h"
+#include "engine/swim/event.h"
 
 namespace swimscope::sim {
 
@@ -70,11 +71,22 @@ struct RowChange {
     bool hasFullHistory = true;
 };
 
+/// A node's externally visible state after an input.
+struct NodeSample {
+    base::Instant now{};
+    /// True if this step was triggered by a timer, through a call to the node's expire().
+    bool expired = false;
+    std::optional<base::Instant> deadline;
+    /// Number of queued broadcasts. Measuring the queue is expensive, so it is done only
+    /// occasionally, and the value is 0 in all other samples.
+    std::uint64_t queued = 0;
+};
+
 /// A rule that must hold in every run. Receives the events of the run and keeps its own state.
 class Invariant {
 public:
     virtual ~Invariant() = default;
-    /// Returns the short name used in text and `--json` output.
+    /// Returns the short name that identifies the invariant in a violation.
     virtual const char* name() const = 0;
     virtual void onEvent(const RowChange&, Violations&) {}
     virtual void onSample(const GroundTruth&, HostId, const NodeSample&, Violations&) {}

@@ -1,13 +1,13 @@
-#include "engine/sim/checks/invariant_checker.h"
+#include "tests/studies/checks/invariant_checker.h"
 
 #include <cstdio>
 #include <string_view>
 #include <utility>
 #include <variant>
 
-#include "engine/sim/checks/row_invariants.h"
-#include "engine/sim/checks/run_invariants.h"
 #include "engine/sim/cluster/trace_hash.h"
+#include "tests/studies/checks/row_invariants.h"
+#include "tests/studies/checks/run_invariants.h"
 
 namespace swimscope::sim {
 
@@ -59,17 +59,20 @@ TrackedRow makeRow(const swim::Member& member) {
 
 }  // namespace
 
-std::unique_ptr<InvariantChecker> InvariantChecker::withAllInvariants(const swim::Options& node) {
-    auto checker = std::make_unique<InvariantChecker>();
-    checker->add(std::make_unique<MonotonicIncarnations>());
-    checker->add(std::make_unique<LegalTransitions>());
-    checker->add(std::make_unique<OneMetaPerIncarnation>());
-    checker->add(std::make_unique<SelfAlwaysAlive>());
-    checker->add(std::make_unique<OneEventPerChange>());
-    checker->add(std::make_unique<QueuesWithinLimits>());
-    checker->add(std::make_unique<DeadlinesInFuture>());
-    checker->add(std::make_unique<NoFalseDeath>());
-    checker->add(std::make_unique<BroadcastsDelivered>(node.retransmitMult));
+InvariantChecker InvariantChecker::withAllInvariants(const ClusterOptions& options) {
+    InvariantChecker checker;
+    checker.add(std::make_unique<MonotonicIncarnations>());
+    checker.add(std::make_unique<LegalTransitions>());
+    checker.add(std::make_unique<OneMetaPerIncarnation>());
+    checker.add(std::make_unique<SelfAlwaysAlive>());
+    checker.add(std::make_unique<OneEventPerChange>());
+    checker.add(std::make_unique<QueuesWithinLimits>());
+    checker.add(std::make_unique<DeadlinesInFuture>());
+    // With packet loss, any probe or broadcast can fail.
+    if (options.link.loss == 0) {
+        checker.add(std::make_unique<NoFalseDeath>());
+        checker.add(std::make_unique<BroadcastsDelivered>(options.node.retransmitMult));
+    }
     return checker;
 }
 
@@ -78,7 +81,7 @@ bool InvariantChecker::hasFullHistory(HostId observer) const {
            m_trackedGeneration[indexOf(observer)] != 0;
 }
 
-void InvariantChecker::onBoot(const GroundTruth& truth, HostId host, base::Instant) {
+void InvariantChecker::onBoot(const GroundTruth& truth, HostId host) {
     if (m_trackedGeneration.size() < truth.size()) {
         m_trackedGeneration.resize(truth.size(), 0);
     }

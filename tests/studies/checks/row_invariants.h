@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <unordered_map>
 
-#include "engine/sim/checks/invariant.h"
+#include "tests/studies/checks/invariant.h"
 
 /// Invariants on individual member list entries.
 namespace swimscope::sim {

@@ -1,9 +1,10 @@
-#include "engine/sim/checks/invariant_checker.h"
+#include "tests/studies/checks/invariant_checker.h"
 
 #include <gtest/gtest.h>
 
-#include "engine/sim/checks/row_invariants.h"
-#include "tests/support/sim_events.h"
+#include "tests/studies/checks/invariant_fixture.h"
+#include "tests/studies/checks/invariant_listener.h"
+#include "tests/studies/checks/row_invariants.h"
 
 namespace swimscope::sim {
 namespace {
@@ -17,18 +18,40 @@ TEST(InvariantChecker, PassesHealthyRun) {
         options.node = ClusterOptions::defaultNodeOptions(swim::Timing::Local);
         options.converged = converged;
         Cluster cluster(options);
-        const auto checker = InvariantChecker::withAllInvariants(options.node);
-        cluster.setChecker(checker.get());
+        InvariantListener invariants(cluster);
         cluster.runFor(10s);
         EXPECT_TRUE(cluster.apply(Kill{3}));
         cluster.runFor(30s);
         EXPECT_TRUE(cluster.apply(Restart{3, false, std::nullopt}));
         cluster.runFor(30s);
-        checker->finish(cluster);
-        for (const Violation& violation : checker->violations().stored()) {
-            ADD_FAILURE() << InvariantChecker::describe(cluster.truth(), violation);
-        }
+        EXPECT_EQ(invariants.finish(), std::vector<std::string>{});
     }
+}
+
+TEST(InvariantChecker, PassesWithDefaultOptions) {
+    for (const bool converged : {false, true}) {
+        ClusterOptions options;
+        options.nodes = 10;
+        options.converged = converged;
+        Cluster cluster(options);
+        InvariantListener invariants(cluster);
+        cluster.runFor(20s);
+        EXPECT_EQ(invariants.finish(), std::vector<std::string>{});
+    }
+}
+
+TEST(InvariantChecker, ReportsViolationsOfRunningCluster) {
+    ClusterOptions options;
+    options.nodes = 3;
+    options.converged = true;
+    // Every probe times out, although no fault affects the nodes.
+    options.link.latency = Latency::constant(5s);
+    Cluster cluster(options);
+    InvariantListener invariants(cluster);
+    cluster.runFor(10s);
+    const std::vector<std::string> violations = invariants.finish();
+    ASSERT_FALSE(violations.empty());
+    EXPECT_TRUE(violations.front().ends_with("(no false positives)")) << violations.front();
 }
 
 TEST(InvariantChecker, DoesNotChangeTheRun) {
@@ -36,8 +59,7 @@ TEST(InvariantChecker, DoesNotChangeTheRun) {
         ClusterOptions options;
         options.nodes = 8;
         Cluster cluster(options);
-        const auto checker = InvariantChecker::withAllInvariants(options.node);
-        cluster.setChecker(checked ? checker.get() : nullptr);
+        const auto invariants = checked ? std::make_unique<InvariantListener>(cluster) : nullptr;
         cluster.runFor(20s);
         return cluster.traceHash();
     };

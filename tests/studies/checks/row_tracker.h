@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "engine/sim/checks/invariant.h"
+#include "tests/studies/checks/invariant.h"
 
 namespace swimscope::sim {
 

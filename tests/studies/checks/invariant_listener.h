@@ -1,0 +1,36 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "engine/sim/cluster/cluster.h"
+#include "engine/sim/cluster/run_listener.h"
+#include "tests/studies/checks/invariant_checker.h"
+
+namespace swimscope::sim {
+
+/// Checks all invariants on a cluster for the lifetime of the listener. The cluster must outlive
+/// the listener.
+class InvariantListener final : private RunListener {
+public:
+    explicit InvariantListener(Cluster& cluster);
+    ~InvariantListener() override;
+    InvariantListener(const InvariantListener&) = delete;
+    InvariantListener& operator=(const InvariantListener&) = delete;
+
+    /// Runs the final checks and returns descriptions of the first 100 violations of the run.
+    std::vector<std::string> finish();
+
+private:
+    void onEvent(const events::EventRecord& record) override;
+    void onFaultApplied(base::Instant now, const Fault& fault) override;
+    void onTimersExpired(HostId id) override;
+
+    Cluster& m_cluster;
+    InvariantChecker m_checker;
+    /// Generation (start count) of each host when checking began.
+    std::vector<std::uint32_t> m_initialGenerations;
+};
+
+}  // namespace swimscope::sim
