@@ -100,14 +100,6 @@
             <translation>Serf 密钥请求格式错误</translation>
         </message>
         <message>
-            <source>the payload is not a Serf key response</source>
-            <translation>载荷不是 Serf 密钥响应</translation>
-        </message>
-        <message>
-            <source>malformed Serf key response</source>
-            <translation>Serf 密钥响应格式错误</translation>
-        </message>
-        <message>
             <source>Cannot send: the user event has no name.</source>
             <translation>无法发送：用户事件没有名称。</translation>
         </message>

@@ -18,7 +18,7 @@ TEST(SymptomCounts, MatchLikelihoodTable) {
             const auto symptom = static_cast<SymptomKind>(kind);
             EXPECT_DOUBLE_EQ(double(counts.occurrences[kind]) / diagnosis::kTrainingRuns,
                              diagnosis::likelihood(cause, symptom).value_or(-1))
-                << causeName(cause) << " and " << symptomName(symptom)
+                << causeName(cause) << " and SymptomKind " << kind
                 << "; to regenerate the table, run: python3 tests/studies/diagnosis_seeds.py "
                    "build/dev/bin/swimscope-study . --write";
         }

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "engine/apps/alertmanager/alertmanager.h"
 #include "engine/base/bytes.h"
@@ -33,6 +34,25 @@ inline void appendProtoTime(base::Bytes& out, int field, WallTime time) {
         static_cast<std::uint64_t>(
             std::chrono::duration_cast<std::chrono::seconds>(time.time_since_epoch()).count()));
     appendProtoField(out, field, stamp);
+}
+
+/// Encodes a part as a user message. Like proto3, omits empty data.
+inline base::Bytes encodePart(const apps::AlertmanagerPart& part) {
+    base::Bytes out;
+    appendProtoField(out, 1, part.key);
+    if (!part.data.empty()) {
+        appendProtoField(out, 2, part.data);
+    }
+    return out;
+}
+
+/// Encodes parts as a push/pull user state.
+inline base::Bytes encodeFullState(const std::vector<apps::AlertmanagerPart>& parts) {
+    base::Bytes out;
+    for (const apps::AlertmanagerPart& part : parts) {
+        appendProtoField(out, 1, encodePart(part));
+    }
+    return out;
 }
 
 /// Builds Alertmanager state. Example: `AlertmanagerBuilder().silence("id", "maintenance",
@@ -68,7 +88,7 @@ public:
         return append(m_notifications, record);
     }
     base::Bytes build() const {
-        return apps::encodeFullState({{"nfl", m_notifications}, {"sil", m_silences}});
+        return encodeFullState({{"nfl", m_notifications}, {"sil", m_silences}});
     }
 
 private:

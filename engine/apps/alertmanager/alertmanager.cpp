@@ -10,13 +10,6 @@ namespace swimscope::apps {
 
 namespace {
 
-template <typename Pb>
-base::Bytes serializeToBytes(const Pb& pb) {
-    base::Bytes out(pb.ByteSizeLong());
-    pb.SerializeWithCachedSizesToArray(out.data());
-    return out;
-}
-
 std::optional<WallTime> toWallTime(bool present, const alertmanager::TimePb& time) {
     // Protobuf allows timestamps up to the year 9999, which would overflow the system clock's
     // range.
@@ -82,11 +75,6 @@ AlertmanagerNotification toNotification(const alertmanager::MeshEntryPb& pb) {
     return notification;
 }
 
-void fillPartProto(alertmanager::PartPb& pb, const AlertmanagerPart& part) {
-    pb.set_key(part.key);
-    pb.set_data(part.data.data(), part.data.size());
-}
-
 AlertmanagerPart toPart(const alertmanager::PartPb& pb) {
     return {pb.key(), base::toBytes(std::string_view(pb.data()))};
 }
@@ -111,20 +99,6 @@ std::optional<AlertmanagerKey> parsePartKey(std::string_view key) {
         }
     }
     return std::nullopt;
-}
-
-base::Bytes encode(const AlertmanagerPart& part) {
-    alertmanager::PartPb pb;
-    fillPartProto(pb, part);
-    return serializeToBytes(pb);
-}
-
-base::Bytes encodeFullState(const std::vector<AlertmanagerPart>& parts) {
-    alertmanager::FullStatePb pb;
-    for (const AlertmanagerPart& part : parts) {
-        fillPartProto(*pb.add_parts(), part);
-    }
-    return serializeToBytes(pb);
 }
 
 base::Result<AlertmanagerPart> decodePart(base::BytesView bytes) {

@@ -66,9 +66,6 @@ struct AlertmanagerNotification {
     std::string organization;
 };
 
-base::Bytes encode(const AlertmanagerPart& part);
-base::Bytes encodeFullState(const std::vector<AlertmanagerPart>& parts);
-
 /// Decodes a user message. Fails unless the key is known, because many unrelated protobuf messages
 /// would also parse as a part.
 base::Result<AlertmanagerPart> decodePart(base::BytesView bytes);

@@ -119,15 +119,6 @@ base::Bytes encode(const SerfQueryResponse& message) {
     return encodeMessage(SerfType::QueryResponse, queryResponseFields(message));
 }
 
-base::Bytes encode(const SerfRelay& message) {
-    base::Bytes out = startMessage(SerfType::Relay);
-    Packer packer(out);
-    packer.writeFields(Field{"DestAddr", [&] { packFields(packer, destinationFields(message)); }},
-                       Field{"DestName", message.destName});
-    out.insert(out.end(), message.inner.begin(), message.inner.end());
-    return out;
-}
-
 base::Result<SerfJoin> decodeSerfJoin(base::BytesView body) {
     SerfJoin message;
     Unpacker reader(body);

@@ -15,7 +15,6 @@ base::Bytes encode(const SerfLeave& message);
 base::Bytes encode(const SerfUserEvent& message);
 base::Bytes encode(const SerfQuery& message);
 base::Bytes encode(const SerfQueryResponse& message);
-base::Bytes encode(const SerfRelay& message);
 
 /// Returns the encoded size that Serf checks against kUserEventLimit, assuming the largest possible
 /// Lamport time.

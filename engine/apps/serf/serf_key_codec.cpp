@@ -4,13 +4,6 @@
 
 namespace swimscope::apps {
 
-base::Bytes encode(const SerfKeyRequest& message) {
-    base::Bytes out{static_cast<std::uint8_t>(SerfType::KeyRequest)};
-    Packer packer(out);
-    packer.writeFields(Field{"Key", base::asText(message.key)});
-    return out;
-}
-
 base::Bytes encode(const SerfKeyResponse& message) {
     base::Bytes out{static_cast<std::uint8_t>(SerfType::KeyResponse)};
     Packer packer(out);
@@ -30,20 +23,6 @@ base::Result<SerfKeyRequest> decodeSerfKeyRequest(base::BytesView payload) {
     Unpacker reader(payload.subspan(1));
     if (!reader.readFields(Field{"Key", message.key})) {
         return base::Error{base::phrase("malformed Serf key request")};
-    }
-    return message;
-}
-
-base::Result<SerfKeyResponse> decodeSerfKeyResponse(base::BytesView payload) {
-    SerfKeyResponse message;
-    if (!hasSerfType(payload, SerfType::KeyResponse)) {
-        return base::Error{base::phrase("the payload is not a Serf key response")};
-    }
-    Unpacker reader(payload.subspan(1));
-    if (!reader.readFields(Field{"Keys", message.keys}, Field{"Message", message.message},
-                           Field{"PrimaryKey", message.primaryKey},
-                           Field{"Result", message.result})) {
-        return base::Error{base::phrase("malformed Serf key response")};
     }
     return message;
 }

@@ -7,9 +7,7 @@ namespace swimscope::apps {
 
 // Codecs for the payloads of key queries and their responses. Each payload starts with its own type
 // byte.
-base::Bytes encode(const SerfKeyRequest& message);
 base::Bytes encode(const SerfKeyResponse& message);
 base::Result<SerfKeyRequest> decodeSerfKeyRequest(base::BytesView payload);
-base::Result<SerfKeyResponse> decodeSerfKeyResponse(base::BytesView payload);
 
 }  // namespace swimscope::apps

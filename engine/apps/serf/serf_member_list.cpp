@@ -20,16 +20,4 @@ std::vector<SerfListEntry> buildSerfMemberList(
     return list;
 }
 
-bool hasStaleLeaveIntent(const SerfPushPull& state, const SerfPushPull& memberState,
-                         const std::string& member) {
-    const auto& left = state.leftMembers;
-    if (std::find(left.begin(), left.end(), member) != left.end()) {
-        return false;
-    }
-    const auto agentTime = state.statusLTimes.find(member);
-    const auto memberTime = memberState.statusLTimes.find(member);
-    return agentTime != state.statusLTimes.end() && memberTime != memberState.statusLTimes.end() &&
-           agentTime->second > memberTime->second;
-}
-
 }  // namespace swimscope::apps

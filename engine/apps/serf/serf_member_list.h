@@ -16,8 +16,7 @@ namespace swimscope::apps {
 /// One entry of an agent's Serf member list.
 struct SerfListEntry {
     std::string name;
-    /// Alive, Left or Failed. The push/pull state does not distinguish Leaving from Alive; see
-    /// hasStaleLeaveIntent().
+    /// Alive, Left or Failed. The push/pull state does not distinguish Leaving from Alive.
     SerfStatus status = SerfStatus::Alive;
     /// Lamport time of the newest join or leave message about the member that the agent accepted.
     std::uint64_t ltime = 0;
@@ -35,16 +34,5 @@ struct SerfListEntry {
 /// response is being written may appear as failed until the next response.
 std::vector<SerfListEntry> buildSerfMemberList(
     const SerfPushPull& state, const std::function<bool(std::string_view name)>& isLive);
-
-/// Returns true if a Serf agent accepted a leave intent that another node sent on behalf of the
-/// live node `member`, and `member` never received the intent and so never refuted it. The agent
-/// then shows the member as "leaving" indefinitely. `state` is the agent's push/pull state.
-/// `memberState` is the member's own state and must not be older than `state`. Both record the
-/// Lamport time of the latest intent about the member, and only such a missed intent makes the
-/// agent's time the higher one. Detection works only until the member's next push/pull, in which
-/// the member adopts the higher time without refuting. The two states then match, although the
-/// agent shows "leaving" until it receives a newer intent.
-bool hasStaleLeaveIntent(const SerfPushPull& state, const SerfPushPull& memberState,
-                         const std::string& member);
 
 }  // namespace swimscope::apps

@@ -25,8 +25,6 @@ enum class SymptomKind : std::uint8_t {
     Renamed,          ///< A different name responds at the node's address.
 };
 inline constexpr std::size_t kSymptomKindCount = static_cast<std::size_t>(SymptomKind::Renamed) + 1;
-/// Returns the stable name of a symptom kind for simulation studies, for example "reported-dead".
-const char* symptomName(SymptomKind kind);
 
 struct Symptom {
     SymptomKind kind = SymptomKind::ReportedDead;

@@ -372,16 +372,6 @@ bool SuspicionTracker::isSuspectedInGossip(const ClusterSnapshot& snapshot,
     return 2 * later <= snapshot.responderCount();
 }
 
-std::vector<std::string> SuspicionTracker::suspectedNodes() const {
-    std::vector<std::string> names;
-    for (const auto& [target, entry] : m_targets) {
-        if (entry.open) {
-            names.push_back(target);
-        }
-    }
-    return names;
-}
-
 std::string SuspicionTracker::firstSuspecter(const ClusterSnapshot& snapshot,
                                              std::size_t member) const {
     if (const auto first = firstSuspicion(snapshot.memberName(member))) {

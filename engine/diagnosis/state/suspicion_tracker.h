@@ -62,8 +62,6 @@ public:
 
     /// Returns true if gossip suspects `target` and most member lists are too old to contradict it.
     bool isSuspectedInGossip(const ClusterSnapshot& snapshot, std::string_view target) const;
-    /// Returns the nodes with an open suspicion from gossip or from a member list.
-    std::vector<std::string> suspectedNodes() const;
     /// Returns the nodes that started the suspicions that `target` has refuted.
     std::set<std::string> refutedSuspicionOrigins(std::string_view target) const;
     /// Returns the nodes that suspected live nodes, sorted by name. Suspicions raised by an

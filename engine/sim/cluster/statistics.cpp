@@ -33,7 +33,6 @@ void Statistics::handleEvent(const GroundTruth& truth, HostId observer, base::In
     }
     ++m_falseDeaths;
     m_healthyNodeFalseDeaths += host.affected ? 0 : 1;
-    m_directFalseDeaths += died->from == truth.host(observer).name ? 1 : 0;
 }
 
 std::optional<base::Duration> Statistics::detectionQuantile(double quantile) const {

@@ -35,9 +35,6 @@ public:
     std::uint64_t falseDeaths() const { return m_falseDeaths; }
     /// Returns the number of false deaths of hosts that no host or link fault has affected.
     std::uint64_t healthyNodeFalseDeaths() const { return m_healthyNodeFalseDeaths; }
-    /// Returns how often an observer declared a running host dead by itself, instead of learning of
-    /// the death through gossip.
-    std::uint64_t directFalseDeaths() const { return m_directFalseDeaths; }
     std::uint64_t suspicions() const { return m_suspicions; }
     std::uint64_t refutations() const { return m_refutations; }
 
@@ -45,7 +42,6 @@ private:
     std::vector<Detection> m_detections;
     std::uint64_t m_falseDeaths = 0;
     std::uint64_t m_healthyNodeFalseDeaths = 0;
-    std::uint64_t m_directFalseDeaths = 0;
     std::uint64_t m_suspicions = 0;
     std::uint64_t m_refutations = 0;
 };

@@ -4,18 +4,6 @@
 
 namespace swimscope::sim {
 
-bool LabLinks::isUnchanged() const {
-    return cutCount == 0 && groups.empty() && !defaultLink && hostLinks.empty() &&
-           pairLinks.empty();
-}
-
-bool LabLinks::isCut(HostId from, HostId to) const {
-    return std::any_of(cuts.begin(), cuts.end(), [&](const Cut& cut) {
-        return (cut.from == from && cut.to == to) ||
-               (!cut.oneWay && cut.from == to && cut.to == from);
-    });
-}
-
 const Link* LabLinks::findHostLink(HostId host) const {
     const auto found = std::find_if(hostLinks.begin(), hostLinks.end(),
                                     [host](const auto& entry) { return entry.first == host; });

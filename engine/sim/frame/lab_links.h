@@ -37,8 +37,6 @@ struct LabLinks {
 
     static constexpr std::size_t kMaxCuts = 500;
 
-    bool isUnchanged() const;
-    bool isCut(HostId from, HostId to) const;
     /// Returns the host's link settings, or null if it uses the default.
     const Link* findHostLink(HostId host) const;
 

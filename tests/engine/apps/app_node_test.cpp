@@ -6,6 +6,7 @@
 #include "engine/apps/serf/serf_key_codec.h"
 #include "engine/apps/serf/serf_protocol.h"
 #include "tests/engine/apps/app_network.h"
+#include "tests/support/serf_messages.h"
 
 namespace swimscope::apps {
 namespace {

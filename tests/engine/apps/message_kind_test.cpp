@@ -4,6 +4,8 @@
 #include "engine/apps/serf/serf_codec.h"
 #include "engine/apps/serf/serf_key_codec.h"
 #include "tests/engine/apps/vectors.h"
+#include "tests/support/alertmanager_state.h"
+#include "tests/support/serf_messages.h"
 
 namespace swimscope::apps {
 namespace {
@@ -23,8 +25,7 @@ TEST(MessageKind, RecognizesKnownApplications) {
         }
     }
     EXPECT_EQ(describeRawMessage(bytesFromHex("0a036e666c")), "Alertmanager notification log");
-    EXPECT_EQ(describeRawMessage(apps::encode(apps::AlertmanagerPart{"silences:1", {}})),
-              "Grafana silence");
+    EXPECT_EQ(describeRawMessage(test::encodePart({"silences:1", {}})), "Grafana silence");
     auto serf = serfVectors("head");
     EXPECT_EQ(describeRawMessage(serf["query"]), "Serf query");
     EXPECT_EQ(describeRawMessage(serf["join-intent"]), "Serf join intent");

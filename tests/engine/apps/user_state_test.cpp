@@ -79,7 +79,7 @@ TEST(UserState, IgnoresUnknownState) {
 
 TEST(UserState, ListsMalformedPart) {
     const UserState state =
-        decodeUserState(apps::encodeFullState({{"sil", base::Bytes{9, 1}}, {"nfl", {}}}));
+        decodeUserState(test::encodeFullState({{"sil", base::Bytes{9, 1}}, {"nfl", {}}}));
     EXPECT_EQ(std::get<AlertmanagerState>(state).undecoded,
               (std::vector<UndecodedPart>{{"sil", 2}}));
 }
@@ -90,7 +90,7 @@ TEST(UserState, DecodesGrafanaOrganizations) {
         const auto encoded = test::AlertmanagerBuilder().silence(id, "maintenance", end).build();
         return apps::decodeFullState(encoded)->back().data;
     };
-    const UserState state = decodeUserState(apps::encodeFullState({{"notificationlog:1", {}},
+    const UserState state = decodeUserState(test::encodeFullState({{"notificationlog:1", {}},
                                                                    {"silences:1", data("one")},
                                                                    {"flushlog:1", {1, 2, 3}},
                                                                    {"silences:7", data("two")}}));
@@ -134,7 +134,7 @@ TEST(UserState, ListsUndecodedPartsForAllProducts) {
     const auto undecoded = [](const base::Bytes& bytes) {
         return undecodedParts(decodeUserState(bytes), bytes);
     };
-    EXPECT_EQ(undecoded(apps::encodeFullState({{"sil", base::Bytes{9, 1}}, {"nfl", {}}})),
+    EXPECT_EQ(undecoded(test::encodeFullState({{"sil", base::Bytes{9, 1}}, {"nfl", {}}})),
               (std::vector<UndecodedPart>{{"sil", 2}}));
     EXPECT_EQ(undecoded(base::toBytes("hello")), (std::vector<UndecodedPart>{{"", 5}}));
     EXPECT_TRUE(undecoded(serfState()).empty());

@@ -116,7 +116,7 @@ TEST(ReplicaChecker, LaggingReplicaIsOneFinding) {
 base::Bytes makeOrganizationState(const std::string& number, const std::string& silence) {
     const auto parts =
         apps::decodeFullState(AlertmanagerBuilder().silence(silence, "m", kWall + 24h).build());
-    return apps::encodeFullState(
+    return test::encodeFullState(
         {{"notificationlog:" + number, {}}, {"silences:" + number, parts->back().data}});
 }
 
@@ -141,7 +141,7 @@ TEST(ReplicaChecker, ReportsMissingSilenceWithinOrganization) {
     scenario.feed(WallClockSynced{kWall});
     pollWithUserState(scenario, memberNames("gf", 2), 4, [](const std::string& observer) {
         return observer == "gf-01" ? makeOrganizationState("1", "one")
-                                   : apps::encodeFullState({{"silences:1", {}}});
+                                   : test::encodeFullState({{"silences:1", {}}});
     });
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
               "Replica state diverged: silence one in organization 1 (job=web: m)");

@@ -14,7 +14,8 @@ namespace swimscope::diagnosis {
 
 /// Detects Serf agents that keep a stale leave intent for a live node. The node returned after a
 /// force-leave and never received the intent, so these agents list it as "leaving" forever. Member
-/// lists do not show this, but the agents' status Lamport times do (apps::hasStaleLeaveIntent).
+/// lists do not show this, but the agents' status Lamport times do. Only a missed intent makes
+/// an agent's time for the node higher than the node's own time.
 class LeaveIntentChecker {
 public:
     void handleView(const poller::MemberView& view, const apps::SerfPushPull& state);

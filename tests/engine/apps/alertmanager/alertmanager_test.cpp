@@ -5,6 +5,8 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include "tests/support/alertmanager_state.h"
+
 namespace swimscope::apps {
 namespace {
 
@@ -42,7 +44,7 @@ TEST(Alertmanager, EncodedPartMatchesCapture) {
     const base::Bytes bytes = capturedAlertmanagerBytes("part-silence", "part_hex");
     const auto part = decodePart(bytes);
     ASSERT_TRUE(part);
-    EXPECT_EQ(encode(*part), bytes);
+    EXPECT_EQ(test::encodePart(*part), bytes);
 }
 
 TEST(Alertmanager, EmptyStateHasBothParts) {
@@ -52,7 +54,7 @@ TEST(Alertmanager, EmptyStateHasBothParts) {
     ASSERT_EQ(parts->size(), 2u);
     EXPECT_EQ(parts->at(0).key, "nfl");
     EXPECT_EQ(parts->at(1).key, "sil");
-    EXPECT_EQ(encodeFullState({{"nfl", {}}, {"sil", {}}}).size(), 14u);
+    EXPECT_EQ(test::encodeFullState({{"nfl", {}}, {"sil", {}}}).size(), 14u);
 }
 
 TEST(Alertmanager, DecodesStateWithTwoSilences) {
@@ -101,7 +103,7 @@ TEST(Alertmanager, RespectsRecordLimit) {
 TEST(Alertmanager, RejectsUnrelatedMessages) {
     EXPECT_FALSE(decodePart({}));
     EXPECT_FALSE(decodePart(base::asBytes("hello")));
-    EXPECT_FALSE(decodePart(encode(AlertmanagerPart{"abc", {}})));
+    EXPECT_FALSE(decodePart(test::encodePart(AlertmanagerPart{"abc", {}})));
 }
 
 TEST(Alertmanager, RejectsTruncatedRecords) {

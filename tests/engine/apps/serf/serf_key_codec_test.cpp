@@ -1,6 +1,7 @@
 #include "engine/apps/serf/serf_key_codec.h"
 
 #include "tests/engine/apps/vectors.h"
+#include "tests/support/serf_messages.h"
 
 namespace swimscope::apps {
 namespace {

@@ -4,6 +4,7 @@
 
 #include "engine/apps/limits.h"
 #include "engine/apps/serf/serf_key_codec.h"
+#include "tests/support/serf_messages.h"
 
 namespace swimscope::apps {
 namespace {

@@ -39,21 +39,5 @@ TEST(SerfMemberList, ForceLeftMemberIsLeft) {
     EXPECT_EQ(list[1], (SerfListEntry{"n4", SerfStatus::Left, 9}));
 }
 
-TEST(SerfMemberList, DetectsStaleLeaveIntent) {
-    const SerfPushPull agent = makeSerfState({{"n1", 0}, {"n2", 3}, {"n3", 2}});
-    EXPECT_TRUE(hasStaleLeaveIntent(agent, makeSerfState({{"n1", 0}, {"n2", 1}, {"n3", 2}}), "n2"));
-    // The member's own Lamport time (5) is newer than the agent's (3), so the member has refuted
-    // the leave intent.
-    EXPECT_FALSE(
-        hasStaleLeaveIntent(agent, makeSerfState({{"n1", 0}, {"n2", 5}, {"n3", 2}}), "n2"));
-    EXPECT_FALSE(hasStaleLeaveIntent(agent, makeSerfState({{"n1", 0}}), "n2"));
-    EXPECT_FALSE(hasStaleLeaveIntent(agent, agent, "n9"));
-}
-
-TEST(SerfMemberList, LeftMemberHasNoStaleLeaveIntent) {
-    const SerfPushPull agent = makeSerfState({{"n1", 0}, {"n2", 3}}, {"n2"});
-    EXPECT_FALSE(hasStaleLeaveIntent(agent, makeSerfState({{"n2", 1}}), "n2"));
-}
-
 }  // namespace
 }  // namespace swimscope::apps

@@ -9,6 +9,7 @@
 #include "tests/engine/apps/serf/query_filters.h"
 #include "tests/engine/apps/serf/serf_agent.h"
 #include "tests/engine/apps/vectors.h"
+#include "tests/support/serf_messages.h"
 
 namespace swimscope::apps {
 namespace {

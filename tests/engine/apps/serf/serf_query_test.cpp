@@ -4,6 +4,7 @@
 #include "engine/apps/serf/serf_key_codec.h"
 #include "tests/engine/apps/serf/query_filters.h"
 #include "tests/engine/apps/vectors.h"
+#include "tests/support/serf_messages.h"
 
 namespace swimscope::apps {
 namespace {

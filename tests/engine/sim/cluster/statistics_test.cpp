@@ -39,7 +39,6 @@ TEST_F(StatisticsTest, CountsDeathOfRunningHostAsFalse) {
     m_statistics.handleEvent(m_truth, 1, base::Instant(1s), makeDied("n-0002", "n-0003"));
     EXPECT_EQ(m_statistics.falseDeaths(), 2u);
     EXPECT_EQ(m_statistics.healthyNodeFalseDeaths(), 1u);
-    EXPECT_EQ(m_statistics.directFalseDeaths(), 1u);
     EXPECT_FALSE(m_statistics.detectionQuantile(0.5));
 }
 

@@ -7,7 +7,7 @@ namespace {
 
 TEST(LabLinks, InitiallyUnchanged) {
     const Network network{Link{}};
-    EXPECT_TRUE(collectLinkChanges(network, Link{}, 5).isUnchanged());
+    EXPECT_EQ(collectLinkChanges(network, Link{}, 5), LabLinks{});
 }
 
 TEST(LabLinks, ListsOneWayAndTwoWayCuts) {
@@ -19,12 +19,8 @@ TEST(LabLinks, ListsOneWayAndTwoWayCuts) {
     ASSERT_EQ(links.cuts.size(), 2u);
     EXPECT_EQ(links.cuts[0], (LabLinks::Cut{1, 3, false}));
     EXPECT_EQ(links.cuts[1], (LabLinks::Cut{4, 2, true}));
-    EXPECT_TRUE(links.isCut(3, 1) && links.isCut(1, 3));
-    EXPECT_TRUE(links.isCut(4, 2));
-    EXPECT_FALSE(links.isCut(2, 4));
-    EXPECT_FALSE(links.isUnchanged());
     network.healAll();
-    EXPECT_TRUE(collectLinkChanges(network, Link{}, 4).isUnchanged());
+    EXPECT_EQ(collectLinkChanges(network, Link{}, 4), LabLinks{});
 }
 
 TEST(LabLinks, CountsCutsBeyondLimit) {
