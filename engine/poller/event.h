@@ -167,8 +167,8 @@ struct ReverseProbeReceived {
     std::optional<ProbeCount> probeCount;
     /// True if the sequence number decreased, which indicates a process restart.
     bool restarted = false;
-    /// The member's probe timeout. The poller deliberately does not ack the member's ping, and
-    /// measures the time until the member sends a nack.
+    /// The member's probe timeout. The poller requests an indirect ping of this host, withholds the
+    /// ack, and measures the time until the member sends a nack.
     std::optional<base::Duration> probeTimeout;
 };
 

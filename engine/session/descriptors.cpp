@@ -8,7 +8,7 @@
 
 namespace swimscope::session {
 
-base::Status checkSpareDescriptors(std::size_t count) {
+base::Status checkFreeFileDescriptors(std::size_t count) {
     std::vector<platform::WakeupEvent> opened;
     opened.reserve(count);
     while (opened.size() < count) {

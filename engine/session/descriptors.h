@@ -8,6 +8,6 @@ namespace swimscope::session {
 
 /// Checks that this process can open `count` more file descriptors. The error contains the system's
 /// reason. Thread-safe.
-base::Status checkSpareDescriptors(std::size_t count);
+base::Status checkFreeFileDescriptors(std::size_t count);
 
 }  // namespace swimscope::session

@@ -90,7 +90,7 @@ private:
     base::Status start() {
         base::Status status = m_engine.bind();
         if (status) {
-            status = checkSpareDescriptors(kSpareDescriptors);
+            status = checkFreeFileDescriptors(kSpareDescriptors);
         }
         if (status) {
             m_thread = std::thread([this] {

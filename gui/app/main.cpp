@@ -176,7 +176,8 @@ int main(int argc, char** argv) {
     QCoreApplication::setOrganizationName(QStringLiteral("swimscope"));
     QCoreApplication::setApplicationName(QStringLiteral("swimscope"));
     QCoreApplication::setApplicationVersion(QStringLiteral(SWIMSCOPE_VERSION));
-    if (const auto spare = swimscope::session::checkSpareDescriptors(kStartupDescriptors); !spare) {
+    if (const auto spare = swimscope::session::checkFreeFileDescriptors(kStartupDescriptors);
+        !spare) {
         std::fprintf(stderr, "swimscope: %s\n", spare.error().phrase().english().c_str());
         return EXIT_FAILURE;
     }

@@ -87,7 +87,7 @@ bool PollPrinter::isRepeatedResult(const poller::PollerEvent& event) const {
 
 std::string PollPrinter::finishRound() {
     m_complete = isResultComplete();
-    std::string text = m_options.json ? reportJson() : changedTableText();
+    std::string text = m_options.json ? reportJson() : formatTableIfChanged();
     if (!m_options.json && !m_hasReported) {
         text = reportText();
     }
@@ -124,7 +124,7 @@ std::string PollPrinter::reportText() const {
 
 /// Returns the table if it differs from that of the previous round. The table of `status` is never
 /// repeated, because each change of a node has its own line.
-std::string PollPrinter::changedTableText() {
+std::string PollPrinter::formatTableIfChanged() {
     if (!m_options.interval || m_options.subcommand == PollSubcommand::Status) {
         return {};
     }

@@ -10,9 +10,9 @@
 
 namespace swimscope::cli {
 
-/// Formats the events of a polling session as text or JSON. A report is the output at the end of a
-/// round: the table and the findings as text, or the verdicts as JSON. With --watch, text output
-/// has one full report and then only changes.
+/// Formats the events of a polling session as text or JSON. Each poll round ends with a report. A
+/// text report has the node table and the findings. A JSON report has one `verdict` line per node.
+/// With --watch, text output has one full report and then only changes.
 class PollPrinter {
 public:
     explicit PollPrinter(PollProgramOptions options, TextStyle style = {})
@@ -37,7 +37,7 @@ private:
     bool isRepeatedResult(const poller::PollerEvent& event) const;
     std::string reportJson() const;
     std::string reportText() const;
-    std::string changedTableText();
+    std::string formatTableIfChanged();
     std::string tableText(const PollResults& results) const;
     bool isResultComplete() const;
 

@@ -238,8 +238,8 @@ void updateAbsence(const EvaluationInputs& inputs, const RowUpdate& update,
     }
 }
 
-void updateDispute(const EvaluationInputs& inputs, const Tally& tally, const RowUpdate& update,
-                   MemberHistory& history) {
+void updateDisagreement(const EvaluationInputs& inputs, const Tally& tally, const RowUpdate& update,
+                        MemberHistory& history) {
     const NodeEvaluation& now = update.evaluation;
     // Peers need time to learn about a member that has just joined or returned. Until then, a
     // member list that omits the member does not count as disagreement.
@@ -354,7 +354,7 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     MemberHistory history = before ? *before->history : MemberHistory();
     history.firstSuspicion = inputs.suspicions.firstSuspicion(update.name);
     updateAbsence(inputs, update, history);
-    updateDispute(inputs, votes.tally, update, history);
+    updateDisagreement(inputs, votes.tally, update, history);
     now.history = before && *before->history == history
                       ? before->history
                       : base::Shared<MemberHistory>(std::move(history));

@@ -167,7 +167,7 @@ void MemberFetch::advance(base::Instant now) {
 
 void MemberFetch::handleNamePingDone(base::Instant now) {
     const std::unique_ptr<StreamPing> ping = std::move(m_ping);
-    if (const auto& refusal = ping->connectError()) {
+    if (const auto& refusal = ping->connectionError()) {
         return fail(
             now,
             {toFetchError(refusal->kind), base::phrase("cannot connect: {0}", refusal->reason)},

@@ -107,7 +107,7 @@ void NameSearch::expire(base::Instant now) {
     if (m_ping->isDone()) {
         // Retry once after a timeout. A timeout does not show that the name is wrong, because a
         // node with a different name closes the connection instead. The cause may be packet loss.
-        const auto& refusal = m_ping->connectError();
+        const auto& refusal = m_ping->connectionError();
         const bool silent =
             m_ping->timedOut() || (refusal && toFetchError(refusal->kind) == FetchError::TimedOut);
         if (silent && !m_retried && now < m_end) {
@@ -115,7 +115,7 @@ void NameSearch::expire(base::Instant now) {
             return sendPing(now, m_lastTriedName);
         }
         const bool acked = m_ping->rtt().has_value();
-        const bool connectFailed = m_ping->connectError().has_value();
+        const bool connectFailed = m_ping->connectionError().has_value();
         m_ignoresNames = m_ignoresNames || m_ping->peerIgnoresPingNames();
         m_ping.reset();
         if (connectFailed) {

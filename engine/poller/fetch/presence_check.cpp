@@ -89,8 +89,8 @@ void PresenceCheck::expire(base::Instant now) {
         result.address = m_address;
         result.rtt = m_stream->rtt();
         result.viaTcp = true;
-        if (m_stream->connectError()) {
-            result.failure = m_stream->connectError()->kind;
+        if (m_stream->connectionError()) {
+            result.failure = m_stream->connectionError()->kind;
         }
         m_results.push_back(std::move(result));
     }

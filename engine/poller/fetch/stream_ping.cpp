@@ -37,7 +37,7 @@ void StreamPing::read(base::Instant now, base::BytesView bytes) {
 
 void StreamPing::handleError(base::Instant, const io::NetworkError& error) {
     if (!isConnectionAccepted()) {
-        m_connectError = error;
+        m_connectionError = error;
     }
     finish();
 }

@@ -31,7 +31,7 @@ public:
     /// Returns true if the peer neither responded nor closed the connection in time.
     bool timedOut() const { return m_timedOut; }
     /// Returns the error if the connection could not be established.
-    const std::optional<io::NetworkError>& connectError() const { return m_connectError; }
+    const std::optional<io::NetworkError>& connectionError() const { return m_connectionError; }
 
 private:
     void sendRequest(base::Instant now) override;
@@ -44,7 +44,7 @@ private:
     base::Instant m_requestedAt{};
     std::unique_ptr<wire::StreamDecoder> m_decoder;
     std::optional<base::Duration> m_rtt;
-    std::optional<io::NetworkError> m_connectError;
+    std::optional<io::NetworkError> m_connectionError;
     bool m_timedOut = false;
     bool m_ignoresNames = false;
 };

@@ -214,7 +214,7 @@ std::optional<base::Duration> LiveNetwork::routeSegment(base::Instant now, sim::
     const sim::HostId to = leaving ? other : self;
     const sim::Link& link = m_network.link(from, to);
     base::Duration delay = link.latency.draw(m_random);
-    if (sim::drawChance(link.loss, m_random)) {
+    if (sim::occursWithProbability(link.loss, m_random)) {
         delay += sim::kFirstRetry;
     }
     if (bytes > 0) {

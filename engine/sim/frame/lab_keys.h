@@ -12,9 +12,9 @@ namespace swimscope::sim {
 /// on all nodes, so the key itself is not exposed. Empty if the node is not running, does not
 /// encrypt, or is a user's own program, which the lab cannot inspect.
 struct LabKeys {
-    /// Number of the primary key, or 0 if there is none.
+    /// ID of the primary key, or 0 if there is none.
     std::uint32_t primary = 0;
-    /// Numbers of all installed keys in ascending order, including the primary key.
+    /// IDs of all installed keys in ascending order, including the primary key.
     std::vector<std::uint32_t> installed;
 
     bool operator==(const LabKeys&) const = default;

@@ -6,7 +6,7 @@ namespace {
 
 base::Duration drawDelay(const Link& link, base::Random& random) {
     base::Duration delay = link.latency.draw(random);
-    if (drawChance(link.reorder, random)) {
+    if (occursWithProbability(link.reorder, random)) {
         delay += Latency::uniform({}, link.reorderBy).draw(random);
     }
     return delay;
@@ -14,18 +14,18 @@ base::Duration drawDelay(const Link& link, base::Random& random) {
 
 }  // namespace
 
-bool drawChance(double probability, base::Random& random) {
+bool occursWithProbability(double probability, base::Random& random) {
     return probability > 0 && (probability >= 1 || random.nextDouble() < probability);
 }
 
 PacketDelivery sampleDelivery(const Link& link, base::Random& random) {
     PacketDelivery delivery;
-    if (drawChance(link.loss, random)) {
+    if (occursWithProbability(link.loss, random)) {
         delivery.lost = true;
         return delivery;
     }
     delivery.delay = drawDelay(link, random);
-    if (drawChance(link.duplicate, random)) {
+    if (occursWithProbability(link.duplicate, random)) {
         delivery.duplicated = true;
         delivery.secondDelay = drawDelay(link, random);
     }

@@ -25,7 +25,7 @@ struct Link {
 
 /// Returns true with the given probability. Probabilities of 0 and 1 consume no random number, so
 /// perfect links do not affect the random sequence.
-bool drawChance(double probability, base::Random& random);
+bool occursWithProbability(double probability, base::Random& random);
 
 /// The result of sending one UDP packet over a link.
 struct PacketDelivery {

@@ -82,7 +82,7 @@ base::Random& TcpSimulator::randomFor(HostId from, HostId to) {
 
 bool TcpSimulator::drawSegmentDelivery(HostId from, HostId to) {
     return m_network.canReach(from, to, Transport::Stream) &&
-           !drawChance(m_network.link(from, to).loss, randomFor(from, to));
+           !occursWithProbability(m_network.link(from, to).loss, randomFor(from, to));
 }
 
 base::Duration TcpSimulator::latency(HostId from, HostId to) {

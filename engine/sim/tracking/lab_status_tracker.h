@@ -22,8 +22,8 @@ class LabStatusTracker {
 public:
     /// Applies a complete member list. Members that the list omits are marked as reaped at `now`.
     void applyMemberList(base::Instant now, const std::vector<swim::Member>& members);
-    /// Applies an event of the node named `viewpoint`. Returns the suspicions against a member if
-    /// the event changed them.
+    /// Applies an event that the node named `viewpoint` emitted. If the event changed which nodes
+    /// suspect a member, returns that member with the updated list.
     std::optional<diagnosis::SuspectedNode> handleEvent(base::Instant now,
                                                         std::string_view viewpoint,
                                                         const swim::Event& event);

@@ -144,7 +144,7 @@ bool SpaceTimeInput::isOnAxis(const QPointF& point) const {
 
 void SpaceTimeInput::pan(base::Instant from, double fraction) {
     const base::Duration width = m_chart.windowDuration();
-    requestWindow(from + scaleDuration(width, fraction), width);
+    requestTimeRange(from + scaleDuration(width, fraction), width);
 }
 
 void SpaceTimeInput::zoomAround(double x, double factor) {
@@ -152,10 +152,10 @@ void SpaceTimeInput::zoomAround(double x, double factor) {
                                             SpaceTimeChart::kMinWindow, SpaceTimeChart::kMaxWindow);
     const QRectF plot = m_chart.plotRect();
     const double fraction = (x - plot.left()) / std::max(plot.width(), 1.0);
-    requestWindow(m_chart.scale().xToTime(x) - scaleDuration(width, fraction), width);
+    requestTimeRange(m_chart.scale().xToTime(x) - scaleDuration(width, fraction), width);
 }
 
-void SpaceTimeInput::requestWindow(base::Instant from, base::Duration width) {
+void SpaceTimeInput::requestTimeRange(base::Instant from, base::Duration width) {
     // The chart clamps the window, so report the values that it accepted.
     m_chart.setWindow(from, width);
     Q_EMIT windowRequested(m_chart.windowStart(), m_chart.windowDuration());

@@ -48,7 +48,7 @@ private:
     /// Moves the window to `from` plus `fraction` of the window's duration.
     void pan(base::Instant from, double fraction);
     void zoomAround(double x, double factor);
-    void requestWindow(base::Instant from, base::Duration width);
+    void requestTimeRange(base::Instant from, base::Duration width);
 
     SpaceTimeChart& m_chart;
     LabModel& m_model;

@@ -49,8 +49,8 @@ TEST(Link, ReorderingDelaysPackets) {
 
 TEST(Link, HandlesProbabilitiesZeroAndOne) {
     base::Random random(4);
-    EXPECT_FALSE(drawChance(0, random));
-    EXPECT_TRUE(drawChance(1, random));
+    EXPECT_FALSE(occursWithProbability(0, random));
+    EXPECT_TRUE(occursWithProbability(1, random));
 }
 
 }  // namespace
