@@ -7,50 +7,21 @@ from source_tree import Violation
 
 MAX_METHODS = 30
 MAX_MEMBERS = 15
-MAX_EXCEPTIONS = 47
+MAX_EXCEPTIONS = 10
 # The classes that may exceed the limits, as "layer::Class" or "gui::Class", each with its reason.
-# Keep the blank lines when removing an entry, so that concurrent removals merge cleanly.
 EXCEPTIONS = {
-
-
-
-
     "diagnosis::ViewMatrix": "Each view updates the names, columns and cached counts together, and "
                              "most methods are one-line queries of that table.",
-
-
     "session::LiveCluster": "Implements LabWorld and HostControl, which alone have over 30 methods.",
-
     "sim::Cluster": "The facade of the simulator. It implements LabWorld and TransportHandler and "
                     "delegates to the clock, the hosts, the transport and the monitor.",
-
     "swim::MemberTable": "A container with one accessor per column. Every row change must update "
                          "the probe order and the totals together.",
-
     "swim::Node": "The public facade of the protocol components. Twelve of its methods implement "
                   "io::StateMachine.",
-
     "gui::WindowMenus": "A flat catalog with one member per menu action and no other state.",
-
-
     "gui::SessionBridge": "The facade of the GUI: one accessor per model and one slot per request.",
-
-
-
-
-
-
-
-
-
-
-
-
     "gui::NodeTableModel": "Rows, order and filter must change together between Qt's model signals.",
-
-
-
-
     "gui::MatrixView": "An item view: 18 of its methods are subclass hooks and Qt overrides.",
 }
 TABLE_PATH = "tests/lint/class_sizes.py"
