@@ -326,10 +326,10 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>%n more omitted (trace limit)</source>
+            <source>%n more omitted (trace limit reached)</source>
             <translation>
-                <numerusform>%n more omitted (trace limit)</numerusform>
-                <numerusform>%n more omitted (trace limit)</numerusform>
+                <numerusform>%n more omitted (trace limit reached)</numerusform>
+                <numerusform>%n more omitted (trace limit reached)</numerusform>
             </translation>
         </message>
         <message numerus="yes">

@@ -1364,7 +1364,7 @@
             <translation>请在其他节点清除 {0} 之后（约一分钟）将其重启。incarnation 已达最大值，该节点无法反驳。</translation>
         </message>
         <message>
-            <source>Make {0} join the cluster through {1}. It will then learn that it is marked dead and refute the claim.</source>
+            <source>Rejoin {0} through {1}, so that the node receives its dead entry and refutes it.</source>
             <translation>请让 {0} 通过 {1} 加入集群。该节点随后会收到自己的失效状态并予以反驳。</translation>
         </message>
         <message>
@@ -1372,7 +1372,7 @@
             <translation>名称冲突：{0} 的新地址 {1} 被拒绝</translation>
         </message>
         <message>
-            <source>The name is still listed as dead (address {0}) by {1}</source>
+            <source>A dead node with this name at {0} is still listed by {1}</source>
             <translation>仍有 {1}将该名称列在 {0}，状态为失效</translation>
         </message>
         <message>
@@ -9849,7 +9849,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             </translation>
         </message>
         <message numerus="yes">
-            <source>%n more omitted (trace limit)</source>
+            <source>%n more omitted (trace limit reached)</source>
             <translation>
                 <numerusform>另有 %n 条已省略（超出跟踪上限）</numerusform>
             </translation>

@@ -215,7 +215,7 @@ void SpaceTimeView::showStatus() {
     }
     parts << tr("%n message(s)", nullptr, static_cast<int>(content.messages.size()));
     if (content.omittedMessages > 0) {
-        parts << tr("%n more omitted (trace limit)", nullptr,
+        parts << tr("%n more omitted (trace limit reached)", nullptr,
                     static_cast<int>(content.omittedMessages));
     }
     if (const std::size_t omitted = m_chart->traceLayout().omittedArrows; omitted > 0) {

@@ -535,8 +535,7 @@ TEST(Analyzer, AdvisesJoinOnlyIfRefutationIsPossible) {
         return finding ? finding->advice.english() : scenario.dump();
     };
     EXPECT_EQ(advice(100),
-              "Make x join the cluster through y. It will then learn that it is marked dead and "
-              "refute the claim.");
+              "Rejoin x through y, so that the node receives its dead entry and refutes it.");
     EXPECT_EQ(advice(swim::kMaxIncarnation).find("Restart x after its peers have reaped it"), 0u);
 }
 
@@ -1226,9 +1225,9 @@ TEST(Analyzer, ReportsNewHostRejectedUnderDeadNodesName) {
     EXPECT_EQ(scenario.text(CauseCode::DuplicateName),
               "Name conflict: w is rejected at its new address 10.9.0.6:7946")
         << scenario.dump();
-    EXPECT_TRUE(
-        test::hasEvidence(scenario.find(CauseCode::DuplicateName),
-                          "The name is still listed as dead (address 10.9.0.5:7946) by 3 nodes"));
+    EXPECT_TRUE(test::hasEvidence(
+        scenario.find(CauseCode::DuplicateName),
+        "A dead node with this name at 10.9.0.5:7946 is still listed by 3 nodes"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 

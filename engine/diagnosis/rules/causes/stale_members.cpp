@@ -219,8 +219,8 @@ void detectStaleIncarnation(const ClusterSnapshot& snapshot, std::size_t member,
                 ? phrase("Restart {0} after its peers have reaped it, which takes about a minute. "
                          "The node cannot refute because the incarnation is at its maximum.",
                          name)
-                : phrase("Make {0} join the cluster through {1}. It will then learn that it is "
-                         "marked dead and refute the claim.",
+                : phrase("Rejoin {0} through {1}, so that the node receives its dead entry and "
+                         "refutes it.",
                          name, snapshot.responderName(reporters.front())))
         .culprit(name)
         .nodes(snapshot.responderNames(reporters));
@@ -254,7 +254,7 @@ bool detectReplacedHost(const ClusterSnapshot& snapshot, std::size_t member,
     finding
         .text(phrase("Name conflict: {0} is rejected at its new address {1}", name,
                      address.toString()))
-        .evidence(phrase("The name is still listed as dead (address {0}) by {1}", before,
+        .evidence(phrase("A dead node with this name at {0} is still listed by {1}", before,
                          formatObserverCount(reporters.size())))
         .advice(phrase("Wait about a minute for the peers to reap the old entry."))
         .culprit(name)
