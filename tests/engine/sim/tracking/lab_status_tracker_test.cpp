@@ -11,8 +11,8 @@ class LabStatusTrackerTest : public testing::Test {
 protected:
     using Verdict = diagnosis::Verdict;
 
-    static base::Instant second(int seconds) {
-        return base::Instant(std::chrono::seconds(seconds));
+    static base::Instant second(int count) {
+        return base::Instant(std::chrono::seconds(count));
     }
     static swim::Member member(const std::string& name, swim::State state = swim::State::Alive) {
         return {swim::Identity::create({name}), 1, state, second(1)};

@@ -14,11 +14,11 @@ class DiagnosticsTest : public QObject {
 
 private Q_SLOTS:
     void helpMenuCopiesSessionWithoutKeysAndConfirms() {
-        test::WindowFixture fixture;
+        gui::test::WindowFixture fixture;
         const QByteArray key("0123456789abcdef");
         ConnectionSettings settings;
         settings.labNodes = 2;
-        settings.bind = test::anyPort();
+        settings.bind = gui::test::anyPort();
         settings.mode = AccessMode::Join;
         settings.keys = {key};
         QCOMPARE(fixture.window->startSession(settings), QString());
