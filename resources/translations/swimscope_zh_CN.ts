@@ -1547,7 +1547,7 @@
         </message>
         <message>
             <source>gossip from {0}</source>
-            <translation>来自 {0} 的 Gossip</translation>
+            <translation>{0} 的 gossip</translation>
         </message>
         <message>
             <source>The Lamport time that these agents have recorded for {0} is later than the node&apos;s own</source>
