@@ -10,7 +10,8 @@
 set(default_tests
   serf.joins_a_peer serf.accepts_a_join serf.tag_changes_are_seen_both_ways
   serf.user_events_go_both_ways serf.a_killed_agent_is_suspected_then_dead
-  serf_keys.a_key_of_32_bytes logging.keys_and_payloads_are_never_logged
+  serf_keys.a_key_of_32_bytes serf_keys.observed_gossip_never_shows_a_key
+  logging.keys_and_payloads_are_never_logged
   go.joins_a_peer go.accepts_a_join go.metadata_changes_are_seen_both_ways
   go_messages.receives_udp_messages go_messages.sends_udp_messages go_messages.receives_tcp_messages
   go_messages.sends_tcp_messages go_messages.encrypted_messages_both_ways go_messages.exact_payload

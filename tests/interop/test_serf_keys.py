@@ -5,7 +5,7 @@ import base64
 import json
 import os
 
-from support.cli_runs import CliRun
+from support.cli_runs import CliRun, Poller
 from support.harness import Case, wait_until
 from support.peers import SerfAgent, SwimscopeNode, wait_converged
 
@@ -53,6 +53,16 @@ class SerfKeysTest(Case):
         agent, ring = self.with_ring("agent", new_key(), new_key())
         run = CliRun("members", agent.address, more=["--key-file", ring])
         self.assertEqual(run.member_lists(), {"agent": {"agent": "alive"}}, run.errors)
+
+    def test_observed_gossip_never_shows_a_key(self):
+        old, new = new_key(), new_key()
+        # Without peers, the agent sends its broadcasts only on the acks of the observer's pings.
+        agent, _ = self.with_ring("agent", old)
+        watch = Poller("status", agent.address, more=["--key", old, "--gossip", "--rate", "50"])
+        agent.rpc("keys", f"-install={new}")
+        agent.rpc("event", "-coalesce=false", "rotated")
+        watch.wait(lambda e: b"rotated".hex() in str(e), "the event that follows the key query")
+        self.assertEqual(watch.seen(lambda e: base64.b64decode(new).hex() in str(e)), [])
 
     def test_node_with_the_old_primary_key_is_reported(self):
         old, new = new_key(), new_key()

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/apps/message_kind.h"
 #include "engine/diagnosis/member_conversion.h"
 
 namespace swimscope::session {
@@ -147,9 +148,11 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
                    : m_outbox.report(diagnosed);
     }
     const auto* gossip = std::get_if<poller::GossipReceived>(&event);
-    if (auto member = gossip && gossip->kind == poller::GossipKind::User
-                          ? apps::decodeAddressResponse(gossip->bytes)
-                          : std::nullopt) {
+    const bool isUserMessage = gossip && gossip->kind == poller::GossipKind::User;
+    if (isUserMessage && apps::containsKeys(gossip->bytes)) {
+        return;
+    }
+    if (auto member = isUserMessage ? apps::decodeAddressResponse(gossip->bytes) : std::nullopt) {
         if (auto command = m_addressLookup.handleResponse(*member)) {
             m_poller.submitInternal(*std::move(command));
         }
