@@ -1,10 +1,10 @@
 #include "gui/bridge/connection_doctor.h"
 
 #include <utility>
-#include <variant>
 
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/models/common/event_access.h"
 
 namespace swimscope::gui {
 
@@ -90,13 +90,11 @@ void ConnectionDoctor::processSessionEvents() {
     }
     const int before = m_pendingCount;
     for (const events::EventRecord& record : std::exchange(m_batch.records, {})) {
-        const auto* nodeEvent = std::get_if<swim::Event>(&record.event);
-        if (const auto* found = std::get_if<events::EndpointDiagnosed>(&record.event)) {
+        if (const auto* found = eventAs<events::EndpointDiagnosed>(record)) {
             if (const auto entry = m_seedIndexes.find(found->id); entry != m_seedIndexes.end()) {
                 m_diagnoses[entry->second] = *found->finding;
             }
-        } else if (const auto* result =
-                       nodeEvent ? std::get_if<swim::CommandResult>(nodeEvent) : nullptr) {
+        } else if (const auto* result = eventAs<swim::CommandResult>(record)) {
             const auto entry = m_seedIndexes.find(result->id);
             if (!result->final || entry == m_seedIndexes.end()) {
                 continue;

@@ -10,6 +10,7 @@
 #include "gui/bridge/member_listing.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
@@ -116,26 +117,6 @@ void SessionBridge::shutdown() {
     if (m_shutdownThread.joinable()) {
         m_shutdownThread.join();
     }
-}
-
-NodeTableModel& SessionBridge::nodes() {
-    return m_nodes;
-}
-
-EventLogModel& SessionBridge::events() {
-    return m_events;
-}
-
-MessageLogModel& SessionBridge::messages() {
-    return m_messages;
-}
-
-ConsoleModel& SessionBridge::console() {
-    return m_console;
-}
-
-SessionStatus& SessionBridge::status() {
-    return m_status;
 }
 
 bool SessionBridge::isRunning() const {
@@ -364,12 +345,10 @@ void SessionBridge::handleEvent(const events::EventRecord& record) {
     if (record.observer != 0) {
         return;
     }
-    if (const auto* event = std::get_if<swim::Event>(&record.event)) {
-        if (const auto* result = std::get_if<swim::CommandResult>(event)) {
-            m_labBridge.handleResult(*result);
-            printResult(*result);
-        }
-    } else if (const auto* listing = std::get_if<events::MemberListing>(&record.event)) {
+    if (const auto* result = eventAs<swim::CommandResult>(record)) {
+        m_labBridge.handleResult(*result);
+        printResult(*result);
+    } else if (const auto* listing = eventAs<events::MemberListing>(record)) {
         if (m_consoleCommands.count(listing->id) > 0) {
             m_console.add(ConsoleModel::Output, formatMemberList(listing->members));
         }

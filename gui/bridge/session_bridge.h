@@ -44,11 +44,11 @@ public:
     explicit SessionBridge(SessionFactory factory, QObject* parent = nullptr);
     ~SessionBridge() override;
 
-    NodeTableModel& nodes();
-    EventLogModel& events();
-    MessageLogModel& messages();
-    ConsoleModel& console();
-    SessionStatus& status();
+    NodeTableModel& nodes() { return m_nodes; }
+    EventLogModel& events() { return m_events; }
+    MessageLogModel& messages() { return m_messages; }
+    ConsoleModel& console() { return m_console; }
+    SessionStatus& status() { return m_status; }
     MemberViewsModel& memberViews() { return m_memberViews; }
     FindingsModel& findings() { return m_findings; }
     ConnectivityModel& connectivity() { return m_connectivity; }

@@ -8460,10 +8460,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>已隔离</translation>
         </message>
         <message>
-            <source>%1 s</source>
-            <translation>%1 秒</translation>
-        </message>
-        <message>
             <source>dead in %1</source>
             <translation>%1后判定失效</translation>
         </message>

@@ -8,6 +8,7 @@
 #include "gui/lab/map/painting/key_badges.h"
 #include "gui/lab/map/painting/message_glyph.h"
 #include "gui/lab/panels/fault_formatter.h"
+#include "gui/lab/timeline/time_text.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 
@@ -58,15 +59,12 @@ QString MapText::actualStateName(sim::HostStatus state) {
     return tr("isolated");
 }
 
-QString MapText::formatSeconds(base::Duration duration) {
-    return tr("%1 s").arg(QLocale().toString(base::toSeconds(duration), 'f', 1));
-}
-
 QString MapText::formatCountdown(const MapScene& scene, int index) {
     const sim::LabSuspicion* suspicion = visibleSuspicion(scene, index);
     return suspicion == nullptr
                ? QString()
-               : tr("dead in %1").arg(formatSeconds(suspicion->deadline - scene.model.frame().now));
+               : tr("dead in %1")
+                     .arg(TimeText::formatDuration(suspicion->deadline - scene.model.frame().now));
 }
 
 QString MapText::nodeSubtitle(const MapScene& scene, int index) {
@@ -80,7 +78,7 @@ QString MapText::nodeSubtitle(const MapScene& scene, int index) {
     }
     if (node.truth == sim::HostStatus::Killed) {
         const auto at = findKillTime(scene.model.frame(), node.id);
-        parts << (at ? tr("killed at %1").arg(formatSeconds(at->time_since_epoch()))
+        parts << (at ? tr("killed at %1").arg(TimeText::formatDuration(at->time_since_epoch()))
                      : actualStateName(node.truth));
     } else if (node.truth != sim::HostStatus::Running) {
         parts << actualStateName(node.truth);
@@ -135,7 +133,7 @@ QString MapText::describeMessage(const MapScene& scene, const sim::LabMessage& m
                  .arg(messageKindLabel(message.kind), model.nodeName(message.from),
                       model.nodeName(message.to), TextFormat::byteSize(message.size));
     lines << tr("Sent at %1, latency %2 ms")
-                 .arg(formatSeconds(message.sent.time_since_epoch()),
+                 .arg(TimeText::formatDuration(message.sent.time_since_epoch()),
                       QLocale().toString(base::toMilliseconds(message.arrival - message.sent), 'f',
                                          1));
     const auto& inspection = model.frame().inspection;

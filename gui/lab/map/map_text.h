@@ -14,8 +14,6 @@ class MapText {
 public:
     /// Returns the name of a node's actual state, for example "isolated".
     static QString actualStateName(sim::HostStatus state);
-    /// Formats a virtual-time duration, for example "6.4 s".
-    static QString formatSeconds(base::Duration duration);
     /// Returns the suspicion countdown ("dead in 30.7 s"), or an empty string if the node is not
     /// suspected.
     static QString formatCountdown(const MapScene& scene, int index);

@@ -13,7 +13,6 @@ public:
     static constexpr double kMaxScale = 24;
 
     double scale() const { return m_scale; }
-    const QPointF& offset() const { return m_offset; }
     QPointF toView(const QPointF& pos) const { return pos * m_scale + m_offset; }
     QPointF toLayout(const QPointF& pixel) const { return (pixel - m_offset) / m_scale; }
     QRectF toLayout(const QRectF& pixels) const;

@@ -4,8 +4,8 @@
 #include <limits>
 #include <tuple>
 #include <utility>
-#include <variant>
 
+#include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
@@ -107,19 +107,14 @@ void ConnectivityModel::addMeasurement(const events::EventRecord& report,
 void ConnectivityModel::apply(const std::vector<events::EventRecord>& reports) {
     bool modified = false;
     for (const events::EventRecord& report : reports) {
-        if (const auto* update = std::get_if<events::StatusUpdated>(&report.event)) {
-            modified =
-                updateAvailability(WallClock::fromEvent(report), *update->status) || modified;
-        }
-        const auto* event = std::get_if<poller::PollerEvent>(&report.event);
-        const auto* probed = event ? std::get_if<poller::LinkProbed>(event) : nullptr;
-        if (probed != nullptr) {
+        if (const auto* update = eventAs<events::StatusUpdated>(report)) {
+            modified |= updateAvailability(WallClock::fromEvent(report), *update->status);
+        } else if (const auto* probed = eventAs<poller::LinkProbed>(report)) {
             addMeasurement(report, *probed);
             modified = true;
+        } else if (const auto* result = eventAs<swim::CommandResult>(report)) {
+            modified |= handleResult(*result);
         }
-        const auto* swimEvent = std::get_if<swim::Event>(&report.event);
-        const auto* result = swimEvent ? std::get_if<swim::CommandResult>(swimEvent) : nullptr;
-        modified = (result != nullptr && handleResult(*result)) || modified;
     }
     if (modified) {
         rebuildDisplayData();

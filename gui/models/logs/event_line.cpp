@@ -17,20 +17,6 @@ constexpr int kEventPreviewChars = 120;
 /// Approximate heap memory in bytes of the phrases of one line, without their arguments' text.
 constexpr std::size_t kPhraseOverheadBytes = 384;
 
-EventLogModel::Severity toLogSeverity(EventDescription::Severity severity) {
-    switch (severity) {
-        case EventDescription::Severity::Info:
-            return EventLogModel::Info;
-        case EventDescription::Severity::Notice:
-            return EventLogModel::Notice;
-        case EventDescription::Severity::Warning:
-            return EventLogModel::Warning;
-        case EventDescription::Severity::Error:
-            break;
-    }
-    return EventLogModel::Error;
-}
-
 EventLogModel::Group toLogGroup(EventDescription::Category category) {
     switch (category) {
         case EventDescription::Category::Members:
@@ -112,8 +98,8 @@ std::optional<EventLine> makeEventLine(const events::EventRecord& report, const 
     }
     EventLine line;
     line.instant = report.instant;
-    line.at = WallClock::fromEvent(report).toWallTime(report.instant);
-    line.severity = toLogSeverity(event->severity);
+    line.at = wallTime(report);
+    line.severity = event->severity;
     line.group = toLogGroup(event->category);
     line.state = event->state;
     line.isMergeable = event->isRepeatable;

@@ -37,7 +37,7 @@ public:
     UntranslatedText text;
     /// The nodes that the event concerns. A finding can name several.
     QStringList nodeNames;
-    EventLogModel::Severity severity = EventLogModel::Info;
+    EventLogModel::Severity severity = EventLogModel::Severity::Info;
     EventLogModel::Group group = EventLogModel::All;
     /// The state that the node entered, if the event is a state change.
     std::optional<swim::State> state;

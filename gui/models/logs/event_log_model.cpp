@@ -26,13 +26,13 @@ bool isWithinDuplicateWindow(qint64 loggedAt, const events::EventRecord& report)
 
 const char* severityName(EventLogModel::Severity severity) {
     switch (severity) {
-        case EventLogModel::Info:
+        case EventLogModel::Severity::Info:
             return "info";
-        case EventLogModel::Notice:
+        case EventLogModel::Severity::Notice:
             return "notice";
-        case EventLogModel::Warning:
+        case EventLogModel::Severity::Warning:
             return "warning";
-        case EventLogModel::Error:
+        case EventLogModel::Severity::Error:
             break;
     }
     return "error";
@@ -93,7 +93,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     const EventLine& line = m_log->at(index.row());
     switch (role) {
         case SeverityRole:
-            return line.severity;
+            return static_cast<int>(line.severity);
         case NodeNameRole:
             return line.node;
         case MembersRole:

@@ -7,6 +7,7 @@
 #include <set>
 #include <vector>
 
+#include "engine/events/event_description.h"
 #include "engine/events/event_record.h"
 #include "gui/models/export/export_table.h"
 
@@ -25,7 +26,7 @@ class EventLogModel final : public QAbstractTableModel {
 
 public:
     enum Column { Time, Kind, Node, Detail, Source, ColumnCount };
-    enum Severity { Info, Notice, Warning, Error };
+    using Severity = events::EventDescription::Severity;
     /// Category by which lines can be filtered. Uncategorized lines appear only under All.
     enum Group { All, Members, Findings, Messages };
     enum Role {

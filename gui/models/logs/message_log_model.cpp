@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "gui/models/common/engine_text.h"
+#include "gui/models/common/event_access.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_store.h"
@@ -66,8 +67,6 @@ QVariant MessageLogModel::data(const QModelIndex& index, int role) const {
             return message.outgoing;
         case FailedRole:
             return message.failed;
-        case ReliableRole:
-            return message.delivery == DeliveryKind::Stream;
         case PeerRole:
             return message.peer;
         case EventNameRole:
@@ -209,9 +208,7 @@ void MessageLogModel::apply(const std::vector<events::EventRecord>& reports) {
         if (report.observer != 0 && !m_inLab) {
             continue;
         }
-        const auto* event = std::get_if<swim::Event>(&report.event);
-        if (const auto* result =
-                event != nullptr ? std::get_if<swim::CommandResult>(event) : nullptr) {
+        if (const auto* result = eventAs<swim::CommandResult>(report)) {
             handleResult(*result);
         } else if (auto row = toMessage(report)) {
             incoming.push_back(*std::move(row));

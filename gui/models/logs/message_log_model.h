@@ -26,7 +26,6 @@ public:
         PayloadRole = Qt::UserRole + 1,
         OutgoingRole,
         FailedRole,
-        ReliableRole,
         /// QString: the peer's name or address. Empty for a broadcast.
         PeerRole,
         /// QString: the receiving node, in a lab that shows events from all nodes.

@@ -42,7 +42,7 @@ struct DisputedNode {
     Liveness majority;
 };
 
-std::vector<DisputedNode> findDisputedNodes(MemberViewsSnapshot& snapshot) {
+std::vector<DisputedNode> findDisputedNodes(const MemberViewsSnapshot& snapshot) {
     const diagnosis::ViewMatrix& matrix = snapshot.status->matrix;
     std::vector<DisputedNode> disputed;
     for (std::size_t member = 0; member < matrix.members().size(); ++member) {
@@ -52,7 +52,6 @@ std::vector<DisputedNode> findDisputedNodes(MemberViewsSnapshot& snapshot) {
             std::accumulate(counts.begin(), counts.end(), std::uint32_t{0}) - *majority;
         if (minority > 0 || matrix.hasMetadataConflict(member)) {
             disputed.push_back({member, static_cast<Liveness>(majority - counts.begin())});
-            snapshot.disagreeingCellCount += minority;
         }
     }
     return disputed;

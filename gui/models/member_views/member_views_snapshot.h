@@ -38,8 +38,6 @@ struct MemberViewsSnapshot {
     std::vector<PartitionBlock> groups;
     /// Number of leading rows on which observers disagree.
     int disputedRowCount = 0;
-    /// Number of cells that differ from the majority state.
-    std::int64_t disagreeingCellCount = 0;
     /// Lab only: the total number of nodes, and whether there are too many to show them all.
     std::size_t nodes = 0;
     bool isTruncated = false;

@@ -389,8 +389,6 @@ QVariant nodeCellData(const NodeRecord& record, int column, int role, qint64 now
             return static_cast<int>(record.state());
         case NodeTableModel::NodeNameRole:
             return record.name;
-        case NodeTableModel::AccessibleSummaryRole:
-            return accessibleSummary(record, now);
         default:
             return {};
     }

@@ -15,6 +15,10 @@ double nearestRankQuantile(const std::vector<double>& sorted, double quantile) {
     return sorted[std::clamp<std::size_t>(rank, 1, sorted.size()) - 1];
 }
 
+bool isAnswered(const RttSample& sample) {
+    return sample.rttMs >= 0;
+}
+
 }  // namespace
 
 RttSummary NodeRecord::rttSummary() const {
@@ -22,7 +26,7 @@ RttSummary NodeRecord::rttSummary() const {
     std::vector<double> answered;
     answered.reserve(rtt.size());
     for (const RttSample& sample : rtt) {
-        if (sample.rttMs >= 0) {
+        if (isAnswered(sample)) {
             answered.push_back(sample.rttMs);
         }
     }
@@ -39,8 +43,7 @@ RttSummary NodeRecord::rttSummary() const {
 }
 
 std::optional<double> NodeRecord::lastRtt() const {
-    const auto found = std::find_if(rtt.rbegin(), rtt.rend(),
-                                    [](const RttSample& sample) { return sample.rttMs >= 0; });
+    const auto found = std::find_if(rtt.rbegin(), rtt.rend(), isAnswered);
     if (found == rtt.rend()) {
         return std::nullopt;
     }
@@ -49,9 +52,7 @@ std::optional<double> NodeRecord::lastRtt() const {
 
 std::optional<double> NodeRecord::currentRtt() const {
     constexpr qsizetype kMaxConsecutiveLosses = 3;
-    const auto lost = std::find_if(rtt.rbegin(), rtt.rend(),
-                                   [](const RttSample& sample) { return sample.rttMs >= 0; }) -
-                      rtt.rbegin();
+    const auto lost = std::find_if(rtt.rbegin(), rtt.rend(), isAnswered) - rtt.rbegin();
     return lost < kMaxConsecutiveLosses ? lastRtt() : std::nullopt;
 }
 
@@ -126,8 +127,7 @@ void NodeRecord::rewindHistory(qint64 at) {
         since = history.back().at;
     }
     if (lastSeen && *lastSeen >= at) {
-        const auto answered = std::find_if(
-            rtt.rbegin(), rtt.rend(), [](const RttSample& sample) { return sample.rttMs >= 0; });
+        const auto answered = std::find_if(rtt.rbegin(), rtt.rend(), isAnswered);
         lastSeen = answered != rtt.rend() ? std::optional(answered->at) : std::nullopt;
     }
     clearSuspecters();

@@ -213,7 +213,7 @@ void NodeStore::applyStatus(const events::StatusUpdated& event) {
         while (old < recordIndices.size() && (!name || before->members[old].name() < *name)) {
             if (const int index = recordIndices[old++]; index >= 0) {
                 m_records[static_cast<std::size_t>(index)].pendingRemoval = true;
-                m_changes.pendingRemovalMask = true;
+                m_changes.hasPendingRemovals = true;
                 markTouched(index);
             }
         }

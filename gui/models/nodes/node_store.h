@@ -37,7 +37,7 @@ public:
         bool statesChanged = false;
         bool rttsChanged = false;
         /// Some records are marked for removal.
-        bool pendingRemovalMask = false;
+        bool hasPendingRemovals = false;
         /// The connection was lost or restored, which affects every row.
         bool connectionChanged = false;
         /// Changed Field bits of existing records, by record index.

@@ -241,7 +241,7 @@ void NodeTableModel::applyStoreChanges() {
     for (const int record : changes.touched) {
         names.append(m_store.at(record).name);
     }
-    if (changes.pendingRemovalMask) {
+    if (changes.hasPendingRemovals) {
         removeRecords(m_store.pendingRemovalMask());
     } else if (changes.statesChanged || changes.connectionChanged) {
         updateCounts();

@@ -53,8 +53,6 @@ public:
         /// bool: the value changed recently. Cleared by the second fadeHighlights() call after the
         /// change.
         HighlightRole,
-        /// QString: summary of the row for screen readers.
-        AccessibleSummaryRole,
     };
 
     explicit NodeTableModel(QObject* parent = nullptr);

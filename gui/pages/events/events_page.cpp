@@ -27,12 +27,12 @@ Glyph rowGlyph(const QModelIndex& index) {
     if (state.isValid()) {
         return severityGlyph(static_cast<swim::State>(state.toInt()));
     }
-    switch (index.data(EventLogModel::SeverityRole).toInt()) {
-        case EventLogModel::Error:
+    switch (static_cast<EventLogModel::Severity>(index.data(EventLogModel::SeverityRole).toInt())) {
+        case EventLogModel::Severity::Error:
             return Glyph::Error;
-        case EventLogModel::Warning:
+        case EventLogModel::Severity::Warning:
             return Glyph::Warning;
-        case EventLogModel::Notice:
+        case EventLogModel::Severity::Notice:
             return Glyph::Info;
         default:
             return Glyph::Notice;

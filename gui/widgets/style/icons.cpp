@@ -68,14 +68,10 @@ QColor iconColor(IconTone tone) {
             return theme().text;
         case IconTone::Secondary:
             return theme().text2;
-        case IconTone::Hint:
-            return theme().text3;
         case IconTone::Accent:
             return theme().link;
         case IconTone::OnAccent:
             return theme().onAccent;
-        case IconTone::Strip:
-            return theme().joinT;
     }
     return theme().text;
 }

@@ -9,7 +9,7 @@ namespace swimscope::gui {
 
 /// Selects the theme color of an icon. The color is looked up on every paint, so icons follow theme
 /// changes. Disabled icons use the disabled color.
-enum class IconTone { Text, Secondary, Hint, Accent, OnAccent, Strip };
+enum class IconTone { Text, Secondary, Accent, OnAccent };
 
 /// Returns the monochrome resource icon `name`, or a blank icon if it does not exist.
 QIcon icon(const QString& name, IconTone tone = IconTone::Text);

@@ -30,7 +30,7 @@ class EventLineTest : public QObject {
             return QStringLiteral("no line");
         }
         return QStringList{result->kind, result->node, result->detail, result->source,
-                           QString::number(result->severity)}
+                           QString::number(static_cast<int>(result->severity))}
             .join(QStringLiteral(" / "));
     }
     static QString line(EventBuilder&& events) { return line(events); }
@@ -134,22 +134,22 @@ private Q_SLOTS:
             return makeEventLine(events.take().front(), QStringLiteral("me"))->severity;
         };
         QCOMPARE(severity(EventBuilder().addSwimEvent(swim::NodeNameConflict{member("a"), other})),
-                 EventLogModel::Error);
+                 EventLogModel::Severity::Error);
         QCOMPARE(severity(EventBuilder().addSwimEvent(swim::NameTaken{other})),
-                 EventLogModel::Error);
+                 EventLogModel::Severity::Error);
         QCOMPARE(severity(EventBuilder().addSwimEvent(
                      swim::PeerInputRejected{other, base::verbatim("no")})),
-                 EventLogModel::Warning);
+                 EventLogModel::Severity::Warning);
         QCOMPARE(severity(EventBuilder().addSwimEvent(swim::UdpBlocked{"a"})),
-                 EventLogModel::Warning);
+                 EventLogModel::Severity::Warning);
         QCOMPARE(severity(EventBuilder().notice(events::SessionNotice::Severity::Error, "x")),
-                 EventLogModel::Error);
+                 EventLogModel::Severity::Error);
         QCOMPARE(severity(EventBuilder().notice(events::SessionNotice::Severity::Warning, "x")),
-                 EventLogModel::Warning);
+                 EventLogModel::Severity::Warning);
         QCOMPARE(severity(EventBuilder().notice(events::SessionNotice::Severity::Info, "x")),
-                 EventLogModel::Info);
+                 EventLogModel::Severity::Info);
         QCOMPARE(severity(EventBuilder().add(events::MemberListing{{}, 0, /*lost=*/true})),
-                 EventLogModel::Warning);
+                 EventLogModel::Severity::Warning);
     }
 
     void describesLocalNodeEvents() {

@@ -61,7 +61,8 @@ private Q_SLOTS:
         EventBuilder events;
         applyEvents(events.after(250).died("a"));
         const QModelIndex cell = m_model->index(0, EventLogModel::Detail);
-        QCOMPARE(cell.data(EventLogModel::SeverityRole).toInt(), int(EventLogModel::Warning));
+        QCOMPARE(cell.data(EventLogModel::SeverityRole).toInt(),
+                 int(EventLogModel::Severity::Warning));
         QCOMPARE(cell.data(EventLogModel::NodeNameRole).toString(), QStringLiteral("a"));
         QCOMPARE(cell.data(EventLogModel::TimeRole).toLongLong(), kStart + 250);
         QCOMPARE(cell.data(EventLogModel::StateRole).toInt(), int(swim::State::Dead));

@@ -67,7 +67,6 @@ private Q_SLOTS:
         QCOMPARE(second.firstRow, 3);
         QCOMPARE(second.rows, 2);
         QCOMPARE(model.snapshot().memberStatus(5).agreeingObserverCount(), 5u);
-        QVERIFY(model.snapshot().disagreeingCellCount > 0);
     }
 
     void filtersToDisagreements() {

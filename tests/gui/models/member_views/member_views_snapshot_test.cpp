@@ -46,7 +46,6 @@ private Q_SLOTS:
         QCOMPARE(columnAt(*snapshot, 0), QStringLiteral("node-1150"));
         QCOMPARE(columnAt(*snapshot, 1), QStringLiteral("node-1000"));
         QCOMPARE(snapshot->disputedRowCount, 1);
-        QCOMPARE(snapshot->disagreeingCellCount, std::int64_t{1});
     }
 
     void treatsReapedAsAgreeingWithDead() {

@@ -256,14 +256,14 @@ private Q_SLOTS:
         applyEvents(addPollRound(events.after(1000), {MemberViewBuilder("a").add("a")}));
         QCOMPARE(node("x").state(), MemberState::Dead);
         QCOMPARE(node("x").reapedAt.value(), kStart + 1000);
-        QVERIFY(!m_store.takeChanges().pendingRemovalMask);
+        QVERIFY(!m_store.takeChanges().hasPendingRemovals);
         auto without = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
         const diagnosis::MemberStatuses all = std::exchange(without->members, {});
         for (std::size_t row = 0; row + 1 < all.size(); ++row) {
             without->members.append(all[row]);
         }
         applyEvents(events.add(events::StatusUpdated{without}));
-        QVERIFY(m_store.takeChanges().pendingRemovalMask);
+        QVERIFY(m_store.takeChanges().hasPendingRemovals);
         QVERIFY(node("x").pendingRemoval);
     }
 

@@ -101,7 +101,8 @@ private Q_SLOTS:
         record.addSuspecter({"db-2", Suspecter::Source::Gossip, false});
         QCOMPARE(accessibleSummary(record, 4200),
                  QStringLiteral("web-07, suspect for 3.2 s, suspected by db-1, db-2"));
-        QCOMPARE(nodeCellData(record, 0, NodeTableModel::AccessibleSummaryRole, 4200).toString(),
+        QCOMPARE(nodeCellData(record, NodeTableModel::StateColumn, Qt::AccessibleTextRole, 4200)
+                     .toString(),
                  accessibleSummary(record, 4200));
     }
 
