@@ -24,7 +24,7 @@ constexpr int kMaxJoinAttempts = 2;
 std::vector<HostId> runningHosts(const Cluster& cluster) {
     std::vector<HostId> running;
     for (HostId id = 1; id <= cluster.size(); ++id) {
-        if (cluster.host(id).isRunning() && !cluster.host(id).isLeaving()) {
+        if (cluster.truth().host(id).isActive()) {
             running.push_back(id);
         }
     }
@@ -190,8 +190,7 @@ void ChaosRunner::injectRandomFault(Cluster& cluster) {
 Fault ChaosRunner::randomKillOrRestart(Cluster& cluster) {
     const HostId host = randomHost(cluster);
     const bool enough = runningHosts(cluster).size() > kMinRunningHosts;
-    if (!cluster.host(host).isRunning() || cluster.host(host).isLeaving() ||
-        m_random.nextBelow(3) == 0) {
+    if (!cluster.truth().host(host).isActive() || m_random.nextBelow(3) == 0) {
         Restart restart{host, !m_mildFaultsOnly && m_random.nextBelow(4) == 0, std::nullopt};
         if (m_random.nextBelow(2) == 0) {
             restart.meta =

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <variant>
+#include <vector>
 
 #include "engine/session/entropy.h"
 #include "engine/session/limits.h"
@@ -14,8 +15,7 @@ namespace {
 /// from the node `observer`.
 void addReportedStates(const sim::GroundTruth& truth, sim::HostId observer,
                        const poller::MemberView& view, std::vector<sim::LabReportedState>& states) {
-    for (std::size_t i = 0; i < truth.size(); ++i) {
-        const auto subject = static_cast<sim::HostId>(i + 1);
+    for (sim::HostId subject = 1; subject <= truth.size(); ++subject) {
         const poller::ViewRow* row = view.find(truth.host(subject).name);
         const auto state = row != nullptr ? std::optional(row->state) : std::nullopt;
         if (state != swim::State::Alive && state != swim::State::Unknown) {
@@ -71,8 +71,7 @@ void ExternalNodeMonitor::submit(poller::PollerCommand command) {
 
 void ExternalNodeMonitor::fetchMemberLists() {
     const base::Instant now = m_loop.now();
-    for (std::size_t i = 0; i < m_world.truth().size(); ++i) {
-        const auto id = static_cast<sim::HostId>(i + 1);
+    for (sim::HostId id = 1; id <= m_world.truth().size(); ++id) {
         if (!m_world.truth().host(id).external) {
             continue;
         }
@@ -112,8 +111,9 @@ void ExternalNodeMonitor::measureConnectivity() {
 }
 
 void ExternalNodeMonitor::drainEvents() {
-    m_poller->takeEvents(m_events);
-    for (const poller::PollerEvent& event : std::exchange(m_events, {})) {
+    std::vector<poller::PollerEvent> events;
+    m_poller->takeEvents(events);
+    for (const poller::PollerEvent& event : events) {
         if (const auto* answered = std::get_if<poller::FetchSucceeded>(&event)) {
             onMemberView(answered->view);
         } else if (const auto* link = std::get_if<poller::LinkProbed>(&event)) {

@@ -6,7 +6,6 @@
 #include <set>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "engine/net/driver.h"
 #include "engine/net/loop.h"
@@ -74,7 +73,6 @@ private:
     poller::PollerCommandId m_lastId = 0;
     std::shared_ptr<const sim::LabExternalNodes> m_snapshot =
         std::make_shared<const sim::LabExternalNodes>();
-    std::vector<poller::PollerEvent> m_events;
     net::TimerSet m_timers{m_loop};
 };
 

@@ -4,7 +4,6 @@
 #include <string>
 #include <utility>
 
-#include "engine/session/lab/frame_parts.h"
 #include "engine/session/limits.h"
 #include "engine/sim/frame/host_status.h"
 #include "engine/sim/script/script_options.h"
@@ -13,20 +12,12 @@ namespace swimscope::session {
 
 namespace {
 
-/// Calls `visit` for every running lab node, excluding external nodes.
-template <typename Visitor>
-void forEachNode(const sim::LabWorld& world, Visitor visit) {
-    for (std::size_t i = 0; i < world.truth().size(); ++i) {
-        if (const swim::Node* node = world.node(static_cast<sim::HostId>(i + 1))) {
-            visit(*node);
-        }
-    }
-}
-
 VerdictCalculator makeVerdictCalculator(const sim::LabWorld& world,
                                         const sim::LabJournal& journal) {
     std::size_t running = 0;
-    forEachNode(world, [&running](const swim::Node&) { ++running; });
+    for (sim::HostId id = 1; id <= world.truth().size(); ++id) {
+        running += world.node(id) != nullptr ? 1 : 0;
+    }
     return {journal.stateTally(), journal.marks(), running, world.now()};
 }
 
@@ -167,18 +158,8 @@ std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world,
         return node != nullptr ? node->members() : std::vector<swim::Member>();
     }
     VerdictCalculator verdicts = makeVerdictCalculator(world, journal);
-    // An entry that is combined from all member lists has no single state change time, because each
-    // node learns of the change at a different time. Estimate the time from the host's latest event
-    // on the lab's timeline.
-    std::vector<base::Instant> since(world.truth().size() + 1);
-    for (const sim::TimelineMark& mark : journal.marks()) {
-        if (mark.host < since.size()) {
-            since[mark.host] = mark.at;
-        }
-    }
     std::vector<swim::Member> members;
-    for (std::size_t i = 0; i < world.truth().size(); ++i) {
-        const auto id = static_cast<sim::HostId>(i + 1);
+    for (sim::HostId id = 1; id <= world.truth().size(); ++id) {
         const auto state =
             world.truth().host(id).generation > 0
                 ? toSwimState(verdicts.computeNodeVerdict(id, world.node(id) != nullptr))
@@ -187,7 +168,10 @@ std::vector<swim::Member> viewpointMembers(const sim::LabWorld& world,
             auto row = findMember(world, id);
             members.push_back(row ? *std::move(row) : makeReapedMember(world, id));
             members.back().state = *state;
-            members.back().since = since[id];
+            // Each node learns of a state change at a different time, so a combined entry has no
+            // single time. Estimate it from the host's latest event on the lab's timeline.
+            const sim::TimelineMark* last = verdicts.lastTimelineMark(id);
+            members.back().since = last != nullptr ? last->at : base::Instant{};
         }
     }
     return members;
@@ -204,17 +188,22 @@ std::shared_ptr<LabFrame> LabFrameBuilder::build(const sim::LabWorld& world,
     fillKeys(world, journal, *frame);
     fillMessages(world, *frame);
     updateIdentities(world);
-    updateLinks(m_links, world.network(), world.options().link, frame->nodes.size());
+    // Consecutive frames share one copy while the links are unchanged.
+    sim::LabLinks links =
+        sim::collectLinkChanges(world.network(), world.options().link, frame->nodes.size());
+    if (m_links == nullptr || *m_links != links) {
+        m_links = std::make_shared<const sim::LabLinks>(std::move(links));
+    }
     updateReportedStates(journal, frame->nodes.size());
     if (viewpoint == sim::kNoHost) {
-        fillCombinedView(world, *m_states, frame->nodes);
+        fillCombinedView(world, *m_reported.states, frame->nodes);
     }
     if (m_options == nullptr) {
         m_options = std::make_shared<const LabOptions>(sim::optionValues(world.options().node));
     }
     frame->identities = m_identities;
-    frame->reportedStates = m_states;
-    frame->statesTruncated = m_statesTruncated;
+    frame->reportedStates = m_reported.states;
+    frame->statesTruncated = m_reported.truncated;
     frame->links = m_links;
     frame->options = m_options;
     return frame;
@@ -242,8 +231,7 @@ void LabFrameBuilder::updateIdentities(const sim::LabWorld& world) {
         return;
     }
     auto identities = std::make_shared<std::vector<LabIdentity>>();
-    for (std::size_t i = 0; i < size; ++i) {
-        const auto id = static_cast<sim::HostId>(i + 1);
+    for (sim::HostId id = 1; id <= size; ++id) {
         identities->push_back({world.truth().host(id).name, world.addressOf(id)});
     }
     m_identities = std::move(identities);
@@ -251,10 +239,8 @@ void LabFrameBuilder::updateIdentities(const sim::LabWorld& world) {
 
 void LabFrameBuilder::updateReportedStates(const sim::LabJournal& journal, std::size_t hosts) {
     const sim::StateTally& tally = journal.stateTally();
-    if (m_states == nullptr || m_stateChanges != tally.revision()) {
-        const ReportedStateList list = listReportedStates(tally, hosts);
-        m_states = list.states;
-        m_statesTruncated = list.truncated;
+    if (m_reported.states == nullptr || m_stateChanges != tally.revision()) {
+        m_reported = listReportedStates(tally, hosts);
         m_stateChanges = tally.revision();
     }
 }

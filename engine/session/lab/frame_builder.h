@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/session/lab.h"
+#include "engine/session/lab/frame_parts.h"
 #include "engine/sim/cluster/lab_world.h"
 #include "engine/sim/tracking/lab_journal.h"
 
@@ -21,7 +22,7 @@ public:
     /// Clears the cached state. Call this when the lab's nodes and network are recreated, for
     /// example after a jump to another time.
     void reset() {
-        m_states = nullptr;
+        m_reported = {};
         m_keys = {};
     }
 
@@ -32,8 +33,7 @@ private:
 
     std::uint64_t m_number = 0;
     std::shared_ptr<const std::vector<LabIdentity>> m_identities;
-    std::shared_ptr<const std::vector<LabReportedState>> m_states;
-    bool m_statesTruncated = false;
+    ReportedStateList m_reported;
     std::uint64_t m_stateChanges = 0;
     std::shared_ptr<const sim::LabLinks> m_links;
     std::shared_ptr<const LabOptions> m_options;

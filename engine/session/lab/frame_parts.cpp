@@ -119,8 +119,7 @@ ReportedStateList listReportedStates(const sim::StateTally& tally, std::size_t h
             list.truncated = true;
         }
     };
-    for (std::size_t i = 0; i < hosts; ++i) {
-        const auto observer = static_cast<sim::HostId>(i + 1);
+    for (sim::HostId observer = 1; observer <= hosts; ++observer) {
         for (const auto& [subject, state] : tally.reportedStates(observer)) {
             add({observer, subject, state});
         }
@@ -130,14 +129,6 @@ ReportedStateList listReportedStates(const sim::StateTally& tally, std::size_t h
     }
     list.states = std::move(states);
     return list;
-}
-
-void updateLinks(std::shared_ptr<const sim::LabLinks>& cached, const sim::Network& network,
-                 const sim::Link& initialLink, std::size_t hosts) {
-    sim::LabLinks links = sim::collectLinkChanges(network, initialLink, hosts);
-    if (cached == nullptr || !(*cached == links)) {
-        cached = std::make_shared<const sim::LabLinks>(std::move(links));
-    }
 }
 
 }  // namespace swimscope::session

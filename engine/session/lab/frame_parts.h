@@ -51,17 +51,17 @@ public:
     /// running nodes.
     diagnosis::NodeVerdict computeNodeVerdict(sim::HostId subject, bool isRunning);
 
-private:
     /// Returns the most recent event that the lab's timeline shows for `host`, or null if there is
     /// none.
     const sim::TimelineMark* lastTimelineMark(sim::HostId host);
 
+private:
     const sim::StateTally& m_states;
     const std::vector<sim::TimelineMark>& m_marks;
     std::size_t m_running;
     base::Instant m_now;
-    /// Most recent timeline event of each host. The index is built lazily, because lastMark() is
-    /// never called while the cluster is healthy.
+    /// Most recent timeline event of each host. The index is built lazily, because the verdicts of
+    /// a healthy cluster do not need it.
     std::vector<const sim::TimelineMark*> m_lastMarks;
 };
 /// Converts a verdict to a member state. Returns nullopt if the verdict is unknown.
@@ -73,10 +73,5 @@ struct ReportedStateList {
 };
 /// Lists the entries that are not alive in the member lists of the first `hosts` hosts.
 ReportedStateList listReportedStates(const sim::StateTally& tally, std::size_t hosts);
-
-/// Recomputes the state of the lab's network links. Replaces `cached` only if that state changed,
-/// so that consecutive frames can share one copy.
-void updateLinks(std::shared_ptr<const sim::LabLinks>& cached, const sim::Network& network,
-                 const sim::Link& initialLink, std::size_t hosts);
 
 }  // namespace swimscope::session

@@ -77,8 +77,10 @@ void LabCommandHandler::applyFaultToViewpoint(MakeFault makeFault) {
 
 template <typename MakeFault>
 void LabCommandHandler::applyFaultToNode(const std::string& name, MakeFault makeFault) {
-    if (const sim::HostId host = requireHost(name); host != sim::kNoHost) {
+    if (const sim::HostId host = truth().find(name); host != sim::kNoHost) {
         applyAction(sim::Fault(makeFault(host)));
+    } else {
+        reply(false, base::phrase("unknown node \"{0}\"", name));
     }
 }
 
@@ -147,14 +149,6 @@ sim::HostId LabCommandHandler::requireViewpoint() {
         reply(false, base::phrase("this command requires a single node as the viewpoint"));
     }
     return m_engine.m_viewpoint;
-}
-
-sim::HostId LabCommandHandler::requireHost(const std::string& name) {
-    const sim::HostId host = truth().find(name);
-    if (host == sim::kNoHost) {
-        reply(false, base::phrase("unknown node \"{0}\"", name));
-    }
-    return host;
 }
 
 }  // namespace swimscope::session

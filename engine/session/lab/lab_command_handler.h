@@ -35,7 +35,6 @@ private:
     /// Returns the host from which the user views the lab. If the user views all nodes combined,
     /// replies with an error and returns kNoHost.
     sim::HostId requireViewpoint();
-    sim::HostId requireHost(const std::string& name);
     void reply(bool ok, base::LocalizedText text) { m_engine.reply(m_id, ok, std::move(text)); }
 
     LabEngine& m_engine;

@@ -59,13 +59,11 @@ base::Status LiveCluster::bind() {
 /// Binds the next free port, so that a host that restarts with a new address never gets its old
 /// one.
 base::Status LiveCluster::bindFreePort(LiveHost& host) {
-    for (int i = 0; i < kLivePortTries; ++i) {
-        if (host.bind({m_options.address, m_nextPort++})) {
-            m_network.attach(host.id(), host.address(), /*external=*/false);
-            return {};
-        }
+    bool bound = false;
+    for (int i = 0; !bound && i < kLivePortTries; ++i) {
+        bound = static_cast<bool>(host.bind({m_options.address, m_nextPort++}));
     }
-    base::Status status = host.bind({m_options.address, 0});
+    base::Status status = bound ? base::Status() : host.bind({m_options.address, 0});
     if (status) {
         m_network.attach(host.id(), host.address(), /*external=*/false);
     }
@@ -74,8 +72,7 @@ base::Status LiveCluster::bindFreePort(LiveHost& host) {
 
 void LiveCluster::start() {
     m_joining = m_peers.size() - 1;
-    for (std::size_t i = 0; i < m_peers.size(); ++i) {
-        const auto id = static_cast<sim::HostId>(i + 1);
+    for (sim::HostId id = 1; id <= m_peers.size(); ++id) {
         boot(id);
         if (id > 1) {
             sendCommand(id, swim::Join{{addressOf(1).toString()}}, sim::kInternalJoinId);
@@ -126,7 +123,7 @@ void LiveCluster::onEvent(sim::HostId id, base::Instant now, apps::AppNode::AnyE
         }
         onSwimEvent(id, now, *swimEvent);
     }
-    m_onEvent(id, now, std::move(event));
+    m_onEvent(id, std::move(event));
 }
 
 void LiveCluster::onSwimEvent(sim::HostId id, base::Instant now, const swim::Event& event) {
@@ -140,7 +137,7 @@ void LiveCluster::onSwimEvent(sim::HostId id, base::Instant now, const swim::Eve
     // statistics. The lab does not know whether that node really failed, so it cannot classify the
     // detection as true or false.
     if (dead == sim::kNoHost || findLabHost(dead) != nullptr) {
-        m_statistics.handleEvent(m_truth, id, now, event);
+        m_statistics.handleEvent(m_truth, now, event);
     }
     m_journal.handleEvent(id, event);
 }
@@ -181,7 +178,7 @@ void LiveCluster::onInternalCommandResult(sim::HostId id, const swim::CommandRes
     }
     schedule(sim::kJoinRetry, [this, id, generation] {
         const LiveHost& joiner = *findLabHost(id);
-        if (joiner.isRunning() && joiner.generation() == generation && !joiner.isLeaving() &&
+        if (m_truth.host(id).isActive() && joiner.generation() == generation &&
             !joiner.isPaused()) {
             joinAnyPeer(id);
         }

@@ -34,8 +34,7 @@ struct LiveClusterOptions {
 class LiveCluster final : public sim::LabWorld, private sim::HostControl {
 public:
     /// Called for each event of a lab node, including the results of commands that have an ID.
-    using EventHandler =
-        std::function<void(sim::HostId host, base::Instant now, apps::AppNode::AnyEvent event)>;
+    using EventHandler = std::function<void(sim::HostId host, apps::AppNode::AnyEvent event)>;
 
     LiveCluster(net::Loop& loop, LiveClusterOptions options, EventHandler handler);
     ~LiveCluster() override;

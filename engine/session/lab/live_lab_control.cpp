@@ -93,8 +93,8 @@ void LiveCluster::joinAnyPeer(sim::HostId id) {
             outside.push_back(peer.address.toString());
         }
         const LiveHost* host = peer.host.get();
-        if (host != nullptr && host->id() != id && host->isRunning() && !host->isPaused() &&
-            !host->isLeaving()) {
+        if (host != nullptr && host->id() != id && m_truth.host(host->id()).isActive() &&
+            !host->isPaused()) {
             join.seeds.push_back(host->address().toString());
         }
     }
@@ -128,7 +128,6 @@ void LiveCluster::setBlocked(sim::HostId id, bool blocked) {
 
 void LiveCluster::setLeaving(sim::HostId id) {
     m_truth.host(id).leaving = true;
-    findLabHost(id)->setLeaving();
 }
 
 void LiveCluster::heal(sim::HostId id) {

@@ -48,7 +48,6 @@ base::Status LiveHost::bind(const base::Endpoint& endpoint) {
 
 void LiveHost::start() {
     ++m_generation;
-    m_leaving = false;
     swim::Options options = m_config.options;
     options.name = m_config.name;
     options.advertise = m_address;

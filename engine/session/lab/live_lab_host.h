@@ -68,8 +68,6 @@ public:
     /// Delays the node's processing. A zero latency removes the delay.
     void setProcessingDelay(const sim::Latency& delay);
     bool isSlow() const { return m_processingDelay != sim::Latency{}; }
-    void setLeaving() { m_leaving = true; }
-    bool isLeaving() const { return m_leaving; }
 
     bool dropMessage(std::uint64_t serial);
     bool delayMessage(std::uint64_t serial, base::Duration by);
@@ -97,7 +95,6 @@ private:
     std::unique_ptr<Process> m_process;
     sim::Latency m_processingDelay;
     std::uint32_t m_generation = 0;
-    bool m_leaving = false;
     std::vector<apps::AppNode::AnyEvent> m_events;
 };
 

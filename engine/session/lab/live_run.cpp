@@ -42,7 +42,7 @@ LiveRun::LiveRun(net::Loop& loop, const LabConfig& settings, LabRunListener& lis
     : m_config(settings),
       m_listener(listener),
       m_cluster(loop, makeClusterOptions(settings),
-                [this](sim::HostId host, base::Instant, apps::AppNode::AnyEvent event) {
+                [this](sim::HostId host, apps::AppNode::AnyEvent event) {
                     onNodeEvent(host, std::move(event));
                 }),
       m_externalMonitor(loop, m_cluster, [this](bool isolated, base::Phrase text) {

@@ -22,12 +22,9 @@ std::string addressText(base::BytesView ip, std::uint16_t port) {
 
 std::string payloadText(base::BytesView bytes) {
     constexpr std::size_t kMaxBytes = 64;
-    bool plain = true;
-    for (const auto byte : bytes.first(std::min(bytes.size(), kMaxBytes))) {
-        plain = plain && static_cast<unsigned char>(byte) >= 0x20 &&
-                static_cast<unsigned char>(byte) < 0x7f;
-    }
     const base::BytesView prefix = bytes.first(std::min(bytes.size(), kMaxBytes));
+    const bool plain =
+        std::ranges::all_of(prefix, [](std::uint8_t byte) { return byte >= 0x20 && byte < 0x7f; });
     std::string text = plain ? std::string(base::asText(prefix)) : base::toHex(prefix);
     return bytes.size() > kMaxBytes ? text + " (" + std::to_string(bytes.size()) + " bytes)" : text;
 }

@@ -18,20 +18,17 @@ std::string timeText(base::Instant instant) {
 }  // namespace
 
 void PlaybackCommandHandler::operator()(const ResumePlayback&) {
-    m_run.cancelTask();
     m_run.setRunning(true);
     reply(true, base::phrase("playback resumed"));
 }
 
 void PlaybackCommandHandler::operator()(const PausePlayback&) {
-    m_run.cancelTask();
     m_run.setRunning(false);
     m_run.m_listener.refresh();
     reply(true, base::phrase("playback paused at {0}", timeText(cluster().now())));
 }
 
 void PlaybackCommandHandler::operator()(const StepPlayback& step) {
-    m_run.cancelTask();
     m_run.setRunning(false);
     const std::uint32_t count = std::clamp(step.count, 1u, kMaxSteps);
     const swim::Options& options = cluster().options().node;
@@ -92,13 +89,11 @@ void PlaybackCommandHandler::operator()(const RenameBranch& rename) {
 }
 
 void PlaybackCommandHandler::operator()(const UndoAction&) {
-    m_run.cancelTask();
     m_run.setRunning(false);
     m_run.startSeekTask(m_id, timeline().undo(), {}, base::phrase("action undone"));
 }
 
 void PlaybackCommandHandler::operator()(const RedoAction&) {
-    m_run.cancelTask();
     m_run.setRunning(false);
     m_run.startSeekTask(m_id, timeline().redo(), {}, base::phrase("action redone"));
 }

@@ -158,7 +158,6 @@ void SimulatedRun::finishSeek(const Task& task) {
 
 void SimulatedRun::seekTo(swim::CommandId id, sim::BranchId branch, const sim::RunGoal& goal,
                           base::LocalizedText resultText) {
-    cancelTask();
     setRunning(false);
     const sim::BranchId target = branch == sim::kNoBranch ? m_timeline->branch().id : branch;
     startSeekTask(id, m_timeline->seek(target, goal), goal, std::move(resultText));
@@ -175,6 +174,7 @@ void SimulatedRun::startSeekTask(swim::CommandId id, const base::Status& status,
 }
 
 void SimulatedRun::setRunning(bool running) {
+    cancelTask();
     m_running = running;
     m_speedSample = {m_loop.now(), now(), std::nullopt};
     m_pacer.setAnchor(m_speedSample.wall, m_speedSample.at);

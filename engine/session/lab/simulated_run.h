@@ -64,6 +64,7 @@ private:
     };
 
     base::Instant now() const { return m_timeline->run().cluster().now(); }
+    /// Cancels the step or seek in progress, if any, and resumes or pauses playback.
     void setRunning(bool running);
     void seekTo(swim::CommandId id, sim::BranchId branch, const sim::RunGoal& goal,
                 base::LocalizedText resultText);
@@ -89,7 +90,7 @@ private:
     std::optional<Task> m_task;
     bool m_running = false;
     SpeedSample m_speedSample;
-    /// Cached copy that successive display snapshots share until invalidateBranches() discards it.
+    /// Cached copies that successive frames share until invalidateTimelineCache().
     std::shared_ptr<const std::vector<sim::TimelineMark>> m_marks;
     std::shared_ptr<const std::vector<LabBranch>> m_branches;
 };

@@ -8,11 +8,7 @@ namespace swimscope::sim {
 HostId AttachedMachines::add(io::StateMachine& machine, const base::Endpoint& address,
                              std::function<void()> onOutput) {
     const auto id = static_cast<HostId>(kFirstAttachedId + m_attachments.size());
-    Attachment attachment;
-    attachment.machine = &machine;
-    attachment.address = address;
-    attachment.onOutput = std::move(onOutput);
-    m_attachments.push_back(std::move(attachment));
+    m_attachments.push_back({&machine, address, std::move(onOutput)});
     m_transport.network().attach(id, address);
     drainActions(id);
     return id;

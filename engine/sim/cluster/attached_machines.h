@@ -24,7 +24,7 @@ public:
     const base::Endpoint& addressOf(HostId id) const {
         return m_attachments[attachedIndex(id)].address;
     }
-    io::ExchangeId allocateInboundId(HostId id) { return {at(id).allocateInboundId += 2}; }
+    io::ExchangeId allocateInboundId(HostId id) { return {at(id).lastInboundId += 2}; }
 
     /// Performs the I/O actions, such as sending packets, that the state machine has queued. Call
     /// this after every call into the machine.
@@ -40,7 +40,7 @@ private:
         io::StateMachine* machine = nullptr;
         base::Endpoint address;
         std::function<void()> onOutput;
-        std::uint64_t allocateInboundId = 0;
+        std::uint64_t lastInboundId = 0;
         ArmedDeadline armed{};
     };
 

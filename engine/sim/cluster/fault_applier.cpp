@@ -248,8 +248,7 @@ base::Status FaultApplier::operator()(const Heal&) {
     m_network.healAll();
     m_network.resetLinks();
     m_network.setDefaultLink(initial);
-    for (std::size_t i = 0; i < m_truth.size(); ++i) {
-        const auto id = static_cast<HostId>(i + 1);
+    for (HostId id = 1; id <= m_truth.size(); ++id) {
         if (!m_truth.host(id).external) {
             ++m_stutterRuns[id];
             m_hosts.heal(id);
@@ -350,8 +349,7 @@ base::Status FaultApplier::operator()(const JoinHosts& fault) {
     }
     for (std::size_t i = 0; fault.seeds.empty() && i < m_truth.size(); ++i) {
         const auto other = static_cast<HostId>(i + 1);
-        const ActualHostState& truth = m_truth.host(other);
-        if (other != fault.host && truth.running && !truth.leaving) {
+        if (other != fault.host && m_truth.host(other).isActive()) {
             join.seeds.push_back(m_world.addressOf(other).toString());
         }
     }
@@ -426,9 +424,8 @@ base::Status FaultApplier::operator()(const RotateKey& fault) {
 void FaultApplier::markAffectedIfKeysMismatch(HostId id) {
     const auto hasKey = [](const swim::Node& node, base::BytesView key) {
         const auto keys = node.security().keyring.keys();
-        return std::any_of(keys.begin(), keys.end(), [key](const base::Bytes& item) {
-            return std::equal(item.begin(), item.end(), key.begin(), key.end());
-        });
+        return std::ranges::any_of(
+            keys, [key](const base::Bytes& item) { return std::ranges::equal(item, key); });
     };
     const swim::Node& changed = *m_world.node(id);
     for (std::size_t i = 0; i < m_truth.size(); ++i) {

@@ -31,6 +31,8 @@ struct ActualHostState {
     /// Time at which the process terminated. Valid only while `running` is false.
     base::Instant diedAt{};
 
+    /// Returns true if a process exists and has not received a leave command.
+    bool isActive() const { return running && !leaving; }
     /// Records the start of a new process.
     void markStarted() {
         running = true;

@@ -109,7 +109,6 @@ Host::Host(HostId id, HostConfig config, base::Endpoint address)
 
 void Host::boot(std::uint64_t seed, std::shared_ptr<swim::SharedPools> pools) {
     ++m_generation;
-    m_leaving = false;
     m_application->agent.reset();
     if (m_config.agent) {
         m_application->agent.emplace();

@@ -124,8 +124,6 @@ public:
     bool isSlow() const { return m_inbox.hasDelay(); }
     /// Returns the number of processes started on this host so far; 0 before the first boot.
     std::uint32_t generation() const { return m_generation; }
-    /// Returns true if the current process received a leave command.
-    bool isLeaving() const { return m_leaving; }
 
     /// Creates a new process. Its node is not started yet.
     void boot(std::uint64_t seed, std::shared_ptr<swim::SharedPools> pools);
@@ -142,7 +140,6 @@ public:
     /// Sets the node name and the advertised address for the host's next process. An empty
     /// `nodeName` leaves the name unchanged.
     void setIdentity(const std::string& nodeName, std::optional<base::Endpoint> address);
-    void setLeaving() { m_leaving = true; }
     /// Loads the memory needed for the next input into the CPU cache. Step 0 loads this object,
     /// step 1 loads the node, and later steps load the node's internal data.
     void prefetch(std::size_t step, bool forTimeout) const;
@@ -186,7 +183,6 @@ private:
     std::uint32_t m_generation = 0;
     bool m_paused = false;
     bool m_blocked = false;
-    bool m_leaving = false;
 };
 
 /// Returns true if the host's timers do not fire.

@@ -145,10 +145,9 @@ void HostManager::terminate(HostId id) {
 
 void HostManager::joinAnyPeer(HostId id) {
     std::vector<HostId> peers;
-    for (const auto& item : m_hosts) {
-        const Host& other = *item;
-        if (other.id() != id && other.isRunning() && !other.isLeaving()) {
-            peers.push_back(other.id());
+    for (HostId other = 1; other <= size(); ++other) {
+        if (other != id && m_truth.host(other).isActive()) {
+            peers.push_back(other);
         }
     }
     if (!peers.empty()) {
@@ -200,7 +199,6 @@ void HostManager::setBlocked(HostId id, bool blocked) {
 }
 
 void HostManager::setLeaving(HostId id) {
-    at(id).setLeaving();
     m_truth.host(id).leaving = true;
     m_monitor.convergence().removeParticipant(id, m_clock.now());
 }
@@ -300,8 +298,7 @@ void HostManager::handleInternalCommandResult(HostId id, const swim::CommandResu
         return;
     }
     m_clock.scheduleAt(m_clock.now() + kJoinRetry, [this, id, generation] {
-        const Host& host = at(id);
-        if (host.isRunning() && host.generation() == generation && !host.isLeaving()) {
+        if (generationOf(id) == generation && m_truth.host(id).isActive()) {
             joinAnyPeer(id);
         }
     });

@@ -13,7 +13,7 @@ void RunMonitor::onFaultApplied(base::Instant now, const Fault& fault) {
 void RunMonitor::recordEvent(base::Instant now, HostId host, const swim::Event& event) {
     m_trace.add(now, host, event);
     m_convergence.handleEvent(host, now, event);
-    m_statistics.handleEvent(m_truth, host, now, event);
+    m_statistics.handleEvent(m_truth, now, event);
 }
 
 void RunMonitor::publishEvent(base::Instant now, HostId host, swim::Event&& event) {

@@ -5,7 +5,7 @@
 
 namespace swimscope::sim {
 
-void Statistics::handleEvent(const GroundTruth& truth, HostId observer, base::Instant now,
+void Statistics::handleEvent(const GroundTruth& truth, base::Instant now,
                              const swim::Event& event) {
     if (std::holds_alternative<swim::NodeSuspected>(event)) {
         ++m_suspicions;
@@ -28,7 +28,7 @@ void Statistics::handleEvent(const GroundTruth& truth, HostId observer, base::In
         return;
     }
     if (!host.running) {
-        m_detections.push_back({dead, observer, now - host.diedAt});
+        m_detections.push_back(now - host.diedAt);
         return;
     }
     ++m_falseDeaths;
@@ -39,11 +39,7 @@ std::optional<base::Duration> Statistics::detectionQuantile(double quantile) con
     if (m_detections.empty()) {
         return std::nullopt;
     }
-    std::vector<base::Duration> times;
-    times.reserve(m_detections.size());
-    for (const Detection& detectionQuantile : m_detections) {
-        times.push_back(detectionQuantile.delay);
-    }
+    std::vector<base::Duration> times = m_detections;
     std::sort(times.begin(), times.end());
     const auto rank = static_cast<std::size_t>(quantile * static_cast<double>(times.size()));
     return times[std::min(rank, times.size() - 1)];

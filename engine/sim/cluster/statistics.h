@@ -11,23 +11,13 @@
 
 namespace swimscope::sim {
 
-/// The time from a host's termination until one observer declared it dead.
-struct Detection {
-    HostId dead = kNoHost;
-    HostId observer = kNoHost;
-    base::Duration delay{};
-};
-
 /// Statistics of a run, collected from node events.
 class Statistics {
 public:
-    void handleEvent(const GroundTruth& truth, HostId observer, base::Instant now,
-                     const swim::Event& event);
-    /// Resets all statistics, for measurements that start after a warm-up.
-    void clear() { *this = Statistics{}; }
+    void handleEvent(const GroundTruth& truth, base::Instant now, const swim::Event& event);
 
-    /// Returns one record for each observer that declared a terminated host dead.
-    const std::vector<Detection>& detections() const { return m_detections; }
+    /// Returns the time from a host's termination until it was declared dead, once per observer.
+    const std::vector<base::Duration>& detections() const { return m_detections; }
     /// Returns the given quantile (0 to 1) of the detection times, or nullopt if there are none.
     std::optional<base::Duration> detectionQuantile(double quantile) const;
     /// Returns how often a running host was declared dead, including slow, paused and isolated
@@ -39,7 +29,7 @@ public:
     std::uint64_t refutations() const { return m_refutations; }
 
 private:
-    std::vector<Detection> m_detections;
+    std::vector<base::Duration> m_detections;
     std::uint64_t m_falseDeaths = 0;
     std::uint64_t m_healthyNodeFalseDeaths = 0;
     std::uint64_t m_suspicions = 0;

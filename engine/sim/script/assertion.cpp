@@ -17,7 +17,7 @@ std::vector<HostId> resolveObservers(const Cluster& cluster, const std::vector<H
     }
     std::vector<HostId> all;
     for (HostId id = 1; id <= cluster.size(); ++id) {
-        if (cluster.host(id).isRunning() && !cluster.host(id).isLeaving() && id != subject) {
+        if (cluster.truth().host(id).isActive() && id != subject) {
             all.push_back(id);
         }
     }

@@ -38,6 +38,7 @@ ClusterOptions idleClusterOptions(std::size_t nodes, std::uint64_t seed) {
     options.nodes = nodes;
     options.seed = seed;
     options.converged = true;
+    options.node.pushPullInterval = {};
     return options;
 }
 
@@ -51,8 +52,7 @@ double periodsToDetection(base::Duration suspectedAfter, base::Duration period) 
 /// Kills `kills` hosts one at a time and appends each detection time to `periods`.
 void measureDetectionTimes(std::size_t nodes, std::size_t kills, std::uint64_t seed,
                            std::vector<double>& periods) {
-    ClusterOptions options = idleClusterOptions(nodes, seed);
-    options.node.pushPullInterval = {};
+    const ClusterOptions options = idleClusterOptions(nodes, seed);
     Cluster cluster(options);
     SuspicionListener listener;
     cluster.addListener(&listener);
@@ -76,8 +76,7 @@ void measureDetectionTimes(std::size_t nodes, std::size_t kills, std::uint64_t s
 
 /// Returns the number of UDP packets that a member sends per period in an idle cluster.
 double measureIdleLoad(std::size_t nodes, std::uint64_t seed) {
-    ClusterOptions options = idleClusterOptions(nodes, seed);
-    options.node.pushPullInterval = {};
+    const ClusterOptions options = idleClusterOptions(nodes, seed);
     Cluster cluster(options);
     constexpr int kPeriods = 60;
     // Let the startup gossip finish first.

@@ -20,10 +20,6 @@ std::string makeBranchName(const char* prefix, const RecordedAction& action) {
     return prefix + formatAction(action.action) + at;
 }
 
-bool actionsEqual(const RecordedAction& a, const RecordedAction& b) {
-    return a.position == b.position && formatAction(a.action) == formatAction(b.action);
-}
-
 }  // namespace
 
 Timeline::Timeline(std::shared_ptr<const Script> script, std::vector<RecordedAction> actions)
@@ -102,15 +98,14 @@ double Timeline::seekProgress() const {
     const RunPosition from = m_seek->from;
     const RunPosition now = run.position();
     const RunGoal& goal = m_seek->goal;
-    const auto fraction = [](double done, double all) { return all <= 0 ? 1.0 : done / all; };
+    const auto fraction = [](double done, double all) {
+        return all <= 0 ? 1.0 : std::clamp(done / all, 0.0, 1.0);
+    };
     if (goal.until != base::Instant::max()) {
-        return std::clamp(
-            fraction(base::toSeconds(now.at - from.at), base::toSeconds(goal.until - from.at)), 0.0,
-            1.0);
+        return fraction(base::toSeconds(now.at - from.at), base::toSeconds(goal.until - from.at));
     }
-    return std::clamp(fraction(static_cast<double>(now.steps - from.steps),
-                               static_cast<double>(goal.steps - from.steps)),
-                      0.0, 1.0);
+    return fraction(static_cast<double>(now.steps - from.steps),
+                    static_cast<double>(goal.steps - from.steps));
 }
 
 void Timeline::cancelSeek() {
@@ -137,7 +132,7 @@ BranchId Timeline::findBranch(const std::vector<RecordedAction>& actions) const 
     const auto found =
         std::find_if(m_branches.begin(), m_branches.end(), [&actions](const Branch& branch) {
             return std::equal(branch.actions.begin(), branch.actions.end(), actions.begin(),
-                              actions.end(), actionsEqual);
+                              actions.end(), isSameAction);
         });
     return found == m_branches.end() ? kNoBranch : found->id;
 }

@@ -8,15 +8,6 @@
 
 namespace swimscope::sim {
 
-namespace {
-
-bool isActiveHost(const Cluster& cluster, HostId host) {
-    const ActualHostState& truth = cluster.truth().host(host);
-    return truth.running && !truth.leaving;
-}
-
-}  // namespace
-
 CoverageCounter::CoverageCounter(const Cluster& cluster, TrackedUpdate tracked)
     : m_cluster(cluster),
       m_update(std::move(tracked)),
@@ -34,7 +25,8 @@ void CoverageCounter::handleEvent(HostId observer, const swim::Event& event) {
     if (m_update.kind == UpdateKind::Text && text != nullptr &&
         base::asText(text->bytes) == m_update.text && indexOf(observer) < m_statuses.size()) {
         UpdateStatus& status = m_statuses[indexOf(observer)];
-        m_informed += status == UpdateStatus::Missing && isActiveHost(m_cluster, observer) ? 1 : 0;
+        m_informed +=
+            status == UpdateStatus::Missing && m_cluster.truth().host(observer).isActive() ? 1 : 0;
         status = UpdateStatus::Received;
     }
 }
@@ -91,7 +83,7 @@ void CoverageCounter::recount() {
     m_superseded = 0;
     for (std::size_t i = 0; i < m_statuses.size(); ++i) {
         const auto host = static_cast<HostId>(i + 1);
-        if (!isActiveHost(m_cluster, host)) {
+        if (!m_cluster.truth().host(host).isActive()) {
             m_statuses[i] = UpdateStatus::Missing;
             continue;
         }
@@ -123,7 +115,7 @@ void CoverageCounter::update() {
     for (const HostId host : m_dirty) {
         UpdateStatus& status = m_statuses[indexOf(host)];
         if (status != UpdateStatus::Missing || m_update.kind == UpdateKind::Text ||
-            !isActiveHost(m_cluster, host)) {
+            !m_cluster.truth().host(host).isActive()) {
             continue;
         }
         status = lookUpStatus(host);

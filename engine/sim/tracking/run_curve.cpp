@@ -99,9 +99,9 @@ KillDetection* RunCurve::findOpenDetection(std::string_view name) {
     return found == m_detections.rend() ? nullptr : &*found;
 }
 
-void RunCurve::onFaultApplied(base::Instant currentPoint, const Fault& fault) {
+void RunCurve::onFaultApplied(base::Instant now, const Fault& fault) {
     if (const auto* kill = std::get_if<Kill>(&fault)) {
-        handleKill(kill->host, currentPoint);
+        handleKill(kill->host, now);
     } else if (const auto* restart = std::get_if<Restart>(&fault)) {
         handleRestart(restart->host);
     }
@@ -116,13 +116,13 @@ void RunCurve::handleRestart(HostId host) {
     }
 }
 
-void RunCurve::handleKill(HostId host, base::Instant currentPoint) {
+void RunCurve::handleKill(HostId host, base::Instant now) {
     if (m_detections.size() >= kMaxTrackedKills) {
         return;
     }
     KillDetection detection;
     detection.host = host;
-    detection.killed = currentPoint;
+    detection.killed = now;
     for (std::size_t i = 0; i < m_cluster.size(); ++i) {
         detection.peerCount += m_cluster.truth().host(static_cast<HostId>(i + 1)).running ? 1 : 0;
     }

@@ -25,8 +25,8 @@ protected:
 TEST_F(StatisticsTest, CountsRealDeathAsDetection) {
     m_truth.host(3).running = false;
     m_truth.host(3).diedAt = base::Instant(10s);
-    m_statistics.handleEvent(m_truth, 1, base::Instant(14s), makeDied("n-0003", "n-0001"));
-    m_statistics.handleEvent(m_truth, 2, base::Instant(15s), makeDied("n-0003", "n-0001"));
+    m_statistics.handleEvent(m_truth, base::Instant(14s), makeDied("n-0003", "n-0001"));
+    m_statistics.handleEvent(m_truth, base::Instant(15s), makeDied("n-0003", "n-0001"));
     ASSERT_EQ(m_statistics.detections().size(), 2u);
     EXPECT_EQ(m_statistics.detectionQuantile(0), 4s);
     EXPECT_EQ(m_statistics.detectionQuantile(0.99), 5s);
@@ -35,8 +35,8 @@ TEST_F(StatisticsTest, CountsRealDeathAsDetection) {
 
 TEST_F(StatisticsTest, CountsDeathOfRunningHostAsFalse) {
     m_truth.host(2).affected = true;
-    m_statistics.handleEvent(m_truth, 1, base::Instant(1s), makeDied("n-0003", "n-0001"));
-    m_statistics.handleEvent(m_truth, 1, base::Instant(1s), makeDied("n-0002", "n-0003"));
+    m_statistics.handleEvent(m_truth, base::Instant(1s), makeDied("n-0003", "n-0001"));
+    m_statistics.handleEvent(m_truth, base::Instant(1s), makeDied("n-0002", "n-0003"));
     EXPECT_EQ(m_statistics.falseDeaths(), 2u);
     EXPECT_EQ(m_statistics.healthyNodeFalseDeaths(), 1u);
     EXPECT_FALSE(m_statistics.detectionQuantile(0.5));
@@ -44,7 +44,7 @@ TEST_F(StatisticsTest, CountsDeathOfRunningHostAsFalse) {
 
 TEST_F(StatisticsTest, IgnoresDeathOfLeavingHost) {
     m_truth.host(2).leaving = true;
-    m_statistics.handleEvent(m_truth, 1, base::Instant(1s), makeDied("n-0002", "n-0001"));
+    m_statistics.handleEvent(m_truth, base::Instant(1s), makeDied("n-0002", "n-0001"));
     EXPECT_EQ(m_statistics.falseDeaths(), 0u);
 }
 
