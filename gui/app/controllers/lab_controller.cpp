@@ -91,10 +91,9 @@ void LabController::startLesson(int lessonIndex) {
 
 std::optional<std::size_t> LabController::currentLessonIndex() const {
     const auto& lessons = m_lessons.lessons();
-    const auto current =
-        std::find_if(lessons.begin(), lessons.end(), [this](const Lesson& lessonIndex) {
-            return !m_request.script.isEmpty() && lessonIndex.script == m_request.script;
-        });
+    const auto current = std::find_if(lessons.begin(), lessons.end(), [this](const Lesson& lesson) {
+        return !m_request.script.isEmpty() && lesson.script == m_request.script;
+    });
     return current == lessons.end()
                ? std::nullopt
                : std::optional(static_cast<std::size_t>(current - lessons.begin()));

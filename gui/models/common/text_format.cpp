@@ -187,6 +187,14 @@ QString TextFormat::nodeName(std::string_view raw) {
     return QString::fromStdString(base::printableName(escaped));
 }
 
+QStringList TextFormat::nodeNames(const std::vector<std::string>& raw) {
+    QStringList names;
+    for (const std::string& name : raw) {
+        names << nodeName(name);
+    }
+    return names;
+}
+
 std::string TextFormat::unescapeNodeName(const QString& visible) {
     const std::string text = visible.toStdString();
     std::string raw;

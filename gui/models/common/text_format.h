@@ -3,9 +3,11 @@
 #include <QByteArray>
 #include <QCoreApplication>
 #include <QString>
+#include <QStringList>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "engine/apps/event.h"
 #include "engine/base/bytes.h"
@@ -71,6 +73,8 @@ public:
     /// node names always have different display names, so the GUI also uses the display name as a
     /// lookup key.
     static QString nodeName(std::string_view raw);
+    /// Applies nodeName() to each name.
+    static QStringList nodeNames(const std::vector<std::string>& raw);
     /// Reverses nodeName(). Unescaped characters are encoded as UTF-8.
     static std::string unescapeNodeName(const QString& visible);
     /// Escapes untrusted text so that a tool tip never interprets it as HTML.

@@ -48,9 +48,7 @@ void applyChange(EventLine& line, const events::EventRecord& report,
     line.at = WallClock::fromEvent(report).toWallTime(change.at);
     line.text.isCapitalized = true;
     if (change.node.empty()) {
-        for (const std::string& name : change.culprits) {
-            line.nodeNames << TextFormat::nodeName(name);
-        }
+        line.nodeNames << TextFormat::nodeNames(change.culprits);
     }
 }
 

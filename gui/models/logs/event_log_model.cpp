@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "gui/models/common/text_format.h"
+#include "gui/models/common/wall_clock.h"
 #include "gui/models/logs/event_line.h"
 #include "gui/models/logs/filtered_log.h"
-#include "gui/models/nodes/node_store.h"
 
 namespace swimscope::gui {
 

@@ -8,7 +8,7 @@
 #include "gui/models/common/event_access.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
-#include "gui/models/nodes/node_store.h"
+#include "gui/models/common/wall_clock.h"
 
 namespace swimscope::gui {
 

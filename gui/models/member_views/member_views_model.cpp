@@ -247,9 +247,7 @@ ViewCellDetails MemberViewsModel::cellDetails(int row, int column) const {
     details.agreeing = static_cast<int>(status.agreeingObserverCount());
     details.observers = static_cast<int>(status.observerCount());
     details.verdict = status.nodeVerdict();
-    for (const std::string& suspecter : status.suspectedBy()) {
-        details.suspectedBy << TextFormat::nodeName(suspecter);
-    }
+    details.suspectedBy = TextFormat::nodeNames(status.suspectedBy());
     findFirstReport(observed, details);
     return details;
 }

@@ -106,11 +106,7 @@ diagnosis::Headline::Page ClusterHeadline::targetPage() const {
 }
 
 QStringList ClusterHeadline::affectedNodes() const {
-    QStringList names;
-    for (const std::string& node : isAvailable() ? headline().nodes : std::vector<std::string>{}) {
-        names << TextFormat::nodeName(node);
-    }
-    return names;
+    return isAvailable() ? TextFormat::nodeNames(headline().nodes) : QStringList();
 }
 
 DeadNodes ClusterHeadline::deadNodes() const {

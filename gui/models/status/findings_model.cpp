@@ -13,14 +13,6 @@ namespace swimscope::gui {
 
 namespace {
 
-QStringList displayNames(const std::vector<std::string>& nodes) {
-    QStringList names;
-    for (const std::string& node : nodes) {
-        names << TextFormat::nodeName(node);
-    }
-    return names;
-}
-
 QString isoTime(qint64 milliseconds) {
     return QDateTime::fromMSecsSinceEpoch(milliseconds).toUTC().toString(Qt::ISODate);
 }
@@ -102,7 +94,7 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
         case AdviceRole:
             return translatePhrase(finding.advice);
         case NodesRole:
-            return displayNames(finding.nodes);
+            return TextFormat::nodeNames(finding.nodes);
         case AddressUnknownRole:
             return !finding.until && std::any_of(finding.nodes.begin(), finding.nodes.end(),
                                                  [this](const std::string& node) {
@@ -149,7 +141,6 @@ void FindingsModel::setStatus(const events::EventRecord& report,
     }
     m_status = std::move(status);
     m_clock = WallClock::fromEvent(report);
-    m_updatedAt = m_clock.wall;
     m_headline = {m_status, m_clock};
     if (!same) {
         endResetModel();
@@ -168,7 +159,7 @@ void FindingsModel::clear() {
     beginResetModel();
     m_status = nullptr;
     m_headline = {};
-    m_updatedAt = 0;
+    m_clock = {};
     endResetModel();
     Q_EMIT statusUpdated();
 }
@@ -233,7 +224,7 @@ ExportTable FindingsModel::exportRows(const QList<int>& rows) const {
         {"text", [](const Finding& f) { return englishText(f.text); }},
         {"evidence", [](const Finding& f) { return englishText(f.evidence); }},
         {"advice", [](const Finding& f) { return englishText(f.advice); }},
-        {"nodes", [](const Finding& f) { return displayNames(f.nodes); }},
+        {"nodes", [](const Finding& f) { return TextFormat::nodeNames(f.nodes); }},
         {"since", [at](const Finding& f) { return at(f.since); }},
         {"sinceBefore", [](const Finding& f) { return f.isStartTimeEstimated; }},
         {"until", [at](const Finding& f) { return f.until ? at(*f.until) : QVariant(); }},

@@ -63,7 +63,7 @@ public:
     void markEnded();
     /// Returns the time of the latest status update in milliseconds since the epoch, or 0 before
     /// the first.
-    qint64 updatedAt() const { return m_updatedAt; }
+    qint64 updatedAt() const { return m_clock.wall; }
     /// Formats a finding for pasting into a ticket: title, evidence and advice, with UTC times.
     QString toPlainText(int row) const;
     ExportTable exportRows(const QList<int>& rows) const;
@@ -81,7 +81,6 @@ private:
     diagnosis::ClusterStatusRef m_status;
     WallClock m_clock;
     ClusterHeadline m_headline;
-    qint64 m_updatedAt = 0;
 };
 
 /// Returns the cause and subject of a finding, which together identify it.
