@@ -237,6 +237,10 @@ struct Explainer {
                    formatDuration(context.options.probeInterval * (event.score + 1))));
     }
     MaybeExplanation operator()(const swim::PushPullDone& event) const {
+        if (event.nodes == 0) {
+            // A member always sends its own entry, so this is a poll by an observer.
+            return std::nullopt;
+        }
         return makeExplanation(
             ProtocolRule::PushPull,
             base::plural(event.nodes, "{0} completed a push/pull with {1} and received {2} entry.",

@@ -64,6 +64,11 @@ TEST(Explain, UsesDeadlineOfEvent) {
     EXPECT_EQ(explanation->deadline, atSecond(14));
 }
 
+TEST(Explain, OmitsPollsByObservers) {
+    const swim::PushPullDone poll{*base::Endpoint::parse("10.0.0.12:40000"), false, false, 0, 0};
+    EXPECT_EQ(explanationText(poll), "");
+}
+
 TEST(Explain, NamesPeerWithEphemeralPort) {
     const swim::Options options = swim::Options::preset(swim::Timing::Lan);
     const swim::PushPullDone done{*base::Endpoint::parse("10.0.0.12:40000"), false, false, 3, 0};
