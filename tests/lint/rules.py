@@ -72,8 +72,6 @@ STANDARD_HEADER = re.compile(r"[a-z_]+$")
 SYSTEM_CALL = re.compile(r"(?<![\w>)])::[a-z_]\w*(?=\s*\()"
                          r"|\b(?:pthread_\w+|sig(?:action|procmask|set_t)|clock_gettime)\b")
 SYSTEM_EXCEPTIONS = (
-    # The CRC uses CPU intrinsics, with zlib as the portable fallback.
-    "engine/wire/checksum.cpp",
     # This example shows how to add a node to an existing epoll loop.
     "engine/examples/custom_loop/",
 )
