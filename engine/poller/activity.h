@@ -35,7 +35,7 @@ struct PollerContext {
         : options(initialOptions),
           security(std::move(initialSecurity)),
           random(seed),
-          sender(security, options.compression, random.next()),
+          sender(security, random.next()),
           knownMembers(options.defaultPort) {}
     PollerContext(const PollerContext&) = delete;
     PollerContext& operator=(const PollerContext&) = delete;

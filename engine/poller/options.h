@@ -44,8 +44,6 @@ struct PollerOptions {
     /// Maximum indirect probe requests per second, per helper and in total.
     double linksPerHelper = 1;
     double linksPerSecond = 50;
-    /// Compresses outgoing TCP messages. Compressed responses are always accepted.
-    bool compression = false;
 };
 
 }  // namespace swimscope::poller

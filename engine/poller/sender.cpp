@@ -46,9 +46,8 @@ constexpr std::uint8_t kTlsHello[] = {
 
 }  // namespace
 
-Sender::Sender(const wire::Security& security, bool compression, std::uint64_t seed)
+Sender::Sender(const wire::Security& security, std::uint64_t seed)
     : m_security(security),
-      m_compression(compression),
       m_random(seed),
       // Start the sequence numbers in a range that members are unlikely to reach, so that the
       // poller's numbers cannot be confused with a member's own.
@@ -170,7 +169,7 @@ void Sender::sendStreamMessage(io::ExchangeId id, base::BytesView message,
                                const wire::Security& security) {
     wire::Nonce nonce{};
     m_random.fill(nonce);
-    sendRaw(id, wire::encodeStream(message, security, m_compression, nonce));
+    sendRaw(id, wire::encodeStream(message, security, /*compress=*/false, nonce));
 }
 
 void Sender::sendRaw(io::ExchangeId id, base::Bytes bytes) {

@@ -17,7 +17,7 @@ namespace swimscope::poller {
 class Sender {
 public:
     /// `security` must outlive the sender. `seed` seeds the generator for encryption nonces.
-    Sender(const wire::Security& security, bool compression, std::uint64_t seed);
+    Sender(const wire::Security& security, std::uint64_t seed);
 
     /// Returns the next ping sequence number, which is never 0.
     std::uint32_t nextSeqNo();
@@ -73,7 +73,6 @@ private:
     void sendRaw(io::ExchangeId id, base::Bytes bytes);
 
     const wire::Security& m_security;
-    bool m_compression;
     base::Random m_random;
     std::uint32_t m_seqNo = 0;
     std::uint64_t m_lastStream = 0;
