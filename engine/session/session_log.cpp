@@ -1,5 +1,7 @@
 #include "engine/session/session_log.h"
 
+#include <algorithm>
+#include <cctype>
 #include <cstdlib>
 #include <set>
 #include <sstream>
@@ -32,13 +34,35 @@ bool isSystemErrorText(const std::string& text) {
     return texts.contains(text);
 }
 
+bool isModeOrStateName(const std::string& text) {
+    using Kind = events::ConnectionState::Kind;
+    for (int kind = 0; kind <= static_cast<int>(Kind::Left); ++kind) {
+        if (text == events::connectionStateName(static_cast<Kind>(kind))) {
+            return true;
+        }
+    }
+    return events::parseAccessMode(text).has_value();
+}
+
+/// Redacts text that may contain a gossip key, because a key can be passed to the wrong option.
+std::string redactKey(const std::string& text) {
+    // A key of 16 bytes has 22 Base64 digits. Hex digits are a subset of those.
+    constexpr int kMinKeyLength = 22;
+    const auto isKeyDigit = [](unsigned char c, bool) {
+        return std::isalnum(c) != 0 || c == '+' || c == '/';
+    };
+    const auto key = std::search_n(text.begin(), text.end(), kMinKeyLength, true, isKeyDigit);
+    return key == text.end() ? text : "[redacted]";
+}
+
 bool isLoggableArgument(const std::string& text, const diagnosis::ClusterStatus* status) {
     // A key in hex can consist of digits only, but it has at least 32 of them.
     constexpr std::size_t kMaxNumberLength = 12;
     const bool isNumber = text.size() <= kMaxNumberLength &&
                           text.find_first_not_of("0123456789.-") == std::string::npos;
     return isNumber || base::Endpoint::parse(text) || base::IpAddress::parse(text) ||
-           isSystemErrorText(text) || (status != nullptr && status->find(text) != nullptr);
+           isSystemErrorText(text) || isModeOrStateName(text) ||
+           (status != nullptr && status->find(text) != nullptr);
 }
 
 std::string formatAck(const std::optional<base::Duration>& rtt) {
@@ -188,11 +212,11 @@ std::string describeSettings(const LiveSettings& settings) {
     std::ostringstream out;
     out << std::boolalpha << "mode=" << events::accessModeName(settings.mode);
     for (const std::string& seed : settings.seeds) {
-        out << " seed=" << seed;
+        out << " seed=" << redactKey(seed);
     }
-    out << " bind=" << settings.bind << " advertise=" << settings.advertise
-        << " name=" << settings.name << " app=" << settings.app << " label=" << settings.label
-        << " protocol=" << int{settings.protocolVersion}
+    out << " bind=" << redactKey(settings.bind) << " advertise=" << redactKey(settings.advertise)
+        << " name=" << redactKey(settings.name) << " app=" << redactKey(settings.app)
+        << " label=" << redactKey(settings.label) << " protocol=" << int{settings.protocolVersion}
         << " timing=" << timingName(settings.timing)
         << " interval=" << base::toSeconds(settings.pollInterval) << "s"
         << " keys=" << settings.keys.size() << " verifyIncoming=" << settings.verifyIncoming

@@ -46,11 +46,12 @@ private:
 };
 
 /// Renders a phrase in English without the input that it may quote. An argument is kept only if it
-/// is a short number, an address, an error text of the operating system or the name of a node in
-/// `status`, which may be null.
+/// is a short number, an address, an error text of the operating system, the name of a mode or
+/// connection state, or the name of a node in `status`, which may be null.
 std::string redact(const base::Phrase& phrase, const diagnosis::ClusterStatus* status);
 
-/// Formats the settings as one line. Keys, tags and metadata appear only as counts.
+/// Formats the settings as one line. Keys, tags and metadata appear only as counts, and a value
+/// that resembles a key is redacted.
 std::string describeSettings(const LiveSettings& settings);
 
 }  // namespace swimscope::session

@@ -47,6 +47,20 @@ TEST_F(SessionLogTest, RedactsInputThatAResultQuotes) {
     EXPECT_EQ(redact(base::verbatim(std::string(32, '1')), nullptr), "[redacted]");
 }
 
+TEST_F(SessionLogTest, KeepsModeAndStateNames) {
+    EXPECT_EQ(
+        redact(base::phrase("{0} {1}", std::string("observe-tcp"), std::string("left")), nullptr),
+        "observe-tcp left");
+}
+
+TEST_F(SessionLogTest, RedactsAKeyGivenAsASeed) {
+    LiveSettings settings;
+    settings.seeds = {"AAECAwQFBgcI/QoLDA0ODw==", std::string(32, 'f'), "consul.example.com:8301"};
+    EXPECT_NE(describeSettings(settings).find(
+                  " seed=[redacted] seed=[redacted] seed=consul.example.com:8301 "),
+              std::string::npos);
+}
+
 TEST_F(SessionLogTest, OmitsChangedTagValuesAndEscapesNames) {
     diagnosis::Change change;
     change.kind = diagnosis::Change::Kind::TagsChanged;
