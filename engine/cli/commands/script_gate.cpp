@@ -4,6 +4,8 @@ namespace swimscope::cli {
 
 namespace {
 
+using ConnectionKind = events::ConnectionState::Kind;
+
 template <typename... Commands>
 bool isAnyOf(const session::SessionCommand* command) {
     return (std::get_if<Commands>(command) || ...);
@@ -15,39 +17,69 @@ bool needsPeers(const session::SessionCommand* command) {
         command);
 }
 
+bool startsJoin(const session::SessionCommand* command) {
+    const auto* set = std::get_if<session::SetModeCommand>(command);
+    return set ? set->mode == session::AccessMode::Join : isAnyOf<session::JoinCommand>(command);
+}
+
+bool startsLeave(const session::SessionCommand* command) {
+    const auto* set = std::get_if<session::SetModeCommand>(command);
+    return set ? set->mode && !startsJoin(command) : isAnyOf<session::LeaveCommand>(command);
+}
+
+bool isJoining(ConnectionKind kind) {
+    return kind == ConnectionKind::Connecting || kind == ConnectionKind::Joining;
+}
+
 }  // namespace
 
 bool ScriptGate::mustWait(const session::ConsoleLine& line) const {
+    if (m_joinId || m_isLeaving) {
+        return true;
+    }
     const auto* command = std::get_if<session::SessionCommand>(&line);
-    if (std::holds_alternative<session::QuitRequest>(line) ||
-        isAnyOf<session::LeaveCommand>(command)) {
+    if (std::holds_alternative<session::QuitRequest>(line) || startsLeave(command)) {
         return !m_pending.empty();
     }
-    return needsPeers(command) && (m_isStarting || (m_joinId && m_pending.contains(*m_joinId)));
+    return m_isStarting && needsPeers(command);
 }
 
 void ScriptGate::giveUp() {
     m_isStarting = false;
+    m_isLeaving = false;
+    m_joinId.reset();
     m_pending.clear();
 }
 
 void ScriptGate::recordSubmission(swim::CommandId id, const session::SessionCommand& command) {
-    if (isAnyOf<session::JoinCommand>(&command)) {
+    if (startsJoin(&command)) {
         m_joinId = id;
-    }
-    if (id == m_joinId || needsPeers(&command)) {
+    } else if (startsLeave(&command)) {
+        m_isLeaving = m_kind != ConnectionKind::Observing && m_kind != ConnectionKind::Left;
+    } else if (needsPeers(&command)) {
         m_pending.insert(id);
     }
 }
 
 void ScriptGate::handle(const events::SessionEvent& event) {
-    using Kind = events::ConnectionState::Kind;
-    if (const auto* state = std::get_if<events::ConnectionState>(&event)) {
-        m_isStarting =
-            m_isStarting && (state->kind == Kind::Connecting || state->kind == Kind::Joining);
-    }
     const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&event));
-    if (result != nullptr && result->final) {
+    if (const auto* state = std::get_if<events::ConnectionState>(&event)) {
+        m_kind = state->kind;
+        m_isStarting = m_isStarting && isJoining(m_kind);
+        m_isLeaving = m_isLeaving && m_kind != ConnectionKind::Observing;
+    } else if (std::holds_alternative<events::SessionEnded>(event)) {
+        m_kind = ConnectionKind::Left;
+        m_isStarting = false;
+        m_isLeaving = false;
+    } else if (result != nullptr && result->final && result->id == m_joinId) {
+        m_joinId.reset();
+        // The result of a mode change precedes the first connection state of the new attempt.
+        if (result->ok &&
+            (m_kind == ConnectionKind::Observing || m_kind == ConnectionKind::Refused)) {
+            m_kind = ConnectionKind::Connecting;
+        }
+        m_isStarting = (m_isStarting || result->ok) && isJoining(m_kind);
+    } else if (result != nullptr && result->final) {
         m_pending.erase(result->id);
     }
 }

@@ -12,8 +12,9 @@ namespace swimscope::cli {
 /// a message, and for the result before quitting. A script on a pipe cannot.
 class ScriptGate {
 public:
-    /// Returns true for a command that needs peers while a join is in progress, and for `leave` and
-    /// `quit` while such a command has no result yet.
+    /// Returns true for every line while a join command has no result or the local node is leaving.
+    /// A command that needs peers also waits until peers list the local node, and a command that
+    /// leaves the cluster waits for the results of such commands.
     bool mustWait(const session::ConsoleLine& line) const;
     /// Stops waiting for the current join and the current results.
     void giveUp();
@@ -22,10 +23,14 @@ public:
     void handle(const events::SessionEvent& event);
 
 private:
-    /// True until the first join attempt of the session has a result.
+    events::ConnectionState::Kind m_kind = events::ConnectionState::Kind::Connecting;
+    /// True until the initial or requested join has succeeded or been refused.
     bool m_isStarting = true;
+    /// True from a request to leave until the session ends or starts to observe.
+    bool m_isLeaving = false;
+    /// ID of the `join` or `mode join` command that has no final result yet.
     std::optional<swim::CommandId> m_joinId;
-    /// Joins and commands that need peers, without a final result.
+    /// Commands that need peers, without a final result.
     std::set<swim::CommandId> m_pending;
 };
 

@@ -59,6 +59,12 @@ void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand co
         return reply(false,
                      base::phrase("This command requires Join mode. Run \"mode join\" first."));
     }
+    const bool sendsMessage = std::holds_alternative<SendCommand>(command) ||
+                              std::holds_alternative<BroadcastCommand>(command) ||
+                              std::holds_alternative<UserEventCommand>(command);
+    if (sendsMessage && localNode().machine().in<join::Left>()) {
+        return reply(false, base::phrase("The local node has already left"));
+    }
     std::visit(*this, command);
 }
 

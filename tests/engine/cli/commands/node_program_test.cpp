@@ -179,6 +179,46 @@ TEST(NodeProgram, PipedCommandsWaitForTheJoin) {
     EXPECT_EQ(script.end(), 0);
 }
 
+TEST(NodeProgram, PipedCommandsWaitForModeChanges) {
+    Program peer;
+    peer.options.settings.name = "peer";
+    peer.options.settings.app = "plain";
+    peer.start();
+    Program script;
+    script.options.settings.seeds = {peer.await("started")["address"]};
+    script.input.write("mode observe-tcp\nmode join\nsend peer hello\nquit\n");
+    script.start();
+    EXPECT_EQ(peer.await("message")["text"], "hello");
+    EXPECT_EQ(script.end(), 0);
+}
+
+TEST(NodeProgram, PipedCommandDoesNotOvertakeAChangeToObserveMode) {
+    Program program;
+    program.input.write("mode observe-tcp\nbroadcast late\nquit\n");
+    program.start();
+    EXPECT_EQ(program.end(), 1);
+    const std::string output = Program::readAll(program.output.ends[0]);
+    EXPECT_NE(output.find("requires Join mode"), std::string::npos) << output;
+}
+
+TEST(NodeProgram, RejectsAMessageAfterALeave) {
+    Program program;
+    program.input.write("leave\nbroadcast late\nquit\n");
+    program.start();
+    EXPECT_EQ(program.await("result")["ok"], true);
+    EXPECT_EQ(program.await("result")["text"], "The local node has already left");
+    EXPECT_EQ(program.end(), 1);
+}
+
+TEST(NodeProgram, PipedQuitWaitsForALeave) {
+    Program program;
+    program.input.write("leave\nquit\n");
+    program.start();
+    EXPECT_EQ(program.end(), 0);
+    const std::string output = Program::readAll(program.output.ends[0]);
+    EXPECT_EQ(output.find("already"), std::string::npos) << output;
+}
+
 TEST(NodeProgram, ScriptExitsWithOneAfterAFailedCommand) {
     Program program;
     program.input.write("send absent hello\nquit\n");
