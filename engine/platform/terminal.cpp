@@ -18,6 +18,11 @@ std::size_t terminalWidth(int fd) {
     return ::ioctl(fd, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
 }
 
+bool isHungUp(int fd) {
+    pollfd request{fd, POLLOUT, 0};
+    return ::poll(&request, 1, 0) > 0 && (request.revents & (POLLERR | POLLHUP)) != 0;
+}
+
 Descriptor duplicate(int fd) {
     return Descriptor(::fcntl(fd, F_DUPFD_CLOEXEC, STDERR_FILENO + 1));
 }

@@ -13,6 +13,9 @@ bool isTerminal(int fd);
 /// Returns the number of columns, or 0 if `fd` is not a terminal or its width is unknown.
 std::size_t terminalWidth(int fd);
 
+/// Returns true if the other end of a pipe, socket or terminal is closed. Does not block.
+bool isHungUp(int fd);
+
 /// Like dup(). On failure, errno contains the reason.
 Descriptor duplicate(int fd);
 

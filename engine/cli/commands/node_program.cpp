@@ -269,12 +269,16 @@ ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
     command_line::addClusterOptions(app, options.settings, keys);
     command_line::addAdvancedOptions(app, options.settings);
     addNodeOptions(app, options.settings);
+    app.get_option("--app")->type_name("auto|plain|serf");
     command_line::addJson(app, options.json);
     app.footer(nodeHelpFooter());
     app.allow_extras();
     return command_line::parse(app, std::move(arguments), options, [&] {
         if (!app.remaining().empty()) {
             rejectUnknownArgument(app.remaining().front());
+        }
+        if (options.settings.app == "alertmanager") {
+            command_line::reject("Invalid application for a node: expected auto, plain or serf");
         }
         if (const auto checked = session::checkSettings(options.settings); !checked) {
             command_line::reject(checked.error());

@@ -78,7 +78,7 @@ int PollCommand::run() {
     start();
     const int error = m_loop.run(
         *m_session, {[this](const auto& record) { handle(record); }, {}, [this] { finish(); }});
-    return exitCodeAfterWrite(error, m_stdio.errors, exitCode());
+    return exitCodeAfterWrite(error, m_stdio.errors, exitCode(), kExitUnreachable);
 }
 
 void PollCommand::handle(const events::EventRecord& record) {
@@ -171,6 +171,10 @@ void PollCommand::finish() {
 
 void PollCommand::printFinalOutput() {
     m_progress.finish();
+    if (m_isReachable && m_printer.hasLostAllPings()) {
+        printError(m_stdio.errors,
+                   "No ping was acked. Check whether UDP is blocked, or use --tcp-only.");
+    }
     m_loop.printSuppressed();
     m_loop.print(m_printer.finish());
     m_loop.stop();

@@ -1,6 +1,9 @@
 #include <algorithm>
+#include <set>
 
+#include "engine/base/seed.h"
 #include "engine/cli/commands/poll_command.h"
+#include "engine/session/settings.h"
 
 namespace swimscope::cli {
 
@@ -41,14 +44,21 @@ public:
 
 private:
     void onPollFinished(const poller::PollProgress& progress) override;
+    void onResult(const swim::CommandResult& result) override;
+    void checkSeedNames();
     void awaitPings();
     bool isConclusive() const;
 
     /// Time at which the first poll with a response ended.
     std::optional<base::Instant> m_firstPoll;
+    std::set<swim::CommandId> m_seedChecks;
 };
 
 void StatusCommand::onPollFinished(const poller::PollProgress& progress) {
+    if (!m_firstPoll && !m_printer.hasReported() && progress.answered > 0 && progress.failed > 0 &&
+        m_options.settings.seeds.size() > 1) {
+        checkSeedNames();
+    }
     if (m_options.interval && (m_options.json || m_printer.hasReported())) {
         return printReport();
     }
@@ -64,10 +74,28 @@ void StatusCommand::onPollFinished(const poller::PollProgress& progress) {
     after({}, [this] { awaitPings(); });
 }
 
+/// Fetches each seed with a host name, because a poll round only counts the names that do not
+/// resolve, and the session diagnoses them only if no node responds.
+void StatusCommand::checkSeedNames() {
+    for (const std::string& text : m_options.settings.seeds) {
+        if (const auto seed = base::parseSeed(text, session::kDefaultPort); seed && !seed->ip) {
+            m_seedChecks.insert(submit(poller::FetchMembers{text}));
+        }
+    }
+}
+
+void StatusCommand::onResult(const swim::CommandResult& result) {
+    if (m_seedChecks.erase(result.id) > 0 && !result.ok) {
+        m_progress.finish();
+        printError(m_stdio.errors, "Cannot poll " + result.text.phrase().english());
+    }
+}
+
 void StatusCommand::awaitPings() {
     const PollResults& results = m_printer.results();
     const base::Duration elapsed = m_loop.now() - *m_firstPoll;
-    if (m_options.sendsPings() && !results.hasAllPingResults() && elapsed < kPingWait) {
+    const bool awaitsPings = m_options.sendsPings() && !results.hasAllPingResults();
+    if ((awaitsPings || !m_seedChecks.empty()) && elapsed < kPingWait) {
         return after(kPingCheckInterval, [this] { awaitPings(); });
     }
     if (m_options.interval) {
@@ -93,11 +121,7 @@ bool StatusCommand::isConclusive() const {
                     [](const auto& member) { return member.isDeadWithoutAddress(); });
     // The analyzer reports blocked UDP only if pings are lost both before and after a successful
     // poll, which rules out that the nodes were simply down.
-    const bool awaitsUdpFinding =
-        m_options.sendsPings() && m_printer.results().areAllPingsLost() &&
-        std::none_of(status.findings.begin(), status.findings.end(), [](const auto& finding) {
-            return finding.cause == diagnosis::CauseCode::UdpBlocked && finding.subject.empty();
-        });
+    const bool awaitsUdpFinding = m_printer.hasLostAllPings();
     return !status.undecidedUntil && !awaitsAddress && !awaitsUdpFinding;
 }
 

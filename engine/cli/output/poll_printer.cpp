@@ -115,6 +115,9 @@ std::string PollPrinter::reportText() const {
     const diagnosis::ClusterStatus& status = *m_results.status;
     // If no member is known, the diagnosis of the seed addresses explains the failure.
     std::string text = status.members.empty() ? "" : headlineText(status.headline, m_style);
+    if (status.headline.healthy && hasLostAllPings()) {
+        text = m_style.colored("Inconclusive: no ping was acked", Color::Yellow) + "\n";
+    }
     for (const std::string& part :
          {tableText(m_results), findingsText(status.findings, m_now, m_style)}) {
         text += (text.empty() || part.empty() ? "" : "\n") + part;
@@ -200,7 +203,7 @@ bool PollPrinter::isHealthy() const {
     });
     // The overall cluster health does not apply to PollSubcommand::Members, which only retrieves
     // individual member lists.
-    return !hasProblem && m_complete &&
+    return !hasProblem && m_complete && !hasLostAllPings() &&
            (m_options.subcommand == PollSubcommand::Members || m_results.status->headline.healthy);
 }
 

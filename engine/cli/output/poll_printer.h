@@ -30,6 +30,10 @@ public:
     bool hasReported() const { return m_hasReported; }
     /// Returns true if there are no problems and all measurements of the last report succeeded.
     bool isHealthy() const;
+    /// Returns true if `status` has lost all its pings and no finding explains the loss yet.
+    bool hasLostAllPings() const {
+        return m_options.sendsPings() && m_results.hasUnexplainedPingLoss();
+    }
 
 private:
     std::string eventLines(const events::SessionEvent& event) const;

@@ -47,10 +47,13 @@ bool PollResults::hasAllPingResults() const {
     });
 }
 
-bool PollResults::areAllPingsLost() const {
-    return !pings.empty() && std::none_of(pings.begin(), pings.end(), [](const auto& entry) {
-        return entry.second.has_value();
-    });
+bool PollResults::hasUnexplainedPingLoss() const {
+    const auto isAck = [](const auto& entry) { return entry.second.has_value(); };
+    const auto isExplanation = [](const diagnosis::Finding& finding) {
+        return finding.cause == diagnosis::CauseCode::UdpBlocked && finding.subject.empty();
+    };
+    return !pings.empty() && std::none_of(pings.begin(), pings.end(), isAck) &&
+           std::none_of(status->findings.begin(), status->findings.end(), isExplanation);
 }
 
 }  // namespace swimscope::cli

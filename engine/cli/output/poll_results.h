@@ -30,8 +30,9 @@ struct PollResults {
     std::size_t pingTargetCount() const;
     /// Returns true if each of those nodes has a ping result, either an ack or a timeout.
     bool hasAllPingResults() const;
-    /// Returns true if there are ping results and none of them is an ack.
-    bool areAllPingsLost() const;
+    /// Returns true if there are ping results, none of them is an ack, and no finding reports
+    /// blocked UDP for the whole cluster yet.
+    bool hasUnexplainedPingLoss() const;
 };
 
 }  // namespace swimscope::cli

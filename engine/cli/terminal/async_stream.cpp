@@ -59,6 +59,10 @@ void AsyncStream::write(std::string_view text) {
     writeNextChunk();
 }
 
+bool AsyncStream::isHungUp() const {
+    return platform::isHungUp(m_shared->descriptor.get());
+}
+
 void AsyncStream::writeNextChunk() {
     if (m_busy || m_chunks.empty()) {
         return;

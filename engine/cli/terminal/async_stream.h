@@ -31,6 +31,8 @@ public:
     std::size_t pending() const { return m_pending; }
     /// Returns the errno value of the failed write, or 0.
     int error() const { return m_error; }
+    /// Returns true if the other end of the stream is closed, even if no write has failed yet.
+    bool isHungUp() const;
 
 private:
     struct Shared;

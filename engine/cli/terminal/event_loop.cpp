@@ -86,7 +86,7 @@ void EventLoop::giveUpIfStuck() {
 }
 
 void EventLoop::dispatch() {
-    if (m_output.error() != 0) {
+    if (m_output.error() != 0 || m_output.isHungUp()) {
         interrupt();
     }
     dispatchEvents();

@@ -48,7 +48,8 @@ public:
 
     /// Begins an exit that a stuck reader cannot prevent. From now on, events are no longer paused,
     /// output that exceeds the backlog is dropped, and run() gives up on a reader that accepts
-    /// nothing for a second. A signal, a failed write and the end of terminal input also call this.
+    /// nothing for a second. A signal, a failed write, a closed output and the end of terminal
+    /// input also call this.
     void interrupt();
     /// Stops calling the handlers.
     void stop();

@@ -38,12 +38,12 @@ void printError(int descriptor, std::string_view message) {
     writeText(descriptor, "swimscope-node: " + base::printable(message) + "\n");
 }
 
-int exitCodeAfterWrite(int error, int errors, int code) {
+int exitCodeAfterWrite(int error, int errors, int code, int failure) {
     if (error == 0 || isReaderGone(error)) {
         return code;
     }
     printError(errors, "Cannot write output: " + std::generic_category().message(error));
-    return 1;
+    return failure;
 }
 
 }  // namespace swimscope::cli

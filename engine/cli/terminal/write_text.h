@@ -24,7 +24,7 @@ int writeText(int descriptor, std::string_view text);
 void printError(int descriptor, std::string_view message);
 
 /// Returns `code` if `error` is 0 or means that the reader has closed its end. Otherwise prints the
-/// write error to the `errors` descriptor and returns 1.
-int exitCodeAfterWrite(int error, int errors, int code);
+/// write error to the `errors` descriptor and returns `failure`.
+int exitCodeAfterWrite(int error, int errors, int code, int failure = 1);
 
 }  // namespace swimscope::cli

@@ -169,6 +169,36 @@ TEST(PollProgram, RepeatsUntilTimeLimit) {
     }
 }
 
+TEST(PollProgram, WatchEndsWhenTheReaderExits) {
+    SingleNode member;
+    std::array<int, 2> ends{};
+    ASSERT_EQ(pipe2(ends.data(), O_CLOEXEC), 0);
+    // The first report is the only output, because the cluster does not change.
+    std::thread reader([fd = ends[0]] {
+        char first = 0;
+        EXPECT_EQ(::read(fd, &first, 1), 1);
+        ::close(fd);
+    });
+    EXPECT_EQ(runPoll(parseStatus(member.address, {"--watch", "100ms"}), {-1, ends[1], -1}), 0);
+    ::close(ends[1]);
+    reader.join();
+}
+
+TEST(PollProgram, StatusReportsASeedThatDoesNotResolve) {
+    SingleNode member;
+    // The resolver rejects a label of more than 63 characters without sending a query.
+    const std::string name(64, 'x');
+    const PollOutput result = run(parseStatus(member.address, {name}));
+    EXPECT_NE(result.errors.find("Cannot poll " + name), std::string::npos) << result.errors;
+}
+
+TEST(PollProgram, ExitsWithThreeAfterAWriteError) {
+    SingleNode member;
+    const int full = ::open("/dev/full", O_WRONLY);
+    EXPECT_EQ(runPoll(makeOptions(PollSubcommand::Members, member.address), {-1, full, -1}), 3);
+    ::close(full);
+}
+
 TEST(PollProgram, StatusPrintsRttByDefault) {
     SingleNode member;
     const PollOutput result = run(parseStatus(member.address, {}));

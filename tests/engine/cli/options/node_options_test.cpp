@@ -43,6 +43,10 @@ TEST(NodeOptions, ParsesAllSettings) {
     EXPECT_EQ(settings.tags, (apps::Tags{{"role", "web"}, {"empty", ""}}));
 }
 
+TEST(NodeOptions, RejectsAlertmanager) {
+    EXPECT_FALSE(parseNodeOptions({"--app", "alertmanager"}, std::nullopt).options);
+}
+
 TEST(NodeOptions, ParsesAdvancedSettings) {
     const session::LiveSettings s = parseSettings({"--bind",
                                                    "127.0.0.1:5",

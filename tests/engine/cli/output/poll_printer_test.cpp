@@ -189,6 +189,17 @@ TEST(PollPrinter, StatusShowsPingResultsInRttColumn) {
     EXPECT_TRUE(printer.isHealthy()) << "a lost ping alone is not a problem";
 }
 
+TEST(PollPrinter, StatusIsInconclusiveWhileAllPingsAreLost) {
+    PollPrinter printer(printerOptions(PollSubcommand::Status, false, false));
+    printer.handle(verdictRecord(diagnosis::Verdict::Alive));
+    printer.handle(pingRecord("a", std::nullopt));
+    printer.handle(pingRecord("b", std::nullopt));
+    EXPECT_TRUE(endRound(printer).starts_with("Inconclusive: no ping was acked\n"));
+    EXPECT_FALSE(printer.isHealthy());
+    printer.handle(pingRecord("a", 1ms));
+    EXPECT_TRUE(printer.isHealthy());
+}
+
 TEST(PollPrinter, TcpOnlyStatusHasNoRttColumn) {
     PollProgramOptions options = printerOptions(PollSubcommand::Status, false, false);
     options.tcpOnly = true;
@@ -216,12 +227,12 @@ TEST(PollPrinter, TracksPingResultsOfRespondingNodes) {
     printer.handle(viewRecord(wire::NodeState::Alive));
     EXPECT_EQ(printer.results().pingTargetCount(), 1u);
     EXPECT_FALSE(printer.results().hasAllPingResults());
-    EXPECT_FALSE(printer.results().areAllPingsLost());
+    EXPECT_FALSE(printer.results().hasUnexplainedPingLoss());
     printer.handle(pingRecord("a", std::nullopt));
     EXPECT_TRUE(printer.results().hasAllPingResults());
-    EXPECT_TRUE(printer.results().areAllPingsLost());
+    EXPECT_TRUE(printer.results().hasUnexplainedPingLoss());
     printer.handle(pingRecord("a", 1ms));
-    EXPECT_FALSE(printer.results().areAllPingsLost());
+    EXPECT_FALSE(printer.results().hasUnexplainedPingLoss());
 }
 
 TEST(PollPrinter, OmitsGossipByDefault) {
