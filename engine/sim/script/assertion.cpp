@@ -1,7 +1,5 @@
 #include "engine/sim/script/assertion.h"
 
-#include <tuple>
-
 #include "engine/diagnosis/formatting.h"
 
 namespace swimscope::sim {

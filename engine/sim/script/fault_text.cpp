@@ -10,11 +10,12 @@ namespace {
 using HostNameLookup = std::function<std::string(HostId)>;
 using Faults = std::vector<Fault>;
 
-template <typename T>
-Faults readPerHostFaults(TokenReader& reader) {
+/// Returns one fault of type T for each host. `fields` are the members that follow the host.
+template <typename T, typename... Fields>
+Faults makeFaults(const std::vector<HostId>& hosts, const Fields&... fields) {
     Faults faults;
-    for (const HostId host : reader.readHosts()) {
-        faults.push_back(T{host});
+    for (const HostId host : hosts) {
+        faults.push_back(T{host, fields...});
     }
     return faults;
 }
@@ -22,9 +23,7 @@ Faults readPerHostFaults(TokenReader& reader) {
 Faults readRestart(TokenReader& reader) {
     Restart restart;
     restart.host = reader.readHost();
-    if (reader.tryConsume("new-address")) {
-        restart.newAddress = true;
-    }
+    restart.newAddress = reader.tryConsume("new-address");
     if (reader.tryConsume("named")) {
         restart.nodeName = reader.readToken(base::phrase("a name"));
     }
@@ -43,12 +42,7 @@ Faults readRestart(TokenReader& reader) {
 
 Faults readLeave(TokenReader& reader) {
     const auto hosts = reader.readHosts();
-    const bool keepRunning = reader.tryConsume("keep-running");
-    Faults faults;
-    for (const HostId host : hosts) {
-        faults.push_back(LeaveGracefully{host, keepRunning});
-    }
-    return faults;
+    return makeFaults<LeaveGracefully>(hosts, reader.tryConsume("keep-running"));
 }
 
 Faults readDisable(TokenReader& reader, Disable::Subsystem part) {
@@ -57,21 +51,12 @@ Faults readDisable(TokenReader& reader, Disable::Subsystem part) {
     } else if (part != Disable::Subsystem::None && !reader.tryConsume("tcp")) {
         reader.fail(base::phrase("expected \"tcp\" or \"gossip\" after \"disable\""));
     }
-    Faults faults;
-    for (const HostId host : reader.readHosts()) {
-        faults.push_back(Disable{host, part});
-    }
-    return faults;
+    return makeFaults<Disable>(reader.readHosts(), part);
 }
 
 Faults readSlow(TokenReader& reader) {
     const auto hosts = reader.readHosts();
-    const Latency by = reader.readLatency();
-    Faults faults;
-    for (const HostId host : hosts) {
-        faults.push_back(Slow{host, by});
-    }
-    return faults;
+    return makeFaults<Slow>(hosts, reader.readLatency());
 }
 
 Faults readSteady(TokenReader& reader) {
@@ -87,11 +72,7 @@ Faults readStutter(TokenReader& reader) {
     const auto hosts = reader.readHosts();
     const base::Duration blocked = reader.readDuration();
     const base::Duration open = reader.readDuration();
-    Faults faults;
-    for (const HostId host : hosts) {
-        faults.push_back(Stutter{host, blocked, open});
-    }
-    return faults;
+    return makeFaults<Stutter>(hosts, blocked, open);
 }
 
 Faults readCut(TokenReader& reader) {
@@ -193,21 +174,16 @@ Faults readKey(TokenReader& reader) {
         reader.fail(base::phrase("expected \"add\", \"use\" or \"remove\" after \"key\""));
     }
     const auto hosts = reader.readHosts();
-    const base::Bytes key = reader.readHex();
-    Faults faults;
-    for (const HostId host : hosts) {
-        faults.push_back(RotateKey{host, step, key});
-    }
-    return faults;
+    return makeFaults<RotateKey>(hosts, step, reader.readHex());
 }
 
 Faults readHostFault(std::string_view keyword, TokenReader& reader) {
     if (keyword == "kill") {
-        return readPerHostFaults<Kill>(reader);
+        return makeFaults<Kill>(reader.readHosts());
     } else if (keyword == "pause") {
-        return readPerHostFaults<Pause>(reader);
+        return makeFaults<Pause>(reader.readHosts());
     } else if (keyword == "resume") {
-        return readPerHostFaults<Resume>(reader);
+        return makeFaults<Resume>(reader.readHosts());
     } else if (keyword == "leave") {
         return readLeave(reader);
     } else if (keyword == "restart") {

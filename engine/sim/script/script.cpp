@@ -114,7 +114,7 @@ private:
         return true;
     }
 
-    void readHeader(const SourceLine& line, TokenReader& reader) {
+    void readHeader(const SourceLine&, TokenReader& reader) {
         const TaggedKeyword first = splitLanguageTag(reader.readToken(base::phrase("a keyword")));
         if (first.word == "nodes") {
             const std::uint64_t count = reader.readNumber(base::phrase("a node count"));
@@ -136,7 +136,6 @@ private:
         } else if (first.word == "run") {
             m_script.duration = reader.readDuration();
         } else {
-            static_cast<void>(line);
             return;
         }
         reader.expectEnd();
@@ -182,8 +181,7 @@ private:
         const TaggedKeyword first = splitLanguageTag(reader.readToken(base::phrase("a keyword")));
         static constexpr std::string_view kHeaderKeywords[] = {"nodes", "seed",  "timing",
                                                                "title", "start", "run"};
-        if (std::find(std::begin(kHeaderKeywords), std::end(kHeaderKeywords), first.word) !=
-            std::end(kHeaderKeywords)) {
+        if (std::ranges::count(kHeaderKeywords, first.word) > 0) {
             return;
         }
         if (first.word == "at") {
@@ -292,14 +290,14 @@ private:
     }
 
     void readTaskCondition(TokenReader& reader) {
-        if (Task* task = this->currentTask(reader)) {
+        if (Task* task = currentTask(reader)) {
             task->conditions.push_back(readAssertion(reader));
             reader.expectEnd();
         }
     }
 
     void readSolution(const SourceLine& line, TokenReader& reader) {
-        Task* task = this->currentTask(reader);
+        Task* task = currentTask(reader);
         if (task == nullptr || !reader.tryConsume("at")) {
             return reader.fail(base::phrase(
                 "expected \"solve at TIME ACTION\", such as \"solve at 5s kill n-0003\""));

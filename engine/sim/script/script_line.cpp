@@ -3,16 +3,14 @@
 #include <cmath>
 #include <utility>
 
+#include "engine/base/key_parser.h"
 #include "engine/sim/script/script_values.h"
 
 namespace swimscope::sim {
 
 namespace {
 
-bool isBlank(char c) {
-    return c == ' ' || c == '\t' || c == '\r';
-}
-
+constexpr char kBlanks[] = " \t\r";
 constexpr char kAtLine[] = "line {0}: {1}";
 
 }  // namespace
@@ -42,17 +40,11 @@ HostId HostNames::find(std::string_view name) const {
 
 TokenReader::TokenReader(std::string_view line, const HostNames& names)
     : m_line(line), m_names(names) {
-    std::size_t i = 0;
-    while (i < line.size()) {
-        if (isBlank(line[i])) {
-            ++i;
-            continue;
-        }
-        const std::size_t start = i;
-        while (i < line.size() && !isBlank(line[i])) {
-            ++i;
-        }
-        m_tokens.push_back(line.substr(start, i - start));
+    std::size_t start = line.find_first_not_of(kBlanks);
+    while (start != std::string_view::npos) {
+        const std::size_t end = line.find_first_of(kBlanks, start);
+        m_tokens.push_back(line.substr(start, end - start));
+        start = line.find_first_not_of(kBlanks, end);
     }
 }
 
@@ -188,8 +180,7 @@ std::vector<HostId> TokenReader::readHosts() {
 base::Bytes TokenReader::readHex() {
     const std::string_view text = readToken(base::phrase("a hexadecimal key"));
     base::Bytes bytes;
-    if (!base::fromHex(text, bytes) ||
-        (bytes.size() != 16 && bytes.size() != 24 && bytes.size() != 32)) {
+    if (!base::fromHex(text, bytes) || !base::isValidKeyLength(bytes.size())) {
         fail(base::phrase("invalid key: expected 16, 24 or 32 bytes in hexadecimal"));
     }
     return bytes;

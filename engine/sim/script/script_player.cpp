@@ -50,9 +50,8 @@ bool ScriptPlayer::usesHistory() const {
         const auto* assertion = std::get_if<ScriptAssertion>(&entry.content);
         return assertion != nullptr && needsHistory(*assertion);
     };
-    return std::any_of(m_script.entries.begin(), m_script.entries.end(), entryNeedsHistory) ||
-           std::any_of(m_script.finalAssertions.begin(), m_script.finalAssertions.end(),
-                       entryNeedsHistory);
+    return std::ranges::any_of(m_script.entries, entryNeedsHistory) ||
+           std::ranges::any_of(m_script.finalAssertions, entryNeedsHistory);
 }
 
 void ScriptPlayer::execute(const ScriptEntry& entry) {

@@ -159,9 +159,8 @@ StudyResult runDisseminationStudy(const StudyOptions& options, const StudyProgre
                                   computeQuantile(trials.timesToCoverage(0.5), 0.5),
                                   formulaTime(nodes, loss, 0.5), computeQuantile(most, 0.5),
                                   formulaTime(nodes, loss, 0.99), 100 * trials.coverage(1e9),
-                                  trials.meanMessageCount(),
-                                  *std::min_element(most.begin(), most.end()),
-                                  *std::max_element(most.begin(), most.end())});
+                                  trials.meanMessageCount(), std::ranges::min(most),
+                                  std::ranges::max(most)});
             if (loss > 0) {
                 continue;
             }
