@@ -65,11 +65,24 @@ SendOptions takeOptions(Arguments& arguments, bool isUnicast) {
     }
 }
 
-ParseResult parseMembers(Arguments& arguments) {
+template <typename Command>
+ParseResult parseWithoutArguments(Arguments& arguments, base::Phrase usage) {
     if (!arguments.empty()) {
-        return base::Error{base::phrase("Usage: members")};
+        return base::Error{std::move(usage)};
     }
-    return toConsoleLine(MembersCommand{});
+    return toConsoleLine(Command{});
+}
+
+template <typename Command>
+ParseResult parseWithOneArgument(Arguments& arguments, base::Phrase usage) {
+    if (arguments.remaining() != 1) {
+        return base::Error{std::move(usage)};
+    }
+    return toConsoleLine(Command{arguments.takeNext()});
+}
+
+ParseResult parseMembers(Arguments& arguments) {
+    return parseWithoutArguments<MembersCommand>(arguments, base::phrase("Usage: members"));
 }
 
 ParseResult parseJoin(Arguments& arguments) {
@@ -81,10 +94,7 @@ ParseResult parseJoin(Arguments& arguments) {
 }
 
 ParseResult parseLeave(Arguments& arguments) {
-    if (!arguments.empty()) {
-        return base::Error{base::phrase("Usage: leave")};
-    }
-    return toConsoleLine(LeaveCommand{});
+    return parseWithoutArguments<LeaveCommand>(arguments, base::phrase("Usage: leave"));
 }
 
 ParseResult parseMode(Arguments& arguments) {
@@ -156,14 +166,6 @@ ParseResult parseEvent(Arguments& arguments) {
     return toConsoleLine(std::move(event));
 }
 
-template <typename T>
-ParseResult parseNodeCommand(Arguments& arguments, base::Phrase usage) {
-    if (arguments.remaining() != 1) {
-        return base::Error{std::move(usage)};
-    }
-    return toConsoleLine(T{arguments.takeNext()});
-}
-
 ParseResult parsePing(Arguments& arguments) {
     if (arguments.remaining() != 1 && arguments.remaining() != 2) {
         return base::Error{base::phrase("Usage: ping NODE [IP[:PORT]]")};
@@ -175,11 +177,11 @@ ParseResult parsePing(Arguments& arguments) {
 }
 
 ParseResult parseKill(Arguments& arguments) {
-    return parseNodeCommand<KillNodeCommand>(arguments, base::phrase("Usage: kill NODE"));
+    return parseWithOneArgument<KillNodeCommand>(arguments, base::phrase("Usage: kill NODE"));
 }
 
 ParseResult parseRestart(Arguments& arguments) {
-    return parseNodeCommand<RestartNodeCommand>(arguments, base::phrase("Usage: restart NODE"));
+    return parseWithOneArgument<RestartNodeCommand>(arguments, base::phrase("Usage: restart NODE"));
 }
 
 ParseResult parseAcknowledge(Arguments& arguments) {
@@ -191,10 +193,8 @@ ParseResult parseAcknowledge(Arguments& arguments) {
 }
 
 ParseResult parseLocate(Arguments& arguments) {
-    if (!arguments.empty()) {
-        return base::Error{base::phrase("Usage: locate")};
-    }
-    return toConsoleLine(LookUpFailedNodesCommand{});
+    return parseWithoutArguments<LookUpFailedNodesCommand>(arguments,
+                                                           base::phrase("Usage: locate"));
 }
 
 ParseResult parseConnectivity(Arguments& arguments) {
@@ -230,10 +230,7 @@ ParseResult parseTag(Arguments& arguments) {
 }
 
 ParseResult parseHealth(Arguments& arguments) {
-    if (!arguments.empty()) {
-        return base::Error{base::phrase("Usage: health")};
-    }
-    return toConsoleLine(HealthCommand{});
+    return parseWithoutArguments<HealthCommand>(arguments, base::phrase("Usage: health"));
 }
 
 ParseResult parseVerify(Arguments& arguments) {
@@ -279,10 +276,8 @@ ParseResult parseKeys(Arguments& arguments) {
 }
 
 ParseResult parseFetch(Arguments& arguments) {
-    if (arguments.remaining() != 1) {
-        return base::Error{base::phrase("Usage: fetch HOST[:PORT]")};
-    }
-    return toConsoleLine(poller::FetchMembers{arguments.takeNext()});
+    return parseWithOneArgument<poller::FetchMembers>(arguments,
+                                                      base::phrase("Usage: fetch HOST[:PORT]"));
 }
 
 ParseResult parsePoll(Arguments& arguments) {
@@ -313,10 +308,7 @@ ParseResult parseDoctor(Arguments& arguments) {
 }
 
 ParseResult parseStop(Arguments& arguments) {
-    if (!arguments.empty()) {
-        return base::Error{base::phrase("Usage: stop")};
-    }
-    return toConsoleLine(poller::StopPolling{});
+    return parseWithoutArguments<poller::StopPolling>(arguments, base::phrase("Usage: stop"));
 }
 
 struct CommandSpec {

@@ -1,5 +1,8 @@
 #include "engine/session/console_tokenizer.h"
 
+#include <iomanip>
+#include <sstream>
+
 namespace swimscope::session {
 
 namespace {
@@ -57,14 +60,7 @@ bool needsQuotes(const std::string& word) {
 }
 
 std::string quoteToken(const std::string& word) {
-    std::string text = "\"";
-    for (const char c : word) {
-        if (c == '"' || c == '\\') {
-            text += '\\';
-        }
-        text += c;
-    }
-    return text + "\"";
+    return (std::ostringstream() << std::quoted(word)).str();
 }
 
 bool Arguments::takeIf(std::string_view text) {

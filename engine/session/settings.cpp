@@ -29,11 +29,6 @@ base::Status checkName(const std::string& name) {
     return {};
 }
 
-base::Status checkSecrets(const LiveSettings& settings) {
-    const auto security = makeSecurity(settings);
-    return security ? base::Status() : base::Status(base::Error{security.error()});
-}
-
 constexpr std::array<std::string_view, 4> kApps{"auto", "plain", "serf", "alertmanager"};
 
 /// Consul and Nomad agents treat a node with one of these roles as a server.
@@ -284,8 +279,8 @@ base::Result<SessionConfig> checkSettings(LiveSettings settings) {
     if (base::Status status = checkName(config.settings.name); !status) {
         return base::Error{status.error()};
     }
-    if (base::Status status = checkSecrets(config.settings); !status) {
-        return base::Error{status.error()};
+    if (const auto security = makeSecurity(config.settings); !security) {
+        return base::Error{security.error()};
     }
     if (base::Status status = checkMetadata(config.settings); !status) {
         return base::Error{status.error()};
