@@ -76,7 +76,8 @@ class JsonTest(unittest.TestCase):
         self.assertEqual(row_names("".join(tables)), emitted)
 
     def test_every_key_is_documented(self):
-        keys = re.findall(r'\badd(?:Null|Time|IfNotEmpty)?\((?:json,\s*)?"([\w.]+)"', self.sources)
+        keys = re.findall(r'\badd(?:Null|Milliseconds|Object|IfNotEmpty)?\((?:json,\s*)?"([\w.]+)"',
+                          self.sources)
         self.assertTrue(keys)
         self.assertEqual({key for key in keys if f"`{key}`" not in self.page}, set())
 

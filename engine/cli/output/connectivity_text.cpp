@@ -1,11 +1,10 @@
 #include "engine/cli/output/connectivity_text.h"
 
-#include <array>
-#include <cstdio>
 #include <set>
 #include <vector>
 
 #include "engine/cli/output/event_text.h"
+#include "engine/cli/output/number_text.h"
 #include "engine/cli/output/text_table.h"
 
 namespace swimscope::cli {
@@ -25,12 +24,7 @@ TableCell linkCell(const poller::LinkProbed* link) {
     if (link->verdict == Verdict::Unreachable) {
         return {link->oneWayDelivered.value_or(false) ? "one-way" : "FAIL", Color::Red};
     }
-    if (!link->rtt) {
-        return "ok";
-    }
-    std::array<char, 48> buffer{};
-    std::snprintf(buffer.data(), buffer.size(), "%.1f", base::toMilliseconds(*link->rtt));
-    return buffer.data();
+    return link->rtt ? formatFixed(base::toMilliseconds(*link->rtt), 1) : "ok";
 }
 
 const poller::LinkProbed* findLink(const LinkMap& links, const std::string& from,

@@ -1,11 +1,10 @@
 #include "engine/cli/output/event_text.h"
 
 #include <algorithm>
-#include <array>
-#include <cstdio>
 #include <vector>
 
 #include "engine/cli/output/metrics.h"
+#include "engine/cli/output/number_text.h"
 #include "engine/cli/output/wall_time.h"
 #include "engine/events/event_description.h"
 
@@ -15,14 +14,8 @@ namespace {
 
 using EventLines = std::vector<std::string>;
 
-std::string formatDecimal(double value) {
-    std::array<char, 48> buffer{};
-    std::snprintf(buffer.data(), buffer.size(), "%.2f", value);
-    return buffer.data();
-}
-
 std::string formatMs(base::Duration duration) {
-    return formatDecimal(base::toMilliseconds(duration)) + " ms";
+    return formatFixed(base::toMilliseconds(duration), 2) + " ms";
 }
 
 std::string formatPayload(base::BytesView bytes) {
@@ -91,7 +84,7 @@ struct EventLineWriter {
         EventLines lines;
         for (const NamedMetric& metric : e.id == 0 ? std::vector<NamedMetric>{} : listMetrics(e)) {
             const std::string value =
-                metric.fractional ? formatDecimal(metric.value)
+                metric.fractional ? formatFixed(metric.value, 2)
                                   : std::to_string(static_cast<std::uint64_t>(metric.value));
             lines.push_back(formatEventLine("metric", metric.name + " " + value));
         }

@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <utility>
 
+#include "engine/cli/output/number_text.h"
 #include "engine/cli/output/wall_time.h"
 
 namespace swimscope::cli {
@@ -103,9 +104,7 @@ JsonLine& JsonLine::add(std::string_view key, std::uint64_t value) {
 }
 
 JsonLine& JsonLine::add(std::string_view key, double value) {
-    std::array<char, 64> buffer{};
-    std::snprintf(buffer.data(), buffer.size(), "%.3f", value);
-    return addRaw(key, buffer.data());
+    return addRaw(key, formatFixed(value, 3));
 }
 
 JsonLine& JsonLine::add(std::string_view key, const std::map<std::string, std::string>& values) {
@@ -128,6 +127,14 @@ JsonLine& JsonLine::add(std::string_view key, const std::vector<std::string>& va
         list += jsonString(value);
     }
     return addRaw(key, list.empty() ? "[]" : list + "]");
+}
+
+JsonLine& JsonLine::addMilliseconds(std::string_view key, std::optional<base::Duration> time) {
+    return time ? add(key, base::toMilliseconds(*time)) : addNull(key);
+}
+
+JsonLine& JsonLine::addObject(std::string_view key, const JsonLine& object) {
+    return addRaw(key, object.m_text.empty() ? "{}" : object.m_text + "}");
 }
 
 JsonLine& JsonLine::addNull(std::string_view key) {

@@ -3,11 +3,13 @@
 #include <chrono>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "engine/base/bytes.h"
+#include "engine/base/time.h"
 
 namespace swimscope::cli {
 
@@ -20,7 +22,7 @@ std::string jsonString(std::string_view text);
 /// event or key is removed or changes its meaning.
 inline constexpr const char* kJsonRecordPrefix = R"({"schema":1)";
 
-/// Builds one flat JSON object on a single line. Fields appear in the order in which they are
+/// Builds one JSON object on a single line. Fields appear in the order in which they are
 /// added.
 class JsonLine {
 public:
@@ -40,6 +42,9 @@ public:
     JsonLine& add(std::string_view key, double value);
     JsonLine& add(std::string_view key, const std::map<std::string, std::string>& values);
     JsonLine& add(std::string_view key, const std::vector<std::string>& values);
+    /// Adds a duration in milliseconds, or null if there is none.
+    JsonLine& addMilliseconds(std::string_view key, std::optional<base::Duration> time);
+    JsonLine& addObject(std::string_view key, const JsonLine& object);
     JsonLine& addNull(std::string_view key);
     /// Adds the bytes under `textKey` if they are printable UTF-8, and otherwise in hexadecimal
     /// under `hexKey`.

@@ -1,7 +1,6 @@
 #include "engine/cli/output/poll_json.h"
 
 #include <algorithm>
-#include <optional>
 
 #include "engine/apps/app_protocol.h"
 #include "engine/apps/user_state.h"
@@ -14,10 +13,6 @@ namespace swimscope::cli {
 namespace {
 
 using WallTime = std::chrono::system_clock::time_point;
-
-JsonLine& addTime(JsonLine& line, std::string_view key, std::optional<base::Duration> time) {
-    return time ? line.add(key, base::toMilliseconds(*time)) : line.addNull(key);
-}
 
 std::string memberJson(const poller::MemberView& view, const poller::ViewRow& row,
                        const apps::Tags& ring, base::Duration age, WallTime wall) {
@@ -239,7 +234,7 @@ struct PollerEventJsonWriter {
         JsonLine json = beginLine("ping", wall);
         json.add("node", e.node).add("address", e.address.toString());
         json.add("via", e.viaTcp ? "tcp" : "udp");
-        return addTime(json, "rttMs", e.rtt).finish();
+        return json.addMilliseconds("rttMs", e.rtt).finish();
     }
     std::string operator()(const poller::LinkProbed& e) const {
         JsonLine json = beginLine("link", wall);
@@ -249,12 +244,12 @@ struct PollerEventJsonWriter {
         } else {
             json.add("reachable", e.verdict == poller::LinkProbed::Verdict::Reachable);
         }
-        addTime(json, "rttMs", e.rtt);
+        json.addMilliseconds("rttMs", e.rtt);
         if (e.oneWayDelivered) {
             json.add("oneWayDelivered", *e.oneWayDelivered);
         }
         if (e.probeTimeout) {
-            addTime(json, "probeTimeoutMs", e.probeTimeout);
+            json.addMilliseconds("probeTimeoutMs", e.probeTimeout);
         }
         return json.finish();
     }
@@ -270,7 +265,7 @@ struct PollerEventJsonWriter {
             json.add("probesPerSecond", e.probeCount->perSecond());
         }
         if (e.probeTimeout) {
-            addTime(json, "probeTimeoutMs", e.probeTimeout);
+            json.addMilliseconds("probeTimeoutMs", e.probeTimeout);
         }
         return json.finish();
     }

@@ -1,13 +1,12 @@
 #include "engine/cli/output/poll_text.h"
 
-#include <array>
-#include <cstdio>
 #include <map>
 #include <vector>
 
 #include "engine/apps/app_protocol.h"
 #include "engine/apps/user_state.h"
 #include "engine/cli/output/event_text.h"
+#include "engine/cli/output/number_text.h"
 #include "engine/diagnosis/state/ring_membership.h"
 
 namespace swimscope::cli {
@@ -130,9 +129,7 @@ struct AppStateTextWriter {
 }  // namespace
 
 std::string formatRtt(base::Duration duration) {
-    std::array<char, 48> buffer{};
-    std::snprintf(buffer.data(), buffer.size(), "%.1f ms", base::toMilliseconds(duration));
-    return buffer.data();
+    return formatFixed(base::toMilliseconds(duration), 1) + " ms";
 }
 
 apps::MemberRole agentRole(const apps::MemberRole& role) {

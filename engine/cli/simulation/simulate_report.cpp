@@ -3,23 +3,18 @@
 #include <cstdio>
 
 #include "engine/cli/output/json_line.h"
+#include "engine/cli/output/number_text.h"
 
 namespace swimscope::cli {
 
 namespace {
 
-std::string formatNumber(double value, const char* format) {
-    char text[64];
-    std::snprintf(text, sizeof text, format, value);
-    return text;
-}
-
 std::string formatRow(const std::string& label, const std::string& value) {
     return label + std::string(label.size() < 17 ? 17 - label.size() : 1, ' ') + value + "\n";
 }
 
-std::string jsonMs(const std::optional<base::Duration>& duration) {
-    return duration ? formatNumber(base::toMilliseconds(*duration), "%.3f") : "null";
+std::string formatSeconds(base::Duration duration) {
+    return formatFixed(base::toSeconds(duration), 3) + " s";
 }
 
 }  // namespace
@@ -54,28 +49,24 @@ SimulationResult collectResult(const sim::Cluster& cluster) {
 std::string resultText(const SimulationResult& result) {
     std::string text = formatRow("nodes", std::to_string(result.nodes));
     text += formatRow("seed", std::to_string(result.seed));
-    text += formatRow("virtual time", formatNumber(result.virtualSeconds, "%.3f s"));
-    text += formatRow("CPU time", formatNumber(result.cpuSeconds, "%.2f s") + " for " +
+    text += formatRow("virtual time", formatFixed(result.virtualSeconds, 3) + " s");
+    text += formatRow("CPU time", formatFixed(result.cpuSeconds, 2) + " s for " +
                                       std::to_string(result.steps) + " steps");
     text += formatRow("peak memory",
-                      formatNumber(static_cast<double>(result.peakBytes) / 1e6, "%.1f MB"));
-    text += formatRow(
-        "converged",
-        result.convergedAt
-            ? "since " +
-                  formatNumber(base::toSeconds(result.convergedAt->time_since_epoch()), "%.3f s")
-            : "no");
+                      formatFixed(static_cast<double>(result.peakBytes) / 1e6, 1) + " MB");
+    text += formatRow("converged",
+                      result.convergedAt
+                          ? "since " + formatSeconds(result.convergedAt->time_since_epoch())
+                          : "no");
     if (result.detectionMedian && result.detection99) {
-        text +=
-            formatRow("detection time",
-                      formatNumber(base::toSeconds(*result.detectionMedian), "%.3f s median, ") +
-                          formatNumber(base::toSeconds(*result.detection99), "%.3f s p99"));
+        text += formatRow("detection time", formatSeconds(*result.detectionMedian) + " median, " +
+                                                formatSeconds(*result.detection99) + " p99");
     }
     text += formatRow("false positives",
                       std::to_string(result.falseDeaths) +
                           ", on unaffected nodes: " + std::to_string(result.falseDeathsOfHealthy));
-    text += formatRow("messages", formatNumber(result.messagesPerNode, "%.1f per node"));
-    text += formatRow("bytes", formatNumber(result.bytesPerNode, "%.0f per node"));
+    text += formatRow("messages", formatFixed(result.messagesPerNode, 1) + " per node");
+    text += formatRow("bytes", formatFixed(result.bytesPerNode, 0) + " per node");
     for (const std::string& problem : result.problems) {
         text += formatRow("FAILED", problem);
     }
@@ -84,33 +75,28 @@ std::string resultText(const SimulationResult& result) {
 }
 
 std::string resultJson(const SimulationResult& result) {
-    std::string problems;
-    for (const std::string& problem : result.problems) {
-        problems += (problems.empty() ? "" : ",") + jsonString(problem);
-    }
-    std::string json =
-        std::string(kJsonRecordPrefix) + ",\"hash\":\"" + hashText(result.hash) + "\"";
-    const auto add = [&json](const char* key, const std::string& value) {
-        json += std::string(",\"") + key + "\":" + value;
-    };
-    add("seed", std::to_string(result.seed));
-    add("nodes", std::to_string(result.nodes));
-    add("virtualSeconds", formatNumber(result.virtualSeconds, "%.3f"));
-    add("cpuSeconds", formatNumber(result.cpuSeconds, "%.3f"));
-    add("peakBytes", std::to_string(result.peakBytes));
-    add("converged", result.convergedAt ? "true" : "false");
-    add("convergedMs",
-        jsonMs(result.convergedAt ? std::optional(result.convergedAt->time_since_epoch())
-                                  : std::nullopt));
-    add("falsePositives", std::to_string(result.falseDeaths));
-    add("detectionMs", "{\"median\":" + jsonMs(result.detectionMedian) +
-                           ",\"p99\":" + jsonMs(result.detection99) + "}");
-    add("messagesPerNode", formatNumber(result.messagesPerNode, "%.3f"));
-    add("bytesPerNode", formatNumber(result.bytesPerNode, "%.3f"));
-    add("events", std::to_string(result.events));
-    add("steps", std::to_string(result.steps));
-    add("problems", "[" + problems + "]");
-    return json + "}\n";
+    const auto convergedAfter =
+        result.convergedAt ? std::optional(result.convergedAt->time_since_epoch()) : std::nullopt;
+    JsonLine detection;
+    detection.addMilliseconds("median", result.detectionMedian)
+        .addMilliseconds("p99", result.detection99);
+    return JsonLine::record()
+        .add("hash", hashText(result.hash))
+        .add("seed", result.seed)
+        .add("nodes", std::uint64_t{result.nodes})
+        .add("virtualSeconds", result.virtualSeconds)
+        .add("cpuSeconds", result.cpuSeconds)
+        .add("peakBytes", result.peakBytes)
+        .add("converged", result.convergedAt.has_value())
+        .addMilliseconds("convergedMs", convergedAfter)
+        .add("falsePositives", result.falseDeaths)
+        .addObject("detectionMs", detection)
+        .add("messagesPerNode", result.messagesPerNode)
+        .add("bytesPerNode", result.bytesPerNode)
+        .add("events", result.events)
+        .add("steps", result.steps)
+        .add("problems", result.problems)
+        .finish();
 }
 
 }  // namespace swimscope::cli

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
+#include <iomanip>
+#include <sstream>
 #include <vector>
 
 #include "engine/cli/output/json_line.h"
@@ -74,11 +76,7 @@ std::string csvField(const std::string& text) {
     if (text.find_first_of(",\"\n") == std::string::npos) {
         return text;
     }
-    std::string quoted = "\"";
-    for (const char c : text) {
-        quoted += c == '"' ? "\"\"" : std::string(1, c);
-    }
-    return quoted + "\"";
+    return (std::ostringstream() << std::quoted(text, '"', '"')).str();
 }
 
 }  // namespace

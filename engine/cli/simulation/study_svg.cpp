@@ -1,10 +1,10 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
-#include <cstdio>
 #include <limits>
 #include <vector>
 
+#include "engine/cli/output/number_text.h"
 #include "engine/cli/simulation/study_report.h"
 
 namespace swimscope::cli {
@@ -44,9 +44,7 @@ std::string escapeXml(const std::string& text) {
 }
 
 std::string formatPixels(double number) {
-    char text[32];
-    std::snprintf(text, sizeof text, "%.1f", number);
-    return text;
+    return formatFixed(number, 1);
 }
 
 /// Chart axis that maps values to the range 0 to 1 and computes tick positions.
