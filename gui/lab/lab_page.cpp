@@ -215,8 +215,7 @@ void LabPage::onFrame() {
 }
 
 void LabPage::showError(const QString& message) {
-    m_errorLabel->setText(message);
-    m_errorLabel->setVisible(!message.isEmpty());
+    setTextOrHide(*m_errorLabel, message);
 }
 
 void LabPage::retranslate() {

@@ -14,10 +14,8 @@ namespace {
 
 constexpr int kMaxDumpBytes = 128;
 
-/// Makes the label selectable for copying and forces plain text, because it may show text received
-/// from peers.
+/// Wraps the label's text and makes it selectable for copying.
 void makeSelectable(QLabel& label) {
-    label.setTextFormat(Qt::PlainText);
     label.setWordWrap(true);
     label.setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
 }
@@ -85,8 +83,7 @@ void DiagnosisPanel::showDiagnosis(const diagnosis::EndpointDiagnosis& finding) 
     m_diagnosis = finding;
     QStringList rest{translatePhrase(finding.joinAdvice), translatePhrase(finding.advice)};
     rest.removeAll(QString());
-    m_advice->setText(rest.join(QLatin1Char('\n')));
-    m_advice->setVisible(!rest.isEmpty());
+    setTextOrHide(*m_advice, rest.join(QLatin1Char('\n')));
     m_evidence->setText(translatePhrase(finding.evidence).join(QLatin1Char('\n')));
     m_bytes->setText(TextFormat::hex(finding.bytes, kMaxDumpBytes));
     m_hasEvidence = !finding.evidence.empty() || !finding.bytes.empty();

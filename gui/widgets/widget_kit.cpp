@@ -160,6 +160,17 @@ void setDisabledReason(QAction& action, const QString& reason) {
     action.setStatusTip(reason);
 }
 
+void setDisabledReason(QWidget& widget, const QString& reason) {
+    widget.setEnabled(reason.isEmpty());
+    widget.setToolTip(reason);
+    widget.setAccessibleDescription(reason);
+}
+
+void setTextOrHide(QLabel& label, const QString& text) {
+    label.setText(text);
+    label.setVisible(!text.isEmpty());
+}
+
 void addClearButton(QLineEdit& field) {
     QAction* clear = field.addAction(icon(QStringLiteral("close"), IconTone::Secondary),
                                      QLineEdit::TrailingPosition);

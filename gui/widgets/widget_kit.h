@@ -36,6 +36,10 @@ void onWidgetEvents(QWidget& widget, const QList<QEvent::Type>& types,
 /// Disables the action and shows `reason` as its tooltip and status tip. An empty `reason` enables
 /// the action.
 void setDisabledReason(QAction& action, const QString& reason);
+/// Like the overload for actions, but uses the accessible description instead of the status tip.
+void setDisabledReason(QWidget& widget, const QString& reason);
+/// Sets the label's text and shows the label, or hides the label if `text` is empty.
+void setTextOrHide(QLabel& label, const QString& text);
 
 /// Adds a clear button to the field. Qt's built-in clear button is avoided because it searches the
 /// desktop's icon themes, which takes 5% of the startup time.

@@ -29,8 +29,7 @@ QVBoxLayout* initDialog(QDialog& dialog, const QString& objectName, const QStrin
     dialog.setObjectName(objectName);
     dialog.setAccessibleName(title);
     dialog.setWindowTitle(title);
-    auto* column = makeColumnLayout(&dialog, {}, {.margins = {20, 16, 20, 16}, .spacing = 12});
-    return column;
+    return makeColumnLayout(&dialog, {}, {.margins = {20, 16, 20, 16}, .spacing = 12});
 }
 
 /// Returns the action's text without its mnemonic. Chinese appends the mnemonic in parentheses.
@@ -104,8 +103,7 @@ void showDiagnosticsCopied(QWidget* parent) {
     QDialog dialog(parent);
     QVBoxLayout* column = initDialog(dialog, QStringLiteral("diagnosticsDialog"),
                                      HelpDialogs::tr("Diagnostics copied"));
-    auto* text = makeLabel(&dialog, QStringLiteral("diagnosticsText"));
-    text->setWordWrap(true);
+    auto* text = makeParagraph(&dialog, QStringLiteral("diagnosticsText"));
     text->setMinimumWidth(380);
     text->setText(HelpDialogs::tr(
         "The diagnostics are on the clipboard. They contain node names and addresses, but no keys "

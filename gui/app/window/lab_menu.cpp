@@ -10,17 +10,21 @@ namespace swimscope::gui {
 LabMenu::LabMenu(LabModel& model, QWidget* parent) : QMenu(parent), m_model(model) {
     setObjectName(QStringLiteral("labMenu"));
     setToolTipsVisible(true);
-    m_run = addLabAction("labMenuRun", &LabMenu::toggleRunning);
+    using Unit = sim::StepPlayback::Unit;
+    const auto step = [&model](Unit unit) {
+        return [&model, unit] { TimeRequests(model).stepForward(unit); };
+    };
+    m_run = addLabAction("labMenuRun", [&model] { TimeRequests(model).toggleRunning(); });
     addSeparator();
-    m_event = addLabAction("labMenuStepEvent", &LabMenu::stepEvent);
-    m_period = addLabAction("labMenuStepPeriod", &LabMenu::stepProbePeriod);
-    m_tick = addLabAction("labMenuStepTick", &LabMenu::stepGossipTick);
-    m_back = addLabAction("labMenuBack", &LabMenu::stepBack);
+    m_event = addLabAction("labMenuStepEvent", step(Unit::Event));
+    m_period = addLabAction("labMenuStepPeriod", step(Unit::ProbePeriod));
+    m_tick = addLabAction("labMenuStepTick", step(Unit::GossipTick));
+    m_back = addLabAction("labMenuBack", [&model] { TimeRequests(model).stepBack(Unit::Event); });
     addSeparator();
     m_faults = addMenu(QString());
     m_faults->setObjectName(QStringLiteral("labMenuFaults"));
     m_faults->setIcon(gui::icon(QStringLiteral("cut-link")));
-    connect(m_faults, &QMenu::aboutToShow, this, &LabMenu::populateFaultMenu);
+    connect(m_faults, &QMenu::aboutToShow, this, [this] { fillFaultMenu(*m_faults, m_model); });
     connect(this, &QMenu::aboutToShow, this, &LabMenu::refresh);
     const auto updateVisibility = [this] { menuAction()->setVisible(m_model.hasNodes()); };
     connect(&model, &LabModel::nodesChanged, this, updateVisibility);
@@ -29,7 +33,7 @@ LabMenu::LabMenu(LabModel& model, QWidget* parent) : QMenu(parent), m_model(mode
     refresh();
 }
 
-QAction* LabMenu::addLabAction(const char* name, void (LabMenu::*slot)()) {
+QAction* LabMenu::addLabAction(const char* name, const std::function<void()>& slot) {
     QAction* action = addAction(QString());
     action->setObjectName(QLatin1String(name));
     connect(action, &QAction::triggered, this, slot);
@@ -51,30 +55,6 @@ void LabMenu::refresh() {
                                    : disabledReason);
     m_run->setText(frame.running ? tr("&Pause") : tr("&Run"));
     m_run->setIcon(gui::icon(frame.running ? QStringLiteral("pause") : QStringLiteral("run")));
-}
-
-void LabMenu::populateFaultMenu() {
-    fillFaultMenu(*m_faults, m_model);
-}
-
-void LabMenu::toggleRunning() {
-    TimeRequests(m_model).toggleRunning();
-}
-
-void LabMenu::stepBack() {
-    TimeRequests(m_model).stepBack(sim::StepPlayback::Unit::Event);
-}
-
-void LabMenu::stepEvent() {
-    TimeRequests(m_model).stepForward(sim::StepPlayback::Unit::Event);
-}
-
-void LabMenu::stepProbePeriod() {
-    TimeRequests(m_model).stepForward(sim::StepPlayback::Unit::ProbePeriod);
-}
-
-void LabMenu::stepGossipTick() {
-    TimeRequests(m_model).stepForward(sim::StepPlayback::Unit::GossipTick);
 }
 
 void LabMenu::retranslate() {

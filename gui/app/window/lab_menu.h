@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QMenu>
+#include <functional>
 
 #include "engine/sim/timeline/lab_command.h"
 
@@ -16,14 +17,8 @@ public:
     explicit LabMenu(LabModel& model, QWidget* parent = nullptr);
 
 private:
-    QAction* addLabAction(const char* name, void (LabMenu::*slot)());
+    QAction* addLabAction(const char* name, const std::function<void()>& slot);
     void refresh();
-    void populateFaultMenu();
-    void toggleRunning();
-    void stepBack();
-    void stepEvent();
-    void stepProbePeriod();
-    void stepGossipTick();
     void retranslate();
 
     LabModel& m_model;

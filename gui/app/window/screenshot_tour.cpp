@@ -131,13 +131,8 @@ void ScreenshotTour::injectLabFaults() {
         return;
     }
     lab.select({nodes / 2});
-    sim::StartComparison comparison;
-    const OptionOverrides options = ComparisonFormatter::presets().front().options;
-    for (auto it = options.cbegin(); it != options.cend(); ++it) {
-        comparison.options[it.key().toStdString()] = it.value().toStdString();
-    }
     if (!lab.frame().live) {
-        lab.requestCommand(std::move(comparison));
+        lab.requestCommand(makeComparisonCommand(ComparisonFormatter::presets().front().options));
         lab.requestCommand(sim::StartBroadcast{nodes / 4 + 1});
     }
     lab.requestFault(sim::Kill{nodes - 1});

@@ -90,11 +90,10 @@ QWidget* LessonCard::makeHeader() {
 
 QWidget* LessonCard::makeCaptionArea() {
     auto* area = new QWidget(m_body);
-    m_caption = makeLabel(area, QStringLiteral("lessonCaption"), FontRole::Body);
+    m_caption = makeParagraph(area, QStringLiteral("lessonCaption"));
     QFont large = fontForRole(FontRole::Title);
     large.setWeight(QFont::Normal);
     m_caption->setFont(large);
-    m_caption->setWordWrap(true);
     m_caption->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_problems = makeParagraph(area, QStringLiteral("lessonProblems"), FontRole::Small, "error");
     makeColumnLayout(area, {m_caption, Stretch{}, m_problems, makePlaybackRow()}, {.spacing = 6});

@@ -155,11 +155,9 @@ void PredictionPanel::showResult(const QStringList& texts, int correct) {
     // did not answer, there is no such pause, so keep the explanation visible.
     const bool showExplanation = isRevealed && (m_guide.isShowingExplanation() || !answer);
     const QString because = showExplanation ? explanation(correct) : QString();
-    m_explanationLabel->setText(because);
+    setTextOrHide(*m_explanationLabel, because);
     m_hasExplanation = !because.isEmpty();
-    m_explanationLabel->setVisible(m_hasExplanation);
-    m_resultLabel->setVisible(!text.isEmpty());
-    m_resultLabel->setText(text);
+    setTextOrHide(*m_resultLabel, text);
     setStyleProperty(*m_resultLabel, "tone", QLatin1String(tone));
 }
 

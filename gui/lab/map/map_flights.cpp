@@ -129,13 +129,8 @@ void MapFlights::advanceTo(double wallMs) {
     if (!m_running) {
         return;
     }
-    m_flights.erase(
-        std::remove_if(m_flights.begin(), m_flights.end(),
-                       [&](const Flight& flight) { return isFinished(flight, wallMs); }),
-        m_flights.end());
-    m_skipped.erase(std::remove_if(m_skipped.begin(), m_skipped.end(),
-                                   [&](double end) { return wallMs >= end; }),
-                    m_skipped.end());
+    std::erase_if(m_flights, [&](const Flight& flight) { return isFinished(flight, wallMs); });
+    std::erase_if(m_skipped, [&](double end) { return wallMs >= end; });
     m_omitted = m_skipped.size() + m_omittedFromFrame;
     m_visible.clear();
     for (const Flight& flight : m_flights) {

@@ -158,9 +158,7 @@ void DecisionList::refresh() {
         const QString description = translatePhrase(step.explanation.text);
         entry.time->setText(TimeText::formatTimeValue(step.at));
         entry.glyph->setRule(step.explanation.rule);
-        if (entry.description->text() != description) {
-            entry.description->setText(description);
-        }
+        entry.description->setText(description);
         m_text +=
             QLatin1Char('\n') + TimeText::formatTime(step.at) + QLatin1Char('\t') + description;
     }

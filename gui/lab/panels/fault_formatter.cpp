@@ -17,6 +17,21 @@ QString formatPercent(double value) {
     return QLocale().toString(value * 100, 'g', 3);
 }
 
+QString formatLoss(double probability) {
+    return probability > 0 ? FaultFormatter::tr("%1% packet loss").arg(formatPercent(probability))
+                           : FaultFormatter::tr("no packet loss");
+}
+
+QString formatDuplication(double probability) {
+    return probability > 0 ? FaultFormatter::tr("%1% duplication").arg(formatPercent(probability))
+                           : FaultFormatter::tr("no duplication");
+}
+
+QString formatReordering(double probability) {
+    return probability > 0 ? FaultFormatter::tr("%1% reordering").arg(formatPercent(probability))
+                           : FaultFormatter::tr("no reordering");
+}
+
 /// Formats the sizes of the partition groups, largest first, for example "12 | 8".
 QString formatGroupSizes(const std::vector<std::uint32_t>& sides) {
     std::map<std::uint32_t, int> counts;
@@ -108,25 +123,16 @@ public:
     }
     QString operator()(const sim::Heal&) const { return tr("network and nodes healed"); }
     QString operator()(const sim::SetLoss& fault) const {
-        return prefixWithLinkScope(fault.links,
-                                   fault.probability > 0
-                                       ? tr("%1% packet loss").arg(formatPercent(fault.probability))
-                                       : tr("no packet loss"));
+        return prefixWithLinkScope(fault.links, formatLoss(fault.probability));
     }
     QString operator()(const sim::SetLatency& fault) const {
         return prefixWithLinkScope(fault.links, tr("latency changed"));
     }
     QString operator()(const sim::SetDuplicate& fault) const {
-        return prefixWithLinkScope(fault.links,
-                                   fault.probability > 0
-                                       ? tr("%1% duplication").arg(formatPercent(fault.probability))
-                                       : tr("no duplication"));
+        return prefixWithLinkScope(fault.links, formatDuplication(fault.probability));
     }
     QString operator()(const sim::SetReorder& fault) const {
-        return prefixWithLinkScope(fault.links,
-                                   fault.probability > 0
-                                       ? tr("%1% reordering").arg(formatPercent(fault.probability))
-                                       : tr("no reordering"));
+        return prefixWithLinkScope(fault.links, formatReordering(fault.probability));
     }
     QString operator()(const sim::AddHost& fault) const {
         const QString name = TextFormat::escapeForDisplay(fault.name);
@@ -231,19 +237,16 @@ QString FaultFormatter::formatLatency(const sim::Latency& latency) {
 QString FaultFormatter::formatLinkChanges(const sim::Link& link, const sim::Link& before) {
     QStringList parts;
     if (link.loss != before.loss) {
-        parts << (link.loss > 0 ? tr("%1% packet loss").arg(formatPercent(link.loss))
-                                : tr("no packet loss"));
+        parts << formatLoss(link.loss);
     }
     if (!(link.latency == before.latency)) {
         parts << formatLatency(link.latency);
     }
     if (link.duplicate != before.duplicate) {
-        parts << (link.duplicate > 0 ? tr("%1% duplication").arg(formatPercent(link.duplicate))
-                                     : tr("no duplication"));
+        parts << formatDuplication(link.duplicate);
     }
     if (link.reorder != before.reorder) {
-        parts << (link.reorder > 0 ? tr("%1% reordering").arg(formatPercent(link.reorder))
-                                   : tr("no reordering"));
+        parts << formatReordering(link.reorder);
     }
     return TextFormat::joinList(parts);
 }

@@ -16,13 +16,6 @@ namespace {
 
 constexpr int kInvitationWidth = 560;
 
-void setLabelText(QLabel& label, const QString& text) {
-    if (label.text() != text) {
-        label.setText(text);
-    }
-    label.setVisible(!text.isEmpty());
-}
-
 }  // namespace
 
 InvitationWindow::InvitationWindow(LabModel& model, QWidget* parent)
@@ -41,17 +34,20 @@ InvitationWindow::InvitationWindow(LabModel& model, QWidget* parent)
         makeParagraph(this, QStringLiteral("invitationOffer"), FontRole::Body, "secondary");
     m_copied =
         makeParagraph(this, QStringLiteral("invitationCopied"), FontRole::Small, "secondary");
-    auto* column = makeColumnLayout(this, {}, {.margins = {24, 20, 24, 20}, .spacing = 8});
-    for (QLabel* label :
-         {m_heading, m_address, m_label, m_externalCount, m_reachability, m_accessNote}) {
-        column->addWidget(label);
-    }
-    column->addWidget(m_openToNetwork, 0, Qt::AlignLeft);
-    column->addSpacing(8);
-    column->addWidget(m_programsNote);
-    column->addWidget(makeProgramRow());
-    column->addWidget(m_copied);
-    column->addStretch(1);
+    makeColumnLayout(this,
+                     {m_heading,
+                      m_address,
+                      m_label,
+                      m_externalCount,
+                      m_reachability,
+                      m_accessNote,
+                      {m_openToNetwork, 0, Qt::AlignLeft},
+                      Spacing{8},
+                      m_programsNote,
+                      makeProgramRow(),
+                      m_copied,
+                      Stretch{}},
+                     {.margins = {24, 20, 24, 20}, .spacing = 8});
     m_copied->hide();
     setMinimumWidth(scaled(kInvitationWidth));
     connect(m_openToNetwork, &QPushButton::clicked, &model, &LabModel::requestNetworkAccess);
@@ -76,16 +72,14 @@ void InvitationWindow::onFrame() {
         return hide();
     }
     const int externalCount = m_model.externalNodeCount();
-    setLabelText(*m_externalCount, externalCount == 0
-                                       ? tr("No external nodes yet")
-                                       : tr("%n external node(s) joined", nullptr, externalCount));
+    setTextOrHide(*m_externalCount, externalCount == 0
+                                        ? tr("No external nodes yet")
+                                        : tr("%n external node(s) joined", nullptr, externalCount));
     const bool isSeparated = frame.externalNodes != nullptr && frame.externalNodes->separated;
-    if (m_reachability->property("tone") != QVariant(isSeparated ? "error" : "secondary")) {
-        setStyleProperty(*m_reachability, "tone", isSeparated ? "error" : "secondary");
-    }
-    setLabelText(*m_reachability, frame.externalNodes != nullptr
-                                      ? translatePhrase(frame.externalNodes->reachability)
-                                      : QString());
+    setStyleProperty(*m_reachability, "tone", isSeparated ? "error" : "secondary");
+    setTextOrHide(*m_reachability, frame.externalNodes != nullptr
+                                       ? translatePhrase(frame.externalNodes->reachability)
+                                       : QString());
 }
 
 /// Creates one copy button per sample program. Programming language names are not translated.
@@ -108,35 +102,35 @@ void InvitationWindow::updateProgramButtons() {
 
 void InvitationWindow::copyProgram(const sim::ExampleProgram& program) {
     QGuiApplication::clipboard()->setText(QString::fromStdString(program.text));
-    setLabelText(*m_copied, program.file.empty()
-                                ? tr("Command copied to the clipboard.")
-                                : tr("Program copied to the clipboard. Save it as %1 and follow "
-                                     "the instructions at the top of the file.")
-                                      .arg(QString::fromStdString(program.file)));
-    m_copied->show();
+    setTextOrHide(*m_copied, program.file.empty()
+                                 ? tr("Command copied to the clipboard.")
+                                 : tr("Program copied to the clipboard. Save it as %1 and follow "
+                                      "the instructions at the top of the file.")
+                                       .arg(QString::fromStdString(program.file)));
 }
 
 void InvitationWindow::retranslate() {
     setWindowTitle(tr("Join instructions"));
     setAccessibleName(windowTitle());
-    setLabelText(*m_heading, tr("Join address"));
+    setTextOrHide(*m_heading, tr("Join address"));
     m_openToNetwork->setText(tr("Allow network access…"));
     if (m_invitation == nullptr) {
         return;
     }
-    setLabelText(*m_address, QString::fromStdString(m_invitation->address.toString()));
-    setLabelText(*m_label, m_invitation->label.empty()
-                               ? QString()
-                               : tr("Label: %1").arg(QString::fromStdString(m_invitation->label)));
-    setLabelText(*m_accessNote,
-                 m_invitation->openToNetwork
-                     ? tr("Anyone on this network can join without a password and send messages. "
-                          "Nodes that join are visible to all other nodes.")
-                     : tr("Only programs on this host can join this lab."));
+    setTextOrHide(*m_address, QString::fromStdString(m_invitation->address.toString()));
+    setTextOrHide(*m_label, m_invitation->label.empty()
+                                ? QString()
+                                : tr("Label: %1").arg(QString::fromStdString(m_invitation->label)));
+    setTextOrHide(*m_accessNote,
+                  m_invitation->openToNetwork
+                      ? tr("Anyone on this network can join without a password and send messages. "
+                           "Nodes that join are visible to all other nodes.")
+                      : tr("Only programs on this host can join this lab."));
     m_openToNetwork->setVisible(!m_invitation->openToNetwork);
-    setLabelText(*m_programsNote, m_invitation->programs.empty()
-                                      ? tr("External nodes need this lab's encryption key to join.")
-                                      : tr("Copy an example program that joins this lab:"));
+    setTextOrHide(*m_programsNote,
+                  m_invitation->programs.empty()
+                      ? tr("External nodes need this lab's encryption key to join.")
+                      : tr("Copy an example program that joins this lab:"));
 }
 
 }  // namespace swimscope::gui

@@ -85,10 +85,8 @@ QWidget* MessagePanel::makeButtons() {
     m_drop = makeButton(buttons, QStringLiteral("messageDrop"));
     m_delay = makeButton(buttons, QStringLiteral("messageDelay"));
     m_delayLong = makeButton(buttons, QStringLiteral("messageDelayLong"));
-    auto* row = makeRowLayout(buttons, {}, {.margins = {12, 4, 12, 12}, .spacing = 6});
-    for (QPushButton* button : {m_drop, m_delay, m_delayLong}) {
-        row->addWidget(button, 1);
-    }
+    makeRowLayout(buttons, {{m_drop, 1}, {m_delay, 1}, {m_delayLong, 1}},
+                  {.margins = {12, 4, 12, 12}, .spacing = 6});
     const auto delay = [this](milliseconds by) {
         m_model.requestCommand(sim::ApplyAction{sim::DelayMessage{m_inspection->serial, by}});
     };

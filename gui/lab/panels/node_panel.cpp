@@ -43,11 +43,9 @@ NodePanel::NodePanel(LabModel& model, QWidget* parent) : QWidget(parent), m_mode
     auto* decisions = new DecisionList(model, this);
     m_deadline = new DeadlineCard(this);
     m_health = makeParagraph(this, QStringLiteral("nodeHealth"), FontRole::Small, "secondary");
-    auto* foot = makeColumnLayout(nullptr, {}, {.margins = {12, 8, 12, 12}, .spacing = 10});
     m_links = makeParagraph(this, QStringLiteral("nodeLinks"), FontRole::Small, "error");
-    foot->addWidget(m_links);
-    foot->addWidget(m_deadline);
-    foot->addWidget(m_health);
+    auto* foot = makeColumnLayout(nullptr, {m_links, m_deadline, m_health},
+                                  {.margins = {12, 8, 12, 12}, .spacing = 10});
     makeColumnLayout(this, {makeHeader(), {decisions, 1}, foot});
     new RefreshThrottle(
         model, [this] { refresh(); }, this);
@@ -123,8 +121,7 @@ void NodePanel::showLinkFaults(sim::HostId host) {
     const QString faults = host == sim::kNoHost
                                ? FaultFormatter::formatActiveFaults(m_model).join(QLatin1Char('\n'))
                                : FaultFormatter::formatNodeLinkFaults(m_model, host);
-    m_links->setText(faults.isEmpty() ? QString() : tr("Link faults: %1").arg(faults));
-    m_links->setVisible(!faults.isEmpty());
+    setTextOrHide(*m_links, faults.isEmpty() ? QString() : tr("Link faults: %1").arg(faults));
 }
 
 void NodePanel::showHealth(const sim::LabNode* node) {

@@ -31,10 +31,8 @@ constexpr int kMinWidthForTwoColumns = 560;
 CompareView::CompareView(LabModel& model, QWidget* parent) : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("compareView"));
     QFrame* bar = makePanel(this, QStringLiteral("compareBar"), "bar");
-    auto* inBar = new QVBoxLayout(bar);
-    inBar->setContentsMargins(0, 0, 0, 0);
     m_options = new OptionPanel(model, bar);
-    inBar->addWidget(m_options);
+    makeColumnLayout(bar, {m_options});
     m_stack = makeWidget<QStackedWidget>(this, QStringLiteral("compareStack"));
     m_stack->addWidget(makeEmptyState());
     m_stack->addWidget(makeContent());
@@ -61,13 +59,11 @@ QWidget* CompareView::makeEmptyState() {
     }
     m_example = makeButton(empty, QStringLiteral("compareExample"), "primary");
     connect(m_example, &QPushButton::clicked, this, &CompareView::startExampleComparison);
-    auto* column = makeColumnLayout(empty, {title}, {.margins = {24, 24, 24, 24}, .spacing = 10});
+    makeColumnLayout(empty,
+                     {title, m_emptyText, Spacing{4}, {m_example, 0, Qt::AlignLeft}, Stretch{}},
+                     {.margins = {24, 24, 24, 24}, .spacing = 10});
     onLanguageChange(*title,
                      [title] { title->setText(tr("Compare this run with different options")); });
-    column->addWidget(m_emptyText);
-    column->addSpacing(4);
-    column->addWidget(m_example, 0, Qt::AlignLeft);
-    column->addStretch(1);
     return empty;
 }
 
@@ -190,9 +186,7 @@ void CompareView::onFrame() {
 void CompareView::showComparison(const sim::LabComparison& comparison) {
     m_headline->setText(ComparisonFormatter::headline(comparison));
     m_differences->setText(ComparisonFormatter::formatDifferences(comparison));
-    const QString caveat = ComparisonFormatter::comparabilityWarning(comparison);
-    m_caveat->setText(caveat);
-    m_caveat->setVisible(!caveat.isEmpty());
+    setTextOrHide(*m_caveat, ComparisonFormatter::comparabilityWarning(comparison));
     showMetrics(comparison);
     showCharts(comparison);
     const bool kills = !comparison.baseline.detections.empty();

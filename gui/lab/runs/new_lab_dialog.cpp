@@ -48,8 +48,7 @@ NewLabDialog::NewLabDialog(const QList<LabNetwork>& networks, QWidget* parent) :
 
 QWidget* NewLabDialog::makeKindSelector() {
     auto* box = new QWidget(this);
-    auto* row = new QHBoxLayout;
-    row->setSpacing(0);
+    auto* row = makeRowLayout(nullptr);
     m_kinds = makeSegmentButtons(box, QStringLiteral("labKind"), 2);
     m_kinds[0]->setText(tr("Simulation"));
     m_kinds[1]->setText(tr("Live (on this host)"));
@@ -151,10 +150,7 @@ QWidget* NewLabDialog::makeButtonRow() {
     m_open = makeButton(box, QStringLiteral("newLabOpen"), "primary");
     m_open->setText(tr("Open lab"));
     m_open->setDefault(true);
-    auto* row = makeRowLayout(box, {Stretch{}}, {.margins = {0, 4, 0, 0}, .spacing = 8});
-    for (QPushButton* button : {cancel, m_open}) {
-        row->addWidget(button);
-    }
+    makeRowLayout(box, {Stretch{}, cancel, m_open}, {.margins = {0, 4, 0, 0}, .spacing = 8});
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_open, &QPushButton::clicked, this, &QDialog::accept);
     return box;

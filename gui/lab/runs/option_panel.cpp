@@ -129,8 +129,7 @@ void OptionPanel::compareWithCustomOptions() {
 }
 
 void OptionPanel::showError(const QString& error) {
-    m_errorLabel->setText(error);
-    m_errorLabel->setVisible(!error.isEmpty());
+    setTextOrHide(*m_errorLabel, error);
     m_options->setAccessibleDescription(error);
 }
 

@@ -7,10 +7,6 @@ namespace swimscope::gui {
 
 namespace {
 
-double inSeconds(base::Duration duration) {
-    return base::toSeconds(duration);
-}
-
 base::Duration fromSeconds(double seconds) {
     return std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(seconds));
 }
@@ -21,12 +17,12 @@ constexpr double kLostArrowFraction = 0.8;
 }  // namespace
 
 double SpaceTimeScale::timeToX(base::Instant at) const {
-    return left + (right - left) * inSeconds(at - from) / inSeconds(width);
+    return left + (right - left) * base::toSeconds(at - from) / base::toSeconds(width);
 }
 
 base::Instant SpaceTimeScale::xToTime(double x) const {
     const double fraction = (x - left) / std::max(right - left, 1.0);
-    return std::max(base::Instant{}, from + fromSeconds(fraction * inSeconds(width)));
+    return std::max(base::Instant{}, from + fromSeconds(fraction * base::toSeconds(width)));
 }
 
 int SpaceTimeScale::laneAt(double y, int lanes) const {
@@ -35,7 +31,7 @@ int SpaceTimeScale::laneAt(double y, int lanes) const {
 }
 
 double SpaceTimeScale::tickInterval(double minSpacing) const {
-    const double minimum = inSeconds(width) * minSpacing / std::max(right - left, 1.0);
+    const double minimum = base::toSeconds(width) * minSpacing / std::max(right - left, 1.0);
     const double power = std::pow(10, std::floor(std::log10(std::max(minimum, 1e-6))));
     for (const double times : {1.0, 2.0, 5.0}) {
         if (times * power >= minimum) {
@@ -53,8 +49,8 @@ int SpaceTimeScale::decimalPlaces(double minSpacing) const {
 std::vector<base::Instant> SpaceTimeScale::ticks(double minSpacing) const {
     const double interval = tickInterval(minSpacing);
     std::vector<base::Instant> ticks;
-    const double begin = inSeconds(from.time_since_epoch());
-    const double end = begin + inSeconds(width);
+    const double begin = base::toSeconds(from.time_since_epoch());
+    const double end = begin + base::toSeconds(width);
     for (double at = std::ceil(begin / interval - 1e-9) * interval; at <= end + 1e-9;
          at += interval) {
         ticks.emplace_back(fromSeconds(at));

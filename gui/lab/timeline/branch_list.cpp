@@ -142,7 +142,6 @@ QTreeWidgetItem* BranchList::addItem(const sim::LabBranch& branch) {
     item->setData(Name, kBranchRole, branch.id);
     item->setText(Name, displayName(branch));
     item->setToolTip(Name, TextFormat::toolTip(item->text(Name)));
-    item->setText(Fork, parent != nullptr ? TextFormat::placeholder() : QString());
     if (parent != nullptr) {
         item->setText(Fork, TimeText::formatTime(branch.fork));
     }

@@ -127,8 +127,7 @@ QString ConnectionDialog::validationError() const {
 }
 
 void ConnectionDialog::showConnectionError(const QString& message) {
-    m_failure->setText(message);
-    m_failure->setVisible(!message.isEmpty());
+    setTextOrHide(*m_failure, message);
 }
 
 void ConnectionDialog::showProgress(int done, int total) {
@@ -282,9 +281,7 @@ void ConnectionDialog::onSettingsEdited() {
 void ConnectionDialog::validate() {
     m_form->validate();
     const ConnectionSettings settings = m_form->settings();
-    m_connect->setEnabled(validationError().isEmpty());
-    m_connect->setToolTip(validationError());
-    m_connect->setAccessibleDescription(validationError());
+    setDisabledReason(*m_connect, validationError());
     m_connect->setText(settings.mode != AccessMode::Join ? tr("Observe cluster")
                        : settings.seeds.isEmpty()        ? tr("Start new cluster")
                                                          : tr("Join cluster"));
@@ -297,9 +294,7 @@ void ConnectionDialog::updateSaveButton() {
                            : !m_baseline.id.isEmpty() && !isModified() ? tr("No unsaved changes")
                                                                        : QString();
     m_save->setText(m_baseline.id.isEmpty() ? tr("Save") : tr("Save changes"));
-    m_save->setEnabled(reason.isEmpty());
-    m_save->setToolTip(reason);
-    m_save->setAccessibleDescription(reason);
+    setDisabledReason(*m_save, reason);
 }
 
 void ConnectionDialog::retranslate() {

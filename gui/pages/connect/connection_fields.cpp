@@ -27,6 +27,12 @@ QStringList splitTokens(const QString& text) {
     return text.split(separators, Qt::SkipEmptyParts);
 }
 
+QString validateLength(const QString& text, int maxBytes) {
+    return text.toUtf8().size() > maxBytes
+               ? ConnectionFields::tr("Maximum length is %1 bytes").arg(maxBytes)
+               : QString();
+}
+
 }  // namespace
 
 ParseResult<QStringList> parseSeeds(const QString& text) {
@@ -98,21 +104,15 @@ QString formatTags(const QMap<QString, QString>& tags) {
 }
 
 QString validateLabel(const QString& text) {
-    return text.toUtf8().size() > kMaxLabelBytes
-               ? ConnectionFields::tr("Maximum length is %1 bytes").arg(kMaxLabelBytes)
-               : QString();
+    return validateLength(text, kMaxLabelBytes);
 }
 
 QString validateName(const QString& text) {
-    return text.toUtf8().size() > kMaxNameBytes
-               ? ConnectionFields::tr("Maximum length is %1 bytes").arg(kMaxNameBytes)
-               : QString();
+    return validateLength(text, kMaxNameBytes);
 }
 
 QString validateMeta(const QString& text) {
-    return text.toUtf8().size() > kMaxMetaBytes
-               ? ConnectionFields::tr("Maximum length is %1 bytes").arg(kMaxMetaBytes)
-               : QString();
+    return validateLength(text, kMaxMetaBytes);
 }
 
 }  // namespace swimscope::gui

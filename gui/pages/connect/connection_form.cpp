@@ -165,12 +165,8 @@ void ConnectionForm::addKeyControls() {
     // Put the button next to the keys field, in the same form row.
     auto* box = keys.parentWidget();
     auto* column = qobject_cast<QVBoxLayout*>(box->layout());
-    auto* line = new QHBoxLayout;
-    line->setSpacing(4);
     column->removeWidget(&keys);
-    line->addWidget(&keys, 1);
-    line->addWidget(show);
-    column->insertLayout(0, line);
+    column->insertLayout(0, makeRowLayout(nullptr, {{&keys, 1}, show}, {.spacing = 4}));
     m_keyringWarning = makeParagraph(box, QStringLiteral("keyringNotice"), FontRole::Small, "hint");
     column->addWidget(m_keyringWarning);
     connect(&keys, &QLineEdit::textEdited, this, [this] {
@@ -296,8 +292,7 @@ bool ConnectionForm::setFieldStatus(Field which, const QString& error, const QSt
     const Row& field = m_fields[static_cast<std::size_t>(which)];
     setStyleProperty(*field.lineEdit, "validity", QLatin1String(error.isEmpty() ? "" : "wrong"));
     setStyleProperty(*field.hint, "tone", QLatin1String(error.isEmpty() ? "hint" : "error"));
-    field.hint->setText(error.isEmpty() ? hint : error);
-    field.hint->setVisible(!field.hint->text().isEmpty());
+    setTextOrHide(*field.hint, error.isEmpty() ? hint : error);
     field.lineEdit->setAccessibleDescription(field.hint->text());
     if (!error.isEmpty() && m_validationError.isEmpty()) {
         m_validationError = error;
@@ -338,20 +333,18 @@ void ConnectionForm::validate() {
     lineEdit(Field::Keys).setPlaceholderText(lost ? tr("Required") : tr("None"));
     m_keyringWarning->setText(m_keyStore.warning());
     m_keyringWarning->setVisible(!keys.value.isEmpty() && !m_keyStore.warning().isEmpty());
-    bool advanced = setFieldStatus(Field::Bind, validateBind(lineEdit(Field::Bind).text()));
-    advanced =
-        setFieldStatus(Field::Advertise, validateAdvertise(lineEdit(Field::Advertise).text())) &&
-        advanced;
     const QString addedTag = joins && lineEdit(Field::Metadata).text().isEmpty()
                                  ? tr("The tag swimscope=%1 is added automatically.")
                                        .arg(QCoreApplication::applicationVersion())
                                  : QString();
-    advanced =
-        setFieldStatus(Field::Tags, parseTags(lineEdit(Field::Tags).text()).error, addedTag) &&
-        advanced;
-    advanced =
-        setFieldStatus(Field::Metadata, validateMeta(lineEdit(Field::Metadata).text())) && advanced;
-    if (!advanced && !m_advancedVisible) {
+    bool advancedValid = setFieldStatus(Field::Bind, validateBind(lineEdit(Field::Bind).text()));
+    advancedValid &=
+        setFieldStatus(Field::Advertise, validateAdvertise(lineEdit(Field::Advertise).text()));
+    advancedValid &=
+        setFieldStatus(Field::Tags, parseTags(lineEdit(Field::Tags).text()).error, addedTag);
+    advancedValid &=
+        setFieldStatus(Field::Metadata, validateMeta(lineEdit(Field::Metadata).text()));
+    if (!advancedValid && !m_advancedVisible) {
         setAdvancedVisible(true);
     }
     updateModeFields();
@@ -368,9 +361,7 @@ void ConnectionForm::updateModeFields() {
             line.setAccessibleDescription(reason);
         }
     }
-    m_timing.box->setEnabled(joins);
-    m_timing.box->setToolTip(reason);
-    m_timing.box->setAccessibleDescription(reason);
+    setDisabledReason(*m_timing.box, reason);
     fillAppChoices();
 }
 

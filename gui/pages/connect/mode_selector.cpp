@@ -14,8 +14,7 @@ namespace swimscope::gui {
 ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("modeCards"));
     m_observe = makeCard("Observe", "observe");
-    m_tcpOnly = new QCheckBox(m_observe.frame);
-    m_tcpOnly->setObjectName(QStringLiteral("tcpOnly"));
+    m_tcpOnly = makeWidget<QCheckBox>(m_observe.frame, QStringLiteral("tcpOnly"));
     m_observe.frame->layout()->addWidget(m_tcpOnly);
     connect(m_tcpOnly, &QCheckBox::toggled, this, &ModeSelector::modeChanged);
     m_join = makeCard("Join", "join");

@@ -43,8 +43,7 @@ QPushButton* makeCardIcon(QWidget* parent, const QString& name) {
 }
 
 QHBoxLayout* makeTitleRow(QWidget* iconWidget, QLabel* title) {
-    auto* row = makeRowLayout(nullptr, {iconWidget, {title, 1}}, {.spacing = 8});
-    return row;
+    return makeRowLayout(nullptr, {iconWidget, {title, 1}}, {.spacing = 8});
 }
 
 /// Label that shrinks to leave space for its neighbors. It elides the middle of the text, because
@@ -123,11 +122,10 @@ WelcomePage::WelcomePage(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("welcomeView"));
     auto* middle = makeWidget<QWidget>(this, QStringLiteral("welcomeContent"));
     middle->setMaximumWidth(kContentWidth);
-    auto* content = makeColumnLayout(middle, {makeHeader()}, {.spacing = 24});
+    QWidget* header = makeHeader();
     auto* cards =
         makeRowLayout(nullptr, {{makeObserveCard(), 11}, {makeLabCard(), 10}}, {.spacing = 20});
-    content->addLayout(cards);
-    content->addWidget(makeDemoRow());
+    makeColumnLayout(middle, {header, cards, makeDemoRow()}, {.spacing = 24});
     auto* center = makeRowLayout(nullptr, {Stretch{}, {middle, 1000}, Stretch{}},
                                  {.spacing = kInheritedSpacing});
     auto* column = new QVBoxLayout(this);
@@ -212,8 +210,7 @@ void WelcomePage::requestObserve() {
 }
 
 void WelcomePage::setError(const QString& message) {
-    m_error->setText(message);
-    m_error->setVisible(!message.isEmpty());
+    setTextOrHide(*m_error, message);
 }
 
 void WelcomePage::setRecentClusters(const QList<RecentCluster>& recent, qint64 now) {
@@ -262,8 +259,7 @@ QWidget* WelcomePage::makeLabCard() {
     QFrame* card = makePanel(this, QStringLiteral("labCard"), "card");
     QLabel* title = makeLabel(card, QStringLiteral("labTitle"), FontRole::Title);
     QLabel* text = makeParagraph(card, QStringLiteral("labText"), FontRole::Body, "secondary");
-    auto* line = new QHBoxLayout;
-    line->setSpacing(8);
+    auto* line = makeRowLayout(nullptr, {}, {.spacing = 8});
     for (const int size : kLabSizes) {
         auto* button = makeButton(card, QStringLiteral("lab%1").arg(size));
         button->setMinimumHeight(32);

@@ -29,8 +29,7 @@ FindingCard::FindingCard(QWidget* parent) : QFrame(parent) {
 }
 
 QWidget* FindingCard::makeBody() {
-    auto* body = new QWidget;
-    body->setObjectName(QStringLiteral("findingBody"));
+    auto* body = makeWidget<QWidget>(nullptr, QStringLiteral("findingBody"));
     m_glyph = new GlyphLabel(Glyph::Info, 20, body);
     m_title = makeParagraph(body, QStringLiteral("findingTitle"), FontRole::Page);
     m_since = makeLabel(body, QStringLiteral("findingSince"), FontRole::Small, "secondary");
@@ -46,8 +45,6 @@ QWidget* FindingCard::makeBody() {
         Q_EMIT acknowledgeRequested(QStringList(m_deadNodes.names), !m_deadNodes.acknowledged);
     });
     for (QLabel* label : {m_title, m_evidence, m_advice}) {
-        // Text received from peers must never be interpreted as markup.
-        label->setTextFormat(Qt::PlainText);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
     auto* header =

@@ -52,8 +52,7 @@ FailureBanner::FailureBanner(const SessionStatus& status, QWidget* parent)
     }
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(12, 8, 12, 8);
-    m_scroll = new AutoSizeScrollArea(this);
-    m_scroll->setObjectName(QStringLiteral("failureScroll"));
+    m_scroll = makeWidget<AutoSizeScrollArea>(this, QStringLiteral("failureScroll"));
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);

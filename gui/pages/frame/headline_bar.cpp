@@ -171,10 +171,7 @@ QStringList HeadlineBar::elidedLines() const {
 void HeadlineBar::fitHeight() {
     const int more =
         elidedLines().size() > 1 ? QFontMetrics(fontForRole(FontRole::Body)).height() : 0;
-    const int height = scaled(kHeadlineHeight) + more;
-    if (height != minimumHeight() || height != maximumHeight()) {
-        setFixedHeight(height);
-    }
+    setFixedHeight(scaled(kHeadlineHeight) + more);
 }
 
 void HeadlineBar::paintEvent(QPaintEvent*) {

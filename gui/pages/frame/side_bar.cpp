@@ -128,19 +128,11 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
             << new SideBarItem(QStringLiteral("sideBarEvents"), QStringLiteral("events"), this)
             << new SideBarItem(QStringLiteral("sideBarMessages"), QStringLiteral("messages"), this)
             << new SideBarItem(QStringLiteral("sideBarLab"), QStringLiteral("lab"), this);
-    auto* column =
-        makeColumnLayout(this, {m_clusterTitle}, {.margins = {0, 8, 0, 8}, .spacing = 1});
-    for (const View view : {Nodes, MemberViews, Connectivity, Findings}) {
-        column->addWidget(m_items[view]);
-    }
-    column->addSpacing(8);
-    column->addWidget(m_activityTitle);
-    column->addWidget(m_items[Events]);
-    column->addWidget(m_items[Messages]);
-    column->addSpacing(8);
-    column->addWidget(m_learnTitle);
-    column->addWidget(m_items[Lab]);
-    column->addStretch(1);
+    makeColumnLayout(this,
+                     {m_clusterTitle, m_items[Nodes], m_items[MemberViews], m_items[Connectivity],
+                      m_items[Findings], Spacing{8}, m_activityTitle, m_items[Events],
+                      m_items[Messages], Spacing{8}, m_learnTitle, m_items[Lab], Stretch{}},
+                     {.margins = {0, 8, 0, 8}, .spacing = 1});
     connect(&Zoom::instance(), &Zoom::changed, this, [this] { setCompact(m_compact); });
     for (int i = 0; i < m_items.size(); ++i) {
         connect(m_items[i], &QAbstractButton::clicked, this, [this, i] { Q_EMIT viewSelected(i); });

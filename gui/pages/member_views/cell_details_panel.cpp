@@ -71,15 +71,11 @@ CellDetailsPanel::CellDetailsPanel(QWidget* parent) : QFrame(parent) {
     setScaledHeight(*bar, kPanelTitleHeight);
     m_title = makeLabel(bar, QStringLiteral("viewPanelTitle"), FontRole::Heading);
     makeRowLayout(bar, {m_title}, {.margins = {12, 0, 12, 0}, .spacing = kInheritedSpacing});
-    auto* body = new QWidget;
-    body->setObjectName(QStringLiteral("viewPanelBody"));
+    auto* body = makeWidget<QWidget>(nullptr, QStringLiteral("viewPanelBody"));
     m_hint = makeParagraph(body, QStringLiteral("viewHint"), FontRole::Body, "secondary");
-    auto* column = makeColumnLayout(body, {m_hint}, {.margins = {12, 14, 12, 12}, .spacing = 14});
     m_cell = makeCellSection();
-    column->addWidget(m_cell);
-    column->addWidget(makeHairline(body));
-    column->addWidget(makeLegend());
-    column->addStretch(1);
+    makeColumnLayout(body, {m_hint, m_cell, makeHairline(body), makeLegend(), Stretch{}},
+                     {.margins = {12, 14, 12, 12}, .spacing = 14});
     QScrollArea* scroll = makeScrollArea(this, QStringLiteral("viewPanelScroll"), body);
     makeColumnLayout(this, {bar, {scroll, 1}}, {.margins = {1, 0, 0, 0}});
     onLanguageChange(*this, [this] { retranslate(); });

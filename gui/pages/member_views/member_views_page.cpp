@@ -82,10 +82,7 @@ QWidget* MemberViewsPage::makeEmptyView() {
 }
 
 void MemberViewsPage::setCaption(const QString& caption) {
-    if (caption != m_caption->text()) {
-        m_caption->setText(caption);
-        m_caption->setVisible(!caption.isEmpty());
-    }
+    setTextOrHide(*m_caption, caption);
 }
 
 void MemberViewsPage::selectNode(const QString& name) {

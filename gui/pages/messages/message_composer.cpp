@@ -261,13 +261,11 @@ void MessageComposer::refresh() {
         !m_sendLock && !error.isEmpty() && (refused || !m_editor->textEdit().document()->isEmpty());
     m_editor->setError(error, isInputError);
     m_editor->setSize(message.sizeText(), isInputError && message.isTooLong());
-    m_send->setEnabled(error.isEmpty());
+    setDisabledReason(*m_send, error);
     const QString recipient = m_nodes->currentText();
     m_send->setText(everyone              ? tr("Send to all nodes")
                     : recipient.isEmpty() ? tr("Send")
                                           : tr("Send to %1").arg(recipient));
-    m_send->setToolTip(error);
-    m_send->setAccessibleDescription(error);
 }
 
 /// Sends the message when Ctrl+Enter is pressed in any text field.

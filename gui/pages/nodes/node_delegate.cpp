@@ -66,7 +66,7 @@ void paintName(QPainter& painter, const QRect& content, Record record) {
 void paintAddress(QPainter& painter, const QRect& content, Record record) {
     const auto colon = record.address.lastIndexOf(QLatin1Char(':'));
     const QFont font = fontForRole(FontRole::Body);
-    const QColor host = isFaded(record) ? theme().text3 : theme().text;
+    const QColor host = bodyTextColor(record);
     if (colon < 0) {
         paintRuns(painter, content, {{record.address, host, font}});
         return;

@@ -37,15 +37,8 @@ QWidget* NodeDetailsView::makeFooter() {
     m_kill = makeButton(footer, QStringLiteral("killButton"), nullptr, QStringLiteral("kill"));
     m_disabledReason =
         makeParagraph(footer, QStringLiteral("nodeFooterHint"), FontRole::Small, "secondary");
-    auto* column = makeColumnLayout(footer, {}, {.margins = {12, 10, 12, 10}, .spacing = 6});
-    auto* row = new QHBoxLayout;
-    row->setSpacing(6);
-    column->addLayout(row);
-    column->addWidget(m_disabledReason);
-    row->addWidget(m_ping);
-    row->addWidget(m_message);
-    row->addWidget(m_kill);
-    row->addStretch(1);
+    auto* row = makeRowLayout(nullptr, {m_ping, m_message, m_kill, Stretch{}}, {.spacing = 6});
+    makeColumnLayout(footer, {row, m_disabledReason}, {.margins = {12, 10, 12, 10}, .spacing = 6});
     connect(m_ping, &QPushButton::clicked, this, [this] { Q_EMIT pingRequested(QString(m_node)); });
     connect(m_message, &QPushButton::clicked, this,
             [this] { Q_EMIT messageRequested(QString(m_node)); });
@@ -85,14 +78,10 @@ void NodeDetailsView::updateButtons(const NodeRecord& record) {
                            : record.isLocal             ? tr("Not available for the local node")
                            : polled ? tr("Join the cluster to send pings or messages")
                                     : QString();
-    for (QPushButton* button : {m_ping, m_message}) {
-        const QString& tooltip = button == m_ping && reason.isEmpty() ? m_noPingReason : reason;
-        button->setEnabled(tooltip.isEmpty());
-        button->setToolTip(tooltip);
-        button->setAccessibleDescription(tooltip);
-    }
-    m_disabledReason->setText(reason.isEmpty() ? m_noPingReason : reason);
-    m_disabledReason->setVisible(!m_disabledReason->text().isEmpty());
+    const QString pingReason = reason.isEmpty() ? m_noPingReason : reason;
+    setDisabledReason(*m_ping, pingReason);
+    setDisabledReason(*m_message, reason);
+    setTextOrHide(*m_disabledReason, pingReason);
     const bool isUp = m_isLabNodeRunning.value_or(true);
     m_kill->setVisible(m_isLabNodeRunning.has_value());
     m_kill->setText(isUp ? tr("Kill") : tr("Restart"));

@@ -87,8 +87,7 @@ void NodeProperties::showRecord(const NodeRecord& record) {
     m_suspectedBy.value->setVisible(!suspecters.isEmpty() && showSuspecters);
     m_suspectedBy.title->setVisible(!m_suspectedBy.value->isHidden());
     showMetadata(record);
-    m_undecoded.value->setText(undecodedStateText(record));
-    m_undecoded.value->setVisible(!m_undecoded.value->text().isEmpty());
+    setTextOrHide(*m_undecoded.value, undecodedStateText(record));
     m_undecoded.title->setVisible(!m_undecoded.value->isHidden());
     m_versions.value->setText(versionText(record));
     // Screen readers read a label's accessible name instead of its text, so set the name to the

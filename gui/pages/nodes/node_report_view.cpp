@@ -30,18 +30,16 @@ QHBoxLayout* makeHeadingRow(QLabel* title, QLabel* numbers) {
 
 NodeReportView::NodeReportView(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("nodeDetailsBody"));
-    auto* sections =
-        makeColumnLayout(this, {makeHeader()}, {.margins = {12, 12, 12, 12}, .spacing = 16});
+    QWidget* header = makeHeader();
     m_roundTrip = new RoundTripSection(this);
-    sections->addWidget(m_roundTrip);
-    sections->addWidget(makeHistorySection());
+    QWidget* history = makeHistorySection();
     m_reportedStates = new ReportedStatesView(this);
-    sections->addWidget(m_reportedStates);
+    m_properties = new NodeProperties(this);
+    makeColumnLayout(this,
+                     {header, m_roundTrip, history, m_reportedStates, m_properties, Stretch{}},
+                     {.margins = {12, 12, 12, 12}, .spacing = 16});
     connect(m_reportedStates, &ReportedStatesView::observerSelected, this,
             &NodeReportView::observerSelected);
-    m_properties = new NodeProperties(this);
-    sections->addWidget(m_properties);
-    sections->addStretch(1);
 }
 
 QWidget* NodeReportView::makeHeader() {

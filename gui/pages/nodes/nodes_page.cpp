@@ -23,8 +23,7 @@ NodesPage::NodesPage(NodeTableModel& model, QWidget* parent) : QWidget(parent), 
     m_table = new NodeTableView(this);
     m_table->setNodeModel(&model);
 
-    m_empty = new QWidget(m_table->viewport());
-    m_empty->setObjectName(QStringLiteral("nodesEmpty"));
+    m_empty = makeWidget<QWidget>(m_table->viewport(), QStringLiteral("nodesEmpty"));
     m_emptyText = makeLabel(m_empty, QStringLiteral("nodesEmptyText"), FontRole::Body, "secondary");
     m_clearFilter = makeButton(m_empty, QStringLiteral("clearFilterButton"));
     makeRowLayout(m_empty, {m_emptyText, m_clearFilter, Stretch{}},
