@@ -11,9 +11,7 @@ class LabStatusTrackerTest : public testing::Test {
 protected:
     using Verdict = diagnosis::Verdict;
 
-    static base::Instant second(int count) {
-        return base::Instant(std::chrono::seconds(count));
-    }
+    static base::Instant second(int count) { return base::Instant(std::chrono::seconds(count)); }
     static swim::Member member(const std::string& name, swim::State state = swim::State::Alive) {
         return {swim::Identity::create({name}), 1, state, second(1)};
     }
