@@ -335,10 +335,10 @@ Description describe(const poller::GossipReceived& event, const Context&) {
 
 EventDescription describeChangeKind(diagnosis::Change::Kind kind) {
     using Kind = diagnosis::Change::Kind;
-    const auto member = [](Phrase label, std::optional<swim::State> state = std::nullopt) {
+    const auto member = [](const Phrase& label, std::optional<swim::State> state = std::nullopt) {
         return EventDescription{.kind = label, .category = Category::Members, .state = state};
     };
-    const auto finding = [](Phrase label) {
+    const auto finding = [](const Phrase& label) {
         return EventDescription{.kind = label, .category = Category::Findings};
     };
     switch (kind) {

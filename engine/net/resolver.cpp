@@ -54,20 +54,21 @@ void Resolver::resolve(const std::string& host, std::uint16_t port, ResultCallba
 }
 
 void Resolver::queryDirectServer(const std::string& host, std::uint16_t port, ResultCallback done) {
-    DnsLookup& lookup = addLookup([this, host, port, done](const DnsAnswer& answer) {
-        if (!answer.services.empty()) {
-            resolveSrvTargets(answer.services, done);
-        } else if (!answer.addresses.empty()) {
-            done(toEndpoints(answer, port), {});
-        } else {
-            searchHost(host, port, done);
-        }
-    });
+    DnsLookup& lookup =
+        addLookup([this, host, port, done = std::move(done)](const DnsAnswer& answer) {
+            if (!answer.services.empty()) {
+                resolveSrvTargets(answer.services, done);
+            } else if (!answer.addresses.empty()) {
+                done(toEndpoints(answer, port), {});
+            } else {
+                searchHost(host, port, done);
+            }
+        });
     lookup.queryFirstServer(host, m_direct);
 }
 
 void Resolver::searchHost(const std::string& host, std::uint16_t port, ResultCallback done) {
-    DnsLookup& lookup = addLookup([host, port, done](const DnsAnswer& answer) {
+    DnsLookup& lookup = addLookup([host, port, done = std::move(done)](const DnsAnswer& answer) {
         if (!answer.addresses.empty()) {
             done(toEndpoints(answer, port), {});
         } else if (host == "localhost") {
@@ -105,10 +106,11 @@ void Resolver::resolveSrvTargets(const std::vector<SrvTarget>& targets,
 
 DnsLookup& Resolver::addLookup(DnsLookup::Callback done) {
     const auto entry = m_lookups.emplace(m_lookups.end());
-    *entry = std::make_shared<DnsLookup>(m_loop, [this, entry, done](const DnsAnswer& answer) {
-        m_lookups.erase(entry);
-        done(answer);
-    });
+    *entry = std::make_shared<DnsLookup>(
+        m_loop, [this, entry, done = std::move(done)](const DnsAnswer& answer) {
+            m_lookups.erase(entry);
+            done(answer);
+        });
     return **entry;
 }
 

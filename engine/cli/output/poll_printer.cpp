@@ -82,7 +82,7 @@ bool PollPrinter::isRepeatedResult(const poller::PollerEvent& event) const {
     const auto* failure = std::get_if<poller::FetchFailed>(&event);
     const auto known =
         failure ? m_results.failures.find(failure->address) : m_results.failures.end();
-    return known != m_results.failures.end() && known->second.error == failure->error;
+    return failure && known != m_results.failures.end() && known->second.error == failure->error;
 }
 
 std::string PollPrinter::finishRound() {

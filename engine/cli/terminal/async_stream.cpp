@@ -42,7 +42,9 @@ AsyncStream::~AsyncStream() {
 
 void AsyncStream::read(std::function<void(std::string)> done) {
     if (!m_busy) {
-        start([done](int fd) { return [done, text = platform::readSome(fd)] { done(text); }; });
+        start([done = std::move(done)](int fd) {
+            return [done, text = platform::readSome(fd)] { done(text); };
+        });
     }
 }
 
