@@ -62,7 +62,7 @@ void JoinGate::handleView(const JoinContext& context, const poller::MemberView& 
             blocker = describeNameInUse(m_settings.name, *owner);
         }
         if (blocker) {
-            m_actions.emplace_back(makeFailure(command->id, *std::move(blocker)));
+            m_actions.emplace_back(makeFailure(command->id, *blocker));
         }
         command->hasView = command->hasView || (isAwaited && isFromPeer);
         command = blocker ? m_commands.erase(command) : command + 1;

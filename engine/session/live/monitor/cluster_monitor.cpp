@@ -144,7 +144,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     if (const auto* checked = std::get_if<poller::EndpointChecked>(&event)) {
         const events::EndpointDiagnosed& diagnosed = m_diagnoser.diagnose(*checked, hasLocalNode());
         return checked->id >= kInternalIds && m_config.settings.mode == AccessMode::Join
-                   ? output.inputs.push_back(*diagnosed.finding)
+                   ? void(output.inputs.emplace_back(*diagnosed.finding))
                    : m_outbox.report(diagnosed);
     }
     const auto* gossip = std::get_if<poller::GossipReceived>(&event);
@@ -156,7 +156,8 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         if (auto command = m_addressLookup.handleResponse(*member)) {
             m_poller.submitInternal(*std::move(command));
         }
-        return output.inputs.push_back(*std::move(member));
+        output.inputs.emplace_back(*std::move(member));
+        return;
     }
     if (!fetched || !isForeignCluster(*fetched->view)) {
         m_analyzer.handle(now, event);
