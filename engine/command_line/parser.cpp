@@ -24,8 +24,8 @@ void reject(const std::string& reason) {
 }
 
 void rejectCombination(const CLI::App& app, const std::string& option,
-                       const std::vector<std::string>& others) {
-    for (const std::string& other : others) {
+                       const std::vector<std::string>& excluded) {
+    for (const std::string& other : excluded) {
         if (app.count(option) > 0 && app.count(other) > 0) {
             reject("Cannot combine " + option + " with " + other);
         }

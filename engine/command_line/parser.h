@@ -16,9 +16,9 @@ namespace swimscope::command_line {
 
 /// Aborts the parse with a one-line error. Call it only from an option callback or a validation.
 [[noreturn]] void reject(const std::string& reason);
-/// Rejects the command line if `option` is given together with one of `others`.
+/// Rejects the command line if `option` is given together with one of `excluded`.
 void rejectCombination(const CLI::App& app, const std::string& option,
-                       const std::vector<std::string>& others);
+                       const std::vector<std::string>& excluded);
 /// Rejects the command line unless the value of `option` is in this inclusive range.
 void checkRange(const std::string& option, double value, int minimum, int maximum);
 
