@@ -44,7 +44,7 @@ std::string PollPrinter::eventLines(const events::SessionEvent& event) const {
         const std::string line = isGossip ? gossipText(*polled) : "";
         return line.empty() ? line : timeOfDay(m_now.wall) + " " + line + "\n";
     }
-    // Text output starts to follow the changes after the first report.
+    // Changes are printed only with --watch, and as text only after the first full report.
     if (!m_options.interval || !(json || m_hasReported)) {
         return {};
     }

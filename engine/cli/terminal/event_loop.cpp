@@ -107,7 +107,7 @@ void EventLoop::dispatchEvents() {
         m_handlers.onEvent(m_events.front());
         m_events.pop_front();
         if (m_events.empty()) {
-            // The session's wake-up may have been consumed while these events were waiting.
+            // Check for the next batch, because its notification may already have been handled.
             wake();
         }
     }

@@ -9,7 +9,7 @@
 
 namespace swimscope::gui {
 
-/// Problems of the session itself, for the notice banner and the failure banner.
+/// Stores the session's own warnings and errors for the notice banner and the failure banner.
 class SessionNotices final : public QObject {
     Q_OBJECT
 

@@ -69,7 +69,7 @@ struct Restarting {
 };
 struct Leaving {
     swim::CommandId id;
-    /// See PeerTracker::isLeaveAck().
+    /// True once a peer has acknowledged the leave (see PeerTracker::isLeaveAck()).
     bool isAcked = false;
     /// The node's result, withheld until the acknowledgment or `deadline`.
     std::optional<swim::CommandResult> result = {};
