@@ -10,6 +10,7 @@
 #include "engine/diagnosis/observation_store.h"
 #include "engine/diagnosis/rules/causes/causes.h"
 #include "engine/diagnosis/rules/finding_tracker.h"
+#include "engine/diagnosis/rules/registry.h"
 
 namespace swimscope::diagnosis {
 
@@ -45,7 +46,7 @@ struct Analyzer::Impl {
         bool isOpen = true;
     } coverageGap;
     ClusterStatusRef status;
-    std::vector<Symptom> symptoms;
+    std::vector<ProbeRequest> probeRequests;
     std::vector<Change> changes;
 
     void updateCoverageGap(base::Instant now);
@@ -68,27 +69,21 @@ void Analyzer::Impl::updateCoverageGap(base::Instant now) {
 
 std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snapshot,
                                                      const Partitions& partitions) {
-    std::vector<Finding> badLinks;
-    store.links.collectFindings(snapshot, partitions, badLinks);
+    store.badLinks.clear();
+    store.links.collectFindings(snapshot, partitions, store.badLinks);
     store.suspicions.updateMutualSuspicions(snapshot);
-    const RuleContext context{snapshot,    partitions, store.suspicions,
-                              store.names, badLinks,   store.inboundUdpBlocked,
-                              store.self};
-    Hypotheses hypotheses;
-    runAllRules(context, hypotheses);
-    std::vector<Finding> compared;
+    const Observations observed{snapshot, partitions, store};
+    const Evidence evidence = collectEvidence(observed);
+
+    Hypotheses unported;
+    runAllRules({observed, evidence}, unported);
     if (!partitions.areSeparateClusters()) {
-        store.checks.collectFindings(snapshot, partitions.isPartitioned(), compared);
+        store.checks.collectFindings(snapshot, partitions.isPartitioned(), unported.findings);
     }
-    for (Finding& finding : compared) {
-        hypotheses.addConfirmed(std::move(finding));
-    }
-    symptoms = collectSymptoms(context);
-    Solution explanation = explainSymptoms(symptoms, hypotheses.takeAll());
-    std::vector<Finding> plain =
-        reportUnexplainedSymptoms(snapshot, std::move(explanation.unexplained));
-    std::vector<Finding> all = std::move(explanation.findings);
-    std::move(plain.begin(), plain.end(), std::back_inserter(all));
+
+    RuleResults results = applyRules(observed, evidence, store.disabledRules, unported);
+    probeRequests = std::move(results.probeRequests);
+    std::vector<Finding> all = std::move(results.findings);
     if (store.nameConflict.seenAt &&
         snapshot.now() < *store.nameConflict.seenAt + kNameConflictTtl) {
         all.push_back(FindingBuilder(CauseCode::DuplicateName, Severity::Warning, store.self)
@@ -171,6 +166,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
         }
     }
     next->findings = findingTracker.findings();
+    next->probeRequests = std::move(probeRequests);
     next->resolvedFindings = findingTracker.resolvedFindings();
     next->unreachableAddresses = store.unreachableAddresses(now);
     next->undecidedUntil = snapshot.recheckTime();
@@ -220,10 +216,6 @@ ClusterStatusRef Analyzer::evaluate(base::Instant now) {
         m_impl->evaluate(now);
     }
     return m_impl->status;
-}
-
-const std::vector<Symptom>& Analyzer::symptoms() const {
-    return m_impl->symptoms;
 }
 
 std::vector<Change> Analyzer::takeChanges() {

@@ -6,7 +6,6 @@
 #include "engine/base/time.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/input.h"
-#include "engine/diagnosis/rules/symptom.h"
 #include "engine/diagnosis/suspicion_record.h"
 
 namespace swimscope::diagnosis {
@@ -33,10 +32,6 @@ public:
     /// Returns the current cluster status. Reuses the previous object if it is recent and nothing
     /// has changed. Verdicts are updated incrementally, but any change reruns all rules.
     ClusterStatusRef evaluate(base::Instant now);
-    /// Returns all symptoms from the last evaluation, including those that no finding explains. The
-    /// simulator uses them to learn which symptoms each fault produces. The reference is valid
-    /// until the next evaluation.
-    const std::vector<Symptom>& symptoms() const;
     /// Returns the changes that evaluate() has detected since the last call, oldest first.
     std::vector<Change> takeChanges();
     /// Returns each node whose unresolved suspicions have changed since the last call, together

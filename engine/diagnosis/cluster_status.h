@@ -13,6 +13,7 @@
 #include "engine/base/time.h"
 #include "engine/diagnosis/finding.h"
 #include "engine/diagnosis/member_status.h"
+#include "engine/diagnosis/probe_request.h"
 #include "engine/diagnosis/state/verdict.h"
 #include "engine/diagnosis/state/view_matrix.h"
 
@@ -91,6 +92,27 @@ Change makeJoinChange(const wire::Identity& newcomer, base::Instant at);
 /// Returns the stable name of a change kind for use in scripts, for example "died".
 const char* changeName(Change::Kind kind);
 
+/// One gossip pool and the application that runs on it.
+struct PoolSummary {
+    /// Product name, such as "Consul", "Nomad", "Serf" or "Loki". Empty for plain memberlist.
+    std::string application;
+    /// "LAN" or "WAN" for Consul, otherwise empty.
+    std::string pool;
+    /// Consul datacenters or Nomad regions, sorted. Empty for other applications.
+    std::vector<std::string> datacenters;
+    std::size_t nodeCount = 0;
+    /// Numbers of Consul or Nomad servers that are alive and that are expected.
+    std::size_t aliveServers = 0;
+    std::size_t expectedServers = 0;
+    /// The leader that Consul announced last, or empty. Gossip does not show whether that server
+    /// still leads.
+    std::string announcedLeader;
+    /// Number of leader announcements seen.
+    std::size_t elections = 0;
+
+    bool operator==(const PoolSummary&) const = default;
+};
+
 /// An immutable snapshot of the cluster that threads can share. Successive snapshots share their
 /// unchanged data, so copying one is cheap even for a large cluster.
 struct ClusterStatus {
@@ -109,6 +131,10 @@ struct ClusterStatus {
     std::vector<Finding> findings;
     /// Resolved findings, most recent first, at most kMaxResolvedFindings.
     std::vector<Finding> resolvedFindings;
+    /// The probes that would decide between candidates or keep a finding's evidence current.
+    std::vector<ProbeRequest> probeRequests;
+    /// The gossip pools that the members belong to, largest first.
+    std::vector<PoolSummary> pools;
     Headline headline;
     /// Polled addresses that do not respond and belong to no known member.
     std::vector<base::Endpoint> unreachableAddresses;

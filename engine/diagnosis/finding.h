@@ -15,6 +15,15 @@ enum class Severity : std::uint8_t { Info, Warning, Critical };
 /// Returns "info", "warning" or "critical".
 const char* severityName(Severity severity);
 
+/// A possible cause of a symptom that the evidence neither confirms nor excludes.
+struct Candidate {
+    CauseCode cause = CauseCode::Dead;
+    /// The check that would decide, as a noun phrase.
+    base::Phrase check;
+
+    bool operator==(const Candidate&) const = default;
+};
+
 /// A diagnosed problem or notable condition with a single cause. Its texts never include elapsed
 /// times, so the finding does not change while the condition lasts.
 struct Finding {
@@ -27,6 +36,10 @@ struct Finding {
     base::Phrase text;
     /// Supporting evidence, at most kMaxEvidenceLines lines.
     std::vector<base::Phrase> evidence;
+    /// The possible causes, in order of rule precedence. Empty unless isSymptom(cause) is true.
+    std::vector<Candidate> candidates;
+    /// Number of times that the condition has occurred, at least 1.
+    std::size_t occurrences = 1;
     /// The recommended action, starting with an imperative.
     base::Phrase advice;
     /// True if the advice is to remove a node from the cluster. That requires proof that the node

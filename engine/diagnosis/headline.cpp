@@ -6,33 +6,12 @@
 #include <string_view>
 
 #include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/rules/registry.h"
 
 namespace swimscope::diagnosis {
 
 Headline::Page pageForCause(CauseCode cause) {
-    switch (cause) {
-        case CauseCode::Partition:
-        case CauseCode::Isolated:
-        case CauseCode::FalseSuspicions:
-        case CauseCode::StaleMember:
-        case CauseCode::StaleIncarnation:
-            return Headline::Page::MemberViews;
-        case CauseCode::LinkBroken:
-        case CauseCode::LinkOneWay:
-        case CauseCode::SlowLink:
-            return Headline::Page::Connectivity;
-        case CauseCode::Dead:
-        case CauseCode::Hung:
-        case CauseCode::FdExhaustion:
-        case CauseCode::GossipStalled:
-        case CauseCode::TcpBlocked:
-        case CauseCode::UdpBlocked:
-        case CauseCode::Flapping:
-        case CauseCode::Suspected:
-            return Headline::Page::Nodes;
-        default:
-            return Headline::Page::Findings;
-    }
+    return findRule(cause).page;
 }
 
 namespace {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "engine/base/address.h"
+#include "engine/diagnosis/cause_code.h"
 #include "engine/diagnosis/state/verdict.h"
 #include "engine/poller/event.h"
 #include "engine/swim/event.h"
@@ -65,6 +66,12 @@ struct NodeAcknowledged {
     bool acknowledged = true;
 };
 
+/// Turns off a rule. The ablation study uses this input to measure how the diagnosis handles a
+/// fault for which it has no rule.
+struct RuleDisabled {
+    CauseCode code = CauseCode::Dead;
+};
+
 /// A fact that changes the state of the Analyzer. Each alternative is a self-contained value that
 /// refers to no mutable object, so a sequence of inputs can be stored and replayed.
 using Input = std::variant<
@@ -76,7 +83,7 @@ using Input = std::variant<
     swim::NodeRefuted, swim::NodeDied, swim::NameTaken, swim::ProbeAnswered, swim::ProbeFailed,
     // Facts from the session.
     WallClockSynced, SystemResumed, LocalAddressesFound, MembersRestored, LocalNodeStarted,
-    LocalNodeStopped, InboundUdpChecked, NodeAcknowledged>;
+    LocalNodeStopped, InboundUdpChecked, NodeAcknowledged, RuleDisabled>;
 
 /// Returns the event as an input, or nullopt if the analyzer does not use events of its type.
 std::optional<Input> toInput(const poller::PollerEvent& event);

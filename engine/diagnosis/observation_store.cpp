@@ -124,6 +124,9 @@ struct InputVisitor {
     bool operator()(const InboundUdpChecked& input) {
         return std::exchange(store.inboundUdpBlocked, !input.reachable) == input.reachable;
     }
+    bool operator()(const RuleDisabled& input) {
+        return store.disabledRules.insert(input.code).second;
+    }
     bool operator()(const NodeAcknowledged& input) {
         return store.tracker.acknowledge(input.node, input.acknowledged);
     }

@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -38,9 +39,11 @@ struct ObservationStore {
     SuspicionTracker suspicions;
     AddressHistory names;
     LinkChecker links;
+    std::vector<Finding> badLinks;
     ConsistencyChecks checks;
     PollCadence cadence;
     MemberTracker tracker;
+    std::set<CauseCode> disabledRules;
     /// Name of the local node, or empty if not joined.
     std::string self;
     /// Address of another node that uses the local node's name, and when that node last responded.

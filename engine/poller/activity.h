@@ -16,6 +16,7 @@
 #include "engine/poller/options.h"
 #include "engine/poller/probe/indirect_probe_limiter.h"
 #include "engine/poller/sender.h"
+#include "engine/poller/traffic_budget.h"
 #include "engine/wire/security.h"
 
 namespace swimscope::poller {
@@ -58,6 +59,8 @@ struct PollerContext {
     KnownMembers knownMembers;
     LocalNodeSource localNode;
     IndirectProbeLimiter probeLimiter{options};
+    /// Activities wait for TrafficBudget::availableAt() before they start a request.
+    TrafficBudget budget{options.bytesPerSecond};
     std::vector<PollerEvent> events;
     // Counters, incremented by the activity that performs the operation.
     std::uint64_t fetches = 0;

@@ -32,6 +32,8 @@ struct PollerOptions {
     /// Maximum number of concurrent fetches, not counting idle ones.
     std::size_t maxConcurrentFetches = 16;
     double fetchesPerSecond = 200;
+    /// Limit on the bytes per second that polls and probes send and receive.
+    double bytesPerSecond = 256'000;
     /// Maximum number of hosts to poll outside the seeds' subnets (/24 for IPv4, /120 for IPv6). If
     /// the member lists contain more such hosts, none of them is polled. Member lists are
     /// untrusted, and a forged list could otherwise make the poller scan arbitrary networks.

@@ -4,7 +4,6 @@
 #include <map>
 #include <tuple>
 
-#include "engine/diagnosis/rules/likelihood.h"
 #include "tests/studies/scenario.h"
 
 namespace swimscope::sim {

@@ -9,7 +9,6 @@
 
 #include "engine/base/time.h"
 #include "engine/diagnosis/cause_code.h"
-#include "engine/diagnosis/rules/symptom.h"
 #include "engine/events/connection_state.h"
 
 namespace swimscope::sim {

@@ -49,7 +49,7 @@ base::Phrase formatJoinAdvice(InboundStatus inbound) {
 }  // namespace
 
 EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check) {
-    const EndpointObservations signs = collectObservations(check);
+    const Facts signs = collectObservations(check);
     const EndpointRule* cause = findBestRule(signs);
     const EndpointMessage message =
         cause != nullptr ? cause->describe(check) : describeHealthy(check);
@@ -58,9 +58,7 @@ EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check) {
         finding.cause = cause->code;
     }
     finding.responds =
-        !(signs & EndpointObservations{EndpointObservation::MemberList, EndpointObservation::UdpAck,
-                                       EndpointObservation::TcpAck, EndpointObservation::Truncated})
-             .isEmpty();
+        !(signs & Facts{Fact::MemberList, Fact::UdpAck, Fact::TcpAck, Fact::Truncated}).isEmpty();
     if (const poller::CheckResponse* dskit = check.find(poller::CheckKind::Dskit)) {
         finding.responds = finding.responds || dskit->reply == poller::CheckReply::MemberList;
     }

@@ -13,56 +13,55 @@ using poller::CheckReply;
 using poller::CheckResponse;
 using poller::EndpointCheckResult;
 
-EndpointObservation classifyFailure(io::Failure failure) {
+Fact classifyFailure(io::Failure failure) {
     switch (failure) {
         case io::Failure::Refused:
-            return EndpointObservation::Refused;
+            return Fact::Refused;
         case io::Failure::NoNetwork:
         case io::Failure::AddressUnavailable:
-            return EndpointObservation::NoNetwork;
+            return Fact::NoNetwork;
         case io::Failure::Forbidden:
-            return EndpointObservation::Forbidden;
+            return Fact::Forbidden;
         default:
-            return EndpointObservation::NoRoute;
+            return Fact::NoRoute;
     }
 }
 
 /// Classifies the response to the initial push/pull, which uses the configured key and label.
-EndpointObservation classifyResponse(const CheckResponse& first) {
+Fact classifyResponse(const CheckResponse& first) {
     switch (first.reply) {
         case CheckReply::NotConnected:
             return classifyFailure(first.failure);
         case CheckReply::Unresponsive:
-            return EndpointObservation::Unresponsive;
+            return Fact::Unresponsive;
         case CheckReply::Closed:
         case CheckReply::LabelRead:
-            return EndpointObservation::Closed;
+            return Fact::Closed;
         case CheckReply::MemberList:
-            return EndpointObservation::MemberList;
+            return Fact::MemberList;
         case CheckReply::Err:
-            return EndpointObservation::KeyRequired;
+            return Fact::KeyRequired;
         case CheckReply::KeyRefused:
-            return EndpointObservation::KeyRefused;
+            return Fact::KeyRefused;
         case CheckReply::Encrypted:
-            return EndpointObservation::Encrypted;
+            return Fact::Encrypted;
         case CheckReply::WrongKey:
-            return EndpointObservation::WrongKey;
+            return Fact::WrongKey;
         case CheckReply::Plaintext:
-            return first.detail.empty() ? EndpointObservation::Plaintext
-                                        : EndpointObservation::KeyUnsupported;
+            return first.detail.empty() ? Fact::Plaintext : Fact::KeyUnsupported;
         case CheckReply::Http:
         case CheckReply::Http2:
-            return EndpointObservation::Http;
+            return Fact::Http;
         case CheckReply::Tls:
-            return EndpointObservation::Tls;
+            return Fact::Tls;
         case CheckReply::Truncated:
-            return EndpointObservation::Truncated;
+            return Fact::Truncated;
         case CheckReply::Ack:
         case CheckReply::Text:
         case CheckReply::Garbage:
             break;
     }
-    return EndpointObservation::UnknownProtocol;
+    return Fact::UnknownProtocol;
 }
 
 bool isMemberlistReply(CheckReply reply) {
@@ -73,36 +72,34 @@ bool isMemberlistReply(CheckReply reply) {
 
 /// Adds the observations from a follow-up request, that is, a request sent after the initial
 /// push/pull to narrow down the cause of a problem.
-void addFollowUpObservations(const CheckResponse& response, EndpointObservations& signs) {
+void addFollowUpObservations(const CheckResponse& response, Facts& signs) {
     const CheckReply reply = response.reply;
     const bool web = reply == CheckReply::Http || reply == CheckReply::Http2;
-    signs.add(EndpointObservation::Http, web);
-    signs.add(EndpointObservation::Tls, reply == CheckReply::Tls);
+    signs.add(Fact::Http, web);
+    signs.add(Fact::Tls, reply == CheckReply::Tls);
     switch (response.request.kind) {
         case CheckKind::AsConfigured:
             break;
         case CheckKind::OtherKey:
-            signs.add(EndpointObservation::OtherKeyAccepted, reply == CheckReply::MemberList);
-            signs.add(EndpointObservation::MemberList, reply == CheckReply::MemberList);
+            signs.add(Fact::OtherKeyAccepted, reply == CheckReply::MemberList);
+            signs.add(Fact::MemberList, reply == CheckReply::MemberList);
             break;
         case CheckKind::Unlabeled:
-            signs.add(EndpointObservation::LabelNotExpected, isMemberlistReply(reply));
+            signs.add(Fact::LabelNotExpected, isMemberlistReply(reply));
             break;
         case CheckKind::PartialLabel:
-            signs.add(EndpointObservation::LabelMismatch, reply == CheckReply::LabelRead);
-            signs.add(EndpointObservation::LabelUnsupported, reply == CheckReply::Closed);
+            signs.add(Fact::LabelMismatch, reply == CheckReply::LabelRead);
+            signs.add(Fact::LabelUnsupported, reply == CheckReply::Closed);
             break;
         case CheckKind::Dskit:
-            signs.add(EndpointObservation::Dskit, isMemberlistReply(reply));
+            signs.add(Fact::Dskit, isMemberlistReply(reply));
             break;
         case CheckKind::TlsHello:
             break;
         case CheckKind::Ping:
         case CheckKind::NamedPing:
-            signs.add(EndpointObservation::Swapped,
-                      response.request.otherAddress && reply == CheckReply::Ack);
-            signs.add(EndpointObservation::TcpAck,
-                      !response.request.otherAddress && reply == CheckReply::Ack);
+            signs.add(Fact::Swapped, response.request.otherAddress && reply == CheckReply::Ack);
+            signs.add(Fact::TcpAck, !response.request.otherAddress && reply == CheckReply::Ack);
             break;
     }
 }
@@ -121,37 +118,37 @@ bool hasUnexpectedName(const EndpointCheckResult& check, const poller::NameLooku
     return (denied && !known) || unexpected || misplaced;
 }
 
-void addNameObservations(const EndpointCheckResult& check, EndpointObservations& signs) {
+void addNameObservations(const EndpointCheckResult& check, Facts& signs) {
     const poller::NameLookup naming = poller::lookUpName(check);
-    signs.add(EndpointObservation::NameVaries, naming.varies);
-    signs.add(EndpointObservation::UnexpectedName,
-              !naming.varies && hasUnexpectedName(check, naming));
-    signs.add(EndpointObservation::SharedAddress, check.namesAtAddress.size() > 1);
+    signs.add(Fact::NameVaries, naming.varies);
+    signs.add(Fact::UnexpectedName, !naming.varies && hasUnexpectedName(check, naming));
+    signs.add(Fact::SharedAddress, check.namesAtAddress.size() > 1);
 }
 
-void addPingObservations(const EndpointCheckResult& check, EndpointObservations& signs) {
+void addPingObservations(const EndpointCheckResult& check, Facts& signs) {
     const auto& failed = check.unnamedPing.sendError;
     const bool forbidden = failed && failed->kind == io::Failure::Forbidden;
-    signs.add(EndpointObservation::UdpAck, check.hasUdpAck());
-    signs.add(EndpointObservation::Forbidden, forbidden && !check.hasUdpAck());
-    signs.add(EndpointObservation::NoAck, check.unnamedPing.sent > 0 && !check.hasUdpAck());
+    signs.add(Fact::UdpAck, check.hasUdpAck());
+    signs.add(Fact::Forbidden, forbidden && !check.hasUdpAck());
+    signs.add(Fact::NoAck, check.unnamedPing.sent > 0 && !check.hasUdpAck());
 }
 
 }  // namespace
 
-EndpointObservations filterSymptoms(EndpointObservations signs) {
-    EndpointObservations symptoms;
-    for (int i = 0; i <= static_cast<int>(EndpointObservation::VersionConflict); ++i) {
-        symptoms.add(static_cast<EndpointObservation>(i));
+Facts filterSymptoms(Facts signs) {
+    Facts symptoms{Fact::NoAck};
+    for (int i = static_cast<int>(Fact::NameUnknown); i <= static_cast<int>(Fact::VersionConflict);
+         ++i) {
+        symptoms.add(static_cast<Fact>(i));
     }
     return signs & symptoms;
 }
 
-EndpointObservations collectObservations(const EndpointCheckResult& check) {
-    EndpointObservations signs;
+Facts collectObservations(const EndpointCheckResult& check) {
+    Facts signs;
     const CheckResponse* first = check.find(CheckKind::AsConfigured);
     if (check.unresolved || first == nullptr) {
-        return {EndpointObservation::NameUnknown};
+        return {Fact::NameUnknown};
     }
     signs.add(classifyResponse(*first));
     for (const CheckResponse& response : check.responses) {
@@ -159,10 +156,10 @@ EndpointObservations collectObservations(const EndpointCheckResult& check) {
     }
     addPingObservations(check, signs);
     addNameObservations(check, signs);
-    signs.add(EndpointObservation::VersionConflict, check.versionConflict.has_value());
-    signs.add(EndpointObservation::LocalVersionRejected, check.localVersionConflict.has_value());
+    signs.add(Fact::VersionConflict, check.versionConflict.has_value());
+    signs.add(Fact::LocalVersionRejected, check.localVersionConflict.has_value());
     const auto port = apps::findProductPort(check.address.port);
-    signs.add(EndpointObservation::OtherPort, port && port->use != apps::PortService::Gossip);
+    signs.add(Fact::OtherPort, port && port->use != apps::PortService::Gossip);
     return signs;
 }
 

@@ -375,7 +375,7 @@ EndpointMessage describeUdpBlocked(const EndpointCheckResult& check) {
 /// A separate namespace confines the unqualified enumerator names.
 namespace endpoint_table {
 
-using enum EndpointObservation;
+using enum Fact;
 
 constexpr std::array kCauses{
     EndpointRule{CauseCode::NameUnknown, {NameUnknown}, {}, {NameUnknown}, {}, describeUnknownHost},
@@ -541,8 +541,8 @@ std::span<const EndpointRule> endpointRules() {
     return endpoint_table::kCauses;
 }
 
-const EndpointRule* findBestRule(EndpointObservations signs) {
-    const EndpointObservations symptoms = filterSymptoms(signs);
+const EndpointRule* findBestRule(Facts signs) {
+    const Facts symptoms = filterSymptoms(signs);
     const EndpointRule* best = nullptr;
     int bestCount = 0;
     for (const EndpointRule& cause : endpoint_table::kCauses) {

@@ -4,34 +4,27 @@
 #include <span>
 
 #include "engine/base/phrase.h"
-#include "engine/diagnosis/cause_code.h"
 #include "engine/diagnosis/endpoint/endpoint_observations.h"
+#include "engine/diagnosis/rules/rule.h"
 #include "engine/poller/doctor/endpoint_check_result.h"
 
 namespace swimscope::diagnosis {
-
-/// The text and advice for an endpoint, and the response that determined them.
-struct EndpointMessage {
-    base::Phrase text;
-    base::Phrase advice;
-    const poller::CheckResponse* decisiveResponse = nullptr;
-};
 
 /// A rule that maps the observations from an endpoint check, such as a refused connection, to a
 /// cause.
 struct EndpointRule {
     CauseCode code;
     /// Observations that must all be present for the rule to match.
-    EndpointObservations requiresAll;
+    Facts requiresAll;
     /// Observations of which at least one must be present for the rule to match. Ignored if empty.
-    EndpointObservations requiresAny;
+    Facts requiresAny;
     /// Observations that this cause explains.
-    EndpointObservations explains;
+    Facts explains;
     /// Observations that rule out this cause.
-    EndpointObservations excludedBy;
+    Facts excludedBy;
     EndpointMessage (*describe)(const poller::EndpointCheckResult& check);
 
-    bool matches(EndpointObservations signs) const {
+    bool matches(Facts signs) const {
         return signs.hasAll(requiresAll) && (signs & excludedBy).isEmpty() &&
                (requiresAny.isEmpty() || !(signs & requiresAny).isEmpty());
     }
@@ -41,7 +34,7 @@ struct EndpointRule {
 std::span<const EndpointRule> endpointRules();
 /// Returns the matching cause that explains the most symptoms, preferring the more likely one in a
 /// tie. Returns null if there are no symptoms.
-const EndpointRule* findBestRule(EndpointObservations signs);
+const EndpointRule* findBestRule(Facts signs);
 
 /// Returns the message for a healthy endpoint.
 EndpointMessage describeHealthy(const poller::EndpointCheckResult& check);

@@ -10,9 +10,9 @@
 namespace swimscope::diagnosis {
 namespace {
 
-using enum EndpointObservation;
+using enum Fact;
 
-std::string_view causeFor(EndpointObservations signs) {
+std::string_view causeFor(Facts signs) {
     const EndpointRule* cause = findBestRule(signs);
     return cause == nullptr ? "none" : causeName(cause->code);
 }
@@ -25,8 +25,8 @@ TEST(EndpointRules, NoCauseWithoutSymptoms) {
 TEST(EndpointRules, RequiredSignsSelectTheirCause) {
     for (const EndpointRule& cause : endpointRules()) {
         for (int i = 0; i <= static_cast<int>(OtherPort); ++i) {
-            EndpointObservations signs = cause.requiresAll;
-            const auto item = static_cast<EndpointObservation>(i);
+            Facts signs = cause.requiresAll;
+            const auto item = static_cast<Fact>(i);
             if (cause.requiresAny.isEmpty() ? i > 0 : !cause.requiresAny.has(item)) {
                 continue;
             }
@@ -38,14 +38,12 @@ TEST(EndpointRules, RequiredSignsSelectTheirCause) {
 
 TEST(EndpointRules, EverySymptomHasACause) {
     for (int i = 0; i <= static_cast<int>(VersionConflict); ++i) {
-        const auto symptom = static_cast<EndpointObservation>(i);
+        const auto symptom = static_cast<Fact>(i);
         if (symptom == NoAck) {
             continue;  // NoAck never occurs alone. The TCP check always adds another symptom.
         }
-        for (const EndpointObservations& extra :
-             {EndpointObservations{}, EndpointObservations{NoAck}, EndpointObservations{UdpAck},
-              EndpointObservations{OtherPort}}) {
-            EndpointObservations signs = extra;
+        for (const Facts& extra : {Facts{}, Facts{NoAck}, Facts{UdpAck}, Facts{OtherPort}}) {
+            Facts signs = extra;
             signs.add(symptom);
             EXPECT_NE(findBestRule(signs), nullptr) << i;
         }
@@ -53,7 +51,7 @@ TEST(EndpointRules, EverySymptomHasACause) {
 }
 
 TEST(EndpointRules, NeverSelectsExcludedCause) {
-    const std::pair<EndpointObservations, const char*> all[] = {
+    const std::pair<Facts, const char*> all[] = {
         // A process that answers a ping is not hung.
         {{Unresponsive, UdpAck}, "fd-exhaustion"},
         {{Unresponsive, NoAck}, "hung"},
@@ -88,9 +86,9 @@ TEST(EndpointRules, NeverSelectsExcludedCause) {
 TEST(EndpointRules, SelectedCauseMatchesRandomSigns) {
     base::Random random(1);
     for (int run = 0; run < 20000; ++run) {
-        EndpointObservations signs;
+        Facts signs;
         for (int i = 0; i <= static_cast<int>(OtherPort); ++i) {
-            signs.add(static_cast<EndpointObservation>(i), random.nextBelow(5) == 0);
+            signs.add(static_cast<Fact>(i), random.nextBelow(5) == 0);
         }
         if (const EndpointRule* cause = findBestRule(signs)) {
             EXPECT_TRUE(cause->matches(signs));

@@ -1,12 +1,26 @@
 #pragma once
 
-#include "engine/diagnosis/rules/rule_context.h"
-#include "engine/diagnosis/rules/solver.h"
-
 /// Diagnosis rules. Each rule adds a hypothesis for every possible cause that the evidence does not
 /// rule out. A hypothesis includes the node at fault (the culprit), the evidence and advice.
 /// likelihood.cpp defines which symptoms each cause explains.
+#include "engine/diagnosis/rules/finding_tracker.h"
+#include "engine/diagnosis/rules/rule.h"
+
 namespace swimscope::diagnosis {
+
+/// Findings of the rules that have not moved to the registry yet.
+struct Hypotheses {
+    void addConfirmed(Finding finding, const std::vector<std::string>& = {}) {
+        addStandalone(std::move(finding));
+    }
+    void addStandalone(Finding finding) { findings.push_back(std::move(finding)); }
+    void addCandidate(Finding finding, double = 0) { addStandalone(std::move(finding)); }
+    void addCandidate(Finding finding, const std::vector<std::string>&, double = 0) {
+        addStandalone(std::move(finding));
+    }
+
+    std::vector<Finding> findings;
+};
 
 /// Detects problems on this host, such as a blocking firewall or a network outage.
 void detectLocalHostProblems(const RuleContext& context, Hypotheses& out);
@@ -38,9 +52,5 @@ void detectIdentityConflicts(const RuleContext& context, Hypotheses& out);
 
 /// Runs all rules.
 void runAllRules(const RuleContext& context, Hypotheses& out);
-
-/// Converts the symptoms that no cause explains into generic findings.
-std::vector<Finding> reportUnexplainedSymptoms(const ClusterSnapshot& snapshot,
-                                               std::vector<Symptom> symptoms);
 
 }  // namespace swimscope::diagnosis

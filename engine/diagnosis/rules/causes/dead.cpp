@@ -157,8 +157,9 @@ void detectDeadNodes(const RuleContext& context, Hypotheses& out) {
         if (status.verdict() == Verdict::Dead) {
             finding.since(status.verdictSince(), status.isStartTimeEstimated());
         }
-        for (const SuspicionRecord& suspicion : context.suspicions.openSuspicions(status.name())) {
-            finding.evidence(formatEvidence(suspicion, context.self));
+        for (const SuspicionRecord& suspicion :
+             context.store.suspicions.openSuspicions(status.name())) {
+            finding.evidence(formatEvidence(suspicion, context.store.self));
         }
         addDeadNodeAdvice(snapshot, status, reach, tally, finding);
         out.addCandidate(finding.build());

@@ -37,7 +37,7 @@ bool involvesFlappingNode(const ClusterSnapshot& snapshot, const FalseSuspecter&
 /// broken links.
 bool isCausedByBrokenLink(const RuleContext& context, const FalseSuspecter& suspecter) {
     const auto pairs = [&](const auto& matches) {
-        return std::count_if(context.badLinks.begin(), context.badLinks.end(),
+        return std::count_if(context.store.badLinks.begin(), context.store.badLinks.end(),
                              [&](const Finding& link) {
                                  return link.nodes.size() == 2 &&
                                         std::any_of(link.nodes.begin(), link.nodes.end(), matches);
@@ -51,12 +51,12 @@ bool isCausedByBrokenLink(const RuleContext& context, const FalseSuspecter& susp
 
 bool detectMutualSuspicions(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
-    const std::vector<std::string>& targets = context.suspicions.mutuallySuspectedNodes();
+    const std::vector<std::string>& targets = context.store.suspicions.mutuallySuspectedNodes();
     // Mutual suspicions are only indirect evidence of broken links. Skip this rule if probes have
     // already identified broken links. Also skip it if a node loses pings from this host, because
     // that node is the more likely cause.
     const auto& reachability = snapshot.reachability().all();
-    if (targets.empty() || !context.badLinks.empty() || snapshot.hasAnyPacketLoss() ||
+    if (targets.empty() || !context.store.badLinks.empty() || snapshot.hasAnyPacketLoss() ||
         std::any_of(reachability.begin(), reachability.end(),
                     [](const auto& entry) { return entry.second.isTcpOnly(); })) {
         return false;
@@ -86,7 +86,7 @@ bool detectMutualSuspicions(const RuleContext& context, Hypotheses& out) {
 
 void detectFalseSuspicions(const RuleContext& context, Hypotheses& out) {
     for (const FalseSuspecter& suspecter :
-         context.suspicions.findFalseSuspecters(context.snapshot)) {
+         context.store.suspicions.findFalseSuspecters(context.snapshot)) {
         const std::string& name = suspecter.name;
         if (isSwimscopeNode(context.snapshot, name)) {
             continue;

@@ -91,7 +91,7 @@ void reportSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory::
 void detectDuplicateNames(const RuleContext& context, Hypotheses& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     for (const auto& [name, addresses] :
-         context.names.duplicateNames(snapshot.now() - kDuplicateNameWindow)) {
+         context.store.names.duplicateNames(snapshot.now() - kDuplicateNameWindow)) {
         std::vector<std::string> addressTexts;
         for (const base::Endpoint& address : addresses) {
             addressTexts.push_back(address.toString());
@@ -168,7 +168,8 @@ std::string findCurrentName(const std::string& last,
 void detectRenamedNode(const RuleContext& context, const base::Endpoint& address,
                        const std::vector<const MemberStatus*>& members, Hypotheses& out) {
     std::vector<std::string> departed;
-    const std::string now = findCurrentName(context.names.lastResponderName(address), members);
+    const std::string now =
+        findCurrentName(context.store.names.lastResponderName(address), members);
     // Collect the addresses at which the members respond. A member that responds elsewhere only
     // advertises the shared address, so it is not a renamed process.
     std::set<base::Endpoint> answering;
@@ -259,13 +260,13 @@ void detectSwappedAddresses(const RuleContext& context, std::set<base::Endpoint>
         if (!a.wasEverListed()) {
             continue;
         }
-        const std::string& occupant = context.names.lastResponderName(a.address());
+        const std::string& occupant = context.store.names.lastResponderName(a.address());
         if (occupant.empty() || occupant <= a.name()) {
             continue;
         }
         const MemberStatus* b = findStatus(snapshot, occupant);
         if (!b || !b->wasEverListed() ||
-            context.names.lastResponderName(b->address()) != a.name()) {
+            context.store.names.lastResponderName(b->address()) != a.name()) {
             continue;
         }
         out.addConfirmed(makeSwappedAddressFinding(a.name(), b->name(), a.address(), b->address()));
@@ -596,7 +597,7 @@ void detectIdentityConflicts(const RuleContext& context, Hypotheses& out) {
     std::set<base::Endpoint> explained;
     detectSwappedAddresses(context, explained, out);
     for (const AddressHistory::Entry* record :
-         context.names.sharedAddresses(context.snapshot.now() - kNamesWindow)) {
+         context.store.names.sharedAddresses(context.snapshot.now() - kNamesWindow)) {
         if (record->hasAlternatingNames() && explained.insert(record->address).second) {
             reportSharedAddress(context.snapshot, *record, out);
         }

@@ -105,7 +105,8 @@ std::vector<std::string> findTcpOnlyNodes(const RuleContext& context) {
         const MemberStatus& status = snapshot.status(member);
         const Reachability* reach = snapshot.reachability().find(status.name());
         if (reach && status.verdict() != Verdict::Left && reach->isTcpOnly() &&
-            !reach->hasAmbiguousAddress() && !hasSharedAddress(snapshot, context.names, member)) {
+            !reach->hasAmbiguousAddress() &&
+            !hasSharedAddress(snapshot, context.store.names, member)) {
             names.emplace_back(status.name());
         }
     }
@@ -140,7 +141,7 @@ bool isLocalUdpBlocked(const RuleContext& context) {
         const Reachability* reach = snapshot.reachability().find(status.name());
         acking += reach && status.verdict() != Verdict::Left && reach->isAckingPings() ? 1 : 0;
     }
-    return context.inboundUdpBlocked ||
+    return context.store.inboundUdpBlocked ||
            isUdpBlockedLocally(acking, findTcpOnlyNodes(context).size());
 }
 

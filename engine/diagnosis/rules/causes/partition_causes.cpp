@@ -108,8 +108,9 @@ bool isPersistentlyDisputed(const ClusterSnapshot& snapshot, std::size_t member)
 /// address. Other rules report these faults, and they explain why peers suspect the node.
 bool hasKeyOrAddressFault(const RuleContext& context, std::size_t member) {
     const MemberStatus& status = context.snapshot.status(member);
-    const std::string_view there =
-        status.wasEverListed() ? context.names.lastResponderName(status.address()) : status.name();
+    const std::string_view there = status.wasEverListed()
+                                       ? context.store.names.lastResponderName(status.address())
+                                       : status.name();
     return context.snapshot.usesMinorityKey(status.name()) ||
            (!there.empty() && there != status.name());
 }
@@ -201,7 +202,7 @@ bool isOnlyIsolatedNode(const RuleContext& context, const std::string& isolatedN
         suspectedCount +=
             selfIndex && snapshot.reportedState(member, *selfIndex) != wire::NodeState::Alive ? 1
                                                                                               : 0;
-        if (context.suspicions.firstSuspecter(snapshot, member) != isolatedName &&
+        if (context.store.suspicions.firstSuspecter(snapshot, member) != isolatedName &&
             (std::any_of(sides.suspect.begin(), sides.suspect.end(), isOther) ||
              std::any_of(sides.dead.begin(), sides.dead.end(), isOther))) {
             return false;

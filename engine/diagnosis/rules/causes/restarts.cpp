@@ -130,7 +130,7 @@ FindingBuilder makeRestartFinding(const RestartSummary& restarts) {
 bool isLikelyNextToRestart(const RuleContext& context, std::size_t member) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const base::Instant cutoff = snapshot.now() - kRefuteTime;
-    const auto suspicions = context.suspicions.openSuspicions(snapshot.memberName(member));
+    const auto suspicions = context.store.suspicions.openSuspicions(snapshot.memberName(member));
     const Tally tally = snapshot.matrix().tally(member);
     if (tally.dead > 0) {
         return false;
@@ -203,7 +203,7 @@ void detectCrashLoops(const RuleContext& context, Hypotheses& out) {
         // Skip a shared address, because two processes at one address would be mistaken for one
         // process that keeps restarting.
         if (recentCount < kCrashLoopRestarts || status.isSwimscopeNode() ||
-            hasSharedAddress(snapshot, context.names, member)) {
+            hasSharedAddress(snapshot, context.store.names, member)) {
             continue;
         }
         FindingBuilder finding(CauseCode::CrashLoop, Severity::Critical, status.name());
@@ -247,7 +247,7 @@ void detectFlapping(const RuleContext& context, Hypotheses& out) {
     // is then probably at fault.
     const bool isFalselySuspected =
         worst &&
-        context.suspicions.refutedSuspicionOrigins(snapshot.memberName(*worst)).size() == 1 &&
+        context.store.suspicions.refutedSuspicionOrigins(snapshot.memberName(*worst)).size() == 1 &&
         2 * second > countRecoveries(snapshot.status(*worst), snapshot.now());
     if (!worst || isFalselySuspected) {
         return;

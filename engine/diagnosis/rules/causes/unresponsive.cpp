@@ -98,9 +98,9 @@ void detectUnresponsiveNodes(const RuleContext& context, Hypotheses& out) {
             continue;
         }
         const bool hasLoss = reach->hasPacketLoss();
-        const bool isAmbiguous =
-            reach->hasAmbiguousAddress() ||
-            ((hasLoss || reach->isTcpOnly()) && hasSharedAddress(snapshot, context.names, member));
+        const bool isAmbiguous = reach->hasAmbiguousAddress() ||
+                                 ((hasLoss || reach->isTcpOnly()) &&
+                                  hasSharedAddress(snapshot, context.store.names, member));
         // A single failed poll can be chance, so require repeated failures, and more of them if the
         // node is losing packets. A one-time poll has only one result to use.
         const bool isPersistent =

@@ -17,6 +17,7 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
       m_poller(m_config, environment),
       m_polls(m_config.settings, m_poller, outbox),
       m_probes(m_config.settings, m_poller, m_analyzer, outbox),
+      m_dispatcher(m_config.settings, m_poller),
       m_diagnoser(m_config, m_poller),
       m_addressLookup(environment.drawSeed()),
       m_isLookupRequested(m_config.settings.lookUpFailed) {}
@@ -40,6 +41,7 @@ void ClusterMonitor::tick(base::Instant now) {
     m_polls.tick(status());
     updateAddresses(now);
     m_probes.tick(now);
+    m_dispatcher.tick(now, status());
     if (m_isLookupRequested || m_config.settings.mode != AccessMode::ObserveTcp) {
         lookUpAddresses(now);
     }

@@ -8,6 +8,7 @@
 #include "engine/session/live/monitor/address_lookup.h"
 #include "engine/session/live/monitor/endpoint_diagnoser.h"
 #include "engine/session/live/monitor/poll_schedule.h"
+#include "engine/session/live/monitor/probe_dispatcher.h"
 #include "engine/session/live/monitor/probe_schedule.h"
 
 namespace swimscope::session {
@@ -81,6 +82,7 @@ private:
     PollerHost m_poller;
     PollSchedule m_polls;
     ProbeSchedule m_probes;
+    ProbeDispatcher m_dispatcher;
     EndpointDiagnoser m_diagnoser;
     AddressLookup m_addressLookup;
     bool m_isLookupRequested;

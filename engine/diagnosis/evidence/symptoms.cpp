@@ -1,8 +1,7 @@
-#include "engine/diagnosis/rules/rule_context.h"
-
 #include <algorithm>
 #include <iterator>
 
+#include "engine/diagnosis/evidence/evidence.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/rules/addresses.h"
 #include "engine/diagnosis/state/flapping.h"
@@ -18,7 +17,7 @@ constexpr base::Duration kMinFailureTime = std::chrono::seconds(5);
 
 class SymptomCollector {
 public:
-    explicit SymptomCollector(const RuleContext& context)
+    explicit SymptomCollector(const Observations& context)
         : m_context(context), m_snapshot(context.snapshot) {}
 
     std::vector<Symptom> collect() {
@@ -34,8 +33,8 @@ public:
                 checkReachability(status);
             }
         }
-        for (const Finding& link : m_context.badLinks) {
-            m_symptoms.push_back({SymptomKind::LinkDown, link.nodes.front(),
+        for (const Finding& link : m_context.store.badLinks) {
+            m_symptoms.push_back({Fact::LinkDown, link.nodes.front(),
                                   link.nodes.size() > 1 ? link.nodes[1] : std::string(), link.text,
                                   link.since});
         }
@@ -56,11 +55,11 @@ private:
         // If the suspected node responds to polls, the suspicion may be false. Record the
         // suspecting node too, so that a fault of that node can explain the symptom.
         const std::string by = m_snapshot.isResponding(m_member)
-                                   ? m_context.suspicions.firstSuspecter(m_snapshot, m_member)
+                                   ? m_context.store.suspicions.firstSuspecter(m_snapshot, m_member)
                                    : std::string();
         if (tally.dead > 0) {
             addSymptom(
-                SymptomKind::ReportedDead,
+                Fact::ReportedDead,
                 status.incarnation() == swim::kMaxIncarnation
                     ? phrase(
                           "{0} is marked dead by {1} of {2} (maximum incarnation, cannot refute)",
@@ -70,7 +69,7 @@ private:
                 ensureFirstReportTimes()[m_member].dead, by);
         }
         if (tally.suspect > 0) {
-            addSymptom(SymptomKind::ReportedSuspect,
+            addSymptom(Fact::ReportedSuspect,
                        phrase("{0} is suspected by {1} of {2}", status.name(), tally.suspect,
                               formatObserverCount(tally.total())),
                        ensureFirstReportTimes()[m_member].suspect, by);
@@ -126,7 +125,7 @@ private:
         if (polled.empty() || !reach || !reach->fetchedAt || *reach->fetchedAt < due) {
             return m_snapshot.requestRecheck(std::max(due, back));
         }
-        addSymptom(SymptomKind::ReportedDead,
+        addSymptom(Fact::ReportedDead,
                    phrase("{0} is responding but is marked as left by {1} of {2}", status.name(),
                           polled.size(), formatObserverCount(sides.total())),
                    first);
@@ -141,14 +140,14 @@ private:
             m_snapshot.requestRecheck(due);
         } else if (status.history()->disputedSince) {
             addSymptom(
-                SymptomKind::Missing,
+                Fact::Missing,
                 phrase("{0} is responding but is not listed by any other node", status.name()),
                 *status.history()->disputedSince);
         }
         if (status.verdict() != Verdict::Dead) {
             return;
         }
-        addSymptom(SymptomKind::Reaped,
+        addSymptom(Fact::Reaped,
                    status.serfStatus() == "failed"
                        ? phrase("{0} failed and was reaped from all member lists", status.name())
                        : phrase("{0} is no longer listed by any node", status.name()),
@@ -157,17 +156,18 @@ private:
 
     /// Adds a symptom for a suspicion that is gossiped but not yet in any member list.
     void checkGossipSuspicions(const MemberStatus& status) {
-        if (!m_context.suspicions.isSuspectedInGossip(m_snapshot, status.name())) {
+        if (!m_context.store.suspicions.isSuspectedInGossip(m_snapshot, status.name())) {
             return;
         }
-        const std::vector<std::string> suspecters = m_context.suspicions.suspectedBy(status.name());
+        const std::vector<std::string> suspecters =
+            m_context.store.suspicions.suspectedBy(status.name());
         if (!suspecters.empty()) {
             base::Instant first = m_snapshot.now();
             for (const SuspicionRecord& entry :
-                 m_context.suspicions.openSuspicions(status.name())) {
+                 m_context.store.suspicions.openSuspicions(status.name())) {
                 first = std::min(first, entry.at);
             }
-            addSymptom(SymptomKind::ReportedSuspect,
+            addSymptom(Fact::ReportedSuspect,
                        phrase("{0} is suspected by {1} (reported in gossip)", status.name(),
                               formatList(suspecters)),
                        first);
@@ -199,7 +199,7 @@ private:
         }
         if (!without.empty()) {
             addSymptom(
-                SymptomKind::Missing,
+                Fact::Missing,
                 phrase("{0} is not listed by {1} of {2} ({3})", status.name(), without.size(),
                        formatObserverCount(sides.total()),
                        formatList(m_snapshot.responderNames(without))),
@@ -224,7 +224,7 @@ private:
                                      reach->failureKind == poller::FetchError::Forbidden ||
                                      reach->failureKind == poller::FetchError::NoNetwork;
             if (isConfirmed) {
-                addSymptom(SymptomKind::FetchFailed,
+                addSymptom(Fact::FetchFailed,
                            phrase("Cannot poll {0} at {1}: {2}", status.name(),
                                   reach->address.toString(), reach->failureReason),
                            *reach->failedSince);
@@ -234,16 +234,16 @@ private:
         const bool streamsOnly = reach->isTcpOnly();
         if (reach->isFetchFailing() || reach->hasAmbiguousAddress() ||
             (!streamsOnly && !reach->hasPacketLoss()) ||
-            hasSharedAddress(m_snapshot, m_context.names, m_member)) {
+            hasSharedAddress(m_snapshot, m_context.store.names, m_member)) {
             return;
         }
         if (streamsOnly) {
-            addSymptom(SymptomKind::NoAck,
+            addSymptom(Fact::NoAck,
                        phrase("{0} consecutive pings to {1} were lost", reach->consecutiveLosses,
                               status.name()),
                        reach->lostSince.value_or(*reach->tcpOnlySince));
         } else {
-            addSymptom(SymptomKind::PingLoss,
+            addSymptom(Fact::PingLoss,
                        phrase("Pings to {0} are lost intermittently", status.name()),
                        m_snapshot.now());
         }
@@ -252,9 +252,10 @@ private:
     void checkRefutations(const MemberStatus& status) {
         if (isFlapping(m_snapshot.status(m_member), m_snapshot.now()) &&
             !m_snapshot.hasAnyPacketLoss()) {
-            const auto suspecters = m_context.suspicions.refutedSuspicionOrigins(status.name());
+            const auto suspecters =
+                m_context.store.suspicions.refutedSuspicionOrigins(status.name());
             addSymptom(
-                SymptomKind::RepeatedRefutes,
+                Fact::RepeatedRefutes,
                 phrase("{0} was suspected or marked dead and recovered {1} times", status.name(),
                        countRecoveries(m_snapshot.status(m_member), m_snapshot.now())),
                 status.history()->refutations.empty() ? status.history()->disputes.front().from
@@ -309,13 +310,12 @@ private:
         return first;
     }
 
-    void addSymptom(SymptomKind kind, base::Phrase text, base::Instant since,
-                    std::string other = {}) {
+    void addSymptom(Fact kind, base::Phrase text, base::Instant since, std::string other = {}) {
         m_symptoms.push_back({kind, std::string(m_snapshot.memberName(m_member)), std::move(other),
                               std::move(text), since});
     }
 
-    const RuleContext& m_context;
+    const Observations& m_context;
     const ClusterSnapshot& m_snapshot;
     std::size_t m_member = 0;
     /// Number of responding observers that are Swimscope nodes.
@@ -326,7 +326,7 @@ private:
 
 }  // namespace
 
-std::vector<Symptom> collectSymptoms(const RuleContext& context) {
+std::vector<Symptom> collectSymptoms(const Observations& context) {
     return SymptomCollector(context).collect();
 }
 

@@ -1,0 +1,80 @@
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/base/phrase.h"
+#include "engine/base/time.h"
+#include "engine/diagnosis/evidence/fact.h"
+#include "engine/diagnosis/observation_store.h"
+#include "engine/diagnosis/state/cluster_snapshot.h"
+#include "engine/diagnosis/state/partitions.h"
+
+namespace swimscope::diagnosis {
+
+/// The state from which evidence is derived. The references are valid for one evaluation.
+struct Observations {
+    const ClusterSnapshot& snapshot;
+    const Partitions& partitions;
+    const ObservationStore& store;
+};
+
+/// An observation that is inconsistent with a healthy cluster.
+struct Symptom {
+    /// One of the facts in the first group of Fact.
+    Fact kind = Fact::ReportedDead;
+    std::string node;
+    /// The second node involved, if any: the other end of a link, or the node that started the
+    /// suspicion.
+    std::string other = {};
+    /// The line shown as evidence in a finding.
+    base::Phrase text;
+    base::Instant since{};
+};
+
+/// The facts about one member.
+struct NodeEvidence {
+    /// Row in the ClusterSnapshot.
+    std::size_t member;
+    const MemberStatus& status;
+    /// Null if this host has never contacted the node.
+    const Reachability* reach;
+    /// The node's facts and, once collectEvidence() returns, the facts about the cluster.
+    Facts facts = {};
+
+    std::string_view name() const { return status.name(); }
+};
+
+/// The facts that the rules match against in one evaluation.
+struct Evidence {
+    std::vector<Symptom> symptoms;
+    Facts cluster;
+    /// One entry for each of ClusterSnapshot::nontrivialRows(), by row.
+    std::map<std::size_t, NodeEvidence> nodes;
+
+    /// Returns the entry of a member, and adds it if there is none.
+    NodeEvidence& node(const ClusterSnapshot& snapshot, std::size_t member);
+    /// Returns the facts about the named node, or only the facts about the cluster if the node has
+    /// no entry.
+    Facts factsOf(const ClusterSnapshot& snapshot, std::string_view name) const;
+};
+
+/// Runs the collectors below in the order of their declaration. A collector may read the facts of
+/// earlier collectors.
+Evidence collectEvidence(const Observations& observed);
+
+void collectResponseEvidence(const Observations& observed, Evidence& evidence);
+void collectIdentityEvidence(const Observations& observed, Evidence& evidence);
+void collectPathEvidence(const Observations& observed, Evidence& evidence);
+void collectConnectivityEvidence(const Observations& observed, Evidence& evidence);
+void collectLifecycleEvidence(const Observations& observed, Evidence& evidence);
+void collectApplicationEvidence(const Observations& observed, Evidence& evidence);
+
+/// Returns the symptoms of the members in member order. Nodes that are run by a Swimscope instance
+/// are skipped, because they only monitor the cluster.
+std::vector<Symptom> collectSymptoms(const Observations& observed);
+
+}  // namespace swimscope::diagnosis

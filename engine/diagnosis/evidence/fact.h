@@ -1,0 +1,137 @@
+#pragma once
+
+#include <array>
+#include <bit>
+#include <cstdint>
+#include <initializer_list>
+
+namespace swimscope::diagnosis {
+
+/// An observation about a node, an endpoint or the whole cluster. A fact states what was measured
+/// and never which rule matched. An absent fact may be false or untested, so a test whose negative
+/// result matters has a fact for each result.
+enum class Fact : std::uint8_t {
+    // Symptoms (evidence/symptoms.cpp). A finding must explain each of them.
+    ReportedDead,     ///< Observers report the node dead, or the application reports it failed.
+    ReportedSuspect,  ///< Observers or gossip report the node suspect.
+    Missing,          ///< Some observers omit the node for longer than propagation takes.
+    Reaped,           ///< No observer lists the node any longer, and it did not leave.
+    FetchFailed,      ///< The node's member list could not be fetched.
+    NoAck,            ///< Several consecutive UDP pings were lost.
+    PingLoss,         ///< Some of the pings are lost.
+    LinkDown,         ///< The node and a peer cannot reach each other.
+    RepeatedRefutes,  ///< The node keeps refuting suspicions.
+    Restarted,        ///< The node's process restarted.
+    Renamed,          ///< A different name responds at the node's address.
+
+    // Responses to polls and to endpoint checks. A healthy endpoint has none of the first group.
+    NameUnknown,     ///< The host name does not resolve.
+    Refused,         ///< The connection is refused.
+    NoRoute,         ///< The connection times out or the host is unreachable.
+    NoNetwork,       ///< This host has no route to the network.
+    Forbidden,       ///< This host's firewall blocks the send.
+    Unresponsive,    ///< Accepts TCP connections but sends no data.
+    Closed,          ///< Closes TCP connections without sending data.
+    Truncated,       ///< Sends an incomplete response.
+    Encrypted,       ///< Responds encrypted, and no key is configured.
+    WrongKey,        ///< Responds with an unknown key.
+    KeyRequired,     ///< Responds in plaintext that encryption is required.
+    KeyRefused,      ///< Cannot decrypt messages that use the primary local key.
+    Plaintext,       ///< Responds in plaintext although a key is configured.
+    KeyUnsupported,  ///< Responds in plaintext that it does not support encryption.
+    Http,
+    Tls,
+    UnknownProtocol,       ///< Responds in an unknown protocol.
+    UnexpectedName,        ///< The node is not the one expected or listed for this address.
+    NameVaries,            ///< A different node responds each time.
+    LocalVersionRejected,  ///< The cluster rejects the local node's protocol versions.
+    VersionConflict,
+    // Observations that are not faults in themselves. They only help to distinguish between
+    // possible causes.
+    MemberList,        ///< Returned its member list in some attempt.
+    UdpAck,            ///< Answers UDP pings.
+    TcpAck,            ///< Answers TCP pings.
+    OtherKeyAccepted,  ///< Accepts one of the secondary local keys.
+    LabelNotExpected,  ///< Responds when the label is omitted.
+    LabelMismatch,     ///< Supports labels but expects a different one.
+    LabelUnsupported,  ///< Does not support labels.
+    /// Runs memberlist over the TCP-only transport of Grafana's dskit library, as Loki and Mimir
+    /// do.
+    Dskit,
+    /// Two nodes have swapped addresses: each responds at the address that the member list has for
+    /// the other.
+    Swapped,
+    SharedAddress,  ///< The member list has several live nodes at this address.
+    OtherPort,      ///< The port is a known product port that is not used for gossip.
+    /// A protocol check got a response that is not a member list, so a process is running.
+    RespondsOtherwise,
+    MinorityKey,  ///< The node encrypts with a different key than most nodes.
+
+    // The path between this host and a node (evidence/path_evidence.cpp).
+    PathClean,       ///< A ping series had no significant loss, delay or stall.
+    PathLossy,       ///< The node loses significantly more pings than the other nodes.
+    PathSlow,        ///< Acks arrive consistently later than the probe timeout.
+    AcksInBursts,    ///< Acks are delayed and then arrive together.
+    LargePingsLost,  ///< Padded pings are lost while small pings are acked.
+    AllPathsLossy,   ///< Cluster: pings to most nodes are lost at a similar rate.
+
+    // Connectivity between nodes (evidence/connectivity_evidence.cpp).
+    PeerLinksWork,   ///< Indirect probes to and from the node succeed.
+    PeerLinksFail,   ///< Indirect probes between the node and nearly all peers fail.
+    GroupsDiverged,  ///< Cluster: member views or indirect probes separate the nodes into groups.
+
+    // Life cycle (evidence/lifecycle_evidence.cpp).
+    VerdictDead,  ///< The node's verdict is Dead.
+
+    // Names and addresses (evidence/identity_evidence.cpp).
+    AddressContested,  ///< Another name responds at the node's advertised address.
+
+    // Applications (evidence/application_evidence.cpp).
+    RunsSerf,  ///< Cluster: the nodes run Serf, Consul or Nomad.
+};
+
+/// A set of facts.
+class Facts {
+public:
+    constexpr Facts() = default;
+    constexpr Facts(std::initializer_list<Fact> facts) {
+        for (const Fact fact : facts) {
+            add(fact);
+        }
+    }
+
+    constexpr void add(Fact fact, bool isPresent = true) {
+        const auto bit = static_cast<unsigned>(fact);
+        m_words[bit / 64] |= std::uint64_t{isPresent} << bit % 64;
+    }
+    constexpr bool has(Fact fact) const { return hasAny({fact}); }
+    constexpr bool hasAny(const Facts& other) const { return !(*this & other).isEmpty(); }
+    constexpr bool hasAll(const Facts& other) const { return (*this & other) == other; }
+    constexpr bool isEmpty() const { return *this == Facts(); }
+    constexpr int count() const {
+        int total = 0;
+        for (const std::uint64_t word : m_words) {
+            total += std::popcount(word);
+        }
+        return total;
+    }
+    constexpr Facts operator&(Facts other) const {
+        for (std::size_t i = 0; i < m_words.size(); ++i) {
+            other.m_words[i] &= m_words[i];
+        }
+        return other;
+    }
+    constexpr Facts operator|(Facts other) const {
+        for (std::size_t i = 0; i < m_words.size(); ++i) {
+            other.m_words[i] |= m_words[i];
+        }
+        return other;
+    }
+    constexpr bool operator==(const Facts&) const = default;
+
+private:
+    /// One bit for each value of Fact's underlying type.
+    std::array<std::uint64_t, 4> m_words{};
+};
+
+}  // namespace swimscope::diagnosis

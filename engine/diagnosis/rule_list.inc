@@ -1,0 +1,96 @@
+// The rule registry, in order of precedence: the first finding that explains a symptom claims it.
+// Each entry X defines CauseCode::X and refers to makeXRule() in engine/diagnosis/rules.
+// clang-format off
+
+// This host
+SWIMSCOPE_RULE(LocalFirewall)
+SWIMSCOPE_RULE(ConnectionLost)
+SWIMSCOPE_RULE(LocalPacketLoss)
+
+// Names and addresses
+SWIMSCOPE_RULE(SwappedAddresses)
+SWIMSCOPE_RULE(LoadBalancer)
+SWIMSCOPE_RULE(DuplicateAddress)
+SWIMSCOPE_RULE(DuplicateName)
+SWIMSCOPE_RULE(BehindNat)
+SWIMSCOPE_RULE(BadAdvertiseAddress)
+SWIMSCOPE_RULE(AddressFamily)
+SWIMSCOPE_RULE(SimilarNames)
+SWIMSCOPE_RULE(DuplicateId)
+SWIMSCOPE_RULE(Merged)
+
+// Encryption, labels and versions
+SWIMSCOPE_RULE(KeyMismatch)
+SWIMSCOPE_RULE(KeyOrder)
+SWIMSCOPE_RULE(PartlyEncrypted)
+SWIMSCOPE_RULE(NoKey)
+SWIMSCOPE_RULE(WrongKey)
+SWIMSCOPE_RULE(NotEncrypted)
+SWIMSCOPE_RULE(Label)
+SWIMSCOPE_RULE(VersionDiffers)
+SWIMSCOPE_RULE(SettingDiffers)
+
+// Another service at the gossip address
+SWIMSCOPE_RULE(NameUnknown)
+SWIMSCOPE_RULE(NothingListens)
+SWIMSCOPE_RULE(NoRoute)
+SWIMSCOPE_RULE(Http)
+SWIMSCOPE_RULE(Tls)
+SWIMSCOPE_RULE(OtherTransport)
+SWIMSCOPE_RULE(RpcPort)
+SWIMSCOPE_RULE(AnotherName)
+SWIMSCOPE_RULE(NotMemberlist)
+SWIMSCOPE_RULE(BrokenOff)
+SWIMSCOPE_RULE(Busy)
+
+// The path to a node
+SWIMSCOPE_RULE(NetworkPacketLoss)
+SWIMSCOPE_RULE(Mtu)
+SWIMSCOPE_RULE(Stalls)
+SWIMSCOPE_RULE(SlowNode)
+SWIMSCOPE_RULE(PacketLoss)
+SWIMSCOPE_RULE(UdpBlocked)
+SWIMSCOPE_RULE(TcpBlocked)
+
+// Restarts and failed processes
+SWIMSCOPE_RULE(CrashLoop)
+SWIMSCOPE_RULE(Replaced)
+SWIMSCOPE_RULE(Restarting)
+SWIMSCOPE_RULE(LeftButRunning)
+SWIMSCOPE_RULE(GossipStalled)
+SWIMSCOPE_RULE(FdExhaustion)
+SWIMSCOPE_RULE(Hung)
+
+// Connectivity between nodes
+SWIMSCOPE_RULE(Partition)
+SWIMSCOPE_RULE(PartialPartition)
+SWIMSCOPE_RULE(Isolated)
+SWIMSCOPE_RULE(LinkOneWay)
+SWIMSCOPE_RULE(LinkBroken)
+SWIMSCOPE_RULE(SlowLink)
+
+// Dead nodes and stale entries
+SWIMSCOPE_RULE(Dead)
+SWIMSCOPE_RULE(StaleIncarnation)
+SWIMSCOPE_RULE(StaleMember)
+SWIMSCOPE_RULE(StaleSelfEntry)
+SWIMSCOPE_RULE(FalseSuspicions)
+
+// Applications
+SWIMSCOPE_RULE(NoQuorum)
+SWIMSCOPE_RULE(ServerLost)
+SWIMSCOPE_RULE(BootstrapMismatch)
+SWIMSCOPE_RULE(DatacenterMismatch)
+SWIMSCOPE_RULE(NodeIdChanged)
+SWIMSCOPE_RULE(RingUnhealthy)
+SWIMSCOPE_RULE(RingAddress)
+SWIMSCOPE_RULE(ClockSkew)
+SWIMSCOPE_RULE(StaleLeaveIntent)
+SWIMSCOPE_RULE(StateDiverged)
+SWIMSCOPE_RULE(MetadataDiffers)
+
+// Symptoms without a confirmed cause
+SWIMSCOPE_RULE(Flapping)
+SWIMSCOPE_RULE(Unresponsive)
+SWIMSCOPE_RULE(Unreachable)
+SWIMSCOPE_RULE(Suspected)

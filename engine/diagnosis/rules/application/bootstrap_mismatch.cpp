@@ -1,0 +1,12 @@
+#include "engine/diagnosis/rules/rule.h"
+
+namespace swimscope::diagnosis {
+
+Rule makeBootstrapMismatchRule() {
+    return {
+        .code = "bootstrap-mismatch",
+        .severity = Severity::Warning,
+    };
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,12 @@
+#include "engine/diagnosis/rules/rule.h"
+
+namespace swimscope::diagnosis {
+
+Rule makeStaleLeaveIntentRule() {
+    return {
+        .code = "stale-leave-intent",
+        .severity = Severity::Warning,
+    };
+}
+
+}  // namespace swimscope::diagnosis

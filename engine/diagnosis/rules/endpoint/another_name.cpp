@@ -1,0 +1,12 @@
+#include "engine/diagnosis/rules/rule.h"
+
+namespace swimscope::diagnosis {
+
+Rule makeAnotherNameRule() {
+    return {
+        .code = "another-name",
+        .severity = Severity::Warning,
+    };
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,12 @@
+#include "engine/diagnosis/rules/rule.h"
+
+namespace swimscope::diagnosis {
+
+Rule makeHttpRule() {
+    return {
+        .code = "http",
+        .severity = Severity::Warning,
+    };
+}
+
+}  // namespace swimscope::diagnosis

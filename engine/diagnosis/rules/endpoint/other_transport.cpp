@@ -1,0 +1,12 @@
+#include "engine/diagnosis/rules/rule.h"
+
+namespace swimscope::diagnosis {
+
+Rule makeOtherTransportRule() {
+    return {
+        .code = "other-transport",
+        .severity = Severity::Warning,
+    };
+}
+
+}  // namespace swimscope::diagnosis

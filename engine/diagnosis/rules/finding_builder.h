@@ -1,0 +1,48 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <unordered_set>
+#include <vector>
+
+#include "engine/diagnosis/finding.h"
+
+namespace swimscope::diagnosis {
+
+/// Builds a Finding and enforces the limit on evidence lines. The node list is not limited here,
+/// because matching symptoms to findings needs the complete list. FindingTracker truncates it
+/// afterward.
+class FindingBuilder {
+public:
+    FindingBuilder(CauseCode cause, Severity severity, std::string_view subject);
+    /// Continues building an existing finding.
+    explicit FindingBuilder(Finding finding);
+
+    /// Overrides the severity of the rule.
+    FindingBuilder& severity(Severity severity);
+    FindingBuilder& text(base::Phrase text);
+    FindingBuilder& evidence(base::Phrase line);
+    FindingBuilder& advice(base::Phrase advice);
+    /// Adds a node that causes the problem. Call it before node().
+    FindingBuilder& culprit(std::string_view name);
+    FindingBuilder& node(std::string_view name);
+    FindingBuilder& nodes(const std::vector<std::string>& names);
+    FindingBuilder& since(base::Instant since, bool isStartTimeEstimated = false);
+    /// Sets the start time unless an earlier one is already set.
+    FindingBuilder& setStartTimeIfEarlier(base::Instant since);
+    /// Marks the finding as one that advises removing a node. Use this only if the node is proven
+    /// to be gone.
+    FindingBuilder& markRemovalAdvised();
+    Finding build();
+
+private:
+    Finding m_finding;
+    std::size_t m_lines = 0;
+    /// True if the finding passed to the constructor already had the maximum number of evidence
+    /// lines.
+    bool m_evidenceFull = false;
+    /// The names in `m_finding.nodes`, to detect duplicates.
+    std::unordered_set<std::string> m_nodeSet;
+};
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,12 @@
+#include "engine/diagnosis/rules/rule.h"
+
+namespace swimscope::diagnosis {
+
+Rule makeDuplicateIdRule() {
+    return {
+        .code = "duplicate-id",
+        .severity = Severity::Warning,
+    };
+}
+
+}  // namespace swimscope::diagnosis

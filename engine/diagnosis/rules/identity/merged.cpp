@@ -1,0 +1,12 @@
+#include "engine/diagnosis/rules/rule.h"
+
+namespace swimscope::diagnosis {
+
+Rule makeMergedRule() {
+    return {
+        .code = "merged",
+        .severity = Severity::Warning,
+    };
+}
+
+}  // namespace swimscope::diagnosis

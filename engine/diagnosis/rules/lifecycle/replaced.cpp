@@ -1,0 +1,12 @@
+#include "engine/diagnosis/rules/rule.h"
+
+namespace swimscope::diagnosis {
+
+Rule makeReplacedRule() {
+    return {
+        .code = "replaced",
+        .severity = Severity::Warning,
+    };
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,12 @@
+#include "engine/diagnosis/rules/rule.h"
+
+namespace swimscope::diagnosis {
+
+Rule makeStallsRule() {
+    return {
+        .code = "stalls",
+        .severity = Severity::Warning,
+    };
+}
+
+}  // namespace swimscope::diagnosis

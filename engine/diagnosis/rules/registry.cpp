@@ -1,0 +1,179 @@
+#include "engine/diagnosis/rules/registry.h"
+
+#include <algorithm>
+#include <array>
+#include <unordered_map>
+#include <utility>
+
+#include "engine/diagnosis/limits.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// One pass over the registry. Tracks which symptoms are explained.
+class RuleRunner {
+public:
+    RuleRunner(const Observations& observed, const Evidence& evidence,
+               const std::set<CauseCode>& disabled)
+        : m_context{observed, evidence},
+          m_symptoms(evidence.symptoms),
+          m_disabled(disabled),
+          m_isExplained(m_symptoms.size()) {
+        for (std::size_t i = 0; i < m_symptoms.size(); ++i) {
+            const Symptom& symptom = m_symptoms[i];
+            m_byNode[symptom.node].push_back(i);
+            if (!symptom.other.empty()) {
+                (symptom.kind == Fact::LinkDown ? m_byNode : m_bySuspecter)[symptom.other]
+                    .push_back(i);
+            }
+        }
+    }
+
+    void run(CauseCode code, const Hypotheses& unported) {
+        const Rule& rule = findRule(code);
+        if (rule.kind == RuleKind::Symptom) {
+            m_context.unexplained = listUnexplained();
+        }
+        Reporter reporter(code, rule.severity);
+        if (rule.cluster.matches(m_context.evidence.cluster)) {
+            rule.cluster.report(m_context, reporter);
+        }
+        for (const auto& [member, node] : m_context.evidence.nodes) {
+            if (rule.node.matches(node.facts)) {
+                rule.node.report(m_context, node, reporter.add(node.name()).culprit(node.name()));
+            }
+        }
+        for (FindingBuilder& finding : reporter.findings()) {
+            addFinding(rule, finding.build());
+        }
+        for (const Finding& finding : unported.findings) {
+            if (finding.cause == code) {
+                addFinding(rule, finding);
+            }
+        }
+    }
+
+    std::vector<const Symptom*> listUnexplained() const {
+        std::vector<const Symptom*> unexplained;
+        for (std::size_t i = 0; i < m_symptoms.size(); ++i) {
+            if (!m_isExplained[i]) {
+                unexplained.push_back(&m_symptoms[i]);
+            }
+        }
+        return unexplained;
+    }
+
+    RuleResults takeResults() { return std::move(m_results); }
+
+private:
+    using SymptomIndex = std::unordered_map<std::string_view, std::vector<std::size_t>>;
+
+    /// Returns the indexes of the symptoms that the finding can explain.
+    std::set<std::size_t> findSymptoms(const Rule& rule, const Finding& finding) const {
+        std::set<std::size_t> found;
+        const auto add = [&](const SymptomIndex& index, const std::string& node) {
+            if (const auto entry = index.find(node); entry != index.end()) {
+                std::copy_if(entry->second.begin(), entry->second.end(),
+                             std::inserter(found, found.end()),
+                             [&](std::size_t i) { return rule.explains.has(m_symptoms[i].kind); });
+            }
+        };
+        const bool isCause = rule.kind != RuleKind::Symptom;
+        for (std::size_t i = 0; i < (isCause ? finding.nodes.size() : finding.culpritCount); ++i) {
+            add(m_byNode, finding.nodes[i]);
+            // A faulty node suspects healthy peers.
+            if (isCause && i < finding.culpritCount) {
+                add(m_bySuspecter, finding.nodes[i]);
+            }
+        }
+        return found;
+    }
+
+    void addFinding(const Rule& rule, Finding reported) {
+        std::set<std::size_t> symptoms = findSymptoms(rule, reported);
+        const bool hasSymptoms = !symptoms.empty();
+        std::erase_if(symptoms, [this](std::size_t i) { return m_isExplained[i]; });
+        if (hasSymptoms && symptoms.empty() && rule.kind != RuleKind::IndependentCause) {
+            return;
+        }
+        const std::size_t culprits = std::min(reported.culpritCount, kMaxFindingNodes);
+        for (std::size_t i = 0; i < culprits; ++i) {
+            requestProbes(rule, reported.nodes[i]);
+            if (rule.kind == RuleKind::Symptom) {
+                addCandidates(reported.nodes[i], reported.candidates);
+            }
+        }
+        FindingBuilder finding(std::move(reported));
+        for (const std::size_t i : symptoms) {
+            m_isExplained[i] = true;
+            const Symptom& symptom = m_symptoms[i];
+            finding.evidence(symptom.text).node(symptom.node).setStartTimeIfEarlier(symptom.since);
+        }
+        m_results.findings.push_back(finding.build());
+    }
+
+    /// Adds the causes that the facts about `node` neither confirm nor exclude.
+    void addCandidates(const std::string& node, std::vector<Candidate>& candidates) {
+        const Facts facts = m_context.factsOf(node);
+        for (std::size_t i = 0; i < kCauseCodeCount; ++i) {
+            const auto code = static_cast<CauseCode>(i);
+            const Rule& rule = findRule(code);
+            if (m_disabled.contains(code) || !facts.hasAny(rule.candidate.requiresAny) ||
+                facts.hasAny(rule.candidate.excludedBy | rule.node.excludedBy)) {
+                continue;
+            }
+            requestProbes(rule, node);
+            if (std::none_of(candidates.begin(), candidates.end(),
+                             [code](const Candidate& known) { return known.cause == code; })) {
+                candidates.push_back({code, rule.candidate.check});
+            }
+        }
+    }
+
+    void requestProbes(const Rule& rule, const std::string& node) {
+        const MemberStatus* status = findStatus(m_context.snapshot, node);
+        for (const Probe probe : rule.probes) {
+            if (status && m_requested.emplace(probe, node).second) {
+                m_results.probeRequests.push_back({probe, node, status->address()});
+            }
+        }
+    }
+
+    RuleContext m_context;
+    const std::vector<Symptom>& m_symptoms;
+    const std::set<CauseCode>& m_disabled;
+    std::vector<bool> m_isExplained;
+    SymptomIndex m_byNode;
+    SymptomIndex m_bySuspecter;
+    std::set<std::pair<Probe, std::string>> m_requested;
+    RuleResults m_results;
+};
+
+}  // namespace
+
+std::span<const Rule> allRules() {
+    static const std::array<Rule, kCauseCodeCount> kRules{
+#define SWIMSCOPE_RULE(name) make##name##Rule(),
+#include "engine/diagnosis/rule_list.inc"
+#undef SWIMSCOPE_RULE
+    };
+    return kRules;
+}
+
+const Rule& findRule(CauseCode code) {
+    return allRules()[static_cast<std::size_t>(code)];
+}
+
+RuleResults applyRules(const Observations& observed, const Evidence& evidence,
+                       const std::set<CauseCode>& disabled, const Hypotheses& unported) {
+    RuleRunner runner(observed, evidence, disabled);
+    for (std::size_t i = 0; i < kCauseCodeCount; ++i) {
+        if (const auto code = static_cast<CauseCode>(i); !disabled.contains(code)) {
+            runner.run(code, unported);
+        }
+    }
+    return runner.takeResults();
+}
+
+}  // namespace swimscope::diagnosis

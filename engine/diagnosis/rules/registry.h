@@ -1,0 +1,27 @@
+#pragma once
+
+#include <set>
+#include <span>
+#include <vector>
+
+#include "engine/diagnosis/rules/causes/causes.h"
+#include "engine/diagnosis/rules/rule.h"
+
+namespace swimscope::diagnosis {
+
+/// Returns all rules in order of precedence, indexed by CauseCode. Thread-safe.
+std::span<const Rule> allRules();
+const Rule& findRule(CauseCode code);
+
+struct RuleResults {
+    std::vector<Finding> findings;
+    /// The probes that the findings and their candidates need, without duplicates.
+    std::vector<ProbeRequest> probeRequests;
+};
+
+/// Runs all rules except those in `disabled`. Each symptom becomes evidence of the first finding
+/// that explains it. The result is deterministic.
+RuleResults applyRules(const Observations& observed, const Evidence& evidence,
+                       const std::set<CauseCode>& disabled, const Hypotheses& unported);
+
+}  // namespace swimscope::diagnosis

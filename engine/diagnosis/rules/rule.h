@@ -1,0 +1,121 @@
+#pragma once
+
+#include <deque>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "engine/base/phrase.h"
+#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/evidence/evidence.h"
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/probe_request.h"
+#include "engine/diagnosis/rules/finding_builder.h"
+#include "engine/diagnosis/thresholds.h"
+#include "engine/poller/doctor/endpoint_check_result.h"
+
+namespace swimscope::diagnosis {
+
+/// The input of a rule. The references are valid for one evaluation.
+struct RuleContext : Observations {
+    const Evidence& evidence;
+    /// The symptoms that no earlier finding explains. Set only for rules of kind Symptom.
+    std::vector<const Symptom*> unexplained = {};
+
+    Facts factsOf(std::string_view node) const { return evidence.factsOf(snapshot, node); }
+};
+
+/// Collects the findings of one rule.
+class Reporter {
+public:
+    Reporter(CauseCode code, Severity severity) : m_code(code), m_severity(severity) {}
+
+    /// Starts a finding with the rule's code and severity. The reference stays valid.
+    FindingBuilder& add(std::string_view subject) {
+        return m_findings.emplace_back(m_code, m_severity, subject);
+    }
+    std::deque<FindingBuilder>& findings() { return m_findings; }
+
+private:
+    CauseCode m_code;
+    Severity m_severity;
+    std::deque<FindingBuilder> m_findings;
+};
+
+/// The text and advice for an endpoint, and the response that determined them.
+struct EndpointMessage {
+    base::Phrase text;
+    base::Phrase advice;
+    const poller::CheckResponse* decisiveResponse = nullptr;
+};
+
+/// The evidence that a rule needs, and the function that writes its finding.
+template <typename Report>
+struct Clause {
+    /// Facts that must all be present.
+    Facts requiresAll = {};
+    /// Facts of which at least one must be present. Ignored if empty.
+    Facts requiresAny = {};
+    /// Facts that rule out the cause.
+    Facts excludedBy = {};
+    /// Null if the rule has no such clause.
+    Report* report = nullptr;
+
+    bool matches(const Facts& facts) const {
+        return report && facts.hasAll(requiresAll) && !facts.hasAny(excludedBy) &&
+               (requiresAny.isEmpty() || facts.hasAny(requiresAny));
+    }
+};
+
+/// States when a cause that is not confirmed is listed as a candidate for a node's symptom. The
+/// facts in the `excludedBy` of the rule's node clause also remove the candidate.
+struct CandidateClause {
+    /// Facts of which at least one must be present. If empty, the cause is never a candidate.
+    Facts requiresAny = {};
+    /// Further facts that rule out the cause, typically the negative result of its probe.
+    Facts excludedBy = {};
+    /// The check that confirms or excludes the cause, as a noun phrase.
+    base::Phrase check = {};
+};
+
+enum class RuleKind : std::uint8_t {
+    /// A finding is omitted if earlier findings already explain all of its symptoms.
+    Cause,
+    /// A cause with direct evidence. Its findings are always reported.
+    IndependentCause,
+    /// Reports symptoms that no cause explains. The findings list the candidate causes.
+    Symptom,
+};
+
+/// Declares one finding code. A rule reads evidence and never the result of another rule, so
+/// disabling a rule cannot make another rule match. docs/diagnosis.md explains how to add one.
+struct Rule {
+    /// The stable name, for example "dead".
+    const char* code = "";
+    Severity severity = Severity::Warning;
+    RuleKind kind = RuleKind::Cause;
+    /// The symptoms that the cause produces. A finding explains these symptoms of its nodes, and
+    /// the suspicions that its culprits started.
+    Facts explains = {};
+    /// Matched against each node. The builder has the node as its subject and culprit.
+    Clause<void(const RuleContext&, const NodeEvidence&, FindingBuilder&)> node = {};
+    /// Matched once against the facts about the cluster. Use it for rules that compare nodes.
+    Clause<void(const RuleContext&, Reporter&)> cluster = {};
+    /// Matched against the result of an endpoint check.
+    Clause<EndpointMessage(const poller::EndpointCheckResult&)> endpoint = {};
+    CandidateClause candidate = {};
+    /// Requested for each node for which the cause is a candidate, and for the culprits of its
+    /// findings, so that the evidence stays current.
+    std::vector<Probe> probes = {};
+    /// Time for which a finding stays active after the rule last matched. Set it if the evidence is
+    /// sporadic, such as lost packets.
+    base::Duration holdTime = {};
+    /// The GUI page that shows the details.
+    Headline::Page page = Headline::Page::Findings;
+};
+
+#define SWIMSCOPE_RULE(name) Rule make##name##Rule();
+#include "engine/diagnosis/rule_list.inc"
+#undef SWIMSCOPE_RULE
+
+}  // namespace swimscope::diagnosis

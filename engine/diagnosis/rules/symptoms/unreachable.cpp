@@ -1,0 +1,79 @@
+#include "engine/diagnosis/rules/rule.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// Returns true if the address that served the node's member list now refuses connections.
+bool hasExited(const Reachability& reach) {
+    return reach.isConnectionRefused() && reach.fetchedAt && reach.fetchedFrom == reach.address;
+}
+
+Phrase formatUnreachableAdvice(const ClusterSnapshot& snapshot,
+                               const std::vector<Symptom>& symptoms) {
+    std::size_t keys = 0;
+    std::size_t ended = 0;
+    for (const Symptom& symptom : symptoms) {
+        if (const Reachability* reach = snapshot.reachability().find(symptom.node)) {
+            keys += reach->failureKind == poller::FetchError::KeyMismatch ? 1 : 0;
+            ended += hasExited(*reach) ? 1 : 0;
+        }
+    }
+    if (keys == symptoms.size()) {
+        return phrase(
+            "Add the gossip key that these nodes use. None of the configured keys decrypts their "
+            "responses.");
+    }
+    if (2 * ended > symptoms.size()) {
+        return phrase(
+            "Check that the processes are still running and that no firewall is blocking this "
+            "host. Connections to {0} of these nodes succeeded earlier but are now refused. Peers "
+            "take some time to detect a failure.",
+            ended);
+    }
+    return phrase(
+        "Check whether these addresses are reachable from this host. If not, run Swimscope on a "
+        "cluster host or use a port forward to each node. The results do not include the member "
+        "views of these nodes.");
+}
+
+/// Builds a single finding for all unreachable nodes. If the cluster is reached through a port
+/// forward, nearly every node is unreachable, and one finding per node would flood the list.
+void reportUnreachableNodes(const RuleContext& context, Reporter& out) {
+    std::vector<Symptom> symptoms;
+    for (const Symptom* symptom : context.unexplained) {
+        if (symptom->kind == Fact::FetchFailed) {
+            symptoms.push_back(*symptom);
+        }
+    }
+    if (symptoms.empty()) {
+        return;
+    }
+    std::vector<std::string> names;
+    names.reserve(symptoms.size());
+    for (const Symptom& symptom : symptoms) {
+        names.push_back(symptom.node);
+    }
+    FindingBuilder& finding = out.add("");
+    finding.text(phrase("Cannot poll {0}: {1}", counted(names.size(), "{0} node", "{0} nodes"),
+                        formatList(names)));
+    for (const Symptom& symptom : symptoms) {
+        finding.culprit(symptom.node);
+    }
+    finding.advice(formatUnreachableAdvice(context.snapshot, symptoms));
+}
+
+}  // namespace
+
+Rule makeUnreachableRule() {
+    using enum Fact;
+    return {
+        .code = "unreachable",
+        .severity = Severity::Warning,
+        .kind = RuleKind::Symptom,
+        .explains = {FetchFailed, NoAck},
+        .cluster = {.report = reportUnreachableNodes},
+    };
+}
+
+}  // namespace swimscope::diagnosis

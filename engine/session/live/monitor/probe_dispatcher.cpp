@@ -1,0 +1,94 @@
+#include "engine/session/live/monitor/probe_dispatcher.h"
+
+#include <algorithm>
+
+namespace swimscope::session {
+
+namespace {
+
+using namespace std::chrono_literals;
+using diagnosis::Probe;
+
+/// A request that has been absent for this long starts again without backoff.
+constexpr base::Duration kBackoffRetention = 60s;
+
+struct ProbePolicy {
+    /// Delay before the first repetition, and the limit up to which the delay doubles.
+    base::Duration firstDelay;
+    base::Duration maxDelay;
+    /// Maximum number of these probes that start in one tick.
+    int maxPerTick;
+    bool needsUdp;
+};
+
+ProbePolicy findProbePolicy(Probe probe) {
+    switch (probe) {
+        case Probe::Poll:
+            return {3s, 10s, 16, false};
+
+        case Probe::PingSeries:
+            return {15s, 30s, 4, true};
+
+        case Probe::PaddedPings:
+            return {15s, 60s, 2, true};
+
+        case Probe::IndirectProbes:
+            return {15s, 30s, 2, true};
+
+        case Probe::AddressLookup:
+            return {10s, 5min, 4, true};
+
+        case Probe::ProtocolCheck:
+            break;
+    }
+    // The check makes the peer log warnings, so it runs once per symptom.
+    return {24h, 24h, 2, false};
+}
+
+}  // namespace
+
+void ProbeDispatcher::tick(base::Instant now, const diagnosis::ClusterStatus& status) {
+    std::map<Probe, int> started;
+    for (const diagnosis::ProbeRequest& request : status.probeRequests) {
+        const ProbePolicy policy = findProbePolicy(request.probe);
+        if (policy.needsUdp && m_settings.mode == AccessMode::ObserveTcp) {
+            continue;
+        }
+        Backoff& backoff = m_backoffs[{request.probe, request.node}];
+        backoff.lastRequested = now;
+        if (now >= backoff.due && started[request.probe]++ < policy.maxPerTick) {
+            backoff.delay = std::clamp(2 * backoff.delay, policy.firstDelay, policy.maxDelay);
+            backoff.due = now + backoff.delay;
+            send(request, status);
+        }
+    }
+    std::erase_if(m_backoffs, [now](const auto& entry) {
+        return now > entry.second.lastRequested + kBackoffRetention;
+    });
+}
+
+void ProbeDispatcher::send(const diagnosis::ProbeRequest& request,
+                           [[maybe_unused]] const diagnosis::ClusterStatus& status) {
+    switch (request.probe) {
+        case Probe::Poll:
+            m_poller.submitInternal(poller::FetchMembers{request.address.toString()});
+            break;
+
+        case Probe::PingSeries:
+            break;
+
+        case Probe::PaddedPings:
+            break;
+
+        case Probe::IndirectProbes:
+            break;
+
+        case Probe::AddressLookup:
+            break;
+
+        case Probe::ProtocolCheck:
+            break;
+    }
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,38 @@
+#pragma once
+
+#include <map>
+#include <string>
+#include <utility>
+
+#include "engine/base/time.h"
+#include "engine/diagnosis/cluster_status.h"
+#include "engine/session/live/monitor/poller_host.h"
+
+namespace swimscope::session {
+
+/// Sends the probes that the analyzer requests. A probe is sent when its request first appears and
+/// is then repeated with exponential backoff for as long as the request remains.
+class ProbeDispatcher {
+public:
+    ProbeDispatcher(const LiveSettings& settings, PollerHost& poller)
+        : m_settings(settings), m_poller(poller) {}
+
+    /// Submits the requested probes that are due.
+    void tick(base::Instant now, const diagnosis::ClusterStatus& status);
+
+private:
+    struct Backoff {
+        base::Instant due{};
+        base::Duration delay{};
+        base::Instant lastRequested{};
+    };
+
+    void send(const diagnosis::ProbeRequest& request, const diagnosis::ClusterStatus& status);
+
+    const LiveSettings& m_settings;
+    PollerHost& m_poller;
+    /// By probe and node name.
+    std::map<std::pair<diagnosis::Probe, std::string>, Backoff> m_backoffs;
+};
+
+}  // namespace swimscope::session
