@@ -4,7 +4,8 @@
 
 #include "engine/diagnosis/endpoint/admission.h"
 #include "engine/diagnosis/endpoint/endpoint_format.h"
-#include "engine/diagnosis/endpoint/endpoint_rules.h"
+#include "engine/diagnosis/endpoint/endpoint_observations.h"
+#include "engine/diagnosis/rules/registry.h"
 
 namespace swimscope::diagnosis {
 
@@ -46,17 +47,24 @@ base::Phrase formatJoinAdvice(InboundStatus inbound) {
         "would constantly suspect it. Use Observe mode instead.");
 }
 
+EndpointMessage describeHealthy(const poller::EndpointCheckResult& check) {
+    const std::string nodeName = poller::lookUpName(check).name;
+    Phrase rows = base::counted(check.rows, "{0} node", "{0} nodes");
+    return {nodeName.empty() ? phrase("The node at {0} responds over TCP and UDP and lists {1}.",
+                                      check.address.toString(), rows)
+                             : phrase("{0} at {1} responds over TCP and UDP and lists {2}.",
+                                      quoteUntrusted(nodeName), check.address.toString(), rows),
+            phrase("No action is needed."), &check.first()};
+}
+
 }  // namespace
 
 EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check) {
     const Facts signs = collectObservations(check);
-    const EndpointRule* cause = findBestRule(signs);
-    const EndpointMessage message =
-        cause != nullptr ? cause->describe(check) : describeHealthy(check);
     EndpointDiagnosis finding;
-    if (cause != nullptr) {
-        finding.cause = cause->code;
-    }
+    finding.cause = findEndpointCause(signs);
+    const EndpointMessage message =
+        finding.cause ? findRule(*finding.cause).endpoint.report(check) : describeHealthy(check);
     finding.responds =
         !(signs & Facts{Fact::MemberList, Fact::UdpAck, Fact::TcpAck, Fact::Truncated}).isEmpty();
     if (const poller::CheckResponse* dskit = check.find(poller::CheckKind::Dskit)) {

@@ -48,8 +48,7 @@ bool preventsJoin(const EndpointDiagnosis& finding);
 
 using EndpointDiagnoses = std::vector<EndpointDiagnosis>;
 
-/// Diagnoses an endpoint. Selects the most likely cause that explains the most symptoms and is not
-/// ruled out.
+/// Diagnoses an endpoint. The cause is the first rule whose endpoint clause matches.
 EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check);
 /// Returns the most severe diagnosis, or the first one in a tie. `findings` must not be empty.
 const EndpointDiagnosis& worstDiagnosis(const EndpointDiagnoses& findings);

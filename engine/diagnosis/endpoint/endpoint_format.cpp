@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/apps/product_port.h"
 #include "engine/base/bytes.h"
 
 namespace swimscope::diagnosis {
@@ -117,6 +118,15 @@ Phrase formatNames(const std::vector<std::string>& names) {
 
 std::string quoteUntrusted(std::string_view text) {
     return '\'' + base::truncateText(sanitize(text), 80) + '\'';
+}
+
+Phrase formatGossipPortAdvice(const EndpointCheckResult& check) {
+    const auto port = apps::findProductPort(check.address.port);
+    return port && port->use != apps::PortService::Gossip
+               ? phrase("Use the {0} gossip port (default: {1}).", port->product, port->gossip)
+               : phrase(
+                     "Use the gossip port (defaults: Serf 7946, Consul 8301 and 8302, Nomad 4648, "
+                     "Alertmanager 9094).");
 }
 
 std::vector<Phrase> formatEvidence(const EndpointCheckResult& check) {

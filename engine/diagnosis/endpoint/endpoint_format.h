@@ -12,6 +12,9 @@ namespace swimscope::diagnosis {
 /// Returns untrusted text in single quotes, truncated and without control characters.
 std::string quoteUntrusted(std::string_view text);
 
+/// Returns advice on which port to use. Names the product if the checked port is a known one.
+base::Phrase formatGossipPortAdvice(const poller::EndpointCheckResult& check);
+
 /// Formats each request of an endpoint check and its response as one line.
 std::vector<base::Phrase> formatEvidence(const poller::EndpointCheckResult& check);
 

@@ -135,15 +135,6 @@ void addPingObservations(const EndpointCheckResult& check, Facts& signs) {
 
 }  // namespace
 
-Facts filterSymptoms(Facts signs) {
-    Facts symptoms{Fact::NoAck};
-    for (int i = static_cast<int>(Fact::NameUnknown); i <= static_cast<int>(Fact::VersionConflict);
-         ++i) {
-        symptoms.add(static_cast<Fact>(i));
-    }
-    return signs & symptoms;
-}
-
 Facts collectObservations(const EndpointCheckResult& check) {
     Facts signs;
     const CheckResponse* first = check.find(CheckKind::AsConfigured);

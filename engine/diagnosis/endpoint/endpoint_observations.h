@@ -5,8 +5,7 @@
 
 namespace swimscope::diagnosis {
 
-/// Returns the observations in `signs` that indicate a fault, which the diagnosis must explain.
-Facts filterSymptoms(Facts signs);
+/// Returns the facts that an endpoint check observed.
 Facts collectObservations(const poller::EndpointCheckResult& check);
 
 }  // namespace swimscope::diagnosis

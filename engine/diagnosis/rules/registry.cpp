@@ -165,6 +165,15 @@ const Rule& findRule(CauseCode code) {
     return allRules()[static_cast<std::size_t>(code)];
 }
 
+std::optional<CauseCode> findEndpointCause(const Facts& facts) {
+    for (std::size_t i = 0; i < kCauseCodeCount; ++i) {
+        if (allRules()[i].endpoint.matches(facts)) {
+            return static_cast<CauseCode>(i);
+        }
+    }
+    return std::nullopt;
+}
+
 RuleResults applyRules(const Observations& observed, const Evidence& evidence,
                        const std::set<CauseCode>& disabled, const Hypotheses& unported) {
     RuleRunner runner(observed, evidence, disabled);

@@ -13,6 +13,9 @@ namespace swimscope::diagnosis {
 std::span<const Rule> allRules();
 const Rule& findRule(CauseCode code);
 
+/// Returns the first rule whose endpoint clause matches, or nullopt if the endpoint is healthy.
+std::optional<CauseCode> findEndpointCause(const Facts& facts);
+
 struct RuleResults {
     std::vector<Finding> findings;
     /// The probes that the findings and their candidates need, without duplicates.

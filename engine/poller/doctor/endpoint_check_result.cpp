@@ -11,6 +11,16 @@ const CheckResponse* EndpointCheckResult::find(CheckKind kind) const {
     return found == responses.rend() ? nullptr : &*found;
 }
 
+const CheckResponse& EndpointCheckResult::findReply(
+    std::initializer_list<CheckReply> replies) const {
+    for (const CheckResponse& response : responses) {
+        if (std::find(replies.begin(), replies.end(), response.reply) != replies.end()) {
+            return response;
+        }
+    }
+    return first();
+}
+
 NamedPingCounts EndpointCheckResult::countNamedPings(const std::string& name) const {
     NamedPingCounts counts;
     for (const CheckResponse& response : responses) {

@@ -148,6 +148,10 @@ struct EndpointCheckResult {
     /// Returns the last response of the given kind, or null. If the host has several addresses,
     /// this is the response from the selected address.
     const CheckResponse* find(CheckKind kind) const;
+    /// Returns the response to the initial push/pull. The host name must have been resolved.
+    const CheckResponse& first() const { return *find(CheckKind::AsConfigured); }
+    /// Returns the first response that is one of `replies`, or else first().
+    const CheckResponse& findReply(std::initializer_list<CheckReply> replies) const;
     /// Counts the TCP pings for `name` at the checked address. UDP pings are excluded because a
     /// missing ack may be packet loss, whereas a closed connection is a definite rejection.
     NamedPingCounts countNamedPings(const std::string& name) const;

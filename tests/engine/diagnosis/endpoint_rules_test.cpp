@@ -1,11 +1,9 @@
-#include "engine/diagnosis/endpoint/endpoint_rules.h"
-
 #include <optional>
 #include <utility>
 
 #include <gtest/gtest.h>
 
-#include "engine/base/random.h"
+#include "engine/diagnosis/rules/registry.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -13,8 +11,8 @@ namespace {
 using enum Fact;
 
 std::string_view causeFor(Facts signs) {
-    const EndpointRule* cause = findBestRule(signs);
-    return cause == nullptr ? "none" : causeName(cause->code);
+    const auto cause = findEndpointCause(signs);
+    return cause ? causeName(*cause) : "none";
 }
 
 TEST(EndpointRules, NoCauseWithoutSymptoms) {
@@ -23,7 +21,11 @@ TEST(EndpointRules, NoCauseWithoutSymptoms) {
 }
 
 TEST(EndpointRules, RequiredSignsSelectTheirCause) {
-    for (const EndpointRule& cause : endpointRules()) {
+    for (const Rule& rule : allRules()) {
+        const auto& cause = rule.endpoint;
+        if (!cause.report || rule.kind == RuleKind::Symptom) {
+            continue;
+        }
         for (int i = 0; i <= static_cast<int>(OtherPort); ++i) {
             Facts signs = cause.requiresAll;
             const auto item = static_cast<Fact>(i);
@@ -31,21 +33,18 @@ TEST(EndpointRules, RequiredSignsSelectTheirCause) {
                 continue;
             }
             signs.add(item, !cause.requiresAny.isEmpty());
-            EXPECT_EQ(causeFor(signs), causeName(cause.code)) << i;
+            EXPECT_EQ(causeFor(signs), rule.code) << i;
         }
     }
 }
 
 TEST(EndpointRules, EverySymptomHasACause) {
-    for (int i = 0; i <= static_cast<int>(VersionConflict); ++i) {
+    for (int i = static_cast<int>(NameUnknown); i <= static_cast<int>(VersionConflict); ++i) {
         const auto symptom = static_cast<Fact>(i);
-        if (symptom == NoAck) {
-            continue;  // NoAck never occurs alone. The TCP check always adds another symptom.
-        }
         for (const Facts& extra : {Facts{}, Facts{NoAck}, Facts{UdpAck}, Facts{OtherPort}}) {
             Facts signs = extra;
             signs.add(symptom);
-            EXPECT_NE(findBestRule(signs), nullptr) << i;
+            EXPECT_NE(causeFor(signs), "none") << i;
         }
     }
 }
@@ -80,20 +79,6 @@ TEST(EndpointRules, NeverSelectsExcludedCause) {
     };
     for (const auto& [signs, name] : all) {
         EXPECT_EQ(causeFor(signs), name);
-    }
-}
-
-TEST(EndpointRules, SelectedCauseMatchesRandomSigns) {
-    base::Random random(1);
-    for (int run = 0; run < 20000; ++run) {
-        Facts signs;
-        for (int i = 0; i <= static_cast<int>(OtherPort); ++i) {
-            signs.add(static_cast<Fact>(i), random.nextBelow(5) == 0);
-        }
-        if (const EndpointRule* cause = findBestRule(signs)) {
-            EXPECT_TRUE(cause->matches(signs));
-            EXPECT_FALSE((cause->explains & filterSymptoms(signs)).isEmpty());
-        }
     }
 }
 

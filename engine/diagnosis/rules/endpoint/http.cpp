@@ -2,10 +2,25 @@
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+EndpointMessage describeHttp(const poller::EndpointCheckResult& check) {
+    const poller::CheckResponse& response =
+        check.findReply({poller::CheckReply::Http, poller::CheckReply::Http2});
+    return {response.reply == poller::CheckReply::Http2
+                ? phrase("An HTTP/2 server is listening at {0}.", check.address.toString())
+                : phrase("An HTTP server is listening at {0}.", check.address.toString()),
+            formatGossipPortAdvice(check), &response};
+}
+
+}  // namespace
+
 Rule makeHttpRule() {
+    using enum Fact;
     return {
         .code = "http",
         .severity = Severity::Warning,
+        .endpoint = {.requiresAll = {Http}, .report = describeHttp},
     };
 }
 

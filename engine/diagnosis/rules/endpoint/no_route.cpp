@@ -2,10 +2,32 @@
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+EndpointMessage describeNoRoute(const poller::EndpointCheckResult& check) {
+    const poller::CheckResponse& first = check.first();
+    if (first.failure == io::Failure::NoNetwork ||
+        first.failure == io::Failure::AddressUnavailable) {
+        return {
+            phrase("No route from this host to {0}: {1}.", check.address.toString(), first.detail),
+            phrase("Check this host's network connection, VPN and routes."), &first};
+    }
+    return {phrase("Cannot connect to {0}: {1}.", check.address.toString(), first.detail),
+            phrase("Check the address, routing and firewalls. A closed port would have refused the "
+                   "connection immediately."),
+            &first};
+}
+
+}  // namespace
+
 Rule makeNoRouteRule() {
+    using enum Fact;
     return {
         .code = "no-route",
         .severity = Severity::Warning,
+        .endpoint = {.requiresAny = {NoRoute, NoNetwork},
+                     .excludedBy = {UdpAck, Forbidden},
+                     .report = describeNoRoute},
     };
 }
 

@@ -2,10 +2,25 @@
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+EndpointMessage describeConnectionRefused(const poller::EndpointCheckResult& check) {
+    return {phrase("Connection refused at {0}.", check.address.toString()),
+            phrase("Check that the node is running and listening on this port (defaults: Serf "
+                   "7946, Consul 8301 and 8302, Nomad 4648, Alertmanager 9094)."),
+            &check.first()};
+}
+
+}  // namespace
+
 Rule makeNothingListensRule() {
+    using enum Fact;
     return {
         .code = "nothing-listens",
         .severity = Severity::Warning,
+        .endpoint = {.requiresAll = {Refused},
+                     .excludedBy = {UdpAck, Forbidden},
+                     .report = describeConnectionRefused},
     };
 }
 

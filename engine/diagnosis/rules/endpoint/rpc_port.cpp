@@ -1,11 +1,33 @@
+#include "engine/apps/product_port.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+EndpointMessage describeNonGossipPort(const poller::EndpointCheckResult& check) {
+    const auto port = apps::findProductPort(check.address.port);
+    const std::string product(port ? port->product : "");
+    return {port && port->use == apps::PortService::Commands
+                ? phrase("{0} appears to be the {1} RPC port, not the gossip port.",
+                         check.address.toString(), product)
+                : phrase("{0} appears to be a {1} port, but not the gossip port.",
+                         check.address.toString(), product),
+            formatGossipPortAdvice(check), &check.first()};
+}
+
+}  // namespace
+
 Rule makeRpcPortRule() {
+    using enum Fact;
     return {
         .code = "rpc-port",
         .severity = Severity::Warning,
+        .endpoint = {.requiresAll = {OtherPort},
+                     .requiresAny = {Closed, Unresponsive, UnknownProtocol},
+                     .excludedBy = {UdpAck, TcpAck, LabelMismatch, LabelNotExpected, Http, Tls,
+                                    Dskit},
+                     .report = describeNonGossipPort},
     };
 }
 

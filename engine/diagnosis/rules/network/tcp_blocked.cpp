@@ -2,12 +2,36 @@
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+EndpointMessage describeTcpBlocked(const poller::EndpointCheckResult& check) {
+    const poller::CheckResponse& first = check.first();
+    if (first.reply == poller::CheckReply::Closed) {
+        return {phrase("The node at {0} responds to UDP pings, but TCP connections are closed "
+                       "without a response.",
+                       check.address.toString()),
+                phrase("Check for a proxy or firewall that intercepts TCP on this port."), &first};
+    }
+    return {first.failure == io::Failure::Refused
+                ? phrase("The node at {0} responds to UDP pings, but TCP connections are refused.",
+                         check.address.toString())
+                : phrase("The node at {0} responds to UDP pings but is unreachable over TCP.",
+                         check.address.toString()),
+            phrase("Allow TCP on the same port. memberlist requires both TCP and UDP."), &first};
+}
+
+}  // namespace
+
 Rule makeTcpBlockedRule() {
     using enum Fact;
     return {
         .code = "tcp-blocked",
         .severity = Severity::Warning,
         .explains = {FetchFailed, Missing},
+        .endpoint = {.requiresAll = {UdpAck},
+                     .requiresAny = {Refused, NoRoute, NoNetwork, Closed},
+                     .excludedBy = {TcpAck, Forbidden, Http, Tls},
+                     .report = describeTcpBlocked},
         .page = Headline::Page::Nodes,
     };
 }
