@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "engine/session/key_sources.h"
+#include "engine/session/settings.h"
 #include "engine/sim/script/script_values.h"
 
 namespace swimscope::command_line {
@@ -78,6 +79,16 @@ void addClusterOptions(CLI::App& app, session::LiveSettings& settings,
     app.add_option("--advertise", settings.advertise,
                    "Set the address at which nodes can reach this host (default: auto-detect)")
         ->type_name("IP:PORT");
+    const auto storeRateLimit = [&settings](const std::string& text) {
+        settings.rateLimit = session::parseByteRate(text).value_or(0);
+        if (settings.rateLimit < session::kMinRateLimit) {
+            rejectValue("--rate-limit", text, "at least 1k bytes per second, such as 64k or 2M");
+        }
+    };
+    app.add_option_function<std::string>(
+           "--rate-limit", storeRateLimit,
+           "Limit polls and probes to this many bytes per second (default: 256k)")
+        ->type_name("RATE");
 }
 
 void addLabOptions(CLI::App& app, session::LabSettings& settings, EnvironmentKeys environment) {

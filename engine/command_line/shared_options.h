@@ -18,10 +18,11 @@ inline constexpr const char* kKeyPrivacyNote =
     "Other users of this host can see --key in the process list. Use --key-file or the\n"
     "SWIMSCOPE_KEYS environment variable to keep keys private.\n";
 
-/// Adds --key, --key-file, --label, --app, --bind and --advertise. Keys from `environment` follow
-/// the others.
+/// Adds --key, --key-file, --label, --app, --bind, --advertise and --rate-limit. Keys from
+/// `environment` follow the others.
 void addClusterOptions(CLI::App& app, session::LiveSettings& settings, EnvironmentKeys environment);
-/// Adds the same options for a lab except --advertise, and also --timing and --live.
+/// Adds the same options for a lab except --advertise and --rate-limit, and also --timing and
+/// --live.
 void addLabOptions(CLI::App& app, session::LabSettings& settings, EnvironmentKeys environment);
 /// Adds the options of a local node that the GUI's connection dialog also has, such as --join.
 void addJoinOptions(CLI::App& app, session::LiveSettings& settings);

@@ -120,6 +120,9 @@ struct ClusterStatus {
     /// Set while no node responds. The data is then as of this time, and the cluster is never
     /// reported as healthy.
     std::optional<base::Instant> connectionLostSince;
+    /// Set while polling is paused, and after a pause until the first round has ended. The data is
+    /// then as of `at`, and the cluster is never reported as healthy.
+    bool isPaused = false;
     /// Sorted bytewise by name. The indexes match the rows of `matrix`, which is empty in a lab.
     MemberStatuses members;
     VerdictCounts counts;

@@ -115,6 +115,14 @@ struct EndpointDiagnosed {
     /// encryption key, and continues.
     bool autoFixed = false;
 };
+/// Whether and how fast a live session polls. Emitted at the start and after SetPollingCommand.
+struct PollingState {
+    bool isPaused = false;
+    /// Interval between poll rounds. Zero means a single round.
+    base::Duration interval{};
+    /// Limit on the traffic of polls and probes in bytes per second.
+    std::uint64_t rateLimit = 0;
+};
 /// Cumulative traffic counters of the poller. Emitted about once per second while they change.
 struct PollerMetrics {
     std::uint64_t fetches = 0;
@@ -126,13 +134,17 @@ struct PollerMetrics {
     std::uint64_t bytesSent = 0;
     std::uint64_t bytesReceived = 0;
     std::uint64_t rejected = 0;
+    /// All bytes that the session has caused: TCP and UDP of the poller and of the local node, with
+    /// an estimate of the IP, TCP and UDP headers. They never decrease during a session.
+    std::uint64_t totalBytesSent = 0;
+    std::uint64_t totalBytesReceived = 0;
 };
 
 using SessionEvent =
     std::variant<swim::Event, apps::AppEvent, SessionStarted, SessionNotice, NodeMetrics,
                  MemberListing, SessionEnded, poller::PollerEvent, StatusUpdated, diagnosis::Change,
                  diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics, ViewpointChanged,
-                 ConnectionState>;
+                 ConnectionState, PollingState>;
 
 /// An event with its timestamp and the ID of the node that it comes from. Thousands may be queued,
 /// so large, rare payloads are stored out of line (base::Shared).

@@ -111,12 +111,24 @@ struct LookUpFailedNodesCommand {};
 struct ConnectivityCommand {
     bool confirmed = false;
 };
+/// Pauses or resumes all polls and probes, or changes their rate. Unset fields stay unchanged. The
+/// session emits events::PollingState and then the result. A joined local node is not affected.
+struct SetPollingCommand {
+    std::optional<bool> paused = std::nullopt;
+    /// See LiveSettings::pollInterval. Must be positive.
+    std::optional<base::Duration> interval = std::nullopt;
+    /// See LiveSettings::rateLimit.
+    std::optional<std::uint64_t> rateLimit = std::nullopt;
+};
+/// Polls every node once within the rate limit, even while polling is paused. The result is
+/// immediate. The round is reported by poller::PollProgress events.
+struct RefreshCommand {};
 
 using SessionCommand =
     std::variant<JoinCommand, LeaveCommand, MembersCommand, SendCommand, BroadcastCommand,
                  UserEventCommand, PingCommand, SetMetaCommand, SetTagsCommand, HealthCommand,
                  KeysCommand, SetVerificationCommand, SetModeCommand, KillNodeCommand,
                  RestartNodeCommand, AcknowledgeCommand, LookUpFailedNodesCommand,
-                 ConnectivityCommand, poller::PollerCommand>;
+                 ConnectivityCommand, SetPollingCommand, RefreshCommand, poller::PollerCommand>;
 
 }  // namespace swimscope::session

@@ -9,6 +9,8 @@
 #include "engine/base/seed.h"
 #include "engine/session/console_tokenizer.h"
 #include "engine/session/limits.h"
+#include "engine/session/settings.h"
+#include "engine/sim/script/script_values.h"
 
 namespace swimscope::session {
 
@@ -286,6 +288,36 @@ ParseResult parsePoll(Arguments& arguments) {
         poller::PollCluster{base::splitAddresses(arguments.takeAll()), {}, anySubnet});
 }
 
+template <bool kPaused>
+ParseResult parsePause(Arguments& arguments) {
+    if (!arguments.empty()) {
+        return base::Error{kPaused ? base::phrase("Usage: pause") : base::phrase("Usage: resume")};
+    }
+    return toConsoleLine(SetPollingCommand{.paused = kPaused});
+}
+
+ParseResult parseRefresh(Arguments& arguments) {
+    return parseWithoutArguments<RefreshCommand>(arguments, base::phrase("Usage: refresh"));
+}
+
+ParseResult parseInterval(Arguments& arguments) {
+    const auto interval =
+        arguments.remaining() == 1 ? sim::parseScriptDuration(arguments.takeNext()) : std::nullopt;
+    if (!interval) {
+        return base::Error{base::phrase("Usage: interval TIME, such as 500ms, 5s or 1m")};
+    }
+    return toConsoleLine(SetPollingCommand{.interval = interval});
+}
+
+ParseResult parseRateLimit(Arguments& arguments) {
+    const auto limit =
+        arguments.remaining() == 1 ? parseByteRate(arguments.takeNext()) : std::nullopt;
+    if (!limit) {
+        return base::Error{base::phrase("Usage: rate-limit RATE, such as 64k or 2M")};
+    }
+    return toConsoleLine(SetPollingCommand{.rateLimit = limit});
+}
+
 ParseResult parseSampleGossip(Arguments& arguments) {
     const bool off = arguments.takeIf("off");
     if (!off) {
@@ -319,7 +351,7 @@ struct CommandSpec {
     bool takesNode = false;
 };
 
-constexpr std::array<CommandSpec, 25> kCommandSpecs{{
+constexpr std::array<CommandSpec, 30> kCommandSpecs{{
     {"members", "members", "List all known nodes and their states.", parseMembers},
     {"join", "join [--merge] [NAME/]HOST[:PORT] ...",
      "Join a cluster through these seeds. Use --merge to allow merging separate clusters.",
@@ -369,6 +401,13 @@ constexpr std::array<CommandSpec, 25> kCommandSpecs{{
      "Poll every node that these seeds list (default: the current cluster). --any-subnet removes "
      "the limit on hosts outside the seeds' subnets.",
      parsePoll},
+    {"refresh", "refresh", "Poll every node once, even while polling is paused.", parseRefresh},
+    {"pause", "pause", "Pause all polls and probes. A joined local node keeps running.",
+     parsePause<true>},
+    {"resume", "resume", "Resume polls and probes.", parsePause<false>},
+    {"interval", "interval TIME", "Set the interval between poll rounds.", parseInterval},
+    {"rate-limit", "rate-limit RATE",
+     "Limit polls and probes to RATE bytes per second, such as 64k or 2M.", parseRateLimit},
     {"gossip", "gossip [on | off]", "Start or stop pinging nodes to collect piggybacked gossip.",
      parseSampleGossip},
     {"connectivity", "connectivity [--yes]",

@@ -28,6 +28,9 @@ public:
     virtual bool takeEvents(events::EventBatch& batch) = 0;
 };
 
+/// Lowest value of LiveSettings::rateLimit in bytes per second.
+inline constexpr std::uint64_t kMinRateLimit = 1'000;
+
 /// Settings of a live session with a real cluster, from the connection dialog, a profile or the
 /// command line.
 struct LiveSettings {
@@ -61,6 +64,9 @@ struct LiveSettings {
 
     /// Interval between poll rounds. Zero runs a single round.
     base::Duration pollInterval = std::chrono::seconds(5);
+    /// Limit on the bytes per second that polls and probes send and receive, at least
+    /// kMinRateLimit. It does not apply to the protocol traffic of the local node.
+    std::uint64_t rateLimit = 256'000;
     /// Reports the local node's metrics every second while they change. If false, they are reported
     /// only on request.
     bool emitMetrics = true;

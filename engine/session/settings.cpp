@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <string_view>
 #include <utility>
 
@@ -91,7 +92,7 @@ base::Status checkSeeds(SessionConfig& config) {
     if (settings.pollInterval < base::Duration::zero()) {
         return base::Error{base::phrase("The poll interval must not be negative")};
     }
-    return {};
+    return checkRateLimit(settings.rateLimit);
 }
 
 base::Status checkOptions(const LiveSettings& settings) {
@@ -266,6 +267,26 @@ base::Bytes announcedVersions(const LiveSettings& settings) {
     versions.dCur = apps::makeAppProtocol(effectiveApp(settings), {})->delegateVersion();
     const auto bytes = versions.bytes();
     return {bytes.begin(), bytes.end()};
+}
+
+std::optional<std::uint64_t> parseByteRate(std::string_view text) {
+    for (const std::string_view unit : {"/s", "B"}) {
+        text.remove_suffix(text.ends_with(unit) ? unit.size() : 0);
+    }
+    const std::uint64_t factor = text.ends_with('k') ? 1'000 : text.ends_with('M') ? 1'000'000 : 1;
+    text.remove_suffix(factor > 1 ? 1 : 0);
+    std::uint32_t number = 0;
+    const char* end = text.data() + text.size();
+    const auto parsed = std::from_chars(text.data(), end, number);
+    return parsed.ec == std::errc() && parsed.ptr == end ? std::optional(number * factor)
+                                                         : std::nullopt;
+}
+
+base::Status checkRateLimit(std::uint64_t bytesPerSecond) {
+    if (bytesPerSecond < kMinRateLimit) {
+        return base::Error{base::phrase("Invalid rate limit: expected at least 1 kB/s")};
+    }
+    return {};
 }
 
 base::Result<SessionConfig> checkSettings(LiveSettings settings) {

@@ -2,6 +2,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -39,6 +40,11 @@ std::string defaultNodeName();
 
 /// Returns "lan", "wan" or "local".
 const char* timingName(swim::Timing timing);
+
+/// Parses bytes per second with an optional decimal prefix and unit: "8000", "64k" or "2MB/s".
+std::optional<std::uint64_t> parseByteRate(std::string_view text);
+/// Fails if the rate limit is below kMinRateLimit.
+base::Status checkRateLimit(std::uint64_t bytesPerSecond);
 
 /// Validates the settings as far as possible without network access.
 base::Result<SessionConfig> checkSettings(LiveSettings settings);

@@ -282,6 +282,7 @@ public:
     std::string operator()(const diagnosis::Change&) { return {}; }
     std::string operator()(const diagnosis::SuspectedNode&) { return {}; }
     std::string operator()(const events::PollerMetrics&) { return {}; }
+    std::string operator()(const events::PollingState&) { return {}; }
 
 private:
     JsonLine beginLine(const char* event) { return cli::beginLine(event, m_wall); }

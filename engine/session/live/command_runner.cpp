@@ -411,6 +411,26 @@ void CommandRunner::operator()(const ConnectivityCommand& measure) {
     m_monitor.submit(m_id, poller::MeasureConnectivity{});
 }
 
+void CommandRunner::operator()(const SetPollingCommand& set) {
+    if (set.interval && *set.interval <= base::Duration::zero()) {
+        return reply(false, base::phrase("Invalid poll interval: expected a positive time"));
+    }
+    if (const base::Status status = checkRateLimit(set.rateLimit.value_or(kMinRateLimit));
+        !status) {
+        return reply(false, status.error());
+    }
+    const events::PollingState state = m_monitor.configurePolling(m_now, set);
+    reply(true, state.isPaused
+                    ? base::phrase("Polling is paused")
+                    : base::phrase("Polling every {0}, limited to {1} kB/s",
+                                   base::formatDuration(state.interval), state.rateLimit / 1000));
+}
+
+void CommandRunner::operator()(const RefreshCommand&) {
+    m_monitor.polls().refresh();
+    reply(true, base::phrase("Polling every node"));
+}
+
 void CommandRunner::operator()(const poller::PollerCommand& command) {
     // Observe mode pings nodes to collect (sample) their piggybacked gossip, and TCP-only Observe
     // mode does not. Treat a command that starts or stops these pings as a mode change, so that the

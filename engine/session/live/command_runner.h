@@ -43,6 +43,8 @@ public:
     void operator()(const AcknowledgeCommand& command);
     void operator()(const LookUpFailedNodesCommand&);
     void operator()(const ConnectivityCommand& measure);
+    void operator()(const SetPollingCommand& set);
+    void operator()(const RefreshCommand&);
     void operator()(const poller::PollerCommand& command);
 
 private:

@@ -93,8 +93,8 @@ int readNodeCount(const std::string& option, const std::string& text, int fallba
 /// Handles --simulate and --live, which exclude most connection options.
 LabRequest readLab(const CLI::App& app, const ConnectionArguments& given) {
     rejectCombination(app, given.live ? "--live" : "--simulate",
-                      {"--join", "--observe", "--demo", "--name", "--advertise", "--tag", "--meta",
-                       "--key", "--key-file", "--merge"});
+                      {"--join", "--observe", "--demo", "--name", "--advertise", "--rate-limit",
+                       "--tag", "--meta", "--key", "--key-file", "--merge"});
     if (!given.live) {
         rejectCombination(app, "--simulate", {"--app", "--bind", "--label"});
     }

@@ -27,6 +27,7 @@ void ClusterMonitor::start(base::Instant now) {
     updateAddresses(now);
     m_poller.transport().start();
     m_polls.start(status());
+    configurePolling(now, {});
 }
 
 void ClusterMonitor::tick(base::Instant now) {
@@ -64,6 +65,20 @@ void ClusterMonitor::setMode(AccessMode mode) {
         submitInternal(poller::StopPolling{});
         m_polls.restart();
     }
+}
+
+events::PollingState ClusterMonitor::configurePolling(base::Instant,
+                                                      const SetPollingCommand& command) {
+    LiveSettings& settings = m_config.settings;
+    settings.rateLimit = command.rateLimit.value_or(settings.rateLimit);
+    settings.pollInterval = command.interval.value_or(settings.pollInterval);
+    if (command.interval) {
+        m_polls.restart();
+    }
+    const events::PollingState state{command.paused.value_or(false), settings.pollInterval,
+                                     settings.rateLimit};
+    m_outbox.report(state);
+    return state;
 }
 
 void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand command) {

@@ -40,6 +40,8 @@ public:
 
     /// Sets the access mode, which determines what the poller may send.
     void setMode(AccessMode mode);
+    /// Applies a validated command, and reports and returns the resulting state.
+    events::PollingState configurePolling(base::Instant now, const SetPollingCommand& command);
     /// Queues a poller command. Its result is reported like that of any other session command.
     void submit(poller::PollerCommandId id, poller::PollerCommand command);
     /// Queues a poller command whose result is not reported.

@@ -27,6 +27,8 @@ public:
     const std::optional<base::Endpoint>& localNode() const { return m_localNode; }
     /// Starts a new round now.
     void restart();
+    /// Starts a round that polls every node.
+    void refresh() { restart(); }
     /// Starts a new round now, unless the current round still has nodes to contact.
     void requestPoll();
     /// Returns to the full polling rate, because the cluster may have changed.

@@ -103,9 +103,9 @@ std::optional<events::PollerMetrics> PollerHost::takeMetrics() {
         return std::nullopt;
     }
     return events::PollerMetrics{
-        counters.fetches,        counters.failed,        counters.pings,
-        counters.indirectProbes, counters.gossip,        counters.datagramsSent,
-        counters.bytesSent,      counters.bytesReceived, counters.rejected};
+        counters.fetches,  counters.failed,        counters.pings,        counters.indirectProbes,
+        counters.gossip,   counters.datagramsSent, counters.bytesSent,    counters.bytesReceived,
+        counters.rejected, counters.bytesSent,     counters.bytesReceived};
 }
 
 }  // namespace swimscope::session
