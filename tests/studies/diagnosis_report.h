@@ -13,9 +13,6 @@ namespace swimscope::sim {
 std::string diagnosisText(const DiagnosisStudy& study);
 /// Formats a diagnosis study as one JSON line. Ratios range from 0 to 1.
 std::string diagnosisJson(const DiagnosisStudy& study);
-/// Generates the content of engine/diagnosis/learned_likelihood.inc, the table of how often each
-/// fault cause produced each symptom in simulations.
-std::string likelihoodTable(const std::vector<SymptomCounts>& counts);
 /// Formats the transcript of one simulated fault (an incident), followed by the score that the
 /// diagnosis engine got for it.
 std::string incidentText(const IncidentResult& result, const std::vector<std::string>& transcript);

@@ -167,17 +167,4 @@ DiagnosisStudy runDiagnosisStudy(const DiagnosisStudyOptions& options,
     return study;
 }
 
-SymptomCounts countSymptoms(CauseCode cause) {
-    SymptomCounts counts;
-    counts.cause = cause;
-    for (std::uint64_t seed = 1; seed <= diagnosis::kTrainingRuns; ++seed) {
-        const auto symptoms =
-            runIncident({cause, seed, AccessMode::Observe, /*training=*/true}).symptoms;
-        for (std::size_t kind = 0; kind < symptoms.size(); ++kind) {
-            counts.occurrences[kind] += symptoms[kind] ? 1 : 0;
-        }
-    }
-    return counts;
-}
-
 }  // namespace swimscope::sim

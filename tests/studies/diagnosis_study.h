@@ -1,6 +1,5 @@
 #pragma once
 
-#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -81,16 +80,5 @@ struct DiagnosisStudy {
 /// Injects known faults and measures how often the diagnosis identifies them.
 DiagnosisStudy runDiagnosisStudy(const DiagnosisStudyOptions& options,
                                  const StudyProgress& progress);
-
-/// The number of incidents of one cause in which each symptom appeared.
-struct SymptomCounts {
-    diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
-    std::array<std::uint32_t, diagnosis::kSymptomKindCount> occurrences{};
-};
-/// Simulates diagnosis::kTrainingRuns incidents of a cause and counts how often each symptom
-/// appears. The diagnosis derives its symptom likelihoods from these counts. The simulator must be
-/// able to inject the cause. The runs use Observe mode, which collects the most data without
-/// joining the cluster.
-SymptomCounts countSymptoms(diagnosis::CauseCode cause);
 
 }  // namespace swimscope::sim

@@ -46,10 +46,9 @@ base::Duration expectedDetectionTime(const swim::Options& node, std::size_t memb
 }
 
 std::uint64_t deriveSeed(const Incident& incident) {
-    constexpr std::uint64_t kTrainingOffset = 1u << 16;
     const std::uint64_t cause =
         incident.cause ? static_cast<std::uint64_t>(*incident.cause) + 1 : 0;
-    return incident.seed * 0x9e3779b97f4a7c15u + cause + (incident.training ? kTrainingOffset : 0);
+    return incident.seed * 0x9e3779b97f4a7c15u + cause;
 }
 
 /// Draws a cluster size, favoring small clusters because they are the most common.
@@ -92,26 +91,6 @@ ClusterOptions drawCluster(const Scenario* scenario, base::Random& random) {
     return options;
 }
 
-/// Draws a random medium-sized, loss-free cluster for a training run, which measures how often a
-/// fault produces each symptom. Its timing differs from the standard profiles, so the diagnosis is
-/// not evaluated on the clusters that it was trained on.
-ClusterOptions drawTrainingCluster(const Scenario& scenario, base::Random& random) {
-    constexpr std::size_t kMaxNodes = 24;
-    ClusterOptions options;
-    options.nodes = scenario.minNodes + random.nextBelow(std::min(scenario.maxNodes, kMaxNodes) -
-                                                         scenario.minNodes + 1);
-    options.seed = random.next();
-    options.converged = true;
-    drawApplication(options, random);
-    options.node = ClusterOptions::defaultNodeOptions(swim::Timing::Lan);
-    options.node.probeInterval = randomDuration(600ms, 1800ms, random);
-    options.node.probeTimeout = options.node.probeInterval * 2 / 5;
-    if (scenario.configure != nullptr) {
-        scenario.configure(options, random);
-    }
-    return options;
-}
-
 std::string formatTimestamp(base::Instant now) {
     char text[32];
     std::snprintf(text, sizeof text, "%7.1f s  ", base::toSeconds(now.time_since_epoch()));
@@ -134,9 +113,7 @@ public:
         : m_log(log),
           m_scenario(incident.cause ? findScenario(*incident.cause) : nullptr),
           m_random(deriveSeed(incident)),
-          m_options(incident.training && m_scenario != nullptr
-                        ? drawTrainingCluster(*m_scenario, m_random)
-                        : drawCluster(m_scenario, m_random)),
+          m_options(drawCluster(m_scenario, m_random)),
           m_detection(expectedDetectionTime(m_options.node, m_options.nodes)),
           m_poller(pollerOptions(), localSecurity(m_options.security), m_random.next()),
           m_env(m_options, m_random.next()),
@@ -188,7 +165,6 @@ private:
     void scoreFindings(const std::vector<Finding>& findings);
     void scoreCause(const std::vector<Finding>& findings);
     void scoreVerdicts(const diagnosis::ClusterStatus& status);
-    void countSymptoms();
     bool matchesInjectedCause(const Finding& finding) const;
     void finalizeResult();
 
@@ -469,14 +445,6 @@ void IncidentRunner::scoreVerdicts(const diagnosis::ClusterStatus& status) {
     }
 }
 
-void IncidentRunner::countSymptoms() {
-    if (now() >= m_injectAt) {
-        for (const diagnosis::Symptom& symptom : m_analyzer.symptoms()) {
-            m_result.symptoms.set(static_cast<std::size_t>(symptom.kind));
-        }
-    }
-}
-
 /// Passes the local node's member list to the analyzer as if it had been polled.
 void IncidentRunner::readLocalMemberList() {
     const Host& host = m_env.cluster().host(m_localHost);
@@ -507,7 +475,6 @@ void IncidentRunner::tick() {
     scoreFindings(status->findings);
     scoreCause(status->findings);
     scoreVerdicts(*status);
-    countSymptoms();
 }
 
 void IncidentRunner::finalizeResult() {
@@ -526,9 +493,7 @@ void IncidentRunner::finalizeResult() {
 
 IncidentResult IncidentRunner::run() {
     scheduleFault();
-    if (!m_result.incident.training) {
-        scheduleRoutineActivity();
-    }
+    scheduleRoutineActivity();
     m_env.cluster().runUntil(m_pollStart);
     m_oracle.tick();
     startPolling();

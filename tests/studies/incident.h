@@ -1,6 +1,5 @@
 #pragma once
 
-#include <bitset>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -22,11 +21,6 @@ struct Incident {
     std::optional<diagnosis::CauseCode> cause;
     std::uint64_t seed = 1;
     AccessMode mode = AccessMode::Observe;
-    /// True for a training run, which measures how often a fault produces each symptom (see
-    /// countSymptoms()). Such a run has no routine joins, leaves or restarts. Its random seed, size
-    /// and timing differ from those of the runs that evaluate the diagnosis, to keep training and
-    /// test data separate.
-    bool training = false;
 
     /// Returns the cause code, such as "dead", or "healthy" if there is no cause.
     std::string name() const;
@@ -58,8 +52,6 @@ struct IncidentResult {
     double affectedCorrectSeconds = 0;
     /// Number of members multiplied by the observation time in hours.
     double nodeHours = 0;
-    /// Symptoms seen on any member after the fault was injected.
-    std::bitset<diagnosis::kSymptomKindCount> symptoms;
     /// The wrong finding that was ranked first for the longest time.
     std::string rankedFirstInstead;
 

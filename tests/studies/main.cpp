@@ -30,7 +30,6 @@ struct ChaosOptions {
 struct DiagnosisOptions {
     sim::DiagnosisStudyOptions study;
     bool explain = false;
-    bool train = false;
     bool json = false;
 };
 
@@ -97,18 +96,6 @@ int explainIncidents(const sim::DiagnosisStudyOptions& options) {
     return failed ? kExitFailed : 0;
 }
 
-int trainLikelihoods(const sim::DiagnosisStudyOptions& options) {
-    std::vector<sim::SymptomCounts> counts;
-    for (const sim::Scenario& scenario : sim::scenarios()) {
-        if (!options.cause || scenario.cause == *options.cause) {
-            std::cerr << "training " << causeName(scenario.cause) << '\n';
-            counts.push_back(sim::countSymptoms(scenario.cause));
-        }
-    }
-    std::cout << sim::likelihoodTable(counts);
-    return 0;
-}
-
 /// Fails if the diagnosis gave harmful advice or reported a faulty cluster as healthy.
 int scoreDiagnosis(const DiagnosisOptions& options) {
     int reportedTenths = 0;
@@ -124,10 +111,7 @@ int scoreDiagnosis(const DiagnosisOptions& options) {
 }
 
 int runDiagnosis(const DiagnosisOptions& options) {
-    if (options.explain) {
-        return explainIncidents(options.study);
-    }
-    return options.train ? trainLikelihoods(options.study) : scoreDiagnosis(options);
+    return options.explain ? explainIncidents(options.study) : scoreDiagnosis(options);
 }
 
 CLI::App* addChaosCommand(CLI::App& app, ChaosOptions& options) {
@@ -173,8 +157,6 @@ void addDiagnosisCommand(CLI::App& app, DiagnosisOptions& options) {
         "Select observe-tcp, observe or join (default: observe-tcp)");
     command->add_flag("--explain", options.explain,
                       "Print a timeline of the faults and findings of each incident");
-    command->add_flag("--train", options.train,
-                      "Print the table of symptom counts per cause that the analyzer uses");
     command->add_flag("--json", options.json, "Print the scores as one JSON object");
     command->callback([&options, incidents] {
         if (options.explain && incidents->empty()) {
