@@ -111,10 +111,14 @@ net::PacketDecision LiveNetwork::routePacket(base::Instant now, sim::HostId from
     ++m_traffic.datagrams;
     m_traffic.datagramBytes += bytes.size();
     const sim::MessageKind kind = sim::classifyPacket(bytes);
-    sim::PacketDelivery passage;
-    passage.lost = !m_network.canReach(from, to);
-    if (!passage.lost) {
+    const auto queued = m_network.canReach(from, to)
+                            ? m_network.admit(now, from, to, sim::Transport::Datagram, bytes.size())
+                            : std::nullopt;
+    sim::PacketDelivery passage{.lost = true};
+    if (queued) {
         passage = sim::sampleDelivery(m_network.link(from, to), m_random);
+        passage.delay += *queued;
+        passage.secondDelay += *queued;
     }
     m_listener.sent(kind, passage.lost);
     if (passage.lost) {
@@ -212,8 +216,12 @@ std::optional<base::Duration> LiveNetwork::routeSegment(base::Instant now, sim::
     }
     const sim::HostId from = leaving ? self : other;
     const sim::HostId to = leaving ? other : self;
+    const auto queued = m_network.admit(now, from, to, sim::Transport::Stream, bytes);
+    if (!queued) {
+        return std::nullopt;
+    }
     const sim::Link& link = m_network.link(from, to);
-    base::Duration delay = link.latency.draw(m_random);
+    base::Duration delay = *queued + link.latency.draw(m_random);
     if (sim::occursWithProbability(link.loss, m_random)) {
         delay += sim::kFirstRetry;
     }

@@ -79,6 +79,15 @@ struct Stutter {
     base::Duration blocked{};
     base::Duration open{};
 };
+/// Pauses the process periodically, as CPU throttling or garbage collection does. The process is
+/// paused for the duration `paused`, handles its queued input in a burst and runs for the duration
+/// `running`. Setting `paused` to 0 ends the cycle. A host has one cycle, so Stall and Stutter
+/// replace each other.
+struct Stall {
+    HostId host = kNoHost;
+    base::Duration paused{};
+    base::Duration running{};
+};
 /// Blocks all traffic between two hosts, or only from `from` to `to` if `oneWay` is set.
 struct Cut {
     HostId from = kNoHost;
@@ -101,13 +110,12 @@ struct Heal {};
 
 /// Selects network links. If only `from` is set, all links of that host are selected. If both hosts
 /// are set, both directions between them are selected. If neither is set (kNoHost), all links are
-/// selected.
+/// selected. A host may also be an attached state machine, such as a poller (see Cluster::attach).
 struct LinkSelector {
     HostId from = kNoHost;
     HostId to = kNoHost;
 };
-/// A firewall rule that drops either UDP or TCP traffic on the selected links. The links may also
-/// belong to an attached state machine, such as a poller (see Cluster::attach).
+/// A firewall rule that drops either UDP or TCP traffic on the selected links.
 struct Block {
     LinkSelector links;
     Transport transport = Transport::Datagram;
@@ -133,6 +141,16 @@ struct SetReorder {
     LinkSelector links;
     double probability = 0;
     base::Duration maxDelay = std::chrono::milliseconds(20);
+};
+/// See Link::mtu.
+struct SetMtu {
+    LinkSelector links;
+    std::uint64_t bytes = 0;
+};
+/// See Link::rateLimit. Excess UDP packets are dropped, and TCP slows down.
+struct SetRateLimit {
+    LinkSelector links;
+    std::uint64_t bytesPerSecond = 0;
 };
 
 /// Adds a host whose node joins through any running host.
@@ -180,9 +198,9 @@ struct RotateKey {
     base::Bytes key;
 };
 
-using Fault =
-    std::variant<Kill, Pause, Resume, Restart, LeaveGracefully, Slow, Stutter, Cut, RestoreLink,
-                 Partition, Heal, Block, Disable, SetLoss, SetLatency, SetDuplicate, SetReorder,
-                 AddHost, JoinHosts, BroadcastText, SendText, SetMeta, RotateKey>;
+using Fault = std::variant<Kill, Pause, Resume, Restart, LeaveGracefully, Slow, Stutter, Stall, Cut,
+                           RestoreLink, Partition, Heal, Block, Disable, SetLoss, SetLatency,
+                           SetDuplicate, SetReorder, SetMtu, SetRateLimit, AddHost, JoinHosts,
+                           BroadcastText, SendText, SetMeta, RotateKey>;
 
 }  // namespace swimscope::sim

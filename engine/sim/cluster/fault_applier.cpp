@@ -145,31 +145,50 @@ base::Status FaultApplier::operator()(const Slow& fault) {
 }
 
 base::Status FaultApplier::operator()(const Stutter& fault) {
-    if (auto status = requireManagedHost(fault.host); !status) {
+    return startCycle(fault.host, {.stopped = fault.blocked, .running = fault.open});
+}
+
+base::Status FaultApplier::operator()(const Stall& fault) {
+    if (auto status = requireRunningHost(fault.host); !status) {
         return status;
     }
-    markAffected(fault.host);
+    return startCycle(fault.host,
+                      {.pausesProcess = true, .stopped = fault.paused, .running = fault.running});
+}
+
+base::Status FaultApplier::startCycle(HostId host, Cycle cycle) {
+    if (auto status = requireManagedHost(host); !status) {
+        return status;
+    }
+    markAffected(host);
     m_truth.degraded = true;
-    const std::uint64_t run = ++m_stutterRuns[fault.host];
-    m_hosts.setBlocked(fault.host, false);
-    if (fault.blocked > base::Duration{}) {
-        advanceStutter(fault, run, /*blocked=*/true);
+    cycle.id = m_cycles[host].id + 1;
+    const Cycle previous = std::exchange(m_cycles[host], cycle);
+    m_hosts.setBlocked(host, false);
+    if (previous.pausesProcess && m_truth.host(host).running) {
+        m_hosts.setPaused(host, false);
+    }
+    if (cycle.stopped > base::Duration{}) {
+        advanceCycle(host, cycle.id, /*isStopped=*/true);
     }
     return {};
 }
 
-/// Starts the next phase of a Stutter fault, which alternately blocks and unblocks a host's
-/// traffic. The cycle ends if a newer Stutter fault on the host has replaced this one, or if the
-/// host has stopped in a lab on real sockets.
-void FaultApplier::advanceStutter(const Stutter& fault, std::uint64_t run, bool blocked) {
-    if (m_stutterRuns[fault.host] != run || !m_hosts.checkSupported(fault)) {
+/// Starts the next phase of a cycle. The cycle ends if a newer one has replaced it, or if the host
+/// has stopped in a lab on real sockets.
+void FaultApplier::advanceCycle(HostId host, std::uint64_t id, bool isStopped) {
+    const Cycle cycle = m_cycles[host];
+    if (cycle.id != id || !m_hosts.checkSupported(Stutter{host})) {
         return;
     }
-    m_hosts.setBlocked(fault.host, blocked);
-    const base::Duration wait = blocked ? fault.blocked : fault.open;
+    if (!cycle.pausesProcess) {
+        m_hosts.setBlocked(host, isStopped);
+    } else if (m_truth.host(host).running) {
+        m_hosts.setPaused(host, isStopped);
+    }
+    const base::Duration wait = isStopped ? cycle.stopped : cycle.running;
     if (wait > base::Duration{}) {
-        m_hosts.schedule(wait,
-                         [this, fault, run, blocked] { advanceStutter(fault, run, !blocked); });
+        m_hosts.schedule(wait, [this, host, id, isStopped] { advanceCycle(host, id, !isStopped); });
     }
 }
 
@@ -214,8 +233,8 @@ base::Status FaultApplier::operator()(const Partition& fault) {
     return {};
 }
 
-base::Status FaultApplier::operator()(const Block& fault) {
-    for (const HostId id : {fault.links.from, fault.links.to}) {
+base::Status FaultApplier::selectLinks(const LinkSelector& links) {
+    for (const HostId id : {links.from, links.to}) {
         if (id == kNoHost || isAttachedMachine(id)) {
             continue;
         }
@@ -225,6 +244,13 @@ base::Status FaultApplier::operator()(const Block& fault) {
         markAffected(id);
     }
     m_truth.degraded = true;
+    return {};
+}
+
+base::Status FaultApplier::operator()(const Block& fault) {
+    if (auto status = selectLinks(fault.links); !status) {
+        return status;
+    }
     if (fault.rejectLocally) {
         m_network.setSendRejected(fault.links.from, fault.enabled);
     } else {
@@ -250,7 +276,7 @@ base::Status FaultApplier::operator()(const Heal&) {
     m_network.setDefaultLink(initial);
     for (HostId id = 1; id <= m_truth.size(); ++id) {
         if (!m_truth.host(id).external) {
-            ++m_stutterRuns[id];
+            m_cycles[id] = {.id = m_cycles[id].id + 1};
             m_hosts.heal(id);
         }
     }
@@ -259,7 +285,9 @@ base::Status FaultApplier::operator()(const Heal&) {
 
 base::Status FaultApplier::changeLinks(const LinkSelector& where,
                                        const std::function<void(Link&)>& change) {
-    m_truth.degraded = true;
+    if (auto status = selectLinks(where); !status) {
+        return status;
+    }
     if (where.from == kNoHost && where.to == kNoHost) {
         markAllAffected();
         Link link = m_network.defaultLink();
@@ -267,20 +295,12 @@ base::Status FaultApplier::changeLinks(const LinkSelector& where,
         m_network.setDefaultLink(link);
         return {};
     }
-    if (auto status = requireKnownHost(where.from); !status) {
-        return status;
-    }
-    markAffected(where.from);
     if (where.to == kNoHost) {
         Link link = m_network.hostLink(where.from);
         change(link);
         m_network.setHostLink(where.from, link);
         return {};
     }
-    if (auto status = requireKnownHost(where.to); !status) {
-        return status;
-    }
-    markAffected(where.to);
     for (const auto& [from, to] :
          {std::pair(where.from, where.to), std::pair(where.to, where.from)}) {
         Link link = m_network.link(from, to);
@@ -307,6 +327,15 @@ base::Status FaultApplier::operator()(const SetReorder& fault) {
         link.reorder = fault.probability;
         link.reorderBy = fault.maxDelay;
     });
+}
+
+base::Status FaultApplier::operator()(const SetMtu& fault) {
+    return changeLinks(fault.links, [&fault](Link& link) { link.mtu = fault.bytes; });
+}
+
+base::Status FaultApplier::operator()(const SetRateLimit& fault) {
+    return changeLinks(fault.links,
+                       [&fault](Link& link) { link.rateLimit = fault.bytesPerSecond; });
 }
 
 base::Status FaultApplier::operator()(const AddHost& fault) {

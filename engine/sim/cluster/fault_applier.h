@@ -24,6 +24,15 @@ public:
     base::Status applyAction(const LabAction& action);
 
 private:
+    /// The current Stutter or Stall fault of a host.
+    struct Cycle {
+        /// Incremented when the cycle is replaced, which invalidates its pending timer.
+        std::uint64_t id = 0;
+        bool pausesProcess = false;
+        base::Duration stopped{};
+        base::Duration running{};
+    };
+
     base::Status operator()(const Kill& fault);
     base::Status operator()(const Pause& fault);
     base::Status operator()(const Resume& fault);
@@ -31,6 +40,7 @@ private:
     base::Status operator()(const LeaveGracefully& fault);
     base::Status operator()(const Slow& fault);
     base::Status operator()(const Stutter& fault);
+    base::Status operator()(const Stall& fault);
     base::Status operator()(const Cut& fault);
     base::Status operator()(const RestoreLink& fault);
     base::Status operator()(const Partition& fault);
@@ -41,6 +51,8 @@ private:
     base::Status operator()(const SetLatency& fault);
     base::Status operator()(const SetDuplicate& fault);
     base::Status operator()(const SetReorder& fault);
+    base::Status operator()(const SetMtu& fault);
+    base::Status operator()(const SetRateLimit& fault);
     base::Status operator()(const AddHost& fault);
     base::Status operator()(const JoinHosts& fault);
     base::Status operator()(const BroadcastText& fault);
@@ -60,7 +72,10 @@ private:
     void markAffected(HostId id);
     void markAllAffected();
     base::Status changeLinks(const LinkSelector& where, const std::function<void(Link&)>& change);
-    void advanceStutter(const Stutter& fault, std::uint64_t run, bool blocked);
+    /// Validates the hosts of `links` and marks them as affected.
+    base::Status selectLinks(const LinkSelector& links);
+    base::Status startCycle(HostId host, Cycle cycle);
+    void advanceCycle(HostId host, std::uint64_t id, bool isStopped);
     /// Marks the host as affected by a fault if the host or one of its peers lacks the other's
     /// primary key. Such a mismatch is equivalent to a cut link. A correctly ordered key rotation
     /// never causes one.
@@ -70,10 +85,7 @@ private:
     HostControl& m_hosts;
     Network& m_network;
     GroundTruth& m_truth;
-    /// ID of each host's latest Stutter fault (periodic blocking of its traffic). A new fault
-    /// replaces the previous one: a blocking cycle with an older ID stops when its next timer
-    /// fires.
-    std::map<HostId, std::uint64_t> m_stutterRuns;
+    std::map<HostId, Cycle> m_cycles;
 };
 
 }  // namespace swimscope::sim

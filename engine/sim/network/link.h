@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstdint>
+
 #include "engine/base/random.h"
 #include "engine/sim/network/latency.h"
 
@@ -19,6 +21,11 @@ struct Link {
     /// overtake it.
     double reorder = 0;
     base::Duration reorderBy = std::chrono::milliseconds(20);
+    /// Size of the largest IP packet that passes, in bytes, or 0 for no limit. Larger packets are
+    /// dropped without an ICMP error, so a TCP connection stalls at its first large write.
+    std::uint64_t mtu = 0;
+    /// Bandwidth in bytes per second, including headers, or 0 for no limit.
+    std::uint64_t rateLimit = 0;
 
     bool operator==(const Link&) const = default;
 };

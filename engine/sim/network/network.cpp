@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <optional>
 
+#include "engine/sim/limits.h"
+
 namespace swimscope::sim {
 
 namespace {
@@ -89,6 +91,36 @@ void Network::setPairLink(HostId from, HostId to, Link link) {
 void Network::resetLinks() {
     m_hostLinks.clear();
     m_pairLinks.clear();
+    m_busyUntil.clear();
+}
+
+std::optional<base::Duration> Network::admit(base::Instant now, HostId from, HostId to,
+                                             Transport transport, std::size_t bytes) {
+    bytes += transport == Transport::Datagram ? kUdpHeaderBytes : kTcpHeaderBytes;
+    if (const auto pair = m_pairLinks.find({from, to}); pair != m_pairLinks.end()) {
+        return enqueue(now, pair->first, pair->second, bytes);
+    }
+    const auto outbound = enqueue(now, {from, kNoHost}, hostLink(from), bytes);
+    const auto inbound = outbound ? enqueue(now, {kNoHost, to}, hostLink(to), bytes) : std::nullopt;
+    return inbound ? std::max(outbound, inbound) : std::nullopt;
+}
+
+std::optional<base::Duration> Network::enqueue(base::Instant now, const Pair& queue,
+                                               const Link& link, std::size_t bytes) {
+    if (link.mtu != 0 && std::min(bytes, kInterfaceMtu) > link.mtu) {
+        return std::nullopt;
+    }
+    if (link.rateLimit == 0) {
+        return base::Duration{};
+    }
+    base::Instant& busyUntil = m_busyUntil[queue];
+    if (busyUntil > now + kMaxQueueDelay) {
+        return std::nullopt;
+    }
+    constexpr std::uint64_t kNanosecondsPerSecond = 1'000'000'000;
+    busyUntil = std::max(busyUntil, now) +
+                std::chrono::nanoseconds(bytes * kNanosecondsPerSecond / link.rateLimit);
+    return busyUntil - now;
 }
 
 void Network::cut(HostId from, HostId to) {

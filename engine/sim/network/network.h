@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -15,8 +16,7 @@ namespace swimscope::sim {
 /// The transport that carries a message: UDP or TCP.
 enum class Transport : std::uint8_t { Datagram, Stream };
 
-/// Network topology: addresses, links, cuts and partitions. It handles neither time nor payloads
-/// and is queried once per packet.
+/// Network topology: addresses, links, cuts and partitions. It is queried once per packet.
 class Network {
 public:
     explicit Network(Link defaultLink) : m_defaultLink(defaultLink) {}
@@ -42,6 +42,12 @@ public:
     }
     void setPairLink(HostId from, HostId to, Link link);
     void resetLinks();
+    /// Applies the MTU and the rate limits to a packet or a TCP write with `bytes` of payload.
+    /// Returns the time that it spends in queues, or nullopt if it is dropped. The limits of the
+    /// sender's and the receiver's link both apply, unless the pair has its own link. All traffic
+    /// of a host in one direction shares one queue.
+    std::optional<base::Duration> admit(base::Instant now, HostId from, HostId to,
+                                        Transport transport, std::size_t bytes);
 
     /// Drops all traffic from `from` to `to`.
     void cut(HostId from, HostId to);
@@ -86,6 +92,8 @@ public:
 
 private:
     bool isBlocked(HostId from, HostId to, Transport transport) const;
+    std::optional<base::Duration> enqueue(base::Instant now, const Pair& queue, const Link& link,
+                                          std::size_t bytes);
     std::uint32_t groupOf(HostId host) const {
         return indexOf(host) < m_groups.size() ? m_groups[indexOf(host)] : 0;
     }
@@ -96,6 +104,9 @@ private:
     std::map<base::Endpoint, HostId> m_byAddress;
     std::map<HostId, Link> m_hostLinks;
     std::map<Pair, Link> m_pairLinks;
+    /// Time at which the queue of each rate-limited link is empty. The queues of a host have
+    /// kNoHost as the other end.
+    std::map<Pair, base::Instant> m_busyUntil;
     std::set<Pair> m_cuts;
     /// Each pair stores the smaller ID first.
     std::set<std::pair<Transport, Pair>> m_blocks;

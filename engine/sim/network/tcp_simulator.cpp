@@ -227,13 +227,18 @@ void TcpSimulator::reset(base::Instant now, std::uint32_t index, std::uint8_t si
 void TcpSimulator::transmit(base::Instant now, std::uint32_t index, std::uint8_t side) {
     End& end = m_connections[index].ends[side];
     while (end.established && !end.stalled && !end.sendQueue.empty()) {
-        if (!drawSegmentDelivery(end.host, m_connections[index].ends[1u - side].host)) {
+        const HostId to = m_connections[index].ends[1u - side].host;
+        const std::size_t bytes = payloadSize(end.sendQueue.front().data);
+        const auto queued = drawSegmentDelivery(end.host, to)
+                                ? m_network.admit(now, end.host, to, Transport::Stream, bytes)
+                                : std::nullopt;
+        if (!queued) {
             return stall(now, index, side);
         }
         end.tries = 0;
         PendingSegment pending = std::move(end.sendQueue.front());
         end.sendQueue.pop_front();
-        sendSegment(now, index, side, std::move(pending));
+        sendSegment(now, index, side, std::move(pending), *queued);
     }
 }
 
@@ -248,11 +253,11 @@ void TcpSimulator::stall(base::Instant now, std::uint32_t index, std::uint8_t si
 }
 
 void TcpSimulator::sendSegment(base::Instant now, std::uint32_t index, std::uint8_t side,
-                               PendingSegment pending) {
+                               PendingSegment pending, base::Duration queued) {
     Connection& connection = m_connections[index];
     End& end = connection.ends[side];
     const HostId to = connection.ends[1u - side].host;
-    const base::Instant arrival = std::max(now + latency(end.host, to), end.lastArrival);
+    const base::Instant arrival = std::max(now + queued + latency(end.host, to), end.lastArrival);
     end.lastArrival = arrival;
     ++m_totals.segments;
     m_totals.bytes += payloadSize(pending.data);

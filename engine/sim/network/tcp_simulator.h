@@ -72,7 +72,7 @@ public:
         io::SendOnStream data;
     };
 
-    TcpSimulator(Scheduler& scheduler, const Network& network, base::Random& random,
+    TcpSimulator(Scheduler& scheduler, Network& network, base::Random& random,
                  StreamHandler& handler)
         : m_scheduler(scheduler), m_network(network), m_random(random), m_handler(handler) {}
 
@@ -154,8 +154,9 @@ private:
     void fail(std::uint32_t index, std::uint8_t side, io::Failure failure);
     void transmit(base::Instant now, std::uint32_t index, std::uint8_t side);
     void stall(base::Instant now, std::uint32_t index, std::uint8_t side);
+    /// `queued` is the time that the segment spends at rate-limited links.
     void sendSegment(base::Instant now, std::uint32_t index, std::uint8_t side,
-                     PendingSegment pending);
+                     PendingSegment pending, base::Duration queued = {});
     void reset(base::Instant now, std::uint32_t index, std::uint8_t side);
     void detachEnd(End& end);
     bool isProcessRunning(const End& end) const {
@@ -163,7 +164,7 @@ private:
     }
 
     Scheduler& m_scheduler;
-    const Network& m_network;
+    Network& m_network;
     base::Random& m_random;
     /// Separate random generator for the traffic of non-members, such as a poller. Adding one to a
     /// simulation then does not change the random numbers that the cluster's hosts get.

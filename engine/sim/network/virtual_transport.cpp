@@ -52,14 +52,16 @@ void VirtualTransport::operator()(HostId from, io::SendDatagram& action) {
     base::Random& random =
         isAttachedMachine(from) || isAttachedMachine(packet.to) ? m_attachedRandom : m_random;
     const PacketDelivery delivery = sampleDelivery(m_network.link(packet.from, packet.to), random);
-    if (delivery.lost) {
+    const auto queued =
+        m_network.admit(packet.sent, from, packet.to, Transport::Datagram, packet.bytes.size());
+    if (delivery.lost || !queued) {
         return recordLoss(packet);
     }
-    packet.arrival = m_clock.now() + delivery.delay;
+    packet.arrival = packet.sent + *queued + delivery.delay;
     if (delivery.duplicated) {
         ++m_traffic.datagramsDuplicated;
         InFlightPacket second = packet;
-        second.arrival = m_clock.now() + delivery.secondDelay;
+        second.arrival = packet.sent + *queued + delivery.secondDelay;
         schedulePacket(std::move(packet));
         return schedulePacket(std::move(second));
     }

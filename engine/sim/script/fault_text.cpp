@@ -68,11 +68,13 @@ Faults readSteady(TokenReader& reader) {
     return faults;
 }
 
-Faults readStutter(TokenReader& reader) {
+/// Parses a Stutter or a Stall.
+template <typename T>
+Faults readCycle(TokenReader& reader) {
     const auto hosts = reader.readHosts();
-    const base::Duration blocked = reader.readDuration();
-    const base::Duration open = reader.readDuration();
-    return makeFaults<Stutter>(hosts, blocked, open);
+    const base::Duration stopped = reader.readDuration();
+    const base::Duration running = reader.readDuration();
+    return makeFaults<T>(hosts, stopped, running);
 }
 
 Faults readCut(TokenReader& reader) {
@@ -191,7 +193,9 @@ Faults readHostFault(std::string_view keyword, TokenReader& reader) {
     } else if (keyword == "slow") {
         return readSlow(reader);
     } else if (keyword == "stutter") {
-        return readStutter(reader);
+        return readCycle<Stutter>(reader);
+    } else if (keyword == "stall") {
+        return readCycle<Stall>(reader);
     } else if (keyword == "steady") {
         return readSteady(reader);
     } else if (keyword == "cut") {
@@ -224,6 +228,12 @@ Faults readOtherFault(std::string_view keyword, TokenReader& reader) {
         return {SetLatency{readLinkSelector(reader), latency}};
     } else if (keyword == "reorder") {
         return readReorder(reader);
+    } else if (keyword == "mtu") {
+        const std::uint64_t bytes = reader.readNumber(base::phrase("a number of bytes"));
+        return {SetMtu{readLinkSelector(reader), bytes}};
+    } else if (keyword == "rate-limit") {
+        const std::uint64_t rate = reader.readNumber(base::phrase("a number of bytes per second"));
+        return {SetRateLimit{readLinkSelector(reader), rate}};
     } else if (keyword == "add") {
         return readAddHost(reader);
     } else if (keyword == "join") {
@@ -284,6 +294,10 @@ struct FaultWriter {
         return "stutter " + nameOf(fault.host) + " " + formatScriptDuration(fault.blocked) + " " +
                formatScriptDuration(fault.open);
     }
+    std::string operator()(const Stall& fault) const {
+        return "stall " + nameOf(fault.host) + " " + formatScriptDuration(fault.paused) + " " +
+               formatScriptDuration(fault.running);
+    }
     std::string operator()(const Cut& fault) const {
         return "cut " + nameOf(fault.from) + " " + nameOf(fault.to) +
                (fault.oneWay ? " one-way" : "");
@@ -325,6 +339,12 @@ struct FaultWriter {
     std::string operator()(const SetReorder& fault) const {
         return "reorder " + formatPercent(fault.probability) + " by " +
                formatScriptDuration(fault.maxDelay) + formatLinks(fault.links);
+    }
+    std::string operator()(const SetMtu& fault) const {
+        return "mtu " + std::to_string(fault.bytes) + formatLinks(fault.links);
+    }
+    std::string operator()(const SetRateLimit& fault) const {
+        return "rate-limit " + std::to_string(fault.bytesPerSecond) + formatLinks(fault.links);
     }
     std::string operator()(const AddHost& fault) const {
         return (fault.name.empty() ? "add" : "add " + fault.name) +

@@ -32,6 +32,16 @@ QString formatReordering(double probability) {
                            : FaultFormatter::tr("no reordering");
 }
 
+QString formatMtu(std::uint64_t bytes) {
+    return bytes > 0 ? FaultFormatter::tr("MTU %1 bytes").arg(bytes)
+                     : FaultFormatter::tr("no MTU limit");
+}
+
+QString formatRateLimit(std::uint64_t bytesPerSecond) {
+    return bytesPerSecond > 0 ? FaultFormatter::tr("rate limit %1 B/s").arg(bytesPerSecond)
+                              : FaultFormatter::tr("no rate limit");
+}
+
 /// Formats the sizes of the partition groups, largest first, for example "12 | 8".
 QString formatGroupSizes(const std::vector<std::uint32_t>& sides) {
     std::map<std::uint32_t, int> counts;
@@ -110,6 +120,11 @@ public:
                    ? tr("periodic stalls started on %1").arg(name(fault.host))
                    : tr("periodic stalls stopped on %1").arg(name(fault.host));
     }
+    QString operator()(const sim::Stall& fault) const {
+        return fault.paused > base::Duration{}
+                   ? tr("periodic pauses started on %1").arg(name(fault.host))
+                   : tr("periodic pauses stopped on %1").arg(name(fault.host));
+    }
     QString operator()(const sim::Cut& fault) const {
         return (fault.oneWay ? tr("link cut from %1 to %2 (one-way)")
                              : tr("link cut between %1 and %2"))
@@ -133,6 +148,12 @@ public:
     }
     QString operator()(const sim::SetReorder& fault) const {
         return prefixWithLinkScope(fault.links, formatReordering(fault.probability));
+    }
+    QString operator()(const sim::SetMtu& fault) const {
+        return prefixWithLinkScope(fault.links, formatMtu(fault.bytes));
+    }
+    QString operator()(const sim::SetRateLimit& fault) const {
+        return prefixWithLinkScope(fault.links, formatRateLimit(fault.bytesPerSecond));
     }
     QString operator()(const sim::AddHost& fault) const {
         const QString name = TextFormat::escapeForDisplay(fault.name);
@@ -247,6 +268,12 @@ QString FaultFormatter::formatLinkChanges(const sim::Link& link, const sim::Link
     }
     if (link.reorder != before.reorder) {
         parts << formatReordering(link.reorder);
+    }
+    if (link.mtu != before.mtu) {
+        parts << formatMtu(link.mtu);
+    }
+    if (link.rateLimit != before.rateLimit) {
+        parts << formatRateLimit(link.rateLimit);
     }
     return TextFormat::joinList(parts);
 }

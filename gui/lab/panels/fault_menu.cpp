@@ -41,6 +41,7 @@ void FaultMenu::populate() {
     addPartitionAction();
     addJoinAction();
     addLinkMenus();
+    addLimitMenus();
     addFirewallMenu();
     m_menu.addSeparator();
     addFaultAction(m_menu, QStringLiteral("faultHeal"), tr("Heal all"), {sim::Heal{}}, {});
@@ -164,6 +165,9 @@ void FaultMenu::addPartialFailureMenu() {
     };
     offerEach("faultStutter", tr("Stall repeatedly for 4 s"), [](sim::HostId host) -> Faults {
         return {sim::Stutter{host, std::chrono::seconds(4), milliseconds(200)}};
+    });
+    offerEach("faultStall", tr("Pause for 2 s of every 3 s"), [](sim::HostId host) -> Faults {
+        return {sim::Stall{host, std::chrono::seconds(2), std::chrono::seconds(1)}};
     });
     offerEach("faultTcp", tr("Exhaust file descriptors (no TCP)"), [](sim::HostId host) -> Faults {
         return {sim::Disable{host, Part::Tcp}};
@@ -376,6 +380,31 @@ void FaultMenu::addLinkMenus() {
         [](sim::LinkSelector where, double fraction) -> sim::Fault {
             return sim::SetReorder{where, fraction, milliseconds(20)};
         });
+}
+
+void FaultMenu::addLimitMenus() {
+    const bool all = m_model.selection().isEmpty();
+    const std::optional<sim::Link> link = currentLink();
+    QMenu& mtu = addSubmenu("faultMtu", all ? tr("MTU limit (all links)") : tr("MTU limit"));
+    for (const std::uint64_t bytes : {0, 1200, 576, 200}) {
+        QAction* action = addFaultAction(mtu, QStringLiteral("faultMtu%1").arg(bytes),
+                                         bytes == 0 ? tr("None") : tr("%1 bytes").arg(bytes),
+                                         makeLinkFaults([bytes](sim::LinkSelector where) {
+                                             return sim::SetMtu{where, bytes};
+                                         }),
+                                         {});
+        setChecked(*action, link && link->mtu == bytes);
+    }
+    QMenu& rate = addSubmenu("faultRate", all ? tr("Rate limit (all links)") : tr("Rate limit"));
+    for (const std::uint64_t limit : {0, 10'000, 1000, 200}) {
+        QAction* action = addFaultAction(rate, QStringLiteral("faultRate%1").arg(limit),
+                                         limit == 0 ? tr("None") : tr("%1 B/s").arg(limit),
+                                         makeLinkFaults([limit](sim::LinkSelector where) {
+                                             return sim::SetRateLimit{where, limit};
+                                         }),
+                                         {});
+        setChecked(*action, link && link->rateLimit == limit);
+    }
 }
 
 void fillFaultMenu(QMenu& menu, LabModel& model) {

@@ -55,6 +55,7 @@ private:
     void addJoinAction();
     void addFirewallMenu();
     void addLinkMenus();
+    void addLimitMenus();
     void addPercentActions(QMenu& menu, const QString& name, const QList<int>& percents,
                            double sim::Link::*field,
                            const std::function<sim::Fault(sim::LinkSelector, double)>& make);

@@ -73,6 +73,26 @@ TEST_F(LiveNetworkTest, DelayedPacketIsDisplayedForItsDelay) {
     EXPECT_EQ(live.messagesInFlight(now).front().arrival, now + milliseconds(900));
 }
 
+TEST_F(LiveNetworkTest, MtuDropsLargePacketsAndBlocksLargeSegments) {
+    sim::Link narrow = perfectLink();
+    narrow.mtu = 576;
+    network().setHostLink(kSerf, narrow);
+    EXPECT_FALSE(send(7950).lost);
+    EXPECT_TRUE(gate->filterOutgoing(now, loopback(7950), base::Bytes(600)).lost);
+    const net::StreamPeerId serf = gate->identifyPeer(loopback(7950), /*dialed=*/true);
+    EXPECT_TRUE(gate->segmentDelay(now, serf, /*isOutgoing=*/true, 100));
+    EXPECT_FALSE(gate->segmentDelay(now, serf, /*isOutgoing=*/true, 600));
+}
+
+TEST_F(LiveNetworkTest, RateLimitDelaysAndThenDropsPackets) {
+    sim::Link slow = perfectLink();
+    slow.rateLimit = 100;
+    network().setHostLink(kSerf, slow);
+    EXPECT_EQ(send(7950).delay, milliseconds(300));
+    EXPECT_EQ(send(7950).delay, milliseconds(600));
+    EXPECT_TRUE(send(7950).lost);
+}
+
 TEST_F(LiveNetworkTest, CutIsOneWay) {
     network().cut(kLabNode, kSerf);
     EXPECT_TRUE(send(7950).lost);

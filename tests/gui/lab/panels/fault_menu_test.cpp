@@ -47,6 +47,22 @@ private Q_SLOTS:
         QCOMPARE(parted.groups, (std::vector<std::vector<sim::HostId>>{{2, 4}}));
     }
 
+    void offersLimitsAndStalls() {
+        LabModel model;
+        model.setFrame(labFrame(4));
+        model.select({2});
+        QMenu menu;
+        fillFaultMenu(menu, model);
+        QVERIFY(findAction(menu, "faultMtu0").isChecked());
+        QSignalSpy requested(&model, &LabModel::commandRequested);
+        for (const char* name : {"faultMtu576", "faultRate1000", "faultStall"}) {
+            findAction(menu, name).trigger();
+        }
+        QCOMPARE(faultAt<sim::SetMtu>(requested, 0).bytes, std::uint64_t{576});
+        QCOMPARE(faultAt<sim::SetRateLimit>(requested, 1).links.from, sim::HostId(2));
+        QCOMPARE(faultAt<sim::Stall>(requested, 2).host, sim::HostId(2));
+    }
+
     void disablesUnavailableFaultsWithReason() {
         LabModel model;
         auto frame = labFrame(3);
