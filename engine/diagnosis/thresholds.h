@@ -16,6 +16,10 @@ namespace swimscope::diagnosis {
 
 // Connectivity between nodes
 
+/// Nodes that are marked dead within this window may have a common cause. It covers the longest
+/// suspicion timeout of memberlist's LAN profile in a cluster of 100 nodes.
+inline constexpr base::Duration kJointFailureWindow = std::chrono::seconds(60);
+
 // Life cycle
 
 // Names and addresses

@@ -79,6 +79,18 @@ enum class Fact : std::uint8_t {
     PeerLinksWork,   ///< Indirect probes to and from the node succeed.
     PeerLinksFail,   ///< Indirect probes between the node and nearly all peers fail.
     GroupsDiverged,  ///< Cluster: member views or indirect probes separate the nodes into groups.
+    /// Cluster: groups diverged or a node was isolated so recently that suspicions, refutations and
+    /// stale entries may still result from it. Also set while that condition lasts.
+    RecentlyDiverged,
+    /// Cluster: running nodes keep suspecting each other, and no single node is involved in most of
+    /// the suspicions.
+    MutualSuspicions,
+    PeerLinkBroken,  ///< Indirect probes between the node and at least one peer keep failing.
+    /// The node is reported failed and has never been contacted, because its address is unknown.
+    AddressUnknown,
+    /// The node and at least one other were marked dead at about the same time, and their hosts do
+    /// not respond. An outage and a partition both have this effect.
+    FailedTogether,
 
     // Life cycle (evidence/lifecycle_evidence.cpp).
     VerdictDead,  ///< The node's verdict is Dead.

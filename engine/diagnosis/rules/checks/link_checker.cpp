@@ -97,6 +97,13 @@ void LinkChecker::handleLinkProbe(base::Instant now, const poller::LinkProbed& p
     }
 }
 
+LinkCoverage LinkChecker::coverage(const ClusterSnapshot& snapshot) const {
+    const VerdictCounts& counts = snapshot.memberIndex().counts;
+    const std::size_t live = counts.alive + counts.suspect + counts.disputed;
+    const std::size_t possible = live < 2 ? 0 : live * (live - 1);
+    return {std::min(m_links.size(), possible), possible};
+}
+
 const LinkChecker::Link* LinkChecker::findLink(std::uint32_t from, std::uint32_t to) const {
     const auto known = m_links.find(std::uint64_t{from} << 32 | to);
     return known == m_links.end() ? nullptr : &known->second;

@@ -15,12 +15,20 @@
 
 namespace swimscope::diagnosis {
 
+/// Numbers of directed links between live nodes.
+struct LinkCoverage {
+    /// Links with the result of an indirect probe.
+    std::size_t tested = 0;
+    std::size_t possible = 0;
+};
+
 /// Detects broken and one-way links from indirect probes. A single failed probe is not enough for a
 /// finding. A link is reported only if the failure repeats, the reverse direction also fails, or a
 /// one-way test fails. A one-way test checks packet delivery in a single direction.
 class LinkChecker {
 public:
     void handleLinkProbe(base::Instant now, const poller::LinkProbed& probe);
+    LinkCoverage coverage(const ClusterSnapshot& snapshot) const;
 
     /// Appends the link findings to `out`. Omits failures that a partition explains.
     void collectFindings(const ClusterSnapshot& snapshot, const Partitions& partitions,
