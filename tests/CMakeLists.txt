@@ -36,7 +36,7 @@ endforeach()
 
 # The poller and diagnosis tests run against simulated clusters.
 target_link_libraries(poller_test PRIVATE swimscope_sim)
-target_link_libraries(diagnosis_test PRIVATE swimscope_sim)
+target_link_libraries(diagnosis_test PRIVATE swimscope_session)
 
 add_dependencies(unit_tests swimscope-node)
 

@@ -1,49 +1,64 @@
 #pragma once
 
+#include <functional>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "engine/diagnosis/analyzer.h"
 #include "tests/support/polled_cluster.h"
+#include "tests/support/simulated_host.h"
 
 namespace swimscope::test {
 
-/// A simulated cluster whose member lists are polled continuously and fed to a diagnosis analyzer.
-/// In Observe mode, the poller also samples gossip, measures connectivity and asks nodes to ping it
-/// back (reverse probes). Findings are evaluated every 250 ms and recorded with the time they first
-/// appeared.
+/// A simulated cluster that a live session monitors. The session has default settings, so it
+/// samples, limits its traffic and probes as the product does. Findings are sampled every 250 ms
+/// and recorded with the time they first appeared.
 class AnalyzedCluster {
 public:
+    using AccessMode = events::AccessMode;
+
     struct TimedFinding {
         base::Instant when{};
         diagnosis::Finding finding;
     };
+    /// The cluster and the host that runs the session.
+    struct Setup {
+        explicit Setup(sim::ClusterOptions options)
+            : cluster(std::move(options)), host(cluster, cluster.options().seed) {}
 
-    enum class AccessMode { ObserveTcp, Observe };
+        std::string addressOf(sim::HostId id) const { return cluster.addressOf(id).toString(); }
 
-    explicit AnalyzedCluster(sim::ClusterOptions options, base::Duration pollInterval = 2s,
+        sim::Cluster cluster;
+        session::SimulatedHost host;
+        /// Called with each event of the session's poller.
+        std::function<void(const poller::PollerEvent&)> onEvent;
+    };
+    /// Runs before the session starts, with node 1 as its seed. It can change the settings, or
+    /// inject a fault and run the cluster so that the session arrives late.
+    using Prepare = std::function<void(sim::Cluster&, session::LiveSettings&)>;
+
+    AnalyzedCluster(sim::ClusterOptions options, const Prepare& prepare)
+        : polled(std::move(options)) {
+        polled.host.onRecord = [this](const events::EventRecord& record) { handle(record.event); };
+        session::LiveSettings settings = polled.host.makeSettings(AccessMode::Observe);
+        settings.seeds = {polled.addressOf(1)};
+        prepare(polled.cluster, settings);
+        base::check(static_cast<bool>(polled.host.start(std::move(settings))));
+    }
+    explicit AnalyzedCluster(sim::ClusterOptions options,
+                             base::Duration pollInterval = session::LiveSettings().pollInterval,
                              AccessMode mode = AccessMode::Observe)
-        : polled(std::move(options), pollerOptions()) {
-        polled.recordsEvents = false;
-        polled.onEvent = [this](const poller::PollerEvent& event) {
-            if (const auto input = diagnosis::toInput(event)) {
-                analyzer.apply(polled.cluster.now(), *input);
-            }
-        };
-        polled.command(poller::PollCluster{{polled.addressOf(1)}, pollInterval});
-        if (mode == AccessMode::Observe) {
-            polled.command(poller::SampleGossip{10});
-            polled.command(poller::MeasureConnectivity{1s});
-            polled.command(poller::RunReverseProbes{5s});
-        }
-    }
+        : AnalyzedCluster(std::move(options), [=](sim::Cluster&, session::LiveSettings& settings) {
+              settings.pollInterval = pollInterval;
+              settings.mode = mode;
+          }) {}
 
-    static poller::PollerOptions pollerOptions() {
-        poller::PollerOptions options;
-        options.self = kPollerAddress;
-        return options;
+    /// Turns off one rule, for ablation tests.
+    void disableRule(diagnosis::CauseCode code) {
+        polled.host.apply(diagnosis::RuleDisabled{code});
     }
+    /// Returns the changes that the analyzer has reported since the last call, oldest first.
+    std::vector<diagnosis::Change> takeChanges() { return std::exchange(m_changes, {}); }
 
     /// Runs for `duration`. Returns false early if `stop` returns true.
     template <typename Stop>
@@ -92,13 +107,20 @@ public:
         return text;
     }
 
-    const diagnosis::ClusterStatus& status() { return *analyzer.evaluate(polled.cluster.now()); }
+    const diagnosis::ClusterStatus& status() const { return polled.host.status(); }
 
-    PolledCluster polled;
-    diagnosis::Analyzer analyzer;
+    Setup polled;
     std::vector<TimedFinding> history;
 
 private:
+    void handle(const events::SessionEvent& event) {
+        if (const auto* change = std::get_if<diagnosis::Change>(&event)) {
+            m_changes.push_back(*change);
+        } else if (const auto* found = std::get_if<poller::PollerEvent>(&event);
+                   found && polled.onEvent) {
+            polled.onEvent(*found);
+        }
+    }
     void recordFinding(const diagnosis::Finding& finding) {
         for (const TimedFinding& item : history) {
             if (item.finding.cause == finding.cause && item.finding.subject == finding.subject) {
@@ -107,6 +129,8 @@ private:
         }
         history.push_back({polled.cluster.now(), finding});
     }
+
+    std::vector<diagnosis::Change> m_changes;
 };
 
 }  // namespace swimscope::test

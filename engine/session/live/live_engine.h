@@ -32,6 +32,7 @@ public:
 
     bool hasEnded() const { return m_modes.hasEnded(); }
     events::MemberListing memberListing() const { return m_modes.memberListing(); }
+    LiveAnalyzer& analyzer() { return m_monitor.analyzer(); }
 
 private:
     /// Returns true if polling has backed off and there has been no recent command or non-routine

@@ -91,10 +91,10 @@ TEST(AnalyzerSimulation, SequentialJoinsCauseNoFindings) {
 }
 
 /// Returns the verdict changes of `node` since the last call, in order.
-std::vector<Change::Kind> takeVerdictChanges(Analyzer& record, const std::string& node) {
+std::vector<Change::Kind> takeVerdictChanges(AnalyzedCluster& analysis, const std::string& node) {
     using enum Change::Kind;
     std::vector<Change::Kind> kinds;
-    for (const Change& change : record.takeChanges()) {
+    for (const Change& change : analysis.takeChanges()) {
         const bool verdict = change.kind == Suspected || change.kind == Died ||
                              change.kind == Left || change.kind == Returned;
         if (verdict && change.node == node) {
@@ -147,12 +147,12 @@ TEST(AnalyzerSimulation, KilledMemberBecomesSuspectThenDead) {
         SCOPED_TRACE(reproductionHint(seed));
         AnalyzedCluster analysis(convergedCluster(9, seed), 500ms);
         analysis.run(10s);
-        analysis.analyzer.takeChanges();
+        analysis.takeChanges();
         ASSERT_TRUE(analysis.polled.cluster.apply(sim::Kill{5}));
         EXPECT_FALSE(analysis.run(60s, [&] {
             return analysis.status().find("n-0005")->verdict() == Verdict::Dead;
         })) << analysis.dump();
-        EXPECT_EQ(takeVerdictChanges(analysis.analyzer, "n-0005"),
+        EXPECT_EQ(takeVerdictChanges(analysis, "n-0005"),
                   (std::vector{Change::Kind::Suspected, Change::Kind::Died}));
         // The node's port refuses connections, so the node is reported as dead. The suspicions are
         // evidence for that finding and are not reported separately.

@@ -11,7 +11,7 @@
 #include "engine/session/limits.h"
 #include "engine/swim/membership/member_table.h"
 #include "tests/engine/session/live/session_harness.h"
-#include "tests/engine/session/live/simulated_host.h"
+#include "tests/support/simulated_host.h"
 
 namespace swimscope::session {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "engine/session/limits.h"
 #include "engine/wire/message_codec.h"
-#include "tests/engine/session/live/simulated_host.h"
+#include "tests/support/simulated_host.h"
 
 namespace swimscope::session {
 namespace {

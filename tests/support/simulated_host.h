@@ -10,8 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include <gtest/gtest.h>
-
+#include "engine/base/check.h"
 #include "engine/session/live/live_engine.h"
 #include "engine/sim/cluster/cluster.h"
 #include "engine/sim/network/tcp_simulator.h"
@@ -25,6 +24,15 @@ public:
     explicit SimulatedHost(sim::Cluster& cluster, std::uint64_t seed = 1)
         : m_cluster(cluster), m_random(seed) {}
 
+    /// Returns the default settings, with the keys and the label of the cluster and without seeds.
+    LiveSettings makeSettings(AccessMode mode) const {
+        LiveSettings settings;
+        settings.mode = mode;
+        settings.name = "swimscope";
+        settings.keys = m_cluster.options().security.keys;
+        settings.label = m_cluster.options().security.label;
+        return settings;
+    }
     base::Status start(LiveSettings settings) {
         auto config = checkSettings(std::move(settings));
         if (!config) {
@@ -47,6 +55,30 @@ public:
         run([this] { m_engine->finish(now()); });
     }
     bool hasEnded() const { return m_engine->hasEnded(); }
+    /// Passes an input to the session's analyzer.
+    void apply(const diagnosis::Input& input) {
+        run([&] { m_engine->analyzer().apply(now(), input); });
+    }
+    /// Returns the latest status. The reference is valid until the simulation continues.
+    const diagnosis::ClusterStatus& status() const { return m_engine->analyzer().status(); }
+
+    /// Applies a link fault, such as sim::SetLoss, to all current and future sockets of this host.
+    /// `fault.links` is ignored.
+    template <typename LinkFault>
+    void addLinkFault(LinkFault fault) {
+        m_linkFaults.push_back([fault](sim::HostId port) mutable {
+            fault.links = {port};
+            return sim::Fault(fault);
+        });
+        updateFirewall();
+    }
+    /// Blocks all traffic between the local node and `hosts`, replacing the previous set. The
+    /// poller still reaches them. A sim::Partition does not apply to this host.
+    void separateLocalNode(std::vector<sim::HostId> hosts) {
+        blockLocalNode(false);
+        m_separatedHosts = std::move(hosts);
+        blockLocalNode(true);
+    }
 
     /// Gives the interface a new address, or unplugs it. Open TCP connections fail.
     void setAddress(std::optional<base::IpAddress> ip) {
@@ -103,7 +135,8 @@ public:
     base::Duration cpuTime() const override { return {}; }
     std::uint64_t drawSeed() override { return m_random.next(); }
 
-    /// All events of the session.
+    /// Receives the events of the session. If it is not set, they are stored in `records`.
+    std::function<void(const events::EventRecord&)> onRecord;
     std::deque<events::EventRecord> records;
     /// Number of TCP connections that a local node has opened. A join starts with one.
     std::size_t nodeConnections = 0;
@@ -128,8 +161,10 @@ private:
                 deliver([&](auto& to, auto time) { to.datagram(time, from, bytes); });
             }
         }
-        void datagramFailed(base::Instant, const base::Endpoint&,
-                            const io::NetworkError&) override {}
+        void datagramFailed(base::Instant, const base::Endpoint& target,
+                            const io::NetworkError& error) override {
+            deliver([&](auto& to, auto time) { to.datagramFailed(time, target, error); });
+        }
         void streamOpened(base::Instant, io::ExchangeId stream) override {
             deliver([&](auto& to, auto time) { to.streamOpened(time, stream); });
         }
@@ -142,6 +177,10 @@ private:
         }
         void streamData(base::Instant, io::ExchangeId stream, base::BytesView bytes) override {
             deliver([&](auto& to, auto time) { to.streamData(time, stream, bytes); });
+        }
+        void streamPayload(base::Instant, io::ExchangeId stream,
+                           const io::PayloadRef& payload) override {
+            deliver([&](auto& to, auto time) { to.streamPayload(time, stream, payload); });
         }
         void streamEnded(base::Instant, io::ExchangeId stream) override {
             deliver([&](auto& to, auto time) { to.streamEnded(time, stream); });
@@ -238,14 +277,30 @@ private:
 
     base::Instant now() const { return m_cluster.now() - m_suspendedTime; }
 
-    /// Cuts off the ports that are closed, unplugged or suspended.
-    void updateFirewall() {
+    void applyFault(const sim::Fault& fault) {
+        base::check(static_cast<bool>(m_cluster.apply(fault)));
+    }
+    void block(sim::LinkSelector links, bool isBlocked) {
+        for (const auto transport : {sim::Transport::Datagram, sim::Transport::Stream}) {
+            applyFault(sim::Block{links, transport, isBlocked});
+        }
+    }
+    void blockLocalNode(bool isBlocked) {
         for (const Port& port : m_ports) {
-            const bool isCutOff = port.machine == nullptr || !m_ip || m_isSuspended;
-            for (const auto transport : {sim::Transport::Datagram, sim::Transport::Stream}) {
-                EXPECT_TRUE(m_cluster.apply(sim::Block{{port.id}, transport, isCutOff}));
+            for (const sim::HostId host : m_separatedHosts) {
+                block({port.id, host}, isBlocked && dynamic_cast<apps::AppNode*>(port.machine));
             }
         }
+    }
+    /// Cuts off the ports that are closed, unplugged or suspended, and applies the link faults.
+    void updateFirewall() {
+        for (const Port& port : m_ports) {
+            block({port.id}, port.machine == nullptr || !m_ip || m_isSuspended);
+            for (auto& makeFault : m_linkFaults) {
+                applyFault(makeFault(port.id));
+            }
+        }
+        blockLocalNode(true);
     }
 
     /// Passes an input to the engine, records the events and arms the timer.
@@ -256,7 +311,7 @@ private:
         input();
         m_isInEngine = false;
         for (events::EventRecord& record : m_engine->takeEvents()) {
-            records.push_back(std::move(record));
+            onRecord ? onRecord(record) : records.push_back(std::move(record));
         }
         const base::Instant due = std::max(m_engine->deadline(), now()) + m_suspendedTime;
         if (std::exchange(m_armed, due) != due) {
@@ -275,6 +330,8 @@ private:
     std::uint16_t m_nextPort = 40000;
     std::deque<Port> m_ports;
     std::vector<Socket*> m_sockets;
+    std::vector<std::function<sim::Fault(sim::HostId)>> m_linkFaults;
+    std::vector<sim::HostId> m_separatedHosts;
     bool m_isUdpBlocked = false;
     bool m_isSuspended = false;
     base::Duration m_suspendedTime{};
