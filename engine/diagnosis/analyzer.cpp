@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "engine/diagnosis/coverage.h"
 #include "engine/diagnosis/headline.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/observation_store.h"
@@ -172,6 +173,9 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     next->undecidedUntil = snapshot.recheckTime();
     store.matrix.computeSummaries();
     next->matrix = store.matrix;
+    next->skippedNodeCount = store.cadence.skippedCount();
+    next->failedPollCount = countFailedPolls(*next, store);
+    next->checks = listChecks(*next, store, store.links.coverage(snapshot));
     next->headline = makeHeadline(*next);
     collectChanges(now, *next);
     status = std::move(next);

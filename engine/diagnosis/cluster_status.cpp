@@ -1,5 +1,7 @@
 #include "engine/diagnosis/cluster_status.h"
 
+#include <algorithm>
+
 namespace swimscope::diagnosis {
 
 void VerdictCounts::add(const NodeVerdict& nodeVerdict) {
@@ -76,6 +78,14 @@ const MemberStatus* ClusterStatus::find(std::string_view name) const {
         }
     }
     return low < members.size() && members[low].name() == name ? &members[low] : nullptr;
+}
+
+bool ClusterStatus::hasPendingCheck() const {
+    return std::ranges::find(checks, Check::State::Pending, &Check::state) != checks.end();
+}
+
+bool ClusterStatus::callsDeadNodesFailed() const {
+    return std::ranges::any_of(pools, &PoolSummary::hasServers);
 }
 
 bool ClusterStatus::isAcknowledged(const Finding& finding) const {

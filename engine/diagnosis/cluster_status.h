@@ -11,6 +11,7 @@
 #include "engine/base/address.h"
 #include "engine/base/phrase.h"
 #include "engine/base/time.h"
+#include "engine/diagnosis/check.h"
 #include "engine/diagnosis/finding.h"
 #include "engine/diagnosis/member_status.h"
 #include "engine/diagnosis/probe_request.h"
@@ -39,7 +40,7 @@ struct VerdictCounts {
 /// A one-sentence summary of the cluster and the page that shows the details.
 struct Headline {
     enum class Page : std::uint8_t { Nodes, MemberViews, Connectivity, Findings };
-    /// True if no problem was found and all requested measurements are complete.
+    /// True if no problem was found, no check is pending and no node was skipped.
     bool healthy = false;
     Severity severity = Severity::Info;
     base::Phrase text;
@@ -110,6 +111,8 @@ struct PoolSummary {
     /// Number of leader announcements seen.
     std::size_t elections = 0;
 
+    /// Returns true for Consul and Nomad, whose servers form a Raft quorum.
+    bool hasServers() const { return application == "Consul" || application == "Nomad"; }
     bool operator==(const PoolSummary&) const = default;
 };
 
@@ -138,6 +141,13 @@ struct ClusterStatus {
     std::vector<ProbeRequest> probeRequests;
     /// The gossip pools that the members belong to, largest first.
     std::vector<PoolSummary> pools;
+    /// What was and was not examined. Empty in a lab and while no member is known.
+    std::vector<Check> checks;
+    /// Number of nodes that are not polled because they are outside the seeds' networks. See
+    /// poller::PollCluster::anySubnet.
+    std::size_t skippedNodeCount = 0;
+    /// Number of alive members whose last poll failed.
+    std::size_t failedPollCount = 0;
     Headline headline;
     /// Polled addresses that do not respond and belong to no known member.
     std::vector<base::Endpoint> unreachableAddresses;
@@ -146,6 +156,9 @@ struct ClusterStatus {
     std::optional<base::Instant> undecidedUntil;
 
     const MemberStatus* find(std::string_view name) const;
+    bool hasPendingCheck() const;
+    /// Returns true if the cluster's product calls a dead node "failed", as Consul and Nomad do.
+    bool callsDeadNodesFailed() const;
     /// Returns true if the finding is active and the user has acknowledged every node that it
     /// blames and every dead node that it affects. Such a finding raises no alert, and the headline
     /// prefers other findings. The cluster is still not reported as healthy.

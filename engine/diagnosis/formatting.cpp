@@ -1,5 +1,7 @@
 #include "engine/diagnosis/formatting.h"
 
+#include <algorithm>
+
 namespace swimscope::diagnosis {
 
 Phrase formatState(wire::NodeState state) {
@@ -46,6 +48,31 @@ Phrase formatPartition(const std::vector<std::vector<std::string>>& groups) {
         sizes += " + ...";
     }
     return phrase("Network partition: {0} groups ({1} nodes)", groups.size(), sizes);
+}
+
+Phrase formatPoolName(const PoolSummary& pool) {
+    const Phrase name = pool.application.empty() ? phrase("Plain memberlist")
+                        : pool.pool.empty()      ? base::verbatim(pool.application)
+                                            : phrase("{0} {1} pool", pool.application, pool.pool);
+    const std::size_t count = pool.datacenters.size();
+    const Phrase places = formatList(pool.datacenters);
+    return count == 0 ? name
+           : pool.application == "Nomad"
+               ? plural(count, "{0}, region {1}", "{0}, regions {1}", name, places)
+               : plural(count, "{0}, datacenter {1}", "{0}, datacenters {1}", name, places);
+}
+
+std::vector<Phrase> formatPoolDetails(const PoolSummary& pool) {
+    std::vector<Phrase> details;
+    if (const std::size_t total = std::max(pool.aliveServers, pool.expectedServers); total > 0) {
+        details.push_back(plural(total, "{0} of {1} server alive", "{0} of {1} servers alive",
+                                 pool.aliveServers, total));
+    }
+    if (!pool.announcedLeader.empty()) {
+        details.push_back(phrase("last announced leader {0}", pool.announcedLeader));
+        details.push_back(counted(pool.elections, "{0} election", "{0} elections"));
+    }
+    return details;
 }
 
 Phrase formatObserverCount(std::size_t count) {

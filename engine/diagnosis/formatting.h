@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "engine/base/phrase.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/state/verdict.h"
 #include "engine/poller/member_view.h"
 
@@ -28,6 +29,10 @@ Phrase formatReport(const std::vector<std::string>& reporters, wire::NodeState s
 Phrase formatLabeledNames(const Phrase& description, const std::vector<std::string>& names);
 /// Formats a partition title such as "Network partition: 2 groups (4 + 3 nodes)".
 Phrase formatPartition(const std::vector<std::vector<std::string>>& groups);
+/// Formats the application, pool and datacenters, for example "Consul LAN pool, datacenter dc1".
+Phrase formatPoolName(const PoolSummary& pool);
+/// Formats the servers, the last announced leader and the elections, as far as they are known.
+std::vector<Phrase> formatPoolDetails(const PoolSummary& pool);
 /// Formats a count such as "3 nodes".
 Phrase formatObserverCount(std::size_t count);
 

@@ -126,19 +126,27 @@ Headline summarizeNormalState(const ClusterStatus& status) {
             departed.emplace_back(member.name());
         }
     }
+    // A node that was not part of the polled sample is alive according to the member views.
+    const bool isCovered =
+        responding == expected || (status.counts.alive == expected && status.failedPollCount == 0);
+    const bool isComplete = isCovered && !status.hasPendingCheck() && status.skippedNodeCount == 0;
     Headline headline;
     if (expected == 0) {
         headline.text = phrase("No nodes discovered yet");
     } else if (const Finding* explanation = findHeadlineInfoFinding(status)) {
         headline = summarizeFinding(*explanation);
-        headline.healthy = responding == expected;
+        headline.healthy = isComplete;
     } else if (!silent.empty()) {
         headline.text = phrase("{0} of {1} responding, no response from {2}", responding,
                                counted(expected, "{0} node", "{0} nodes"), formatList(silent));
     } else if (responding == 0) {
         headline.text =
             phrase("{0} discovered, none polled yet", counted(expected, "{0} node", "{0} nodes"));
-    } else if (responding < expected) {
+    } else if (status.skippedNodeCount > 0) {
+        headline.page = Headline::Page::Findings;
+        headline.text = phrase("Partly checked: {0} of {1} not polled, no issues found in the rest",
+                               status.skippedNodeCount, counted(expected, "{0} node", "{0} nodes"));
+    } else if (responding < expected && !isComplete) {
         headline.text = phrase("{0} of {1} polled, no issues found so far", responding,
                                counted(expected, "{0} node", "{0} nodes"));
     } else if (!status.unreachableAddresses.empty()) {
@@ -152,9 +160,18 @@ Headline summarizeNormalState(const ClusterStatus& status) {
                 : phrase("{0}, cannot poll {1}",
                          counted(expected, "{0} node responding", "{0} nodes responding"),
                          formatList(addresses));
+    } else if (!isComplete) {
+        headline.page = Headline::Page::Findings;
+        headline.text = phrase("Checks in progress: {0} alive, no issues found so far",
+                               counted(expected, "{0} node", "{0} nodes"));
     } else {
+        const std::size_t views = status.matrix.responderCount();
         headline.healthy = true;
+        headline.page = Headline::Page::Findings;
         headline.text = expected == 1 ? phrase("Healthy: 1 node alive")
+                        : views < expected
+                            ? phrase("Healthy: all {0} nodes alive, {1} sampled", expected,
+                                     counted(views, "{0} member view", "{0} member views"))
                         : agree ? phrase("Healthy: all {0} nodes alive, views consistent", expected)
                                 : phrase("Healthy: all {0} nodes alive", expected);
         if (!departed.empty()) {

@@ -58,6 +58,10 @@ struct LocalNodeStopped {
 struct InboundUdpChecked {
     bool reachable = true;
 };
+/// Whether the session sends UDP probes by itself. Until this input is applied, it sends none.
+struct UdpProbingChanged {
+    bool isEnabled = false;
+};
 /// The user has set or cleared the acknowledgment that a node is dead. Ignored unless the node is
 /// dead or already acknowledged. The acknowledgment changes neither the verdict nor the findings
 /// (see ClusterStatus::isAcknowledged()), and it ends when the node returns or leaves.
@@ -83,7 +87,7 @@ using Input = std::variant<
     swim::NodeRefuted, swim::NodeDied, swim::NameTaken, swim::ProbeAnswered, swim::ProbeFailed,
     // Facts from the session.
     WallClockSynced, SystemResumed, LocalAddressesFound, MembersRestored, LocalNodeStarted,
-    LocalNodeStopped, InboundUdpChecked, NodeAcknowledged, RuleDisabled>;
+    LocalNodeStopped, InboundUdpChecked, UdpProbingChanged, NodeAcknowledged, RuleDisabled>;
 
 /// Returns the event as an input, or nullopt if the analyzer does not use events of its type.
 std::optional<Input> toInput(const poller::PollerEvent& event);

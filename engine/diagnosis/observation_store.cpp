@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 #include <utility>
 
 namespace swimscope::diagnosis {
@@ -27,6 +28,7 @@ struct InputVisitor {
         // the network is down. It requires an evaluation only if it has changed.
         const bool isResponse = store.self.empty() || view.observer != store.self;
         if (isResponse) {
+            store.firstResponseAt = store.firstResponseAt.value_or(now);
             store.reachability.handleView(view);
             store.names.handleView(view);
         }
@@ -46,9 +48,13 @@ struct InputVisitor {
         return true;
     }
     bool operator()(const poller::PollProgress& event) {
-        const auto before = std::pair(store.cadence.isOneShot(), store.cadence.hasCompletedRound());
+        const auto summarize = [&cadence = store.cadence] {
+            return std::tuple(cadence.isOneShot(), cadence.hasCompletedRound(),
+                              cadence.skippedCount());
+        };
+        const auto before = summarize();
         store.cadence.handleProgress(event);
-        return before != std::pair(store.cadence.isOneShot(), store.cadence.hasCompletedRound());
+        return before != summarize();
     }
     bool operator()(const poller::GossipReceived& event) {
         store.suspicions.handleGossip(now, event);
@@ -123,6 +129,13 @@ struct InputVisitor {
     }
     bool operator()(const InboundUdpChecked& input) {
         return std::exchange(store.inboundUdpBlocked, !input.reachable) == input.reachable;
+    }
+    bool operator()(const UdpProbingChanged& input) {
+        if (input.isEnabled == store.probingSince.has_value()) {
+            return false;
+        }
+        store.probingSince = input.isEnabled ? std::optional(now) : std::nullopt;
+        return true;
     }
     bool operator()(const RuleDisabled& input) {
         return store.disabledRules.insert(input.code).second;

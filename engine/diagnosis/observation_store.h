@@ -53,6 +53,10 @@ struct ObservationStore {
     } nameConflict;
     /// True if nodes were asked to ping this host and no ping arrived.
     bool inboundUdpBlocked = false;
+    /// When the first member list arrived.
+    std::optional<base::Instant> firstResponseAt;
+    /// Time since which the session sends UDP probes, or nullopt if it sends none.
+    std::optional<base::Instant> probingSince;
     /// The same moment on the monotonic clock and on the wall clock.
     base::Instant wallInstant{};
     std::chrono::system_clock::time_point wallTime;

@@ -28,6 +28,12 @@ inline constexpr base::Duration kJointFailureWindow = std::chrono::seconds(60);
 
 // Applications
 
+// Coverage
+
+/// Time after the first response for which the UDP and link checks are pending, unless they finish
+/// earlier. It leaves a one-shot `status` time to report within its limit of 15 seconds.
+inline constexpr base::Duration kCheckDuration = std::chrono::seconds(10);
+
 // Finding history
 
 }  // namespace swimscope::diagnosis

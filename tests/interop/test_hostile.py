@@ -99,7 +99,9 @@ class HostileTest(Case):
         self.assertEqual(run.of("poll")[-1]["skipped"], 1000)
         self.assertEqual(run.of("poll")[-1]["known"], 1)
         self.assertIn("--any-subnet", run.errors)
-        self.assertEqual(run.status, 1)
+        summary = run.of("status")[-1]
+        self.assertEqual((summary["healthy"], summary["skipped"]), (False, 1000))
+        self.assertEqual(run.status, 0)
 
     def test_many_dead_nodes_are_not_reported_as_blocked_udp(self):
         address = self.network.address()

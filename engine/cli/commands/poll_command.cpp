@@ -18,6 +18,9 @@ constexpr base::Duration kDiagnosisWait = std::chrono::seconds(20);
 /// Maximum time to wait for the session to stop polling.
 constexpr base::Duration kStopWait = std::chrono::seconds(2);
 
+/// Poll interval of `status` without --watch. It allows several rounds within the time limit.
+constexpr base::Duration kOneShotStatusInterval = std::chrono::seconds(2);
+
 /// In the order of PollSubcommand, like the first entries of kSubcommands.
 constexpr std::array kPollCommands{&kMembersCommand, &kStatusCommand, &kConnectivityCommand,
                                    &kDoctorCommand};
@@ -40,7 +43,10 @@ void addPollOptions(CLI::App& app, PollProgramOptions& options,
 
 void configurePollSession(PollProgramOptions& options) {
     command_line::checkRange("--rate", options.perSecond, 0, kMaxRequestRate);
-    options.settings.pollInterval = options.interval.value_or(base::Duration{});
+    // A one-shot `status` polls periodically until it ends, so that it runs the checks of a watch.
+    const bool isStatus = options.subcommand == PollSubcommand::Status;
+    options.settings.pollInterval =
+        options.interval.value_or(isStatus ? kOneShotStatusInterval : base::Duration{});
     // Relax the poller's default limits if the user requested a shorter interval or a higher rate.
     options.settings.tunePoller = [interval = options.interval, rate = options.perSecond,
                                    pings = options.sendsPings()](poller::PollerOptions& poller) {
@@ -99,6 +105,8 @@ void PollCommand::handle(const events::EventRecord& record) {
         m_progress.finish();
         printError(m_stdio.errors, notice->text.phrase().english());
         m_loop.print(m_options.json ? eventJson(record, {}) : "");
+    } else if (const auto* update = std::get_if<events::StatusUpdated>(&record.event)) {
+        reportSkippedNodes(update->status->skippedNodeCount);
     } else if (result != nullptr && result->final) {
         onResult(*result);
     }
@@ -118,6 +126,16 @@ void PollCommand::handlePollerEvent(const poller::PollerEvent& event) {
         const std::size_t done = progress->answered + progress->failed;
         m_progress.show(double(done) / double(std::max<std::size_t>(progress->known, 1)),
                         std::to_string(done) + " of " + std::to_string(progress->known) + " nodes");
+    }
+}
+
+void PollCommand::reportSkippedNodes(std::size_t count) {
+    if (count > 0 && !std::exchange(m_hasReportedSkippedNodes, true)) {
+        m_progress.finish();
+        printError(
+            m_stdio.errors,
+            "Skipping the nodes outside the subnets of the given addresses, because a member "
+            "list can contain arbitrary addresses. Use --any-subnet to poll them.");
     }
 }
 
@@ -171,10 +189,6 @@ void PollCommand::finish() {
 
 void PollCommand::printFinalOutput() {
     m_progress.finish();
-    if (m_isReachable && m_printer.hasLostAllPings()) {
-        printError(m_stdio.errors,
-                   "No ping was acked. Check whether UDP is blocked, or use --tcp-only.");
-    }
     m_loop.printSuppressed();
     m_loop.print(m_printer.finish());
     m_loop.stop();
@@ -199,9 +213,10 @@ ParsedPollOptions parsePollOptions(PollSubcommand subcommand, command_line::Argu
     app.footer(
         command.footer + ("\n" + std::string(command_line::kKeyPrivacyNote) + "\n") +
         "This command does not join the cluster. With --watch, it runs until SIGINT or SIGTERM.\n"
-        "\nExit status: 0 healthy and fully measured, 1 findings or nodes that could not be "
-        "polled,\n"
-        "2 invalid arguments, 3 unreachable cluster or system error.");
+        "\nExit status: 0 no active warning or critical finding, 1 such a finding (for members "
+        "and\n"
+        "connectivity also a failed request), "
+        "2 invalid arguments, 3 unreachable cluster or system\nerror.");
     return command_line::parse(app, std::move(arguments), options, [&] {
         command.configure(app, options);
         configurePollSession(options);

@@ -57,6 +57,7 @@ protected:
 private:
     void handle(const events::EventRecord& record);
     void handlePollerEvent(const poller::PollerEvent& event);
+    void reportSkippedNodes(std::size_t count);
     void finishIfUnreachable();
     void printFinalOutput();
 
@@ -64,6 +65,7 @@ private:
     /// Number of seeds that the session has diagnosed as faulty.
     std::size_t m_diagnosedSeeds = 0;
     bool m_hasPolled = false;
+    bool m_hasReportedSkippedNodes = false;
     /// ID of the command that stops the polling. Set while the run is ending.
     std::optional<swim::CommandId> m_stopId;
 };

@@ -17,7 +17,7 @@ ParsedPollOptions parsePollOptions(PollSubcommand subcommand, command_line::Argu
 /// written to the error stream. Input is not read.
 int runPoll(const PollProgramOptions& options, const Stdio& stdio);
 
-/// There are findings of warning severity or above, or a measurement is incomplete.
+/// A warning or critical finding is active, or a request of `members` or `connectivity` failed.
 inline constexpr int kExitFindings = 1;
 inline constexpr int kExitUnreachable = 3;
 

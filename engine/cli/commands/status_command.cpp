@@ -3,20 +3,19 @@
 
 #include "engine/base/seed.h"
 #include "engine/cli/commands/poll_command.h"
+#include "engine/cli/commands/time_limit.h"
 #include "engine/session/settings.h"
 
 namespace swimscope::cli {
 
 namespace {
 
-/// Maximum time that the first report waits for ping results, and the interval of that check.
-constexpr base::Duration kPingWait = std::chrono::seconds(2);
-constexpr base::Duration kPingCheckInterval = std::chrono::milliseconds(20);
+/// Maximum time that the first report of a watch waits for pending checks.
+constexpr base::Duration kFirstReportWait = std::chrono::seconds(2);
+/// Interval at which a run tests whether its report is due.
+constexpr base::Duration kReportCheckInterval = std::chrono::milliseconds(50);
 /// Default ping rate of a one-shot run after the first poll, per node and second.
 constexpr double kOneShotPingRate = 4;
-/// Minimum pause before an inconclusive poll is repeated, and the time after which it no longer is.
-constexpr base::Duration kRepeatDelay = std::chrono::seconds(1);
-constexpr base::Duration kRepeatLimit = std::chrono::seconds(8);
 
 void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
     command_line::addTcpOnly(app, options.tcpOnly);
@@ -43,35 +42,38 @@ public:
     using PollCommand::PollCommand;
 
 private:
+    void start() override;
     void onPollFinished(const poller::PollProgress& progress) override;
     void onResult(const swim::CommandResult& result) override;
     void checkSeedNames();
-    void awaitPings();
-    bool isConclusive() const;
+    void awaitReport();
 
+    base::Instant m_start{};
     /// Time at which the first poll with a response ended.
     std::optional<base::Instant> m_firstPoll;
     std::set<swim::CommandId> m_seedChecks;
 };
 
+void StatusCommand::start() {
+    m_start = m_loop.now();
+    if (!m_options.interval || !m_options.json) {
+        awaitReport();
+    }
+}
+
 void StatusCommand::onPollFinished(const poller::PollProgress& progress) {
-    if (!m_firstPoll && !m_printer.hasReported() && progress.answered > 0 && progress.failed > 0 &&
-        m_options.settings.seeds.size() > 1) {
-        checkSeedNames();
+    if (progress.answered > 0 && !m_firstPoll) {
+        m_firstPoll = m_loop.now();
+        if (progress.failed > 0 && m_options.settings.seeds.size() > 1) {
+            checkSeedNames();
+        }
+        if (!m_options.interval && m_options.sendsPings() && m_options.perSecond == 0) {
+            submit(poller::SampleGossip{kOneShotPingRate * double(progress.known)});
+        }
     }
     if (m_options.interval && (m_options.json || m_printer.hasReported())) {
-        return printReport();
+        printReport();
     }
-    if (progress.answered == 0 || (m_firstPoll && m_options.interval)) {
-        return;
-    }
-    if (!m_firstPoll && !m_options.interval && m_options.sendsPings() && m_options.perSecond == 0) {
-        const double rate = kOneShotPingRate * double(m_printer.results().pingTargetCount());
-        submit(poller::SampleGossip{rate});
-    }
-    m_firstPoll = m_firstPoll.value_or(m_loop.now());
-    // Deferred, because the event queue may deliver the status of this poll later in the batch.
-    after({}, [this] { awaitPings(); });
 }
 
 /// Fetches each seed with a host name, because a poll round only counts the names that do not
@@ -91,38 +93,26 @@ void StatusCommand::onResult(const swim::CommandResult& result) {
     }
 }
 
-void StatusCommand::awaitPings() {
-    const PollResults& results = m_printer.results();
-    const base::Duration elapsed = m_loop.now() - *m_firstPoll;
-    const bool awaitsPings = m_options.sendsPings() && !results.hasAllPingResults();
-    if ((awaitsPings || !m_seedChecks.empty()) && elapsed < kPingWait) {
-        return after(kPingCheckInterval, [this] { awaitPings(); });
-    }
-    if (m_options.interval) {
-        return printReport();
-    }
-    if (isConclusive() || elapsed >= kRepeatLimit) {
-        return finish();
-    }
-    m_progress.show(base::toSeconds(elapsed) / base::toSeconds(kRepeatLimit),
-                    "The result is inconclusive, polling again");
-    const diagnosis::ClusterStatus& status = *results.status;
-    after(std::clamp(status.undecidedUntil.value_or(status.at) - status.at, kRepeatDelay,
-                     kRepeatLimit),
-          [this] { submit(poller::PollCluster{}); });
-}
-
-/// Returns false if another poll may change the diagnosis.
-bool StatusCommand::isConclusive() const {
+/// Ends a one-shot run, or prints the first report of a watch, once the status is conclusive or the
+/// time is up.
+void StatusCommand::awaitReport() {
     const diagnosis::ClusterStatus& status = *m_printer.results().status;
-    const bool awaitsAddress =
-        m_options.settings.lookUpFailed &&
-        std::any_of(status.members.begin(), status.members.end(),
-                    [](const auto& member) { return member.isDeadWithoutAddress(); });
-    // The analyzer reports blocked UDP only if pings are lost both before and after a successful
-    // poll, which rules out that the nodes were simply down.
-    const bool awaitsUdpFinding = m_printer.hasLostAllPings();
-    return !status.undecidedUntil && !awaitsAddress && !awaitsUdpFinding;
+    const base::Duration elapsed = m_loop.now() - m_start;
+    base::Duration limit = oneShotTimeLimit(status);
+    if (!m_firstPoll || !m_seedChecks.empty()) {
+        limit = std::max(limit, kCheckTimeLimit);
+    }
+    if (m_firstPoll && m_options.interval) {
+        limit = std::min(limit, *m_firstPoll - m_start + kFirstReportWait);
+    }
+    if (m_isReachable && elapsed >= limit) {
+        return m_options.interval ? printReport() : finish();
+    }
+    if (m_firstPoll && elapsed < limit) {
+        m_progress.show(base::toSeconds(elapsed) / base::toSeconds(limit),
+                        limit > kCheckTimeLimit ? "Testing possible causes" : "Running checks");
+    }
+    after(kReportCheckInterval, [this] { awaitReport(); });
 }
 
 }  // namespace
@@ -130,12 +120,13 @@ bool StatusCommand::isConclusive() const {
 const PollCommandDefinition kStatusCommand{
     "Discover the cluster through these nodes",
     "Prints each node's state, the number of member views that agree, the ping round-trip time\n"
-    "(RTT) and the findings. If the member lists contain more than 256 hosts outside the subnets\n"
-    "(/24, or /64 for IPv6) of the given addresses, those hosts are polled only with "
+    "(RTT), the checks and the findings. If the member lists contain more than 256 hosts outside\n"
+    "the subnets (/24, or /64 for IPv6) of the given addresses, those hosts are polled only with\n"
     "--any-subnet.\n"
-    "\nEach ack consumes one retransmission of every broadcast that it carries. Nodes without a\n"
-    "ping result after 2 seconds show - as their RTT. Without --watch, an inconclusive poll is\n"
-    "repeated for about 8 seconds, for example to check whether UDP is blocked.\n",
+    "\nWithout --watch, the command ends when all checks are done, after at most 15 seconds. "
+    "While\n"
+    "the cause of a symptom is undecided, it runs for up to 35 seconds. Each ack consumes one\n"
+    "retransmission of every broadcast that it carries.\n",
     addStatusOptions, configureStatus, runPollCommand<StatusCommand>};
 
 }  // namespace swimscope::cli

@@ -21,9 +21,10 @@ const diagnosis::Finding* findMatchingFinding(const std::vector<diagnosis::Findi
 }
 
 /// Compares findings without their evidence, which is recomputed on every poll. Text output shows
-/// only the title of an update, so it also ignores the advice and the nodes.
+/// only the title and the candidates of an update, so it also ignores the advice and the nodes.
 bool hasSameContent(const diagnosis::Finding& a, const diagnosis::Finding& b, bool json) {
-    return a.severity == b.severity && a.text == b.text &&
+    return a.severity == b.severity && a.text == b.text && a.candidates == b.candidates &&
+           a.occurrences == b.occurrences &&
            (!json ||
             (a.advice == b.advice && a.nodes == b.nodes && a.culpritCount == b.culpritCount));
 }
@@ -42,7 +43,7 @@ std::string formatFinding(const diagnosis::Finding& finding, bool isUpdate, cons
     const std::string title = ": " + printable(finding.text.english()) + "\n";
     return timeOfDay(at.wall) + " " +
            (finding.until ? style.colored("resolved", Color::Green) + title
-            : isUpdate    ? "updated" + title
+            : isUpdate    ? "updated" + title + candidatesText(finding)
                           : findingsText(std::span(&finding, 1), at, style));
 }
 

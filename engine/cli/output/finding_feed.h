@@ -11,7 +11,7 @@ namespace swimscope::cli {
 
 /// Formats the findings that appeared, changed or were resolved between two statuses, as JSON lines
 /// or as timestamped text. Each finding shows the evidence that it had when the change occurred.
-/// As text, a finding that only changed has one line, without evidence and advice.
+/// As text, a finding that only changed has no evidence and advice.
 std::string formatFindingChanges(const diagnosis::ClusterStatus& before,
                                  const diagnosis::ClusterStatus& now, const WallAnchor& at,
                                  bool json, const TextStyle& style = {});

@@ -137,6 +137,14 @@ JsonLine& JsonLine::addObject(std::string_view key, const JsonLine& object) {
     return addRaw(key, object.m_text.empty() ? "{}" : object.m_text + "}");
 }
 
+JsonLine& JsonLine::addObjects(std::string_view key, const std::vector<JsonLine>& objects) {
+    std::string items;
+    for (const JsonLine& object : objects) {
+        items += (items.empty() ? "" : ",") + (object.m_text.empty() ? "{" : object.m_text) + "}";
+    }
+    return addRaw(key, "[" + items + "]");
+}
+
 JsonLine& JsonLine::addNull(std::string_view key) {
     return addRaw(key, "null");
 }

@@ -45,6 +45,7 @@ public:
     /// Adds a duration in milliseconds, or null if there is none.
     JsonLine& addMilliseconds(std::string_view key, std::optional<base::Duration> time);
     JsonLine& addObject(std::string_view key, const JsonLine& object);
+    JsonLine& addObjects(std::string_view key, const std::vector<JsonLine>& objects);
     JsonLine& addNull(std::string_view key);
     /// Adds the bytes under `textKey` if they are printable UTF-8, and otherwise in hexadecimal
     /// under `hexKey`.

@@ -49,7 +49,8 @@ std::string PollPrinter::eventLines(const events::SessionEvent& event) const {
         return {};
     }
     if (const auto* update = std::get_if<events::StatusUpdated>(&event)) {
-        return formatFindingChanges(*m_results.status, *update->status, m_now, json, m_style);
+        return formatFindingChanges(*m_results.status, *update->status, m_now, json, m_style) +
+               formatCoverageChanges(*update->status);
     }
     if (const auto* change = std::get_if<diagnosis::Change>(&event)) {
         return json ? changeJson(*change, m_now) : changeText(*change, m_now, m_style);
@@ -57,6 +58,40 @@ std::string PollPrinter::eventLines(const events::SessionEvent& event) const {
     const auto* traffic = std::get_if<events::PollerMetrics>(&event);
     return traffic != nullptr && json && m_options.printGossip ? trafficJson(*traffic, m_now.wall)
                                                                : "";
+}
+
+/// Returns the checks and pools of `status` if their state has changed. The texts of the checks are
+/// not compared, because they contain ages.
+std::string PollPrinter::formatCoverageChanges(const diagnosis::ClusterStatus& status) const {
+    const diagnosis::ClusterStatus& before = *m_results.status;
+    if (m_options.subcommand != PollSubcommand::Status) {
+        return {};
+    }
+    std::vector<diagnosis::Check> changed = status.checks;
+    std::erase_if(changed, [&before](const diagnosis::Check& check) {
+        const auto old = std::ranges::find(before.checks, check.kind, &diagnosis::Check::kind);
+        return old != before.checks.end() && old->state == check.state;
+    });
+    if (m_options.json) {
+        const bool isSame = changed.empty() && status.checks.size() == before.checks.size() &&
+                            status.pools == before.pools &&
+                            status.headline.healthy == before.headline.healthy;
+        return isSame ? "" : statusJson(status, m_now);
+    }
+    const std::string time = timeOfDay(m_now.wall) + " ";
+    std::string text;
+    for (const diagnosis::Check& check : changed) {
+        text += time + checksText(std::span(&check, 1), m_style);
+    }
+    for (const diagnosis::PoolSummary& pool : status.pools) {
+        // Joins and leaves have their own lines, so a new node count is not reported.
+        const bool isKnown = std::ranges::any_of(before.pools, [&pool](diagnosis::PoolSummary old) {
+            old.nodeCount = pool.nodeCount;
+            return old == pool;
+        });
+        text += isKnown ? "" : time + poolsText(std::span(&pool, 1));
+    }
+    return text;
 }
 
 std::string PollPrinter::pollerJson(const poller::PollerEvent& event) const {
@@ -115,11 +150,11 @@ std::string PollPrinter::reportText() const {
     const diagnosis::ClusterStatus& status = *m_results.status;
     // If no member is known, the diagnosis of the seed addresses explains the failure.
     std::string text = status.members.empty() ? "" : headlineText(status.headline, m_style);
-    if (status.headline.healthy && hasLostAllPings()) {
-        text = m_style.colored("Inconclusive: no ping was acked", Color::Yellow) + "\n";
-    }
+    const bool isStatus = m_options.subcommand == PollSubcommand::Status;
+    const std::string summary =
+        isStatus ? poolsText(status.pools) + checksText(status.checks, m_style) : "";
     for (const std::string& part :
-         {tableText(m_results), findingsText(status.findings, m_now, m_style)}) {
+         {summary, tableText(m_results), findingsText(status.findings, m_now, m_style)}) {
         text += (text.empty() || part.empty() ? "" : "\n") + part;
     }
     return text;
@@ -163,14 +198,18 @@ std::string PollPrinter::finish() {
     const bool needsReport = !m_hasReported && m_options.subcommand != PollSubcommand::Doctor;
     const std::string text = needsReport ? finishRound() : "";
     if (m_options.json) {
-        return text + trafficJson(m_results.traffic, m_now.wall);
+        const bool hasStatus =
+            m_options.subcommand == PollSubcommand::Status && !m_results.status->members.empty();
+        return text + (hasStatus ? statusJson(*m_results.status, m_now) : "") +
+               trafficJson(m_results.traffic, m_now.wall);
     }
     return m_options.printGossip
                ? text + timeOfDay(m_now.wall) + " " + trafficText(m_results.traffic) + "\n"
                : text;
 }
 
-/// Returns true if every request of this round got a complete response.
+/// Returns false if a request of `members` or `connectivity` got no complete response in this
+/// round. `status` reports failed requests as findings instead.
 bool PollPrinter::isResultComplete() const {
     switch (m_options.subcommand) {
         case PollSubcommand::Members:
@@ -178,18 +217,12 @@ bool PollPrinter::isResultComplete() const {
                    std::none_of(m_results.views.begin(), m_results.views.end(),
                                 [](const auto& entry) { return entry.second->partial; });
         case PollSubcommand::Connectivity:
-            return std::all_of(
-                m_results.links.begin(), m_results.links.end(), [](const auto& entry) {
-                    return entry.second.verdict == poller::LinkProbed::Verdict::Reachable;
-                });
+            return m_results.status->headline.healthy &&
+                   std::all_of(
+                       m_results.links.begin(), m_results.links.end(), [](const auto& entry) {
+                           return entry.second.verdict == poller::LinkProbed::Verdict::Reachable;
+                       });
         case PollSubcommand::Status:
-            // A known member that does not respond is still listed with the state that its peers
-            // report, so the result is complete. An unresponsive address without a node name was
-            // given by the user, and nothing is known about it. Such an address makes the result
-            // incomplete.
-            return m_results.skippedCount == 0 &&
-                   std::none_of(m_results.failures.begin(), m_results.failures.end(),
-                                [](const auto& entry) { return entry.second.name.empty(); });
         case PollSubcommand::Doctor:
             break;
     }
@@ -201,10 +234,7 @@ bool PollPrinter::isHealthy() const {
     const bool hasProblem = std::any_of(findings.begin(), findings.end(), [](const auto& finding) {
         return finding.severity != diagnosis::Severity::Info;
     });
-    // The overall cluster health does not apply to PollSubcommand::Members, which only retrieves
-    // individual member lists.
-    return !hasProblem && m_complete && !hasLostAllPings() &&
-           (m_options.subcommand == PollSubcommand::Members || m_results.status->headline.healthy);
+    return !hasProblem && m_complete;
 }
 
 }  // namespace swimscope::cli

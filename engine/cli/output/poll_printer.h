@@ -28,15 +28,13 @@ public:
 
     const PollResults& results() const { return m_results; }
     bool hasReported() const { return m_hasReported; }
-    /// Returns true if there are no problems and all measurements of the last report succeeded.
+    /// Returns true if no warning or critical finding is active. For `members` and `connectivity`,
+    /// all requests of the last report must also have succeeded.
     bool isHealthy() const;
-    /// Returns true if `status` has lost all its pings and no finding explains the loss yet.
-    bool hasLostAllPings() const {
-        return m_options.sendsPings() && m_results.hasUnexplainedPingLoss();
-    }
 
 private:
     std::string eventLines(const events::SessionEvent& event) const;
+    std::string formatCoverageChanges(const diagnosis::ClusterStatus& status) const;
     std::string pollerJson(const poller::PollerEvent& event) const;
     bool isRepeatedResult(const poller::PollerEvent& event) const;
     std::string reportJson() const;

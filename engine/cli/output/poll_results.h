@@ -18,21 +18,11 @@ struct PollResults {
     std::map<base::Endpoint, poller::FetchFailed> failures;
     /// Addresses that an endpoint check has diagnosed.
     std::set<base::Endpoint> diagnosed;
-    /// Number of nodes that the last round skipped because of their subnet.
-    std::size_t skippedCount = 0;
     LinkMap links;
     PingResults pings;
     events::PollerMetrics traffic;
 
     void add(const events::SessionEvent& event);
-
-    /// Returns the number of nodes that responded to the poll and support UDP pings.
-    std::size_t pingTargetCount() const;
-    /// Returns true if each of those nodes has a ping result, either an ack or a timeout.
-    bool hasAllPingResults() const;
-    /// Returns true if there are ping results, none of them is an ack, and no finding reports
-    /// blocked UDP for the whole cluster yet.
-    bool hasUnexplainedPingLoss() const;
 };
 
 }  // namespace swimscope::cli

@@ -58,6 +58,12 @@ std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAncho
 
 std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now) {
     const char* const cause = diagnosis::causeName(finding.cause);
+    std::vector<JsonLine> candidates;
+    for (const diagnosis::Candidate& candidate : finding.candidates) {
+        candidates.emplace_back()
+            .add("cause", diagnosis::causeName(candidate.cause))
+            .add("check", candidate.check.english());
+    }
     JsonLine json = beginLine("finding", now.wall);
     json.add("cause", cause)
         .add("kind", cause)
@@ -65,6 +71,8 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
         .add("subject", finding.subject)
         .add("text", finding.text.english())
         .add("evidence", base::english(finding.evidence))
+        .addObjects("candidates", candidates)
+        .add("occurrences", std::uint64_t{finding.occurrences})
         .add("advice", finding.advice.english())
         .add("nodes", finding.nodes)
         .add("since", isoTime(now.toWallTime(finding.since)))
@@ -81,6 +89,35 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
                                                    .add("text", finding.text.english())
                                                    .add("until", until)
                                                    .finish();
+}
+
+std::string statusJson(const diagnosis::ClusterStatus& status, const WallAnchor& now) {
+    std::vector<JsonLine> checks;
+    for (const diagnosis::Check& check : status.checks) {
+        checks.emplace_back()
+            .add("name", diagnosis::checkName(check.kind))
+            .add("state", diagnosis::checkStateName(check.state))
+            .add("text", check.text.english());
+    }
+    std::vector<JsonLine> pools;
+    for (const diagnosis::PoolSummary& pool : status.pools) {
+        pools.emplace_back()
+            .add("application", pool.application)
+            .add("pool", pool.pool)
+            .add("datacenters", pool.datacenters)
+            .add("nodeCount", std::uint64_t{pool.nodeCount})
+            .add("aliveServers", std::uint64_t{pool.aliveServers})
+            .add("expectedServers", std::uint64_t{pool.expectedServers})
+            .add("announcedLeader", pool.announcedLeader)
+            .add("elections", std::uint64_t{pool.elections});
+    }
+    return beginLine("status", now.wall)
+        .add("healthy", status.headline.healthy)
+        .add("text", status.headline.text.english())
+        .add("skipped", std::uint64_t{status.skippedNodeCount})
+        .addObjects("checks", checks)
+        .addObjects("pools", pools)
+        .finish();
 }
 
 std::string changeJson(const diagnosis::Change& change, const WallAnchor& now) {

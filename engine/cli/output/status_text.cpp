@@ -8,6 +8,7 @@
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/poll_text.h"
 #include "engine/cli/output/text_table.h"
+#include "engine/diagnosis/formatting.h"
 
 namespace swimscope::cli {
 
@@ -15,13 +16,15 @@ namespace {
 
 /// Maximum number of disagreements listed. The rest are only counted.
 constexpr std::size_t kMaxListed = 50;
+/// Width of the longest state name of a check, plus the column gap.
+constexpr std::size_t kCheckStateWidth = 13;
 
 /// Returns text such as "7 nodes: 4 alive, 2 dead, 1 disputed".
-std::string countsText(const diagnosis::VerdictCounts& counts) {
+std::string countsText(const diagnosis::VerdictCounts& counts, const char* deadName) {
     std::string text;
     for (const auto& [count, name] :
          {std::pair(counts.alive, "alive"), std::pair(counts.suspect, "suspect"),
-          std::pair(counts.dead, "dead"), std::pair(counts.left, "left"),
+          std::pair(counts.dead, deadName), std::pair(counts.left, "left"),
           std::pair(counts.disputed, "disputed"), std::pair(counts.unknown, "unknown")}) {
         if (count > 0) {
             text += (text.empty() ? ": " : ", ") + std::to_string(count) + " " + name;
@@ -44,12 +47,13 @@ Color severityColor(diagnosis::Severity severity) {
                                                       : Color::Default;
 }
 
-TableCell verdictCell(const diagnosis::NodeVerdict& verdict) {
+TableCell verdictCell(const diagnosis::NodeVerdict& verdict, const char* deadName) {
+    const bool isDead = verdict.verdict == diagnosis::Verdict::Dead;
     const bool isAlive = verdict.verdict == diagnosis::Verdict::Alive && !verdict.indirect;
-    return {std::string(diagnosis::verdictName(verdict.verdict)) +
+    return {std::string(isDead ? deadName : diagnosis::verdictName(verdict.verdict)) +
                 (verdict.disputed ? ", disputed" : "") + (verdict.indirect ? ", unverified" : ""),
             verdict.disputed                              ? Color::Yellow
-            : verdict.verdict == diagnosis::Verdict::Dead ? Color::Red
+            : isDead                                      ? Color::Red
             : verdict.verdict == diagnosis::Verdict::Left ? Color::Default
             : isAlive                                     ? Color::Green
                                                           : Color::Yellow};
@@ -86,12 +90,12 @@ std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pi
 
 /// Leaves the SINCE cell empty if `now` is null, and the RTT cell if `pings` is null.
 TableRow makeRow(const diagnosis::MemberStatus& member, const WallAnchor* now,
-                 const PingResults* pings) {
+                 const PingResults* pings, const char* deadName) {
     const apps::MemberRole role = agentRole(*member.role());
     return {
         printableName(member.name()),
         member.address().ip.empty() ? "?" : member.address().toString(),
-        verdictCell(member.nodeVerdict()),
+        verdictCell(member.nodeVerdict(), deadName),
         printable(role.role),
         printable(role.version),
         printable(role.datacenter),
@@ -155,12 +159,13 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     const bool anyOnsetKnown = std::any_of(members.begin(), members.end(), [](const auto* member) {
         return !member->isStartTimeEstimated();
     });
+    const char* const deadName = status.callsDeadNodesFailed() ? "failed" : "dead";
     std::vector<TableRow> rows{
         {"NODE", "ADDRESS", "VERDICT", "TYPE", "VERSION", "DC", "AGREE", "RTT", "SINCE", "TAGS"}};
     for (const diagnosis::MemberStatus* member : members) {
-        rows.push_back(makeRow(*member, anyOnsetKnown ? &now : nullptr, pings));
+        rows.push_back(makeRow(*member, anyOnsetKnown ? &now : nullptr, pings, deadName));
     }
-    return countsText(status.counts) +
+    return countsText(status.counts, deadName) +
            formatTable(rows, style, {"TAGS", "SINCE", "VERSION", "DC", "RTT", "TYPE", "AGREE"}) +
            (disagreements.empty() ? "" : "\n") + disagreements;
 }
@@ -177,18 +182,58 @@ std::string changeText(const diagnosis::Change& change, const WallAnchor& now,
     return timeOfDay(now.wall) + " " + style.colored(text, severityColor(change.severity)) + "\n";
 }
 
+std::string poolsText(std::span<const diagnosis::PoolSummary> pools) {
+    std::string text;
+    for (const diagnosis::PoolSummary& pool : pools) {
+        std::string line = diagnosis::formatPoolName(pool).english() + ": " +
+                           diagnosis::formatObserverCount(pool.nodeCount).english();
+        for (const std::string& detail : base::english(diagnosis::formatPoolDetails(pool))) {
+            line += ", " + detail;
+        }
+        text += printable(line) + "\n";
+    }
+    return text;
+}
+
+std::string checksText(std::span<const diagnosis::Check> checks, const TextStyle& style) {
+    std::string text;
+    for (const diagnosis::Check& check : checks) {
+        const std::string state = diagnosis::checkStateName(check.state);
+        const bool isChecked = check.state == diagnosis::Check::State::Checked;
+        text += style.colored(state, isChecked ? Color::Green : Color::Default) +
+                std::string(kCheckStateWidth - state.size(), ' ') +
+                printable(check.text.english()) + "\n";
+    }
+    return text;
+}
+
+std::string candidatesText(const diagnosis::Finding& finding) {
+    std::string text;
+    for (const diagnosis::Candidate& candidate : finding.candidates) {
+        text += std::string("    Possible cause: ") + diagnosis::causeName(candidate.cause) +
+                (candidate.check.empty()
+                     ? "\n"
+                     : " (deciding check: " + printable(candidate.check.english()) + ")\n");
+    }
+    return text;
+}
+
 std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now,
                          const TextStyle& style) {
     std::string text;
     for (const diagnosis::Finding& finding : findings) {
-        text += style.colored(diagnosis::severityName(finding.severity),
-                              severityColor(finding.severity)) +
-                " " + diagnosis::causeName(finding.cause) + " " +
-                formatSinceTime(finding.since, finding.isStartTimeEstimated, now) + ": " +
-                printable(finding.text.english()) + "\n";
+        text +=
+            style.colored(diagnosis::severityName(finding.severity),
+                          severityColor(finding.severity)) +
+            " " + diagnosis::causeName(finding.cause) + " " +
+            formatSinceTime(finding.since, finding.isStartTimeEstimated, now) +
+            (finding.occurrences > 1 ? " (" + std::to_string(finding.occurrences) + " occurrences)"
+                                     : "") +
+            ": " + printable(finding.text.english()) + "\n";
         for (const std::string& line : base::english(finding.evidence)) {
             text += "    " + printable(line) + "\n";
         }
+        text += candidatesText(finding);
         text +=
             finding.advice.empty() ? "" : "    -> " + printable(finding.advice.english()) + "\n";
     }

@@ -21,8 +21,14 @@ std::string headlineText(const diagnosis::Headline& headline, const TextStyle& s
 /// states on which observers disagree. The table has an RTT column if `pings` is given.
 std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor& now,
                         const PingResults* pings = nullptr, const TextStyle& style = {});
-/// Formats one line per finding, followed by its evidence and advice. Empty if there are no
-/// findings.
+/// Formats one line per pool, with its application, datacenters, servers and leader.
+std::string poolsText(std::span<const diagnosis::PoolSummary> pools);
+/// Formats one line per check, starting with its state.
+std::string checksText(std::span<const diagnosis::Check> checks, const TextStyle& style = {});
+/// Formats one indented line per candidate cause, with the check that would decide.
+std::string candidatesText(const diagnosis::Finding& finding);
+/// Formats one line per finding, followed by its evidence, candidates and advice. Empty if there
+/// are no findings.
 std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now,
                          const TextStyle& style = {});
 /// Formats a change as a line with its time. Empty for the change of a finding, which

@@ -21,6 +21,9 @@ public:
         const bool repeats = progress.done || progress.interval == base::Duration{};
         m_interval = repeats ? progress.interval : std::max(m_interval, progress.interval);
         m_currentRoundTime = progress.done ? base::Duration{} : progress.elapsed;
+        // A new round does not know the skipped nodes until its first response arrives.
+        m_skippedCount =
+            progress.done ? progress.skipped : std::max(m_skippedCount, progress.skipped);
         if (progress.done) {
             m_hasCompletedRound = true;
             m_lastRoundTime = progress.elapsed;
@@ -32,6 +35,8 @@ public:
 
     /// Returns true if every node has been polled at least once.
     bool hasCompletedRound() const { return m_hasCompletedRound; }
+    /// See poller::PollProgress::skipped.
+    std::size_t skippedCount() const { return m_skippedCount; }
     /// Returns true if polling is not periodic.
     bool isOneShot() const { return m_interval == base::Duration{}; }
     /// Returns the age at which a response is stale, which allows for two missed polls. Returns
@@ -47,6 +52,7 @@ private:
     static constexpr base::Duration kSlack = std::chrono::seconds(5);
 
     bool m_hasCompletedRound = false;
+    std::size_t m_skippedCount = 0;
     base::Duration m_interval{};
     base::Duration m_lastRoundTime{};
     /// Elapsed time of the unfinished round, which may take longer than the previous one.

@@ -15,7 +15,7 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
       m_outbox(outbox),
       m_analyzer(now, m_config.settings.stateFile, environment, outbox),
       m_poller(m_config, environment),
-      m_polls(m_config.settings, m_poller, outbox),
+      m_polls(m_config.settings, m_poller),
       m_probes(m_config.settings, m_poller, m_analyzer, outbox),
       m_dispatcher(m_config.settings, m_poller),
       m_diagnoser(m_config, m_poller),
@@ -24,6 +24,7 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
 
 void ClusterMonitor::start(base::Instant now) {
     m_analyzer.start(now);
+    updateUdpProbing(now);
     updateAddresses(now);
     m_poller.transport().start();
     m_polls.start(status());
@@ -40,6 +41,7 @@ void ClusterMonitor::tick(base::Instant now) {
         return;
     }
     m_polls.tick(status());
+    updateUdpProbing(now);
     updateAddresses(now);
     m_probes.tick(now);
     m_dispatcher.tick(now, status());
@@ -84,6 +86,7 @@ events::PollingState ClusterMonitor::configurePolling(base::Instant,
 void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand command) {
     m_probes.handleCommand(id, command);
     if (auto* poll = std::get_if<poller::PollCluster>(&command)) {
+        m_config.settings.allowAnySubnet = m_config.settings.allowAnySubnet || poll->anySubnet;
         *poll = m_polls.complete(std::move(*poll));
     } else if (std::holds_alternative<poller::StopPolling>(command)) {
         m_polls.handleStop();
@@ -192,7 +195,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         if (progress->done) {
             m_analyzer.evaluateIfChanged(now);
         }
-        m_polls.handleProgress(*progress, status().members.size());
+        m_polls.handleProgress(*progress);
     } else if (const auto* probe = std::get_if<poller::ReverseProbeReceived>(&event)) {
         output.inputs.emplace_back(*probe);
     }
@@ -287,6 +290,12 @@ void ClusterMonitor::lookUpAddresses(base::Instant now) {
             m_poller.submitInternal(std::move(query));
         }
     }
+}
+
+void ClusterMonitor::updateUdpProbing(base::Instant now) {
+    const LiveSettings& settings = m_config.settings;
+    m_analyzer.apply(now, diagnosis::UdpProbingChanged{settings.autoStart &&
+                                                       settings.mode != AccessMode::ObserveTcp});
 }
 
 void ClusterMonitor::updateAddresses(base::Instant now) {

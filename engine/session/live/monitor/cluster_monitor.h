@@ -73,6 +73,7 @@ private:
     void handleResult(base::Instant now, const poller::PollerResult& result);
     bool isForeignCluster(const poller::MemberView& view) const;
     void switchKey(const diagnosis::EndpointDiagnosis& mismatch);
+    void updateUdpProbing(base::Instant now);
     void updateAddresses(base::Instant now);
     void lookUpAddresses(base::Instant now);
     void reportTraffic();

@@ -1,8 +1,5 @@
 #include "engine/session/live/monitor/poll_schedule.h"
 
-#include <utility>
-
-#include "engine/poller/limits.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {
@@ -38,6 +35,7 @@ poller::PollCluster PollSchedule::complete(poller::PollCluster command) const {
             command.seeds.push_back(m_localNode->toString());
         }
     }
+    command.anySubnet = command.anySubnet || m_settings.allowAnySubnet;
     command.seeds.insert(command.seeds.end(), m_restoredSeeds.begin(), m_restoredSeeds.end());
     return command;
 }
@@ -62,25 +60,13 @@ void PollSchedule::cancelBackoff() {
     }
 }
 
-void PollSchedule::handleProgress(const poller::PollProgress& progress, std::size_t memberCount) {
+void PollSchedule::handleProgress(const poller::PollProgress& progress) {
     m_hasBacklog = !progress.done && progress.requested < progress.known;
     if (!progress.done) {
         return;
     }
     if (m_pace != Pace::FullRate) {
         m_pace = progress.interval > m_settings.pollInterval ? Pace::BackedOff : Pace::Normal;
-    }
-    if (std::exchange(m_skippedCount, progress.skipped) != progress.skipped &&
-        progress.skipped > 0) {
-        // The poller tracks at most kMaxHosts hosts. In a larger cluster the count is a lower
-        // bound, so append "+".
-        m_outbox.notify(
-            events::SessionNotice::Severity::Warning,
-            base::phrase(
-                "Skipped {0} nodes outside the seeds' subnets, because a member list can "
-                "contain arbitrary addresses. To poll them, run \"poll --any-subnet\" in "
-                "the console or \"swimscope-node status --any-subnet\".",
-                std::to_string(progress.skipped) + (memberCount > poller::kMaxHosts ? "+" : "")));
     }
 }
 

@@ -11,8 +11,8 @@ namespace swimscope::session {
 /// Decides which seeds the poll rounds start from and when they may back off.
 class PollSchedule {
 public:
-    PollSchedule(const LiveSettings& settings, PollerHost& poller, EventOutbox& outbox)
-        : m_settings(settings), m_poller(poller), m_outbox(outbox) {}
+    PollSchedule(const LiveSettings& settings, PollerHost& poller)
+        : m_settings(settings), m_poller(poller) {}
 
     /// Starts polling if LiveSettings::autoStart is set. The members in `restored`, saved by an
     /// earlier session, serve as additional seeds. A member that the configured seeds have reaped
@@ -34,7 +34,7 @@ public:
     /// Returns to the full polling rate, because the cluster may have changed.
     void cancelBackoff();
     void handleStop() { m_pace = Pace::Normal; }
-    void handleProgress(const poller::PollProgress& progress, std::size_t memberCount);
+    void handleProgress(const poller::PollProgress& progress);
     void tick(const diagnosis::ClusterStatus& status);
     /// Returns true if polling has backed off because the cluster is healthy and unchanged.
     bool isIdle(const diagnosis::ClusterStatus& status) const;
@@ -46,15 +46,12 @@ private:
 
     const LiveSettings& m_settings;
     PollerHost& m_poller;
-    EventOutbox& m_outbox;
     bool m_isStarted = false;
     Pace m_pace = Pace::Normal;
     std::vector<std::string> m_restoredSeeds;
     std::optional<base::Endpoint> m_localNode;
     /// True if the current round has not contacted every node yet.
     bool m_hasBacklog = false;
-    /// Last reported number of members outside the seeds' subnets that were not polled.
-    std::size_t m_skippedCount = 0;
 };
 
 }  // namespace swimscope::session

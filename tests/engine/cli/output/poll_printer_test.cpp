@@ -151,7 +151,7 @@ TEST(PollPrinter, IncompleteMeasurementIsNotHealthy) {
     poll.handle(
         recordAt(1s, poller::PollerEvent(poller::FetchFailed{{}, "", base::verbatim("refused")})));
     EXPECT_NE(endRound(poll).find("refused"), std::string::npos);
-    EXPECT_FALSE(poll.isHealthy());
+    EXPECT_TRUE(poll.isHealthy()) << "only findings decide the exit code of status";
     PollPrinter links(printerOptions(PollSubcommand::Connectivity, false, false));
     links.handle(findingsRecord({}));
     links.handle(
@@ -189,17 +189,6 @@ TEST(PollPrinter, StatusShowsPingResultsInRttColumn) {
     EXPECT_TRUE(printer.isHealthy()) << "a lost ping alone is not a problem";
 }
 
-TEST(PollPrinter, StatusIsInconclusiveWhileAllPingsAreLost) {
-    PollPrinter printer(printerOptions(PollSubcommand::Status, false, false));
-    printer.handle(verdictRecord(diagnosis::Verdict::Alive));
-    printer.handle(pingRecord("a", std::nullopt));
-    printer.handle(pingRecord("b", std::nullopt));
-    EXPECT_TRUE(endRound(printer).starts_with("Inconclusive: no ping was acked\n"));
-    EXPECT_FALSE(printer.isHealthy());
-    printer.handle(pingRecord("a", 1ms));
-    EXPECT_TRUE(printer.isHealthy());
-}
-
 TEST(PollPrinter, TcpOnlyStatusHasNoRttColumn) {
     PollProgramOptions options = printerOptions(PollSubcommand::Status, false, false);
     options.tcpOnly = true;
@@ -220,19 +209,6 @@ TEST(PollPrinter, RttJitterDoesNotReprintTable) {
     EXPECT_NE(measure(Link::Verdict::Reachable, 1ms).find("1.0"), std::string::npos);
     EXPECT_EQ(measure(Link::Verdict::Reachable, 25ms), "");
     EXPECT_NE(measure(Link::Verdict::Unreachable, 25ms).find("FAIL"), std::string::npos);
-}
-
-TEST(PollPrinter, TracksPingResultsOfRespondingNodes) {
-    PollPrinter printer(printerOptions(PollSubcommand::Status, false, false));
-    printer.handle(viewRecord(wire::NodeState::Alive));
-    EXPECT_EQ(printer.results().pingTargetCount(), 1u);
-    EXPECT_FALSE(printer.results().hasAllPingResults());
-    EXPECT_FALSE(printer.results().hasUnexplainedPingLoss());
-    printer.handle(pingRecord("a", std::nullopt));
-    EXPECT_TRUE(printer.results().hasAllPingResults());
-    EXPECT_TRUE(printer.results().hasUnexplainedPingLoss());
-    printer.handle(pingRecord("a", 1ms));
-    EXPECT_FALSE(printer.results().hasUnexplainedPingLoss());
 }
 
 TEST(PollPrinter, OmitsGossipByDefault) {

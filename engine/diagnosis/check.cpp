@@ -1,0 +1,39 @@
+#include "engine/diagnosis/check.h"
+
+namespace swimscope::diagnosis {
+
+const char* checkName(Check::Kind kind) {
+    switch (kind) {
+        case Check::Kind::MemberViews:
+            return "member-views";
+        case Check::Kind::SkippedNodes:
+            return "skipped-nodes";
+        case Check::Kind::Udp:
+            return "udp";
+        case Check::Kind::Links:
+            return "links";
+        case Check::Kind::Servers:
+            return "servers";
+        case Check::Kind::Ring:
+            return "ring";
+        case Check::Kind::Raft:
+            break;
+    }
+    return "raft";
+}
+
+const char* checkStateName(Check::State state) {
+    switch (state) {
+        case Check::State::Checked:
+            return "checked";
+        case Check::State::Partial:
+            return "partial";
+        case Check::State::Pending:
+            return "pending";
+        case Check::State::NotChecked:
+            break;
+    }
+    return "not-checked";
+}
+
+}  // namespace swimscope::diagnosis

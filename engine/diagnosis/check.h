@@ -1,0 +1,32 @@
+#pragma once
+
+#include <cstdint>
+
+#include "engine/base/phrase.h"
+
+namespace swimscope::diagnosis {
+
+/// States how much of one aspect of the cluster the diagnosis has examined. The problems that the
+/// examination revealed are findings.
+struct Check {
+    enum class Kind : std::uint8_t { MemberViews, SkippedNodes, Udp, Links, Servers, Ring, Raft };
+    enum class State : std::uint8_t {
+        Checked,
+        Partial,  ///< Covers only some of the nodes or links.
+        Pending,  ///< The result is expected within seconds.
+        NotChecked,
+    };
+    Kind kind = Kind::MemberViews;
+    State state = State::Pending;
+    /// Names the aspect and its coverage, for example "Member views: 5 of 6 nodes, up to 4 s old".
+    base::Phrase text;
+
+    bool operator==(const Check&) const = default;
+};
+
+/// Returns the stable name of a check for use in scripts, for example "member-views".
+const char* checkName(Check::Kind kind);
+/// Returns "checked", "partial", "pending" or "not-checked".
+const char* checkStateName(Check::State state);
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,169 @@
+#include "engine/diagnosis/coverage.h"
+
+#include <algorithm>
+
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/thresholds.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// Counts the alive members, other than the local node, whose Reachability satisfies `predicate`.
+template <typename Predicate>
+std::size_t countAliveNodes(const ClusterStatus& status, const ObservationStore& store,
+                            Predicate predicate) {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(store.reachability.all(), [&](const auto& entry) {
+            if (!predicate(entry.second) || entry.first == store.self) {
+                return false;
+            }
+            const MemberStatus* member = status.find(entry.first);
+            return member != nullptr && member->verdict() == Verdict::Alive;
+        }));
+}
+
+/// Builds the checks of one evaluation.
+class CheckLister {
+public:
+    CheckLister(const ClusterStatus& status, const ObservationStore& store)
+        : m_status(status),
+          m_store(store),
+          m_liveCount(status.counts.alive + status.counts.suspect + status.counts.disputed) {}
+
+    std::vector<Check> list(const LinkCoverage& links) {
+        addMemberViews();
+        if (const std::size_t skipped = m_status.skippedNodeCount; skipped > 0) {
+            add(Kind::SkippedNodes, State::NotChecked,
+                counted(skipped, "{0} node not polled: outside the seeds' networks",
+                        "{0} nodes not polled: outside the seeds' networks"));
+        }
+        addUdpChecks(links);
+        addServerChecks();
+        addRing();
+        std::ranges::stable_sort(m_checks, {}, &Check::kind);
+        return std::move(m_checks);
+    }
+
+private:
+    using Kind = Check::Kind;
+    using State = Check::State;
+
+    void add(Kind kind, State state, Phrase text) {
+        m_checks.push_back({kind, state, std::move(text)});
+    }
+
+    /// Returns the state of a check whose probes have covered `done` of `total` items.
+    State rateProbes(std::size_t done, std::size_t total) const {
+        const base::Instant start =
+            std::max(*m_store.probingSince, m_store.firstResponseAt.value_or(m_status.at));
+        return done >= total                          ? State::Checked
+               : m_status.at < start + kCheckDuration ? State::Pending
+               : done > 0                             ? State::Partial
+                                                      : State::NotChecked;
+    }
+
+    void addMemberViews() {
+        const ViewMatrix& matrix = m_status.matrix;
+        const std::size_t views = matrix.responderCount();
+        if (views == 0) {
+            return add(Kind::MemberViews,
+                       m_store.cadence.hasCompletedRound() ? State::NotChecked : State::Pending,
+                       phrase("Member views: none is current"));
+        }
+        base::Instant oldest = m_status.at;
+        for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
+            oldest = matrix.isResponding(i) ? std::min(oldest, matrix.view(i)->receivedAt) : oldest;
+        }
+        const std::size_t total = std::max(views, m_liveCount);
+        const Phrase text =
+            phrase("Member views: {0} of {1}, up to {2} old", views, formatObserverCount(total),
+                   formatDuration(
+                       std::max<base::Duration>(m_status.at - oldest, std::chrono::seconds(1))));
+        if (m_status.undecidedUntil) {
+            return add(Kind::MemberViews, State::Pending,
+                       phrase("{0}; another poll is needed to compare them", text));
+        }
+        add(Kind::MemberViews,
+            views == total                        ? State::Checked
+            : m_store.cadence.hasCompletedRound() ? State::Partial
+                                                  : State::Pending,
+            text);
+    }
+
+    bool usesOnlyTcp() const {
+        const ViewMatrix& matrix = m_status.matrix;
+        return !matrix.observers().empty() && matrix.view(0)->tcpOnly;
+    }
+
+    void addUdpChecks(const LinkCoverage& links) {
+        if (usesOnlyTcp()) {
+            return add(Kind::Links, State::NotChecked,
+                       phrase("Links not tested: indirect probes need UDP, which the cluster does "
+                              "not use"));
+        }
+        if (!m_store.probingSince) {
+            add(Kind::Udp, State::NotChecked, phrase("UDP not tested: TCP only"));
+            return add(Kind::Links, State::NotChecked, phrase("Links not tested: TCP only"));
+        }
+        const std::size_t acking = countAliveNodes(
+            m_status, m_store, [](const Reachability& reach) { return reach.isAckingPings(); });
+        const std::size_t hasSelf = m_status.find(m_store.self) != nullptr ? 1 : 0;
+        const std::size_t total = std::max(acking + hasSelf, m_liveCount) - hasSelf;
+        if (total > 0) {
+            add(Kind::Udp, rateProbes(acking, total),
+                phrase("UDP: {0} of {1} acked pings", acking, formatObserverCount(total)));
+        }
+        if (links.possible > 0) {
+            add(Kind::Links, rateProbes(links.tested, links.possible),
+                phrase("Links: {0} of {1} tested with indirect probes", links.tested,
+                       links.possible));
+        }
+    }
+
+    void addServerChecks() {
+        bool hasRaft = false;
+        std::size_t alive = 0;
+        std::size_t expected = 0;
+        for (const PoolSummary& pool : m_status.pools) {
+            hasRaft = hasRaft || pool.hasServers();
+            // A server is in both of Consul's pools, so the counts must not be added.
+            if (std::pair(pool.expectedServers, pool.aliveServers) > std::pair(expected, alive)) {
+                alive = pool.aliveServers;
+                expected = pool.expectedServers;
+            }
+        }
+        if (hasRaft) {
+            add(Kind::Servers, State::Checked,
+                phrase("Servers: {0} alive, {1} expected", alive, expected));
+            add(Kind::Raft, State::NotChecked,
+                phrase("Raft not checked: gossip does not show the state of Raft"));
+        }
+    }
+
+    void addRing() {
+        if (!m_store.appStates.rings().empty()) {
+            add(Kind::Ring, State::Checked, phrase("Ring: instance states and heartbeats"));
+        }
+    }
+
+    const ClusterStatus& m_status;
+    const ObservationStore& m_store;
+    /// Number of members that are expected to respond.
+    const std::size_t m_liveCount;
+    std::vector<Check> m_checks;
+};
+
+}  // namespace
+
+std::vector<Check> listChecks(const ClusterStatus& status, const ObservationStore& store,
+                              const LinkCoverage& links) {
+    return status.members.empty() ? std::vector<Check>() : CheckLister(status, store).list(links);
+}
+
+std::size_t countFailedPolls(const ClusterStatus& status, const ObservationStore& store) {
+    return countAliveNodes(status, store,
+                           [](const Reachability& reach) { return reach.isFetchFailing(); });
+}
+
+}  // namespace swimscope::diagnosis
