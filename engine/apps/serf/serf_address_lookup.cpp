@@ -31,6 +31,31 @@ base::Bytes encodeAddressQuery(std::string_view name, std::uint64_t queryLTime, 
     return encode(query);
 }
 
+std::optional<SerfQuery> decodeAddressQuery(base::BytesView message) {
+    if (!hasSerfType(message, SerfType::Query)) {
+        return std::nullopt;
+    }
+    const auto query = decodeSerfQuery(message.subspan(1));
+    return query && query->name == kConflictQuery ? std::optional(*query) : std::nullopt;
+}
+
+base::Bytes encodeAddressResponse(const SerfQuery& query, const std::string& name,
+                                  const base::Endpoint& address) {
+    SerfQueryResponse response;
+    response.ltime = query.ltime;
+    response.id = query.id;
+    response.payload = {static_cast<std::uint8_t>(SerfType::ConflictResponse)};
+    Packer packer(response.payload);
+    packer.writeMapHeader(3);
+    packer.writeString("Addr");
+    packer.writeBytes(address.ip.bytes());
+    packer.writeString("Name");
+    packer.writeString(name);
+    packer.writeString("Port");
+    packer.writeUint(address.port);
+    return encode(response);
+}
+
 std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message) {
     if (!hasSerfType(message, SerfType::QueryResponse)) {
         return std::nullopt;

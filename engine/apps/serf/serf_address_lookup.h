@@ -30,6 +30,11 @@ struct SerfMemberAddress {
 base::Bytes encodeAddressQuery(std::string_view name, std::uint64_t queryLTime, std::uint32_t id,
                                const base::Endpoint& replyTo);
 
+/// The agent's side of the lookup, for the simulator. Returns nullopt for any other message.
+std::optional<SerfQuery> decodeAddressQuery(base::BytesView message);
+base::Bytes encodeAddressResponse(const SerfQuery& query, const std::string& name,
+                                  const base::Endpoint& address);
+
 /// Decodes the response to an address query. Returns nullopt if it is invalid or the agent does not
 /// know the name.
 std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message);

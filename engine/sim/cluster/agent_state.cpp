@@ -1,5 +1,6 @@
 #include "engine/sim/cluster/agent_state.h"
 
+#include "engine/apps/serf/serf_address_lookup.h"
 #include "engine/apps/serf/serf_state_codec.h"
 
 namespace swimscope::sim {
@@ -17,7 +18,7 @@ constexpr std::uint64_t kCurrentLTime = 3;
 void AgentState::handleEvent(const swim::Event& event) {
     if (const auto* joined = std::get_if<swim::NodeJoined>(&event)) {
         const std::string name(joined->member.name());
-        m_known.insert(name);
+        addMember(name, joined->member.identity->address());
         m_left.erase(name);
         m_missedLeaves.erase(name);
     } else if (const auto* left = std::get_if<swim::NodeLeft>(&event)) {
@@ -31,11 +32,23 @@ void AgentState::markLeft(const std::string& name) {
     }
 }
 
+std::optional<swim::SendToAddress> AgentState::answerAddressQuery(base::BytesView message) const {
+    const auto query = apps::decodeAddressQuery(message);
+    const auto ip = query ? base::IpAddress::fromBytes(query->addr) : std::nullopt;
+    const auto member =
+        ip ? m_known.find(std::string(base::asText(query->payload))) : m_known.end();
+    if (member == m_known.end()) {
+        return std::nullopt;
+    }
+    return swim::SendToAddress{{*ip, query->port},
+                               apps::encodeAddressResponse(*query, member->first, member->second)};
+}
+
 base::Bytes AgentState::encode() const {
     apps::SerfPushPull state;
     state.ltime = state.queryLTime = kCurrentLTime;
     state.eventLTime = kCurrentLTime + m_events;
-    for (const std::string& name : m_known) {
+    for (const auto& [name, address] : m_known) {
         state.statusLTimes[name] =
             m_left.contains(name) || m_leaveIntents.contains(name) ? kLeaveLTime : kJoinLTime;
     }

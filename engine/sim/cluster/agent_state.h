@@ -1,10 +1,13 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 
 #include "engine/base/bytes.h"
+#include "engine/swim/command.h"
 #include "engine/swim/event.h"
 
 namespace swimscope::sim {
@@ -14,10 +17,15 @@ namespace swimscope::sim {
 /// Serf-level state of two agents diverges only if a test scenario changes it on purpose.
 class AgentState {
 public:
-    void addMember(const std::string& name) { m_known.insert(name); }
+    void addMember(const std::string& name, const base::Endpoint& address) {
+        m_known[name] = address;
+    }
     void handleEvent(const swim::Event& event);
     void markLeft(const std::string& name);
     base::Bytes encode() const;
+    /// Returns the response to a user message that asks for a member's last known address (see
+    /// apps::encodeAddressQuery), or nullopt for other messages and unknown members.
+    std::optional<swim::SendToAddress> answerAddressQuery(base::BytesView message) const;
 
     /// Advances Serf's Lamport clock for user events, as if the agent had received `count` more
     /// events.
@@ -32,7 +40,7 @@ public:
     }
 
 private:
-    std::set<std::string> m_known;
+    std::map<std::string, base::Endpoint> m_known;
     std::set<std::string> m_left;
     std::set<std::string> m_leaveIntents;
     std::set<std::string> m_missedLeaves;

@@ -81,7 +81,7 @@ void HostManager::startConverged() {
         createProcess(host.id());
         m_monitor.convergence().addConvergedParticipant(host.id(), host.name());
         for (std::size_t i = 0; m_options.simulateSerf && i < m_hosts.size(); ++i) {
-            host.application().agent->addMember(m_hosts[i]->name());
+            host.application().agent->addMember(m_hosts[i]->name(), m_hosts[i]->address());
         }
         host.node().start(m_clock.now(), allMembers);
         m_runner.drainOutput(host);
@@ -248,6 +248,12 @@ void HostManager::schedule(base::Duration delay, std::function<void()> callback)
 void HostManager::onNodeEvent(Host& host, swim::Event& event) {
     if (auto& agent = host.application().agent) {
         agent->handleEvent(event);
+        const auto* query = std::get_if<swim::MessageReceived>(&event);
+        if (const auto response = query ? agent->answerAddressQuery(query->bytes) : std::nullopt) {
+            schedule({}, [this, id = host.id(), response] {
+                sendCommand(id, *response, kInternalCommandId);
+            });
+        }
         // A real Serf agent broadcasts a leave intent before it leaves, so its peers record it as
         // left even if memberlist declares it dead. The simulation does not send that message. To
         // get the same result, mark a dead member as left if it was leaving and could have reached

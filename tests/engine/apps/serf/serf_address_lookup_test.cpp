@@ -43,6 +43,15 @@ TEST(SerfAddressLookup, DecodesCapturedResponses) {
     }
 }
 
+TEST(SerfAddressLookup, AgentSideRoundTrips) {
+    const base::Endpoint address{base::IpAddress::v4(10, 0, 0, 2), 7946};
+    const auto query = decodeAddressQuery(encodeAddressQuery("node-b", 12, 7, address));
+    ASSERT_TRUE(query);
+    const base::Bytes response = encodeAddressResponse(*query, "node-b", address);
+    EXPECT_EQ(decodeAddressResponse(response), (SerfMemberAddress{"node-b", address}));
+    EXPECT_FALSE(decodeAddressQuery(response));
+}
+
 TEST(SerfAddressLookup, RejectsInvalidResponses) {
     base::Bytes lookup = serfVectors("head").at("conflict-response");
     EXPECT_FALSE(decodeAddressResponse(lookup)) << "not wrapped in a query response";
