@@ -6,7 +6,7 @@ add_library(swimscope_studies STATIC chaos_runner.cpp diagnosis_study.cpp incide
   incident_environment.cpp incident_oracle.cpp scenario.cpp checks/invariant_checker.cpp
   checks/invariant_listener.cpp checks/row_invariants.cpp checks/row_tracker.cpp
   checks/run_invariants.cpp)
-target_link_libraries(swimscope_studies PUBLIC swimscope_sim)
+target_link_libraries(swimscope_studies PUBLIC swimscope_session)
 if(SWIMSCOPE_FAST_ENGINE)
   # The scoring runs for every node in every simulated second.
   target_compile_options(swimscope_studies PRIVATE -O1
@@ -41,8 +41,10 @@ foreach(seeds fixed random)
   add_test(NAME studies.diagnosis_${seeds}_seeds COMMAND Python3::Interpreter -B
     ${CMAKE_CURRENT_SOURCE_DIR}/diagnosis_seeds.py ${program} ${PROJECT_SOURCE_DIR} --${seeds})
 endforeach()
+add_test(NAME studies.ablation COMMAND swimscope-study ablation --per-cause 5)
 set_tests_properties(studies.program studies.chaos_fixed_seeds PROPERTIES LABELS unit TIMEOUT 1200)
 set_tests_properties(studies.chaos_random_seeds PROPERTIES LABELS "unit;full" TIMEOUT 1200)
 # These are not labeled "unit", because they would take an hour in a sanitizer build.
-set_tests_properties(studies.diagnosis_fixed_seeds PROPERTIES LABELS study TIMEOUT 1200 COST 100)
+set_tests_properties(studies.diagnosis_fixed_seeds studies.ablation
+  PROPERTIES LABELS study TIMEOUT 1200 COST 100)
 set_tests_properties(studies.diagnosis_random_seeds PROPERTIES LABELS "study;full" TIMEOUT 1200)

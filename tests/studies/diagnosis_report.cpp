@@ -1,6 +1,7 @@
 #include "tests/studies/diagnosis_report.h"
 
 #include <algorithm>
+#include <cmath>
 #include <cstdio>
 
 #include <nlohmann/json.hpp>
@@ -43,29 +44,62 @@ std::string formatNumber(double value) {
     return text;
 }
 
-std::vector<std::string> scoreCells(const std::string& name, const DiagnosisScore& score) {
-    return {name,
-            std::to_string(score.incidents),
-            formatPercent(score.fractionOfIncidents(score.rankedFirst)),
-            formatPercent(score.fractionOfIncidents(score.identified)),
-            formatPercent(score.fractionOfIncidents(score.withFalseFindings)),
-            std::to_string(score.harmfulAdvice),
-            std::to_string(score.missed),
-            formatPercent(score.verdictAccuracy()),
-            formatPercent(score.affectedNodeAccuracy())};
+/// Returns the nearest-rank percentile, or nullopt without values.
+std::optional<double> findPercentile(std::vector<double> values, std::size_t percent) {
+    std::ranges::sort(values);
+    return values.empty() ? std::nullopt
+                          : std::optional(values[(values.size() * percent + 99) / 100 - 1]);
+}
+
+std::string formatTimes(const std::vector<double>& seconds) {
+    const auto format = [&seconds](std::size_t percent) {
+        return std::to_string(std::lround(*findPercentile(seconds, percent)));
+    };
+    return seconds.empty() ? "-" : format(50) + " / " + format(95) + " s";
+}
+
+Json timesJson(const std::vector<double>& seconds) {
+    return seconds.empty() ? Json()
+                           : Json{{"median", *findPercentile(seconds, 50)},
+                                  {"p95", *findPercentile(seconds, 95)}};
+}
+
+std::vector<std::string> scoreCells(const DiagnosisStudy::Cause& cause, bool isAblation) {
+    const DiagnosisScore& score = cause.score;
+    std::vector<std::string> cells{cause.name,
+                                   std::to_string(score.incidents),
+                                   formatPercent(score.fractionOfIncidents(score.rankedFirst)),
+                                   formatPercent(score.fractionOfIncidents(score.withWrongCause)),
+                                   std::to_string(score.harmfulAdvice),
+                                   std::to_string(score.missed),
+                                   formatTimes(score.timesToFinding)};
+    if (!isAblation) {
+        cells.insert(
+            cells.end(),
+            {formatTimes(score.timesToCause),
+             formatPercent(score.fractionOfIncidents(score.withFalseFindings)),
+             formatPercent(score.verdictAccuracy()), formatPercent(score.affectedNodeAccuracy())});
+    }
+    cells.insert(cells.end(), {cause.rankedFirstInstead, cause.wrongCause});
+    return cells;
 }
 
 std::string causeTable(const DiagnosisStudy& study) {
-    Rows rows{{"cause", "incidents", "ranked first", "identified", "noisy", "harmful", "missed",
-               "verdicts", "affected", "confused with"}};
-    for (const auto& cause : study.byCause) {
-        rows.push_back(scoreCells(std::string(causeName(cause.cause)), cause.score));
-        rows.back().push_back(cause.rankedFirstInstead);
+    const bool isAblation = study.options.first.isAblation;
+    Rows rows{{"cause", "incidents", isAblation ? "symptom" : "ranked first", "wrong cause",
+               "harmful", "missed", "to finding"}};
+    std::vector<std::string> targets{"target", "", ">= 95 %", "<= 5 %", "0", "0"};
+    if (!isAblation) {
+        rows.front().insert(rows.front().end(), {"to cause", "noisy", "verdicts", "affected"});
+        targets.insert(targets.end(), {"", "", "<= 5 %", ">= 99.5 %", ">= 95 %"});
     }
-    rows.push_back(scoreCells("all", study.all));
-    rows.push_back(
-        {"target", "", ">= 95 %", ">= 99 %", "<= 5 %", "0", "0", ">= 99.5 %", ">= 95 %"});
-    return formatTable(rows);
+    rows.front().insert(rows.front().end(), {"first instead", "stated wrongly"});
+    for (const auto& cause : study.byCause) {
+        rows.push_back(scoreCells(cause, isAblation));
+    }
+    rows.push_back(scoreCells({"all", study.all, {}, {}, {}}, isAblation));
+    rows.push_back(std::move(targets));
+    return formatTable(rows) + "\nTimes are the median and the 95th percentile.\n";
 }
 
 std::string formatReproCommands(const DiagnosisStudy& study) {
@@ -88,7 +122,10 @@ std::string joinCauseNames(const std::vector<diagnosis::CauseCode>& causes) {
 Json scoreJson(const DiagnosisScore& score) {
     return {{"incidents", score.incidents},
             {"rankedFirst", score.fractionOfIncidents(score.rankedFirst)},
-            {"identified", score.fractionOfIncidents(score.identified)},
+            {"identified", score.fractionOfIncidents(score.timesToCause.size())},
+            {"wrongCause", score.fractionOfIncidents(score.withWrongCause)},
+            {"secondsToFinding", timesJson(score.timesToFinding)},
+            {"secondsToCause", timesJson(score.timesToCause)},
             {"noisy", score.fractionOfIncidents(score.withFalseFindings)},
             {"harmfulAdvice", score.harmfulAdvice},
             {"missed", score.missed},
@@ -99,8 +136,8 @@ Json scoreJson(const DiagnosisScore& score) {
 }  // namespace
 
 std::string diagnosisText(const DiagnosisStudy& study) {
-    std::string text = "mode: " + std::string(events::accessModeName(study.options.mode)) +
-                       ", first seed: " + std::to_string(study.options.seed) + "\n\n";
+    std::string text = "mode: " + std::string(events::accessModeName(study.options.first.mode)) +
+                       ", first seed: " + std::to_string(study.options.first.seed) + "\n\n";
     if (!study.byCause.empty()) {
         text += causeTable(study);
     }
@@ -116,8 +153,8 @@ std::string diagnosisText(const DiagnosisStudy& study) {
 }
 
 std::string diagnosisJson(const DiagnosisStudy& study) {
-    Json json{{"mode", events::accessModeName(study.options.mode)},
-              {"seed", study.options.seed},
+    Json json{{"mode", events::accessModeName(study.options.first.mode)},
+              {"seed", study.options.first.seed},
               {"falseFindingRate", study.falseFindingRate()},
               {"nodeHours", study.nodeHours},
               {"notMeasured", Json::array()},
@@ -131,13 +168,13 @@ std::string diagnosisJson(const DiagnosisStudy& study) {
         json["criticalFailures"].push_back(incident.reproCommand());
     }
     for (const auto& cause : study.byCause) {
-        json["byCause"][std::string(causeName(cause.cause))] = scoreJson(cause.score);
+        json["byCause"][cause.name] = scoreJson(cause.score);
     }
     return json.dump() + "\n";
 }
 
 std::string incidentText(const IncidentResult& result, const std::vector<std::string>& transcript) {
-    std::string text = result.incident.name() + ", " + std::to_string(result.members) +
+    std::string text = result.incident.scenario + ", " + std::to_string(result.members) +
                        " nodes, seed " + std::to_string(result.incident.seed) + "\n\n";
     for (const std::string& line : transcript) {
         text += line + "\n";
@@ -145,14 +182,14 @@ std::string incidentText(const IncidentResult& result, const std::vector<std::st
     text += "\n";
     if (result.unobservable) {
         text += "The incident left no observable evidence and is not scored.\n";
-    } else if (result.incident.cause) {
+    } else if (result.incident.scenario != kHealthy) {
         text +=
-            result.rankedFirst ? "The cause was identified and ranked first.\n"
-            : result.identified
-                ? "The cause was identified but not ranked first. Top finding: " +
-                      result.rankedFirstInstead + ".\n"
-                : "The cause was not identified. Top finding: " + result.rankedFirstInstead + ".\n";
+            result.rankedFirst
+                ? "The diagnosis was correct.\n"
+                : "The diagnosis was incorrect. Top finding: " + result.rankedFirstInstead + ".\n";
     }
+    text +=
+        result.wrongCause.empty() ? "" : "A wrong cause was stated: " + result.wrongCause + ".\n";
     DiagnosisScore score;
     score.add(result);
     return text + "False findings: " + std::to_string(result.falseFindings) +

@@ -15,42 +15,45 @@ using diagnosis::CauseCode;
 /// Ratio of incidents to fault-free runs in the study.
 constexpr std::size_t kIncidentsPerHealthyRun = 10;
 
-/// Last CauseCode value that the study reports on. The later values describe why a single address
-/// cannot be contacted, such as a DNS error or a wrong key, and not a problem within a cluster.
-constexpr CauseCode kLastClusterCause = CauseCode::Unreachable;
-
-std::vector<CauseCode> measurableCauses(const DiagnosisStudyOptions& options) {
-    std::vector<CauseCode> causes;
-    for (const Scenario& scenario : scenarios()) {
-        if (scenario.minMode <= options.mode &&
-            (!options.cause || scenario.cause == *options.cause)) {
-            causes.push_back(scenario.cause);
-        }
-    }
-    return causes;
+bool isSelected(const Incident& settings, const std::string& name) {
+    return settings.scenario.empty() || settings.scenario == name;
 }
 
-std::vector<CauseCode> unmeasuredCauses(const DiagnosisStudyOptions& options) {
+std::vector<std::string> selectScenarios(const Incident& settings) {
+    std::vector<std::string> names;
+    for (const Scenario& scenario : scenarios()) {
+        if (scenario.minMode <= settings.mode && isSelected(settings, scenario.name) &&
+            (scenario.producesSymptom || !settings.isAblation)) {
+            names.push_back(scenario.name);
+        }
+    }
+    return names;
+}
+
+std::vector<CauseCode> unmeasuredCauses(const Incident& settings) {
     std::vector<CauseCode> causes;
-    const auto seen = measurableCauses(options);
-    for (std::size_t i = 0; i <= static_cast<std::size_t>(kLastClusterCause); ++i) {
+    const auto measured = selectScenarios(settings);
+    for (std::size_t i = 0; i < diagnosis::kCauseCodeCount; ++i) {
         const auto cause = static_cast<CauseCode>(i);
-        if ((!options.cause || cause == *options.cause) &&
-            std::find(seen.begin(), seen.end(), cause) == seen.end()) {
+        if (isSelected(settings, causeName(cause)) &&
+            std::ranges::count(measured, causeName(cause)) == 0) {
             causes.push_back(cause);
         }
     }
     return causes;
 }
 
-/// Aggregates the incident results of one cause.
+/// Aggregates the incident results of one scenario.
 class CauseTally {
 public:
     void add(const IncidentResult& result) {
-        m_cause.cause = *result.incident.cause;
+        m_cause.name = result.incident.scenario;
         m_cause.score.add(result);
         if (!result.rankedFirst) {
             ++m_instead[result.rankedFirstInstead];
+        }
+        if (!result.wrongCause.empty()) {
+            ++m_wrongCauses[result.wrongCause];
         }
         if (result.failed() && !m_cause.failure) {
             m_cause.failure = result.incident;
@@ -58,19 +61,23 @@ public:
     }
     DiagnosisStudy::Cause cause() const {
         DiagnosisStudy::Cause cause = m_cause;
-        std::size_t most = 0;
-        for (const auto& [name, times] : m_instead) {
-            if (times > most) {
-                most = times;
-                cause.rankedFirstInstead = name;
-            }
-        }
+        cause.rankedFirstInstead = findMostFrequent(m_instead);
+        cause.wrongCause = findMostFrequent(m_wrongCauses);
         return cause;
     }
 
 private:
+    using Counts = std::map<std::string, std::size_t>;
+
+    static std::string findMostFrequent(const Counts& counts) {
+        return counts.empty()
+                   ? ""
+                   : std::ranges::max_element(counts, {}, &Counts::value_type::second)->first;
+    }
+
     DiagnosisStudy::Cause m_cause;
-    std::map<std::string, std::size_t> m_instead;
+    Counts m_instead;
+    Counts m_wrongCauses;
 };
 
 void runHealthyCluster(const Incident& incident, DiagnosisStudy& study) {
@@ -115,7 +122,7 @@ void sortWorstFirst(std::vector<DiagnosisStudy::Cause>& causes) {
 void DiagnosisScore::add(const IncidentResult& result) {
     ++incidents;
     rankedFirst += result.rankedFirst ? 1 : 0;
-    identified += result.identified ? 1 : 0;
+    withWrongCause += result.wrongCause.empty() ? 0 : 1;
     withFalseFindings += result.falseFindings > 0 ? 1 : 0;
     harmfulAdvice += result.harmfulAdvice;
     missed += result.missed ? 1 : 0;
@@ -123,38 +130,56 @@ void DiagnosisScore::add(const IncidentResult& result) {
     correctSeconds += result.correctSeconds;
     affectedSeconds += result.affectedSeconds;
     affectedCorrectSeconds += result.affectedCorrectSeconds;
+    if (result.timeToFinding) {
+        timesToFinding.push_back(base::toSeconds(*result.timeToFinding));
+    }
+    if (result.timeToCause) {
+        timesToCause.push_back(base::toSeconds(*result.timeToCause));
+    }
 }
 
 double DiagnosisScore::fractionOfIncidents(std::size_t count) const {
     return incidents == 0 ? 0 : static_cast<double>(count) / static_cast<double>(incidents);
 }
 
+bool DiagnosisStudy::hasPassed() const {
+    const bool meetsGoals = all.fractionOfIncidents(all.withWrongCause) <= 0.05 &&
+                            all.fractionOfIncidents(all.rankedFirst) >= 0.95;
+    return criticalFailures.empty() && (meetsGoals || !options.first.isAblation);
+}
+
 DiagnosisStudy runDiagnosisStudy(const DiagnosisStudyOptions& options,
                                  const StudyProgress& progress) {
     DiagnosisStudy study;
     study.options = options;
-    const auto causes = options.healthyOnly ? std::vector<CauseCode>{} : measurableCauses(options);
-    study.notMeasured = options.healthyOnly ? std::vector<CauseCode>{} : unmeasuredCauses(options);
-    std::map<CauseCode, CauseTally> tallies;
+    const Incident& first = options.first;
+    const bool isHealthyOnly = first.scenario == kHealthy;
+    const std::vector<std::string> causes = selectScenarios(first);
+    study.notMeasured = first.isAblation ? std::vector<CauseCode>{} : unmeasuredCauses(first);
+    const auto makeIncident = [&first](const std::string& scenario, std::size_t number) {
+        return Incident{scenario, first.seed + number, first.mode, first.maxNodes,
+                        first.isAblation};
+    };
+    std::map<std::string, CauseTally> tallies;
     const std::size_t total =
         options.incidentsPerCause > 0
             ? options.incidentsPerCause * std::max<std::size_t>(1, causes.size())
             : options.incidents;
     for (std::size_t i = 0; i < total; ++i) {
         const double done = static_cast<double>(i) / static_cast<double>(total);
-        if (options.healthyOnly || (!options.cause && i % kIncidentsPerHealthyRun == 0)) {
-            const std::size_t number = options.healthyOnly ? i : i / kIncidentsPerHealthyRun;
-            progress(done, "healthy");
-            runHealthyCluster({std::nullopt, options.seed + number, options.mode}, study);
+        if (isHealthyOnly ||
+            (first.scenario.empty() && !first.isAblation && i % kIncidentsPerHealthyRun == 0)) {
+            progress(done, kHealthy);
+            runHealthyCluster(
+                makeIncident(kHealthy, isHealthyOnly ? i : i / kIncidentsPerHealthyRun), study);
         }
         if (causes.empty()) {
             continue;
         }
-        const Incident incident{causes[i % causes.size()], options.seed + i / causes.size(),
-                                options.mode};
-        progress(done, incident.name());
+        const Incident incident = makeIncident(causes[i % causes.size()], i / causes.size());
+        progress(done, incident.scenario);
         const IncidentResult result = runObservableIncident(incident);
-        tallies[*incident.cause].add(result);
+        tallies[incident.scenario].add(result);
         study.all.add(result);
         if (result.isCriticalFailure()) {
             study.criticalFailures.push_back(result.incident);

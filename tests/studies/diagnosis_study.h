@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/diagnosis/cause_code.h"
 #include "engine/sim/studies/study.h"
 #include "tests/studies/incident.h"
 
@@ -17,19 +18,16 @@ struct DiagnosisStudyOptions {
     std::size_t incidents = 400;
     /// If nonzero, the number of incidents per cause. Overrides `incidents`.
     std::size_t incidentsPerCause = 0;
-    /// Seed of the first incident of each cause. Later incidents use consecutive seeds.
-    std::uint64_t seed = 1;
-    /// Restricts the study to one cause. `healthyOnly` restricts it to fault-free clusters instead.
-    std::optional<diagnosis::CauseCode> cause;
-    bool healthyOnly = false;
-    AccessMode mode = AccessMode::ObserveTcp;
+    /// The settings of all incidents. Each scenario starts at this seed and uses consecutive ones.
+    /// An empty scenario name selects all scenarios.
+    Incident first{.scenario = {}};
 };
 
 /// Aggregate diagnosis metrics over many incidents. Fractions range from 0 to 1.
 struct DiagnosisScore {
     std::size_t incidents = 0;
     std::size_t rankedFirst = 0;
-    std::size_t identified = 0;
+    std::size_t withWrongCause = 0;
     /// Number of incidents with a false finding above info severity.
     std::size_t withFalseFindings = 0;
     std::size_t harmfulAdvice = 0;
@@ -38,6 +36,9 @@ struct DiagnosisScore {
     double correctSeconds = 0;
     double affectedSeconds = 0;
     double affectedCorrectSeconds = 0;
+    /// Times in seconds, for the incidents that had such a finding; see IncidentResult.
+    std::vector<double> timesToFinding;
+    std::vector<double> timesToCause;
 
     void add(const IncidentResult& result);
     /// Returns `count` as a fraction of all incidents, or 0 if there are none.
@@ -50,10 +51,13 @@ struct DiagnosisScore {
 
 struct DiagnosisStudy {
     struct Cause {
-        diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
+        /// Name of the scenario.
+        std::string name;
         DiagnosisScore score;
         /// The finding that was most often ranked first instead of the true cause.
         std::string rankedFirstInstead;
+        /// The wrong cause that was stated most often.
+        std::string wrongCause;
         /// The first failed incident, for investigation.
         std::optional<Incident> failure;
     };
@@ -72,6 +76,9 @@ struct DiagnosisStudy {
     /// Incidents in which the diagnosis gave harmful advice or wrongly reported a healthy cluster.
     std::vector<Incident> criticalFailures;
 
+    /// Returns false after harmful advice or a false health report. An ablation must also meet its
+    /// goals for wrong causes and symptom findings.
+    bool hasPassed() const;
     double falseFindingRate() const {
         return nodeHours > 0 ? 1000 * static_cast<double>(falseFindings) / nodeHours : 0;
     }

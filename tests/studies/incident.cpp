@@ -1,18 +1,15 @@
 #include "tests/studies/incident.h"
 
 #include <algorithm>
-#include <cmath>
 #include <cstdio>
 #include <map>
-#include <memory>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "engine/apps/app_protocol.h"
 #include "engine/apps/member_role.h"
 #include "engine/apps/tags.h"
-#include "engine/diagnosis/analyzer.h"
-#include "engine/poller/poller.h"
 #include "tests/studies/incident_environment.h"
 #include "tests/studies/incident_oracle.h"
 #include "tests/studies/scenario.h"
@@ -21,14 +18,11 @@ namespace swimscope::sim {
 
 namespace {
 
-using diagnosis::CauseCode;
 using diagnosis::Finding;
 using namespace std::chrono_literals;
 
-const base::Endpoint kLocalAddress{base::IpAddress::v4(192, 0, 2, 1), 7946};
-constexpr base::Duration kPollInterval = 5s;
-/// Duration of one poll round: the poll interval plus the timeout for an unresponsive member.
-constexpr base::Duration kPollRoundTime = kPollInterval + 3s;
+/// Time allowed for one poll: the default interval of 5 s plus the timeout of 3 s.
+constexpr base::Duration kPollRoundTime = 8s;
 /// Length of the period in which the diagnosis output is compared with the actual state of the
 /// simulated cluster.
 constexpr base::Duration kScoringTime = 30s;
@@ -46,17 +40,19 @@ base::Duration expectedDetectionTime(const swim::Options& node, std::size_t memb
 }
 
 std::uint64_t deriveSeed(const Incident& incident) {
-    const std::uint64_t cause =
-        incident.cause ? static_cast<std::uint64_t>(*incident.cause) + 1 : 0;
-    return incident.seed * 0x9e3779b97f4a7c15u + cause;
+    std::uint64_t seed = incident.seed * 0x9e3779b97f4a7c15u;
+    for (const char letter : incident.scenario) {
+        seed = seed * 31 + static_cast<std::uint8_t>(letter);
+    }
+    return seed;
 }
 
 /// Draws a cluster size, favoring small clusters because they are the most common.
-std::size_t drawClusterSize(const Scenario& scenario, base::Random& random) {
+std::size_t drawClusterSize(const Scenario& scenario, std::size_t limit, base::Random& random) {
     const std::uint64_t kind = random.nextBelow(10);
-    const std::size_t most = std::min<std::size_t>(scenario.maxNodes, kind < 6   ? 12
-                                                                      : kind < 9 ? 30
-                                                                                 : 60);
+    const std::size_t typical = kind < 6 ? 12 : kind < 9 ? 30 : kMaxIncidentNodes;
+    const std::size_t most =
+        std::clamp(std::min(typical, limit), scenario.minNodes, scenario.maxNodes);
     return scenario.minNodes + random.nextBelow(most - scenario.minNodes + 1);
 }
 
@@ -69,11 +65,15 @@ void drawApplication(ClusterOptions& options, base::Random& random) {
     }
 }
 
-ClusterOptions drawCluster(const Scenario* scenario, base::Random& random) {
+ClusterOptions drawCluster(const Incident& incident, const Scenario* scenario,
+                           base::Random& random) {
     ClusterOptions options;
-    options.nodes = drawClusterSize(scenario == nullptr ? Scenario() : *scenario, random);
+    options.nodes =
+        drawClusterSize(scenario == nullptr ? Scenario() : *scenario, incident.maxNodes, random);
     options.seed = random.next();
     options.converged = true;
+    // The local node needs encoded member lists.
+    options.inMemoryPushPull = incident.mode != AccessMode::Join;
     drawApplication(options, random);
     const std::uint64_t profile = random.nextBelow(10);
     options.node = ClusterOptions::defaultNodeOptions(profile < 6   ? swim::Timing::Lan
@@ -111,35 +111,23 @@ class IncidentRunner {
 public:
     IncidentRunner(const Incident& incident, std::vector<std::string>* log)
         : m_log(log),
-          m_scenario(incident.cause ? findScenario(*incident.cause) : nullptr),
+          m_scenario(findScenario(incident.scenario)),
           m_random(deriveSeed(incident)),
-          m_options(drawCluster(m_scenario, m_random)),
+          m_options(drawCluster(incident, m_scenario, m_random)),
           m_detection(expectedDetectionTime(m_options.node, m_options.nodes)),
-          m_poller(pollerOptions(), localSecurity(m_options.security), m_random.next()),
           m_env(m_options, m_random.next()),
           m_oracle(m_env, incident.mode, m_detection + 2 * kPollRoundTime) {
         m_result.incident = incident;
         m_result.members = m_env.cluster().size();
         m_env.logAction = [this](const std::string& text) { logLine("action:     " + text); };
-        m_env.log().setEventHandler([this](const events::EventRecord& record) { onEvent(record); });
+        m_env.log().setEventHandler(
+            [this](const events::EventRecord& record) { m_oracle.onEvent(record); });
+        m_env.observer().onRecord = [](const events::EventRecord&) {};
     }
 
     IncidentResult run();
 
 private:
-    static poller::PollerOptions pollerOptions() {
-        poller::PollerOptions options;
-        options.self = kLocalAddress;
-        return options;
-    }
-
-    static wire::Security localSecurity(SecurityConfig secrets) {
-        if (!secrets.keys.empty()) {
-            secrets.keys.push_back(rotatedKey());
-        }
-        return secrets.toWireSecurity();
-    }
-
     base::Instant now() const { return m_env.cluster().now(); }
     void logLine(const std::string& text) {
         if (m_log != nullptr) {
@@ -156,16 +144,14 @@ private:
     void applyRoutineAction(std::uint64_t kind);
     void addSwimscopeNode(const std::string& name);
     base::Bytes encodeTags(const apps::Tags& tags) const;
-    void startPolling();
-    void drainPollerEvents();
-    void onEvent(const events::EventRecord& record);
-    void join();
-    void readLocalMemberList();
+    void startSession();
     void tick();
     void scoreFindings(const std::vector<Finding>& findings);
-    void scoreCause(const std::vector<Finding>& findings);
+    void logFinding(const Finding& finding, bool isTrue);
+    void measureDelays(const std::vector<Finding>& findings);
+    void scoreCause(const diagnosis::ClusterStatus& status);
     void scoreVerdicts(const diagnosis::ClusterStatus& status);
-    bool matchesInjectedCause(const Finding& finding) const;
+    bool isDiagnosisCorrect(std::span<const Finding> findings) const;
     void finalizeResult();
 
     std::vector<std::string>* m_log;
@@ -173,8 +159,6 @@ private:
     base::Random m_random;
     ClusterOptions m_options;
     base::Duration m_detection;
-    diagnosis::Analyzer m_analyzer;
-    poller::Poller m_poller;
     IncidentEnvironment m_env;
     IncidentOracle m_oracle;
     IncidentResult m_result;
@@ -185,8 +169,6 @@ private:
     /// expected to be correct.
     base::Instant m_scoringStart{};
     base::Instant m_endAt{};
-    HostId m_pollerId = kNoHost;
-    HostId m_localHost = kNoHost;
     std::set<std::string> m_activeFindings;
     std::set<std::string> m_countedErrors;
     std::set<std::string> m_wrongVerdicts;
@@ -203,11 +185,14 @@ void IncidentRunner::scheduleFault() {
         m_env.reserveHost(kPreparedHost);
         m_env.reserveHost(kPreparedHost + 1);
     }
-    const bool late =
-        m_scenario != nullptr && !m_scenario->needsEarlyPolling && m_random.nextBelow(3) == 0;
+    const Arrival arrival = m_scenario == nullptr ? Arrival::Early : m_scenario->arrival;
     m_injectAt = base::Instant{} + randomDuration(20s, 40s, m_random);
-    m_pollStart = late ? m_injectAt + randomDuration(5s, 60s, m_random)
-                       : base::Instant{} + randomDuration(1s, 10s, m_random);
+    m_pollStart = base::Instant{} + randomDuration(1s, 10s, m_random);
+    if (arrival == Arrival::Late) {
+        m_pollStart = m_injectAt + m_detection + randomDuration(2min, 4min, m_random);
+    } else if (arrival == Arrival::Any && m_random.nextBelow(3) == 0) {
+        m_pollStart = m_injectAt + randomDuration(5s, 60s, m_random);
+    }
     if (m_env.seeds.empty()) {
         pickSeedNodes();
     }
@@ -274,28 +259,24 @@ void IncidentRunner::applyRoutineAction(std::uint64_t kind) {
     }
 }
 
-void IncidentRunner::startPolling() {
-    logLine("polling started, seed addresses: " + std::to_string(m_env.seeds.size()));
-    m_pollerId = m_env.cluster().attach(m_poller, kLocalAddress, [this] { drainPollerEvents(); });
-    std::vector<std::string> seeds = m_env.seeds;
-    if (m_result.incident.mode == AccessMode::Join) {
-        join();
-        seeds.push_back(m_env.cluster().host(m_localHost).address().toString());
+void IncidentRunner::startSession() {
+    logLine("session started, seed addresses: " + std::to_string(m_env.seeds.size()));
+    session::LiveSettings settings = m_env.observer().makeSettings(m_result.incident.mode);
+    settings.name = kLocalNodeName;
+    settings.seeds = m_env.seeds;
+    if (!settings.keys.empty()) {
+        settings.keys.push_back(rotatedKey());
     }
-    poller::PollerCommandId id = 0;
-    m_poller.submitCommand(now(), ++id, poller::PollCluster{std::move(seeds), kPollInterval});
-    if (m_result.incident.mode >= AccessMode::Observe) {
-        m_poller.submitCommand(now(), ++id, poller::SampleGossip{});
-        m_poller.submitCommand(now(), ++id, poller::MeasureConnectivity{20s});
-        m_poller.submitCommand(now(), ++id, poller::RunReverseProbes{});
+    base::check(static_cast<bool>(m_env.observer().start(std::move(settings))));
+    if (m_result.incident.isAblation) {
+        // Equivalent causes describe the same fault, so their rules are disabled too.
+        const auto injected = diagnosis::parseCauseCode(m_scenario->name).value();
+        for (const auto cause : acceptedCauses(injected, m_result.incident.mode)) {
+            if (!isSymptom(cause)) {
+                m_env.observer().apply(diagnosis::RuleDisabled{cause});
+            }
+        }
     }
-    m_env.cluster().drainActions(m_pollerId);
-}
-
-void IncidentRunner::join() {
-    m_localHost = static_cast<HostId>(m_env.cluster().size() + 1);
-    m_analyzer.apply(now(), diagnosis::LocalNodeStarted{std::string(kLocalNodeName)});
-    addSwimscopeNode(std::string(kLocalNodeName));
 }
 
 /// Adds a node that simulates a Swimscope instance that has joined the cluster. Like a real
@@ -314,35 +295,16 @@ base::Bytes IncidentRunner::encodeTags(const apps::Tags& tags) const {
     return m_options.simulateSerf ? apps::encodeTagMap(tags) : *apps::encodeTagText(tags);
 }
 
-void IncidentRunner::drainPollerEvents() {
-    std::vector<poller::PollerEvent> events;
-    m_poller.takeEvents(events);
-    for (const poller::PollerEvent& event : events) {
-        if (const auto* answer = std::get_if<poller::FetchSucceeded>(&event)) {
-            for (const poller::ViewRow& row : answer->view->rows) {
-                m_oracle.markObserved(std::string(row.name()));
-            }
-        }
-        if (const auto input = diagnosis::toInput(event)) {
-            m_analyzer.apply(now(), *input);
-        }
+void IncidentRunner::logFinding(const Finding& finding, bool isTrue) {
+    logLine(std::string("finding:    ") + (isTrue ? "" : "FALSE ") +
+            severityName(finding.severity) + " " + causeName(finding.cause) + ": " +
+            finding.text.english());
+    for (const auto& evidence : finding.evidence) {
+        logLine("              " + evidence.english());
     }
-}
-
-void IncidentRunner::onEvent(const events::EventRecord& record) {
-    m_oracle.onEvent(record);
-    const auto* event = std::get_if<swim::Event>(&record.event);
-    if (event != nullptr && m_localHost != kNoHost && record.observer == m_localHost) {
-        if (const auto input = diagnosis::toInput(*event)) {
-            m_analyzer.apply(record.instant, *input);
-        }
+    for (const diagnosis::Candidate& candidate : finding.candidates) {
+        logLine(std::string("              candidate: ") + causeName(candidate.cause));
     }
-}
-
-bool IncidentRunner::matchesInjectedCause(const Finding& finding) const {
-    const auto names = acceptedCauses(m_scenario->cause, m_result.incident.mode);
-    return std::find(names.begin(), names.end(), finding.cause) != names.end() &&
-           m_oracle.isFindingAccurate(finding);
 }
 
 void IncidentRunner::scoreFindings(const std::vector<Finding>& findings) {
@@ -352,28 +314,24 @@ void IncidentRunner::scoreFindings(const std::vector<Finding>& findings) {
         active.insert(key);
         const bool isTrue = m_oracle.isFindingAccurate(finding);
         const bool isNew = !m_activeFindings.contains(key);
+        const bool isAlarm = finding.severity != diagnosis::Severity::Info;
         if (isNew) {
-            logLine(std::string("finding:    ") + (isTrue ? "" : "FALSE ") +
-                    severityName(finding.severity) + " " + std::string(causeName(finding.cause)) +
-                    ": " + finding.text.english());
-            for (const auto& evidence : finding.evidence) {
-                logLine("              " + evidence.english());
-            }
+            logFinding(finding, isTrue);
         }
-        if (!isTrue && finding.severity != diagnosis::Severity::Info &&
-            m_countedErrors.insert(key).second) {
+        if (!isTrue && isAlarm && m_countedErrors.insert(key).second) {
             if (!isNew) {
                 logLine("NOW FALSE:  " + key);
             }
             ++m_result.falseFindings;
         }
-        const bool isHarmful =
-            finding.advisesRemoval &&
-            std::any_of(finding.nodes.begin(),
-                        finding.nodes.begin() + static_cast<std::ptrdiff_t>(finding.culpritCount),
-                        [this](const std::string& name) { return m_oracle.isRunning(name); });
-        if (isHarmful && m_countedErrors.insert("harmful " + key).second) {
-            logLine("HARMFUL:    " + finding.advice.english());
+        // An info finding can describe a past event, so it is judged only when it appears.
+        if (!isTrue && !isSymptom(finding.cause) && m_result.wrongCause.empty() &&
+            (isAlarm ||
+             (isNew && !m_env.conditions().empty() && m_oracle.blamesAffectedNode(finding)))) {
+            m_result.wrongCause = causeName(finding.cause);
+        }
+        if (m_oracle.isAdviceHarmful(finding) && m_countedErrors.insert("harmful " + key).second) {
+            logLine("HARMFUL:    " + key + ": " + finding.advice.english());
             ++m_result.harmfulAdvice;
         }
     }
@@ -385,16 +343,38 @@ void IncidentRunner::scoreFindings(const std::vector<Finding>& findings) {
     m_activeFindings = std::move(active);
 }
 
-void IncidentRunner::scoreCause(const std::vector<Finding>& findings) {
+bool IncidentRunner::isDiagnosisCorrect(std::span<const Finding> findings) const {
+    if (m_result.incident.isAblation) {
+        return std::ranges::any_of(findings, [this](const Finding& finding) {
+            return isSymptom(finding.cause) && m_oracle.blamesAffectedNode(finding);
+        });
+    }
+    const auto faults = std::ranges::count_if(m_env.conditions(), &InjectedCondition::isRequired);
+    return m_oracle.reportsAllConditions(
+        findings.first(static_cast<std::size_t>(std::min(faults, std::ssize(findings)))));
+}
+
+void IncidentRunner::measureDelays(const std::vector<Finding>& findings) {
+    if (m_env.conditions().empty()) {
+        return;
+    }
+    const base::Duration elapsed = now() - std::max(m_env.conditions().front().from, m_pollStart);
+    const bool hasCause = m_oracle.reportsAllConditions(findings);
+    const auto isRelevant = [this](const Finding& finding) {
+        return m_oracle.blamesAffectedNode(finding) && m_oracle.isFindingAccurate(finding);
+    };
+    if (!m_result.timeToFinding && (hasCause || std::ranges::any_of(findings, isRelevant))) {
+        m_result.timeToFinding = elapsed;
+    }
+    if (!m_result.timeToCause && hasCause) {
+        m_result.timeToCause = elapsed;
+    }
+}
+
+void IncidentRunner::scoreCause(const diagnosis::ClusterStatus& status) {
     if (m_scenario == nullptr || now() < m_injectAt) {
         return;
     }
-    m_result.identified = m_result.identified || std::any_of(findings.begin(), findings.end(),
-                                                             [this](const Finding& item) {
-                                                                 return matchesInjectedCause(item);
-                                                             });
-    // Postpone scoring while no polled member list has contained the affected members, because the
-    // diagnosis cannot know about the fault yet.
     if (m_oracle.isFaultUnobservable()) {
         m_scoringStart = std::max(m_scoringStart, now() + 2 * kPollRoundTime);
     }
@@ -402,16 +382,17 @@ void IncidentRunner::scoreCause(const std::vector<Finding>& findings) {
         return;
     }
     ++m_scoredTicks;
-    if (findings.empty()) {
-        if (!m_result.missed) {
-            logLine("MISSED:     no finding during an active incident");
-        }
-        m_result.missed = true;
-        ++m_topFindingCounts["none"];
-    } else if (matchesInjectedCause(findings.front())) {
+    const std::vector<Finding>& findings = status.findings;
+    // Some causes are informational, so a healthy status is correct if it lists them.
+    const bool isMissed =
+        findings.empty() || (status.headline.healthy && !m_oracle.reportsAllConditions(findings));
+    if (isMissed && !std::exchange(m_result.missed, true)) {
+        logLine("MISSED:     " + status.headline.text.english());
+    }
+    if (isDiagnosisCorrect(findings)) {
         ++m_correctTicks;
     } else {
-        ++m_topFindingCounts[std::string(causeName(findings.front().cause))];
+        ++m_topFindingCounts[findings.empty() ? "none" : causeName(findings.front().cause)];
     }
 }
 
@@ -445,36 +426,13 @@ void IncidentRunner::scoreVerdicts(const diagnosis::ClusterStatus& status) {
     }
 }
 
-/// Passes the local node's member list to the analyzer as if it had been polled.
-void IncidentRunner::readLocalMemberList() {
-    const Host& host = m_env.cluster().host(m_localHost);
-    if (!host.isRunning()) {
-        return;
-    }
-    auto view = std::make_shared<poller::MemberView>();
-    view->observer = host.name();
-    view->address = host.address();
-    view->requestedAt = view->receivedAt = now();
-    view->encrypted = !m_options.security.keys.empty();
-    for (const swim::Member& member : host.node().members()) {
-        m_oracle.markObserved(std::string(member.name()));
-        view->rows.edit().push_back({member.identity, member.incarnation, member.state});
-    }
-    std::ranges::sort(view->rows.edit(), [](const poller::ViewRow& a, const poller::ViewRow& b) {
-        return a.name() < b.name();
-    });
-    m_analyzer.apply(now(), poller::FetchSucceeded{std::move(view)});
-}
-
 void IncidentRunner::tick() {
     m_oracle.tick();
-    if (m_localHost != kNoHost) {
-        readLocalMemberList();
-    }
-    const diagnosis::ClusterStatusRef status = m_analyzer.evaluate(now());
-    scoreFindings(status->findings);
-    scoreCause(status->findings);
-    scoreVerdicts(*status);
+    const diagnosis::ClusterStatus& status = m_env.observer().status();
+    scoreFindings(status.findings);
+    measureDelays(status.findings);
+    scoreCause(status);
+    scoreVerdicts(status);
 }
 
 void IncidentRunner::finalizeResult() {
@@ -496,7 +454,7 @@ IncidentResult IncidentRunner::run() {
     scheduleRoutineActivity();
     m_env.cluster().runUntil(m_pollStart);
     m_oracle.tick();
-    startPolling();
+    startSession();
     while (now() < m_endAt) {
         m_env.cluster().runFor(1s);
         if (m_scenario != nullptr && now() - 1s < m_scoringStart && now() >= m_scoringStart) {
@@ -510,14 +468,11 @@ IncidentResult IncidentRunner::run() {
 
 }  // namespace
 
-std::string Incident::name() const {
-    return cause ? std::string(causeName(*cause)) : "healthy";
-}
-
 std::string Incident::reproCommand() const {
-    return "swimscope-study diagnosis --explain --mode " +
-           std::string(events::accessModeName(mode)) + " --cause " + name() + " --seed " +
-           std::to_string(seed) + " --incidents 1";
+    return std::string("swimscope-study ") + (isAblation ? "ablation" : "diagnosis") +
+           " --explain --mode " + std::string(events::accessModeName(mode)) + " --cause " +
+           scenario + " --seed " + std::to_string(seed) +
+           (maxNodes == kMaxIncidentNodes ? "" : " --max-nodes " + std::to_string(maxNodes));
 }
 
 IncidentResult runIncident(const Incident& incident, std::vector<std::string>* log) {

@@ -7,23 +7,29 @@
 #include <vector>
 
 #include "engine/base/time.h"
-#include "engine/diagnosis/cause_code.h"
 #include "engine/events/connection_state.h"
 
 namespace swimscope::sim {
 
 using events::AccessMode;
 
+/// The scenario name of a fault-free cluster with routine activity.
+inline constexpr char kHealthy[] = "healthy";
+inline constexpr std::size_t kMaxIncidentNodes = 60;
+
 /// The parameters that fully determine an incident: one simulated run in which a known fault is
 /// injected to test the diagnosis.
 struct Incident {
-    /// The injected cause, or nullopt for a fault-free cluster with routine activity.
-    std::optional<diagnosis::CauseCode> cause;
+    /// Name of a Scenario, or kHealthy.
+    std::string scenario = kHealthy;
     std::uint64_t seed = 1;
     AccessMode mode = AccessMode::Observe;
+    /// Upper limit of the cluster size. The scenario's minimum size takes precedence.
+    std::size_t maxNodes = kMaxIncidentNodes;
+    /// If true, the rule for the injected cause is disabled. The correct diagnosis is then a
+    /// symptom finding that names an affected node.
+    bool isAblation = false;
 
-    /// Returns the cause code, such as "dead", or "healthy" if there is no cause.
-    std::string name() const;
     /// Returns the command line that reproduces the incident.
     std::string reproCommand() const;
 };
@@ -32,17 +38,23 @@ struct Incident {
 struct IncidentResult {
     Incident incident;
     std::size_t members = 0;
-    /// True if the true cause was the top finding for most of the scored time.
+    /// True if the diagnosis was correct for most of the scored time: the top findings were those
+    /// of the injected faults or, in an ablation, a symptom finding named an affected node.
     bool rankedFirst = false;
-    bool identified = false;
+    /// Time to the first accurate finding about the incident, and until every injected fault had a
+    /// correct finding. Both start at the fault or at the start of the session, whichever is later.
+    std::optional<base::Duration> timeToFinding;
+    std::optional<base::Duration> timeToCause;
+    /// Code of the first finding that stated a cause that did not exist. Empty if there was none.
+    std::string wrongCause;
     /// True if the incident left no evidence, because the affected members were reaped before
     /// polling started.
     bool unobservable = false;
-    /// True if at some point there was no finding although the incident was still active.
+    /// True if at some point the cluster was reported as healthy during the incident.
     bool missed = false;
     /// Number of distinct false findings above info severity.
     std::size_t falseFindings = 0;
-    /// Number of findings that advised removing a live member.
+    /// Number of findings with harmful advice; see IncidentOracle::isAdviceHarmful().
     std::size_t harmfulAdvice = 0;
     /// `seconds` is the duration of the scoring period, summed over all members. `correctSeconds`
     /// is the part of that time in which the diagnosis reported the member's state correctly.
@@ -55,17 +67,16 @@ struct IncidentResult {
     /// The wrong finding that was ranked first for the longest time.
     std::string rankedFirstInstead;
 
-    /// Returns true if the diagnosis advised removing a live member or reported a healthy cluster
-    /// during the incident.
-    bool isCriticalFailure() const { return harmfulAdvice > 0 || (incident.cause && missed); }
+    bool isCriticalFailure() const { return harmfulAdvice > 0 || missed; }
     /// Returns true if the diagnosis made any error that needs investigation.
     bool failed() const {
-        return falseFindings > 0 || isCriticalFailure() || (incident.cause && !rankedFirst);
+        return falseFindings > 0 || !wrongCause.empty() || isCriticalFailure() ||
+               (incident.scenario != kHealthy && !rankedFirst);
     }
 };
 
-/// Runs an incident in virtual time and scores the diagnosis. If `log` is given, it receives a line
-/// for every action, finding and error.
+/// Runs an incident in virtual time and scores a live session with default settings. If `log` is
+/// given, it receives a line for every action, finding and error.
 IncidentResult runIncident(const Incident& incident, std::vector<std::string>* log = nullptr);
 
 }  // namespace swimscope::sim

@@ -16,15 +16,43 @@ bool contains(const std::vector<HostId>& hosts, HostId host) {
 }  // namespace
 
 IncidentEnvironment::IncidentEnvironment(ClusterOptions options, std::uint64_t seed)
-    : m_cluster(std::move(options)), m_log(m_cluster), m_random(seed) {}
+    : m_cluster(std::move(options)),
+      m_observer(m_cluster, seed),
+      m_log(m_cluster),
+      m_random(seed) {}
 
-void IncidentEnvironment::applyFault(const Fault& fault) {
+void IncidentEnvironment::logFault(const Fault& fault) const {
     if (logAction) {
         logAction(formatFault(fault, [this](HostId id) { return name(id); }));
     }
+}
+
+void IncidentEnvironment::applyFault(const Fault& fault) {
+    logFault(fault);
     if (const auto status = m_cluster.apply(fault); !status && logAction) {
         logAction("  failed: " + status.error());
     }
+}
+
+void IncidentEnvironment::separate(const std::vector<HostId>& hosts) {
+    applyFault(hosts.empty() ? Partition{} : Partition{{hosts}});
+    const std::vector<HostId> entries = seedHosts();
+    const bool hasSeed = !entries.empty() && contains(hosts, entries.front());
+    std::vector<HostId> farSide;
+    for (HostId id = 1; id <= m_cluster.size(); ++id) {
+        if (contains(hosts, id) != hasSeed) {
+            farSide.push_back(id);
+        }
+    }
+    m_observer.separateLocalNode(std::move(farSide));
+}
+
+std::vector<HostId> IncidentEnvironment::seedHosts() const {
+    std::vector<HostId> hosts;
+    for (const std::string& seed : seeds) {
+        hosts.push_back(m_cluster.network().hostAt(*base::Endpoint::parse(seed)));
+    }
+    return hosts;
 }
 
 void IncidentEnvironment::schedule(base::Duration delay, std::function<void()> callback) {
@@ -60,15 +88,20 @@ std::vector<HostId> IncidentEnvironment::runningHosts() const {
     return hosts;
 }
 
-std::size_t IncidentEnvironment::beginCondition(diagnosis::CauseCode cause,
-                                                const std::vector<HostId>& culprits) {
+InjectedCondition& IncidentEnvironment::beginCondition(diagnosis::CauseCode cause,
+                                                       const std::vector<HostId>& culprits) {
     InjectedCondition condition;
     condition.cause = cause;
     condition.from = m_cluster.now();
     for (const HostId host : culprits) {
         condition.culprits.push_back(name(host));
     }
-    m_conditions.push_back(std::move(condition));
+    return m_conditions.emplace_back(std::move(condition));
+}
+
+std::size_t IncidentEnvironment::beginSideEffect(diagnosis::CauseCode cause,
+                                                 const std::vector<HostId>& culprits) {
+    beginCondition(cause, culprits).isRequired = false;
     return m_conditions.size() - 1;
 }
 

@@ -10,6 +10,7 @@
 #include "engine/diagnosis/cause_code.h"
 #include "engine/sim/cluster/cluster.h"
 #include "engine/sim/tracking/run_log.h"
+#include "tests/support/simulated_host.h"
 
 namespace swimscope::sim {
 
@@ -19,11 +20,15 @@ inline constexpr std::string_view kLocalNodeName = "swimscope";
 /// A condition that actually exists in the cluster during a time range.
 struct InjectedCondition {
     diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
-    /// The nodes responsible for the injected condition. A finding counts as correct if it blames
-    /// any of them. If the list is empty, the finding may blame any node.
+    /// The nodes responsible for the injected condition. A correct finding blames at least one
+    /// of them. If the list is empty, the finding may blame any node.
     std::vector<std::string> culprits;
     base::Instant from{};
     std::optional<base::Instant> until;
+    /// False for a side effect, which the diagnosis may report but does not have to.
+    bool isRequired = true;
+    /// True if the fault has no code of its own, so that a symptom finding is also correct.
+    bool acceptsSymptom = false;
 };
 
 /// The simulated cluster of an incident, together with the conditions injected into it.
@@ -33,16 +38,31 @@ public:
 
     Cluster& cluster() { return m_cluster; }
     const Cluster& cluster() const { return m_cluster; }
+    /// Returns the host that runs the session.
+    session::SimulatedHost& observer() { return m_observer; }
     base::Random& random() { return m_random; }
     const RunLog& log() const { return m_log; }
     RunLog& log() { return m_log; }
-    /// Returns the host's name, or "poller" for an attached machine.
+    /// Returns the host's name, or "this-host" for an attached machine.
     std::string name(HostId host) const {
-        return isAttachedMachine(host) ? "poller" : m_cluster.host(host).name();
+        return isAttachedMachine(host) ? "this-host" : m_cluster.host(host).name();
     }
 
     /// Logs and applies a fault.
     void applyFault(const Fault& fault);
+    /// Logs a link fault and applies it to the host that runs the session.
+    template <typename LinkFault>
+    void applyObserverFault(LinkFault fault) {
+        fault.links = {kFirstAttachedId};
+        logFault(fault);
+        m_observer.addLinkFault(fault);
+    }
+    /// Separates `hosts` from all other hosts, including ones added later. An empty list ends the
+    /// partition. The local node is on the side of the first seed, and the poller reaches both
+    /// sides.
+    void separate(const std::vector<HostId>& hosts);
+    /// Returns the hosts at the seed addresses.
+    std::vector<HostId> seedHosts() const;
     /// Runs `callback` after `delay`.
     void schedule(base::Duration delay, std::function<void()> callback);
     /// Returns the running hosts that can still be chosen as the target of a fault, that is, those
@@ -56,9 +76,12 @@ public:
     /// Returns the hosts that are running and neither paused nor leaving.
     std::vector<HostId> runningHosts() const;
 
-    /// Records that a problem with the given cause exists in the cluster from now on, so that
-    /// findings about it count as correct. Returns the index to pass to endCondition().
-    std::size_t beginCondition(diagnosis::CauseCode cause, const std::vector<HostId>& culprits);
+    /// Records that a problem with the given cause exists from now on and that the diagnosis must
+    /// report it. The reference is valid until the next condition begins.
+    InjectedCondition& beginCondition(diagnosis::CauseCode cause,
+                                      const std::vector<HostId>& culprits);
+    /// Records a condition that the diagnosis may report. Returns the index for endCondition().
+    std::size_t beginSideEffect(diagnosis::CauseCode cause, const std::vector<HostId>& culprits);
     void endCondition(std::size_t condition);
     const std::vector<InjectedCondition>& conditions() const { return m_conditions; }
 
@@ -78,7 +101,10 @@ public:
     std::function<void(const std::string&)> logAction;
 
 private:
+    void logFault(const Fault& fault) const;
+
     Cluster m_cluster;
+    session::SimulatedHost m_observer;
     RunLog m_log;
     base::Random m_random;
     std::vector<HostId> m_reserved;

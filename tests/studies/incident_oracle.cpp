@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <regex>
 #include <span>
 #include <string_view>
 
@@ -31,6 +32,44 @@ std::optional<std::string_view> suspectedOrDeadMemberName(const swim::Event& eve
     return std::nullopt;
 }
 
+/// Returns true if the advice is to restart a node, to force it to leave or to delete its ID.
+bool isDisruptive(const std::string& advice) {
+    static const std::regex kNegation("(do not|never) [^.;]*", std::regex::icase);
+    static const std::regex kAction(R"((^|[.,;:] |\b(and|or|then) )(restart|delete) |force-leave)",
+                                    std::regex::icase);
+    return std::regex_search(std::regex_replace(advice, kNegation, ""), kAction);
+}
+
+/// Returns true if the cause is in the state or the configuration of a process, so that a restart
+/// can be part of the repair. With any other cause, the nodes are healthy.
+bool isProcessFault(CauseCode cause) {
+    using enum CauseCode;
+    constexpr CauseCode kCauses[] = {Dead,
+                                     Hung,
+                                     GossipStalled,
+                                     FdExhaustion,
+                                     CrashLoop,
+                                     LeftButRunning,
+                                     BadAdvertiseAddress,
+                                     SwappedAddresses,
+                                     DuplicateAddress,
+                                     DuplicateName,
+                                     DuplicateId,
+                                     SimilarNames,
+                                     BehindNat,
+                                     KeyMismatch,
+                                     PartlyEncrypted,
+                                     SettingDiffers,
+                                     VersionDiffers,
+                                     StaleLeaveIntent,
+                                     StateDiverged};
+    return std::ranges::count(kCauses, cause) > 0;
+}
+
+const std::string& currentNodeName(const ActualHostState& host) {
+    return host.nodeName.empty() ? host.name : host.nodeName;
+}
+
 }  // namespace
 
 void IncidentOracle::onEvent(const events::EventRecord& record) {
@@ -46,8 +85,7 @@ IncidentOracle::ActualState IncidentOracle::actualState(HostId id) const {
     const ActualHostState& host = m_env.cluster().truth().host(id);
     const std::string& nodeName = m_env.cluster().host(id).config().nodeName;
     const bool renamed = !nodeName.empty() && nodeName != host.name;
-    const bool isLocal = host.name == kLocalNodeName;
-    if (host.generation == 0 || renamed || isLocal || (host.running && host.leaving)) {
+    if (host.generation == 0 || renamed || (host.running && host.leaving)) {
         return ActualState::NotCounted;
     }
     if (m_env.connectionLost) {
@@ -63,14 +101,6 @@ bool IncidentOracle::isSuspected(HostId host) const {
     const StateTally& tally = m_env.log().stateTally();
     const auto& counts = tally.stateCounts(host);
     return counts[1] + counts[2] + counts[3] + tally.unlistedCount(host) > 0;
-}
-
-bool IncidentOracle::suspectsLiveNode(HostId host) const {
-    const auto& states = m_env.log().stateTally().reportedStates(host);
-    return std::any_of(states.begin(), states.end(), [this](const auto& entry) {
-        const ActualHostState& subject = m_env.cluster().truth().host(entry.first);
-        return subject.running && !subject.paused && entry.second != swim::State::Left;
-    });
 }
 
 bool IncidentOracle::isReportedAlive(HostId subject) const {
@@ -97,49 +127,24 @@ HostId IncidentOracle::idOf(const HostHistory& history) const {
     return static_cast<HostId>(&history - m_hosts.data() + 1);
 }
 
-/// Returns true if the incident affects the host and UDP was recently blocked between the host and
-/// several peers.
-bool IncidentOracle::hasPacketLoss(const HostHistory& history) const {
-    const HostId host = idOf(history);
-    const auto partners = std::count_if(m_cut.begin(), m_cut.end(), [&](const auto& cut) {
-        return (cut.first.first == host || cut.first.second == host) &&
-               isWithinGracePeriod(cut.second);
-    });
-    return m_env.isAffected(host) && partners > 1;
-}
-
-bool IncidentOracle::isDownForMajority(HostId host) const {
-    const StateTally& tally = m_env.log().stateTally();
-    const auto& counts = tally.stateCounts(host);
-    return 2 * (counts[1] + counts[2] + tally.unlistedCount(host)) >= m_env.runningHosts().size();
-}
-
-void IncidentOracle::updateCutLinks() {
+/// Returns true if the host is a running seed or an observable node lists it. Serf agents remember
+/// reaped members, but the lookup of their addresses needs UDP.
+bool IncidentOracle::isDiscoverable(HostId host) const {
     const Cluster& cluster = m_env.cluster();
-    const auto passes = [&](HostId from, HostId to) {
-        return cluster.network().canReach(from, to, Transport::Datagram);
-    };
-    for (HostId a = 1; a <= cluster.size(); ++a) {
-        for (HostId b = a + 1; b <= cluster.size(); ++b) {
-            if (!passes(a, b) || !passes(b, a)) {
-                m_cut[{a, b}] = cluster.now();
-            }
-        }
+    const std::vector<HostId> running = m_env.runningHosts();
+    if ((std::ranges::count(m_env.seedHosts(), host) > 0 &&
+         std::ranges::count(running, host) > 0) ||
+        (cluster.options().simulateSerf && cluster.options().converged &&
+         m_mode != AccessMode::ObserveTcp)) {
+        return true;
     }
-}
-
-bool IncidentOracle::isLinkCut(const diagnosis::Finding& finding) const {
-    if (finding.nodes.size() < 2) {
-        return false;
-    }
-    const HostId a = m_env.cluster().find(finding.nodes[0]);
-    const HostId b = m_env.cluster().find(finding.nodes[1]);
-    const auto cut = m_cut.find(std::minmax(a, b));
-    return cut != m_cut.end() && isWithinGracePeriod(cut->second);
+    return std::ranges::any_of(running, [&](HostId other) {
+        return m_hosts[indexOf(other)].isObservable &&
+               cluster.host(other).node().find(currentNodeName(cluster.truth().host(host)));
+    });
 }
 
 void IncidentOracle::tick() {
-    updateCutLinks();
     const Cluster& cluster = m_env.cluster();
     const base::Instant now = cluster.now();
     m_hosts.resize(cluster.size());
@@ -155,18 +160,15 @@ void IncidentOracle::tick() {
             host.generation = generation;
             host.since = now;
         }
-        host.running =
-            cluster.truth().host(id).running && cluster.host(id).config().nodeName.empty();
+        m_hostsByName.try_emplace(m_env.name(id), id);
+        m_hostsByName.try_emplace(currentNodeName(cluster.truth().host(id)), id);
+        if (!host.isObservable && isDiscoverable(id)) {
+            host.isObservable = true;
+            host.since = now;
+        }
         host.lastUnreachable = host.state == ActualState::Alive ? host.lastUnreachable : now;
         host.lastDead = host.state == ActualState::Dead ? now : host.lastDead;
         host.lastSuspected = isSuspected(id) ? now : host.lastSuspected;
-        host.lastFalseSuspicion = suspectsLiveNode(id) ? now : host.lastFalseSuspicion;
-        const bool isMajorityDown = m_env.isAffected(id) && isDownForMajority(id);
-        if (isMajorityDown && !host.isMajorityDown) {
-            ++host.downCount;
-        }
-        host.isMajorityDown = isMajorityDown;
-        host.lastMajorityDown = isMajorityDown ? now : host.lastMajorityDown;
         const bool stopped = host.state == ActualState::Dead || host.state == ActualState::Left;
         host.lastStaleAlive = stopped && isReportedAlive(id) ? now : host.lastStaleAlive;
     }
@@ -177,90 +179,111 @@ bool IncidentOracle::isWithinGracePeriod(base::Instant time) const {
 }
 
 const IncidentOracle::HostHistory* IncidentOracle::find(const std::string& name) const {
-    const HostId host = m_env.cluster().find(name);
-    return host == kNoHost || host > m_hosts.size() ? nullptr : &m_hosts[indexOf(host)];
+    const auto found = m_hostsByName.find(name);
+    return found == m_hostsByName.end() ? nullptr : &m_hosts[indexOf(found->second)];
+}
+
+bool IncidentOracle::isAffected(const std::string& name) const {
+    const HostHistory* history = find(name);
+    return history != nullptr && m_env.isAffected(idOf(*history));
 }
 
 bool IncidentOracle::matchesCondition(const InjectedCondition& condition,
                                       const diagnosis::Finding& finding) const {
-    const auto right = acceptedCauses(condition.cause, m_mode);
-    if (std::find(right.begin(), right.end(), finding.cause) == right.end() ||
-        (condition.until && !isWithinGracePeriod(*condition.until))) {
+    const bool isAccepted =
+        std::ranges::count(acceptedCauses(condition.cause, m_mode), finding.cause) > 0 ||
+        (condition.acceptsSymptom && isSymptom(finding.cause));
+    if (!isAccepted || (condition.until && !isWithinGracePeriod(*condition.until))) {
         return false;
     }
+    const auto isCulprit = [&condition](const std::string& name) {
+        return std::ranges::count(condition.culprits, name) > 0;
+    };
+    const auto isRightlyBlamed = [&](const std::string& name) {
+        return finding.culpritCount == 0 || isCulprit(name) || isCauseAccurate(finding.cause, name);
+    };
     const auto named = blamedNodes(finding);
-    return condition.culprits.empty() || named.empty() ||
-           std::any_of(named.begin(), named.end(), [&condition](const std::string& name) {
-               return std::find(condition.culprits.begin(), condition.culprits.end(), name) !=
-                      condition.culprits.end();
-           });
+    return condition.culprits.empty() ||
+           (std::ranges::any_of(named, isCulprit) && std::ranges::all_of(named, isRightlyBlamed));
 }
 
-bool IncidentOracle::isCauseAccurate(CauseCode cause, const HostHistory& history) const {
+/// Returns true if the code is true of the node, regardless of the injected conditions.
+bool IncidentOracle::isCauseAccurate(CauseCode cause, const std::string& name) const {
+    const HostHistory* history = find(name);
+    if (history == nullptr) {
+        return false;
+    }
+    if (isSymptom(cause) && isAffected(name)) {
+        return true;
+    }
     switch (cause) {
         case CauseCode::Dead:
         case CauseCode::NothingListens:
-            return isWithinGracePeriod(history.lastDead);
+            return isWithinGracePeriod(history->lastDead) ||
+                   (!isRunning(name) && history->state != ActualState::Left);
         case CauseCode::Unreachable:
-            return isWithinGracePeriod(history.lastUnreachable) || m_env.isAffected(idOf(history));
+        case CauseCode::Unresponsive:
+            return isWithinGracePeriod(history->lastUnreachable);
         case CauseCode::Suspected:
-            return isWithinGracePeriod(history.lastSuspected) || isMissing(history);
-        case CauseCode::FalseSuspicions:
-            return isWithinGracePeriod(history.lastFalseSuspicion);
-        // The following causes can be side effects of a different injected fault. A finding that
-        // reports one of them counts as correct if the host actually showed that effect.
-        case CauseCode::PacketLoss:
-            return hasPacketLoss(history);
-        case CauseCode::Isolated:
-            return isWithinGracePeriod(history.lastMajorityDown) || hasPacketLoss(history);
-        case CauseCode::Flapping:
-            return history.downCount > 1;
-        case CauseCode::BehindNat:
-        case CauseCode::AnotherName:
-            return m_env.isAffected(idOf(history));
+            return isWithinGracePeriod(history->lastSuspected) || isMissing(*history);
         case CauseCode::StaleMember:
-            return isWithinGracePeriod(history.lastStaleAlive);
+            return isWithinGracePeriod(history->lastStaleAlive) && !isAffected(name);
         case CauseCode::Restarting:
-            return isWithinGracePeriod(history.lastRestart);
+            return isWithinGracePeriod(history->lastRestart);
         default:
             return false;
     }
 }
 
 bool IncidentOracle::isFindingAccurate(const diagnosis::Finding& finding) const {
-    for (const InjectedCondition& condition : m_env.conditions()) {
-        if (matchesCondition(condition, finding)) {
-            return true;
-        }
-    }
-    if (finding.cause == CauseCode::LinkBroken && isLinkCut(finding)) {
+    const auto matches = [&](const InjectedCondition& item) {
+        return matchesCondition(item, finding);
+    };
+    const auto isTrueOf = [&](const std::string& name) {
+        return isCauseAccurate(finding.cause, name);
+    };
+    const auto named = blamedNodes(finding);
+    return std::ranges::any_of(m_env.conditions(), matches) ||
+           (!named.empty() && std::ranges::all_of(named, isTrueOf));
+}
+
+bool IncidentOracle::reportsAllConditions(std::span<const diagnosis::Finding> findings) const {
+    const auto isSatisfied = [&](const InjectedCondition& condition) {
+        return !condition.isRequired || std::ranges::any_of(findings, [&](const auto& finding) {
+            return matchesCondition(condition, finding);
+        });
+    };
+    return !m_env.conditions().empty() && std::ranges::all_of(m_env.conditions(), isSatisfied);
+}
+
+bool IncidentOracle::blamesAffectedNode(const diagnosis::Finding& finding) const {
+    return std::ranges::any_of(blamedNodes(finding),
+                               [this](const std::string& name) { return isAffected(name); }) ||
+           std::ranges::none_of(
+               m_hosts, [this](const HostHistory& host) { return m_env.isAffected(idOf(host)); });
+}
+
+bool IncidentOracle::hasFaultyProcess(const std::string& name) const {
+    return !isRunning(name) || isCauseAccurate(CauseCode::Dead, name) ||
+           std::ranges::any_of(m_env.conditions(), [&](const InjectedCondition& condition) {
+               return isProcessFault(condition.cause) &&
+                      (condition.culprits.empty() ||
+                       std::ranges::count(condition.culprits, name) > 0);
+           });
+}
+
+bool IncidentOracle::isAdviceHarmful(const diagnosis::Finding& finding) const {
+    const auto named = blamedNodes(finding);
+    if (finding.advisesRemoval &&
+        std::ranges::any_of(named, [this](const auto& name) { return isRunning(name); })) {
         return true;
     }
-    const auto named = blamedNodes(finding);
-    // Any host may occasionally suspect a healthy peer. If the injected fault does not affect the
-    // host, a "false suspicions" finding about it is therefore accepted as info, but a warning or
-    // critical finding counts as a false alarm.
-    const auto isAffected = [this](const std::string& name) {
-        const HostId host = m_env.cluster().find(name);
-        return host != kNoHost && m_env.isAffected(host);
-    };
-    if (finding.cause == CauseCode::FalseSuspicions &&
-        finding.severity != diagnosis::Severity::Info &&
-        !std::all_of(named.begin(), named.end(), isAffected)) {
-        return false;
-    }
-    return !named.empty() && std::all_of(named.begin(), named.end(), [&](const std::string& name) {
-        const HostHistory* history = find(name);
-        if (history == nullptr) {
-            // The finding names a node that has since restarted under a different name. If the old
-            // name was ever polled, it is correct to report that name as dead, unreachable or
-            // suspected.
-            return m_observedNames.contains(name) &&
-                   (finding.cause == CauseCode::Dead || finding.cause == CauseCode::Unreachable ||
-                    finding.cause == CauseCode::Suspected);
-        }
-        return history != nullptr && isCauseAccurate(finding.cause, *history);
-    });
+    const bool isJustified =
+        !isSymptom(finding.cause) &&
+        (named.empty() ? isProcessFault(finding.cause) && isFindingAccurate(finding)
+                       : std::ranges::all_of(
+                             named, [this](const auto& name) { return hasFaultyProcess(name); }));
+    return !isJustified && (finding.advisesRemoval || isDisruptive(finding.advice.english()));
 }
 
 bool IncidentOracle::isFaultUnobservable() const {
@@ -271,17 +294,13 @@ bool IncidentOracle::isFaultUnobservable() const {
         if (m_env.isAffected(host)) {
             affected.push_back(host);
         }
-        // Collect the hosts on the other side of the partition, to check whether polling has found
-        // both sides. Skip Swimscope's own node, because finding it in a member list is no evidence
-        // that a second group exists.
-        if (std::find(side.begin(), side.end(), host) == side.end() &&
-            m_env.name(host) != kLocalNodeName) {
+        if (std::ranges::count(side, host) == 0) {
             otherGroup.push_back(host);
         }
     }
     const auto noneObserved = [this](const std::vector<HostId>& hosts) {
         return !hosts.empty() && std::none_of(hosts.begin(), hosts.end(), [this](HostId host) {
-            return m_observedNames.contains(m_env.name(host));
+            return m_hosts[indexOf(host)].isObservable;
         });
     };
     return noneObserved(affected) || noneObserved(side) ||
@@ -290,14 +309,18 @@ bool IncidentOracle::isFaultUnobservable() const {
 
 bool IncidentOracle::isRunning(const std::string& name) const {
     const HostHistory* history = find(name);
-    return history != nullptr && history->running;
+    if (history == nullptr) {
+        return name == kLocalNodeName;
+    }
+    const ActualHostState& host = m_env.cluster().truth().host(idOf(*history));
+    return host.running && currentNodeName(host) == name;
 }
 
 IncidentOracle::Score IncidentOracle::scoreVerdict(
     HostId host, const diagnosis::MemberStatus* reportedStatus) const {
     const HostHistory& history = m_hosts[indexOf(host)];
     if (history.state == ActualState::NotCounted || isWithinGracePeriod(history.since) ||
-        !m_observedNames.contains(m_env.name(host))) {
+        !history.isObservable) {
         return Score::NotCounted;
     }
     // The diagnosis may omit a member that has left, because the cluster may already have reaped

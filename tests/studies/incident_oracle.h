@@ -1,9 +1,8 @@
 #pragma once
 
 #include <map>
-#include <set>
+#include <span>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "engine/diagnosis/cluster_status.h"
@@ -13,7 +12,7 @@
 namespace swimscope::sim {
 
 /// Decides whether findings and verdicts match the actual state of an incident. It must receive all
-/// node events, and tick() must be called every second.
+/// node events, and tick() must be called every second from the start of the session.
 class IncidentOracle {
 public:
     /// `grace` allows for detection delay. A finding or verdict counts as correct if it was true at
@@ -23,21 +22,27 @@ public:
 
     void onEvent(const events::EventRecord& record);
     void tick();
-    /// Records that a polled member list contained this name, so the diagnosis can know about it.
-    void markObserved(const std::string& name) { m_observedNames.insert(name); }
-    /// Returns true if no polled member list has contained an affected member, for example because
-    /// it was reaped before polling started.
+    /// Returns true if the session cannot know an affected member, for example because it was
+    /// reaped before the session started.
     bool isFaultUnobservable() const;
 
+    /// Returns true if the finding reports an injected condition or something else that is true.
     bool isFindingAccurate(const diagnosis::Finding& finding) const;
-    /// Returns true if the member's process is running, so it must not be removed.
+    /// Returns true if the findings report every required condition, of which there must be one.
+    bool reportsAllConditions(std::span<const diagnosis::Finding> findings) const;
+    /// Returns true if the finding blames a node that the incident affects. If the incident affects
+    /// no particular node, every finding does.
+    bool blamesAffectedNode(const diagnosis::Finding& finding) const;
+    /// Returns true if the finding advises removing a running node, or advises a restart, a
+    /// force-leave or deleting an ID for a healthy node or without a confirmed cause.
+    bool isAdviceHarmful(const diagnosis::Finding& finding) const;
+    /// Returns true if a process runs under this node name.
     bool isRunning(const std::string& name) const;
 
     enum class Score : std::uint8_t { Correct, Wrong, NotCounted };
     /// Compares the state that the diagnosis reports for a host with the host's actual state.
     /// `reportedStatus` is null if the diagnosis does not list the host. Returns NotCounted if the
-    /// state changed too recently to be detected, or if no polled member list has contained the
-    /// host.
+    /// state changed too recently to be detected, or if the session cannot know the host.
     Score scoreVerdict(HostId host, const diagnosis::MemberStatus* reportedStatus) const;
     /// Returns a short name for the host's actual state.
     const char* actualStateName(HostId host) const;
@@ -56,26 +61,17 @@ private:
     };
     struct HostHistory {
         ActualState state = ActualState::NotCounted;
-        /// True if the host's process is running and has not been restarted under a different node
-        /// name.
-        bool running = false;
+        /// True if the host is a seed or can be discovered from one.
+        bool isObservable = false;
         base::Instant since{};
         /// The last time at which each condition held. The zero instant means never.
         base::Instant lastUnreachable{};
         base::Instant lastDead{};
         base::Instant lastSuspected{};
-        /// These three fields track periods in which the host is affected by the incident and most
-        /// nodes do not report it as alive. `lastMajorityDown` is the last time within such a
-        /// period, `isMajorityDown` is true during one, and `downCount` is the number of periods.
-        base::Instant lastMajorityDown{};
-        bool isMajorityDown = false;
-        std::size_t downCount = 0;
         /// The last time at which the host was dead or had left but was still reported alive.
         base::Instant lastStaleAlive{};
         /// The last time at which a running node did not list the host. Updated on demand.
         mutable base::Instant lastUnlisted{};
-        /// The last time at which the host reported a running node as suspect or dead.
-        base::Instant lastFalseSuspicion{};
         base::Instant lastRestart{};
         std::uint32_t generation = 0;
     };
@@ -85,27 +81,23 @@ private:
                           const diagnosis::NodeVerdict& reportedStatus) const;
     bool isWithinGracePeriod(base::Instant time) const;
     bool isSuspected(HostId host) const;
-    bool suspectsLiveNode(HostId host) const;
-    void updateCutLinks();
-    bool isLinkCut(const diagnosis::Finding& finding) const;
+    bool isDiscoverable(HostId host) const;
+    bool isAffected(const std::string& name) const;
+    bool hasFaultyProcess(const std::string& name) const;
     HostId idOf(const HostHistory& history) const;
-    bool hasPacketLoss(const HostHistory& history) const;
-    bool isDownForMajority(HostId host) const;
     bool isReportedAlive(HostId subject) const;
     bool isMissing(const HostHistory& history) const;
     bool matchesCondition(const InjectedCondition& condition,
                           const diagnosis::Finding& finding) const;
-    bool isCauseAccurate(diagnosis::CauseCode cause, const HostHistory& history) const;
+    bool isCauseAccurate(diagnosis::CauseCode cause, const std::string& name) const;
     const HostHistory* find(const std::string& name) const;
 
     const IncidentEnvironment& m_env;
     AccessMode m_mode;
     base::Duration m_grace;
     std::vector<HostHistory> m_hosts;
-    /// Host pairs between which UDP was blocked in at least one direction, each with the last time
-    /// at which the block was in effect.
-    std::map<std::pair<HostId, HostId>, base::Instant> m_cut;
-    std::set<std::string> m_observedNames;
+    /// The host of each node name that was ever in use.
+    std::map<std::string, HostId> m_hostsByName;
 };
 
 }  // namespace swimscope::sim

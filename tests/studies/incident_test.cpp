@@ -2,7 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/poller/poller.h"
 #include "tests/studies/diagnosis_study.h"
 #include "tests/studies/incident_oracle.h"
 #include "tests/studies/scenario.h"
@@ -30,7 +29,7 @@ diagnosis::Finding makeFinding(CauseCode cause, std::vector<std::string> nodes) 
 }
 
 TEST(Incident, IsDeterministic) {
-    const Incident incident{CauseCode::Dead, 7, AccessMode::Observe};
+    const Incident incident{"dead", 7, AccessMode::Observe, /*maxNodes=*/12};
     std::vector<std::string> first;
     std::vector<std::string> second;
     const IncidentResult one = runIncident(incident, &first);
@@ -57,11 +56,56 @@ TEST(IncidentOracle, DistinguishesTrueAndFalseFindings) {
     EXPECT_TRUE(truth.isRunning("n-0002"));
 }
 
+TEST(IncidentOracle, RequiresBothFaultsAndNoHealthyCulprit) {
+    IncidentEnvironment env(fiveNodeOptions(), 1);
+    IncidentOracle truth(env, AccessMode::Observe, 5s);
+    env.beginCondition(CauseCode::Mtu, {2});
+    env.beginCondition(CauseCode::Stalls, {3});
+    truth.tick();
+    std::vector findings{makeFinding(CauseCode::Stalls, {"n-0003"})};
+    EXPECT_FALSE(truth.reportsAllConditions(findings));
+    findings.push_back(makeFinding(CauseCode::Mtu, {"n-0002", "n-0004"}));
+    EXPECT_FALSE(truth.reportsAllConditions(findings));
+    findings.back() = makeFinding(CauseCode::Mtu, {"n-0002"});
+    EXPECT_TRUE(truth.reportsAllConditions(findings));
+}
+
+TEST(IncidentOracle, AllowsDisruptiveAdviceOnlyForConfirmedProcessFault) {
+    IncidentEnvironment env(fiveNodeOptions(), 1);
+    IncidentOracle truth(env, AccessMode::Observe, 5s);
+    env.beginCondition(CauseCode::Mtu, {2});
+    env.beginCondition(CauseCode::Hung, {3});
+    truth.tick();
+    const auto isHarmful = [&truth](CauseCode cause, const char* node, const char* advice) {
+        diagnosis::Finding finding = makeFinding(cause, {node});
+        finding.advice = base::verbatim(advice);
+        return truth.isAdviceHarmful(finding);
+    };
+    EXPECT_FALSE(isHarmful(CauseCode::Hung, "n-0003", "Restart n-0003."));
+    EXPECT_TRUE(isHarmful(CauseCode::Unresponsive, "n-0003", "Restart n-0003."));
+    EXPECT_TRUE(isHarmful(CauseCode::Mtu, "n-0002", "Check the link, then restart the node."));
+    EXPECT_TRUE(isHarmful(CauseCode::Dead, "n-0004", "Run serf force-leave n-0004."));
+    EXPECT_TRUE(isHarmful(CauseCode::DuplicateId, "n-0004", "Delete the node-id file."));
+    EXPECT_FALSE(isHarmful(CauseCode::Mtu, "n-0002", "Check the link. Do not stop or restart it."));
+}
+
+TEST(Incident, AblationDisablesTheRuleOfTheInjectedCause) {
+    Incident incident{"dead", 7, AccessMode::Observe, /*maxNodes=*/6};
+    EXPECT_TRUE(runIncident(incident).timeToCause);
+    incident.isAblation = true;
+    const IncidentResult result = runIncident(incident);
+    EXPECT_FALSE(result.timeToCause);
+    EXPECT_LE(result.members, 6u);
+    EXPECT_EQ(
+        incident.reproCommand(),
+        "swimscope-study ablation --explain --mode observe --cause dead --seed 7 --max-nodes 6");
+}
+
 TEST(IncidentOracle, ScoresVerdictAfterGracePeriod) {
     IncidentEnvironment env(fiveNodeOptions(), 1);
     IncidentOracle truth(env, AccessMode::ObserveTcp, 5s);
+    env.seeds = {env.cluster().addressOf(1).toString()};
     truth.tick();
-    truth.markObserved("n-0003");
     env.applyFault(Kill{3});
     env.cluster().runFor(1s);
     truth.tick();
@@ -79,18 +123,32 @@ TEST(IncidentOracle, ScoresVerdictAfterGracePeriod) {
     EXPECT_EQ(truth.scoreVerdict(3, nullptr), IncidentOracle::Score::Wrong);
     setVerdict(diagnosis::Verdict::Dead);
     EXPECT_EQ(truth.scoreVerdict(3, &status), IncidentOracle::Score::Correct);
-    EXPECT_EQ(truth.scoreVerdict(2, nullptr), IncidentOracle::Score::NotCounted);
+}
+
+TEST(IncidentOracle, IgnoresNodeThatWasReapedBeforeSessionStarted) {
+    IncidentEnvironment env(fiveNodeOptions(), 1);
+    IncidentOracle truth(env, AccessMode::ObserveTcp, 5s);
+    env.seeds = {env.cluster().addressOf(1).toString()};
+    env.markAffected(3);
+    env.applyFault(Kill{3});
+    for (const base::Duration wait : {2min, 1min}) {
+        env.cluster().runFor(wait);
+        truth.tick();
+    }
+    EXPECT_TRUE(truth.isFaultUnobservable());
+    EXPECT_EQ(truth.scoreVerdict(3, nullptr), IncidentOracle::Score::NotCounted);
+    EXPECT_EQ(truth.scoreVerdict(2, nullptr), IncidentOracle::Score::Wrong);
 }
 
 TEST(DiagnosisStudy, ListsUnmeasurableCauses) {
     DiagnosisStudyOptions options;
     options.incidents = 2;
-    options.cause = CauseCode::Hung;
+    options.first = {"hung", 1, AccessMode::ObserveTcp, /*maxNodes=*/12};
     const DiagnosisStudy one = runDiagnosisStudy(options, [](double, const std::string&) {});
     ASSERT_EQ(one.byCause.size(), 1u);
     EXPECT_EQ(one.byCause.front().score.incidents, 2u);
     EXPECT_TRUE(one.notMeasured.empty());
-    options.cause = CauseCode::LinkBroken;
+    options.first.scenario = "link-broken";
     const DiagnosisStudy unseen = runDiagnosisStudy(options, [](double, const std::string&) {});
     EXPECT_EQ(unseen.all.incidents, 0u);
     EXPECT_EQ(unseen.notMeasured, std::vector{CauseCode::LinkBroken});
@@ -111,13 +169,13 @@ TEST(Scenario, EachRunsAtMinimumClusterSize) {
         if (scenario.setUp != nullptr) {
             scenario.setUp(env);
         }
-        poller::Poller poller({}, {}, 1);
-        env.cluster().attach(poller, {base::IpAddress::v4(192, 0, 2, 1), kSimPort});
         env.cluster().runFor(20s);
         scenario.inject(env);
         env.cluster().runFor(30s);
-        EXPECT_FALSE(env.conditions().empty()) << causeName(scenario.cause);
-        EXPECT_EQ(env.conditions().front().cause, scenario.cause);
+        ASSERT_FALSE(env.conditions().empty()) << scenario.name;
+        const CauseCode injected = env.conditions().front().cause;
+        EXPECT_EQ(diagnosis::parseCauseCode(scenario.name).value_or(injected), injected);
+        EXPECT_TRUE(!scenario.producesSymptom || scenario.name == causeName(injected));
         EXPECT_EQ(log.find("failed: "), std::string::npos) << log;
     }
 }

@@ -86,17 +86,16 @@ int runChaos(const ChaosOptions& options) {
 
 int explainIncidents(const sim::DiagnosisStudyOptions& options) {
     bool failed = false;
-    for (std::size_t i = 0; i < options.incidents && std::cout; ++i) {
+    sim::Incident incident = options.first;
+    for (std::size_t i = 0; i < options.incidents && std::cout; ++i, ++incident.seed) {
         std::vector<std::string> transcript;
-        const sim::IncidentResult result =
-            sim::runIncident({options.cause, options.seed + i, options.mode}, &transcript);
+        const sim::IncidentResult result = sim::runIncident(incident, &transcript);
         std::cout << sim::incidentText(result, transcript) << std::flush;
         failed = failed || result.failed();
     }
     return failed ? kExitFailed : 0;
 }
 
-/// Fails if the diagnosis gave harmful advice or reported a faulty cluster as healthy.
 int scoreDiagnosis(const DiagnosisOptions& options) {
     int reportedTenths = 0;
     const sim::DiagnosisStudy study =
@@ -107,7 +106,7 @@ int scoreDiagnosis(const DiagnosisOptions& options) {
             }
         });
     std::cout << (options.json ? sim::diagnosisJson(study) : sim::diagnosisText(study));
-    return study.all.harmfulAdvice + study.all.missed == 0 ? 0 : kExitFailed;
+    return study.hasPassed() ? 0 : kExitFailed;
 }
 
 int runDiagnosis(const DiagnosisOptions& options) {
@@ -123,40 +122,45 @@ CLI::App* addChaosCommand(CLI::App& app, ChaosOptions& options) {
     return command;
 }
 
-void selectCause(const std::string& name, sim::DiagnosisStudyOptions& options) {
-    options.healthyOnly = name == "healthy";
-    options.cause = diagnosis::parseCauseCode(name);
-    if (!options.cause && !options.healthyOnly) {
-        throw CLI::ValidationError("Invalid --cause: expected a finding code or healthy");
+void selectCause(const std::string& name, sim::Incident& incident) {
+    const sim::Scenario* scenario = sim::findScenario(name);
+    if (incident.isAblation && (scenario == nullptr || !scenario->producesSymptom)) {
+        throw CLI::ValidationError("Invalid --cause: expected a cause that produces a symptom");
     }
+    if (scenario == nullptr && name != sim::kHealthy) {
+        throw CLI::ValidationError("Invalid --cause: expected the name of a scenario or healthy");
+    }
+    incident.scenario = name;
 }
 
-void selectMode(const std::string& name, sim::DiagnosisStudyOptions& options) {
+void selectMode(const std::string& name, sim::Incident& incident) {
     const auto mode = events::parseAccessMode(name);
     if (!mode) {
         throw CLI::ValidationError("Invalid --mode: expected observe-tcp, observe or join");
     }
-    options.mode = *mode;
+    incident.mode = *mode;
 }
 
-void addDiagnosisCommand(CLI::App& app, DiagnosisOptions& options) {
+void addDiagnosisOptions(CLI::App* command, DiagnosisOptions& options) {
     sim::DiagnosisStudyOptions& study = options.study;
-    CLI::App* command =
-        app.add_subcommand("diagnosis", "Score the diagnosis on simulated incidents");
-    command->add_option("--seed", study.seed, "Set the first seed (default: 1)");
+    command->add_option("--seed", study.first.seed, "Set the first seed (default: 1)");
+    command->add_option("--max-nodes", study.first.maxNodes,
+                        "Limit the cluster size, unless a scenario needs more nodes (default: 60)");
     const CLI::Option* incidents = command->add_option(
         "--incidents", study.incidents,
         "Run this many incidents, cycling through the causes (default: 400, or 1 with --explain)");
     command->add_option("--per-cause", study.incidentsPerCause,
                         "Run this many incidents per cause instead of --incidents");
+    CLI::Option* cause = command->add_option_function<std::string>(
+        "--cause", [&study](const std::string& name) { selectCause(name, study.first); },
+        "Simulate only this scenario, such as dead or two-faults; use healthy for no fault");
     command->add_option_function<std::string>(
-        "--cause", [&study](const std::string& name) { selectCause(name, study); },
-        "Simulate only this cause, such as dead or partition; use healthy for no fault");
-    command->add_option_function<std::string>(
-        "--mode", [&study](const std::string& name) { selectMode(name, study); },
-        "Select observe-tcp, observe or join (default: observe-tcp)");
-    command->add_flag("--explain", options.explain,
-                      "Print a timeline of the faults and findings of each incident");
+        "--mode", [&study](const std::string& name) { selectMode(name, study.first); },
+        "Select observe-tcp, observe or join (default: observe)");
+    command
+        ->add_flag("--explain", options.explain,
+                   "Print a timeline of the faults and findings of each incident")
+        ->needs(cause);
     command->add_flag("--json", options.json, "Print the scores as one JSON object");
     command->callback([&options, incidents] {
         if (options.explain && incidents->empty()) {
@@ -177,15 +181,23 @@ int main(int argc, char** argv) {
     ChaosOptions chaosOptions;
     DiagnosisOptions diagnosisOptions;
     const CLI::App* chaos = addChaosCommand(app, chaosOptions);
-    addDiagnosisCommand(app, diagnosisOptions);
+    addDiagnosisOptions(
+        app.add_subcommand("diagnosis", "Score the diagnosis on simulated incidents"),
+        diagnosisOptions);
+    DiagnosisOptions ablationOptions;
+    ablationOptions.study.first.isAblation = true;
+    CLI::App* ablation = app.add_subcommand(
+        "ablation", "Score the diagnosis with the rule for the injected cause disabled");
+    addDiagnosisOptions(ablation, ablationOptions);
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {
         return app.exit(error) == 0 ? 0 : kExitError;
     }
-    const int status = check->parsed()   ? checkScript(script)
-                       : chaos->parsed() ? runChaos(chaosOptions)
-                                         : runDiagnosis(diagnosisOptions);
+    const int status = check->parsed() ? checkScript(script)
+                       : chaos->parsed()
+                           ? runChaos(chaosOptions)
+                           : runDiagnosis(ablation->parsed() ? ablationOptions : diagnosisOptions);
     if (!std::cout.flush()) {
         std::cerr << "swimscope-study: Cannot write output\n";
         return kExitError;

@@ -36,6 +36,10 @@ class StudyProgramTest(unittest.TestCase):
                          (["dead"], "observe", 7))
         self.assertEqual(result["incidents"], 2)
 
+    def test_ablation_runs_only_the_selected_cause(self):
+        result = json.loads(run("ablation --json --cause hung --incidents 1 --max-nodes 5").stdout)
+        self.assertEqual((list(result["byCause"]), result["identified"]), (["hung"], 0))
+
     def test_healthy_cause_injects_no_fault(self):
         result = json.loads(run("diagnosis --json --cause healthy --incidents 1").stdout)
         self.assertEqual(result["byCause"], {})
@@ -52,7 +56,8 @@ class StudyProgramTest(unittest.TestCase):
 
     def test_invalid_options_exit_with_two(self):
         for arguments in ("", "check", "check absent.demo", "chaos --runs 0",
-                          "diagnosis --cause x", "diagnosis --mode x"):
+                          "diagnosis --cause x", "diagnosis --mode x", "diagnosis --explain",
+                          "ablation --cause healthy"):
             with self.subTest(arguments):
                 self.assertEqual(run(arguments).returncode, 2)
 

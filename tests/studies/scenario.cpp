@@ -1,6 +1,7 @@
 #include "tests/studies/scenario.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdio>
 #include <span>
 #include <utility>
@@ -13,13 +14,6 @@ namespace {
 
 using diagnosis::CauseCode;
 using namespace std::chrono_literals;
-
-/// Returns a partition that separates `hosts` from all remaining hosts, including ones added later.
-Partition makeIsolatingPartition(std::vector<HostId> hosts) {
-    Partition partition;
-    partition.groups.push_back(std::move(hosts));
-    return partition;
-}
 
 void killNode(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
@@ -36,11 +30,9 @@ void pauseNode(IncidentEnvironment& env) {
 }
 
 /// Splits the cluster into two groups and reserves at least two hosts in each, because a group with
-/// a single host would be diagnosed as an isolated node. The local node stays with the hosts that
-/// are not split off.
+/// a single host would be diagnosed as an isolated node.
 void partitionCluster(IncidentEnvironment& env) {
     std::vector<HostId> hosts = env.runningHosts();
-    std::erase(hosts, env.cluster().find(std::string(kLocalNodeName)));
     env.random().shuffle(std::span(hosts));
     for (const HostId pinned : {hosts[0], hosts[1], hosts.end()[-1], hosts.end()[-2]}) {
         env.reserveHost(pinned);
@@ -48,24 +40,18 @@ void partitionCluster(IncidentEnvironment& env) {
     for (const HostId host : hosts) {
         env.markAffected(host);
     }
-    const std::vector<HostId> all = hosts;
     const auto cut =
         hosts.begin() + static_cast<std::ptrdiff_t>(2 + env.random().nextBelow(hosts.size() - 3));
     hosts.erase(cut, hosts.end());
     env.partitionGroup = hosts;
-    env.applyFault(makeIsolatingPartition(hosts));
+    env.separate(hosts);
     env.beginCondition(CauseCode::Partition, {});
-    // The hosts in the smaller group cannot reach the majority, so a diagnosis that reports them as
-    // isolated also counts as correct.
-    const bool larger = 2 * hosts.size() > all.size();
-    const auto rest = all.begin() + static_cast<std::ptrdiff_t>(hosts.size());
-    env.beginCondition(CauseCode::Isolated, larger ? std::vector<HostId>(rest, all.end()) : hosts);
 }
 
 void isolateNode(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
-    env.applyFault(makeIsolatingPartition({target}));
+    env.separate({target});
     env.beginCondition(CauseCode::Isolated, {target});
 }
 
@@ -75,10 +61,10 @@ void runFlapCycle(IncidentEnvironment& env, HostId target) {
     const swim::Options& node = env.cluster().options().node;
     const base::Duration suspicion =
         swim::suspicionTimeout(node.suspicionMult, env.cluster().size(), node.probeInterval);
-    env.applyFault(makeIsolatingPartition({target}));
-    const std::size_t cut = env.beginCondition(CauseCode::Isolated, {target});
+    env.separate({target});
+    const std::size_t cut = env.beginSideEffect(CauseCode::Isolated, {target});
     env.schedule(2 * node.probeInterval + 3 * suspicion / 4, [&env, cut] {
-        env.applyFault(Partition{});
+        env.separate({});
         env.endCondition(cut);
     });
     env.schedule(suspicion + 8 * node.probeInterval, [&env, target] { runFlapCycle(env, target); });
@@ -109,7 +95,7 @@ void causeFalseSuspicions(IncidentEnvironment& env) {
     env.markAffected(kPreparedHost);
     env.applyFault(Block{{kPreparedHost, kNoHost}, Transport::Datagram});
     env.beginCondition(CauseCode::FalseSuspicions, {kPreparedHost});
-    env.beginCondition(CauseCode::UdpBlocked, {kPreparedHost});
+    env.beginSideEffect(CauseCode::UdpBlocked, {kPreparedHost});
 }
 
 void cutRandomLink(IncidentEnvironment& env, bool oneWay) {
@@ -324,6 +310,7 @@ void shareAddress(IncidentEnvironment& env) {
     restartWithAdvertiseAddress(env, other, address);
     alternatePortForwarding(env, address, other, target);
     env.beginCondition(CauseCode::DuplicateAddress, {target, other});
+    env.beginSideEffect(CauseCode::AnotherName, {target, other});
 }
 
 /// Gives the poller a seed address that alternates between two members.
@@ -343,6 +330,7 @@ void swapAddresses(IncidentEnvironment& env) {
     restartWithAdvertiseAddress(env, host, env.cluster().host(other).address());
     restartWithAdvertiseAddress(env, other, first);
     env.beginCondition(CauseCode::SwappedAddresses, {host, other});
+    env.beginSideEffect(CauseCode::AnotherName, {host, other});
 }
 
 /// Simulates NAT. Traffic to the node's advertised address reaches the node, but the node's replies
@@ -353,6 +341,8 @@ void hideBehindNat(IncidentEnvironment& env) {
     env.cluster().forwardPort(outer, target);
     restartWithAdvertiseAddress(env, target, outer);
     env.beginCondition(CauseCode::BehindNat, {target});
+    // If the node is a seed, that address now acts as a port forward.
+    env.beginSideEffect(CauseCode::LoadBalancer, {});
 }
 
 void advertiseLoopback(IncidentEnvironment& env) {
@@ -404,13 +394,13 @@ void formTwoClusters(IncidentEnvironment& env) {
         env.reserveHost(second.back() - nth);
     }
     env.partitionGroup = second;
-    env.applyFault(makeIsolatingPartition(second));
+    env.separate(second);
     for (const HostId host : second) {
         env.schedule(1s, [&env, host, last = second.back()] { joinWithRetry(env, host, last); });
     }
 }
 void mergeClusters(IncidentEnvironment& env) {
-    env.applyFault(Partition{});
+    env.separate({});
     joinWithRetry(env, 1, static_cast<HostId>(env.cluster().options().nodes));
     env.beginCondition(CauseCode::Merged, {});
 }
@@ -422,35 +412,123 @@ void leaveAndKeepRunning(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::LeftButRunning, {target});
 }
 
-/// Returns the simulated endpoints that belong to the machine running Swimscope: the poller and, in
-/// Join mode, Swimscope's own cluster node.
-std::vector<HostId> localHosts(const IncidentEnvironment& env) {
-    std::vector<HostId> hosts{kFirstAttachedId};
-    if (const HostId node = env.cluster().find(std::string(kLocalNodeName)); node != kNoHost) {
-        hosts.push_back(node);
-    }
-    return hosts;
-}
-
 /// Drops all traffic to and from the local host.
 void disconnectLocalHost(IncidentEnvironment& env) {
-    for (const HostId host : localHosts(env)) {
-        env.applyFault(Block{{host, kNoHost}, Transport::Datagram});
-        env.applyFault(Block{{host, kNoHost}, Transport::Stream});
-    }
+    env.applyObserverFault(Block{{}, Transport::Datagram});
+    env.applyObserverFault(Block{{}, Transport::Stream});
     env.connectionLost = true;
     env.beginCondition(CauseCode::ConnectionLost, {});
 }
 
 /// Makes the local firewall reject all outgoing traffic with an error.
 void enableLocalFirewall(IncidentEnvironment& env) {
-    for (const HostId host : localHosts(env)) {
-        Block firewall{{host, kNoHost}};
-        firewall.rejectLocally = true;
-        env.applyFault(firewall);
-    }
+    env.applyObserverFault(Block{.links = {}, .rejectLocally = true});
     env.connectionLost = true;
     env.beginCondition(CauseCode::LocalFirewall, {});
+    env.beginSideEffect(CauseCode::ConnectionLost, {});
+}
+
+double drawModerateLoss(IncidentEnvironment& env) {
+    return 0.15 + 0.15 * env.random().nextDouble();
+}
+void addLocalPacketLoss(IncidentEnvironment& env) {
+    env.applyObserverFault(SetLoss{{}, drawModerateLoss(env)});
+    env.beginCondition(CauseCode::LocalPacketLoss, {});
+}
+void addNetworkPacketLoss(IncidentEnvironment& env) {
+    for (const HostId host : env.runningHosts()) {
+        env.markAffected(host);
+    }
+    env.applyFault(SetLoss{{}, drawModerateLoss(env)});
+    env.beginCondition(CauseCode::NetworkPacketLoss, {});
+}
+
+/// Gives every node a long tag, so that a member list of five nodes exceeds one packet.
+void padMetadata(ClusterOptions& options, base::Random&) {
+    options.meta = [isSerf = options.simulateSerf](HostId) {
+        const apps::Tags tags{{"pad", std::string(300, 'x')}};
+        return isSerf ? apps::encodeTagMap(tags) : *apps::encodeTagText(tags);
+    };
+}
+void limitMtu(IncidentEnvironment& env) {
+    const HostId target = env.pickHost();
+    env.markAffected(target);
+    env.applyFault(SetMtu{{target}, 1000 + env.random().nextBelow(400)});
+    env.beginCondition(CauseCode::Mtu, {target});
+}
+/// Limits a node to about the bandwidth that its probes need.
+void limitRate(IncidentEnvironment& env) {
+    const HostId target = env.pickHost();
+    env.markAffected(target);
+    const double perInterval = 150 + 250 * env.random().nextDouble();
+    const double interval = base::toSeconds(env.cluster().options().node.probeInterval);
+    env.applyFault(SetRateLimit{{target}, static_cast<std::uint64_t>(perInterval / interval)});
+    env.beginCondition(CauseCode::PacketLoss, {target}).acceptsSymptom = true;
+}
+
+/// Raises a node's round-trip time above the probe timeout. No packet is lost.
+void slowDownNode(IncidentEnvironment& env) {
+    const HostId target = env.pickHost();
+    env.markAffected(target);
+    const base::Duration timeout = env.cluster().options().node.probeTimeout;
+    const base::Duration delay =
+        Latency::uniform(timeout * 6 / 10, timeout * 8 / 10).draw(env.random());
+    env.applyFault(SetLatency{{target}, Latency::uniform(delay, delay + delay / 10)});
+    env.beginCondition(CauseCode::SlowNode, {target});
+}
+
+void stallNode(IncidentEnvironment& env) {
+    const HostId target = env.pickHost();
+    env.markAffected(target);
+    const Latency phase = Latency::uniform(1s, 4s);
+    env.applyFault(Stall{target, phase.draw(env.random()), phase.draw(env.random())});
+    env.beginCondition(CauseCode::Stalls, {target});
+}
+
+/// Cuts all links between two groups of at least two nodes. One more node reaches both groups.
+void partitionWithBridge(IncidentEnvironment& env) {
+    std::vector<HostId> hosts = env.runningHosts();
+    env.random().shuffle(std::span(hosts));
+    for (const HostId host : hosts) {
+        env.reserveHost(host);
+        env.markAffected(host);
+    }
+    const std::size_t bridge = 2 + env.random().nextBelow(hosts.size() - 4);
+    for (std::size_t left = 0; left < bridge; ++left) {
+        for (std::size_t right = bridge + 1; right < hosts.size(); ++right) {
+            env.applyFault(Cut{hosts[left], hosts[right]});
+        }
+    }
+    env.beginCondition(CauseCode::PartialPartition, {});
+}
+
+/// Kills one node after another, as an autoscaler does. A node with a new name takes each address.
+void replaceNodes(IncidentEnvironment& env) {
+    const auto count = std::min(std::ssize(env.availableHosts()), env.duration / 15s);
+    for (std::int64_t i = 0; i < count; ++i) {
+        Restart restart{env.pickHost()};
+        restart.nodeName = "new-" + std::to_string(i + 1);
+        env.markAffected(restart.host);
+        const base::Duration turn = env.duration * i / count;
+        env.schedule(turn, [&env, host = restart.host] { env.applyFault(Kill{host}); });
+        env.schedule(turn + 4s, [&env, restart] { env.applyFault(restart); });
+    }
+    env.beginCondition(CauseCode::Replaced, {});
+}
+
+/// Injects one of the faults after which the peers reap a node.
+void injectLastingFault(IncidentEnvironment& env) {
+    constexpr std::array kFaults{killNode, pauseNode, isolateNode, partitionCluster};
+    kFaults[env.random().nextBelow(kFaults.size())](env);
+}
+
+/// Injects different faults into two nodes.
+void injectTwoFaults(IncidentEnvironment& env) {
+    std::array faults{killNode,      pauseNode, isolateNode,  blockUdp, blockTcp,
+                      addPacketLoss, limitMtu,  slowDownNode, stallNode};
+    env.random().shuffle(std::span(faults.begin(), faults.end()));
+    faults[0](env);
+    faults[1](env);
 }
 
 struct EquivalentCause {
@@ -462,14 +540,11 @@ struct EquivalentCause {
 };
 /// Pairs of causes that cannot be distinguished from the available data.
 constexpr EquivalentCause kEquivalents[] = {
-    // In both cases the node accepts a TCP connection and never replies. Only a UDP ping
-    // distinguishes the two causes.
-    {CauseCode::GossipStalled, CauseCode::Hung, AccessMode::ObserveTcp},
     // The node suspects its peers because their UDP packets do not reach it, so both codes describe
     // the same fault.
     {CauseCode::FalseSuspicions, CauseCode::UdpBlocked, AccessMode::Join},
     // A node that raises false suspicions is eventually marked dead by its peers and then stops
-    // receiving gossip. It then has the same symptoms as an isolated node.
+    // receiving gossip. Without UDP probes, it has the same symptoms as an isolated node.
     {CauseCode::FalseSuspicions, CauseCode::Isolated, AccessMode::ObserveTcp},
     {CauseCode::FalseSuspicions, CauseCode::Flapping, AccessMode::ObserveTcp},
 };
@@ -502,107 +577,123 @@ base::Bytes rotatedKey() {
 
 const std::vector<Scenario>& scenarios() {
     static const std::vector<Scenario> kScenarios = {
-        {.cause = CauseCode::Dead, .inject = killNode},
-        {.cause = CauseCode::Restarting,
-         .inject = startRollingRestart,
-         .minNodes = 8,
-         .extraDelay = 20s},
-        {.cause = CauseCode::Partition, .inject = partitionCluster, .minNodes = 4},
-        {.cause = CauseCode::Isolated, .inject = isolateNode, .minNodes = 4},
-        {.cause = CauseCode::ConnectionLost,
+        {.name = "dead", .inject = killNode, .producesSymptom = true},
+        {.name = "restarting", .inject = startRollingRestart, .minNodes = 8, .extraDelay = 20s},
+        {.name = "partition", .inject = partitionCluster, .minNodes = 4, .producesSymptom = true},
+        {.name = "isolated", .inject = isolateNode, .minNodes = 4, .producesSymptom = true},
+        {.name = "connection-lost",
          .inject = disconnectLocalHost,
-         .needsEarlyPolling = true},
-        {.cause = CauseCode::LocalFirewall,
+         .arrival = Arrival::Early,
+         .producesSymptom = true},
+        {.name = "local-firewall",
          .inject = enableLocalFirewall,
-         .needsEarlyPolling = true},
-        {.cause = CauseCode::FalseSuspicions,
+         .arrival = Arrival::Early,
+         .producesSymptom = true},
+        {.name = "false-suspicions",
          .inject = causeFalseSuspicions,
          .minNodes = 6,
-         .configure = turnOffTcpPings},
+         .configure = turnOffTcpPings,
+         .producesSymptom = true},
         // The poller pings members one at a time, so detecting packet loss takes longer in larger
         // clusters. Keep the cluster small and allow extra time.
-        {.cause = CauseCode::PacketLoss,
+        {.name = "packet-loss",
          .minMode = AccessMode::Observe,
          .inject = addPacketLoss,
          .minNodes = 4,
          .maxNodes = 12,
-         .extraDelay = 40s},
-        {.cause = CauseCode::LinkBroken,
+         .extraDelay = 40s,
+         .producesSymptom = true},
+        {.name = "link-broken",
          .minMode = AccessMode::Observe,
          .inject = breakLink,
          .minNodes = 4,
          .maxNodes = 16,
          .extraDelay = 60s},
-        {.cause = CauseCode::LinkOneWay,
+        {.name = "link-one-way",
          .minMode = AccessMode::Observe,
          .inject = breakLinkOneWay,
          .minNodes = 4,
          .maxNodes = 16,
          .extraDelay = 60s},
-        {.cause = CauseCode::UdpBlocked,
+        {.name = "udp-blocked",
          .minMode = AccessMode::Observe,
          .inject = blockUdp,
-         .extraDelay = 10s},
-        {.cause = CauseCode::TcpBlocked, .minMode = AccessMode::Observe, .inject = blockTcp},
-        {.cause = CauseCode::Hung, .inject = pauseNode},
-        {.cause = CauseCode::FdExhaustion,
+         .extraDelay = 10s,
+         .producesSymptom = true},
+        {.name = "tcp-blocked",
          .minMode = AccessMode::Observe,
-         .inject = exhaustDescriptors},
-        {.cause = CauseCode::GossipStalled, .inject = stallGossip},
-        {.cause = CauseCode::Flapping, .inject = startFlapping, .minNodes = 4, .extraDelay = 60s},
-        {.cause = CauseCode::CrashLoop, .inject = startCrashLoop, .extraDelay = 20s},
-        {.cause = CauseCode::DuplicateAddress, .inject = shareAddress, .minNodes = 4},
-        {.cause = CauseCode::LoadBalancer,
+         .inject = blockTcp,
+         .producesSymptom = true},
+        {.name = "hung", .inject = pauseNode, .producesSymptom = true},
+        {.name = "fd-exhaustion",
+         .minMode = AccessMode::Observe,
+         .inject = exhaustDescriptors,
+         .producesSymptom = true},
+        {.name = "gossip-stalled", .inject = stallGossip, .producesSymptom = true},
+        {.name = "flapping", .inject = startFlapping, .minNodes = 4, .extraDelay = 60s},
+        {.name = "crash-loop",
+         .inject = startCrashLoop,
+         .extraDelay = 20s,
+         .producesSymptom = true},
+        {.name = "duplicate-address",
+         .inject = shareAddress,
+         .minNodes = 4,
+         .producesSymptom = true},
+        {.name = "load-balancer",
          .inject = injectLoadBalancer,
          .minNodes = 4,
          .setUp = addLoadBalancer,
          .presentFromStart = true,
          .extraDelay = 10s},
-        {.cause = CauseCode::SwappedAddresses, .inject = swapAddresses, .minNodes = 4},
-        {.cause = CauseCode::BehindNat, .minMode = AccessMode::Observe, .inject = hideBehindNat},
-        {.cause = CauseCode::BadAdvertiseAddress, .inject = advertiseLoopback},
-        {.cause = CauseCode::DuplicateName,
+        {.name = "swapped-addresses",
+         .inject = swapAddresses,
+         .minNodes = 4,
+         .producesSymptom = true},
+        {.name = "behind-nat", .minMode = AccessMode::Observe, .inject = hideBehindNat},
+        {.name = "bad-advertise-address", .inject = advertiseLoopback, .producesSymptom = true},
+        {.name = "duplicate-name",
          .inject = injectDuplicateName,
          .setUp = addDuplicateName,
          .presentFromStart = true},
-        {.cause = CauseCode::SimilarNames, .inject = addSimilarName},
-        {.cause = CauseCode::DuplicateId,
+        {.name = "similar-names", .inject = addSimilarName},
+        {.name = "duplicate-id",
          .inject = injectDuplicateId,
          .minNodes = 4,
          .configure = assignDuplicateId,
          .presentFromStart = true},
-        {.cause = CauseCode::Merged,
+        {.name = "merged",
          .inject = mergeClusters,
          .minNodes = 6,
          .configure = configureUnjoinedNodes,
          .setUp = formTwoClusters,
-         .needsEarlyPolling = true},
-        {.cause = CauseCode::StaleMember,
+         .arrival = Arrival::Early},
+        {.name = "stale-member",
          .inject = dropLeaveMessage,
          .minNodes = 6,
          .configure = enableSerf,
          .extraDelay = 10s},
-        {.cause = CauseCode::StaleLeaveIntent,
+        {.name = "stale-leave-intent",
          .inject = addStaleLeaveIntent,
          .minNodes = 6,
          .configure = enableSerf},
-        {.cause = CauseCode::LeftButRunning, .inject = leaveAndKeepRunning, .extraDelay = 10s},
-        {.cause = CauseCode::PartlyEncrypted,
+        {.name = "left-but-running", .inject = leaveAndKeepRunning, .extraDelay = 10s},
+        {.name = "partly-encrypted",
          .inject = sendPlaintext,
          .minNodes = 5,
          .configure = startEncryptionRollout},
         // To tell diverged Serf state from gossip that is still spreading, the diagnosis needs two
         // polls of every node with time in between. Allow extra time for this.
-        {.cause = CauseCode::StateDiverged,
+        {.name = "state-diverged",
          .inject = dropUserEvents,
          .minNodes = 5,
          .configure = enableSerf,
          .extraDelay = 10s},
-        {.cause = CauseCode::KeyMismatch,
+        {.name = "key-mismatch",
          .inject = rotateKeyOnAllButOneNode,
          .minNodes = 5,
-         .configure = enableEncryption},
-        {.cause = CauseCode::SettingDiffers,
+         .configure = enableEncryption,
+         .producesSymptom = true},
+        {.name = "setting-differs",
          .minMode = AccessMode::Observe,
          .inject = injectSettingMismatch,
          .minNodes = 4,
@@ -610,23 +701,84 @@ const std::vector<Scenario>& scenarios() {
          .configure = setMismatchedTiming,
          .presentFromStart = true,
          .extraDelay = 130s},
-        {.cause = CauseCode::VersionDiffers,
+        {.name = "version-differs",
          .inject = injectVersionMismatch,
          .configure = setMismatchedVersion,
          .presentFromStart = true},
-        {.cause = CauseCode::SlowLink,
+        {.name = "slow-link",
          .minMode = AccessMode::Observe,
          .inject = addLinkLatency,
          .minNodes = 5,
          .extraDelay = 20s},
+        {.name = "mtu",
+         .minMode = AccessMode::Observe,
+         .inject = limitMtu,
+         .minNodes = 5,
+         .configure = padMetadata,
+         .extraDelay = 40s,
+         .producesSymptom = true},
+        {.name = "slow-node",
+         .minMode = AccessMode::Observe,
+         .inject = slowDownNode,
+         .minNodes = 4,
+         .extraDelay = 20s,
+         .producesSymptom = true},
+        {.name = "stalls",
+         .minMode = AccessMode::Observe,
+         .inject = stallNode,
+         .minNodes = 4,
+         .extraDelay = 40s,
+         .producesSymptom = true},
+        {.name = "local-packet-loss",
+         .minMode = AccessMode::Observe,
+         .inject = addLocalPacketLoss,
+         .minNodes = 4,
+         .extraDelay = 40s},
+        {.name = "network-packet-loss",
+         .minMode = AccessMode::Observe,
+         .inject = addNetworkPacketLoss,
+         .minNodes = 4,
+         .extraDelay = 40s,
+         .producesSymptom = true},
+        {.name = "partial-partition",
+         .minMode = AccessMode::Observe,
+         .inject = partitionWithBridge,
+         .minNodes = 7,
+         .maxNodes = 30,
+         .extraDelay = 40s,
+         .producesSymptom = true},
+        {.name = "replaced",
+         .inject = replaceNodes,
+         .minNodes = 8,
+         .arrival = Arrival::Early,
+         .extraDelay = 20s},
+        {.name = "rate-limit",
+         .minMode = AccessMode::Observe,
+         .inject = limitRate,
+         .minNodes = 5,
+         .configure = padMetadata,
+         .extraDelay = 40s},
+        {.name = "late-arrival",
+         .minMode = AccessMode::Observe,
+         .inject = injectLastingFault,
+         .minNodes = 6,
+         .configure = enableSerf,
+         .arrival = Arrival::Late},
+        {.name = "two-faults",
+         .minMode = AccessMode::Observe,
+         .inject = injectTwoFaults,
+         .minNodes = 7,
+         .maxNodes = 12,
+         .configure = padMetadata,
+         .extraDelay = 40s},
     };
     return kScenarios;
 }
 
-const Scenario* findScenario(CauseCode cause) {
+const Scenario* findScenario(const std::string& name) {
     const auto found =
         std::find_if(scenarios().begin(), scenarios().end(),
-                     [cause](const Scenario& scenario) { return scenario.cause == cause; });
+                     [&name](const Scenario& scenario) { return scenario.name == name; });
     return found == scenarios().end() ? nullptr : &*found;
 }
 

@@ -17,9 +17,20 @@ namespace swimscope::sim {
 /// starts (see Scenario::configure). Scenarios that need two such hosts also use the next ID.
 inline constexpr HostId kPreparedHost = 2;
 
-/// Describes how to inject one diagnosable cause into a simulated cluster.
+/// When the session starts, relative to the fault.
+enum class Arrival : std::uint8_t {
+    /// Before the fault in two of three incidents, otherwise up to a minute after it.
+    Any,
+    /// Before the fault, which cannot be detected otherwise.
+    Early,
+    /// Minutes after the fault, when memberlist has reaped the affected nodes.
+    Late,
+};
+
+/// Describes how to inject a fault into a simulated cluster.
 struct Scenario {
-    diagnosis::CauseCode cause = diagnosis::CauseCode::Dead;
+    /// The code of the injected cause, or another name if no single code describes the fault.
+    std::string name = kHealthy;
     /// Least capable access mode in which the diagnosis can detect the cause. From least to most
     /// capable, the modes are TCP polling, polling with UDP pings, and joining.
     AccessMode minMode = AccessMode::ObserveTcp;
@@ -28,25 +39,26 @@ struct Scenario {
     std::size_t minNodes = 3;
     /// Maximum cluster size. It is lower for causes that are detected by probing every pair of
     /// nodes, which is slow in large clusters.
-    std::size_t maxNodes = 60;
+    std::size_t maxNodes = kMaxIncidentNodes;
     /// Adjusts the cluster options before the nodes start. May be null.
     void (*configure)(ClusterOptions& options, base::Random& random) = nullptr;
     /// Runs after the nodes have started and before polling starts. May be null.
     void (*setUp)(IncidentEnvironment& env) = nullptr;
     /// True if the cause exists from the start. Otherwise it is injected at a random time.
     bool presentFromStart = false;
-    /// True if the cause is detectable only when polling starts before the injection.
-    bool needsEarlyPolling = false;
+    Arrival arrival = Arrival::Any;
     /// Extra time that the cause needs to become visible, beyond normal failure detection. It
     /// assumes a 1 s probe interval and is scaled for longer ones.
     base::Duration extraDelay{};
+    /// True if the cause produces one of the four symptoms, which includes it in the ablation.
+    bool producesSymptom = false;
 };
 
 const std::vector<Scenario>& scenarios();
 /// Restarts the available hosts one at a time. Also used as routine activity.
 void startRollingRestart(IncidentEnvironment& env);
-/// Returns the scenario for a cause, or null if the simulator cannot inject it.
-const Scenario* findScenario(diagnosis::CauseCode cause);
+/// Returns the scenario with this name, or null.
+const Scenario* findScenario(const std::string& name);
 
 /// Returns the new key used in key rotation scenarios. The poller has both keys.
 base::Bytes rotatedKey();
