@@ -75,6 +75,9 @@ std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snap
     store.suspicions.updateMutualSuspicions(snapshot);
     const Observations observed{snapshot, partitions, store};
     const Evidence evidence = collectEvidence(observed);
+    if (!evidence.symptoms.empty()) {
+        store.timings.handleFault(snapshot.now());
+    }
 
     Hypotheses unported;
     runAllRules({observed, evidence}, unported);

@@ -30,6 +30,7 @@ struct InputVisitor {
         if (isResponse) {
             store.firstResponseAt = store.firstResponseAt.value_or(now);
             store.reachability.handleView(view);
+            store.protocolChecks.handleView(view);
             store.names.handleView(view);
         }
         const std::uint64_t revision = store.matrix.revision();
@@ -45,7 +46,11 @@ struct InputVisitor {
             event.name = store.tracker.findUniqueMemberByAddress(event.address);
         }
         store.reachability.handleFetchFailure(now, event);
+        store.protocolChecks.handleFetchFailure(event);
         return true;
+    }
+    bool operator()(const poller::EndpointChecked& event) {
+        return store.protocolChecks.handleCheck(event);
     }
     bool operator()(const poller::PollProgress& event) {
         const auto summarize = [&cadence = store.cadence] {
@@ -67,11 +72,13 @@ struct InputVisitor {
         return true;
     }
     bool operator()(const poller::LinkProbed& event) {
+        store.timings.handleLinkProbe(event);
         store.links.handleLinkProbe(now, event);
         store.checks.handle(event);
         return true;
     }
     bool operator()(const poller::ReverseProbeReceived& event) {
+        store.timings.handleReverseProbe(now, event);
         store.reachability.handleReverseProbe(now, event);
         store.checks.handle(event);
         return true;

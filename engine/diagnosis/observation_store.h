@@ -12,6 +12,8 @@
 #include "engine/diagnosis/state/address_history.h"
 #include "engine/diagnosis/state/member_tracker.h"
 #include "engine/diagnosis/state/poll_cadence.h"
+#include "engine/diagnosis/state/probe_timing_tracker.h"
+#include "engine/diagnosis/state/protocol_check_tracker.h"
 
 namespace swimscope::diagnosis {
 
@@ -35,6 +37,8 @@ struct ObservationStore {
 
     ViewMatrix matrix;
     ReachabilityTracker reachability;
+    ProtocolCheckTracker protocolChecks;
+    ProbeTimingTracker timings;
     AppStateTracker appStates;
     SuspicionTracker suspicions;
     AddressHistory names;

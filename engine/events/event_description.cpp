@@ -386,10 +386,6 @@ Description describe(const diagnosis::Change& event, const Context&) {
 }
 
 Description describe(const EndpointDiagnosed& event, const Context&) {
-    // A separate notice reports a problem that the session has corrected.
-    if (event.autoFixed) {
-        return std::nullopt;
-    }
     const diagnosis::EndpointDiagnosis& finding = *event.finding;
     return peerEvent(phrase("diagnosis"), finding.isHealthy() ? Severity::Info : Severity::Error,
                      finding.address, finding.text);

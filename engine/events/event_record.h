@@ -111,9 +111,6 @@ struct StatusUpdated {
 struct EndpointDiagnosed {
     poller::PollerCommandId id = 0;
     base::Shared<diagnosis::EndpointDiagnosis> finding;
-    /// True if the session works around the diagnosed problem by switching to another configured
-    /// encryption key, and continues.
-    bool autoFixed = false;
 };
 /// Whether and how fast a live session polls. Emitted at the start and after SetPollingCommand.
 struct PollingState {

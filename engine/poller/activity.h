@@ -36,7 +36,7 @@ struct PollerContext {
         : options(initialOptions),
           security(std::move(initialSecurity)),
           random(seed),
-          sender(security, random.next()),
+          sender(peerSecurity, random.next()),
           knownMembers(options.defaultPort) {}
     PollerContext(const PollerContext&) = delete;
     PollerContext& operator=(const PollerContext&) = delete;
@@ -54,6 +54,7 @@ struct PollerContext {
     PollerOptions options;
     /// Label and encryption keys. The keys may change while polling.
     wire::Security security;
+    PeerSecurity peerSecurity{security};
     base::Random random;
     Sender sender;
     KnownMembers knownMembers;

@@ -62,6 +62,9 @@ struct CheckEndpoint {
     bool reverseProbe = false;
     /// The six version bytes that the local node would advertise. Empty if no join is planned.
     base::Bytes versions = {};
+    /// Only identifies the protocol, the label and the encryption. Such a check waits for the
+    /// traffic budget, and is skipped if another check of the address is running.
+    bool protocolOnly = false;
 };
 /// Sends an application-level query, such as a Serf query, to one member. A user message counts as
 /// the response if it comes from that member, starts with `responseType` and arrives within

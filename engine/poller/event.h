@@ -38,7 +38,7 @@ enum class FetchError : std::uint8_t {
     Unresponsive,        ///< The peer accepted the connection but sent no data.
     Closed,              ///< The peer accepted the connection and closed it without sending data.
     Truncated,           ///< The response ended before any usable data.
-    KeyMismatch,         ///< The peer uses a different key, or only one side uses encryption.
+    KeyMismatch,         ///< The response is encrypted with a key that is not configured.
     InvalidResponse,     ///< The response is not a member list.
     Skipped,             ///< Not attempted because of backoff or an unresolved host name.
     Other,

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -83,6 +84,8 @@ struct MemberView {
     bool encrypted = false;
     /// Zero-based index of the key that decrypted the response.
     std::size_t keyIndex = 0;
+    /// True if a key is configured and the settings do not allow for plaintext peers.
+    bool expectsEncryption = false;
     bool compressed = false;
     /// True if fetched through dskit's transport, which does not use UDP.
     bool tcpOnly = false;
@@ -92,6 +95,10 @@ struct MemberView {
 
     /// Returns the row for `name`, or null if the node is not listed.
     const ViewRow* find(std::string_view name) const;
+    /// Returns `keyIndex`, or nullopt for a plaintext response.
+    std::optional<std::size_t> key() const {
+        return encrypted ? std::optional(keyIndex) : std::nullopt;
+    }
     base::Duration elapsed() const { return receivedAt - requestedAt; }
 };
 using MemberViewRef = std::shared_ptr<const MemberView>;

@@ -41,7 +41,9 @@ void Poller::Impl::handlePacket(base::Instant at, const base::Endpoint& from,
     now = at;
     sender = from;
     bytesReceived += bytes.size();
-    decoder.decode(bytes, context.security, *this);
+    const PeerSecurity& peers = context.peerSecurity;
+    decoder.decode(bytes, peers.respondsInPlaintext(from) ? peers.forResponses() : context.security,
+                   *this);
 }
 
 void Poller::Impl::onMessage(wire::MessageType type, base::BytesView body) {
@@ -76,7 +78,9 @@ void Poller::Impl::onMessage(wire::MessageType type, base::BytesView body) {
         case MessageType::Suspect:
         case MessageType::Dead:
         case MessageType::User:
-            if (captureGossip) {
+            // The local node must not receive plaintext that it would reject itself.
+            if (captureGossip && !(context.security.verifyIncoming &&
+                                   context.peerSecurity.respondsInPlaintext(sender))) {
                 gossip.push_back({sender, type, base::toBytes(body)});
             }
             dispatch(
@@ -110,6 +114,7 @@ void Poller::submitCommand(base::Instant now, PollerCommandId id, PollerCommand 
 
 void Poller::setSecurity(wire::Security security) {
     m_impl->context.security = std::move(security);
+    m_impl->context.peerSecurity.reset();
 }
 
 void Poller::setLocalAddresses(const base::Endpoint& self, std::optional<base::Endpoint> other) {

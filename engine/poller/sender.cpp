@@ -19,11 +19,6 @@ base::Bytes encodePing(std::uint32_t seqNo, std::string_view node) {
     return wire::encoded(ping);
 }
 
-const wire::Security& plainSecurity() {
-    static const wire::Security kPlain;
-    return kPlain;
-}
-
 /// Offset of the random field in the ClientHello.
 constexpr std::size_t kTlsRandom = 11;
 /// TLS 1.2 ClientHello with widely supported parameters (RFC 5246 section 7.4.1.2).
@@ -46,7 +41,7 @@ constexpr std::uint8_t kTlsHello[] = {
 
 }  // namespace
 
-Sender::Sender(const wire::Security& security, std::uint64_t seed)
+Sender::Sender(const PeerSecurity& security, std::uint64_t seed)
     : m_security(security),
       m_random(seed),
       // Start the sequence numbers in a range that members are unlikely to reach, so that the
@@ -100,14 +95,10 @@ io::ExchangeId Sender::open(const base::Endpoint& to, base::Duration timeout,
 }
 
 void Sender::sendLabel(io::ExchangeId stream) {
-    base::Bytes header = wire::encodeLabelHeader(m_security);
+    base::Bytes header = wire::encodeLabelHeader(m_security.forResponses());
     if (!header.empty()) {
         sendRaw(stream, std::move(header));
     }
-}
-
-void Sender::sendEmptyPushPull(io::ExchangeId id, bool encrypt) {
-    sendEmptyPushPull(id, encrypt ? m_security : plainSecurity());
 }
 
 void Sender::sendEmptyPushPull(io::ExchangeId id, const wire::Security& security) {
@@ -115,8 +106,8 @@ void Sender::sendEmptyPushPull(io::ExchangeId id, const wire::Security& security
 }
 
 void Sender::sendStreamPing(io::ExchangeId id, std::uint32_t seqNo, std::string_view node,
-                            bool encrypt) {
-    sendStreamMessage(id, encodePing(seqNo, node), encrypt ? m_security : plainSecurity());
+                            const wire::Security& security) {
+    sendStreamMessage(id, encodePing(seqNo, node), security);
 }
 
 void Sender::sendDskitStreamType(io::ExchangeId id) {
@@ -159,7 +150,8 @@ void Sender::takeActions(std::vector<io::Action>& out) {
 void Sender::sendPacket(const base::Endpoint& to, base::BytesView message) {
     wire::PacketOptions options{.compress = false};
     m_random.fill(options.nonce);
-    base::Bytes bytes = wire::encodePacket(std::span(&message, 1), m_security, options);
+    base::Bytes bytes =
+        wire::encodePacket(std::span(&message, 1), m_security.forRequests(to), options);
     ++m_packetsSent;
     m_bytesSent += bytes.size();
     m_actions.emplace_back(io::SendDatagram{to, std::move(bytes)});

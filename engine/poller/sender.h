@@ -6,8 +6,8 @@
 #include "engine/base/address.h"
 #include "engine/base/random.h"
 #include "engine/io/action.h"
+#include "engine/poller/peer_security.h"
 #include "engine/wire/message.h"
-#include "engine/wire/security.h"
 
 namespace swimscope::poller {
 
@@ -17,7 +17,7 @@ namespace swimscope::poller {
 class Sender {
 public:
     /// `security` must outlive the sender. `seed` seeds the generator for encryption nonces.
-    Sender(const wire::Security& security, std::uint64_t seed);
+    Sender(const PeerSecurity& security, std::uint64_t seed);
 
     /// Returns the next ping sequence number, which is never 0.
     std::uint32_t nextSeqNo();
@@ -40,13 +40,10 @@ public:
                         std::string_view node = {});
     /// Sends the label header if a label is configured. Call once per stream, before any message.
     void sendLabel(io::ExchangeId stream);
-    /// Sends a push/pull without nodes, user state or join flag. Sends plaintext if `encrypt` is
-    /// false.
-    void sendEmptyPushPull(io::ExchangeId stream, bool encrypt = true);
-    /// Sends an empty push/pull with the given security settings instead of the configured ones.
+    /// Sends a push/pull without nodes, user state or join flag.
     void sendEmptyPushPull(io::ExchangeId stream, const wire::Security& security);
     void sendStreamPing(io::ExchangeId stream, std::uint32_t seqNo, std::string_view node,
-                        bool encrypt = true);
+                        const wire::Security& security);
     /// Sends the byte that starts a stream in dskit's transport. Must precede the label.
     void sendDskitStreamType(io::ExchangeId stream);
     /// sendLabelPrefix() sends the first byte of a label header, and sendLabelSuffix() completes
@@ -72,7 +69,7 @@ private:
                            const wire::Security& security);
     void sendRaw(io::ExchangeId id, base::Bytes bytes);
 
-    const wire::Security& m_security;
+    const PeerSecurity& m_security;
     base::Random m_random;
     std::uint32_t m_seqNo = 0;
     std::uint64_t m_lastStream = 0;

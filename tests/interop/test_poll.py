@@ -181,8 +181,6 @@ class PollTest(Case):
         second = run_undisturbed(agents, "members", agents[0].address,
                                  more=["--key", new_key(), "--key", key])
         self.assertEqual(second.status, 0, second.errors)
-        self.assertEqual(second.errors.count("Swimscope has switched to that key"), 1,
-                         second.errors)
 
     def test_key_for_an_unencrypted_cluster(self):
         agents = self.agents(1)

@@ -44,10 +44,9 @@ private:
 
     void onDiagnosis(const events::EndpointDiagnosed& diagnosed) override {
         PollCommand::onDiagnosis(diagnosed);
-        m_keySwitched = m_keySwitched || diagnosed.autoFixed;
         // A different service responded at this address, so no member list will arrive.
         const diagnosis::EndpointDiagnosis& finding = *diagnosed.finding;
-        if (!diagnosed.autoFixed && !finding.responds && !finding.bytes.empty()) {
+        if (!finding.responds && !finding.bytes.empty()) {
             std::erase_if(m_fetches, [&](const auto& fetch) {
                 return isSeedAt(fetch.second, finding.address);
             });
@@ -63,10 +62,6 @@ private:
         if (!m_fetches.empty() || !m_checks.empty()) {
             return;
         }
-        if (std::exchange(m_keySwitched, false)) {
-            m_diagnosed.clear();
-            return start();
-        }
         m_isReachable = !m_printer.results().views.empty();
         finishRound([this] { start(); });
     }
@@ -75,8 +70,6 @@ private:
     std::set<swim::CommandId> m_checks;
     /// Unresponsive addresses that have already been checked for the cause of their current outage.
     std::set<std::string> m_diagnosed;
-    /// True if the session switched to a key that the nodes accept during this round.
-    bool m_keySwitched = false;
 };
 
 }  // namespace

@@ -96,8 +96,7 @@ void PollCommand::handle(const events::EventRecord& record) {
     if (const auto* event = std::get_if<poller::PollerEvent>(&record.event)) {
         handlePollerEvent(*event);
     } else if (const auto* diagnosed = std::get_if<events::EndpointDiagnosed>(&record.event)) {
-        // A problem that the session works around is reported as a notice instead.
-        if (m_options.json && !diagnosed->autoFixed) {
+        if (m_options.json) {
             m_loop.print(eventJson(record, {}));
         }
         onDiagnosis(*diagnosed);
@@ -140,12 +139,10 @@ void PollCommand::reportSkippedNodes(std::size_t count) {
 }
 
 void PollCommand::onDiagnosis(const events::EndpointDiagnosed& diagnosed) {
-    if (!diagnosed.autoFixed) {
-        m_progress.finish();
-        writeText(m_stdio.errors, diagnosisText(*diagnosed.finding));
-        ++m_diagnosedSeeds;
-        finishIfUnreachable();
-    }
+    m_progress.finish();
+    writeText(m_stdio.errors, diagnosisText(*diagnosed.finding));
+    ++m_diagnosedSeeds;
+    finishIfUnreachable();
 }
 
 /// Ends a one-shot command that reached no node, once the session has diagnosed every seed.

@@ -66,6 +66,10 @@ Phrase formatRequest(const poller::CheckRequest& tried, const EndpointCheckResul
             return phrase("label sent in two parts");
         case CheckKind::Dskit:
             return phrase("push/pull over the dskit transport (prefix 0x02)");
+        case CheckKind::DskitUnlabeled:
+            return phrase("push/pull over the dskit transport without a label");
+        case CheckKind::DskitPartialLabel:
+            return phrase("label sent in two parts over the dskit transport");
         case CheckKind::TlsHello:
             return phrase("TLS ClientHello");
         case CheckKind::Ping:
@@ -122,11 +126,16 @@ std::string quoteUntrusted(std::string_view text) {
 
 Phrase formatGossipPortAdvice(const EndpointCheckResult& check) {
     const auto port = apps::findProductPort(check.address.port);
-    return port && port->use != apps::PortService::Gossip
-               ? phrase("Use the {0} gossip port (default: {1}).", port->product, port->gossip)
-               : phrase(
-                     "Use the gossip port (defaults: Serf 7946, Consul 8301 and 8302, Nomad 4648, "
-                     "Alertmanager 9094).");
+    if (check.protocolOnly || (port && port->use == apps::PortService::Gossip)) {
+        return phrase(
+            "Check the address, and which process or proxy listens on port {0} there (ss -ltnp).",
+            check.address.port);
+    }
+    return port ? phrase("Use the {0} gossip port (default: {1}).", port->product, port->gossip)
+                : phrase(
+                      "Check that {0} is the gossip port (defaults: Serf 7946, Consul 8301 and "
+                      "8302, Nomad 4648, Alertmanager 9094).",
+                      check.address.port);
 }
 
 std::vector<Phrase> formatEvidence(const EndpointCheckResult& check) {

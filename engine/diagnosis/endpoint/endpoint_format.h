@@ -12,7 +12,8 @@ namespace swimscope::diagnosis {
 /// Returns untrusted text in single quotes, truncated and without control characters.
 std::string quoteUntrusted(std::string_view text);
 
-/// Returns advice on which port to use. Names the product if the checked port is a known one.
+/// Returns advice for a port at which another service responds. Suggests a different port only if
+/// the checked port is not known to be a gossip port.
 base::Phrase formatGossipPortAdvice(const poller::EndpointCheckResult& check);
 
 /// Formats each request of an endpoint check and its response as one line.

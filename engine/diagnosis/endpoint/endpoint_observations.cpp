@@ -77,6 +77,8 @@ void addFollowUpObservations(const CheckResponse& response, Facts& signs) {
     const bool web = reply == CheckReply::Http || reply == CheckReply::Http2;
     signs.add(Fact::Http, web);
     signs.add(Fact::Tls, reply == CheckReply::Tls);
+    signs.add(Fact::Dskit, poller::usesDskit(response.request.kind) &&
+                               (isMemberlistReply(reply) || reply == CheckReply::LabelRead));
     switch (response.request.kind) {
         case CheckKind::AsConfigured:
             break;
@@ -85,15 +87,18 @@ void addFollowUpObservations(const CheckResponse& response, Facts& signs) {
             signs.add(Fact::MemberList, reply == CheckReply::MemberList);
             break;
         case CheckKind::Unlabeled:
-            signs.add(Fact::LabelNotExpected, isMemberlistReply(reply));
+        case CheckKind::DskitUnlabeled:
+            // An unknown key makes every response undecodable, with or without the label.
+            signs.add(Fact::LabelNotExpected,
+                      isMemberlistReply(reply) &&
+                          !(reply == CheckReply::WrongKey && signs.has(Fact::WrongKey)));
             break;
         case CheckKind::PartialLabel:
+        case CheckKind::DskitPartialLabel:
             signs.add(Fact::LabelMismatch, reply == CheckReply::LabelRead);
             signs.add(Fact::LabelUnsupported, reply == CheckReply::Closed);
             break;
         case CheckKind::Dskit:
-            signs.add(Fact::Dskit, isMemberlistReply(reply));
-            break;
         case CheckKind::TlsHello:
             break;
         case CheckKind::Ping:

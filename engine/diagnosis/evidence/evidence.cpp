@@ -33,6 +33,7 @@ Evidence collectEvidence(const Observations& observed) {
     };
     addSymptomFacts();
     collectResponseEvidence(observed, evidence);
+    collectProtocolEvidence(observed, evidence);
     collectIdentityEvidence(observed, evidence);
     collectPathEvidence(observed, evidence);
     collectConnectivityEvidence(observed, evidence);

@@ -10,6 +10,7 @@
 #include "engine/base/time.h"
 #include "engine/diagnosis/evidence/fact.h"
 #include "engine/diagnosis/observation_store.h"
+#include "engine/diagnosis/probe_request.h"
 #include "engine/diagnosis/state/cluster_snapshot.h"
 #include "engine/diagnosis/state/partitions.h"
 
@@ -48,12 +49,24 @@ struct NodeEvidence {
     std::string_view name() const { return status.name(); }
 };
 
+/// A node or seed that responds in another protocol, or with another key or label.
+struct ProtocolMismatch {
+    /// The node's name, or the address of a seed that is not a member.
+    std::string name;
+    const poller::EndpointCheckResult& check;
+    /// The facts that the check observed, and PeersReadable.
+    Facts facts;
+};
+
 /// The facts that the rules match against in one evaluation.
 struct Evidence {
     std::vector<Symptom> symptoms;
     Facts cluster;
     /// One entry for each of ClusterSnapshot::nontrivialRows(), by row.
     std::map<std::size_t, NodeEvidence> nodes;
+    std::vector<ProtocolMismatch> mismatches;
+    /// The probes that the collectors need regardless of any finding.
+    std::vector<ProbeRequest> probeRequests;
 
     /// Returns the entry of a member, and adds it if there is none.
     NodeEvidence& node(const ClusterSnapshot& snapshot, std::size_t member);
@@ -67,6 +80,7 @@ struct Evidence {
 Evidence collectEvidence(const Observations& observed);
 
 void collectResponseEvidence(const Observations& observed, Evidence& evidence);
+void collectProtocolEvidence(const Observations& observed, Evidence& evidence);
 void collectIdentityEvidence(const Observations& observed, Evidence& evidence);
 void collectPathEvidence(const Observations& observed, Evidence& evidence);
 void collectConnectivityEvidence(const Observations& observed, Evidence& evidence);

@@ -65,7 +65,10 @@ enum class Fact : std::uint8_t {
     OtherPort,      ///< The port is a known product port that is not used for gossip.
     /// A protocol check got a response that is not a member list, so a process is running.
     RespondsOtherwise,
-    MinorityKey,  ///< The node encrypts with a different key than most nodes.
+    /// The node accepts connections but returns no member list, and the protocol check is pending.
+    ProtocolUntested,
+    MinorityKey,    ///< The node's key, or its use of plaintext, differs from that of most nodes.
+    PeersReadable,  ///< Cluster: some nodes return their member lists with the configured settings.
 
     // The path between this host and a node (evidence/path_evidence.cpp).
     PathClean,       ///< A ping series had no significant loss, delay or stall.

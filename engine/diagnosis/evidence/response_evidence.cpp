@@ -24,8 +24,6 @@ void collectResponseEvidence(const Observations& observed, Evidence& evidence) {
         node.facts.add(Fact::UdpAck, reach->isFetchFailing() ? reach->hasUdpAckSinceFailure()
                                                              : reach->isAckingPings());
         node.facts.add(Fact::TcpAck, reach->hasTcpAckSinceFailure());
-        node.facts.add(Fact::RespondsOtherwise, failsWith(FetchError::KeyMismatch) ||
-                                                    failsWith(FetchError::InvalidResponse));
         node.facts.add(Fact::MinorityKey, observed.snapshot.usesMinorityKey(node.name()));
     }
 }

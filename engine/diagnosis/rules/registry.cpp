@@ -20,6 +20,7 @@ public:
           m_symptoms(evidence.symptoms),
           m_disabled(disabled),
           m_isExplained(m_symptoms.size()) {
+        m_results.probeRequests = evidence.probeRequests;
         for (std::size_t i = 0; i < m_symptoms.size(); ++i) {
             const Symptom& symptom = m_symptoms[i];
             m_byNode[symptom.node].push_back(i);
@@ -43,6 +44,9 @@ public:
             if (rule.node.matches(node.facts)) {
                 rule.node.report(m_context, node, reporter.add(node.name()).culprit(node.name()));
             }
+        }
+        if (rule.mismatchTitle) {
+            reportMismatches(code, reporter);
         }
         for (FindingBuilder& finding : reporter.findings()) {
             addFinding(rule, finding.build());
@@ -68,6 +72,31 @@ public:
 
 private:
     using SymptomIndex = std::unordered_map<std::string_view, std::vector<std::size_t>>;
+
+    /// Applies the rule's endpoint clause to the results of the protocol checks.
+    void reportMismatches(CauseCode code, Reporter& out) const {
+        const Rule& rule = findRule(code);
+        FindingBuilder* finding = nullptr;
+        std::vector<std::string> names;
+        for (const ProtocolMismatch& mismatch : m_context.evidence.mismatches) {
+            if (findEndpointCause(mismatch.facts) != code) {
+                continue;
+            }
+            if (!finding) {
+                const EndpointMessage message = rule.endpoint.report(mismatch.check);
+                finding = &out.add("protocol").evidence(message.text).advice(message.advice);
+            }
+            const Facts facts = m_context.factsOf(mismatch.name);
+            if (facts.hasAny({Fact::ReportedDead, Fact::Reaped}) ||
+                !facts.has(Fact::PeersReadable)) {
+                finding->severity(Severity::Critical);
+            }
+            finding->culprit(names.emplace_back(mismatch.name));
+        }
+        if (finding) {
+            finding->text(phrase(*rule.mismatchTitle, formatList(names, /*maxShown=*/2)));
+        }
+    }
 
     /// Returns the indexes of the symptoms that the finding can explain.
     std::set<std::size_t> findSymptoms(const Rule& rule, const Finding& finding) const {

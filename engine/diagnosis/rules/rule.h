@@ -79,6 +79,11 @@ struct CandidateClause {
     base::Phrase check = {};
 };
 
+/// The symptoms of a node that cannot exchange messages with its peers.
+inline constexpr Facts kNoContactSymptoms{Fact::ReportedDead, Fact::ReportedSuspect, Fact::Missing,
+                                          Fact::Reaped,       Fact::FetchFailed,     Fact::NoAck,
+                                          Fact::LinkDown};
+
 enum class RuleKind : std::uint8_t {
     /// A finding is omitted if earlier findings already explain all of its symptoms.
     Cause,
@@ -104,6 +109,9 @@ struct Rule {
     Clause<void(const RuleContext&, Reporter&)> cluster = {};
     /// Matched against the result of an endpoint check.
     Clause<EndpointMessage(const poller::EndpointCheckResult&)> endpoint = {};
+    /// If set, the endpoint clause also applies to the protocol checks of nodes and seeds. All
+    /// matches form one finding. This is its title, and the argument is the list of names.
+    std::optional<base::Template<1>> mismatchTitle = {};
     CandidateClause candidate = {};
     /// Requested for each node for which the cause is a candidate, and for the culprits of its
     /// findings, so that the evidence stays current.

@@ -55,18 +55,18 @@ ClusterSnapshot::ClusterSnapshot(base::Instant now, const ViewMatrix& matrix,
         std::any_of(reachability.all().begin(), reachability.all().end(), [](const auto& entry) {
             return entry.second.hasPacketLoss() && !entry.second.hasAmbiguousAddress();
         });
-    std::map<std::size_t, std::size_t> keys;
+    std::map<std::optional<std::size_t>, std::size_t> keys;
     for (const std::size_t responder : m_responders) {
-        const poller::MemberView& view = *matrix.view(responder);
-        if (view.encrypted && ++keys[view.keyIndex] > (m_majorityKey ? keys[*m_majorityKey] : 0)) {
-            m_majorityKey = view.keyIndex;
+        const auto key = matrix.view(responder)->key();
+        if (++keys[key] > keys[m_majorityKey]) {
+            m_majorityKey = key;
         }
     }
 }
 
 bool ClusterSnapshot::usesMinorityKey(std::string_view name) const {
     const auto responder = findResponder(name);
-    return responder && view(*responder).encrypted && view(*responder).keyIndex != m_majorityKey;
+    return responder && view(*responder).key() != m_majorityKey;
 }
 
 bool ClusterSnapshot::isResponding(std::size_t member) const {

@@ -68,8 +68,8 @@ public:
     /// throughout the cluster.
     bool hasAnyPacketLoss() const { return m_hasAnyPacketLoss; }
 
-    /// Returns true if the node encrypts with a different key than most nodes, so it may be unable
-    /// to decrypt their messages.
+    /// Returns true if the node differs from most nodes in its key or its use of plaintext, so it
+    /// may be unable to decode their messages.
     bool usesMinorityKey(std::string_view name) const;
 
     std::size_t responderCount() const { return m_responders.size(); }
@@ -119,7 +119,7 @@ private:
     std::vector<std::size_t> m_responders;
     /// For each responder, whether its member list was received incompletely.
     std::vector<bool> m_isPartial;
-    /// Index of the key that most responders use. Empty if all respond in plaintext.
+    /// Index of the key that most responders use. Empty if most respond in plaintext.
     std::optional<std::size_t> m_majorityKey;
     bool m_hasAnyPacketLoss = false;
     base::Duration m_gossipPropagationTime;

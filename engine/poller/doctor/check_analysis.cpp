@@ -138,8 +138,7 @@ CheckReply classifyReply(CheckKind kind, const RawCheckResponse& raw,
     if (raw.end == RawCheckResponse::End::TimedOut) {
         return CheckReply::Unresponsive;
     }
-    return kind == CheckKind::PartialLabel && raw.followUpSent ? CheckReply::LabelRead
-                                                               : CheckReply::Closed;
+    return splitsLabel(kind) && raw.followUpSent ? CheckReply::LabelRead : CheckReply::Closed;
 }
 
 }  // namespace
@@ -185,7 +184,7 @@ namespace {
 std::optional<CheckRequest> firstUntriedRequest(const EndpointCheckResult& result,
                                                 std::span<const CheckKind> kinds) {
     for (const CheckKind kind : kinds) {
-        if (kind == CheckKind::Unlabeled && result.label.empty()) {
+        if (omitsLabel(kind) && result.label.empty()) {
             continue;
         }
         const CheckResponse* tried = result.find(kind);
@@ -203,8 +202,13 @@ std::optional<CheckRequest> firstUntriedRequest(const EndpointCheckResult& resul
 /// was acked, the peer is known to run memberlist with the configured label. Only a TCP ping is
 /// then tried, and the requests that detect other labels and protocols are skipped.
 std::optional<CheckRequest> nextRequestAfterClose(const EndpointCheckResult& result) {
-    constexpr std::array kFallbacks{CheckKind::Ping, CheckKind::Unlabeled, CheckKind::PartialLabel,
-                                    CheckKind::Dskit, CheckKind::TlsHello};
+    constexpr std::array kFallbacks{CheckKind::Ping,
+                                    CheckKind::Unlabeled,
+                                    CheckKind::PartialLabel,
+                                    CheckKind::Dskit,
+                                    CheckKind::TlsHello,
+                                    CheckKind::DskitUnlabeled,
+                                    CheckKind::DskitPartialLabel};
     return firstUntriedRequest(
         result, std::span(kFallbacks).first(result.hasUdpAck() ? 1 : kFallbacks.size()));
 }
@@ -326,7 +330,11 @@ std::optional<CheckRequest> nextCheckRequest(const EndpointCheckResult& result) 
         case CheckReply::KeyRefused:
             return nextKeyRequest(result);
         case CheckReply::MemberList:
-            return nextRequestAfterMemberList(result);
+            return result.protocolOnly ? std::nullopt : nextRequestAfterMemberList(result);
+        case CheckReply::WrongKey:
+            // The label is authenticated with each message. A node without label support returns an
+            // encrypted error, which therefore cannot be decrypted while a label is configured.
+            return firstUntriedRequest(result, std::array{CheckKind::Unlabeled});
         default:
             return std::nullopt;
     }

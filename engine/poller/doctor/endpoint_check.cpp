@@ -20,20 +20,6 @@ constexpr base::Duration kDrainTime = std::chrono::milliseconds(200);
 /// the connection during this delay, whereas a node that parses labels waits for the rest.
 constexpr base::Duration kPartialLabelDelay = std::chrono::milliseconds(500);
 
-/// Returns a copy of `security` with `primary` as the primary key.
-wire::Security withPrimaryKey(const wire::Security& security, base::BytesView primary) {
-    wire::Security copy;
-    // Cannot fail, because the keys come from a valid keyring.
-    if (auto ring = wire::Keyring::create(security.keyring.keys(), primary)) {
-        copy.keyring = std::move(*ring);
-    }
-    copy.label = security.label;
-    copy.verifyIncoming = security.verifyIncoming;
-    copy.verifyOutgoing = security.verifyOutgoing;
-    copy.protocolVersion = security.protocolVersion;
-    return copy;
-}
-
 }  // namespace
 
 EndpointCheck::EndpointCheck(PollerContext& context, const CheckEndpoint& command)
@@ -44,6 +30,7 @@ EndpointCheck::EndpointCheck(PollerContext& context, const CheckEndpoint& comman
     m_result.target = command.address;
     m_result.expectedName = command.name;
     m_result.reversePingRequested = command.reverseProbe;
+    m_result.protocolOnly = command.protocolOnly;
     m_result.keys = context.security.keyring.keys().size();
     m_result.label = context.security.label;
 }
@@ -53,7 +40,7 @@ base::Duration EndpointCheck::stepTimeout() const {
 }
 
 const wire::Security& EndpointCheck::selectSecurity(CheckKind kind) const {
-    return kind == CheckKind::Unlabeled  ? m_unlabeled
+    return omitsLabel(kind)              ? m_unlabeled
            : kind == CheckKind::OtherKey ? m_otherKey
                                          : m_context.security;
 }
@@ -239,28 +226,24 @@ void EndpointCheck::open(base::Instant now, CheckRequest request) {
 void EndpointCheck::sendRequest(const CheckRequest& request) {
     Sender& sender = m_context.sender;
     const io::ExchangeId id = m_connection->id;
-    switch (request.kind) {
-        case CheckKind::AsConfigured:
-            sender.sendLabel(id);
-            return sender.sendEmptyPushPull(id);
-        case CheckKind::OtherKey:
-            sender.sendLabel(id);
-            return sender.sendEmptyPushPull(id, m_otherKey);
-        case CheckKind::Unlabeled:
-            return sender.sendEmptyPushPull(id, m_unlabeled);
-        case CheckKind::PartialLabel:
-            return sender.sendLabelPrefix(id);
-        case CheckKind::Dskit:
-            sender.sendDskitStreamType(id);
-            sender.sendLabel(id);
-            return sender.sendEmptyPushPull(id);
-        case CheckKind::TlsHello:
-            return sender.sendTlsHello(id);
-        case CheckKind::Ping:
-        case CheckKind::NamedPing:
-            sender.sendLabel(id);
-            return sender.sendStreamPing(id, sender.nextSeqNo(), request.targetName);
+    const CheckKind kind = request.kind;
+    if (kind == CheckKind::TlsHello) {
+        return sender.sendTlsHello(id);
     }
+    if (usesDskit(kind)) {
+        sender.sendDskitStreamType(id);
+    }
+    if (splitsLabel(kind)) {
+        return sender.sendLabelPrefix(id);
+    }
+    if (!omitsLabel(kind)) {
+        sender.sendLabel(id);
+    }
+    if (kind == CheckKind::Ping || kind == CheckKind::NamedPing) {
+        return sender.sendStreamPing(id, sender.nextSeqNo(), request.targetName,
+                                     selectSecurity(kind));
+    }
+    sender.sendEmptyPushPull(id, selectSecurity(kind));
 }
 
 bool EndpointCheck::handleStreamOpened(base::Instant now, io::ExchangeId id) {
@@ -268,9 +251,10 @@ bool EndpointCheck::handleStreamOpened(base::Instant now, io::ExchangeId id) {
         return false;
     }
     m_connection->open = true;
-    m_connection->due =
-        now + (m_connection->request.kind == CheckKind::PartialLabel ? kPartialLabelDelay
-                                                                     : stepTimeout() / 2);
+    // A slow path or proxy also delays the close, which must not look like waiting for a label.
+    m_connection->due = now + (splitsLabel(m_connection->request.kind)
+                                   ? kPartialLabelDelay + m_result.first().elapsed
+                                   : stepTimeout() / 2);
     m_connection->hardDeadline = now + m_context.options.streamTimeout;
     sendRequest(m_connection->request);
     return true;
@@ -469,7 +453,7 @@ void EndpointCheck::expire(base::Instant now) {
 void EndpointCheck::sendFollowUpBytes(base::Instant now) {
     m_connection->raw.followUpSent = true;
     m_connection->due = now + stepTimeout() / 2;
-    if (m_connection->request.kind == CheckKind::PartialLabel) {
+    if (splitsLabel(m_connection->request.kind)) {
         m_context.sender.sendLabelSuffix(m_connection->id);
     } else {
         // A line-based server does not respond until it receives a line terminator.

@@ -26,10 +26,23 @@ enum class CheckKind : std::uint8_t {
     /// The regular empty push/pull, preceded by the type byte that dskit's transport (Loki, Mimir,
     /// Tempo, Cortex) expects at the start of a stream.
     Dskit,
+    DskitUnlabeled,     ///< Like Unlabeled, but over dskit's transport.
+    DskitPartialLabel,  ///< Like PartialLabel, but over dskit's transport.
     TlsHello,
     Ping,       ///< A ping without a target name.
     NamedPing,  ///< A ping addressed to a specific node name.
 };
+
+inline bool omitsLabel(CheckKind kind) {
+    return kind == CheckKind::Unlabeled || kind == CheckKind::DskitUnlabeled;
+}
+inline bool splitsLabel(CheckKind kind) {
+    return kind == CheckKind::PartialLabel || kind == CheckKind::DskitPartialLabel;
+}
+inline bool usesDskit(CheckKind kind) {
+    return kind == CheckKind::Dskit || kind == CheckKind::DskitUnlabeled ||
+           kind == CheckKind::DskitPartialLabel;
+}
 
 /// One test request, sent on its own TCP connection.
 struct CheckRequest {
@@ -112,6 +125,8 @@ struct EndpointCheckResult {
     /// Number of configured keys. The first key is used for encryption.
     std::size_t keys = 0;
     std::string label;
+    /// See CheckEndpoint::protocolOnly.
+    bool protocolOnly = false;
     /// True if the host name could not be resolved. `resolveError` gives the reason.
     bool unresolved = false;
     std::string resolveError;

@@ -43,9 +43,17 @@ bool EndpointChecker::handleCommand(base::Instant now, PollerCommandId id,
             base::phrase("Too many endpoint checks are running. Try again when they finish."));
         return true;
     }
+    if (request->protocolOnly && std::ranges::any_of(m_checks, [request](const auto& active) {
+            return active->check.result().address.toString() == request->address;
+        })) {
+        context().completeCommand(id, /*ok=*/false,
+                                  base::phrase("The address is already being checked"));
+        return true;
+    }
     m_checks.push_back(std::make_unique<ActiveCheck>(id, context(), *request));
-    m_checks.back()->check.begin(now);
-    completeFinishedChecks();
+    m_checks.back()->startAt =
+        request->protocolOnly ? std::max(now, context().budget.availableAt()) : now;
+    expire(now);
     return true;
 }
 
@@ -98,6 +106,10 @@ bool EndpointChecker::handleHostResolved(base::Instant now, io::ResolveId id,
 
 void EndpointChecker::expire(base::Instant now) {
     for (const auto& active : m_checks) {
+        if (active->startAt && now >= *active->startAt) {
+            active->startAt.reset();
+            active->check.begin(now);
+        }
         active->check.expire(now);
     }
     completeFinishedChecks();
@@ -106,7 +118,7 @@ void EndpointChecker::expire(base::Instant now) {
 std::optional<base::Instant> EndpointChecker::deadline() const {
     std::optional<base::Instant> first;
     for (const auto& active : m_checks) {
-        const auto due = active->check.deadline();
+        const auto due = active->startAt ? active->startAt : active->check.deadline();
         if (due && (!first || *due < *first)) {
             first = due;
         }

@@ -39,6 +39,8 @@ private:
 
         PollerCommandId id;
         EndpointCheck check;
+        /// Set until the check has begun.
+        std::optional<base::Instant> startAt;
     };
     template <typename Handler>
     bool dispatch(Handler handler);

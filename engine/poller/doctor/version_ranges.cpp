@@ -31,7 +31,8 @@ constexpr VersionOffsets kVersionLayouts[] = {
 
 using Vsn = std::array<std::uint8_t, kVersions>;
 
-/// Nodes with identical version bytes. Only groups of alive nodes constrain the supported range.
+/// Nodes with identical version bytes. Only groups with an alive node constrain the supported
+/// range.
 struct VersionGroup {
     Vsn vsn{};
     bool setsRange = false;
@@ -45,20 +46,22 @@ struct Range {
 };
 
 std::vector<VersionGroup> groupByVersion(std::span<const ViewRow> rows) {
-    std::map<std::pair<Vsn, bool>, std::vector<const ViewRow*>> found;
+    std::map<Vsn, VersionGroup> found;
     for (const ViewRow& row : rows) {
         const base::BytesView bytes = row.identity->versionBytes();
         Vsn vsn{};
         if (bytes.size() >= kVersions) {
             std::copy_n(bytes.begin(), kVersions, vsn.begin());
         }
-        const bool setsRange = row.state == wire::NodeState::Alive && bytes.size() + 1 >= kVersions;
-        found[{vsn, setsRange}].push_back(&row);
+        VersionGroup& group = found[vsn];
+        group.vsn = vsn;
+        group.setsRange |= row.state == wire::NodeState::Alive && bytes.size() + 1 >= kVersions;
+        group.rows.push_back(&row);
     }
     std::vector<VersionGroup> groups;
     groups.reserve(found.size());
-    for (auto& [key, members] : found) {
-        groups.push_back({key.first, key.second, std::move(members)});
+    for (auto& [vsn, group] : found) {
+        groups.push_back(std::move(group));
     }
     std::stable_sort(
         groups.begin(), groups.end(),

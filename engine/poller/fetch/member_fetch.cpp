@@ -189,6 +189,9 @@ void MemberFetch::startFetch(base::Instant now) {
 
 void MemberFetch::handleFetchDone(base::Instant now) {
     const std::unique_ptr<PushPullRequest> request = std::move(m_request);
+    if (request->canRetryWithOtherKey() && !std::exchange(m_hasRetriedKey, true)) {
+        return startFetch(now);
+    }
     if (!request->view()) {
         if (!tryOtherTransport(now, *request)) {
             fail(now,

@@ -119,6 +119,7 @@ private:
     std::optional<FailureInfo> m_firstFailure;
     std::unique_ptr<NameSearch> m_search;
     std::unique_ptr<PresenceCheck> m_check;
+    bool m_hasRetriedKey = false;
     bool m_viewEmitted = false;
     Updates m_updates;
     /// The most recently reported failure.

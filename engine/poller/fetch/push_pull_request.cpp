@@ -51,7 +51,6 @@ PushPullRequest::PushPullRequest(base::Instant now, PollerContext& context,
                                  std::string_view expected, base::Duration timeout)
     : TcpRequest(context, address, expected, timeout),
       m_identities(identities),
-      m_address(address),
       m_timeout(timeout),
       m_requestedAt(now),
       // The I/O layer enforces the connect timeout and reports an error. This longer deadline
@@ -62,10 +61,10 @@ void PushPullRequest::sendRequest(base::Instant now) {
     m_timeout = context().options.streamTimeout;
     m_deadline = now + m_timeout;
     m_requestedAt = now;
-    m_decoder =
-        std::make_unique<wire::StreamDecoder>(context().security, wire::StreamDecoder::Role::Dialer,
-                                              wire::StreamDecoder::NodeParsing::Deferred);
-    context().sender.sendEmptyPushPull(stream());
+    m_decoder = std::make_unique<wire::StreamDecoder>(context().peerSecurity.forResponses(),
+                                                      wire::StreamDecoder::Role::Dialer,
+                                                      wire::StreamDecoder::NodeParsing::Deferred);
+    context().sender.sendEmptyPushPull(stream(), requestSecurity());
 }
 
 void PushPullRequest::read(base::Instant now, base::BytesView bytes) {
@@ -87,6 +86,7 @@ void PushPullRequest::handleProgress(base::Instant now, Progress progress) {
     if (progress == Progress::Failed) {
         return finishResponse(now, decodeErrorKind(), decodeErrorText());
     }
+    m_canRetryWithOtherKey = recordEncryption(*m_decoder);
     if (const auto* err = std::get_if<wire::Err>(&m_decoder->message())) {
         return fail(FetchError::InvalidResponse,
                     base::phrase("the node returned an error: {0}",
@@ -144,7 +144,7 @@ void PushPullRequest::finishResponse(base::Instant now, FetchError errorKind,
                                    : base::phrase("the returned member list is empty"));
     }
     MemberView& result = m_view.emplace();
-    result.address = m_address;
+    result.address = address();
     result.rows = std::move(response.rows);
     result.userState = std::move(response.userState);
     result.requestedAt = m_requestedAt;
@@ -152,6 +152,8 @@ void PushPullRequest::finishResponse(base::Instant now, FetchError errorKind,
     result.wireBytes = m_decoder->bytesReceived();
     result.encrypted = m_decoder->keyIndex().has_value();
     result.keyIndex = m_decoder->keyIndex().value_or(0);
+    result.expectsEncryption =
+        context().security.encryptionEnabled() && context().security.verifyIncoming;
     result.compressed = m_decoder->wasCompressed();
     result.tcpOnly = isTcpOnly();
     result.partial = response.partial || !truncationReason.empty();
@@ -175,8 +177,6 @@ base::Phrase PushPullRequest::decodeErrorText() const {
     switch (m_decoder->fault()) {
         case wire::StreamFault::Undecryptable:
             return base::phrase("none of the configured gossip keys decrypts the response");
-        case wire::StreamFault::NotEncrypted:
-            return base::phrase("the response is not encrypted, but a gossip key is configured");
         case wire::StreamFault::EncryptedWithoutKey:
             return base::phrase("the response is encrypted, but no gossip key is configured");
         case wire::StreamFault::Truncated:
@@ -186,6 +186,7 @@ base::Phrase PushPullRequest::decodeErrorText() const {
                     "not a memberlist port)");
             }
             return base::phrase("truncated response: {0}", m_decoder->faultReason());
+        case wire::StreamFault::NotEncrypted:
         case wire::StreamFault::TooLarge:
         case wire::StreamFault::BadCompress:
         case wire::StreamFault::BadMessage:
@@ -199,11 +200,11 @@ base::Phrase PushPullRequest::decodeErrorText() const {
 FetchError PushPullRequest::decodeErrorKind() const {
     switch (m_decoder->fault()) {
         case wire::StreamFault::Undecryptable:
-        case wire::StreamFault::NotEncrypted:
         case wire::StreamFault::EncryptedWithoutKey:
             return FetchError::KeyMismatch;
         case wire::StreamFault::Truncated:
             return m_decoder->bytesReceived() == 0 ? FetchError::Closed : FetchError::Truncated;
+        case wire::StreamFault::NotEncrypted:
         case wire::StreamFault::TooLarge:
         case wire::StreamFault::BadCompress:
         case wire::StreamFault::BadMessage:

@@ -40,6 +40,9 @@ public:
     std::optional<MemberView>& view() { return m_view; }
     const base::LocalizedText& failureReason() const { return m_reason; }
     FetchError errorKind() const { return m_errorKind; }
+    /// Returns true if the node rejected the request's encryption, and a new request would use
+    /// another key or plaintext.
+    bool canRetryWithOtherKey() const { return m_canRetryWithOtherKey; }
 
 private:
     void sendRequest(base::Instant now) override;
@@ -54,7 +57,6 @@ private:
     FetchError decodeErrorKind() const;
 
     IdentityCache& m_identities;
-    base::Endpoint m_address;
     base::Duration m_timeout;
     base::Instant m_requestedAt;
     base::Instant m_deadline;
@@ -63,6 +65,7 @@ private:
     std::optional<MemberView> m_view;
     base::LocalizedText m_reason;
     FetchError m_errorKind = FetchError::Other;
+    bool m_canRetryWithOtherKey = false;
 };
 
 /// Formats a duration as "10 s" or "1500 ms".

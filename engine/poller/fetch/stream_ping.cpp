@@ -14,10 +14,10 @@ StreamPing::StreamPing(base::Instant now, PollerContext& context, const base::En
 
 void StreamPing::sendRequest(base::Instant now) {
     m_requestedAt = now;
-    m_decoder = std::make_unique<wire::StreamDecoder>(context().security,
+    m_decoder = std::make_unique<wire::StreamDecoder>(context().peerSecurity.forResponses(),
                                                       wire::StreamDecoder::Role::Dialer);
     ++context().pings;
-    context().sender.sendStreamPing(stream(), m_seqNo, m_name);
+    context().sender.sendStreamPing(stream(), m_seqNo, m_name, requestSecurity());
 }
 
 void StreamPing::read(base::Instant now, base::BytesView bytes) {
@@ -26,6 +26,7 @@ void StreamPing::read(base::Instant now, base::BytesView bytes) {
         return;
     }
     if (progress == wire::StreamDecoder::Progress::Done) {
+        recordEncryption(*m_decoder);
         const auto* ack = std::get_if<wire::Ack>(&m_decoder->message());
         if (ack != nullptr && ack->seqNo == m_seqNo) {
             m_rtt = now - m_requestedAt;

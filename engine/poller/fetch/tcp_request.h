@@ -8,6 +8,7 @@
 #include "engine/io/exchange_id.h"
 #include "engine/io/failure.h"
 #include "engine/poller/activity.h"
+#include "engine/wire/stream_codec.h"
 
 namespace swimscope::poller {
 
@@ -19,6 +20,7 @@ public:
     TcpRequest(PollerContext& context, const base::Endpoint& at, std::string_view name,
                base::Duration timeout)
         : m_context(context),
+          m_address(at),
           m_stream(context.sender.open(at, timeout, name)),
           m_tcpOnly(context.knownMembers.isTcpOnly(at)) {}
     virtual ~TcpRequest() { close(); }
@@ -68,6 +70,16 @@ protected:
 
     PollerContext& context() { return m_context; }
     const PollerContext& context() const { return m_context; }
+    const base::Endpoint& address() const { return m_address; }
+    const wire::Security& requestSecurity() const {
+        return m_context.peerSecurity.forRequests(m_address);
+    }
+    /// Records the encryption of a complete response. Returns true if the node rejected the
+    /// request's encryption and another configured setting may work.
+    bool recordEncryption(const wire::StreamDecoder& response) {
+        return m_context.peerSecurity.handleResponse(
+            m_address, response.keyIndex(), std::holds_alternative<wire::Err>(response.message()));
+    }
     void finish() {
         m_done = true;
         close();
@@ -82,6 +94,7 @@ private:
     }
 
     PollerContext& m_context;
+    base::Endpoint m_address;
     io::ExchangeId m_stream;
     bool m_tcpOnly;
     bool m_open = true;

@@ -52,7 +52,7 @@ bool SessionNotices::apply(const events::EventRecord& report) {
         m_failures.erase(base::Endpoint{});
         clearWarning();
     } else if (const auto* diagnosed = eventAs<events::EndpointDiagnosed>(report);
-               diagnosed != nullptr && !diagnosed->finding->isHealthy() && !diagnosed->autoFixed) {
+               diagnosed != nullptr && !diagnosed->finding->isHealthy()) {
         m_failures[diagnosed->finding->address] = *diagnosed->finding;
     } else {
         return false;

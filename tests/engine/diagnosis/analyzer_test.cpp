@@ -363,22 +363,6 @@ TEST(Analyzer, IgnoresNodeOnThisHostDuringNetworkOutage) {
     EXPECT_EQ(scenario.status().counts.alive, 5u);
 }
 
-TEST(Analyzer, KeyChangeIsNotConnectionLoss) {
-    AnalyzerFixture scenario;
-    const auto all = memberNames("a", 3);
-    scenario.pollRound(all);
-    for (int i = 0; i < 3; ++i) {
-        scenario.wait(5s);
-        for (const std::string& member : all) {
-            scenario.feedNoResponse(member, poller::FetchError::KeyMismatch);
-        }
-    }
-    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::WrongKey);
-    scenario.wait(5s).pollRound(all);
-    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
-}
-
 TEST(Analyzer, BlamesOnlyLocalFirewall) {
     AnalyzerFixture scenario;
     scenario.feedNoResponse("10.0.0.1:7946", poller::FetchError::Forbidden);

@@ -12,10 +12,11 @@ const base::Endpoint kPeer{base::IpAddress::v4(127, 0, 0, 1), 7946};
 
 TEST(Sender, EncodesEmptyPushPull) {
     wire::Security plain;
-    Sender sender(plain, /*seed=*/1);
+    const PeerSecurity peers(plain);
+    Sender sender(peers, /*seed=*/1);
     const auto id = sender.open(kPeer, std::chrono::seconds(1));
     sender.sendLabel(id);
-    sender.sendEmptyPushPull(id);
+    sender.sendEmptyPushPull(id, peers.forRequests({}));
     std::vector<io::Action> actions;
     sender.takeActions(actions);
     ASSERT_EQ(actions.size(), 2u);
@@ -28,7 +29,8 @@ TEST(Sender, EncodesEmptyPushPull) {
 TEST(Sender, SendsLabelHeaderFirst) {
     wire::Security labeled;
     labeled.label = "eu";
-    Sender sender(labeled, /*seed=*/1);
+    const PeerSecurity peers(labeled);
+    Sender sender(peers, /*seed=*/1);
     const auto id = sender.open(kPeer, std::chrono::seconds(1));
     sender.sendLabel(id);
     std::vector<io::Action> actions;
@@ -39,7 +41,8 @@ TEST(Sender, SendsLabelHeaderFirst) {
 
 TEST(Sender, IncrementsSeqNoAndCountsTraffic) {
     wire::Security plain;
-    Sender sender(plain, /*seed=*/7);
+    const PeerSecurity peers(plain);
+    Sender sender(peers, /*seed=*/7);
     const std::uint32_t first = sender.nextSeqNo();
     EXPECT_NE(first, 0u);
     EXPECT_EQ(sender.nextSeqNo(), first + 1);
@@ -56,7 +59,8 @@ TEST(Sender, IncrementsSeqNoAndCountsTraffic) {
 
 TEST(Sender, PingCanSetReplyAddress) {
     wire::Security plain;
-    Sender sender(plain, /*seed=*/1);
+    const PeerSecurity peers(plain);
+    Sender sender(peers, /*seed=*/1);
     const base::Endpoint other{base::IpAddress::v4(10, 0, 0, 2), 7947};
     sender.sendPingWithReplyAddress(kPeer, 5, "b", other, "a");
     std::vector<io::Action> actions;
@@ -76,7 +80,8 @@ TEST(Sender, PingCanSetReplyAddress) {
 
 TEST(Sender, EncodesEndpointCheckBytes) {
     wire::Security plain;
-    Sender sender(plain, /*seed=*/1);
+    const PeerSecurity peers(plain);
+    Sender sender(peers, /*seed=*/1);
     sender.sendDskitStreamType({1});
     sender.sendLineTerminators({1});
     sender.sendTlsHello({1});

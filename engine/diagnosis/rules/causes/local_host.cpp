@@ -40,26 +40,6 @@ void detectLocalFirewall(const ClusterSnapshot& snapshot, Hypotheses& out) {
     out.addConfirmed(finding.build());
 }
 
-/// Reports a key change if nodes respond with an unknown key and no poll succeeds.
-void detectKeyChange(const ClusterSnapshot& snapshot, Hypotheses& out) {
-    const std::vector<std::string> names =
-        findNodesByFetchError(snapshot, {poller::FetchError::KeyMismatch});
-    const auto& all = snapshot.reachability().all();
-    const bool reads = std::any_of(
-        all.begin(), all.end(), [](const auto& entry) { return !entry.second.isFetchFailing(); });
-    if (names.empty() || reads) {
-        return;
-    }
-    FindingBuilder finding(CauseCode::WrongKey, Severity::Critical, "");
-    finding.text(phrase("Wrong gossip key: cannot decrypt responses from the cluster"))
-        .evidence(counted(names.size(), "{0} node responds with an unknown gossip key",
-                          "{0} nodes respond with an unknown gossip key"))
-        .advice(phrase("Enter the cluster's new gossip key. The data shown is from the last "
-                       "response that could be decrypted."))
-        .nodes(names);
-    out.addConfirmed(finding.build());
-}
-
 /// Reports a lost connection if no known node responds.
 void detectConnectionLoss(const ClusterSnapshot& snapshot, Hypotheses& out) {
     std::vector<std::string> silent;
@@ -148,7 +128,6 @@ bool isLocalUdpBlocked(const RuleContext& context) {
 void detectLocalHostProblems(const RuleContext& context, Hypotheses& out) {
     detectLocalFirewall(context.snapshot, out);
     detectLocalUdpBlocking(context, out);
-    detectKeyChange(context.snapshot, out);
     detectConnectionLoss(context.snapshot, out);
 }
 

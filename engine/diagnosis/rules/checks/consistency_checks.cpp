@@ -3,7 +3,6 @@
 #include "engine/apps/member_role.h"
 #include "engine/diagnosis/rules/checks/metadata_findings.h"
 #include "engine/diagnosis/rules/checks/product_findings.h"
-#include "engine/diagnosis/rules/checks/version_findings.h"
 
 namespace swimscope::diagnosis {
 
@@ -28,11 +27,9 @@ void ConsistencyChecks::handleView(const poller::MemberView& view, const apps::U
 
 void ConsistencyChecks::handle(const poller::LinkProbed& event) {
     m_roundTrips.handleLinkProbe(event);
-    m_settings.handleLinkProbe(event);
 }
 
 void ConsistencyChecks::handle(const poller::ReverseProbeReceived& event) {
-    m_settings.handleReverseProbe(event);
     m_addresses.handleReverseProbe(event);
 }
 
@@ -42,9 +39,7 @@ void ConsistencyChecks::collectFindings(const ClusterSnapshot& snapshot, bool is
         detectMetadataConflict(snapshot, member, out);
     }
     m_roundTrips.collectFindings(out);
-    m_settings.collectFindings(snapshot, out);
     m_addresses.collectFindings(snapshot, out);
-    detectVersionConflicts(snapshot, out);
     // Serf state is expected to diverge during a partition.
     if (!isPartitioned) {
         m_serf.collectFindings(snapshot, out);

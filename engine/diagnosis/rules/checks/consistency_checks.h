@@ -9,7 +9,6 @@
 #include "engine/diagnosis/rules/checks/replica_checker.h"
 #include "engine/diagnosis/rules/checks/rtt_checker.h"
 #include "engine/diagnosis/rules/checks/serf_state_checker.h"
-#include "engine/diagnosis/rules/checks/settings_checker.h"
 #include "engine/poller/event.h"
 
 namespace swimscope::diagnosis {
@@ -36,7 +35,6 @@ public:
 
 private:
     RttChecker m_roundTrips;
-    SettingsChecker m_settings;
     AddressChecker m_addresses;
     SerfStateChecker m_serf;
     LeaveIntentChecker m_leaveIntents;

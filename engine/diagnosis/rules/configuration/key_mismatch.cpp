@@ -1,6 +1,74 @@
+#include <algorithm>
+
+#include "engine/diagnosis/rules/configuration/node_groups.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
+
+namespace {
+
+/// Returns true if the node and its peers no longer list each other as alive.
+bool hasLostPeers(const RuleContext& context, std::size_t responder) {
+    const auto& rows = context.snapshot.view(responder).rows;
+    const auto alive = std::count_if(rows.begin(), rows.end(), [](const poller::ViewRow& row) {
+        return row.state == wire::NodeState::Alive;
+    });
+    return 2 * static_cast<std::size_t>(alive) <= rows.size() ||
+           context.factsOf(context.snapshot.responderName(responder))
+               .hasAny({Fact::ReportedDead, Fact::Missing});
+}
+
+/// Compares the primary keys. The responses do not show which key is newer.
+void reportPrimaryKeys(const RuleContext& context, Reporter& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    RespondersByKey byKey = groupRespondersByKey(snapshot);
+    byKey.erase(std::nullopt);
+    if (byKey.size() < 2) {
+        return;
+    }
+    const auto& [commonKey, majority] = *findLargestGroup(byKey);
+    FindingBuilder& finding = out.add("key");
+    std::vector<std::string> minority;
+    std::vector<std::string> cutOff;
+    for (const auto& [key, responders] : byKey) {
+        finding.evidence(phrase("Configured key #{0} decrypts responses from {1}", *key + 1,
+                                formatList(snapshot.responderNames(responders))));
+        for (const std::size_t responder : responders) {
+            if (key != commonKey) {
+                (hasLostPeers(context, responder) ? cutOff : minority)
+                    .push_back(snapshot.responderName(responder));
+            }
+        }
+    }
+    if (cutOff.empty()) {
+        finding.severity(Severity::Info)
+            .text(phrase("Key mismatch: different primary key on {0}", formatList(minority)))
+            .advice(phrase("Complete the key rotation if one is in progress. Do not remove a key "
+                           "while a node uses it."));
+    } else {
+        finding.severity(Severity::Critical)
+            .text(plural(cutOff.size(), "Key mismatch: {0} cannot decrypt messages from its peers",
+                         "Key mismatch: {0} cannot decrypt messages from their peers",
+                         formatList(cutOff)))
+            .advice(phrase("Install the same keys on {0} and the other nodes. Do not remove a node "
+                           "that is still running.",
+                           formatList(cutOff)));
+    }
+    for (const std::string& name : cutOff.empty() ? minority : cutOff) {
+        finding.culprit(name);
+    }
+}
+
+EndpointMessage describeUnknownKey(const poller::EndpointCheckResult& check) {
+    return {phrase("The node at {0} is running, but it encrypts with a key that is not configured. "
+                   "The configured keys work for other nodes.",
+                   check.address.toString()),
+            phrase("Check the node's keyring, and install the cluster's key if it is missing. "
+                   "During a key rotation, also add the new key to Swimscope."),
+            &check.first()};
+}
+
+}  // namespace
 
 Rule makeKeyMismatchRule() {
     using enum Fact;
@@ -8,7 +76,13 @@ Rule makeKeyMismatchRule() {
         .code = "key-mismatch",
         .severity = Severity::Warning,
         .kind = RuleKind::IndependentCause,
-        .explains = {ReportedDead, ReportedSuspect, FetchFailed, NoAck, LinkDown},
+        .explains = kNoContactSymptoms,
+        .cluster = {.report = reportPrimaryKeys},
+        .endpoint = {.requiresAll = {WrongKey, PeersReadable},
+                     .excludedBy = {LabelNotExpected},
+                     .report = describeUnknownKey},
+        .mismatchTitle = base::Template<1>("Key mismatch: unknown gossip key on {0}"),
+        .probes = {Probe::Poll},
     };
 }
 

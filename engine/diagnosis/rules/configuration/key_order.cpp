@@ -1,8 +1,30 @@
+#include "engine/diagnosis/rules/configuration/node_groups.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
+
+void reportLocalKeyOrder(const RuleContext& context, Reporter& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const RespondersByKey byKey = groupRespondersByKey(snapshot);
+    if (byKey.size() != 1 || byKey.begin()->first.value_or(0) == 0) {
+        return;
+    }
+    // The remaining responders that use the first key are run by Swimscope.
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        if (const std::string& name = snapshot.responderName(responder);
+            snapshot.view(responder).key() == 0u) {
+            out.add(name)
+                .severity(Severity::Info)
+                .text(phrase("Key order mismatch: {0} uses key #1, the cluster key #{1}", name,
+                             *byKey.begin()->first + 1))
+                .advice(phrase("Move the cluster's primary key to the top of Swimscope's key list "
+                               "before the other nodes remove the key that is now first."))
+                .node(name);
+        }
+    }
+}
 
 EndpointMessage describeWrongKeyOrder(const poller::EndpointCheckResult& check) {
     const poller::CheckResponse* other = check.find(poller::CheckKind::OtherKey);
@@ -25,6 +47,7 @@ Rule makeKeyOrderRule() {
     return {
         .code = "key-order",
         .severity = Severity::Warning,
+        .cluster = {.report = reportLocalKeyOrder},
         .endpoint = {.requiresAll = {KeyRefused, OtherKeyAccepted},
                      .report = describeWrongKeyOrder},
     };

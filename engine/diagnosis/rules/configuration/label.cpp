@@ -5,21 +5,25 @@ namespace swimscope::diagnosis {
 namespace {
 
 EndpointMessage describeLabelMismatch(const poller::EndpointCheckResult& check) {
-    const poller::CheckResponse* unlabeled = check.find(poller::CheckKind::Unlabeled);
-    if (unlabeled != nullptr && unlabeled->received > 0) {
+    const std::string address = check.address.toString();
+    const poller::CheckResponse& last = check.responses.back();
+    if (poller::omitsLabel(last.request.kind)) {
         return {phrase("The node at {0} does not use a label, but label {1} is configured.",
-                       check.address.toString(), quoteUntrusted(check.label)),
-                phrase("Connect without a label."), unlabeled};
+                       address, quoteUntrusted(check.label)),
+                phrase("Remove --label if the cluster uses none. Otherwise set the cluster's label "
+                       "on this node."),
+                &last};
     }
-    if (check.label.empty()) {
-        return {phrase("The node at {0} requires a label, but none is configured.",
-                       check.address.toString()),
-                phrase("Set the label that the cluster's nodes were started with."),
-                &check.first()};
-    }
-    return {phrase("The label {1} does not match the one used by the node at {0}.",
-                   check.address.toString(), quoteUntrusted(check.label)),
-            phrase("Check the label. It must match exactly."), &check.first()};
+    return {check.label.empty()
+                ? phrase("The node at {0} requires a label, but none is configured.", address)
+                : phrase("The label {1} does not match the one used by the node at {0}.", address,
+                         quoteUntrusted(check.label)),
+            poller::usesDskit(last.request.kind)
+                ? phrase("Set --label to the node's -memberlist.cluster-label. All nodes of a "
+                         "cluster need the same label.")
+                : phrase("Set --label to the label that the node was started with. All nodes of a "
+                         "cluster need the same label."),
+            &check.first()};
 }
 
 }  // namespace
@@ -29,10 +33,12 @@ Rule makeLabelRule() {
     return {
         .code = "label",
         .severity = Severity::Warning,
-        .endpoint = {.requiresAll = {Closed},
-                     .requiresAny = {LabelMismatch, LabelNotExpected},
-                     .excludedBy = {UdpAck, TcpAck, Http, Tls, Dskit},
+        .kind = RuleKind::IndependentCause,
+        .explains = kNoContactSymptoms,
+        .endpoint = {.requiresAny = {LabelMismatch, LabelNotExpected},
+                     .excludedBy = {UdpAck, TcpAck, Http, Tls},
                      .report = describeLabelMismatch},
+        .mismatchTitle = base::Template<1>("Label mismatch: cannot poll {0}"),
     };
 }
 

@@ -10,7 +10,8 @@ EndpointMessage describeMissingKey(const poller::EndpointCheckResult& check) {
         return {phrase("The cluster at {0} requires encryption, but no gossip key is configured. "
                        "The node returned a plaintext error: {1}.",
                        check.address.toString(), quoteUntrusted(first.detail)),
-                phrase("Enter the cluster's gossip key. The cluster is partway through enabling "
+                phrase("Set --key or --key-file to the cluster's gossip key. The cluster is "
+                       "partway through enabling "
                        "encryption."),
                 &first};
     }
@@ -18,8 +19,8 @@ EndpointMessage describeMissingKey(const poller::EndpointCheckResult& check) {
     return {phrase("The cluster at {0} is encrypted (encryption version {1}), but no gossip key is "
                    "configured.",
                    check.address.toString(), version),
-            phrase("Enter the cluster's gossip key. In Consul and Serf, this is the 'encrypt' "
-                   "setting, generated with a command such as 'serf keygen'."),
+            phrase("Set --key or --key-file to the cluster's gossip key. In Consul, Nomad and "
+                   "Serf, this is the 'encrypt' setting."),
             &first};
 }
 
@@ -30,8 +31,12 @@ Rule makeNoKeyRule() {
     return {
         .code = "no-key",
         .severity = Severity::Warning,
-        .explains = {FetchFailed, NoAck},
-        .endpoint = {.requiresAny = {Encrypted, KeyRequired}, .report = describeMissingKey},
+        .kind = RuleKind::IndependentCause,
+        .explains = kNoContactSymptoms,
+        .endpoint = {.requiresAny = {Encrypted, KeyRequired},
+                     .excludedBy = {PeersReadable},
+                     .report = describeMissingKey},
+        .mismatchTitle = base::Template<1>("No gossip key configured: cannot poll {0}"),
     };
 }
 

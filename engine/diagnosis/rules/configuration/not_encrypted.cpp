@@ -1,8 +1,23 @@
+#include "engine/diagnosis/rules/configuration/node_groups.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
+
+void reportUnusedKey(const RuleContext& context, Reporter& out) {
+    const RespondersByKey byKey = groupRespondersByKey(context.snapshot);
+    const auto plaintext = byKey.find(std::nullopt);
+    if (byKey.size() == 1 && plaintext != byKey.end() &&
+        context.snapshot.view(plaintext->second.front()).expectsEncryption) {
+        out.add("encryption")
+            .text(phrase("Cluster not encrypted although a gossip key is configured"))
+            .evidence(formatLabeledNames(phrase("Plaintext"),
+                                         context.snapshot.responderNames(plaintext->second)))
+            .advice(phrase("Check that this is the intended cluster. Enable encryption on its "
+                           "nodes, or connect without a gossip key."));
+    }
+}
 
 EndpointMessage describeNotEncrypted(const poller::EndpointCheckResult& check) {
     return {phrase("The cluster at {0} is not encrypted, but a gossip key is configured. The node "
@@ -18,7 +33,7 @@ Rule makeNotEncryptedRule() {
     return {
         .code = "not-encrypted",
         .severity = Severity::Warning,
-        .explains = {FetchFailed, NoAck},
+        .cluster = {.report = reportUnusedKey},
         .endpoint = {.requiresAll = {KeyUnsupported}, .report = describeNotEncrypted},
     };
 }

@@ -1,15 +1,56 @@
+#include "engine/diagnosis/rules/configuration/node_groups.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
 
+void reportMixedEncryption(const RuleContext& context, Reporter& out) {
+    std::vector<std::string> plaintext;
+    std::vector<std::string> encrypted;
+    for (const auto& [key, responders] : groupRespondersByKey(context.snapshot)) {
+        for (const std::size_t responder : responders) {
+            (key ? encrypted : plaintext).push_back(context.snapshot.responderName(responder));
+        }
+    }
+    std::vector<std::string> unreadable;
+    for (const ProtocolMismatch& mismatch : context.evidence.mismatches) {
+        if (mismatch.facts.hasAny({Fact::Encrypted, Fact::KeyRequired})) {
+            encrypted.push_back(unreadable.emplace_back(mismatch.name));
+        }
+    }
+    if (plaintext.empty() || encrypted.empty()) {
+        return;
+    }
+    const bool isMostlyPlaintext = plaintext.size() > encrypted.size();
+    const std::vector<std::string>& minority = isMostlyPlaintext ? encrypted : plaintext;
+    FindingBuilder& finding = out.add("encryption");
+    finding
+        .text(isMostlyPlaintext
+                  ? phrase("Encryption partly enabled: only on {0}", formatList(minority))
+                  : phrase("Encryption partly enabled: plaintext from {0}", formatList(minority)))
+        .evidence(formatLabeledNames(phrase("Plaintext"), plaintext))
+        .evidence(formatLabeledNames(phrase("Encrypted"), encrypted))
+        .advice(unreadable.empty() ? phrase("Install the gossip key on all nodes, then enable "
+                                            "outgoing and finally incoming verification.")
+                                   : phrase("Install the gossip key on all nodes or on none. Set "
+                                            "--key to poll the encrypted nodes."));
+    for (const std::string& name : minority) {
+        finding.culprit(name);
+        if (context.factsOf(name).has(Fact::ReportedDead)) {
+            finding.severity(Severity::Critical);
+        }
+    }
+    finding.nodes(unreadable);
+}
+
 EndpointMessage describePartlyEncrypted(const poller::EndpointCheckResult& check) {
     return {
         phrase("The node at {0} accepts the gossip key but responds in plaintext. Encryption is "
                "only partly enabled.",
                check.address.toString()),
-        phrase("Finish enabling encryption on the cluster, or connect without the key until then."),
+        phrase(
+            "Finish enabling encryption on the cluster. Observe mode can poll the node meanwhile."),
         &check.first()};
 }
 
@@ -20,7 +61,11 @@ Rule makePartlyEncryptedRule() {
     return {
         .code = "partly-encrypted",
         .severity = Severity::Warning,
+        .kind = RuleKind::IndependentCause,
+        .explains = kNoContactSymptoms,
+        .cluster = {.report = reportMixedEncryption},
         .endpoint = {.requiresAll = {Plaintext}, .report = describePartlyEncrypted},
+        .probes = {Probe::Poll},
     };
 }
 

@@ -1,11 +1,96 @@
+#include <cmath>
+
+#include "engine/diagnosis/rules/configuration/node_groups.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
+
+namespace {
+
+/// Returns the name of the memberlist default configuration with the closest probe timeout.
+std::string_view classifyTiming(base::Duration probeTimeout) {
+    return probeTimeout < kMaxLocalProbeTimeout ? "local"
+           : probeTimeout < kMaxLanProbeTimeout ? "LAN"
+                                                : "WAN";
+}
+
+/// Returns true if the measurements of the node reflect its settings.
+bool hasComparableTiming(const RuleContext& context, const std::string& name) {
+    const MemberStatus* status = findStatus(context.snapshot, name);
+    return status && status->verdict() == Verdict::Alive && !status->isSwimscopeNode() &&
+           !context.factsOf(name).hasAny({Fact::PathSlow, Fact::AcksInBursts});
+}
+
+void reportProbeTimeouts(const RuleContext& context, Reporter& out) {
+    const auto& timings = context.store.timings.all();
+    std::map<std::string_view, std::vector<std::string>> groups;
+    for (const auto& [name, timing] : timings) {
+        if (timing.probeTimeout() && hasComparableTiming(context, name)) {
+            groups[classifyTiming(*timing.probeTimeout())].push_back(name);
+        }
+    }
+    const auto* majority = findMajorityGroup(groups);
+    for (const auto& [profile, names] : groups) {
+        if (!majority || profile == majority->first) {
+            continue;
+        }
+        for (const std::string& name : names) {
+            out.add("timing|" + name)
+                .text(phrase("Timing mismatch: {0} uses {1} timing, most nodes use {2}", name,
+                             profile, majority->first))
+                .evidence(phrase("Probe timeout of {0}: {1}", name,
+                                 formatDuration(*timings.at(name).probeTimeout())))
+                .advice(phrase(
+                    "Set the same timing preset on all nodes. Mixed timing causes flapping."))
+                .node(name);
+        }
+    }
+}
+
+void reportProbeRates(const RuleContext& context, Reporter& out) {
+    std::vector<std::pair<poller::ProbeCount, std::string_view>> counts;
+    for (const auto& [name, timing] : context.store.timings.all()) {
+        if (const auto total = timing.total(); total && hasComparableTiming(context, name)) {
+            counts.emplace_back(*total, name);
+        }
+    }
+    if (counts.size() < kMinSettingGroup) {
+        return;
+    }
+    std::ranges::sort(counts, {}, [](const auto& entry) { return entry.first.perSecond(); });
+    const double median = counts[counts.size() / 2].first.perSecond();
+    for (const auto& [count, name] : counts) {
+        const double expected = median * base::toSeconds(count.period);
+        if (median <= kMaxProbeRate && expected >= kMinExpectedProbes &&
+            count.probes < kLowProbeRateRatio * expected) {
+            out.add("rate|" + std::string(name))
+                .text(phrase("Low probe rate: {0}", name))
+                .evidence(phrase("Probes in {0}: {1} (cluster median: {2})",
+                                 formatDuration(count.period), std::lround(count.probes),
+                                 std::lround(expected)))
+                .advice(phrase("Check the node's load and timing settings. Either its probe "
+                               "interval differs, or a poor health score is slowing its probes."))
+                .node(name);
+        }
+    }
+}
+
+void reportTimingSettings(const RuleContext& context, Reporter& out) {
+    reportProbeTimeouts(context, out);
+    // A different preset also has a different probe interval.
+    if (out.findings().empty()) {
+        reportProbeRates(context, out);
+    }
+}
+
+}  // namespace
 
 Rule makeSettingDiffersRule() {
     return {
         .code = "setting-differs",
         .severity = Severity::Warning,
+        .cluster = {.report = reportTimingSettings},
+        .holdTime = kTimingHoldTime,
     };
 }
 

@@ -1,8 +1,56 @@
+#include "engine/diagnosis/rules/configuration/node_groups.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
+
+/// Returns the members as rows for memberlist's version check, which includes dead members.
+std::vector<poller::ViewRow> makeVersionRows(const ClusterSnapshot& snapshot) {
+    std::vector<poller::ViewRow> rows;
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        const MemberStatus& status = snapshot.status(member);
+        if (status.wasEverListed() && !status.isSwimscopeNode()) {
+            rows.push_back({status.identity(), 0,
+                            status.verdict() == Verdict::Alive ? wire::NodeState::Alive
+                                                               : wire::NodeState::Dead});
+        }
+    }
+    return rows;
+}
+
+Phrase formatVersions(base::BytesView vsn) {
+    return phrase("Protocol {0} (supports {1} to {2}), delegate protocol {3} (supports {4} to {5})",
+                  vsn[2], vsn[0], vsn[1], vsn[5], vsn[3], vsn[4]);
+}
+
+/// Returns true if `other` uses the same versions as `typical` and accepts at least the same
+/// ranges.
+bool isVersionRangeSuperset(base::BytesView other, base::BytesView typical) {
+    return other[2] == typical[2] && other[5] == typical[5] && other[0] <= typical[0] &&
+           other[1] >= typical[1] && other[3] <= typical[3] && other[4] >= typical[4];
+}
+
+void reportCompatibleVersions(const std::vector<poller::ViewRow>& rows, Reporter& out) {
+    std::map<base::Bytes, std::vector<std::string>> groups;
+    for (const poller::ViewRow& row : rows) {
+        if (row.state == wire::NodeState::Alive && row.identity->versionBytes().size() >= 6) {
+            groups[base::toBytes(row.identity->versionBytes())].emplace_back(row.name());
+        }
+    }
+    const auto* majority = findMajorityGroup(groups);
+    for (const auto& [versions, names] : groups) {
+        if (majority && !isVersionRangeSuperset(versions, majority->first)) {
+            out.add("versions|" + base::toHex(versions))
+                .severity(Severity::Info)
+                .text(phrase("Different protocol version on {0}", formatList(names)))
+                .evidence(formatLabeledNames(formatVersions(versions), names))
+                .evidence(formatLabeledNames(formatVersions(majority->first), majority->second))
+                .advice(phrase("Complete the upgrade if one is in progress."))
+                .nodes(names);
+        }
+    }
+}
 
 Phrase formatIncompatibleNodes(const poller::VersionConflict& clash) {
     std::vector<Phrase> names;
@@ -16,27 +64,48 @@ Phrase formatIncompatibleNodes(const poller::VersionConflict& clash) {
     return base::formatList(std::move(names));
 }
 
-EndpointMessage describeVersionConflict(const poller::EndpointCheckResult& check) {
-    if (!check.versionConflict) {
-        return {
-            phrase("Cannot join the cluster at {0}: the local node {1}.", check.address.toString(),
-                   *check.localVersionConflict),
-            phrase("Select the application that the cluster runs, or use \"auto\" to detect it."),
-            &check.first()};
-    }
-    const poller::VersionConflict& clash = *check.versionConflict;
+EndpointMessage describeClash(const poller::VersionConflict& clash) {
     if (clash.incompatibleNodes.empty()) {
         return {phrase("No protocol version is supported by all nodes: {0}.", clash.description),
                 phrase("Compare the protocol versions in the member list. Joins and push/pull "
-                       "syncs fail until the versions are compatible."),
-                &check.first()};
+                       "syncs fail until the versions are compatible.")};
     }
-    return {base::plural(clash.incompatibleCount, "Incompatible protocol version: {0} {1}.",
-                         "Incompatible protocol versions: each of {0} {1}.",
-                         formatIncompatibleNodes(clash), clash.description),
-            phrase("Upgrade or restart the incompatible node. Until then, all joins and push/pull "
-                   "syncs fail."),
-            &check.first()};
+    return {plural(clash.incompatibleCount, "Incompatible protocol version: {0} {1}.",
+                   "Incompatible protocol versions: each of {0} {1}.",
+                   formatIncompatibleNodes(clash), clash.description),
+            phrase("Upgrade or reconfigure the incompatible node. All joins and push/pull syncs "
+                   "fail until then, or until a dead node is reaped.")};
+}
+
+void reportVersions(const RuleContext& context, Reporter& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    if (snapshot.memberIndex().versionSamples.size() < 2) {
+        return;
+    }
+    const auto rows = makeVersionRows(snapshot);
+    const auto clash = poller::findVersionConflict(rows);
+    if (!clash) {
+        return reportCompatibleVersions(rows, out);
+    }
+    const std::vector<std::string>& names = clash->incompatibleNodes;
+    const EndpointMessage message = describeClash(*clash);
+    out.add("protocol")
+        .severity(Severity::Critical)
+        .text(names.empty() ? phrase("Push/pull rejected: incompatible protocol versions")
+                            : phrase("Push/pull rejected: incompatible protocol version on {0}",
+                                     formatList(names)))
+        .evidence(message.text)
+        .advice(message.advice)
+        .nodes(names);
+}
+
+EndpointMessage describeVersionConflict(const poller::EndpointCheckResult& check) {
+    if (check.versionConflict) {
+        return describeClash(*check.versionConflict);
+    }
+    return {phrase("Cannot join the cluster at {0}: the local node {1}.", check.address.toString(),
+                   *check.localVersionConflict),
+            phrase("Select the application that the cluster runs, or use \"auto\" to detect it.")};
 }
 
 }  // namespace
@@ -48,6 +117,7 @@ Rule makeVersionDiffersRule() {
         .severity = Severity::Warning,
         .kind = RuleKind::IndependentCause,
         .explains = {Missing},
+        .cluster = {.report = reportVersions},
         .endpoint = {.requiresAny = {VersionConflict, LocalVersionRejected},
                      .report = describeVersionConflict},
     };

@@ -5,15 +5,20 @@ namespace swimscope::diagnosis {
 namespace {
 
 EndpointMessage describeWrongKey(const poller::EndpointCheckResult& check) {
-    return {
-        check.keys > 1
-            ? phrase("None of the {1} configured gossip keys matches the cluster at {0}.",
-                     check.address.toString(), check.keys)
-            : phrase("The configured gossip key does not match the cluster at {0}.",
-                     check.address.toString()),
-        phrase("Enter the current gossip key. To list the keys, run 'serf keys -list' or 'consul "
-               "keyring -list' on a node. A wrong label also causes decryption to fail."),
-        &check.first()};
+    return {check.keys > 1
+                ? phrase("None of the {1} configured gossip keys matches the cluster at {0}.",
+                         check.address.toString(), check.keys)
+                : phrase("The configured gossip key does not match the cluster at {0}.",
+                         check.address.toString()),
+            // The label is authenticated with each message, but a node reveals a label mismatch
+            // before decryption unless it skips the label check.
+            check.label.empty()
+                ? phrase("Set --key to the current gossip key, which 'serf keys -list' or 'consul "
+                         "keyring -list' shows. If the key is right, set --label: a node that has "
+                         "a label and skips the inbound label check fails in the same way.")
+                : phrase("Set --key to the current gossip key, which 'serf keys -list' or 'consul "
+                         "keyring -list' shows."),
+            &check.first()};
 }
 
 }  // namespace
@@ -23,10 +28,12 @@ Rule makeWrongKeyRule() {
     return {
         .code = "wrong-key",
         .severity = Severity::Warning,
-        .explains = {FetchFailed, NoAck},
+        .kind = RuleKind::IndependentCause,
+        .explains = kNoContactSymptoms,
         .endpoint = {.requiresAny = {WrongKey, KeyRefused},
-                     .excludedBy = {OtherKeyAccepted},
+                     .excludedBy = {OtherKeyAccepted, LabelNotExpected, PeersReadable},
                      .report = describeWrongKey},
+        .mismatchTitle = base::Template<1>("Wrong gossip key: cannot poll {0}"),
     };
 }
 

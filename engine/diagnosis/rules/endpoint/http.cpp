@@ -20,7 +20,10 @@ Rule makeHttpRule() {
     return {
         .code = "http",
         .severity = Severity::Warning,
+        .kind = RuleKind::IndependentCause,
+        .explains = kNoContactSymptoms,
         .endpoint = {.requiresAll = {Http}, .report = describeHttp},
+        .mismatchTitle = base::Template<1>("HTTP server at the gossip address of {0}"),
     };
 }
 

@@ -27,10 +27,13 @@ Rule makeNotMemberlistRule() {
     return {
         .code = "not-memberlist",
         .severity = Severity::Warning,
+        .kind = RuleKind::IndependentCause,
+        .explains = kNoContactSymptoms,
         .endpoint = {.requiresAny = {UnknownProtocol, Closed},
                      .excludedBy = {UdpAck, TcpAck, LabelMismatch, LabelNotExpected, Http, Tls,
                                     Dskit},
                      .report = describeUnknownProtocol},
+        .mismatchTitle = base::Template<1>("Unknown protocol at the gossip address of {0}"),
     };
 }
 

@@ -21,6 +21,7 @@ Rule makeOtherTransportRule() {
         .severity = Severity::Warning,
         .endpoint = {.requiresAll = {Dskit},
                      .requiresAny = {Closed, Unresponsive},
+                     .excludedBy = {LabelMismatch, LabelNotExpected},
                      .report = describeCustomTransport},
     };
 }

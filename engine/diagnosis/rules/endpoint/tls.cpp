@@ -6,8 +6,9 @@ namespace {
 
 EndpointMessage describeTls(const poller::EndpointCheckResult& check) {
     return {phrase("A TLS server is listening at {0}.", check.address.toString()),
-            phrase("Use the gossip port. Swimscope cannot observe Alertmanager or Loki clusters "
-                   "that use TLS for gossip."),
+            phrase("{0} Swimscope cannot observe nodes that use TLS for gossip, and neither can "
+                   "peers without TLS.",
+                   formatGossipPortAdvice(check)),
             &check.findReply({poller::CheckReply::Tls})};
 }
 
@@ -18,7 +19,10 @@ Rule makeTlsRule() {
     return {
         .code = "tls",
         .severity = Severity::Warning,
+        .kind = RuleKind::IndependentCause,
+        .explains = kNoContactSymptoms,
         .endpoint = {.requiresAll = {Tls}, .report = describeTls},
+        .mismatchTitle = base::Template<1>("TLS server at the gossip address of {0}"),
     };
 }
 

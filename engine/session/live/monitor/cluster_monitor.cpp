@@ -18,7 +18,7 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
       m_polls(m_config.settings, m_poller),
       m_probes(m_config.settings, m_poller, m_analyzer, outbox),
       m_dispatcher(m_config.settings, m_poller),
-      m_diagnoser(m_config, m_poller),
+      m_seedChecker(m_config, m_poller),
       m_addressLookup(environment.drawSeed()),
       m_isLookupRequested(m_config.settings.lookUpFailed) {}
 
@@ -91,7 +91,6 @@ void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand co
     } else if (std::holds_alternative<poller::StopPolling>(command)) {
         m_polls.handleStop();
     } else if (auto* check = std::get_if<poller::CheckEndpoint>(&command)) {
-        m_diagnoser.addCheck(id);
         if (check->reverseProbe || m_config.settings.mode == AccessMode::Join) {
             check->versions = announcedVersions(m_config.settings);
         }
@@ -162,10 +161,14 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         return handleResult(now, *result);
     }
     if (const auto* checked = std::get_if<poller::EndpointChecked>(&event)) {
-        const events::EndpointDiagnosed& diagnosed = m_diagnoser.diagnose(*checked, hasLocalNode());
+        m_analyzer.handle(now, event);
+        if (checked->result->protocolOnly) {
+            return;
+        }
+        m_lastDiagnosis = {checked->id, diagnosis::diagnoseEndpoint(*checked->result)};
         return checked->id >= kInternalIds && m_config.settings.mode == AccessMode::Join
-                   ? void(output.inputs.emplace_back(*diagnosed.finding))
-                   : m_outbox.report(diagnosed);
+                   ? void(output.inputs.emplace_back(*m_lastDiagnosis.finding))
+                   : m_outbox.report(m_lastDiagnosis);
     }
     const auto* gossip = std::get_if<poller::GossipReceived>(&event);
     const bool isUserMessage = gossip && gossip->kind == poller::GossipKind::User;
@@ -183,7 +186,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         m_analyzer.handle(now, event);
     }
     if (m_config.settings.autoStart && (fetched || !hasLocalNode())) {
-        m_diagnoser.checkSeeds(event);
+        m_seedChecker.handleEvent(event);
     }
     if (fetched) {
         handleView(now, fetched->view);
@@ -226,9 +229,6 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
 }
 
 void ClusterMonitor::handleResult(base::Instant now, const poller::PollerResult& result) {
-    if (const auto mismatch = m_diagnoser.takeKeyMismatch(result.id)) {
-        switchKey(*mismatch);
-    }
     if (result.id >= kInternalIds) {
         return;
     }
@@ -246,9 +246,9 @@ void ClusterMonitor::handleResult(base::Instant now, const poller::PollerResult&
         m_outbox.report(std::move(listing));
     }
     swim::CommandResult reported{result.id, result.final, result.ok, result.text, {}};
-    if (const events::EndpointDiagnosed& last = m_diagnoser.last(); last.id == result.id) {
-        reported.ok = last.finding->isHealthy();
-        reported.text = last.finding->text;
+    if (m_lastDiagnosis.id == result.id) {
+        reported.ok = m_lastDiagnosis.finding->isHealthy();
+        reported.text = m_lastDiagnosis.finding->text;
     }
     m_outbox.report(swim::Event(std::move(reported)));
 }
@@ -261,17 +261,6 @@ bool ClusterMonitor::isForeignCluster(const poller::MemberView& view) const {
     return m_config.settings.autoStart && !status().members.empty() && m_config.seedNames.empty() &&
            std::ranges::none_of(m_config.seedAddresses, isSeed) &&
            std::none_of(view.rows.begin(), view.rows.end(), isKnown);
-}
-
-void ClusterMonitor::switchKey(const diagnosis::EndpointDiagnosis& mismatch) {
-    auto security = makeSecurity(m_config.settings);
-    if (!security || !security->keyring.use(security->keyring.keys().at(*mismatch.key))) {
-        return;
-    }
-    setSecurity(*std::move(security));
-    m_outbox.notify(events::SessionNotice::Severity::Warning,
-                    base::phrase("{0} Swimscope has switched to that key.", mismatch.text));
-    m_polls.restart();
 }
 
 base::Phrase ClusterMonitor::enableAddressLookup(base::Instant now) {

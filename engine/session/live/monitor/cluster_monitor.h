@@ -6,10 +6,10 @@
 
 #include "engine/session/live/join/join_machine.h"
 #include "engine/session/live/monitor/address_lookup.h"
-#include "engine/session/live/monitor/endpoint_diagnoser.h"
 #include "engine/session/live/monitor/poll_schedule.h"
 #include "engine/session/live/monitor/probe_dispatcher.h"
 #include "engine/session/live/monitor/probe_schedule.h"
+#include "engine/session/live/monitor/seed_checker.h"
 
 namespace swimscope::session {
 
@@ -72,7 +72,6 @@ private:
     void handleView(base::Instant now, const poller::MemberViewRef& view);
     void handleResult(base::Instant now, const poller::PollerResult& result);
     bool isForeignCluster(const poller::MemberView& view) const;
-    void switchKey(const diagnosis::EndpointDiagnosis& mismatch);
     void updateUdpProbing(base::Instant now);
     void updateAddresses(base::Instant now);
     void lookUpAddresses(base::Instant now);
@@ -86,7 +85,9 @@ private:
     PollSchedule m_polls;
     ProbeSchedule m_probes;
     ProbeDispatcher m_dispatcher;
-    EndpointDiagnoser m_diagnoser;
+    SeedChecker m_seedChecker;
+    /// The last diagnosis. The poller emits a check's result right after the check.
+    events::EndpointDiagnosed m_lastDiagnosis;
     AddressLookup m_addressLookup;
     bool m_isLookupRequested;
     std::string m_excludedName;

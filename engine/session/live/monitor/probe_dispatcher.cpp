@@ -41,8 +41,9 @@ ProbePolicy findProbePolicy(Probe probe) {
         case Probe::ProtocolCheck:
             break;
     }
-    // The check makes the peer log warnings, so it runs once per symptom.
-    return {24h, 24h, 2, false};
+    // The check makes the peer log warnings. The request ends with the first result, so the delays
+    // apply only if the node's response keeps changing.
+    return {15s, 10min, 2, false};
 }
 
 }  // namespace
@@ -87,6 +88,8 @@ void ProbeDispatcher::send(const diagnosis::ProbeRequest& request,
             break;
 
         case Probe::ProtocolCheck:
+            m_poller.submitInternal(poller::CheckEndpoint{
+                .address = request.address.toString(), .name = {}, .protocolOnly = true});
             break;
     }
 }

@@ -116,7 +116,7 @@ TEST(PollProgram, FetchesOnceAndExits) {
     EXPECT_EQ(result.eventsNamed("traffic").front()["polls"], 1);
 }
 
-TEST(PollProgram, SwitchesToAcceptedKey) {
+TEST(PollProgram, UsesTheKeyThatTheNodeAccepts) {
     const base::Bytes wrongKey(16, 1);
     const base::Bytes right(16, 2);
     SingleNode member({}, {right});
@@ -126,10 +126,6 @@ TEST(PollProgram, SwitchesToAcceptedKey) {
         const PollOutput result = run(options);
         EXPECT_EQ(result.code, 0) << result.errors;
         EXPECT_EQ(result.eventsNamed("memberList").size(), 1u);
-        const std::size_t position = result.errors.find("Swimscope has switched to that key");
-        EXPECT_NE(position, std::string::npos) << result.errors;
-        EXPECT_EQ(result.errors.find("only the second", position), std::string::npos)
-            << result.errors;
     }
 }
 

@@ -87,8 +87,9 @@ TEST(CheckAnalysis, TriesAllFallbacksAfterClose) {
     EXPECT_EQ(nextCheckKind(result), CheckKind::AsConfigured);
     result = makeCheckResult({{CheckKind::AsConfigured, CheckReply::Closed}});
     result.label = "eu";
-    for (const CheckKind expected : {CheckKind::Ping, CheckKind::Unlabeled, CheckKind::PartialLabel,
-                                     CheckKind::Dskit, CheckKind::TlsHello}) {
+    for (const CheckKind expected :
+         {CheckKind::Ping, CheckKind::Unlabeled, CheckKind::PartialLabel, CheckKind::Dskit,
+          CheckKind::TlsHello, CheckKind::DskitUnlabeled, CheckKind::DskitPartialLabel}) {
         EXPECT_EQ(nextCheckKind(result), expected);
         reply(result, {expected}, CheckReply::Closed);
     }

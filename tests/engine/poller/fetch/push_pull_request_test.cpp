@@ -106,11 +106,6 @@ TEST(PushPullRequest, ReportsFailureReason) {
          "",
          {test::testKey('A')},
          {test::testKey('B')}},
-        {"is not encrypted, but a gossip key is configured",
-         FetchError::KeyMismatch,
-         "",
-         {},
-         {test::testKey('B')}},
     };
     for (const FailureCase& entry : failureCases) {
         SCOPED_TRACE(entry.expected);

@@ -161,7 +161,7 @@ TEST(ObserveSession, SamplingGossipChangesMode) {
     EXPECT_TRUE(observing.awaitEvent<events::ConnectionState>(isAt(AccessMode::ObserveTcp)));
 }
 
-TEST(ObserveSession, SwitchesToAcceptedKeyWithOneNotice) {
+TEST(ObserveSession, UsesTheKeyThatTheNodeAccepts) {
     LiveSettings locked = memberSettings("locked");
     locked.keys = {base::Bytes(16, 2)};
     SessionHarness node(locked);
@@ -172,14 +172,6 @@ TEST(ObserveSession, SwitchesToAcceptedKeyWithOneNotice) {
         ASSERT_TRUE(observing.awaitEvent<poller::FetchSucceeded>(
             [](const poller::FetchSucceeded& answer) { return isViewOf(answer, "locked", 1); }));
     }
-    const auto notices =
-        std::count_if(observing.reports.begin(), observing.reports.end(), [](const auto& report) {
-            const auto* notice = SessionHarness::find<events::SessionNotice>(report);
-            return notice &&
-                   notice->text.find("Swimscope has switched to that key") != std::string::npos;
-        });
-    EXPECT_EQ(notices, 1);
-    EXPECT_TRUE(observing.awaitEvent<events::EndpointDiagnosed>()->autoFixed);
 }
 
 TEST(ObserveSession, DiagnosesUnresponsiveSeed) {

@@ -1,5 +1,3 @@
-#include "engine/diagnosis/rules/checks/settings_checker.h"
-
 #include <gtest/gtest.h>
 
 #include "tests/support/analyzer_fixture.h"
@@ -28,16 +26,7 @@ poller::ReverseProbeReceived makeReverseProbe(const std::string& node, double pr
     return probe;
 }
 
-TEST(SettingsChecker, ClassifiesProfileByProbeTimeout) {
-    EXPECT_EQ(classifyProfile(205ms), TimingProfile::Local);
-    EXPECT_EQ(classifyProfile(501ms), TimingProfile::Lan);
-    EXPECT_EQ(classifyProfile(3040ms), TimingProfile::Wan);
-    EXPECT_STREQ(profileName(TimingProfile::Local), "local");
-    EXPECT_STREQ(profileName(TimingProfile::Lan), "LAN");
-    EXPECT_STREQ(profileName(TimingProfile::Wan), "WAN");
-}
-
-TEST(SettingsChecker, ReportsMemberWithDifferentProfile) {
+TEST(ConfigurationRules, ReportsMemberWithDifferentProfile) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 8);
     scenario.pollAll(all);
@@ -47,13 +36,13 @@ TEST(SettingsChecker, ReportsMemberWithDifferentProfile) {
         }
     }
     EXPECT_EQ(scenario.text(CauseCode::SettingDiffers),
-              "Timing mismatch: a-03 uses WAN timing, 7 other nodes use LAN");
+              "Timing mismatch: a-03 uses WAN timing, most nodes use LAN");
     EXPECT_TRUE(
         test::hasEvidence(scenario.find(CauseCode::SettingDiffers), "Probe timeout of a-03: 3 s"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(SettingsChecker, IgnoresSingleNack) {
+TEST(ConfigurationRules, IgnoresSingleNack) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
     scenario.pollAll(all);
@@ -63,7 +52,7 @@ TEST(SettingsChecker, IgnoresSingleNack) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(SettingsChecker, ReportsLowProbeRate) {
+TEST(ConfigurationRules, ReportsLowProbeRate) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
     scenario.pollAll(all);
@@ -72,12 +61,11 @@ TEST(SettingsChecker, ReportsLowProbeRate) {
             scenario.feed(makeReverseProbe(name, name == "a-02" ? 1 : 5));
         }
     }
-    EXPECT_EQ(scenario.text(CauseCode::SettingDiffers),
-              "Low probe rate: a-02 probes every 5 s (cluster median 1 s)");
+    EXPECT_EQ(scenario.text(CauseCode::SettingDiffers), "Low probe rate: a-02");
 }
 
 /// While a node is unreachable, members send indirect pings at uneven rates.
-TEST(SettingsChecker, IgnoresRatesDistortedByIndirectPings) {
+TEST(ConfigurationRules, IgnoresRatesDistortedByIndirectPings) {
     for (const double probes : {1.0, 8.75}) {
         AnalyzerFixture scenario;
         const auto all = memberNames("a", 5);
@@ -94,7 +82,7 @@ TEST(SettingsChecker, IgnoresRatesDistortedByIndirectPings) {
 
 /// A member that probes every 10 s sends zero or one ping between two reverse probes. Indirect
 /// probes on behalf of peers add more pings, so a single sample does not show the probe rate.
-TEST(SettingsChecker, AveragesRateOverManySamples) {
+TEST(ConfigurationRules, AveragesRateOverManySamples) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
     scenario.pollAll(all);
@@ -109,7 +97,7 @@ TEST(SettingsChecker, AveragesRateOverManySamples) {
     }
 }
 
-TEST(SettingsChecker, SingleLinkFailureDoesNotHideLowRate) {
+TEST(ConfigurationRules, SingleLinkFailureDoesNotHideLowRate) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 9);
     scenario.pollAll(all);
@@ -122,7 +110,23 @@ TEST(SettingsChecker, SingleLinkFailureDoesNotHideLowRate) {
     EXPECT_EQ(scenario.count(CauseCode::SettingDiffers), 1u) << scenario.dump();
 }
 
-TEST(SettingsChecker, ReportsPartialEncryption) {
+/// A restart of any node makes probes fail, and Lifeguard then slows the nodes that sent them.
+TEST(ConfigurationRules, IgnoresProbeRatesUntilLifeguardHasRecovered) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 4);
+    poller::ReverseProbeReceived restart = makeReverseProbe("a-04", 0);
+    restart.restarted = true;
+    scenario.pollRound(all).feed(restart);
+    for (int i = 0; i < 20; ++i) {
+        scenario.wait(5s).pollRound(all);
+        for (const std::string& name : all) {
+            scenario.feed(makeReverseProbe(name, name == "a-02" && i < 8 ? 1 : 5));
+        }
+        EXPECT_EQ(scenario.count(CauseCode::SettingDiffers), 0u) << i << scenario.dump();
+    }
+}
+
+TEST(ConfigurationRules, ReportsPartialEncryption) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3), [](ViewBuilder& view) {
         if (view.build()->observer != "a-02") {
@@ -130,22 +134,21 @@ TEST(SettingsChecker, ReportsPartialEncryption) {
         }
     });
     EXPECT_EQ(scenario.text(CauseCode::PartlyEncrypted),
-              "Encryption partly enabled: a-02 responds in plaintext");
+              "Encryption partly enabled: plaintext from a-02");
     EXPECT_TRUE(
         test::hasEvidence(scenario.find(CauseCode::PartlyEncrypted), "Encrypted: a-01 and a-03"));
 }
 
-TEST(SettingsChecker, ReportsNodeUsingOldKey) {
+TEST(ConfigurationRules, ReportsDifferentPrimaryKeyWithoutGuessingItsAge) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3), [](ViewBuilder& view) {
         view.encrypted(view.build()->observer == "a-03" ? 1 : 0);
     });
-    EXPECT_EQ(scenario.text(CauseCode::KeyMismatch),
-              "Key rotation incomplete: old key on a-03, new key on 2 other nodes");
+    EXPECT_EQ(scenario.text(CauseCode::KeyMismatch), "Key mismatch: different primary key on a-03");
     EXPECT_EQ(scenario.find(CauseCode::KeyMismatch)->severity, Severity::Info);
 }
 
-TEST(SettingsChecker, ReportsWrongLocalKeyOrder) {
+TEST(ConfigurationRules, ReportsWrongLocalKeyOrder) {
     const auto poll = [](std::size_t local) {
         AnalyzerFixture scenario;
         scenario.pollAll(memberNames("a", 3), [local](ViewBuilder& view) {
@@ -154,27 +157,26 @@ TEST(SettingsChecker, ReportsWrongLocalKeyOrder) {
         });
         return scenario.text(CauseCode::KeyOrder);
     };
-    EXPECT_EQ(poll(0), "Key order mismatch: key #1 is used by a-03, key #2 by 2 other nodes");
+    EXPECT_EQ(poll(0), "Key order mismatch: a-03 uses key #1, the cluster key #2");
     EXPECT_EQ(poll(1), "");
 }
 
-TEST(SettingsChecker, ReportsMinorityVersions) {
+TEST(ConfigurationRules, ReportsMinorityVersions) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 4), [](ViewBuilder& view) {
         view.alive("a-04").versions({1, 5, 2, 2, 5, 5});
     });
-    EXPECT_EQ(scenario.text(CauseCode::VersionDiffers),
-              "Protocol version mismatch: a-04 differs from 3 other nodes");
+    EXPECT_EQ(scenario.text(CauseCode::VersionDiffers), "Different protocol version on a-04");
     EXPECT_TRUE(test::hasEvidence(
         scenario.find(CauseCode::VersionDiffers),
         "Protocol 2 (supports 1 to 5), delegate protocol 5 (supports 2 to 5): a-04"));
-    EXPECT_TRUE(test::hasEvidence(
-        scenario.find(CauseCode::VersionDiffers),
-        "Protocol 2 (supports 1 to 5), delegate protocol 4 (supports 2 to 5): 3 other nodes"));
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::VersionDiffers),
+                                  "Protocol 2 (supports 1 to 5), delegate protocol 4 (supports 2 "
+                                  "to 5): a-01, a-02 and a-03"));
     EXPECT_EQ(scenario.find(CauseCode::VersionDiffers)->severity, Severity::Info);
 }
 
-TEST(SettingsChecker, IgnoresNodeThatAcceptsAllVersions) {
+TEST(ConfigurationRules, IgnoresNodeThatAcceptsAllVersions) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 4), [](ViewBuilder& view) {
         view.alive("a-04").versions({1, 5, 2, 0, 255, 4});

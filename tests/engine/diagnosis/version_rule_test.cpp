@@ -1,5 +1,3 @@
-#include "engine/diagnosis/rules/checks/version_findings.h"
-
 #include <gtest/gtest.h>
 
 #include "tests/support/analyzer_fixture.h"
@@ -11,61 +9,55 @@ using test::AnalyzerFixture;
 using test::memberNames;
 using test::ViewBuilder;
 
-TEST(VersionFindings, BlamesNodeOutsideRange) {
+TEST(VersionRule, BlamesNodeOutsideRange) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 4), [](ViewBuilder& view) {
         view.alive("a-04").versions({1, 5, 2, 0, 255, 0});
     });
     EXPECT_EQ(scenario.text(CauseCode::VersionDiffers),
               "Push/pull rejected: incompatible protocol version on a-04");
-    EXPECT_TRUE(
-        test::hasEvidence(scenario.find(CauseCode::VersionDiffers),
-                          "Only delegate protocol versions 2 to 5 are supported by all nodes"));
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::VersionDiffers),
-                                  "a-04 uses version 0 and supports 0 to 255"));
+    EXPECT_TRUE(test::evidenceContains(
+        scenario.find(CauseCode::VersionDiffers),
+        "delegate protocol version 0 and supports 0 to 255, but the other nodes support 2 to 5"));
     EXPECT_EQ(scenario.find(CauseCode::VersionDiffers)->nodes, std::vector<std::string>{"a-04"});
     EXPECT_EQ(scenario.find(CauseCode::VersionDiffers)->severity, Severity::Critical);
 }
 
-TEST(VersionFindings, BlamesNodeThatNarrowsRange) {
+TEST(VersionRule, BlamesNodeThatNarrowsRange) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 4), [](ViewBuilder& view) {
         view.alive("a-01").versions({1, 1, 1, 2, 5, 4});
     });
     EXPECT_EQ(scenario.text(CauseCode::VersionDiffers),
               "Push/pull rejected: incompatible protocol version on a-01");
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::VersionDiffers),
-                                  "Only protocol versions 1 to 1 are supported by all nodes"));
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::VersionDiffers),
-                                  "a-01 uses version 1 and supports 1 to 1"));
+    EXPECT_TRUE(
+        test::evidenceContains(scenario.find(CauseCode::VersionDiffers),
+                               "version 1 and supports 1, but the other nodes support 1 to 5"));
 }
 
-TEST(VersionFindings, BlamesOutlierIfRangesAreDisjoint) {
+TEST(VersionRule, BlamesOutlierIfRangesAreDisjoint) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 4), [](ViewBuilder& view) {
         view.alive("a-03").versions({6, 7, 6, 2, 5, 4});
     });
     EXPECT_EQ(scenario.text(CauseCode::VersionDiffers),
               "Push/pull rejected: incompatible protocol version on a-03");
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::VersionDiffers),
-                                  "No protocol version is supported by all nodes"));
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::VersionDiffers),
-                                  "a-03 uses version 6 and supports 6 to 7"));
+    EXPECT_TRUE(test::evidenceContains(
+        scenario.find(CauseCode::VersionDiffers),
+        "version 6 and supports 6 to 7, but the other nodes support 1 to 5"));
     EXPECT_EQ(scenario.find(CauseCode::VersionDiffers)->nodes, std::vector<std::string>{"a-03"});
 }
 
-TEST(VersionFindings, ReportsDeadNodeWithoutVersions) {
+TEST(VersionRule, ReportsDeadNodeWithoutVersions) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3), [](ViewBuilder& view) { view.dead("x").versions({}); });
     EXPECT_EQ(scenario.text(CauseCode::VersionDiffers),
               "Push/pull rejected: incompatible protocol version on x");
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::VersionDiffers),
-                                  "Only protocol versions 1 to 5 are supported by all nodes"));
     EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::VersionDiffers),
-                                       "x advertises no versions, which counts as version 0"));
+                                       "'x' advertises no protocol version"));
 }
 
-TEST(VersionFindings, AcceptsOverlappingRanges) {
+TEST(VersionRule, AcceptsOverlappingRanges) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3), [](ViewBuilder& view) {
         view.alive("a-02").versions({1, 5, 2, 0, 255, 4});

@@ -1,0 +1,76 @@
+#include "engine/diagnosis/endpoint/endpoint_observations.h"
+#include "engine/diagnosis/evidence/evidence.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// The facts that identify what responds. The other facts of a check describe the path at that time
+/// and would contradict newer measurements.
+constexpr Facts kProtocolFacts{
+    Fact::Http,     Fact::Tls,         Fact::UnknownProtocol, Fact::Encrypted,
+    Fact::WrongKey, Fact::KeyRequired, Fact::LabelMismatch,   Fact::LabelNotExpected};
+
+/// Adds the results of protocol checks to the evidence, and requests the missing checks.
+class ProtocolEvidenceCollector {
+public:
+    ProtocolEvidenceCollector(const Observations& observed, Evidence& evidence)
+        : m_checks(observed.store.protocolChecks), m_evidence(evidence) {}
+
+    /// Returns the facts about the node or seed `name`.
+    Facts examine(const std::string& name, const Reachability& reach) {
+        const ProtocolCheckTracker::Entry* entry = m_checks.find(reach.address);
+        const bool isEncrypted = reach.failureKind == poller::FetchError::KeyMismatch;
+        // An ack already proves the protocol, the label and the key.
+        if (!entry || !reach.isFetchFailing() ||
+            (!isEncrypted && (reach.hasUdpAckSinceFailure() || reach.hasTcpAckSinceFailure()))) {
+            return {};
+        }
+        // All responses that cannot be decrypted lead to the same result, so one check is enough.
+        if (isEncrypted && m_keyEntry) {
+            entry = m_keyEntry;
+        } else if (entry->needsCheck) {
+            m_evidence.probeRequests.push_back({Probe::ProtocolCheck, name, reach.address});
+        }
+        m_keyEntry = isEncrypted ? entry : m_keyEntry;
+
+        const Facts observed = entry->result ? collectObservations(*entry->result) : Facts();
+        Facts facts = observed & kProtocolFacts;
+        if (!facts.isEmpty()) {
+            m_evidence.mismatches.push_back({name, *entry->result, observed | m_evidence.cluster});
+        }
+        facts.add(Fact::RespondsOtherwise,
+                  !facts.isEmpty() || isEncrypted ||
+                      reach.failureKind == poller::FetchError::InvalidResponse);
+        facts.add(Fact::ProtocolUntested, entry->needsCheck);
+        return facts;
+    }
+
+private:
+    const ProtocolCheckTracker& m_checks;
+    Evidence& m_evidence;
+    const ProtocolCheckTracker::Entry* m_keyEntry = nullptr;
+};
+
+}  // namespace
+
+void collectProtocolEvidence(const Observations& observed, Evidence& evidence) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        evidence.cluster.add(Fact::PeersReadable,
+                             snapshot.responderName(responder) != observed.store.self);
+    }
+    ProtocolEvidenceCollector collector(observed, evidence);
+    for (auto& [member, node] : evidence.nodes) {
+        if (node.reach && node.reach->isFetchFailing() && node.status.verdict() != Verdict::Left &&
+            !node.status.isSwimscopeNode()) {
+            node.facts = node.facts | collector.examine(std::string(node.name()), *node.reach);
+        }
+    }
+    for (const base::Endpoint& address : observed.store.unreachableAddresses(snapshot.now())) {
+        const std::string name = address.toString();
+        collector.examine(name, *snapshot.reachability().find(name));
+    }
+}
+
+}  // namespace swimscope::diagnosis

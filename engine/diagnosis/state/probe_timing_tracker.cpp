@@ -1,0 +1,68 @@
+#include "engine/diagnosis/state/probe_timing_tracker.h"
+
+#include <algorithm>
+
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/thresholds.h"
+
+namespace swimscope::diagnosis {
+
+std::optional<base::Duration> ProbeTiming::probeTimeout() const {
+    return nacks < kMinTimeoutSamples ? std::nullopt : std::optional(shortestNack);
+}
+
+std::optional<poller::ProbeCount> ProbeTiming::total() const {
+    poller::ProbeCount sum;
+    for (const poller::ProbeCount& count : probeCounts) {
+        sum.probes += count.probes;
+        sum.period += count.period;
+    }
+    return probeCounts.size() < kMinRateSamples ? std::nullopt : std::optional(sum);
+}
+
+/// Returns the node's entry, or null if the limit is reached.
+ProbeTiming* ProbeTimingTracker::recordNack(const std::string& node,
+                                            std::optional<base::Duration> delay) {
+    if (m_timings.size() >= kMaxTracked && !m_timings.contains(node)) {
+        return nullptr;
+    }
+    ProbeTiming& timing = m_timings[node];
+    if (delay) {
+        timing.shortestNack = std::min(timing.shortestNack, *delay);
+        ++timing.nacks;
+    }
+    return &timing;
+}
+
+void ProbeTimingTracker::handleLinkProbe(const poller::LinkProbed& probe) {
+    if (probe.probeTimeout) {
+        recordNack(probe.from, probe.probeTimeout);
+    }
+}
+
+void ProbeTimingTracker::handleReverseProbe(base::Instant now,
+                                            const poller::ReverseProbeReceived& probe) {
+    if (probe.restarted) {
+        m_timings.erase(probe.node);
+        handleFault(now);
+    }
+    ProbeTiming* timing = recordNack(probe.node, probe.probeTimeout);
+    if (timing && probe.probeCount && now - probe.probeCount->period >= m_recoveredAt) {
+        timing->probeCounts.push_back(*probe.probeCount);
+        if (timing->probeCounts.size() > kMaxRateSamples) {
+            timing->probeCounts.pop_front();
+        }
+    }
+}
+
+void ProbeTimingTracker::handleFault(base::Instant now) {
+    // No count is stored before m_recoveredAt.
+    if (now >= m_recoveredAt) {
+        for (auto& [name, timing] : m_timings) {
+            timing.probeCounts.clear();
+        }
+    }
+    m_recoveredAt = now + kLifeguardRecoveryTime;
+}
+
+}  // namespace swimscope::diagnosis
