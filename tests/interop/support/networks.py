@@ -1,10 +1,17 @@
 """Test networks: a private loopback range, or (SWIMSCOPE_PLACE=hosts) one network namespace per
 host, connected to a router by veth pairs."""
 
+import collections
 import ctypes
+import fcntl
+import json
 import os
+import select
 import socket
+import struct
 import subprocess
+import threading
+import time
 import unittest
 
 _RESERVE_PORT = 47946
@@ -126,6 +133,39 @@ def _tool(*command, text="", may_fail=False):
     return result
 
 
+class _DelayLine:
+    """A TUN device in the current namespace that returns each packet after a fixed delay. It
+    replaces netem, which many container kernels lack."""
+
+    _TUNSETIFF = 0x400454CA
+    _IFF_TUN_NO_PI = 0x1001
+
+    def __init__(self, device, seconds):
+        try:
+            self._device = os.open("/dev/net/tun", os.O_RDWR | os.O_CLOEXEC)
+        except OSError as error:
+            raise Unsupported(f"cannot create a TUN device: {error}") from None
+        fcntl.ioctl(self._device, self._TUNSETIFF,
+                    struct.pack("16sH22x", device.encode(), self._IFF_TUN_NO_PI))
+        self._closed = threading.Event()
+        self._thread = threading.Thread(target=self._relay, args=(seconds,), daemon=True)
+        self._thread.start()
+
+    def _relay(self, seconds):
+        queue = collections.deque()
+        while not self._closed.is_set():
+            timeout = max(0, queue[0][0] - time.monotonic()) if queue else seconds
+            if select.select([self._device], [], [], timeout)[0]:
+                queue.append((time.monotonic() + seconds, os.read(self._device, 65536)))
+            while queue and queue[0][0] <= time.monotonic():
+                os.write(self._device, queue.popleft()[1])
+
+    def close(self):
+        self._closed.set()
+        self._thread.join()
+        os.close(self._device)
+
+
 class Hosts:
     """A router and its hosts in anonymous network namespaces.
 
@@ -144,7 +184,7 @@ class Hosts:
         self._count = 0
         # Never continue in a partially created network.
         try:
-            self._router = _unshare()
+            self._router = self._handles[self._GATEWAY] = _unshare()
             self._route()
             self._console = self._attach(self.CONSOLE, "fd99::fe")
             self._switch_to(self._console)
@@ -207,6 +247,34 @@ class Hosts:
         self.on(address, "nft", "-f", "-", text="add table inet extra\n"
                 f"add chain inet extra {hook} {{ type filter hook {hook} priority 0; }}\n"
                 f"add rule inet extra {hook} {rule}\n")
+
+    def add_router_rule(self, rule):
+        """Adds an nftables rule for the packets that the router forwards, including the
+        console's. The sender of a dropped packet gets no error."""
+        self.add_rule(self._GATEWAY, rule, "forward")
+
+    def delay(self, address, seconds):
+        """Delays the IPv4 packets to and from one host. The caller must close the result."""
+        self._switch_to(self._router)
+        try:
+            line = _DelayLine("delay0", seconds)
+            for name in ("all", "delay0"):
+                with open(f"/proc/sys/net/ipv4/conf/{name}/rp_filter", "w",
+                          encoding="ascii") as file:
+                    file.write("0")
+            _tool("ip", "-batch", "-", text="link set delay0 up\n"
+                  "route add default dev delay0 table 100\n"
+                  "rule add pref 1 iif delay0 lookup main\n"
+                  f"rule add pref 2 to {address} lookup 100\n"
+                  f"rule add pref 3 from {address} lookup 100\n")
+        finally:
+            self._switch_to(self._console)
+        return line
+
+    def count_bytes(self, address):
+        """Returns the number of bytes that a host has sent and received, including headers."""
+        link = json.loads(self.on(address, "ip", "-s", "-j", "link", "show", "eth0").stdout)[0]
+        return link["stats64"]["rx"]["bytes"] + link["stats64"]["tx"]["bytes"]
 
     def on(self, address, *command, text="", may_fail=False):
         """Runs a short command on a host."""
