@@ -87,6 +87,12 @@ std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snap
 
     RuleResults results = applyRules(observed, evidence, store.disabledRules, unported);
     probeRequests = std::move(results.probeRequests);
+    // No other probe can reach a node without an address, whichever finding explains its failure.
+    for (const auto& [member, node] : evidence.nodes) {
+        if (node.facts.has(Fact::AddressUnknown)) {
+            probeRequests.push_back({Probe::AddressLookup, std::string(node.name()), {}});
+        }
+    }
     std::vector<Finding> all = std::move(results.findings);
     if (store.nameConflict.seenAt &&
         snapshot.now() < *store.nameConflict.seenAt + kNameConflictTtl) {

@@ -42,11 +42,19 @@ struct SampleGossip {
     double perSecond = 0;
 };
 /// Requests an indirect probe between every pair of live members and reports completion when all
-/// pairs are done. `interval` works as in PollCluster.
+/// pairs are done.
 struct MeasureConnectivity {
-    base::Duration interval{};
     /// Restricts the measurement to these nodes. Empty means all nodes.
     std::set<std::string> nodeNames{};
+};
+/// Starts or stops testing the links between live members in rotation. StopPolling also stops it.
+/// May be sent before any member is known.
+struct SampleLinks {
+    bool isEnabled = true;
+};
+/// Requests indirect probes in both directions between one member and up to 20 of its peers.
+struct ScanLinks {
+    std::string node;
 };
 /// Periodically asks every live member to ping this host at PollerOptions::self. A negative
 /// interval or StopPolling ends the probes.
@@ -82,11 +90,11 @@ struct AddFormerMember {
     std::string name;
     base::Endpoint address;
 };
-/// Stops polling, gossip sampling, connectivity measurement and reverse probes.
+/// Stops polling, gossip and link sampling, connectivity measurement and reverse probes.
 struct StopPolling {};
 
-using PollerCommand =
-    std::variant<FetchMembers, PollCluster, SampleGossip, MeasureConnectivity, RunReverseProbes,
-                 CheckEndpoint, SendAppQuery, AddFormerMember, StopPolling>;
+using PollerCommand = std::variant<FetchMembers, PollCluster, SampleGossip, MeasureConnectivity,
+                                   SampleLinks, ScanLinks, RunReverseProbes, CheckEndpoint,
+                                   SendAppQuery, AddFormerMember, StopPolling>;
 
 }  // namespace swimscope::poller

@@ -142,6 +142,14 @@ struct LinkProbed {
     /// verdict is therefore Unreachable for both nodes, and only this field shows which direction
     /// failed.
     std::optional<bool> oneWayDelivered;
+    /// True if a nack proves nothing about the link, because one of the two nodes did not ack a
+    /// simultaneous ping from this host, or acked it much later than the other.
+    bool isInconclusive = false;
+    /// True if the probe belongs to SampleLinks or ScanLinks, and not to MeasureConnectivity.
+    bool isAutomatic = false;
+
+    /// Returns true if both nodes were responsive and the probe still failed.
+    bool isLinkFailure() const { return verdict == Verdict::Unreachable && !isInconclusive; }
 };
 /// Number of regular failure detector probes that a member sent during an interval. The poller asks
 /// the member to ping this host at the start and at the end of the interval, and derives the count

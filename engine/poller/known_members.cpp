@@ -264,6 +264,17 @@ const KnownMember* KnownMembers::nextPingable(std::string_view name) const {
     return found == start ? nullptr : &*found;
 }
 
+bool KnownMembers::areLiveInOneView(std::string_view a, std::string_view b) const {
+    return std::any_of(m_views.begin(), m_views.end(), [&](const auto& entry) {
+        const auto isListedLive = [&entry](std::string_view name) {
+            const ViewRow* row = entry.second.view->find(name);
+            return row &&
+                   (row->state == wire::NodeState::Alive || row->state == wire::NodeState::Suspect);
+        };
+        return isListedLive(a) && isListedLive(b);
+    });
+}
+
 MemberViewRef KnownMembers::findView(std::string_view observer) const {
     const auto found = m_views.find(observer);
     return found == m_views.end() ? nullptr : found->second.view;

@@ -26,6 +26,9 @@ inline constexpr std::size_t kMaxGossipSenders = 256;
 /// out which direction fails.
 inline constexpr std::size_t kMaxFailedLinks = 8192;
 inline constexpr std::size_t kMaxOneWayTestPairs = 512;
+/// Limits for link sampling: the numbers of failed links that are retested and of queued probes.
+inline constexpr std::size_t kMaxRetestedLinks = 256;
+inline constexpr std::size_t kMaxQueuedLinkProbes = 512;
 /// Maximum number of concurrent endpoint checks, and of addresses tried per host name.
 inline constexpr std::size_t kMaxEndpointChecks = 64;
 inline constexpr std::size_t kMaxAddressesTried = 4;

@@ -46,6 +46,10 @@ struct PollerOptions {
     /// Maximum indirect probe requests per second, per helper and in total.
     double linksPerHelper = 1;
     double linksPerSecond = 50;
+    /// Links that SampleLinks tests per second while no link fails.
+    double linkSamplesPerSecond = 1;
+    /// Replaces `linksPerHelper` for SampleLinks and ScanLinks, whose probes come in short bursts.
+    double scanLinksPerHelper = 5;
 };
 
 }  // namespace swimscope::poller

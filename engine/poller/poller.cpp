@@ -9,6 +9,7 @@
 #include "engine/poller/gossip/gossip_sampler.h"
 #include "engine/poller/poller_impl.h"
 #include "engine/poller/probe/connectivity_activity.h"
+#include "engine/poller/probe/link_sampler.h"
 #include "engine/poller/probe/reverse_probe_activity.h"
 
 namespace swimscope::poller {
@@ -19,6 +20,7 @@ void Poller::Impl::createActivities() {
     activities.push_back(std::make_unique<AppQueryActivity>(context));
     activities.push_back(std::make_unique<GossipSampler>(context));
     activities.push_back(std::make_unique<ConnectivityActivity>(context));
+    activities.push_back(std::make_unique<LinkSampler>(context));
     activities.push_back(std::make_unique<ReverseProbeActivity>(context));
 }
 

@@ -99,11 +99,6 @@ struct AcknowledgeCommand {
     std::string node;
     bool acknowledged = true;
 };
-/// Allows the session to query Serf agents for the addresses of failed nodes. Serf's push/pull
-/// state lists such nodes by name only, so they cannot be polled otherwise. The queries use UDP, so
-/// TCP-only Observe mode sends them only after this command. The other modes send them
-/// automatically.
-struct LookUpFailedNodesCommand {};
 /// Asks every node to ping every other node. The measurement sends UDP packets, which TCP-only
 /// Observe mode normally never does. In that mode the user must therefore set `confirmed` once per
 /// session. Without confirmation, the command only reports how many packets it would send and to
@@ -128,7 +123,7 @@ using SessionCommand =
     std::variant<JoinCommand, LeaveCommand, MembersCommand, SendCommand, BroadcastCommand,
                  UserEventCommand, PingCommand, SetMetaCommand, SetTagsCommand, HealthCommand,
                  KeysCommand, SetVerificationCommand, SetModeCommand, KillNodeCommand,
-                 RestartNodeCommand, AcknowledgeCommand, LookUpFailedNodesCommand,
-                 ConnectivityCommand, SetPollingCommand, RefreshCommand, poller::PollerCommand>;
+                 RestartNodeCommand, AcknowledgeCommand, ConnectivityCommand, SetPollingCommand,
+                 RefreshCommand, poller::PollerCommand>;
 
 }  // namespace swimscope::session

@@ -194,11 +194,6 @@ ParseResult parseAcknowledge(Arguments& arguments) {
     return toConsoleLine(AcknowledgeCommand{arguments.takeNext(), !undo});
 }
 
-ParseResult parseLocate(Arguments& arguments) {
-    return parseWithoutArguments<LookUpFailedNodesCommand>(arguments,
-                                                           base::phrase("Usage: locate"));
-}
-
 ParseResult parseConnectivity(Arguments& arguments) {
     const bool confirmed = arguments.takeIf("--yes");
     if (!arguments.empty()) {
@@ -393,9 +388,6 @@ constexpr std::array<CommandSpec, 30> kCommandSpecs{{
     {"restart", "restart NODE", "Restart a killed lab node.", parseRestart, true},
     {"acknowledge", "acknowledge [--undo] NODE",
      "Acknowledge a dead node. Its state and its finding do not change.", parseAcknowledge, true},
-    {"locate", "locate",
-     "Query Serf agents for the addresses of failed nodes that are no longer in any member list.",
-     parseLocate},
     {"fetch", "fetch HOST[:PORT]", "Fetch one node's member list without joining.", parseFetch},
     {"poll", "poll [--any-subnet] [HOST[:PORT] ...]",
      "Poll every node that these seeds list (default: the current cluster). --any-subnet removes "

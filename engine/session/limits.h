@@ -61,13 +61,10 @@ inline constexpr std::size_t kMaxStateFile = 8u << 20;
 /// polled as additional seeds.
 inline constexpr std::size_t kMaxRestoredSeeds = 64;
 /// Serf's push/pull state lists failed members by name only, so their addresses are requested from
-/// Serf agents. These are the maximum number of such members and the retry interval per member.
-inline constexpr std::size_t kMaxLookups = 64;
-inline constexpr base::Duration kLookupRetry = std::chrono::seconds(10);
-/// Minimum interval between automatic connectivity measurements, and size of the largest cluster
-/// that is measured automatically.
-inline constexpr base::Duration kAutoMeasureInterval = std::chrono::seconds(30);
-inline constexpr std::size_t kMaxAutoMeasureNodes = 60;
+/// Serf agents. These are the maximum numbers of pending queries and of agents whose state is
+/// searched for one name.
+inline constexpr std::size_t kMaxLookups = 1024;
+inline constexpr std::size_t kMaxLookupAgents = 8;
 /// Maximum number of hosts outside the seeds' networks that are polled without explicit permission
 /// (the size of a /24).
 inline constexpr std::size_t kMaxOutOfSubnetHosts = 256;

@@ -81,10 +81,6 @@ struct LiveSettings {
     /// If true, all listed members are polled. Otherwise only a limited number of hosts outside the
     /// seeds' networks is polled. The local node contacts all members regardless of this setting.
     bool allowAnySubnet = false;
-    /// Measures connectivity automatically while members suspect each other.
-    bool autoMeasure = false;
-    /// Queries Serf agents for the addresses of failed members, like LookUpFailedNodesCommand.
-    bool lookUpFailed = false;
     /// Optional callback that overrides the poller's options.
     std::function<void(poller::PollerOptions&)> tunePoller;
 

@@ -277,7 +277,8 @@ private:
             case 2:
                 return poller::SampleGossip{static_cast<double>(m_input.byte())};
             case 3:
-                return poller::MeasureConnectivity{base::Duration(1s) * m_input.below(3)};
+                return m_input.below(2) == 0 ? poller::PollerCommand(poller::MeasureConnectivity{})
+                                             : poller::SampleLinks{};
             case 4:
                 return poller::RunReverseProbes{base::Duration(1s) * m_input.below(3)};
             case 5:

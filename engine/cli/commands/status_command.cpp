@@ -25,9 +25,6 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
                    "Set the total pings per second, up to 50 (default: 5 with --watch, "
                    "otherwise 4 per node)")
         ->type_name("N");
-    app.add_flag("--locate-failed", options.settings.lookUpFailed,
-                 "Query Serf agents for the addresses of failed nodes that are no longer in "
-                 "any member list");
 }
 
 void configureStatus(const CLI::App& app, PollProgramOptions& options) {

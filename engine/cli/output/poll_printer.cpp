@@ -95,7 +95,8 @@ std::string PollPrinter::formatCoverageChanges(const diagnosis::ClusterStatus& s
 }
 
 std::string PollPrinter::pollerJson(const poller::PollerEvent& event) const {
-    if (isRepeatedResult(event) ||
+    const auto* link = std::get_if<poller::LinkProbed>(&event);
+    if (isRepeatedResult(event) || (link && link->isAutomatic) ||
         (std::holds_alternative<poller::GossipReceived>(event) && !m_options.printGossip)) {
         return {};
     }

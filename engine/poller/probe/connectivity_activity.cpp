@@ -3,27 +3,17 @@
 #include <algorithm>
 
 #include "engine/poller/limits.h"
+#include "engine/poller/probe/link_round.h"
 
 namespace swimscope::poller {
 
 namespace {
 
-/// Exceeds the longest common probe timeout (3 s in memberlist's WAN profile).
-constexpr base::Duration kReplyTimeout = std::chrono::seconds(5);
-constexpr unsigned kAttempts = 2;
-/// Retry interval while fewer than two members are known.
-constexpr base::Duration kMemberRecheckInterval = std::chrono::seconds(1);
-/// Maximum number of tasks deferred because their helper is rate limited.
-constexpr std::size_t kMaxDeferredTasks = 256;
-constexpr const char* kToken = "swimscope-link-";
-
-std::optional<base::Instant> earlierOf(std::optional<base::Instant> a,
-                                       std::optional<base::Instant> b) {
-    if (!a || !b) {
-        return a ? a : b;
-    }
-    return std::min(*a, *b);
-}
+/// Number of probes that are queued in advance, so that one rate-limited helper does not block the
+/// round.
+constexpr std::size_t kQueuedProbes = 256;
+/// Number of ping timeouts after which a round without any response fails.
+constexpr int kSilentPingTimeouts = 3;
 
 }  // namespace
 
@@ -33,383 +23,143 @@ bool ConnectivityActivity::handleCommand(base::Instant now, PollerCommandId id,
     if (request == nullptr) {
         return false;
     }
-    if (m_id) {
-        stop(now);
+    stop(now);
+    const KnownMembers& known = context().knownMembers;
+    m_round = Round{id};
+    m_round->responseDeadline = std::max(now, context().budget.availableAt()) +
+                                kSilentPingTimeouts * context().options.pingTimeout;
+    for (const KnownMember& member : known.all()) {
+        std::string name(member.name());
+        if (known.canPing(member) &&
+            (request->nodeNames.empty() || request->nodeNames.contains(name))) {
+            m_round->nodes.push_back({std::move(name), member.address()});
+        }
     }
-    if (context().knownMembers.nextPingable("") == nullptr &&
-        context().knownMembers.liveCount() > 1) {
-        context().completeCommand(
-            id, /*ok=*/false,
-            base::phrase("Cannot measure connectivity: this cluster does not use UDP"));
-        return true;
+    const std::size_t count = m_round->nodes.size();
+    if (known.nextPingable("") == nullptr && known.liveCount() > 1) {
+        endRound(/*ok=*/false,
+                 base::phrase("Cannot measure connectivity: this cluster does not use UDP"));
+    } else if (count < 2) {
+        endRound(/*ok=*/false, base::phrase("Cannot measure connectivity: fewer than two live "
+                                            "nodes are known. Poll the cluster first."));
+    } else {
+        context().emitEvent(
+            PollerResult{id, /*final=*/false, /*ok=*/true,
+                         base::phrase("Measuring connectivity for {1} node pairs ({0} nodes)",
+                                      count, countLinks(count))});
+        expire(now);
     }
-    if (request->interval <= base::Duration::zero() && context().knownMembers.liveCount() < 2) {
-        context().completeCommand(id, /*ok=*/false,
-                                  base::phrase("Cannot measure connectivity: fewer than two live "
-                                               "nodes are known. Poll the cluster first."));
-        return true;
-    }
-    m_id = id;
-    m_interval = request->interval;
-    m_nodeNames = request->nodeNames;
-    beginRound(now);
     return true;
 }
 
 void ConnectivityActivity::stop(base::Instant) {
-    if (m_id) {
-        context().completeCommand(*m_id, /*ok=*/true,
-                                  base::phrase("Connectivity measurement stopped"));
+    if (m_round) {
+        endRound(/*ok=*/true, base::phrase("Connectivity measurement stopped"));
     }
-    m_id.reset();
-    m_phase = Phase::Idle;
-    m_members.clear();
-    m_pending.clear();
-    m_tasks.clear();
 }
 
-void ConnectivityActivity::beginRound(base::Instant now) {
-    m_members.selectNodes(now, m_nodeNames);
-    m_failed.clear();
-    m_planned.clear();
-    m_tasks.clear();
-    m_counts = {};
-    m_round = LinkRound(m_members.size());
-    if (m_members.size() < 2) {
-        m_phase = Phase::Waiting;
-        m_nextRound = now + kMemberRecheckInterval;
-        return;
-    }
-    context().emitEvent(
-        PollerResult{*m_id, /*final=*/false, /*ok=*/true,
-                     base::phrase("Measuring connectivity for {1} node pairs ({0} nodes)",
-                                  m_members.size(), m_round.pairCount())});
-    m_phase = Phase::Baseline;
-    advance(now);
+void ConnectivityActivity::endRound(bool ok, base::Phrase text) {
+    context().completeCommand(m_round->id, ok, std::move(text));
+    m_round.reset();
+    m_prober.clear();
 }
 
-void ConnectivityActivity::endRound(base::Instant now) {
-    base::Phrase text = base::phrase(
+base::Phrase ConnectivityActivity::formatSummary() {
+    using enum LinkProbed::Verdict;
+    const base::Phrase text = base::phrase(
         "Node pairs: {0} reachable, {1} unreachable, {2} unknown (no response from the source "
         "node)",
-        m_counts.reachable, m_counts.unreachable, m_counts.unresponsive);
-    if (m_counts.skipped > 0) {
-        text = base::phrase("{0}, {1} skipped (node no longer alive)", text, m_counts.skipped);
-    }
-    reportResult(now, /*ok=*/true, std::move(text));
+        m_round->counts[Reachable], m_round->counts[Unreachable],
+        m_round->counts[HelperUnresponsive]);
+    return m_round->skipped == 0
+               ? text
+               : base::phrase("{0}, {1} skipped (node no longer alive)", text, m_round->skipped);
 }
 
-void ConnectivityActivity::reportResult(base::Instant now, bool ok, base::Phrase text) {
-    if (m_interval <= base::Duration::zero()) {
-        context().completeCommand(*m_id, ok, std::move(text));
-        m_id.reset();
-        m_phase = Phase::Idle;
-        return;
-    }
-    context().emitEvent(PollerResult{*m_id, /*final=*/false, ok, std::move(text)});
-    m_phase = Phase::Waiting;
-    m_nextRound = now + m_interval;
-}
-
-/// Sends the probes that are due and advances through all completed phases.
-void ConnectivityActivity::advance(base::Instant now) {
-    if (m_phase == Phase::Waiting && now >= m_nextRound) {
-        beginRound(now);
-        return;
-    }
-    if (m_phase == Phase::Baseline) {
-        m_members.expire(now);
-        if (m_members.isDone() && !m_members.hasAnyAck()) {
-            return reportResult(
-                now, /*ok=*/false,
-                base::phrase("Cannot measure connectivity: no node responds to pings. UDP is "
-                             "blocked between this host and the cluster."));
-        }
-        if (m_members.isDone()) {
-            m_phase = Phase::Probing;
-        }
-    }
-    if (m_phase == Phase::Probing) {
-        sendReadyProbes(now);
-        if (m_tasks.empty() && m_pending.empty() && !m_round.current()) {
-            scheduleRemainingOneWayTests();
-            m_phase = Phase::OneWayTests;
-        }
-    }
-    if (m_phase == Phase::OneWayTests) {
-        sendReadyProbes(now);
-        if (m_tasks.empty() && m_pending.empty()) {
-            endRound(now);
-        }
-    }
-}
-
-std::optional<LinkTask> ConnectivityActivity::takeReadyTask(base::Instant now) {
-    if (context().probeLimiter.globalReadyAt() > now) {
-        return std::nullopt;
-    }
-    const auto ready = [&](const LinkTask& task) {
-        return context().probeLimiter.readyAt(now, m_members[task.helper()].address) <= now;
+void ConnectivityActivity::queueProbes() {
+    const std::vector<LinkNode>& nodes = m_round->nodes;
+    const auto isLive = [&](std::size_t index) {
+        const KnownMember* member = context().knownMembers.find(nodes[index].name);
+        return member != nullptr && member->isLive();
     };
-    const auto found = std::find_if(m_tasks.begin(), m_tasks.end(), ready);
-    if (found != m_tasks.end()) {
-        const LinkTask task = *found;
-        m_tasks.erase(found);
-        return task;
-    }
-    while (const auto next = m_phase == Phase::Probing ? m_round.current() : std::nullopt) {
-        if (!m_members.isLive(next->from) || !m_members.isLive(next->to)) {
-            ++m_counts.skipped;
-            m_round.advance();
-            continue;
-        }
-        if (ready(*next)) {
-            m_round.advance();
-            return next;
-        }
-        // Defer the task so that one rate-limited helper does not block the round.
-        if (m_tasks.size() >= kMaxDeferredTasks) {
-            return std::nullopt;
-        }
-        m_tasks.push_back(*next);
-        m_round.advance();
-    }
-    return std::nullopt;
-}
-
-std::optional<base::Instant> ConnectivityActivity::nextProbeTime(base::Instant now) const {
-    std::optional<base::Instant> first;
-    const auto consider = [&](std::size_t helper) {
-        first = earlierOf(first, context().probeLimiter.readyAt(now, m_members[helper].address));
-    };
-    for (const LinkTask& task : m_tasks) {
-        consider(task.helper());
-        // No task can be ready earlier than the global rate limit allows, so the remaining tasks
-        // cannot give an earlier time. Skipping them matters for performance, because this function
-        // runs after every event.
-        if (first <= context().probeLimiter.globalReadyAt()) {
-            return first;
-        }
-    }
-    if (const auto next = m_phase == Phase::Probing ? m_round.current() : std::nullopt) {
-        consider(next->helper());
-    }
-    return first;
-}
-
-void ConnectivityActivity::sendReadyProbes(base::Instant now) {
-    while (m_pending.size() < kMaxPendingAcks) {
-        const auto task = takeReadyTask(now);
-        if (!task) {
-            return;
-        }
-        if (task->oneWay) {
-            sendOneWayProbe(now, *task);
+    while (m_round->position < countLinks(nodes.size()) && m_prober.queuedCount() < kQueuedProbes) {
+        const auto [from, to] = selectLink(nodes.size(), m_round->position++);
+        if (isLive(from) && isLive(to)) {
+            m_prober.addProbe(nodes[from], nodes[to]);
         } else {
-            sendProbe(now, *task);
+            ++m_round->skipped;
         }
     }
 }
 
-void ConnectivityActivity::sendProbe(base::Instant now, const LinkTask& task) {
-    const ConnectivityParticipants::Member& helper = m_members[task.from];
-    const ConnectivityParticipants::Member& target = m_members[task.to];
-    const std::uint32_t seqNo = context().sender.nextSeqNo();
-    m_pending.add(seqNo, now + kReplyTimeout, {task, now, {}, false});
-    ++context().indirectProbes;
-    context().probeLimiter.recordRequest(now, helper.address);
-    context().sender.sendIndirectPing(helper.address, seqNo, target.address, target.name);
-}
-
-void ConnectivityActivity::scheduleOneWayTests(std::size_t a, std::size_t b) {
-    const bool bothReachable = m_members[a].rtt && m_members[b].rtt;
-    if (!context().options.self || !bothReachable || m_planned.size() >= kMaxOneWayTestPairs ||
-        !m_planned.insert(std::minmax(a, b)).second) {
+void ConnectivityActivity::recordResult(const LinkProbed& link) {
+    if (link.oneWayDelivered) {
         return;
     }
-    m_tasks.push_back({a, b, 1, /*oneWay=*/true});
-    m_tasks.push_back({b, a, 1, /*oneWay=*/true});
-}
-
-/// Schedules a separate test of each direction for the remaining failed node pairs. Pairs in which
-/// both nodes failed to probe each other were scheduled earlier, so this covers the pairs in which
-/// only one probe failed.
-void ConnectivityActivity::scheduleRemainingOneWayTests() {
-    for (const auto& [pair, link] : m_failed) {
-        scheduleOneWayTests(pair.first, pair.second);
-    }
-}
-
-void ConnectivityActivity::sendOneWayProbe(base::Instant now, const LinkTask& task) {
-    const ConnectivityParticipants::Member& helper = m_members[task.to];
-    const std::uint32_t seqNo = context().sender.nextSeqNo();
-    std::string token = kToken + std::to_string(seqNo);
-    ++context().indirectProbes;
-    context().probeLimiter.recordRequest(now, helper.address);
-    context().sender.sendIndirectPing(helper.address, seqNo,
-                                      context().options.localAddressFor(helper.address), token);
-    m_pending.add(seqNo, now + kReplyTimeout, {task, now, std::move(token), false});
-}
-
-bool ConnectivityActivity::handlePing(base::Instant, const base::Endpoint&,
-                                      const wire::Ping& ping) {
-    const std::string_view prefix = kToken;
-    if (ping.node.substr(0, prefix.size()) != prefix) {
-        return false;
-    }
-    std::uint32_t seqNo = 0;
-    for (const char digit : ping.node.substr(prefix.size())) {
-        seqNo = seqNo * 10 + static_cast<std::uint32_t>(digit - '0');
-    }
-    PendingProbe* probe = m_pending.find(seqNo);
-    if (probe == nullptr || probe->token != ping.node || probe->pingReceived) {
-        return true;
-    }
-    probe->pingReceived = true;
-    const ConnectivityParticipants::Member& from = m_members[probe->task.from];
-    const ConnectivityParticipants::Member& to = m_members[probe->task.to];
-    // Send twice, because the packet from this host may itself be lost.
-    for (int i = 0; i < 2; ++i) {
-        ++context().pings;
-        context().sender.sendPingWithReplyAddress(from.address, ping.seqNo, from.name, to.address,
-                                                  to.name);
-    }
-    return true;
-}
-
-LinkProbed ConnectivityActivity::makeLinkEvent(const LinkTask& task) const {
-    LinkProbed link;
-    link.from = m_members[task.from].name;
-    link.to = m_members[task.to].name;
-    return link;
-}
-
-base::Duration ConnectivityActivity::elapsedMinusHelperRtt(const PendingProbe& probe,
-                                                           base::Instant now) const {
-    const base::Duration helperRtt =
-        m_members[probe.task.from].rtt.value_or(base::Duration::zero());
-    return std::max(base::Duration::zero(), now - probe.sentAt - helperRtt);
-}
-
-void ConnectivityActivity::handleProbeAck(base::Instant now, const PendingProbe& probe) {
-    if (probe.task.oneWay) {
-        emitOneWayResult(probe, /*delivers=*/true);
+    ++m_round->counts[link.verdict];
+    if (!link.isLinkFailure() || m_round->failed.size() >= kMaxFailedLinks) {
         return;
     }
-    ++m_counts.reachable;
-    LinkProbed link = makeLinkEvent(probe.task);
-    link.verdict = LinkProbed::Verdict::Reachable;
-    if (m_members[probe.task.from].rtt) {
-        link.rtt = elapsedMinusHelperRtt(probe, now);
-    }
-    context().emitEvent(std::move(link));
-}
-
-void ConnectivityActivity::handleProbeNack(base::Instant now, const PendingProbe& probe) {
-    if (probe.task.attempt < kAttempts) {
-        m_tasks.push_back(probe.task.retry());
-        return;
-    }
-    if (probe.task.oneWay) {
-        // In a one-way test, the destination node first pings this host, and the poller then makes
-        // the source node send it the matching ack. If that ping never arrived, no ack was
-        // triggered and the nack proves nothing. Report the direction as broken only if the ping
-        // arrived.
-        if (probe.pingReceived) {
-            emitOneWayResult(probe, /*delivers=*/false);
-        }
-        return;
-    }
-    ++m_counts.unreachable;
-    LinkProbed link = makeLinkEvent(probe.task);
-    link.verdict = LinkProbed::Verdict::Unreachable;
-    if (m_members[probe.task.from].rtt) {
-        link.probeTimeout = elapsedMinusHelperRtt(probe, now);
-    }
-    context().emitEvent(link);
-    if (m_failed.size() >= kMaxFailedLinks) {
-        return;
-    }
-    m_failed[{probe.task.from, probe.task.to}] = std::move(link);
-    if (m_failed.contains({probe.task.to, probe.task.from})) {
-        scheduleOneWayTests(probe.task.from, probe.task.to);
+    m_round->failed[{link.from, link.to}] = link;
+    const auto back = m_round->failed.find({link.to, link.from});
+    if (back != m_round->failed.end() && m_round->oneWayTestPairs++ < kMaxOneWayTestPairs) {
+        const auto from = std::ranges::lower_bound(m_round->nodes, link.from, {}, &LinkNode::name);
+        const auto to = std::ranges::lower_bound(m_round->nodes, link.to, {}, &LinkNode::name);
+        m_prober.addOneWayTest(*from, *to, link);
+        m_prober.addOneWayTest(*to, *from, back->second);
     }
 }
 
-void ConnectivityActivity::handleProbeTimeout(const PendingProbe& probe) {
-    if (probe.task.attempt < kAttempts) {
-        m_tasks.push_back(probe.task.retry());
+void ConnectivityActivity::expire(base::Instant now) {
+    if (!m_round) {
         return;
     }
-    if (probe.task.oneWay) {
-        return;
+    if (!m_prober.hasResponse() && now >= m_round->responseDeadline) {
+        return endRound(
+            /*ok=*/false,
+            base::phrase("Cannot measure connectivity: no node responds to pings. UDP is blocked "
+                         "between this host and the cluster."));
     }
-    ++m_counts.unresponsive;
-    LinkProbed link = makeLinkEvent(probe.task);
-    link.verdict = LinkProbed::Verdict::HelperUnresponsive;
-    context().emitEvent(std::move(link));
+    queueProbes();
+    m_prober.advance(now);
+    for (LinkProbed& link : m_prober.takeResults()) {
+        recordResult(link);
+        context().emitEvent(std::move(link));
+    }
+    // Send the one-way tests that the results have queued.
+    m_prober.advance(now);
+    if (m_prober.isIdle()) {
+        endRound(/*ok=*/true, formatSummary());
+    }
 }
 
-void ConnectivityActivity::emitOneWayResult(const PendingProbe& probe, bool delivers) {
-    const auto failed = m_failed.find({probe.task.from, probe.task.to});
-    LinkProbed link = failed != m_failed.end() ? failed->second : makeLinkEvent(probe.task);
-    if (failed == m_failed.end()) {
-        link.verdict = LinkProbed::Verdict::Reachable;
-    }
-    link.oneWayDelivered = delivers;
-    context().emitEvent(std::move(link));
+std::optional<base::Instant> ConnectivityActivity::deadline() const {
+    return m_round && !m_prober.hasResponse()
+               ? earlierOf(m_prober.deadline(), m_round->responseDeadline)
+               : m_prober.deadline();
 }
 
 bool ConnectivityActivity::handleAck(base::Instant now, const base::Endpoint&,
                                      const wire::Ack& ack) {
-    if (m_members.handleAck(now, ack)) {
-        advance(now);
-        return true;
+    if (!m_prober.handleAck(now, ack)) {
+        return false;
     }
-    if (const auto probe = m_pending.take(ack.seqNo)) {
-        handleProbeAck(now, *probe);
-        advance(now);
-        return true;
-    }
-    return false;
+    expire(now);
+    return true;
 }
 
 bool ConnectivityActivity::handleNack(base::Instant now, const base::Endpoint&,
                                       const wire::Nack& nack) {
-    const auto probe = m_pending.take(nack.seqNo);
-    if (!probe) {
+    if (!m_prober.handleNack(now, nack)) {
         return false;
     }
-    handleProbeNack(now, *probe);
-    advance(now);
+    expire(now);
     return true;
 }
 
-void ConnectivityActivity::expire(base::Instant now) {
-    if (m_phase == Phase::Idle) {
-        return;
-    }
-    while (const auto probe = m_pending.takeDue(now)) {
-        handleProbeTimeout(*probe);
-    }
-    advance(now);
-}
-
-std::optional<base::Instant> ConnectivityActivity::deadline() const {
-    switch (m_phase) {
-        case Phase::Idle:
-            return std::nullopt;
-        case Phase::Waiting:
-            return m_nextRound;
-        case Phase::Baseline:
-            return m_members.deadline();
-        case Phase::Probing:
-        case Phase::OneWayTests:
-            break;
-    }
-    return earlierOf(m_pending.deadline(), m_pending.size() < kMaxPendingAcks
-                                               ? nextProbeTime(base::Instant::min())
-                                               : std::nullopt);
+bool ConnectivityActivity::handlePing(base::Instant, const base::Endpoint&,
+                                      const wire::Ping& ping) {
+    return m_prober.handlePing(ping);
 }
 
 }  // namespace swimscope::poller

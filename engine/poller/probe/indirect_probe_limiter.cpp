@@ -29,7 +29,8 @@ base::Instant IndirectProbeLimiter::readyAt(base::Instant now, const base::Endpo
     return std::max({now, m_ready, helperReady});
 }
 
-void IndirectProbeLimiter::recordRequest(base::Instant now, const base::Endpoint& helper) {
+void IndirectProbeLimiter::recordRequest(base::Instant now, const base::Endpoint& helper,
+                                         std::optional<base::Duration> interval) {
     // Clearing the whole table is simpler than evicting the oldest entry. It is rarely needed,
     // because the table has room for as many nodes as the poller tracks and so fills up only
     // through member turnover.
@@ -38,7 +39,7 @@ void IndirectProbeLimiter::recordRequest(base::Instant now, const base::Endpoint
     }
     m_ready = now + m_globalInterval;
     Helper& entry = m_helpers[helper];
-    entry.ready = now + m_helperInterval;
+    entry.ready = now + interval.value_or(m_helperInterval);
     ++entry.requests;
 }
 

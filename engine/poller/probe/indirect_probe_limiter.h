@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 
 #include "engine/base/address.h"
 #include "engine/base/time.h"
@@ -20,8 +21,10 @@ public:
     base::Instant globalReadyAt() const { return m_ready; }
     /// Returns the earliest time, not before `now`, at which a request may be sent to `helper`.
     base::Instant readyAt(base::Instant now, const base::Endpoint& helper) const;
-    /// Records that a request was sent to `helper`.
-    void recordRequest(base::Instant now, const base::Endpoint& helper);
+    /// Records that a request was sent to `helper`. The helper's next request may follow after
+    /// `interval`, which defaults to the interval for PollerOptions::linksPerHelper.
+    void recordRequest(base::Instant now, const base::Endpoint& helper,
+                       std::optional<base::Duration> interval = {});
     /// Returns the number of requests sent to `helper`. The helper sends one extra ping per
     /// request, so callers subtract this count to obtain the number of its regular probes.
     std::uint64_t requestCount(const base::Endpoint& helper) const;

@@ -1,45 +1,21 @@
 #pragma once
 
 #include <cstddef>
-#include <optional>
+#include <utility>
 
 namespace swimscope::poller {
 
-/// One probe attempt for a pair of nodes. `from` and `to` are indexes into the round's member list.
-struct LinkTask {
-    std::size_t from = 0;
-    std::size_t to = 0;
-    unsigned attempt = 1;
-    /// If true, tests only whether packets from `from` arrive at `to`, not the full round trip.
-    bool oneWay = false;
+/// Returns the number of ordered pairs of `nodes` nodes.
+inline std::size_t countLinks(std::size_t nodes) {
+    return nodes < 2 ? 0 : nodes * (nodes - 1);
+}
 
-    /// Returns the node that receives the indirect probe request, normally `from`. A one-way test
-    /// asks `to` instead, because it checks whether `to` receives an ack sent by `from`.
-    std::size_t helper() const { return oneWay ? to : from; }
-    LinkTask retry() const { return {from, to, attempt + 1, oneWay}; }
-};
-
-/// Iterates over all ordered pairs of `members` nodes, using each helper once before reusing any:
-/// first all pairs (i, i+1), then (i, i+2), and so on.
-class LinkRound {
-public:
-    LinkRound() = default;
-    explicit LinkRound(std::size_t members) : m_members(members) {}
-
-    std::size_t pairCount() const { return m_members < 2 ? 0 : m_members * (m_members - 1); }
-    /// Returns the current pair without advancing, or nullopt at the end.
-    std::optional<LinkTask> current() const {
-        if (m_index >= pairCount()) {
-            return std::nullopt;
-        }
-        const std::size_t from = m_index % m_members;
-        return LinkTask{from, (from + 1 + m_index / m_members) % m_members};
-    }
-    void advance() { ++m_index; }
-
-private:
-    std::size_t m_members = 0;
-    std::size_t m_index = 0;
-};
+/// Returns the node indexes of the ordered pair at `position`, which must be less than
+/// countLinks(). The order uses each helper once before reusing any: first all pairs (i, i+1), then
+/// (i, i+2), and so on.
+inline std::pair<std::size_t, std::size_t> selectLink(std::size_t nodes, std::size_t position) {
+    const std::size_t from = position % nodes;
+    return {from, (from + 1 + position / nodes) % nodes};
+}
 
 }  // namespace swimscope::poller

@@ -107,7 +107,7 @@ void ExternalNodeMonitor::measureConnectivity() {
     m_measuredNodes = present;
     m_measuredAt = now;
     m_measuring = m_lastId + 1;
-    submit(poller::MeasureConnectivity{{}, std::move(present)});
+    submit(poller::MeasureConnectivity{std::move(present)});
 }
 
 void ExternalNodeMonitor::drainEvents() {

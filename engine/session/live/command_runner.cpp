@@ -391,10 +391,6 @@ void CommandRunner::operator()(const AcknowledgeCommand& command) {
     }
 }
 
-void CommandRunner::operator()(const LookUpFailedNodesCommand&) {
-    reply(true, m_monitor.enableAddressLookup(m_now));
-}
-
 void CommandRunner::operator()(const ConnectivityCommand& measure) {
     m_isMeasurementConfirmed = m_isMeasurementConfirmed || measure.confirmed;
     const std::size_t members = m_monitor.probes().liveCount();

@@ -41,7 +41,6 @@ public:
     void operator()(const KillNodeCommand& kill);
     void operator()(const RestartNodeCommand& restart);
     void operator()(const AcknowledgeCommand& command);
-    void operator()(const LookUpFailedNodesCommand&);
     void operator()(const ConnectivityCommand& measure);
     void operator()(const SetPollingCommand& set);
     void operator()(const RefreshCommand&);

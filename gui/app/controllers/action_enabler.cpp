@@ -99,8 +99,6 @@ void ActionEnabler::refreshPollActions() {
     SessionPages& pages = *m_widgets.pages;
     pages.memberViews().setPollEnabled(polling);
     pages.findings().setPollEnabled(polling);
-    pages.findings().setManualAddressLookup(
-        m_bridge.isRunning() && m_bridge.status().connectionState().mode == AccessMode::ObserveTcp);
     pages.connectivity().setUnavailableReason(
         !polling ? tr("Connect to a cluster to measure connectivity between its nodes with "
                       "indirect probes.")

@@ -174,8 +174,6 @@ void MainWindow::connectClusterActions() {
     connect(&pages.memberViews(), &MemberViewsPage::pollRequested, &m_bridge,
             &SessionBridge::pollNow);
     connect(&pages.findings(), &FindingsPage::pollRequested, &m_bridge, &SessionBridge::pollNow);
-    connect(&pages.findings(), &FindingsPage::addressLookupRequested, this,
-            [this] { m_bridge.submitLine(QStringLiteral("locate")); });
     const auto measure = [this] { m_sending.submitLine(QStringLiteral("connectivity")); };
     connect(&pages.connectivity(), &ConnectivityPage::measureRequested, this, measure);
     connect(&pages.findings(), &FindingsPage::measureRequested, this, measure);

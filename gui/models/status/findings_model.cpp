@@ -95,13 +95,6 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
             return translatePhrase(finding.advice);
         case NodesRole:
             return TextFormat::nodeNames(finding.nodes);
-        case AddressUnknownRole:
-            return !finding.until && std::any_of(finding.nodes.begin(), finding.nodes.end(),
-                                                 [this](const std::string& node) {
-                                                     const auto* member = m_status->find(node);
-                                                     return member != nullptr &&
-                                                            member->isDeadWithoutAddress();
-                                                 });
         case DeadNodesRole:
             return QVariant::fromValue(finding.until ? DeadNodes()
                                                      : findDeadNodes(finding.nodes, *m_status));

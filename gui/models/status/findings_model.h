@@ -26,8 +26,6 @@ public:
         EvidenceRole,
         AdviceRole,
         NodesRole,
-        /// bool: the finding is active, and the address of one of its nodes is unknown.
-        AddressUnknownRole,
         /// DeadNodes: the dead nodes that an active finding names.
         DeadNodesRole,
         /// See ClusterStatus::isAcknowledged().

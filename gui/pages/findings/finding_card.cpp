@@ -37,9 +37,6 @@ QWidget* FindingCard::makeBody() {
     m_evidence = makeParagraph(body, QStringLiteral("findingEvidence"));
     m_adviceTitle = makeLabel(body, QStringLiteral("adviceTitle"), FontRole::Heading);
     m_advice = makeParagraph(body, QStringLiteral("findingAdvice"));
-    m_lookupButton =
-        makeButton(body, QStringLiteral("findingSearch"), nullptr, QStringLiteral("search"));
-    connect(m_lookupButton, &QPushButton::clicked, this, &FindingCard::addressLookupRequested);
     m_acknowledge = makeButton(body, QStringLiteral("findingAcknowledge"));
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
         Q_EMIT acknowledgeRequested(QStringList(m_deadNodes.names), !m_deadNodes.acknowledged);
@@ -58,7 +55,6 @@ QWidget* FindingCard::makeBody() {
                       Spacing{12},
                       m_adviceTitle,
                       m_advice,
-                      {m_lookupButton, 0, Qt::AlignLeft},
                       {m_acknowledge, 0, Qt::AlignLeft},
                       Stretch{}},
                      {.margins = {20, 16, 20, 16}, .spacing = 6});
@@ -95,7 +91,7 @@ QWidget* FindingCard::makeFooter() {
     return footer;
 }
 
-void FindingCard::showFinding(const QModelIndex& finding, qint64 now, bool canLookUpAddresses) {
+void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
     const qint64 since = finding.data(FindingsModel::SinceRole).toLongLong();
     const qint64 until = finding.data(FindingsModel::UntilRole).toLongLong();
     const bool before = finding.data(FindingsModel::StartTimeEstimatedRole).toBool();
@@ -125,8 +121,6 @@ void FindingCard::showFinding(const QModelIndex& finding, qint64 now, bool canLo
     RowMenu::updateAcknowledgeButton(*m_acknowledge, m_deadNodes);
     m_isLinkFinding = finding.data(FindingsModel::IsConnectivityRole).toBool();
     updateRecheckAccessibleName();
-    m_lookupButton->setVisible(canLookUpAddresses &&
-                               finding.data(FindingsModel::AddressUnknownRole).toBool());
 }
 
 void FindingCard::setPollEnabled(bool enabled) {
@@ -156,10 +150,6 @@ void FindingCard::retranslate() {
     m_recheckButton->setText(tr("Check again"));
     updateRecheckAccessibleName();
     setPollEnabled(m_recheckButton->isEnabledTo(this));
-    m_lookupButton->setText(tr("Look up last address"));
-    m_lookupButton->setToolTip(
-        tr("Query Serf agents for the last known addresses of these nodes. This sends one message "
-           "per node, even in Observe (TCP only) mode, which is otherwise read-only."));
     m_mute->setAccessibleName(tr("Mute desktop notifications for this finding"));
     m_mute->setToolTip(tr("Mute desktop notifications for this finding, even if it recurs"));
     setMuteState(!m_mute->isHidden(), m_mute->isChecked());

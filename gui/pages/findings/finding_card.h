@@ -20,9 +20,8 @@ class FindingCard final : public QFrame {
 public:
     explicit FindingCard(QWidget* parent = nullptr);
     /// Shows a row of FindingsModel. `now`, in milliseconds since the epoch, is used to compute the
-    /// finding's age. `canLookUpAddresses` offers the button that queries Serf agents for unknown
-    /// node addresses.
-    void showFinding(const QModelIndex& finding, qint64 now, bool canLookUpAddresses);
+    /// finding's age.
+    void showFinding(const QModelIndex& finding, qint64 now);
     void setPollEnabled(bool enabled);
     /// Updates the Mute button. It is hidden unless `available` is true, because there is nothing
     /// to mute without desktop alerts.
@@ -34,8 +33,6 @@ Q_SIGNALS:
     /// Emitted to request a new connectivity measurement. A finding about links emits this instead
     /// of pollRequested(), because polling member lists cannot verify links.
     void measureRequested();
-    /// Emitted when the user asks to query Serf agents for the addresses of the finding's nodes.
-    void addressLookupRequested();
     void copyRequested();
     void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
     void muteRequested(bool mute);
@@ -55,7 +52,6 @@ private:
     QLabel* m_advice;
     QPushButton* m_show;
     QPushButton* m_recheckButton;
-    QPushButton* m_lookupButton;
     QPushButton* m_acknowledge;
     QPushButton* m_mute;
     QStringList m_nodes;

@@ -144,8 +144,6 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     connect(m_card, &FindingCard::nodeRequested, this, &FindingsPage::nodeRequested);
     connect(m_card, &FindingCard::pollRequested, this, &FindingsPage::pollRequested);
     connect(m_card, &FindingCard::measureRequested, this, &FindingsPage::measureRequested);
-    connect(m_card, &FindingCard::addressLookupRequested, this,
-            &FindingsPage::addressLookupRequested);
     connect(m_card, &FindingCard::acknowledgeRequested, this, &FindingsPage::acknowledgeRequested);
     connect(m_card, &FindingCard::copyRequested, this,
             [this] { QApplication::clipboard()->setText(selectedText()); });
@@ -221,11 +219,6 @@ void FindingsPage::setPollEnabled(bool enabled) {
     m_card->setPollEnabled(enabled);
 }
 
-void FindingsPage::setManualAddressLookup(bool manual) {
-    m_manualAddressLookup = manual;
-    showSelectedFinding();
-}
-
 void FindingsPage::setMutePredicate(std::function<bool(const QString& key)> isMuted) {
     m_isMuted = std::move(isMuted);
     showSelectedFinding();
@@ -279,7 +272,7 @@ void FindingsPage::showSelectedFinding() {
         return;
     }
     const QModelIndex index = m_model.index(row, FindingsModel::Text);
-    m_card->showFinding(index, m_now, m_manualAddressLookup);
+    m_card->showFinding(index, m_now);
     m_card->setMuteState(m_isMuted != nullptr,
                          m_isMuted && m_isMuted(index.data(FindingsModel::KeyRole).toString()));
 }

@@ -31,8 +31,6 @@ public:
     QString selectedText() const override;
     void tick(qint64 now);
     void setPollEnabled(bool enabled);
-    /// Sets whether Serf agents are queried for node addresses only at the user's request.
-    void setManualAddressLookup(bool manual);
     /// Sets the function that returns whether a finding's alerts are muted. Null means that alerts
     /// are disabled.
     void setMutePredicate(std::function<bool(const QString& key)> isMuted);
@@ -41,7 +39,6 @@ Q_SIGNALS:
     void nodeRequested(const QString& name);
     void pollRequested();
     void measureRequested();
-    void addressLookupRequested();
     void acknowledgeRequested(const QStringList& nodes, bool acknowledged);
     /// `key` is the finding's findingKey().
     void muteRequested(const QString& key, bool mute);
@@ -63,7 +60,6 @@ private:
     QLabel* m_checked;
     QListView* m_list;
     FindingCard* m_card;
-    bool m_manualAddressLookup = false;
     QLabel* m_empty;
     std::function<bool(const QString&)> m_isMuted;
     QString m_key;

@@ -250,7 +250,7 @@ void runAllActivities(const sim::ClusterOptions& clusterOptions, base::Duration 
     planFaults(polled.cluster);
     polled.command(PollCluster{{polled.addressOf(1)}, 20s});
     polled.command(SampleGossip{});
-    polled.command(MeasureConnectivity{60s});
+    polled.command(SampleLinks{});
     polled.command(RunReverseProbes{30s});
     for (int minute = 1; minute < 60; minute += 7) {
         polled.cluster.scheduleAt(base::Instant{} + minute * 1min, [&polled, minute] {

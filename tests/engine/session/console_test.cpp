@@ -161,10 +161,10 @@ TEST(Console, ParsesModeCommand) {
 
 TEST(Console, HelpListsEveryCommand) {
     const std::string help = "\n" + helpText();
-    for (const char* name : {"members", "join",  "leave", "send",        "broadcast",    "event",
-                             "ping",    "meta",  "tag",   "health",      "keys",         "kill",
-                             "restart", "fetch", "poll",  "gossip",      "connectivity", "doctor",
-                             "stop",    "help",  "quit",  "acknowledge", "locate",       "mode"}) {
+    for (const char* name :
+         {"members",      "join",   "leave", "send", "broadcast", "event",       "ping", "meta",
+          "tag",          "health", "keys",  "kill", "restart",   "fetch",       "poll", "gossip",
+          "connectivity", "doctor", "stop",  "help", "quit",      "acknowledge", "mode"}) {
         EXPECT_NE(help.find(std::string("\n") + name), std::string::npos) << name;
     }
 }

@@ -58,7 +58,7 @@ void LinkChecker::handleLinkProbe(base::Instant now, const poller::LinkProbed& p
     if (!from || !to) {
         return;
     }
-    if (probe.verdict == poller::LinkProbed::Verdict::HelperUnresponsive) {
+    if (probe.verdict == poller::LinkProbed::Verdict::HelperUnresponsive || probe.isInconclusive) {
         m_unresponsiveHelpers.insert(*from);
         return;
     }

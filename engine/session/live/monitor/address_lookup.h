@@ -1,15 +1,13 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
+#include <set>
 #include <string>
-#include <vector>
 
 #include "engine/apps/serf/serf_address_lookup.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/poller/command.h"
-#include "engine/poller/event.h"
 
 namespace swimscope::session {
 
@@ -22,25 +20,18 @@ public:
     /// `seed` determines the query IDs.
     explicit AddressLookup(std::uint64_t seed) : m_lastId(static_cast<std::uint32_t>(seed)) {}
 
-    /// Updates the set of failed members that are known by name only. Returns true if there are
-    /// any.
-    bool update(const diagnosis::ClusterStatus& status);
-    std::size_t count() const { return m_nextQuery.size(); }
-    /// Sets the Serf agent to ask for the addresses of failed members. `view` is the most recently
-    /// fetched member list, and its sender is asked.
-    void setQueryTarget(const poller::MemberViewRef& view) { m_view = view; }
-    /// Returns the queries that are due, addressed to the most recent responder. `replyTo` is the
-    /// poller's address.
-    std::vector<poller::SendAppQuery> takeDueQueries(base::Instant now,
-                                                     const base::Endpoint& replyTo);
-    /// If `member` answers a pending address query, returns a command to poll the failed member at
-    /// that address.
+    /// Returns a query for the address of `node`, or nullopt if no agent that lists the node is
+    /// found. Successive queries go to different agents. `replyTo` is the poller's address.
+    std::optional<poller::SendAppQuery> makeQuery(const std::string& node,
+                                                  const diagnosis::ClusterStatus& status,
+                                                  const base::Endpoint& replyTo);
+    /// If `member` answers a pending query, returns a command to poll the failed member at that
+    /// address.
     std::optional<poller::AddFormerMember> handleResponse(const apps::SerfMemberAddress& member);
 
 private:
-    /// Earliest time of the next query for each member name.
-    std::map<std::string, base::Instant> m_nextQuery;
-    poller::MemberViewRef m_view;
+    /// Names with an unanswered query, at most kMaxLookups.
+    std::set<std::string> m_pending;
     std::uint32_t m_lastId;
 };
 

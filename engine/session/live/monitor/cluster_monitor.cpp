@@ -17,10 +17,8 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
       m_poller(m_config, environment),
       m_polls(m_config.settings, m_poller),
       m_probes(m_config.settings, m_poller, m_analyzer, outbox),
-      m_dispatcher(m_config.settings, m_poller),
-      m_seedChecker(m_config, m_poller),
-      m_addressLookup(environment.drawSeed()),
-      m_isLookupRequested(m_config.settings.lookUpFailed) {}
+      m_dispatcher(m_config.settings, m_poller, environment.drawSeed()),
+      m_seedChecker(m_config, m_poller) {}
 
 void ClusterMonitor::start(base::Instant now) {
     m_analyzer.start(now);
@@ -45,9 +43,6 @@ void ClusterMonitor::tick(base::Instant now) {
     updateAddresses(now);
     m_probes.tick(now);
     m_dispatcher.tick(now, status());
-    if (m_isLookupRequested || m_config.settings.mode != AccessMode::ObserveTcp) {
-        lookUpAddresses(now);
-    }
 }
 
 void ClusterMonitor::close(base::Instant now) {
@@ -58,7 +53,6 @@ void ClusterMonitor::close(base::Instant now) {
 
 void ClusterMonitor::setMode(AccessMode mode) {
     const AccessMode before = std::exchange(m_config.settings.mode, mode);
-    m_isLookupRequested = m_config.settings.lookUpFailed;
     if (mode == AccessMode::Observe && m_lastView) {
         m_probes.startSampling();
     } else if (mode != AccessMode::Observe && before != AccessMode::ObserveTcp) {
@@ -176,9 +170,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         return;
     }
     if (auto member = isUserMessage ? apps::decodeAddressResponse(gossip->bytes) : std::nullopt) {
-        if (auto command = m_addressLookup.handleResponse(*member)) {
-            m_poller.submitInternal(*std::move(command));
-        }
+        m_dispatcher.handleAddress(*member);
         output.inputs.emplace_back(*std::move(member));
         return;
     }
@@ -215,7 +207,6 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
         m_config.clusterIp = view->address.ip;
         updateAddresses(now);
     }
-    m_addressLookup.setQueryTarget(view);
     if (view->tcpOnly && !std::exchange(m_hasReportedTcpOnly, true)) {
         m_outbox.notify(
             events::SessionNotice::Severity::Info,
@@ -261,24 +252,6 @@ bool ClusterMonitor::isForeignCluster(const poller::MemberView& view) const {
     return m_config.settings.autoStart && !status().members.empty() && m_config.seedNames.empty() &&
            std::ranges::none_of(m_config.seedAddresses, isSeed) &&
            std::none_of(view.rows.begin(), view.rows.end(), isKnown);
-}
-
-base::Phrase ClusterMonitor::enableAddressLookup(base::Instant now) {
-    m_isLookupRequested = true;
-    lookUpAddresses(now);
-    return m_addressLookup.count() == 0
-               ? base::phrase("Nothing to look up: no failed node has an unknown address")
-               : base::counted(m_addressLookup.count(),
-                               "Querying agents for the address of {0} node",
-                               "Querying agents for the addresses of {0} nodes");
-}
-
-void ClusterMonitor::lookUpAddresses(base::Instant now) {
-    if (m_addressLookup.update(status())) {
-        for (auto& query : m_addressLookup.takeDueQueries(now, m_poller.address())) {
-            m_poller.submitInternal(std::move(query));
-        }
-    }
 }
 
 void ClusterMonitor::updateUdpProbing(base::Instant now) {

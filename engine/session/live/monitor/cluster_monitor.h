@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "engine/session/live/join/join_machine.h"
-#include "engine/session/live/monitor/address_lookup.h"
 #include "engine/session/live/monitor/poll_schedule.h"
 #include "engine/session/live/monitor/probe_dispatcher.h"
 #include "engine/session/live/monitor/probe_schedule.h"
@@ -48,9 +47,6 @@ public:
     void submitInternal(poller::PollerCommand command);
     /// Updates the poller's keys after the cluster's keys have changed.
     void setSecurity(wire::Security security);
-    /// Enables address lookup for failed members (see LookUpFailedNodesCommand) and returns the
-    /// result text.
-    base::Phrase enableAddressLookup(base::Instant now);
 
     /// Adds the local node as a poll seed, or updates its address. Poll rounds call `readView`
     /// instead of connecting to `address`.
@@ -74,7 +70,6 @@ private:
     bool isForeignCluster(const poller::MemberView& view) const;
     void updateUdpProbing(base::Instant now);
     void updateAddresses(base::Instant now);
-    void lookUpAddresses(base::Instant now);
     void reportTraffic();
 
     SessionConfig m_config;
@@ -88,8 +83,6 @@ private:
     SeedChecker m_seedChecker;
     /// The last diagnosis. The poller emits a check's result right after the check.
     events::EndpointDiagnosed m_lastDiagnosis;
-    AddressLookup m_addressLookup;
-    bool m_isLookupRequested;
     std::string m_excludedName;
     /// The last member view received, and the ID of the last fetch requested by the user.
     poller::MemberViewRef m_lastView;

@@ -36,7 +36,7 @@ ProbePolicy findProbePolicy(Probe probe) {
             return {15s, 30s, 2, true};
 
         case Probe::AddressLookup:
-            return {10s, 5min, 4, true};
+            return {3s, 5min, 16, true};
 
         case Probe::ProtocolCheck:
             break;
@@ -52,7 +52,9 @@ void ProbeDispatcher::tick(base::Instant now, const diagnosis::ClusterStatus& st
     std::map<Probe, int> started;
     for (const diagnosis::ProbeRequest& request : status.probeRequests) {
         const ProbePolicy policy = findProbePolicy(request.probe);
-        if (policy.needsUdp && m_settings.mode == AccessMode::ObserveTcp) {
+        const bool needsLookup = request.address == base::Endpoint{};
+        if ((policy.needsUdp && m_settings.mode == AccessMode::ObserveTcp) ||
+            needsLookup != (request.probe == Probe::AddressLookup)) {
             continue;
         }
         Backoff& backoff = m_backoffs[{request.probe, request.node}];
@@ -68,8 +70,14 @@ void ProbeDispatcher::tick(base::Instant now, const diagnosis::ClusterStatus& st
     });
 }
 
+void ProbeDispatcher::handleAddress(const apps::SerfMemberAddress& member) {
+    if (auto command = m_addressLookup.handleResponse(member)) {
+        m_poller.submitInternal(*std::move(command));
+    }
+}
+
 void ProbeDispatcher::send(const diagnosis::ProbeRequest& request,
-                           [[maybe_unused]] const diagnosis::ClusterStatus& status) {
+                           const diagnosis::ClusterStatus& status) {
     switch (request.probe) {
         case Probe::Poll:
             m_poller.submitInternal(poller::FetchMembers{request.address.toString()});
@@ -82,9 +90,13 @@ void ProbeDispatcher::send(const diagnosis::ProbeRequest& request,
             break;
 
         case Probe::IndirectProbes:
+            m_poller.submitInternal(poller::ScanLinks{request.node});
             break;
 
         case Probe::AddressLookup:
+            if (auto query = m_addressLookup.makeQuery(request.node, status, m_poller.address())) {
+                m_poller.submitInternal(*std::move(query));
+            }
             break;
 
         case Probe::ProtocolCheck:

@@ -6,6 +6,7 @@
 
 #include "engine/base/time.h"
 #include "engine/diagnosis/cluster_status.h"
+#include "engine/session/live/monitor/address_lookup.h"
 #include "engine/session/live/monitor/poller_host.h"
 
 namespace swimscope::session {
@@ -14,11 +15,14 @@ namespace swimscope::session {
 /// is then repeated with exponential backoff for as long as the request remains.
 class ProbeDispatcher {
 public:
-    ProbeDispatcher(const LiveSettings& settings, PollerHost& poller)
-        : m_settings(settings), m_poller(poller) {}
+    /// `seed` determines the IDs of address queries.
+    ProbeDispatcher(const LiveSettings& settings, PollerHost& poller, std::uint64_t seed)
+        : m_settings(settings), m_poller(poller), m_addressLookup(seed) {}
 
     /// Submits the requested probes that are due.
     void tick(base::Instant now, const diagnosis::ClusterStatus& status);
+    /// Polls a failed node whose address a Serf agent has returned.
+    void handleAddress(const apps::SerfMemberAddress& member);
 
 private:
     struct Backoff {
@@ -31,6 +35,7 @@ private:
 
     const LiveSettings& m_settings;
     PollerHost& m_poller;
+    AddressLookup m_addressLookup;
     /// By probe and node name.
     std::map<std::pair<diagnosis::Probe, std::string>, Backoff> m_backoffs;
 };

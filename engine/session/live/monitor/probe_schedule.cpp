@@ -15,24 +15,6 @@ constexpr double kMinUdpRetryRate = 0.2;
 /// for much longer than this, so the udp-blocked finding stays active.
 constexpr double kUdpRetryCycleSeconds = 200;
 
-/// Returns true if a connectivity measurement can confirm or resolve the finding.
-bool isLinkRelated(const diagnosis::Finding& finding) {
-    using diagnosis::CauseCode;
-    switch (finding.cause) {
-        case CauseCode::Suspected:
-        case CauseCode::FalseSuspicions:
-        case CauseCode::Flapping:
-        case CauseCode::Partition:
-        case CauseCode::Isolated:
-        case CauseCode::PacketLoss:
-        case CauseCode::LinkBroken:
-        case CauseCode::LinkOneWay:
-            return true;
-        default:
-            return false;
-    }
-}
-
 }  // namespace
 
 void ProbeSchedule::startSampling() {
@@ -52,6 +34,8 @@ void ProbeSchedule::handleCommand(poller::PollerCommandId id,
     } else if (std::holds_alternative<poller::StopPolling>(command)) {
         m_measurement.failedLinkNodes.clear();
         m_sampling = Off{};
+        m_isSamplingLinks = false;
+        m_pendingStop = id;
     } else if (const auto* sample = std::get_if<poller::SampleGossip>(&command)) {
         if (sample->perSecond < 0) {
             m_sampling = Off{};
@@ -64,10 +48,17 @@ void ProbeSchedule::handleCommand(poller::PollerCommandId id,
 void ProbeSchedule::handleEvent(base::Instant now, const poller::PollerEvent& event) {
     const auto* result = std::get_if<poller::PollerResult>(&event);
     const auto* link = std::get_if<poller::LinkProbed>(&event);
+    const auto* progress = std::get_if<poller::PollProgress>(&event);
     const auto* ping = std::get_if<poller::PingCompleted>(&event);
     if (result && result->id == m_measurement.id) {
         handleMeasurementResult(*result);
-    } else if (link && link->verdict == poller::LinkProbed::Verdict::Unreachable) {
+    } else if (result && result->id == m_pendingStop) {
+        m_pendingStop = 0;
+    } else if (progress && progress->answered > 0 && m_pendingStop == 0) {
+        // Links are sampled for as long as poll rounds run.
+        updateLinkSampling();
+    } else if (link && !link->isAutomatic &&
+               link->verdict == poller::LinkProbed::Verdict::Unreachable) {
         m_measurement.failedLinkNodes.insert({link->from, link->to});
     } else if (ping && ping->rtt && !ping->viaTcp &&
                std::holds_alternative<TcpFallback>(m_sampling)) {
@@ -86,7 +77,7 @@ void ProbeSchedule::handleMeasurementResult(const poller::PollerResult& result) 
     // A single lost ack does not prove that a link is down. After a measurement that the user
     // requested, measure the failed links again.
     if (result.final && result.id < kInternalIds && !m_measurement.failedLinkNodes.empty()) {
-        measure({{}, m_measurement.failedLinkNodes});
+        measure({m_measurement.failedLinkNodes});
     }
 }
 
@@ -98,14 +89,13 @@ void ProbeSchedule::tick(base::Instant now) {
     if (const auto* on = std::get_if<On>(&m_sampling); on && m_analyzer.isUdpUnavailable()) {
         fallBackToTcp(now, on->rate);
     }
-    // When a finding suggests link problems, a measurement shows which member lists are reliable.
-    const diagnosis::ClusterStatus& status = m_analyzer.status();
-    if ((m_settings.autoMeasure || m_settings.mode == AccessMode::Join) &&
-        now >= m_nextAutoMeasurement && status.members.size() <= kMaxAutoMeasureNodes &&
-        status.partitions.empty() &&
-        std::any_of(status.findings.begin(), status.findings.end(), isLinkRelated)) {
-        m_nextAutoMeasurement = now + kAutoMeasureInterval;
-        measure({});
+}
+
+void ProbeSchedule::updateLinkSampling() {
+    const bool isWanted = m_settings.autoStart && m_settings.mode != AccessMode::ObserveTcp &&
+                          !std::holds_alternative<TcpFallback>(m_sampling);
+    if (std::exchange(m_isSamplingLinks, isWanted) != isWanted) {
+        m_poller.submitInternal(poller::SampleLinks{isWanted});
     }
 }
 

@@ -11,8 +11,8 @@
 namespace swimscope::session {
 
 /// Schedules the poller's UDP traffic and reports the connection state of the Observe modes, which
-/// describes that traffic. It consists of connectivity measurements and of the pings that sample
-/// piggybacked gossip.
+/// describes that traffic. It consists of link samples, connectivity measurements and the pings
+/// that sample piggybacked gossip.
 ///
 /// | Sampling    | Input or condition                   | New state   |
 /// |-------------|--------------------------------------|-------------|
@@ -53,6 +53,7 @@ private:
     };
 
     void fallBackToTcp(base::Instant now, poller::SampleGossip requestedRate);
+    void updateLinkSampling();
     void measure(poller::MeasureConnectivity command);
     void handleMeasurementResult(const poller::PollerResult& result);
     void reportState();
@@ -65,7 +66,9 @@ private:
     base::Instant m_stateSince{};
     Measurement m_measurement;
     bool m_isMeasuring = false;
-    base::Instant m_nextAutoMeasurement{};
+    bool m_isSamplingLinks = false;
+    /// ID of a StopPolling command without a result yet, or 0. Earlier events are still arriving.
+    poller::PollerCommandId m_pendingStop = 0;
 };
 
 }  // namespace swimscope::session

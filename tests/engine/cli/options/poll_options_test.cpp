@@ -113,8 +113,7 @@ TEST(PollOptions, RejectsRemovedOptions) {
     for (const char* option : {"--dialect=serf", "--record=file", "--everywhere", "--find-lost"}) {
         EXPECT_EQ(parse({"a", option}).exitCode, 2) << option;
     }
-    for (const char* option :
-         {"--app=serf", "--state-file=file", "--any-subnet", "--locate-failed"}) {
+    for (const char* option : {"--app=serf", "--state-file=file", "--any-subnet"}) {
         EXPECT_TRUE(parse({"a", option}).options) << option;
     }
 }

@@ -71,7 +71,7 @@ TEST(ConnectivityActivity, FailsIfNoMemberAcks) {
 TEST(ConnectivityActivity, ProbesOnlySelectedNodes) {
     PolledCluster polled(convergedCluster(5), reachableOptions());
     discoverMembers(polled);
-    ASSERT_TRUE(polled.run(MeasureConnectivity{{}, {hostName(2), hostName(4)}}));
+    ASSERT_TRUE(polled.run(MeasureConnectivity{{hostName(2), hostName(4)}}));
     const auto cells = matrix(polled);
     EXPECT_EQ(cells.size(), 2u);
     EXPECT_TRUE(cells.contains({hostName(2), hostName(4)}));
@@ -199,20 +199,6 @@ TEST(ConnectivityActivity, RespectsPerHelperRateLimit) {
     }
 }
 
-TEST(ConnectivityActivity, RepeatsRoundsUntilStopped) {
-    PolledCluster polled(convergedCluster(3), reachableOptions());
-    const PollerCommandId id = polled.command(MeasureConnectivity{2s});
-    discoverMembers(polled);
-    polled.cluster.runFor(20s);
-    EXPECT_GE(polled.all<LinkProbed>().size(), 12u);
-    EXPECT_FALSE(polled.result(id));
-    polled.command(StopPolling{});
-    ASSERT_TRUE(polled.result(id));
-    const auto eventCount = polled.all<LinkProbed>().size();
-    polled.cluster.runFor(10s);
-    EXPECT_EQ(polled.all<LinkProbed>().size(), eventCount);
-}
-
 TEST(ConnectivityActivity, RequiresTwoLiveMembers) {
     PolledCluster polled(convergedCluster(3));
     const auto result = polled.run(MeasureConnectivity{});
@@ -227,7 +213,7 @@ TEST(ConnectivityActivity, IgnoresUnrelatedPings) {
     ping.node = "other-node";
     EXPECT_FALSE(activity.handlePing({}, {}, ping));
     ping.node = "swimscope-link-99999999999999999999x";
-    EXPECT_TRUE(activity.handlePing({}, {}, ping));
+    EXPECT_FALSE(activity.handlePing({}, {}, ping));
     EXPECT_EQ(context.sender.packetsSent(), 0u);
 }
 

@@ -9,22 +9,19 @@ namespace {
 
 TEST(LinkRound, VisitsEachOrderedPairOnceAndEachHelperInTurn) {
     constexpr std::size_t kMembers = 7;
-    LinkRound round(kMembers);
     std::set<std::pair<std::size_t, std::size_t>> seen;
-    std::size_t expectedHelper = 0;
-    while (const auto task = round.current()) {
-        EXPECT_NE(task->from, task->to);
-        EXPECT_EQ(task->from, expectedHelper++ % kMembers);
-        EXPECT_TRUE(seen.insert({task->from, task->to}).second);
-        round.advance();
+    for (std::size_t position = 0; position < countLinks(kMembers); ++position) {
+        const auto [from, to] = selectLink(kMembers, position);
+        EXPECT_NE(from, to);
+        EXPECT_EQ(from, position % kMembers);
+        EXPECT_TRUE(seen.insert({from, to}).second);
     }
     EXPECT_EQ(seen.size(), kMembers * (kMembers - 1));
 }
 
 TEST(LinkRound, FewerThanTwoMembersYieldNoPairs) {
-    EXPECT_FALSE(LinkRound(0).current());
-    EXPECT_FALSE(LinkRound(1).current());
-    EXPECT_EQ(LinkRound().pairCount(), 0u);
+    EXPECT_EQ(countLinks(0), 0u);
+    EXPECT_EQ(countLinks(1), 0u);
 }
 
 }  // namespace

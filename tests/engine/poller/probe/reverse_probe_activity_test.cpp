@@ -48,7 +48,7 @@ TEST(ReverseProbe, ReportsNameAddressAndProbeRate) {
 TEST(ReverseProbe, ExcludesRequestedPingsFromProbeRate) {
     PolledCluster polled(convergedCluster(3), reverseProbeOptions());
     startReverseProbes(polled);
-    polled.command(MeasureConnectivity{1s});
+    polled.command(SampleLinks{});
     polled.cluster.runFor(40s);
     double sum = 0;
     double count = 0;

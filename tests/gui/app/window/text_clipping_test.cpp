@@ -416,7 +416,6 @@ private Q_SLOTS:
             }
             window().showView(SideBar::Findings);
             auto& card = m_fixture->find<FindingCard>("findingDetails");
-            window().findChild<FindingsPage*>()->setManualAddressLookup(true);
             auto& list = m_fixture->find<QListView>("findingsList");
             for (int row = 0; row < list.model()->rowCount(); ++row) {
                 list.setCurrentIndex(list.model()->index(row, 0));

@@ -71,25 +71,6 @@ private Q_SLOTS:
         QCOMPARE(findUnnamedWidgets(view).join('\n'), QString());
     }
 
-    void offersAddressLookupOnlyIfManual() {
-        FindingsModel model;
-        FindingsPage view(model);
-        view.show();
-        EventBuilder builder;
-        model.apply(
-            builder.add(events::StatusUpdated{StatusBuilder().deadWithoutAddress("g").dead("h")})
-                .take());
-        auto& search = find<QPushButton>(view, "findingSearch");
-        QVERIFY(!search.isVisible());
-        view.setManualAddressLookup(true);
-        QVERIFY(search.isVisible());
-        QSignalSpy requested(&view, &FindingsPage::addressLookupRequested);
-        search.click();
-        QCOMPARE(requested.count(), 1);
-        view.select(1);
-        QVERIFY(!search.isVisible());
-    }
-
     void acknowledgesTheDeadNodesOfAFinding() {
         FindingsModel model;
         FindingsPage view(model);

@@ -1,0 +1,265 @@
+#include "engine/poller/probe/link_sampler.h"
+
+#include <algorithm>
+#include <cstdint>
+
+#include "engine/poller/limits.h"
+#include "engine/poller/probe/link_round.h"
+
+namespace swimscope::poller {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// The first samples are taken faster, so that a short run covers all links of 8 nodes, or all
+/// nodes of a cluster of 56.
+constexpr std::size_t kFirstPassLinks = 56;
+constexpr base::Duration kFirstPassInterval = 50ms;
+constexpr std::size_t kReferenceNodes = 20;
+/// Scans that start within this time of the first one belong to the same incident.
+constexpr base::Duration kIncidentTime = 10s;
+/// Interval between the retests of one failed link, and minimum interval between any two retests.
+constexpr base::Duration kLinkRetestInterval = 4s;
+constexpr base::Duration kMinRetestGap = 100ms;
+/// The directions of a failed link are tested only while at most this many links fail, and again
+/// after this many failures.
+constexpr std::size_t kMaxFailuresForOneWayTests = 16;
+constexpr std::size_t kOneWayTestPeriod = 8;
+/// An RTT is unusual if it exceeds three times the upper quartile of the recent RTTs by this much.
+constexpr base::Duration kUnusualRttExcess = 20ms;
+constexpr std::size_t kRecentRtts = 16;
+constexpr base::Duration kRttCheckInterval = 30s;
+
+/// Returns a pseudorandom number that depends only on `name`.
+std::uint64_t scrambleName(std::string_view name) {
+    std::uint64_t hash = 0;
+    for (const char letter : name) {
+        hash = hash * 257 + static_cast<unsigned char>(letter);
+    }
+    return base::Random(hash).next();
+}
+
+}  // namespace
+
+bool LinkSampler::handleCommand(base::Instant now, PollerCommandId id,
+                                const PollerCommand& command) {
+    if (const auto* request = std::get_if<ScanLinks>(&command)) {
+        scan(now, request->node);
+        context().completeCommand(id, /*ok=*/true,
+                                  base::phrase("Probing the links of {0}", request->node));
+    } else if (const auto* sample = std::get_if<SampleLinks>(&command)) {
+        if (sample->isEnabled) {
+            m_nextSample = m_nextSample.value_or(now);
+        } else {
+            stop(now);
+        }
+        context().completeCommand(id, /*ok=*/true,
+                                  sample->isEnabled ? base::phrase("Link sampling started")
+                                                    : base::phrase("Link sampling stopped"));
+    } else {
+        return false;
+    }
+    expire(now);
+    return true;
+}
+
+void LinkSampler::stop(base::Instant) {
+    m_nextSample.reset();
+    m_prober.clear();
+    m_failures.clear();
+    m_scans = {};
+}
+
+std::optional<std::pair<LinkNode, LinkNode>> LinkSampler::resolve(const Link& link) const {
+    const KnownMembers& known = context().knownMembers;
+    const KnownMember* from = known.find(link.first);
+    const KnownMember* to = known.find(link.second);
+    if (!from || !to || !known.canPing(*from) || !known.canPing(*to) ||
+        from->address() == to->address() || !known.areLiveInOneView(link.first, link.second) ||
+        m_prober.queuedCount() >= kMaxQueuedLinkProbes) {
+        return std::nullopt;
+    }
+    return std::pair(LinkNode{link.first, from->address()}, LinkNode{link.second, to->address()});
+}
+
+void LinkSampler::updateNodes() {
+    const KnownMembers& known = context().knownMembers;
+    if (std::exchange(m_revision, known.revision()) == known.revision() && m_nodes.size() > 1) {
+        return;
+    }
+    std::vector<std::pair<std::uint64_t, std::string_view>> order;
+    for (const KnownMember& member : known.all()) {
+        if (known.canPing(member)) {
+            order.emplace_back(scrambleName(member.name()), member.name());
+        }
+    }
+    std::sort(order.begin(), order.end());
+    m_nodes.clear();
+    for (const auto& entry : order) {
+        m_nodes.emplace_back(entry.second);
+    }
+    std::erase_if(m_failures, [&known](const auto& entry) {
+        return !known.find(entry.first.first) || !known.find(entry.first.second);
+    });
+}
+
+void LinkSampler::sampleNextLink(base::Instant now) {
+    updateNodes();
+    const std::size_t links = countLinks(m_nodes.size());
+    // A queue that the traffic budget has blocked must not grow.
+    if (links > 0 && m_prober.queuedCount() < kReferenceNodes) {
+        const auto [from, to] = selectLink(m_nodes.size(), m_position++ % links);
+        if (const auto ends = resolve({m_nodes[from], m_nodes[to]})) {
+            m_prober.addProbe(ends->first, ends->second);
+        }
+    }
+    const bool isFirstPass = m_position < std::min(links, kFirstPassLinks);
+    m_nextSample = now + (isFirstPass ? kFirstPassInterval
+                                      : intervalForRate(context().options.linkSamplesPerSecond));
+}
+
+void LinkSampler::retestNextFailure(base::Instant now) {
+    auto& [link, failure] = *std::ranges::min_element(
+        m_failures, {}, [](const auto& entry) { return entry.second.retestAt; });
+    m_nextRetest = std::max(failure.retestAt, now + kMinRetestGap);
+    if (failure.retestAt > now || m_prober.queuedCount() >= kReferenceNodes) {
+        return;
+    }
+    failure.retestAt = now + kLinkRetestInterval;
+    if (const auto ends = resolve(link)) {
+        m_prober.addRetest(ends->first, ends->second);
+    }
+}
+
+void LinkSampler::scan(base::Instant now, const std::string& node) {
+    updateNodes();
+    if (now >= m_scans.until) {
+        m_scans = {now + kIncidentTime};
+    }
+    for (std::size_t i = 0; i < std::min(m_nodes.size(), kReferenceNodes); ++i) {
+        for (const Link& link : {Link{node, m_nodes[i]}, Link{m_nodes[i], node}}) {
+            const auto ends = m_failures.contains(link) ? std::nullopt : resolve(link);
+            if (ends && m_scans.links.insert(link).second) {
+                m_prober.addProbe(ends->first, ends->second);
+            }
+        }
+    }
+}
+
+void LinkSampler::handleFailure(base::Instant now, const LinkProbed& probed) {
+    const Link link{probed.from, probed.to};
+    const Link reverse{probed.to, probed.from};
+    const auto ends = resolve(link);
+    if (!ends || (m_failures.size() >= kMaxRetestedLinks && !m_failures.contains(link))) {
+        return;
+    }
+    if (m_failures.empty()) {
+        // The results of earlier scans predate this failure.
+        m_scans = {};
+    }
+    Failure& failure = m_failures[link];
+    failure.probed = probed;
+    if (failure.count++ == 0) {
+        failure.retestAt = now + kLinkRetestInterval;
+        m_nextRetest = std::max(m_nextRetest, now);
+        scan(now, probed.from);
+        scan(now, probed.to);
+        if (!m_failures.contains(reverse) && m_scans.links.insert(reverse).second) {
+            m_prober.addProbe(ends->second, ends->first);
+        }
+    }
+    const auto back = m_failures.find(reverse);
+    if (back != m_failures.end() && m_failures.size() <= kMaxFailuresForOneWayTests &&
+        (failure.count + back->second.count) % kOneWayTestPeriod == 2) {
+        m_prober.addOneWayTest(ends->first, ends->second, probed);
+        m_prober.addOneWayTest(ends->second, ends->first, back->second.probed);
+    }
+}
+
+void LinkSampler::handleSuccess(base::Instant now, const LinkProbed& probed) {
+    if (m_failures.erase({probed.from, probed.to}) > 0) {
+        // The other failures probably had the same cause.
+        for (auto& entry : m_failures) {
+            entry.second.retestAt = std::min(entry.second.retestAt, now);
+        }
+        m_nextRetest = std::min(m_nextRetest, now + kMinRetestGap);
+    }
+    if (probed.rtt) {
+        checkRtt(now, probed);
+    }
+}
+
+void LinkSampler::checkRtt(base::Instant now, const LinkProbed& probed) {
+    std::vector<base::Duration> recent(m_recentRtts.begin(), m_recentRtts.end());
+    std::sort(recent.begin(), recent.end());
+    m_recentRtts.push_back(*probed.rtt);
+    if (m_recentRtts.size() > kRecentRtts) {
+        m_recentRtts.pop_front();
+    }
+    if (recent.empty() || now < m_nextRttCheck ||
+        *probed.rtt <= 3 * recent[(recent.size() - 1) * 3 / 4] + kUnusualRttExcess) {
+        return;
+    }
+    m_nextRttCheck = now + kRttCheckInterval;
+    std::vector<Link> links(2, Link{probed.from, probed.to});
+    for (std::size_t i = 0; i < m_nodes.size() && links.size() < 6; ++i) {
+        if (m_nodes[i] != probed.from && m_nodes[i] != probed.to) {
+            links.insert(links.end(), {{probed.from, m_nodes[i]}, {probed.to, m_nodes[i]}});
+        }
+    }
+    for (const Link& link : links) {
+        if (const auto ends = resolve(link)) {
+            m_prober.addRetest(ends->first, ends->second);
+            m_prober.addRetest(ends->second, ends->first);
+        }
+    }
+}
+
+void LinkSampler::expire(base::Instant now) {
+    if (m_nextSample && now >= *m_nextSample) {
+        sampleNextLink(now);
+    }
+    if (!m_failures.empty() && now >= m_nextRetest) {
+        retestNextFailure(now);
+    }
+    m_prober.advance(now);
+    for (LinkProbed& link : m_prober.takeResults()) {
+        link.isAutomatic = true;
+        if (link.verdict == LinkProbed::Verdict::Reachable) {
+            handleSuccess(now, link);
+        } else if (link.isLinkFailure() && !link.oneWayDelivered) {
+            handleFailure(now, link);
+        }
+        context().emitEvent(std::move(link));
+    }
+    // Send the probes that the results have queued.
+    m_prober.advance(now);
+}
+
+std::optional<base::Instant> LinkSampler::deadline() const {
+    const auto next = earlierOf(m_nextSample, m_prober.deadline());
+    return m_failures.empty() ? next : earlierOf(next, m_nextRetest);
+}
+
+bool LinkSampler::handleAck(base::Instant now, const base::Endpoint&, const wire::Ack& ack) {
+    if (!m_prober.handleAck(now, ack)) {
+        return false;
+    }
+    expire(now);
+    return true;
+}
+
+bool LinkSampler::handleNack(base::Instant now, const base::Endpoint&, const wire::Nack& nack) {
+    if (!m_prober.handleNack(now, nack)) {
+        return false;
+    }
+    expire(now);
+    return true;
+}
+
+bool LinkSampler::handlePing(base::Instant, const base::Endpoint&, const wire::Ping& ping) {
+    return m_prober.handlePing(ping);
+}
+
+}  // namespace swimscope::poller

@@ -1,0 +1,79 @@
+#pragma once
+
+#include <deque>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/poller/activity.h"
+#include "engine/poller/probe/link_prober.h"
+
+namespace swimscope::poller {
+
+/// Tests the links between nodes continuously, rotating over the ordered pairs.
+///
+/// A failed link is retested until it works. It also starts a scan of both nodes: the probes
+/// between a node and the reference nodes, in both directions. In a small cluster, all nodes are
+/// reference nodes, so a scan covers the node's row and column of the link matrix.
+///
+/// Two nodes are paired only if one member list has both as live. A ping carries piggybacked
+/// gossip, so a probe between two separate clusters could merge them.
+class LinkSampler final : public Activity {
+public:
+    using Activity::Activity;
+
+    bool handleCommand(base::Instant now, PollerCommandId id,
+                       const PollerCommand& command) override;
+    void stop(base::Instant now) override;
+    bool handleAck(base::Instant now, const base::Endpoint& from, const wire::Ack& ack) override;
+    bool handleNack(base::Instant now, const base::Endpoint& from, const wire::Nack& nack) override;
+    bool handlePing(base::Instant now, const base::Endpoint& from, const wire::Ping& ping) override;
+    void expire(base::Instant now) override;
+    std::optional<base::Instant> deadline() const override;
+
+private:
+    /// The names of the helper and the target.
+    using Link = std::pair<std::string, std::string>;
+    struct Failure {
+        LinkProbed probed = {};
+        base::Instant retestAt{};
+        std::size_t count = 0;
+    };
+    /// The scans that belong to one incident. They probe each link once.
+    struct Scans {
+        base::Instant until = base::Instant::min();
+        std::set<Link> links = {};
+    };
+
+    /// Returns both ends of the link, or nullopt if it must not be probed.
+    std::optional<std::pair<LinkNode, LinkNode>> resolve(const Link& link) const;
+    void updateNodes();
+    void sampleNextLink(base::Instant now);
+    void retestNextFailure(base::Instant now);
+    void scan(base::Instant now, const std::string& node);
+    void handleFailure(base::Instant now, const LinkProbed& probed);
+    void handleSuccess(base::Instant now, const LinkProbed& probed);
+    /// Measures a link again if its RTT is unusual, along with two detours through other nodes.
+    void checkRtt(base::Instant now, const LinkProbed& probed);
+
+    LinkProber m_prober{context(), context().options.scanLinksPerHelper};
+    /// Empty while sampling is off.
+    std::optional<base::Instant> m_nextSample;
+    /// Number of samples taken. It selects the next pair.
+    std::size_t m_position = 0;
+    /// Names of the pingable nodes in a random but stable order, and the KnownMembers::revision()
+    /// that they reflect. The order makes a link between any two groups come up early.
+    std::vector<std::string> m_nodes;
+    std::optional<std::uint64_t> m_revision;
+    /// At most kMaxRetestedLinks entries.
+    std::map<Link, Failure> m_failures;
+    base::Instant m_nextRetest = base::Instant::min();
+    Scans m_scans;
+    std::deque<base::Duration> m_recentRtts;
+    base::Instant m_nextRttCheck = base::Instant::min();
+};
+
+}  // namespace swimscope::poller

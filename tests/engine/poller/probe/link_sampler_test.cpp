@@ -1,0 +1,88 @@
+#include "engine/poller/probe/link_sampler.h"
+
+#include <algorithm>
+#include <set>
+
+#include <gtest/gtest.h>
+
+#include "tests/support/polled_cluster.h"
+
+namespace swimscope::poller {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// A simulated cluster whose members the poller knows.
+struct SampledCluster : test::PolledCluster {
+    explicit SampledCluster(std::uint32_t size) : PolledCluster(test::convergedCluster(size)) {
+        run(FetchMembers{addressOf(sim::HostId{1})});
+    }
+    std::size_t countTestedLinks() const {
+        std::set<std::pair<std::string, std::string>> links;
+        for (const LinkProbed& link : all<LinkProbed>()) {
+            links.emplace(link.from, link.to);
+        }
+        return links.size();
+    }
+    std::ptrdiff_t countFailures() const {
+        return std::ranges::count_if(all<LinkProbed>(), &LinkProbed::isLinkFailure);
+    }
+};
+
+TEST(LinkSampler, CoversSmallClusterQuicklyAndThenSlowsDown) {
+    SampledCluster polled(6);
+    polled.command(SampleLinks{});
+    polled.cluster.runFor(3s);
+    EXPECT_EQ(polled.countTestedLinks(), 30u);
+    const std::size_t first = polled.all<LinkProbed>().size();
+    polled.cluster.runFor(20s);
+    EXPECT_EQ(polled.all<LinkProbed>().size(), first + 20);
+    polled.command(StopPolling{});
+    polled.cluster.runFor(10s);
+    EXPECT_EQ(polled.all<LinkProbed>().size(), first + 20);
+}
+
+TEST(LinkSampler, ScanCoversRowAndColumnOnce) {
+    SampledCluster polled(6);
+    polled.command(ScanLinks{sim::defaultHostName(2)});
+    polled.command(ScanLinks{sim::defaultHostName(2)});
+    polled.cluster.runFor(10s);
+    EXPECT_EQ(polled.all<LinkProbed>().size(), 10u);
+    EXPECT_EQ(polled.countTestedLinks(), 10u);
+}
+
+TEST(LinkSampler, FailureScansBothNodesAndIsRetested) {
+    SampledCluster polled(6);
+    ASSERT_TRUE(polled.cluster.apply(sim::Cut{2, 4}));
+    polled.command(ScanLinks{sim::defaultHostName(2)});
+    polled.cluster.runFor(20s);
+    EXPECT_EQ(polled.countTestedLinks(), 18u);
+    EXPECT_GE(polled.countFailures(), 8);
+}
+
+TEST(LinkSampler, NackForDeadNodeIsInconclusive) {
+    SampledCluster polled(4);
+    ASSERT_TRUE(polled.cluster.apply(sim::Kill{3}));
+    polled.command(SampleLinks{});
+    polled.cluster.runFor(20s);
+    EXPECT_EQ(polled.countTestedLinks(), 12u);
+    EXPECT_EQ(polled.countFailures(), 0);
+}
+
+TEST(LinkSampler, NeverPairsNodesOfSeparateClusters) {
+    SampledCluster polled(4);
+    for (const sim::HostId left : {1u, 2u}) {
+        for (const sim::HostId right : {3u, 4u}) {
+            ASSERT_TRUE(polled.cluster.apply(sim::Cut{left, right}));
+        }
+    }
+    polled.cluster.runFor(120s);
+    polled.run(PollCluster{{polled.addressOf(1), polled.addressOf(3)}});
+    polled.command(SampleLinks{});
+    polled.cluster.runFor(20s);
+    EXPECT_EQ(polled.countTestedLinks(), 4u);
+    EXPECT_EQ(polled.countFailures(), 0);
+}
+
+}  // namespace
+}  // namespace swimscope::poller
