@@ -81,8 +81,8 @@ struct RuleDisabled {
 using Input = std::variant<
     // Events of the poller. The local node's member list also arrives as FetchSucceeded.
     poller::FetchSucceeded, poller::FetchFailed, poller::PollProgress, poller::GossipReceived,
-    poller::PingCompleted, poller::LinkProbed, poller::ReverseProbeReceived,
-    poller::EndpointChecked,
+    poller::PingCompleted, poller::PingSeriesCompleted, poller::PaddedPingsCompleted,
+    poller::LinkProbed, poller::ReverseProbeReceived, poller::EndpointChecked,
     // Events of the local node.
     swim::NodeJoined, swim::NodeJoinBatch, swim::NodeSuspected, swim::SuspicionConfirmed,
     swim::NodeRefuted, swim::NodeDied, swim::NameTaken, swim::ProbeAnswered, swim::ProbeFailed,

@@ -13,6 +13,9 @@ inline constexpr std::size_t kMaxFindingNodes = 256;
 inline constexpr std::size_t kMaxFindings = 1000;
 /// Maximum number of nodes for which reachability, pings and settings are tracked.
 inline constexpr std::size_t kMaxTracked = 16384;
+/// Number of ping series and of stalls stored per node, and of recent RTTs for the whole cluster.
+inline constexpr std::size_t kSeriesHistory = 6;
+inline constexpr std::size_t kRttHistory = 16;
 /// Maximum number of member views in the view matrix.
 inline constexpr std::size_t kMaxObservers = 65000;
 /// Maximum number of resolved findings to keep.

@@ -68,11 +68,22 @@ struct InputVisitor {
     }
     bool operator()(const poller::PingCompleted& event) {
         store.reachability.handlePing(now, event);
+        store.paths.handlePing(now, event);
         store.checks.handle(event);
+        return true;
+    }
+    bool operator()(const poller::PingSeriesCompleted& event) {
+        store.reachability.handleSeries(event);
+        store.paths.handleSeries(event);
+        return true;
+    }
+    bool operator()(const poller::PaddedPingsCompleted& event) {
+        store.paths.handlePaddedPings(now, event);
         return true;
     }
     bool operator()(const poller::LinkProbed& event) {
         store.timings.handleLinkProbe(event);
+        store.paths.handleProbeTimeout(event.probeTimeout);
         store.links.handleLinkProbe(now, event);
         store.checks.handle(event);
         return true;
@@ -80,6 +91,7 @@ struct InputVisitor {
     bool operator()(const poller::ReverseProbeReceived& event) {
         store.timings.handleReverseProbe(now, event);
         store.reachability.handleReverseProbe(now, event);
+        store.paths.handleProbeTimeout(event.probeTimeout);
         store.checks.handle(event);
         return true;
     }
@@ -111,10 +123,7 @@ struct InputVisitor {
         store.nameConflict = {event.holder, std::nullopt};
         return true;
     }
-    bool operator()(const swim::ProbeFailed& event) {
-        store.reachability.handlePing(now, makeLostPing(event.node));
-        return true;
-    }
+    bool operator()(const swim::ProbeFailed& event) { return (*this)(makeLostPing(event.node)); }
     bool operator()(const WallClockSynced& input) {
         store.wallInstant = now;
         store.wallTime = input.time;
@@ -170,6 +179,7 @@ struct InputVisitor {
             (*this)(poller::PingCompleted{event.node, {}, event.rtt, event.payload});
             return !isRoutine;
         }
+        store.paths.handlePing(now, makeLostPing(event.node));
         if (event.kind == swim::ProbeKind::Stream) {
             store.reachability.handlePing(
                 now, {event.node, {}, base::Duration::zero(), {}, /*viaTcp=*/true});
@@ -331,6 +341,7 @@ void ObservationStore::pruneStaleState(base::Instant now) {
             // any stored member list still includes the node.
             if (!matrix.findMember(name)) {
                 reachability.remove(name);
+                paths.remove(name);
                 tracker.remove(name);
             }
         }

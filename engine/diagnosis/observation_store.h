@@ -11,6 +11,7 @@
 #include "engine/diagnosis/rules/checks/link_checker.h"
 #include "engine/diagnosis/state/address_history.h"
 #include "engine/diagnosis/state/member_tracker.h"
+#include "engine/diagnosis/state/path_tracker.h"
 #include "engine/diagnosis/state/poll_cadence.h"
 #include "engine/diagnosis/state/probe_timing_tracker.h"
 #include "engine/diagnosis/state/protocol_check_tracker.h"
@@ -39,6 +40,7 @@ struct ObservationStore {
     ReachabilityTracker reachability;
     ProtocolCheckTracker protocolChecks;
     ProbeTimingTracker timings;
+    PathTracker paths;
     AppStateTracker appStates;
     SuspicionTracker suspicions;
     AddressHistory names;

@@ -14,6 +14,91 @@ namespace swimscope::diagnosis {
 
 // The path between this host and a node
 
+/// A node's polls keep failing after this many failures over this time. TCP retransmits a lost
+/// segment several times in that period.
+inline constexpr std::uint32_t kMinFetchFailures = 2;
+inline constexpr base::Duration kMinFetchFailureTime = std::chrono::seconds(5);
+/// After this many connection timeouts in a row, a node that accepted connections is unreachable.
+/// The accept queue of a hung process can cause fewer timeouts.
+inline constexpr std::uint32_t kMaxDialTimeouts = 3;
+/// Number of TCP pings that show a running listener. A process that resumes acks one queued ping.
+inline constexpr std::uint32_t kMinTcpAcks = 2;
+/// A node that returned its member list within this time is responding, even if pings are lost.
+/// This is memberlist's push/pull interval.
+inline constexpr base::Duration kFetchValidity = std::chrono::seconds(30);
+/// A node that responds only at a new address for this long, two push/pull intervals, has moved.
+inline constexpr base::Duration kAddressMoveTime = std::chrono::seconds(60);
+
+/// Time from a ping until the poller reports its loss, including one retry.
+inline constexpr base::Duration kLostPingDelay = std::chrono::seconds(2);
+/// Numbers of consecutive lost routine pings after which the node is polled, counts as silent, and
+/// counts as down instead of lossy. At 30% loss, their probabilities are 9%, 3% and 0.01%.
+inline constexpr std::uint32_t kLossesBeforePoll = 2;
+inline constexpr std::uint32_t kSilentPings = 3;
+inline constexpr std::uint32_t kAbsenceRunLength = 8;
+/// The highest fraction of routine round trips that a healthy network is expected to lose.
+inline constexpr double kNormalLoss = 0.04;
+/// Minimum number of routine pings for a loss rate with a resolution of 3%.
+inline constexpr std::uint32_t kMinPingsForLoss = 32;
+/// Lifetime of the statistics of routine pings. One round takes minutes in a large cluster.
+inline constexpr base::Duration kPingStatsTtl = std::chrono::minutes(10);
+
+/// If several nodes are pinged and none responds for this long, two ping timeouts, this host has an
+/// outage. A node that responds within the recovery time, two poll intervals, was not down itself.
+inline constexpr base::Duration kMinLocalOutage = std::chrono::seconds(2);
+inline constexpr base::Duration kOutageRecoveryTime = std::chrono::seconds(10);
+/// The connection is lost if this many nodes fail a poll and no node responds for this long, which
+/// is three poll intervals.
+inline constexpr std::size_t kOutageSampleSize = 5;
+inline constexpr base::Duration kMinOutageSilence = std::chrono::seconds(15);
+
+/// Number of nodes with which a node is compared. Two faulty nodes are still a minority.
+inline constexpr std::size_t kReferenceNodes = 5;
+/// A lost or late ping requests a series for this long, which exceeds the session's backoff.
+inline constexpr base::Duration kSeriesRequestTime = std::chrono::seconds(25);
+/// Lifetimes of the latest series and of padded pings: twice the session's repetition interval.
+inline constexpr base::Duration kSeriesLifetime = std::chrono::seconds(50);
+inline constexpr base::Duration kPaddedPingsLifetime = std::chrono::seconds(70);
+/// Series that start within this time, half a series, cover the same period.
+inline constexpr base::Duration kSeriesStartSkew = std::chrono::seconds(4);
+/// This many consecutive lost pings in a series, 2 seconds, are an outage instead of packet loss.
+inline constexpr std::size_t kOutageRunLength = 6;
+/// The loss that a series is tested against, and the highest loss of a clean path: one ping in a
+/// series.
+inline constexpr double kBackgroundLoss = 0.02;
+inline constexpr double kMaxCleanLoss = 0.05;
+/// Minimum number of separate runs of lost pings. Fewer runs are single events, such as restarts.
+inline constexpr std::size_t kMinLossRuns = 3;
+/// Standard deviations for a significant loss or difference in loss (one-sided p < 0.001), and for
+/// significantly less loss between peers than from this host (p < 0.01).
+inline constexpr double kLossZScore = 3.2;
+inline constexpr double kPeerLossZScore = 2.4;
+/// The loss or RTT of a faulty node is more than this multiple of the reference value.
+inline constexpr int kOutlierFactor = 2;
+/// Loss affects all paths if more than this share of the reference nodes has it, such as 4 of 5.
+inline constexpr double kLossyNodeShare = 0.7;
+/// Loss between peers is similar to the loss from this host from this share. It allows for a fault
+/// that affects one direction between the peers and both directions from this host.
+inline constexpr double kSimilarLossShare = 0.4;
+/// Time for which a finding about loss stays active. It bridges one series that is clean by chance.
+inline constexpr base::Duration kLossHoldTime = std::chrono::seconds(25);
+/// More unresponsive nodes than this probably have a common cause and share one finding.
+inline constexpr std::size_t kMaxSeparateSymptoms = 3;
+
+/// ProbeTimeout of memberlist's LAN profile, used until a probe timeout has been measured.
+inline constexpr base::Duration kDefaultProbeTimeout = std::chrono::milliseconds(500);
+/// A shorter RTT is never late, because scheduling delays on a busy host reach this value.
+inline constexpr base::Duration kMinLateRtt = std::chrono::milliseconds(100);
+/// The shortest stall. It exceeds the default probe timeout and delays three pings of a series.
+inline constexpr base::Duration kMinStall = std::chrono::milliseconds(700);
+/// Acks within this time form a burst. It is shorter than the interval of a series.
+inline constexpr base::Duration kBurstWindow = std::chrono::milliseconds(150);
+/// A node stalls if this many stalls occur within the window, the last within the lifetime. Series
+/// cover less than half of the time, so they miss most stalls.
+inline constexpr std::size_t kMinStalls = 2;
+inline constexpr base::Duration kStallWindow = std::chrono::minutes(3);
+inline constexpr base::Duration kStallLifetime = std::chrono::seconds(75);
+
 // Connectivity between nodes
 
 /// Nodes that are marked dead within this window may have a common cause. It covers the longest

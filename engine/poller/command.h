@@ -90,11 +90,30 @@ struct AddFormerMember {
     std::string name;
     base::Endpoint address;
 };
+/// Pings one node over UDP four times per second for 8 to 12 seconds, and asks it for one indirect
+/// probe of a random peer per second. Emits PingSeriesCompleted. An empty `node` accepts any node.
+/// Fails for a TCP-only address and for an address that the subnet limit excludes.
+struct SendPingSeries {
+    std::string node;
+    base::Endpoint address;
+
+    bool operator==(const SendPingSeries&) const = default;
+};
+/// Finds the largest UDP packet that reaches a node and emits PaddedPingsCompleted. Fails like
+/// SendPingSeries. Acks cannot be padded, so the reverse direction is not tested. IP fragmentation
+/// hides a low MTU that the sending host has discovered.
+struct SendPaddedPings {
+    std::string node;
+    base::Endpoint address;
+
+    bool operator==(const SendPaddedPings&) const = default;
+};
 /// Stops polling, gossip and link sampling, connectivity measurement and reverse probes.
 struct StopPolling {};
 
-using PollerCommand = std::variant<FetchMembers, PollCluster, SampleGossip, MeasureConnectivity,
-                                   SampleLinks, ScanLinks, RunReverseProbes, CheckEndpoint,
-                                   SendAppQuery, AddFormerMember, StopPolling>;
+using PollerCommand =
+    std::variant<FetchMembers, PollCluster, SampleGossip, MeasureConnectivity, SampleLinks,
+                 ScanLinks, RunReverseProbes, CheckEndpoint, SendAppQuery, AddFormerMember,
+                 SendPingSeries, SendPaddedPings, StopPolling>;
 
 }  // namespace swimscope::poller

@@ -64,6 +64,11 @@ inline constexpr std::uint32_t kMaxSampleRetries = 8;
 /// Maximum number of pending application queries, and their timeout.
 inline constexpr std::size_t kMaxAppQueries = 256;
 inline constexpr base::Duration kAppQueryTimeout = std::chrono::seconds(5);
+/// Maximum numbers of pending and of running ping series and padded ping searches.
+inline constexpr std::size_t kMaxPathProbes = 64;
+inline constexpr std::size_t kMaxRunningPathProbes = 10;
+/// Time after a ping's timeout during which its ack is still reported, as late.
+inline constexpr base::Duration kLateAckTime = std::chrono::seconds(10);
 /// Maximum number of pending pings and indirect probes.
 inline constexpr std::size_t kMaxPendingAcks = 4096;
 

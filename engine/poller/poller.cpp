@@ -7,6 +7,7 @@
 #include "engine/poller/fetch/poll_activity.h"
 #include "engine/poller/gossip/app_query_activity.h"
 #include "engine/poller/gossip/gossip_sampler.h"
+#include "engine/poller/path/path_activity.h"
 #include "engine/poller/poller_impl.h"
 #include "engine/poller/probe/connectivity_activity.h"
 #include "engine/poller/probe/link_sampler.h"
@@ -22,6 +23,7 @@ void Poller::Impl::createActivities() {
     activities.push_back(std::make_unique<ConnectivityActivity>(context));
     activities.push_back(std::make_unique<LinkSampler>(context));
     activities.push_back(std::make_unique<ReverseProbeActivity>(context));
+    activities.push_back(std::make_unique<PathActivity>(context));
 }
 
 void Poller::Impl::submitCommand(base::Instant at, PollerCommandId id, PollerCommand command) {

@@ -58,6 +58,20 @@ void Sender::sendPing(const base::Endpoint& to, std::uint32_t seqNo, std::string
     sendPacket(to, encodePing(seqNo, node));
 }
 
+void Sender::sendPaddedPing(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node,
+                            std::size_t size) {
+    const auto encode = [&](std::size_t padding) {
+        return wire::encodePaddedPing({seqNo, node, {}, 0, {}}, padding);
+    };
+    // The overhead depends on the label and the encryption version, so measure it.
+    const base::Bytes shortest = encode(wire::kMinPingPadding);
+    const base::BytesView view(shortest);
+    const std::size_t minSize =
+        wire::encodePacket(std::span(&view, 1), m_security, {.compress = false}).size();
+    sendPacket(to, size < minSize ? encodePing(seqNo, node)
+                                  : encode(wire::kMinPingPadding + size - minSize));
+}
+
 void Sender::sendIndirectPing(const base::Endpoint& helper, std::uint32_t seqNo,
                               const base::Endpoint& target, std::string_view node) {
     wire::IndirectPing ping;

@@ -23,6 +23,10 @@ public:
     std::uint32_t nextSeqNo();
 
     void sendPing(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node);
+    /// Pads the ping to a UDP payload of `size` bytes, including the label and the encryption
+    /// overhead. Sends an ordinary ping if `size` leaves no room for padding.
+    void sendPaddedPing(const base::Endpoint& to, std::uint32_t seqNo, std::string_view node,
+                        std::size_t size);
     /// Asks `helper` to ping `target` and to send a nack on timeout.
     void sendIndirectPing(const base::Endpoint& helper, std::uint32_t seqNo,
                           const base::Endpoint& target, std::string_view node);

@@ -75,6 +75,18 @@ void encode(const Ping& message, base::Bytes& out) {
     writer.finish();
 }
 
+base::Bytes encodePaddedPing(const Ping& message, std::size_t padding) {
+    base::Bytes out;
+    encode(message, out);
+    // The map header follows the type byte and contains the number of fields.
+    ++out[1];
+    MsgpackWriter writer(out, kFixedBound + padding);
+    writer.writeKey("Padding");
+    writer.writeText(std::string(padding, '.'));
+    writer.finish();
+    return out;
+}
+
 void encode(const IndirectPing& message, base::Bytes& out) {
     MsgpackWriter writer(out, kFixedBound + message.node.size() + message.sourceAddr.size() +
                                   message.sourceNode.size() + message.target.size());

@@ -12,6 +12,12 @@ namespace swimscope::wire {
 /// integer array). Clearing it invalidates messages decoded with it.
 using Scratch = std::deque<base::Bytes>;
 
+/// From this length, the msgpack header of the padding has a constant size.
+inline constexpr std::size_t kMinPingPadding = 32;
+/// Encodes a ping with an additional field of `padding` bytes, from kMinPingPadding to 65,535.
+/// memberlist ignores unknown fields and acks the ping.
+base::Bytes encodePaddedPing(const Ping& message, std::size_t padding);
+
 // Encoders append the type byte and the body with sorted keys, in the forms of protocol.md section
 // 11.
 void encode(const Ping& message, base::Bytes& out);

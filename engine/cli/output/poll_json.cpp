@@ -194,6 +194,8 @@ struct PollerEventJsonWriter {
     std::string operator()(const poller::FetchSucceeded&) const { return {}; }
     std::string operator()(const poller::EndpointChecked&) const { return {}; }
     std::string operator()(const poller::PollerResult&) const { return {}; }
+    std::string operator()(const poller::PingSeriesCompleted&) const { return {}; }
+    std::string operator()(const poller::PaddedPingsCompleted&) const { return {}; }
     std::string operator()(const poller::FetchFailed& e) const {
         return beginLine("pollFailed", wall)
             .add("address", e.address.toString())
@@ -234,6 +236,9 @@ struct PollerEventJsonWriter {
         JsonLine json = beginLine("ping", wall);
         json.add("node", e.node).add("address", e.address.toString());
         json.add("via", e.viaTcp ? "tcp" : "udp");
+        if (e.isLate) {
+            json.add("late", true);
+        }
         return json.addMilliseconds("rttMs", e.rtt).finish();
     }
     std::string operator()(const poller::LinkProbed& e) const {

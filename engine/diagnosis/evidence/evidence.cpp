@@ -35,6 +35,7 @@ Evidence collectEvidence(const Observations& observed) {
     collectResponseEvidence(observed, evidence);
     collectProtocolEvidence(observed, evidence);
     collectIdentityEvidence(observed, evidence);
+    collectAccessEvidence(observed, evidence);
     collectPathEvidence(observed, evidence);
     collectConnectivityEvidence(observed, evidence);
     collectLifecycleEvidence(observed, evidence);

@@ -9,6 +9,7 @@
 #include "engine/base/phrase.h"
 #include "engine/base/time.h"
 #include "engine/diagnosis/evidence/fact.h"
+#include "engine/diagnosis/evidence/path_evidence.h"
 #include "engine/diagnosis/observation_store.h"
 #include "engine/diagnosis/probe_request.h"
 #include "engine/diagnosis/state/cluster_snapshot.h"
@@ -64,6 +65,7 @@ struct Evidence {
     Facts cluster;
     /// One entry for each of ClusterSnapshot::nontrivialRows(), by row.
     std::map<std::size_t, NodeEvidence> nodes;
+    PathEvidence paths;
     std::vector<ProtocolMismatch> mismatches;
     /// The probes that the collectors need regardless of any finding.
     std::vector<ProbeRequest> probeRequests;
@@ -82,6 +84,7 @@ Evidence collectEvidence(const Observations& observed);
 void collectResponseEvidence(const Observations& observed, Evidence& evidence);
 void collectProtocolEvidence(const Observations& observed, Evidence& evidence);
 void collectIdentityEvidence(const Observations& observed, Evidence& evidence);
+void collectAccessEvidence(const Observations& observed, Evidence& evidence);
 void collectPathEvidence(const Observations& observed, Evidence& evidence);
 void collectConnectivityEvidence(const Observations& observed, Evidence& evidence);
 void collectLifecycleEvidence(const Observations& observed, Evidence& evidence);

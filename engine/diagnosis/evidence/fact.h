@@ -19,6 +19,7 @@ enum class Fact : std::uint8_t {
     FetchFailed,      ///< The node's member list could not be fetched.
     NoAck,            ///< Several consecutive UDP pings were lost.
     PingLoss,         ///< Some of the pings are lost.
+    LateAcks,         ///< Acks arrive later than the probe timeout.
     LinkDown,         ///< The node and a peer cannot reach each other.
     RepeatedRefutes,  ///< The node keeps refuting suspicions.
     Restarted,        ///< The node's process restarted.
@@ -70,13 +71,28 @@ enum class Fact : std::uint8_t {
     MinorityKey,    ///< The node's key, or its use of plaintext, differs from that of most nodes.
     PeersReadable,  ///< Cluster: some nodes return their member lists with the configured settings.
 
+    // This host's access to the cluster (evidence/access_evidence.cpp). All are about the cluster.
+    SendsForbidden,  ///< The operating system rejects traffic to at least one node.
+    NoNodeResponds,  ///< Polls fail, and no host responds or refuses the connection.
+    HostOffline,     ///< In addition, this host has no route or no address.
+    NoNodeAcks,      ///< Pings to several nodes were lost since the last ack from any node.
+    UdpUnavailable,  ///< In addition, nodes respond over TCP. Also set if reverse probes fail.
+
     // The path between this host and a node (evidence/path_evidence.cpp).
-    PathClean,       ///< A ping series had no significant loss, delay or stall.
-    PathLossy,       ///< The node loses significantly more pings than the other nodes.
-    PathSlow,        ///< Acks arrive consistently later than the probe timeout.
-    AcksInBursts,    ///< Acks are delayed and then arrive together.
-    LargePingsLost,  ///< Padded pings are lost while small pings are acked.
-    AllPathsLossy,   ///< Cluster: pings to most nodes are lost at a similar rate.
+    PathClean,           ///< A ping series had no significant loss, delay or stall.
+    PathLossy,           ///< The node loses significantly more pings than the other nodes.
+    PathSlow,            ///< Acks arrive consistently later than the probe timeout.
+    AcksInBursts,        ///< Acks are delayed and then arrive together.
+    LargePingsLost,      ///< Padded pings are lost while small pings are acked.
+    AllPathsLossy,       ///< Cluster: pings to most nodes are lost at a similar rate.
+    PathSilent,          ///< No ping of a series was acked, although other nodes ack pings.
+    LargePingsAcked,     ///< A ping of 1,500 bytes reached the node.
+    PollsKeepFailing,    ///< Several polls in a row have failed, or the only poll has.
+    TcpPingsAcked,       ///< The node keeps acking TCP pings while its polls fail.
+    PeerPathsLossy,      ///< Cluster: with AllPathsLossy, pings between nodes have a similar loss.
+    PeerPathsClean,      ///< Cluster: with AllPathsLossy, pings between nodes have much less loss.
+    AllPathsLimited,     ///< Cluster: padded pings to all reference nodes are lost.
+    SomePathsUnlimited,  ///< Cluster: padded pings are lost to some nodes and acked by others.
 
     // Connectivity between nodes (evidence/connectivity_evidence.cpp).
     PeerLinksWork,   ///< Indirect probes to and from the node succeed.

@@ -11,10 +11,6 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// With periodic polling, a node counts as unreachable only after two consecutive failures.
-constexpr std::uint32_t kMinFailures = 2;
-constexpr base::Duration kMinFailureTime = std::chrono::seconds(5);
-
 class SymptomCollector {
 public:
     explicit SymptomCollector(const Observations& context)
@@ -218,8 +214,7 @@ private:
         if (reach->isFetchFailing() &&
             (m_snapshot.isOneShot() || reach->lastFailureAt >= status.verdictSince())) {
             const bool isConfirmed = m_snapshot.isOneShot() ||
-                                     (reach->failures >= kMinFailures &&
-                                      m_snapshot.now() >= *reach->failedSince + kMinFailureTime) ||
+                                     reach->isFetchFailingPersistently(m_snapshot.now()) ||
                                      reach->isConnectionRefused() ||
                                      reach->failureKind == poller::FetchError::Forbidden ||
                                      reach->failureKind == poller::FetchError::NoNetwork;

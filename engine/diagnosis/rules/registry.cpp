@@ -20,7 +20,11 @@ public:
           m_symptoms(evidence.symptoms),
           m_disabled(disabled),
           m_isExplained(m_symptoms.size()) {
-        m_results.probeRequests = evidence.probeRequests;
+        for (const ProbeRequest& request : evidence.probeRequests) {
+            if (m_requested.emplace(request.probe, request.node).second) {
+                m_results.probeRequests.push_back(request);
+            }
+        }
         for (std::size_t i = 0; i < m_symptoms.size(); ++i) {
             const Symptom& symptom = m_symptoms[i];
             m_byNode[symptom.node].push_back(i);

@@ -15,33 +15,6 @@ namespace swimscope::diagnosis {
 namespace {
 
 constexpr std::uint32_t kPingWindow = 64;
-/// A node counts as unresponsive after this many consecutive lost pings, unless its member list was
-/// fetched recently.
-constexpr std::uint32_t kSilentPings = 3;
-/// Time until a ping counts as lost, including its retry.
-constexpr base::Duration kPingTimeout = std::chrono::seconds(2);
-/// A node that responds only at a new address for this long has moved.
-constexpr base::Duration kMoveTimeout = std::chrono::seconds(60);
-/// After this many consecutive connection timeouts, a node that appeared hung is treated as
-/// unreachable instead.
-constexpr std::uint32_t kMaxDialTimeouts = 3;
-/// A node whose member list was fetched within this time counts as responding, even if its pings
-/// are lost.
-constexpr base::Duration kFetchValidity = std::chrono::seconds(30);
-/// Time to poll all nodes once. After a network outage on this host, a node that responds again
-/// within this time is not considered to have been down itself.
-constexpr base::Duration kOneRound = std::chrono::seconds(10);
-/// Minimum number of pings for a meaningful loss rate.
-constexpr std::uint32_t kMinPingsForLoss = 32;
-/// This many consecutive lost pings count as downtime rather than packet loss.
-constexpr std::uint32_t kAbsenceRunLength = 8;
-/// Ping statistics stay valid for this long after the last ping. The local node probes round-robin,
-/// which is slow in a large cluster.
-constexpr base::Duration kPingStatsTtl = std::chrono::minutes(10);
-
-/// If several nodes are pinged and none responds for longer than this time, the cause is assumed to
-/// be an outage of this host.
-constexpr base::Duration kMinOutage = std::chrono::seconds(2);
 constexpr std::size_t kMaxMissed = 64;
 constexpr std::size_t kMaxOutages = 32;
 
@@ -205,7 +178,7 @@ void ReachabilityTracker::recordResponse(base::Instant now, const std::string& m
     }
     const bool several = m_missed.size() > 1;
     if (several && (m_missed.contains(member) || m_missed.size() >= kMaxMissed) &&
-        now > m_lastResponseAt + kMinOutage) {
+        now > m_lastResponseAt + kMinLocalOutage) {
         m_outages.push_back({m_lastResponseAt, now});
         m_outages.erase(m_outages.begin(), m_outages.end() - static_cast<std::ptrdiff_t>(std::min(
                                                                  m_outages.size(), kMaxOutages)));
@@ -227,7 +200,7 @@ bool ReachabilityTracker::isUdpUnavailable() const {
         responding += reach.fetchedAt && !reach.isFetchFailing() ? 1 : 0;
         tcpOnlyCount += reach.isTcpOnly() ? 1 : 0;
     }
-    return isUdpBlockedLocally(0, tcpOnlyCount) || (responding == 1 && tcpOnlyCount == 1);
+    return tcpOnlyCount > 1 || (responding == 1 && tcpOnlyCount == 1);
 }
 
 void ReachabilityTracker::handleUdpRestored(base::Instant now) {
@@ -253,8 +226,8 @@ void Reachability::discardOutageLosses(base::Instant now) {
 
 bool ReachabilityTracker::wasLocalOutage(base::Instant from, base::Instant until) const {
     return std::any_of(m_outages.begin(), m_outages.end(), [&](const Outage& outage) {
-        return from + kPingTimeout >= outage.from && from <= outage.until + kPingTimeout &&
-               until <= outage.until + kOneRound;
+        return from + kLostPingDelay >= outage.from && from <= outage.until + kLostPingDelay &&
+               until <= outage.until + kOutageRecoveryTime;
     });
 }
 
@@ -277,7 +250,7 @@ void ReachabilityTracker::handleView(const poller::MemberView& view) {
         reach->sharesAddress = reach->sharesAddress || reach->replacedAt;
         reach->replacedAt.reset();
         if (!reach->stableAddress || view.address == *reach->stableAddress ||
-            view.receivedAt > reach->stableAddressSeenAt + kMoveTimeout) {
+            view.receivedAt > reach->stableAddressSeenAt + kAddressMoveTime) {
             reach->stableAddress = view.address;
             reach->stableAddressSeenAt = view.receivedAt;
         }
@@ -306,8 +279,7 @@ void ReachabilityTracker::handleView(const poller::MemberView& view) {
             reach->tcpOnlySince = view.receivedAt;
             reach->lossesSinceTcpOnly = 0;
         }
-        reach->failuresAfterUdpAck = 0;
-        reach->failuresAfterTcpAck = 0;
+        reach->consecutiveTcpAcks = 0;
     }
 }
 
@@ -328,12 +300,10 @@ void ReachabilityTracker::handleFetchFailure(base::Instant now,
     // are an outdated seed, and the advertised address of a node that is reachable only through a
     // port forward.
     if (reach->fetchedAt && failure.address != reach->fetchedFrom &&
-        now < *reach->fetchedAt + kMoveTimeout) {
+        now < *reach->fetchedAt + kAddressMoveTime) {
         return;
     }
     reach->address = failure.address;
-    reach->failuresAfterUdpAck += reach->hasUdpAckSinceFailure() ? 1 : 0;
-    reach->failuresAfterTcpAck += reach->hasTcpAckSinceFailure() ? 1 : 0;
     reach->failedSince = reach->failedSince.value_or(now);
     reach->lastFailureAt = now;
     ++reach->failures;
@@ -370,10 +340,10 @@ void ReachabilityTracker::handlePing(base::Instant now, const poller::PingComple
     }
     // Ignore a lost ping to the node's previous address.
     if (!ping.rtt && reach->respondsAsAdvertised && ping.address != reach->fetchedFrom &&
-        now < *reach->fetchedAt + kMoveTimeout) {
+        now < *reach->fetchedAt + kAddressMoveTime) {
         return;
     }
-    const base::Instant sent = now - kPingTimeout;
+    const base::Instant sent = now - kLostPingDelay;
     if (ping.rtt) {
         recordResponse(now, ping.node, *reach);
     } else if (!m_outages.empty() && sent <= m_outages.back().until) {
@@ -383,6 +353,7 @@ void ReachabilityTracker::handlePing(base::Instant now, const poller::PingComple
     }
     if (ping.viaTcp) {
         reach->tcpAckAt = ping.rtt ? std::optional(now) : reach->tcpAckAt;
+        reach->consecutiveTcpAcks = ping.rtt ? reach->consecutiveTcpAcks + 1 : 0;
         return;
     }
     if (ping.failure == io::Failure::Forbidden && reach->isFetchFailing()) {
@@ -392,8 +363,13 @@ void ReachabilityTracker::handlePing(base::Instant now, const poller::PingComple
     if (ping.rtt && reach->consecutiveLosses >= kSilentPings) {
         handleUdpRestored(now);
     }
-    ++reach->pings;
-    reach->lostBits = reach->lostBits << 1 | (ping.rtt ? 0 : 1);
+    if (ping.isLate) {
+        // Withdraw the most recent loss.
+        reach->lostBits &= reach->lostBits - 1;
+    } else {
+        ++reach->pings;
+        reach->lostBits = reach->lostBits << 1 | (ping.rtt ? 0 : 1);
+    }
     if (ping.rtt) {
         reach->tcpOnlySince.reset();
         if (reach->consecutiveLosses >= kSilentPings) {
@@ -409,8 +385,26 @@ void ReachabilityTracker::handlePing(base::Instant now, const poller::PingComple
         // Only a ping that is sent and lost after a successful TCP fetch shows that UDP alone is
         // blocked. Do not count a ping that was already in flight, because the whole node may have
         // been unreachable when it was sent.
-        const bool after = reach->tcpOnlySince && now > *reach->tcpOnlySince + kPingTimeout;
+        const bool after = reach->tcpOnlySince && now > *reach->tcpOnlySince + kLostPingDelay;
         reach->lossesSinceTcpOnly += after ? 1 : 0;
+    }
+}
+
+void ReachabilityTracker::handleSeries(const poller::PingSeriesCompleted& series) {
+    const auto known = m_byName.find(series.node);
+    if (known == m_byName.end() || series.pings.empty() || !series.pings.back().rtt) {
+        return;
+    }
+    Reachability& reach = *known->second;
+    const base::Instant ackAt = series.pings.back().sentAt + *series.pings.back().rtt;
+    reach.udpAckAt = std::max(reach.udpAckAt, std::optional(ackAt));
+    reach.returnedAt = reach.consecutiveLosses >= kSilentPings ? ackAt : reach.returnedAt;
+    reach.consecutiveLosses = 0;
+    reach.lostSince.reset();
+    reach.tcpOnlySince.reset();
+    // Routine pings are so rare that their losses would otherwise outlast the fault by minutes.
+    if (std::ranges::all_of(series.pings, [](const auto& ping) { return ping.rtt.has_value(); })) {
+        reach.lostBits = 0;
     }
 }
 

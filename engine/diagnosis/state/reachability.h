@@ -11,12 +11,10 @@
 #include <vector>
 
 #include "engine/base/time.h"
+#include "engine/diagnosis/thresholds.h"
 #include "engine/poller/event.h"
 
 namespace swimscope::diagnosis {
-
-/// The highest fraction of round trips that a healthy network is expected to lose.
-inline constexpr double kNormalLoss = 0.04;
 
 /// Tracks how well this host reaches one node, for both member list fetches and pings.
 struct Reachability {
@@ -51,12 +49,8 @@ struct Reachability {
     base::LocalizedText failureReason;
     /// Time of the last ack to a UDP ping.
     std::optional<base::Instant> udpAckAt;
-    /// Number of fetches that failed although the node had acked a UDP ping since the first
-    /// failure. Such failures show that the node is running and only TCP is affected.
-    std::uint32_t failuresAfterUdpAck = 0;
-    /// Number of fetches that failed although the node had acked a TCP ping since the first
-    /// failure. Such failures show that TCP works and only push/pull is affected.
-    std::uint32_t failuresAfterTcpAck = 0;
+    /// Number of consecutive TCP pings that were acked since the last successful fetch.
+    std::uint32_t consecutiveTcpAcks = 0;
     std::optional<base::Instant> lostSince;
     base::Instant lastLossAt{};
     std::uint32_t consecutiveLosses = 0;
@@ -81,6 +75,10 @@ struct Reachability {
     std::optional<base::Instant> lastResponseTime() const;
     /// Returns true if the last member list fetch failed.
     bool isFetchFailing() const { return failures > 0; }
+    /// Returns true if several fetches in a row have failed, so that chance is unlikely.
+    bool isFetchFailingPersistently(base::Instant now) const {
+        return failures >= kMinFetchFailures && now >= *failedSince + kMinFetchFailureTime;
+    }
     /// Returns true if the last failure shows that the host is up, such as a refused connection, a
     /// hung process or an undecodable response.
     bool isHostReachable() const;
@@ -122,12 +120,6 @@ struct Reachability {
     void discardOutageLosses(base::Instant now);
 };
 
-/// Returns true if UDP appears to be blocked at this host: no node acks pings and several respond
-/// only over TCP.
-inline bool isUdpBlockedLocally(std::size_t ackingCount, std::size_t tcpOnlyCount) {
-    return ackingCount == 0 && tcpOnlyCount > 1;
-}
-
 /// A period in which no remote node responded although several were pinged. Losses in this period
 /// are not attributed to the nodes.
 struct Outage {
@@ -141,6 +133,9 @@ public:
     void handleView(const poller::MemberView& view);
     void handleFetchFailure(base::Instant now, const poller::FetchFailed& failure);
     void handlePing(base::Instant now, const poller::PingCompleted& ping);
+    /// Records the latest ack of a series as a response. The series does not enter the ping
+    /// statistics, because its high rate would turn packet loss into apparent downtime.
+    void handleSeries(const poller::PingSeriesCompleted& series);
     /// Records a lost direct ping that was followed by an indirect ack, which shows that the node's
     /// UDP port is open.
     void handleIndirectAck(base::Instant now, const poller::PingCompleted& lost);

@@ -145,7 +145,7 @@ void GossipSampler::pingNext(base::Instant now) {
     }
     const std::uint32_t seqNo = context().sender.nextSeqNo();
     if (m_sent.add(seqNo, now + context().options.pingTimeout,
-                   {std::string(next->name()), next->address(), now})) {
+                   {std::string(next->name()), next->address(), now, seqNo})) {
         ++context().pings;
         context().sender.sendPing(next->address(), seqNo, next->name());
     }
@@ -158,8 +158,10 @@ bool GossipSampler::handleAck(base::Instant now, const base::Endpoint&, const wi
     }
     m_missed.erase(sent->name);
     const base::Duration rtt = now - sent->time;
-    context().emitEvent(PingCompleted{std::move(sent->name), sent->to, rtt,
-                                      base::toBytes(ack.payload.value_or(base::BytesView{}))});
+    PingCompleted result{std::move(sent->name), sent->to, rtt,
+                         base::toBytes(ack.payload.value_or(base::BytesView{}))};
+    result.isLate = sent->hasTimedOut;
+    context().emitEvent(std::move(result));
     return true;
 }
 
@@ -188,6 +190,10 @@ bool GossipSampler::handleGossip(base::Instant, const base::Endpoint& from, wire
 
 void GossipSampler::expire(base::Instant now) {
     while (auto lost = m_sent.takeDue(now)) {
+        if (std::exchange(lost->hasTimedOut, true)) {
+            continue;
+        }
+        m_sent.add(lost->seqNo, now + kLateAckTime, *lost);
         recordMiss(lost->name);
         context().emitEvent(PingCompleted{std::move(lost->name), lost->to, std::nullopt, {}});
     }

@@ -35,6 +35,8 @@ private:
         std::string name;
         base::Endpoint to;
         base::Instant time{};
+        std::uint32_t seqNo = 0;
+        bool hasTimedOut = false;
     };
 
     void pingNext(base::Instant now);

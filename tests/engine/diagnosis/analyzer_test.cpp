@@ -9,6 +9,7 @@
 #include "engine/apps/serf/serf_state_codec.h"
 #include "engine/swim/membership/transition.h"
 #include "tests/support/analyzer_fixture.h"
+#include "tests/support/path_probes.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -536,6 +537,7 @@ TEST(Analyzer, UdpBlockedKeepsStartTimeAfterFailedFetch) {
     losePings(8);
     scenario.feedNoResponse("c", poller::FetchError::TimedOut);
     scenario.pollRound({"a", "b", "c"});
+    scenario.feed(test::makeSilentSeries(scenario.now(), "c"));
     EXPECT_EQ(scenario.count(CauseCode::UdpBlocked), 1u) << scenario.dump();
     EXPECT_NE(scenario.find(CauseCode::UdpBlocked)->since, base::Instant{});
 }
@@ -571,6 +573,7 @@ TEST(Analyzer, LocalProbesDetectBlockedUdp) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
     EXPECT_EQ(scenario.loss(), 0.0);
     scenario.rounds(8, JoinedScenario::makeAck("c", swim::ProbeKind::Stream));
+    scenario.feed(test::makeSilentSeries(scenario.now(), "c"));
     EXPECT_EQ(scenario.text(CauseCode::UdpBlocked), "UDP blocked: c (responds over TCP only)");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     EXPECT_EQ(scenario.loss(), 1.0);
@@ -702,6 +705,9 @@ TEST(Analyzer, PacketLossKeepsUpdatingAfterJoin) {
         scenario.wait(1s).feed(poller::PingCompleted{"c", test::addressForName("c"), rtt, {}});
     }
     scenario.rounds(1, JoinedScenario::makeAck("c"));
+    for (const std::string node : {"a", "b", "c"}) {
+        scenario.feed(test::makeAckedSeries(scenario.now(), node, node == "c" ? 3 : 0));
+    }
     EXPECT_EQ(scenario.count(CauseCode::PacketLoss), 1u) << scenario.dump();
     scenario.rounds(64, JoinedScenario::makeAck("c"));
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
@@ -726,6 +732,7 @@ TEST(Analyzer, PacketLossExpiresWithoutPings) {
     pollWithoutPings();
     EXPECT_FALSE(scenario.status().find("c")->lossRate());
     pings(std::nullopt);
+    scenario.feed(test::makeSilentSeries(scenario.now(), "c"));
     EXPECT_EQ(scenario.count(CauseCode::UdpBlocked), 1u) << scenario.dump();
     pollWithoutPings();
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
@@ -741,6 +748,7 @@ TEST(Analyzer, LostPingsAreNotDowntime) {
         }
         scenario.pollRound({"a", "b", "c"});
     }
+    scenario.feed(test::makeSilentSeries(scenario.now(), "c"));
     EXPECT_EQ(scenario.count(CauseCode::UdpBlocked), 1u) << scenario.dump();
     EXPECT_FALSE(scenario.status().find("c")->evaluation()->linkFailureCutoff);
 }
@@ -778,6 +786,7 @@ TEST(Analyzer, SingleTcpAckAfterHangIsNotStalledGossip) {
         }
     };
     rounds(4);
+    scenario.feed(test::makeSilentSeries(scenario.now(), "c"));
     EXPECT_EQ(scenario.count(CauseCode::Hung), 1u) << scenario.dump();
     scenario.feed(ackByStream());
     EXPECT_EQ(scenario.count(CauseCode::GossipStalled), 0u) << scenario.dump();
@@ -815,6 +824,10 @@ TEST(Analyzer, NodeThatAcksOnlyUdpIsNotDead) {
         scenario.pollAll({"n1", "n2"}, [](ViewBuilder& view) { view.alive("n3"); });
         scenario.feedNoResponse("n3", failure).wait(1ms);
         scenario.feed(poller::PingCompleted{"n3", test::addressForName("n3"), 1ms, {}});
+        EXPECT_EQ(scenario.count(CauseCode::Unresponsive), 1u) << scenario.dump();
+        scenario.wait(9s).feed(test::makeAckedSeries(scenario.now(), "n3"));
+        scenario.feed(poller::PaddedPingsCompleted{"n3", test::addressForName("n3"),
+                                                   poller::PaddedPingsCompleted::Result::NoLimit});
         ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
         EXPECT_EQ(scenario.findings()[0].cause, cause);
         EXPECT_FALSE(scenario.findings()[0].advisesRemoval);

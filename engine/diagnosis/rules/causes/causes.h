@@ -22,10 +22,6 @@ struct Hypotheses {
     std::vector<Finding> findings;
 };
 
-/// Detects problems on this host, such as a blocking firewall or a network outage.
-void detectLocalHostProblems(const RuleContext& context, Hypotheses& out);
-/// Returns true if UDP is blocked between this host and all nodes, so no single node is at fault.
-bool isLocalUdpBlocked(const RuleContext& context);
 /// Detects network partitions and isolated nodes.
 void detectPartitions(const RuleContext& context, Hypotheses& out);
 /// Returns true if one side of a partition reports `member` dead and the member has not been polled
@@ -33,9 +29,6 @@ void detectPartitions(const RuleContext& context, Hypotheses& out);
 bool isPossiblyPartitioned(const RuleContext& context, std::size_t member);
 /// Adds a hypothesis for each dead node.
 void detectDeadNodes(const RuleContext& context, Hypotheses& out);
-/// Detects running nodes that answer only some kinds of request. Possible causes are a hung
-/// process, file descriptor exhaustion, stalled gossip, and blocked TCP or UDP.
-void detectUnresponsiveNodes(const RuleContext& context, Hypotheses& out);
 /// Detects nodes that suspect many live peers.
 void detectFalseSuspicions(const RuleContext& context, Hypotheses& out);
 /// Detects live nodes that keep suspecting each other while no single node is at fault, which

@@ -25,7 +25,6 @@ bool detectPartitionFromProbes(const RuleContext& context, Hypotheses& out) {
 }  // namespace
 
 void runAllRules(const RuleContext& context, Hypotheses& out) {
-    detectLocalHostProblems(context, out);
     // A partition already explains widespread suspicions, so skip the rules for mutual and false
     // suspicions if there is one.
     const bool measured = detectPartitionFromProbes(context, out);
@@ -35,7 +34,6 @@ void runAllRules(const RuleContext& context, Hypotheses& out) {
         detectPartitions(context, out);
     }
     detectDeadNodes(context, out);
-    detectUnresponsiveNodes(context, out);
     if (!partition && !mutual) {
         detectFalseSuspicions(context, out);
     }

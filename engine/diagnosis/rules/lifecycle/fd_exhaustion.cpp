@@ -13,6 +13,16 @@ EndpointMessage describeFdExhaustion(const poller::EndpointCheckResult& check) {
             &check.first()};
 }
 
+void reportFdExhaustion(const RuleContext&, const NodeEvidence& node, FindingBuilder& finding) {
+    finding.text(phrase("TCP unresponsive: {0} is probably out of file descriptors", node.name()))
+        .evidence(
+            phrase("The node acks small and large UDP pings but sends no data on TCP connections"))
+        .advice(phrase(
+            "Compare the open file count of {0} with its limit (ls /proc/PID/fd, "
+            "/proc/PID/limits). If the limit is reached, look for a leak or raise the limit.",
+            node.name()));
+}
+
 }  // namespace
 
 Rule makeFdExhaustionRule() {
@@ -21,9 +31,17 @@ Rule makeFdExhaustionRule() {
         .code = "fd-exhaustion",
         .severity = Severity::Warning,
         .explains = {FetchFailed, ReportedSuspect},
+        .node = {.requiresAll = {PollsKeepFailing, Unresponsive, UdpAck, PathClean,
+                                 LargePingsAcked},
+                 .excludedBy = {TcpAck, RespondsOtherwise, PathSilent, PathLossy, AcksInBursts,
+                                LargePingsLost, AllPathsLossy},
+                 .report = reportFdExhaustion},
         .endpoint = {.requiresAll = {Unresponsive, UdpAck},
                      .excludedBy = {TcpAck},
                      .report = describeFdExhaustion},
+        .candidate = {.requiresAny = {Unresponsive},
+                      .check = phrase("Ping series and padded pings to the node")},
+        .probes = {Probe::Poll, Probe::PingSeries, Probe::PaddedPings},
         .page = Headline::Page::Nodes,
     };
 }

@@ -13,6 +13,17 @@ EndpointMessage describeHungProcess(const poller::EndpointCheckResult& check) {
             &check.first()};
 }
 
+void reportHungNode(const RuleContext&, const NodeEvidence& node, FindingBuilder& finding) {
+    finding.text(phrase("Node hung: {0} (accepts TCP connections, no response)", node.name()))
+        .evidence(node.reach->consecutiveLosses > 0
+                      ? phrase("The node responds to neither TCP requests nor UDP pings")
+                      : phrase("TCP connections are accepted, but no data is received"))
+        .advice(phrase("Check whether the process on {0} is stopped, swapped out or blocked, or "
+                       "whether a proxy is accepting connections on its behalf. Do not remove the "
+                       "node: it may still be running.",
+                       node.name()));
+}
+
 }  // namespace
 
 Rule makeHungRule() {
@@ -20,10 +31,20 @@ Rule makeHungRule() {
     return {
         .code = "hung",
         .severity = Severity::Critical,
-        .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown},
+        .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, PingLoss,
+                     LinkDown},
+        // A bad path from this host also silences TCP, so UDP or the peers must confirm the hang.
+        .node = {.requiresAll = {PollsKeepFailing, Unresponsive},
+                 .requiresAny = {PathSilent, ReportedSuspect, ReportedDead, Reaped, VerdictDead},
+                 .excludedBy = {UdpAck, TcpAck, RespondsOtherwise, PathLossy, PathSlow,
+                                AcksInBursts, LargePingsLost},
+                 .report = reportHungNode},
         .endpoint = {.requiresAll = {Unresponsive},
                      .excludedBy = {UdpAck, TcpAck, Forbidden, Http, Tls, Dskit},
                      .report = describeHungProcess},
+        .candidate = {.requiresAny = {Unresponsive},
+                      .check = phrase("Ping series to the node, and its state on its peers")},
+        .probes = {Probe::Poll, Probe::PingSeries},
         .page = Headline::Page::Nodes,
     };
 }

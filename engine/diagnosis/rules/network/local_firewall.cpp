@@ -16,6 +16,17 @@ EndpointMessage describeLocalFirewall(const poller::EndpointCheckResult& check) 
         &check.first()};
 }
 
+void reportLocalFirewall(const RuleContext& context, Reporter& out) {
+    const std::vector<std::string>& names = context.evidence.paths.forbiddenNodes;
+    out.add("")
+        .text(phrase("Firewall on this host blocks traffic to {0}", formatList(names)))
+        .evidence(phrase("The operating system rejected outbound traffic: {0}",
+                         context.snapshot.reachability().find(names.front())->failureReason))
+        .advice(phrase("Allow outbound TCP and UDP to the gossip port in this host's firewall. "
+                       "This is not a cluster problem."))
+        .nodes(names);
+}
+
 }  // namespace
 
 Rule makeLocalFirewallRule() {
@@ -25,6 +36,7 @@ Rule makeLocalFirewallRule() {
         .severity = Severity::Critical,
         .kind = RuleKind::IndependentCause,
         .explains = {ReportedDead, ReportedSuspect, FetchFailed, NoAck, PingLoss},
+        .cluster = {.requiresAll = {SendsForbidden}, .report = reportLocalFirewall},
         .endpoint = {.requiresAll = {Forbidden}, .report = describeLocalFirewall},
     };
 }

@@ -2,6 +2,25 @@
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+void reportNodeLoss(const RuleContext& context, const NodeEvidence& node, FindingBuilder& finding) {
+    const PathStatistics& path = context.evidence.paths.statistics.find(node.name())->second;
+    finding.text(phrase("High UDP packet loss: {0}", node.name()))
+        .evidence(phrase(
+            "{0} of {1} pings from this host were lost, compared with {2} of {3} to other nodes",
+            path.loss.lost, path.loss.sent, path.referenceLoss.lost, path.referenceLoss.sent))
+        .advice(phrase("Check the network interface, link, load and rate limits of {0}. Packet "
+                       "loss causes peers to suspect the node intermittently.",
+                       node.name()));
+    if (path.peerLoss.sent > 0) {
+        finding.evidence(phrase("{0} of {1} pings from the node to its peers were lost",
+                                path.peerLoss.lost, path.peerLoss.sent));
+    }
+}
+
+}  // namespace
+
 Rule makePacketLossRule() {
     using enum Fact;
     return {
@@ -10,6 +29,15 @@ Rule makePacketLossRule() {
         .kind = RuleKind::IndependentCause,
         .explains = {ReportedDead, ReportedSuspect, FetchFailed, PingLoss, NoAck, LinkDown,
                      RepeatedRefutes},
+        .node = {.requiresAll = {PathLossy},
+                 .excludedBy = {PathClean, PathSilent},
+                 .report = reportNodeLoss},
+        .candidate = {.requiresAny = {PingLoss, NoAck, FetchFailed, ReportedSuspect,
+                                      RepeatedRefutes},
+                      .excludedBy = {AllPathsLossy, PathSlow, AcksInBursts, Refused},
+                      .check = phrase("Loss in a ping series, compared with other nodes")},
+        .probes = {Probe::PingSeries},
+        .holdTime = kLossHoldTime,
     };
 }
 

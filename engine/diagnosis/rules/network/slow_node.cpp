@@ -2,10 +2,38 @@
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+void reportSlowNode(const RuleContext& context, const NodeEvidence& node, FindingBuilder& finding) {
+    const PathStatistics& path = context.evidence.paths.statistics.find(node.name())->second;
+    finding.text(phrase("Slow node: RTT to {0} exceeds the probe timeout", node.name()))
+        .evidence(phrase("RTT from this host is {0}, compared with {1} to other nodes",
+                         formatDuration(path.rtt), formatDuration(path.referenceRtt)))
+        .evidence(phrase("The probe timeout is about {0}",
+                         formatDuration(context.store.paths.probeTimeout())))
+        .advice(phrase("Check the network path to {0} and its load. If the node is in a distant "
+                       "site, use a WAN pool or a longer probe timeout.",
+                       node.name()));
+}
+
+}  // namespace
+
 Rule makeSlowNodeRule() {
+    using enum Fact;
     return {
         .code = "slow-node",
         .severity = Severity::Warning,
+        .kind = RuleKind::IndependentCause,
+        .explains = {ReportedDead, ReportedSuspect, FetchFailed, NoAck, PingLoss, LateAcks,
+                     LinkDown, RepeatedRefutes},
+        .node = {.requiresAll = {PathSlow},
+                 .excludedBy = {AcksInBursts, PathClean},
+                 .report = reportSlowNode},
+        .candidate = {.requiresAny = {LateAcks, PingLoss, NoAck, ReportedSuspect, RepeatedRefutes},
+                      .excludedBy = {PathSilent, PathLossy, Refused},
+                      .check = phrase("RTT of a ping series, compared with other nodes")},
+        .probes = {Probe::PingSeries},
+        .page = Headline::Page::Nodes,
     };
 }
 

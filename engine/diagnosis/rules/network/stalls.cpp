@@ -2,10 +2,38 @@
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+void reportStalls(const RuleContext& context, const NodeEvidence& node, FindingBuilder& finding) {
+    const PathStatistics& path = context.evidence.paths.statistics.find(node.name())->second;
+    finding.text(phrase("Node stalls: {0} pauses repeatedly", node.name()))
+        .evidence(phrase("Acks were delayed by up to {0} and then arrived in a burst",
+                         formatDuration(path.longestStall)))
+        .evidence(phrase("RTT between the stalls is {0}", formatDuration(path.rtt)))
+        .advice(phrase("Check {0} for CPU throttling, swapping, garbage collection pauses and CPU "
+                       "steal. Peers suspect a node that stalls for longer than a probe interval.",
+                       node.name()));
+}
+
+}  // namespace
+
 Rule makeStallsRule() {
+    using enum Fact;
     return {
         .code = "stalls",
         .severity = Severity::Warning,
+        .kind = RuleKind::IndependentCause,
+        .explains = {ReportedDead, ReportedSuspect, FetchFailed, NoAck, PingLoss, LateAcks,
+                     LinkDown, RepeatedRefutes, Missing},
+        .node = {.requiresAll = {AcksInBursts},
+                 .excludedBy = {PathClean, PathSlow},
+                 .report = reportStalls},
+        .candidate = {.requiresAny = {LateAcks, PingLoss, Unresponsive, ReportedSuspect,
+                                      RepeatedRefutes},
+                      .excludedBy = {PathLossy, Refused},
+                      .check = phrase("Timing of the acks in a ping series")},
+        .probes = {Probe::PingSeries},
+        .page = Headline::Page::Nodes,
     };
 }
 

@@ -20,6 +20,14 @@ EndpointMessage describeTcpBlocked(const poller::EndpointCheckResult& check) {
             phrase("Allow TCP on the same port. memberlist requires both TCP and UDP."), &first};
 }
 
+void reportTcpBlocked(const RuleContext&, const NodeEvidence& node, FindingBuilder& finding) {
+    finding.text(phrase("TCP blocked: {0} ({1})", node.name(), node.reach->address.toString()))
+        .evidence(phrase("The node acks UDP pings without loss, but TCP connections to it fail"))
+        .advice(phrase("Allow TCP on the gossip port of {0}, and check for connection limits. "
+                       "Without push/pull over TCP, missed gossip is never repaired.",
+                       node.name()));
+}
+
 }  // namespace
 
 Rule makeTcpBlockedRule() {
@@ -28,10 +36,16 @@ Rule makeTcpBlockedRule() {
         .code = "tcp-blocked",
         .severity = Severity::Warning,
         .explains = {FetchFailed, Missing},
+        .node = {.requiresAll = {PollsKeepFailing, UdpAck, PathClean},
+                 .requiresAny = {NoRoute, Refused},
+                 .excludedBy = {TcpPingsAcked, PathLossy, PathSilent, AllPathsLossy},
+                 .report = reportTcpBlocked},
         .endpoint = {.requiresAll = {UdpAck},
                      .requiresAny = {Refused, NoRoute, NoNetwork, Closed},
                      .excludedBy = {TcpAck, Forbidden, Http, Tls},
                      .report = describeTcpBlocked},
+        .candidate = {.requiresAny = {NoRoute}, .check = phrase("Ping series to the node")},
+        .probes = {Probe::Poll, Probe::PingSeries},
         .page = Headline::Page::Nodes,
     };
 }

@@ -1,3 +1,5 @@
+#include <map>
+
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -10,6 +12,55 @@ EndpointMessage describeUnexplainedResponse(const poller::EndpointCheckResult& c
             phrase("Check the log of the process at this address."), &check.first()};
 }
 
+/// Returns true if the symptom is about a node that responds in some way.
+bool isPartialResponse(const RuleContext& context, const Symptom& symptom) {
+    using enum Fact;
+    return Facts{NoAck, PingLoss, LateAcks}.has(symptom.kind) ||
+           (symptom.kind == FetchFailed &&
+            context.factsOf(symptom.node)
+                .hasAny({UdpAck, TcpAck, Unresponsive, Closed, Truncated}));
+}
+
+Phrase describePartialResponse(const RuleContext& context, const Symptom& symptom) {
+    if (symptom.kind == Fact::NoAck) {
+        return phrase("{0} responds over TCP but does not ack UDP pings", symptom.node);
+    }
+    if (symptom.kind != Fact::FetchFailed) {
+        return symptom.text;
+    }
+    return context.factsOf(symptom.node).hasAny({Fact::UdpAck, Fact::TcpAck})
+               ? phrase("{0} acks pings but does not return its member list", symptom.node)
+               : phrase("{0} accepts connections but does not return its member list",
+                        symptom.node);
+}
+
+void reportUnresponsiveNodes(const RuleContext& context, Reporter& out) {
+    std::map<std::string, const Symptom*> byNode;
+    for (const Symptom* symptom : context.unexplained) {
+        if (isPartialResponse(context, *symptom)) {
+            byNode.emplace(symptom->node, symptom);
+        }
+    }
+    if (byNode.size() > kMaxSeparateSymptoms) {
+        FindingBuilder& finding = out.add("");
+        finding.text(phrase("Several nodes respond only partly"))
+            .advice(phrase("Check the network between this host and the cluster. The cause is not "
+                           "confirmed."));
+        for (const auto& [name, symptom] : byNode) {
+            finding.culprit(name);
+        }
+        return;
+    }
+    for (const auto& [name, symptom] : byNode) {
+        out.add(name)
+            .culprit(name)
+            .text(describePartialResponse(context, *symptom))
+            .advice(phrase("Check the log and load of {0} and the network path to it. The cause is "
+                           "not confirmed.",
+                           name));
+    }
+}
+
 }  // namespace
 
 Rule makeUnresponsiveRule() {
@@ -18,6 +69,8 @@ Rule makeUnresponsiveRule() {
         .code = "unresponsive",
         .severity = Severity::Warning,
         .kind = RuleKind::Symptom,
+        .explains = {FetchFailed, NoAck, PingLoss, LateAcks},
+        .cluster = {.report = reportUnresponsiveNodes},
         .endpoint = {.requiresAny = {Unresponsive, Closed, UnknownProtocol},
                      .report = describeUnexplainedResponse},
     };

@@ -27,10 +27,10 @@ ProbePolicy findProbePolicy(Probe probe) {
             return {3s, 10s, 16, false};
 
         case Probe::PingSeries:
-            return {15s, 30s, 4, true};
+            return {10s, 20s, 8, true};
 
         case Probe::PaddedPings:
-            return {15s, 60s, 2, true};
+            return {15s, 30s, 8, true};
 
         case Probe::IndirectProbes:
             return {15s, 30s, 2, true};
@@ -44,6 +44,11 @@ ProbePolicy findProbePolicy(Probe probe) {
     // The check makes the peer log warnings. The request ends with the first result, so the delays
     // apply only if the node's response keeps changing.
     return {15s, 10min, 2, false};
+}
+
+/// Returns the name to put in a ping. An unidentified node is tracked under its address.
+std::string pingName(const diagnosis::ProbeRequest& request) {
+    return request.node == request.address.toString() ? std::string() : request.node;
 }
 
 }  // namespace
@@ -84,9 +89,11 @@ void ProbeDispatcher::send(const diagnosis::ProbeRequest& request,
             break;
 
         case Probe::PingSeries:
+            m_poller.submitInternal(poller::SendPingSeries{pingName(request), request.address});
             break;
 
         case Probe::PaddedPings:
+            m_poller.submitInternal(poller::SendPaddedPings{pingName(request), request.address});
             break;
 
         case Probe::IndirectProbes:

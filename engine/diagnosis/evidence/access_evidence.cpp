@@ -1,0 +1,81 @@
+#include <algorithm>
+
+#include "engine/diagnosis/evidence/evidence.h"
+#include "engine/diagnosis/thresholds.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// Returns true if polls of the node fail with `error` and the node acks no pings.
+bool isBlockedBy(const Reachability& reach, poller::FetchError error) {
+    return reach.isFetchFailing() && reach.failureKind == error && !reach.hasUdpAckSinceFailure();
+}
+
+void addOutageFacts(const Observations& observed, Evidence& evidence) {
+    const auto nodes = observed.snapshot.reachability().referenceNodes();
+    PathEvidence& paths = evidence.paths;
+    for (const ReachabilityTracker::Entry* node : nodes) {
+        const Reachability& reach = node->second;
+        if (reach.hasUdpAckSinceFailure() || (reach.isFetchFailing() && reach.isHostReachable())) {
+            return;
+        }
+        paths.lastResponseAt =
+            std::max(paths.lastResponseAt, reach.lastResponseTime().value_or(base::Instant{}));
+    }
+    std::size_t failing = 0;
+    std::size_t failingSinceResponse = 0;
+    bool hasNoNetwork = false;
+    for (const ReachabilityTracker::Entry* node : nodes) {
+        const auto& [name, reach] = *node;
+        paths.silentNodes.push_back(name);
+        failing += reach.isFetchFailing() ? 1 : 0;
+        failingSinceResponse += reach.failedSince > paths.lastResponseAt ? 1 : 0;
+        hasNoNetwork = hasNoNetwork || isBlockedBy(reach, poller::FetchError::NoNetwork) ||
+                       isBlockedBy(reach, poller::FetchError::AddressUnavailable);
+    }
+    // In a large cluster, it takes too long to poll every node.
+    const bool hasSampleFailed = failingSinceResponse >= kOutageSampleSize &&
+                                 observed.snapshot.now() > paths.lastResponseAt + kMinOutageSilence;
+    const bool isLost =
+        hasSampleFailed || (failing == nodes.size() && (failing > 1 || hasNoNetwork));
+    evidence.cluster.add(Fact::NoNodeResponds, isLost);
+    evidence.cluster.add(Fact::HostOffline, isLost && hasNoNetwork);
+}
+
+void addUdpFacts(const Observations& observed, Evidence& evidence) {
+    const auto nodes = observed.snapshot.reachability().referenceNodes();
+    base::Instant lastAck{};
+    for (const ReachabilityTracker::Entry* node : nodes) {
+        lastAck = std::max(lastAck, node->second.udpAckAt.value_or(lastAck));
+    }
+    const auto losing = std::ranges::count_if(nodes, [lastAck](const auto* node) {
+        return node->second.consecutiveLosses > 0 &&
+               node->second.lastLossAt > lastAck + kLostPingDelay;
+    });
+    for (const auto& [member, node] : evidence.nodes) {
+        if (node.facts.has(Fact::NoAck)) {
+            evidence.paths.tcpOnlyNodes.emplace_back(node.name());
+        }
+    }
+    const bool isSilent = losing > 1;
+    evidence.cluster.add(Fact::NoNodeAcks, isSilent);
+    evidence.cluster.add(
+        Fact::UdpUnavailable,
+        observed.store.inboundUdpBlocked || (isSilent && evidence.paths.tcpOnlyNodes.size() > 1));
+}
+
+}  // namespace
+
+void collectAccessEvidence(const Observations& observed, Evidence& evidence) {
+    for (const auto& [name, reach] : observed.snapshot.reachability().all()) {
+        if (isBlockedBy(reach, poller::FetchError::Forbidden)) {
+            evidence.paths.forbiddenNodes.push_back(name);
+            evidence.cluster.add(Fact::SendsForbidden);
+        }
+    }
+    addOutageFacts(observed, evidence);
+    addUdpFacts(observed, evidence);
+}
+
+}  // namespace swimscope::diagnosis

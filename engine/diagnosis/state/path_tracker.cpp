@@ -1,0 +1,172 @@
+#include "engine/diagnosis/state/path_tracker.h"
+
+#include <algorithm>
+#include <cmath>
+#include <span>
+#include <utility>
+
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/thresholds.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+template <typename T>
+void pushLatest(std::deque<T>& history, T value, std::size_t limit) {
+    history.push_back(std::move(value));
+    if (history.size() > limit) {
+        history.pop_front();
+    }
+}
+
+/// Returns the quantile 1 / `divisor` of a list that is not empty.
+base::Duration selectQuantile(std::deque<base::Duration> values, std::size_t divisor) {
+    std::ranges::sort(values);
+    return values[(values.size() - 1) / divisor];
+}
+
+SeriesSummary summarizeSeries(const poller::PingSeriesCompleted& series) {
+    SeriesSummary summary{.from = series.pings.front().sentAt,
+                          .until = series.pings.back().sentAt,
+                          .peers = series.peers};
+    std::deque<base::Duration> rtts;
+    std::size_t run = 0;
+    for (const poller::PingSample& ping : series.pings) {
+        if (!ping.rtt) {
+            ++run;
+            continue;
+        }
+        rtts.push_back(*ping.rtt);
+        summary.hasOutage = summary.hasOutage || run >= kOutageRunLength;
+        const std::size_t lost = run < kOutageRunLength ? run : 0;
+        summary.loss += {lost + 1, lost, std::min<std::size_t>(lost, 1)};
+        run = 0;
+    }
+    summary.hasOutage = summary.hasOutage || run > 0;
+    if (!rtts.empty()) {
+        summary.rtt = selectQuantile(std::move(rtts), 4);
+    }
+    return summary;
+}
+
+/// Finds the pings whose acks were delayed and then arrived together with the acks of all pings
+/// that were sent in the meantime.
+std::vector<Stall> findStalls(std::span<const poller::PingSample> pings) {
+    base::Duration fastest = base::Duration::max();
+    for (const poller::PingSample& ping : pings) {
+        fastest = std::min(fastest, ping.rtt.value_or(fastest));
+    }
+    std::vector<Stall> stalls;
+    for (auto first = pings.begin(); first != pings.end(); ++first) {
+        if (!first->rtt || *first->rtt - fastest < kMinStall) {
+            continue;
+        }
+        const Stall stall{first->sentAt + *first->rtt, *first->rtt - fastest};
+        const auto end = std::find_if(first, pings.end(), [&](const poller::PingSample& ping) {
+            return ping.sentAt >= first->sentAt + stall.duration;
+        });
+        const auto isInBurst = [&](const poller::PingSample& ping) {
+            return ping.rtt &&
+                   std::chrono::abs(ping.sentAt + *ping.rtt - stall.endedAt) <= kBurstWindow;
+        };
+        if (end - first > 1 && std::all_of(first, end, isInBurst)) {
+            stalls.push_back(stall);
+            first = end - 1;
+        }
+    }
+    return stalls;
+}
+
+}  // namespace
+
+double LossCount::rate() const {
+    return sent == 0 ? 0 : static_cast<double>(lost) / static_cast<double>(sent);
+}
+
+bool LossCount::isSignificant() const {
+    const double expected = kBackgroundLoss * static_cast<double>(sent);
+    return runs >= kMinLossRuns &&
+           static_cast<double>(lost) >= expected + 1 + kLossZScore * std::sqrt(expected);
+}
+
+bool LossCount::exceeds(const LossCount& other) const {
+    if (sent == 0 || other.sent == 0) {
+        return false;
+    }
+    const double pooled = LossCount{sent + other.sent, lost + other.lost}.rate();
+    const double variance = pooled * (1 - pooled) *
+                            (1 / static_cast<double>(sent) + 1 / static_cast<double>(other.sent));
+    return rate() > kOutlierFactor * other.rate() &&
+           rate() - other.rate() > kLossZScore * std::sqrt(variance);
+}
+
+LossCount& LossCount::operator+=(const LossCount& other) {
+    sent += other.sent;
+    lost += other.lost;
+    runs += other.runs;
+    return *this;
+}
+
+PathRecord* PathTracker::findOrAdd(const std::string& node, const base::Endpoint& address) {
+    const std::string key = node.empty() ? address.toString() : node;
+    return m_records.size() < kMaxTracked || m_records.contains(key) ? &m_records[key] : nullptr;
+}
+
+void PathTracker::handlePing(base::Instant now, const poller::PingCompleted& ping) {
+    if (ping.viaTcp) {
+        return;
+    }
+    if (!ping.rtt || isLate(*ping.rtt)) {
+        if (PathRecord* record = findOrAdd(ping.node, ping.address)) {
+            (ping.rtt ? record->lateAt : record->lostAt) = now;
+        }
+    }
+    if (ping.rtt) {
+        pushLatest(m_rtts, *ping.rtt, kRttHistory);
+    }
+}
+
+void PathTracker::handleSeries(const poller::PingSeriesCompleted& series) {
+    PathRecord* record = series.pings.empty() ? nullptr : findOrAdd(series.node, series.address);
+    if (!record) {
+        return;
+    }
+    pushLatest(record->series, summarizeSeries(series), kSeriesHistory);
+    if (const auto rtt = record->series.back().rtt) {
+        pushLatest(m_rtts, *rtt, kRttHistory);
+    }
+    for (const Stall& stall : findStalls(series.pings)) {
+        pushLatest(record->stalls, stall, kSeriesHistory);
+    }
+}
+
+void PathTracker::handlePaddedPings(base::Instant now, const poller::PaddedPingsCompleted& padded) {
+    PathRecord* record = findOrAdd(padded.node, padded.address);
+    if (record && padded.result != poller::PaddedPingsCompleted::Result::Inconclusive) {
+        record->padded = padded;
+        record->paddedAt = now;
+    }
+}
+
+void PathTracker::handleProbeTimeout(std::optional<base::Duration> timeout) {
+    if (timeout) {
+        pushLatest(m_probeTimeouts, *timeout, kRttHistory);
+    }
+}
+
+base::Duration PathTracker::probeTimeout() const {
+    return m_probeTimeouts.empty() ? kDefaultProbeTimeout : selectQuantile(m_probeTimeouts, 2);
+}
+
+bool PathTracker::isLate(base::Duration rtt) const {
+    return rtt > kMinLateRtt && rtt > probeTimeout() &&
+           (m_rtts.empty() || rtt > kOutlierFactor * selectQuantile(m_rtts, 4));
+}
+
+const PathRecord* PathTracker::find(std::string_view node) const {
+    const auto found = m_records.find(node);
+    return found == m_records.end() ? nullptr : &found->second;
+}
+
+}  // namespace swimscope::diagnosis

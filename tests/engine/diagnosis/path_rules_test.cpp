@@ -1,0 +1,160 @@
+// Injects faults of the paths between the observer and the nodes into simulated clusters.
+#include <algorithm>
+#include <functional>
+#include <set>
+#include <string>
+
+#include <gtest/gtest.h>
+
+#include "tests/support/analyzed_cluster.h"
+#include "tests/support/path_probes.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+using test::AnalyzedCluster;
+
+struct PathFault {
+    const char* name;
+    CauseCode cause;
+    /// The faulty node, or empty if the fault affects all nodes.
+    std::string subject;
+    std::function<void(AnalyzedCluster&)> inject;
+};
+
+template <typename Fault>
+auto injectInCluster(Fault fault) {
+    return
+        [fault](AnalyzedCluster& analysis) { ASSERT_TRUE(analysis.polled.cluster.apply(fault)); };
+}
+
+template <typename Fault>
+auto injectAtObserver(Fault fault) {
+    return [fault](AnalyzedCluster& analysis) { analysis.polled.host.addLinkFault(fault); };
+}
+
+const std::string kFaultyNode = "n-0004";
+/// Smaller than a member list of the simulated cluster.
+constexpr std::uint64_t kTinyMtu = 240;
+
+const PathFault kPathFaults[] = {
+    {"NodeMtu", CauseCode::Mtu, kFaultyNode, injectInCluster(sim::SetMtu{{4}, kTinyMtu})},
+    {"ObserverMtu", CauseCode::Mtu, "", injectAtObserver(sim::SetMtu{{}, kTinyMtu})},
+    {"SlowNode", CauseCode::SlowNode, kFaultyNode,
+     injectInCluster(sim::SetLatency{{4}, sim::Latency::constant(700ms)})},
+    {"Stalls", CauseCode::Stalls, kFaultyNode, injectInCluster(sim::Stall{4, 2s, 3s})},
+    {"NodeLoss", CauseCode::PacketLoss, kFaultyNode, injectInCluster(sim::SetLoss{{4}, 0.2})},
+    {"ObserverLoss", CauseCode::LocalPacketLoss, "", injectAtObserver(sim::SetLoss{{}, 0.2})},
+    {"NetworkLoss", CauseCode::NetworkPacketLoss, "", injectInCluster(sim::SetLoss{{}, 0.12})},
+    {"NodeUdp", CauseCode::UdpBlocked, kFaultyNode,
+     injectInCluster(sim::Block{{4}, sim::Transport::Datagram})},
+    {"ClusterUdp", CauseCode::UdpBlocked, "",
+     injectInCluster(sim::Block{{}, sim::Transport::Datagram})},
+    {"NodeTcp", CauseCode::TcpBlocked, kFaultyNode,
+     injectInCluster(sim::Block{{4}, sim::Transport::Stream})},
+    {"Hang", CauseCode::Hung, kFaultyNode, injectInCluster(sim::Pause{4})},
+    {"FdExhaustion", CauseCode::FdExhaustion, kFaultyNode,
+     injectInCluster(sim::Disable{4, sim::Disable::Subsystem::Tcp})},
+    {"BlockedHandler", CauseCode::GossipStalled, kFaultyNode,
+     injectInCluster(sim::Disable{4, sim::Disable::Subsystem::Gossip})},
+};
+
+/// Fails if a cause other than `fault` was ever stated with at least warning severity.
+void expectNoOtherCause(const AnalyzedCluster& analysis, const PathFault& fault) {
+    for (const auto& [when, finding] : analysis.history) {
+        EXPECT_TRUE(isSymptom(finding.cause) || finding.severity == Severity::Info ||
+                    (finding.cause == fault.cause && finding.subject == fault.subject))
+            << causeName(finding.cause) << " in\n"
+            << analysis.dump();
+    }
+}
+
+class PathRules : public ::testing::TestWithParam<PathFault> {
+protected:
+    void runFault() {
+        analysis.run(15s);
+        GetParam().inject(analysis);
+        analysis.run(90s);
+        expectNoOtherCause(analysis, GetParam());
+    }
+
+    AnalyzedCluster analysis{test::convergedCluster(8)};
+};
+
+TEST_P(PathRules, StatesOnlyTheInjectedCause) {
+    runFault();
+    EXPECT_TRUE(analysis.find(GetParam().cause, GetParam().subject)) << analysis.dump();
+}
+
+TEST_P(PathRules, ReportsASymptomIfTheRuleIsDisabled) {
+    analysis.disableRule(GetParam().cause);
+    runFault();
+    const std::string& node = GetParam().subject;
+    EXPECT_TRUE(std::ranges::any_of(analysis.status().findings, [&](const Finding& finding) {
+        return isSymptom(finding.cause) &&
+               (node.empty() || std::ranges::count(finding.nodes, node) > 0);
+    })) << analysis.dump();
+}
+
+INSTANTIATE_TEST_SUITE_P(Faults, PathRules, ::testing::ValuesIn(kPathFaults),
+                         [](const auto& fault) { return fault.param.name; });
+
+TEST(PathEvidence, DistantClusterIsHealthy) {
+    AnalyzedCluster analysis(test::convergedCluster(6));
+    analysis.run(15s);
+    analysis.polled.host.addLinkFault(sim::SetLatency{{}, sim::Latency::constant(400ms)});
+    analysis.run(90s);
+    EXPECT_TRUE(analysis.history.empty()) << analysis.dump();
+}
+
+TEST(PathEvidence, RateLimitIsNotAFaultOfTheProcess) {
+    AnalyzedCluster analysis(test::convergedCluster(8));
+    analysis.run(15s);
+    ASSERT_TRUE(analysis.polled.cluster.apply(sim::SetRateLimit{{4}, 150}));
+    analysis.run(90s);
+    const std::set<CauseCode> wrong{CauseCode::Hung, CauseCode::GossipStalled,
+                                    CauseCode::FdExhaustion, CauseCode::Mtu};
+    for (const auto& [when, finding] : analysis.history) {
+        EXPECT_FALSE(wrong.contains(finding.cause)) << analysis.dump();
+    }
+}
+
+TEST(PathEvidence, LossIsResolvedAfterItEnds) {
+    AnalyzedCluster analysis(test::convergedCluster(6));
+    analysis.polled.host.addLinkFault(sim::SetLoss{{}, 0.2});
+    ASSERT_TRUE(analysis.waitForFinding(CauseCode::LocalPacketLoss, "", 90s)) << analysis.dump();
+    analysis.polled.host.addLinkFault(sim::SetLoss{{}, 0});
+    analysis.run(120s);
+    EXPECT_TRUE(analysis.status().findings.empty()) << analysis.dump();
+    expectNoOtherCause(analysis, {"", CauseCode::LocalPacketLoss, "", {}});
+}
+
+TEST(PathEvidence, NodeIsNotComparedWithSeriesFromBeforeTheLoss) {
+    test::AnalyzerFixture scenario;
+    scenario.pollRound({"a", "b", "c"});
+    scenario.feed(test::makeAckedSeries(scenario.now(), "a"));
+    scenario.feed(test::makeAckedSeries(scenario.now(), "b"));
+    scenario.wait(10s).pollRound({"a", "b", "c"});
+    scenario.feed(test::makeAckedSeries(scenario.now(), "c", 3));
+    EXPECT_EQ(scenario.count(CauseCode::PacketLoss), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Unresponsive), 1u) << scenario.dump();
+    scenario.feed(test::makeAckedSeries(scenario.now(), "a"));
+    scenario.feed(test::makeAckedSeries(scenario.now(), "b"));
+    EXPECT_EQ(scenario.text(CauseCode::PacketLoss), "High UDP packet loss: c");
+}
+
+TEST(PathEvidence, LateAckIsNotLoss) {
+    test::AnalyzerFixture scenario;
+    for (int i = 0; i < 40; ++i) {
+        poller::PingCompleted ping{"c", test::addressForName("c"), {}, {}};
+        scenario.wait(1s).pollRound({"a", "b", "c"}).feed(ping);
+        ping.rtt = 1500ms;
+        ping.isLate = true;
+        scenario.feed(ping);
+    }
+    EXPECT_EQ(scenario.status().find("c")->lossRate(), 0.0);
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis
