@@ -22,6 +22,9 @@ MemberRole roleFromAgentTags(const char* product, const char* role, const Tags& 
     member.version = tagValue(tags, "build");
     member.nodeId = tagValue(tags, "id");
     member.expect = tagValue(tags, "expect");
+    member.isBootstrap = tags.contains("bootstrap");
+    member.isNonVoter = tags.contains("nonvoter") || tags.contains("read_replica");
+    member.advertisesWanPort = tags.contains("wan_join_port");
     return member;
 }
 
@@ -107,8 +110,9 @@ bool isSwimscope(base::BytesView meta) {
 }
 
 bool isInServerPool(const MemberRole& member, std::string_view name) {
-    return member.product == "Nomad" || (member.product == "Consul" && member.role == "server" &&
-                                         hasDatacenterSuffix(name, member.datacenter));
+    return member.product == "Nomad" ||
+           (member.product == "Consul" && member.role == "server" && !member.advertisesWanPort &&
+            hasDatacenterSuffix(name, member.datacenter));
 }
 
 std::string forceLeaveCommand(std::string_view product, std::string_view name,
@@ -133,6 +137,11 @@ std::string joinCommand(std::string_view product, std::string_view address) {
         return appendArgument("nomad server join", address);
     }
     return product == "Serf" ? appendArgument("serf join", address) : "";
+}
+
+std::string raftPeersCommand(std::string_view product) {
+    return std::string(product == "Nomad" ? "nomad" : "consul") +
+           " operator raft list-peers -stale";
 }
 
 }  // namespace swimscope::apps

@@ -28,6 +28,17 @@ struct MemberRole {
     std::string nodeId;
     /// Number of servers that a Consul or Nomad server expects for bootstrapping. Empty if not set.
     std::string expect;
+    /// True for a server that elects itself leader without waiting for other servers.
+    bool isBootstrap = false;
+    /// True for a server that does not count toward the Raft quorum, such as a read replica.
+    bool isNonVoter = false;
+    /// True if a Consul server advertises its WAN port, which it does only in the LAN pool.
+    bool advertisesWanPort = false;
+
+    /// Returns true for a Consul or Nomad server.
+    bool isServer() const {
+        return role == "server" && (product == "Consul" || product == "Nomad");
+    }
 
     bool operator==(const MemberRole&) const = default;
 };
@@ -54,5 +65,7 @@ std::string forceLeaveCommand(std::string_view product, std::string_view name,
 /// Returns the shell command that makes an agent join `address`, such as "serf join 10.0.0.1:7946",
 /// or an empty string if the product has none.
 std::string joinCommand(std::string_view product, std::string_view address);
+/// Returns the shell command that lists the Raft peers of "Consul" or "Nomad" without a leader.
+std::string raftPeersCommand(std::string_view product);
 
 }  // namespace swimscope::apps

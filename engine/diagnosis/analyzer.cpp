@@ -48,9 +48,11 @@ struct Analyzer::Impl {
     } coverageGap;
     ClusterStatusRef status;
     std::vector<ProbeRequest> probeRequests;
+    std::vector<PoolSummary> pools;
     std::vector<Change> changes;
 
     void updateCoverageGap(base::Instant now);
+    void updateRingRows();
     std::vector<Finding> collectFindings(const ClusterSnapshot& snapshot,
                                          const Partitions& partitions);
     static void addAddressEvidence(const ClusterSnapshot& snapshot, Finding& finding);
@@ -78,11 +80,15 @@ std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snap
     if (!evidence.symptoms.empty()) {
         store.timings.handleFault(snapshot.now());
     }
+    pools.clear();
+    for (const Pool& pool : evidence.pools) {
+        pools.push_back(pool.summary);
+    }
 
     Hypotheses unported;
     runAllRules({observed, evidence}, unported);
     if (!partitions.areSeparateClusters()) {
-        store.checks.collectFindings(snapshot, partitions.isPartitioned(), unported.findings);
+        store.checks.collectFindings(snapshot, unported.findings);
     }
 
     RuleResults results = applyRules(observed, evidence, store.disabledRules, unported);
@@ -124,6 +130,21 @@ void Analyzer::Impl::addAddressEvidence(const ClusterSnapshot& snapshot, Finding
     }
 }
 
+/// Gives each unhealthy ring instance a row, even if gossip has reaped its node, until the instance
+/// is removed from the ring.
+void Analyzer::Impl::updateRingRows() {
+    for (const std::string& node : store.appStates.takeForgottenRingNodes()) {
+        store.matrix.removeMembers({node});
+        if (!store.matrix.findMember(node)) {
+            store.reachability.remove(node);
+            store.tracker.remove(node);
+        }
+    }
+    for (const std::string& node : store.appStates.ringHealth().orphans()) {
+        store.matrix.addMember(node);
+    }
+}
+
 void Analyzer::Impl::evaluate(base::Instant now) {
     store.updateResponders(now);
     const SerfStatusTracker::StatusCounts serfCounts =
@@ -134,6 +155,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     for (const auto& entry : serfCounts) {
         store.matrix.addMember(entry.first);
     }
+    updateRingRows();
     const auto updateVerdicts = [&] {
         store.tracker.evaluate({now, store.freshnessCutoff(now), store.matrix, store.reachability,
                                 store.suspicions, store.appStates, serfCounts,
@@ -177,6 +199,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     }
     next->findings = findingTracker.findings();
     next->probeRequests = std::move(probeRequests);
+    next->pools = std::move(pools);
     next->resolvedFindings = findingTracker.resolvedFindings();
     next->unreachableAddresses = store.unreachableAddresses(now);
     next->undecidedUntil = snapshot.recheckTime();

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <string>
 #include <vector>
 
@@ -33,6 +34,8 @@ Phrase formatPartition(const std::vector<std::vector<std::string>>& groups);
 Phrase formatPoolName(const PoolSummary& pool);
 /// Formats the servers, the last announced leader and the elections, as far as they are known.
 std::vector<Phrase> formatPoolDetails(const PoolSummary& pool);
+/// Formats a time as "2025-11-23 00:00:00 UTC".
+std::string formatUtcTime(std::chrono::system_clock::time_point time);
 /// Formats a count such as "3 nodes".
 Phrase formatObserverCount(std::size_t count);
 

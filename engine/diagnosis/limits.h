@@ -34,5 +34,7 @@ inline constexpr std::size_t kMaxSuspicionsPerNode = 64;
 inline constexpr std::size_t kMaxLinks = 65536;
 /// Maximum number of application state records of each kind that are compared between replicas.
 inline constexpr std::size_t kMaxStateRecords = 16384;
+/// Maximum number of Consul leader announcements stored per agent. Serf buffers 512 events.
+inline constexpr std::size_t kMaxLeaderAnnouncements = 512;
 
 }  // namespace swimscope::diagnosis

@@ -47,6 +47,12 @@ struct MemberHistory {
     /// The node that first suspected this member. Empty if the member is not suspected, or was
     /// already suspected when monitoring began.
     std::optional<FirstSuspicion> firstSuspicion;
+    /// When the member was first suspected or failed. Kept if the member is then forced to leave,
+    /// and empty after a graceful leave.
+    std::optional<base::Instant> failedAt;
+    /// The Consul or Nomad node ID that the member had until `nodeIdChangedAt`, or empty.
+    std::string previousNodeId;
+    base::Instant nodeIdChangedAt{};
 
     bool operator==(const MemberHistory&) const = default;
 };

@@ -36,7 +36,7 @@ struct InputVisitor {
         const std::uint64_t revision = store.matrix.revision();
         if (store.matrix.updateView(event.view)) {
             store.suspicions.handleView(store.matrix, view);
-            store.checks.handleView(view, store.appStates.handleView(view));
+            store.appStates.handleView(view, store.findWallTime(view.receivedAt));
         }
         return isResponse || store.matrix.revision() != revision;
     }
@@ -127,7 +127,6 @@ struct InputVisitor {
     bool operator()(const WallClockSynced& input) {
         store.wallInstant = now;
         store.wallTime = input.time;
-        store.checks.syncWallClock(now, input.time);
         return false;
     }
     bool operator()(const SystemResumed&) {
@@ -377,6 +376,12 @@ std::vector<base::Endpoint> ObservationStore::unreachableAddresses(base::Instant
 std::chrono::system_clock::time_point ObservationStore::toWallTime(base::Instant instant) const {
     using WallDuration = std::chrono::system_clock::duration;
     return wallTime + std::chrono::duration_cast<WallDuration>(instant - wallInstant);
+}
+
+std::optional<std::chrono::system_clock::time_point> ObservationStore::findWallTime(
+    base::Instant instant) const {
+    const bool isSynced = wallTime != std::chrono::system_clock::time_point{};
+    return isSynced ? std::optional(toWallTime(instant)) : std::nullopt;
 }
 
 }  // namespace swimscope::diagnosis

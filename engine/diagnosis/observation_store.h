@@ -35,6 +35,8 @@ struct ObservationStore {
     /// See ClusterStatus::unreachableAddresses.
     std::vector<base::Endpoint> unreachableAddresses(base::Instant now) const;
     std::chrono::system_clock::time_point toWallTime(base::Instant instant) const;
+    /// Like toWallTime(), but returns nullopt before the first WallClockSynced.
+    std::optional<std::chrono::system_clock::time_point> findWallTime(base::Instant instant) const;
 
     ViewMatrix matrix;
     ReachabilityTracker reachability;

@@ -140,6 +140,44 @@ inline constexpr base::Duration kTimingHoldTime = std::chrono::seconds(30);
 
 // Applications
 
+/// Minimum lag of a Serf Lamport clock, in ticks. A smaller lag is normal, because gossip may lose
+/// a few events until the next push/pull.
+inline constexpr std::uint64_t kSerfClockLag = 16;
+/// Time for an Alertmanager record to reach all replicas: 25 of its gossip intervals of 200 ms.
+inline constexpr base::Duration kRecordPropagationTime = std::chrono::seconds(5);
+/// Number of records that the same replicas must lack to be reported in one finding.
+inline constexpr std::size_t kMinGroupedRecords = 6;
+/// Time for which diverged state stays reported, which bridges one missed poll.
+inline constexpr base::Duration kDivergedStateHoldTime = std::chrono::milliseconds(1500);
+/// Time in which a complete set of servers elects a leader: twice the longest election timeout at
+/// Consul's default `raft_multiplier` of 5.
+inline constexpr base::Duration kElectionTime = std::chrono::seconds(20);
+/// A server that joined after another one failed, or up to this long before, replaces that server.
+/// Rollouts often start the new server first.
+inline constexpr base::Duration kServerReplacementWindow = std::chrono::minutes(10);
+/// Time for which a changed node ID is reported.
+inline constexpr base::Duration kNodeIdChangeRetention = std::chrono::minutes(10);
+/// Minimum time between two decodings of the hash rings, which are large and equal on all nodes.
+inline constexpr base::Duration kRingRefreshInterval = std::chrono::seconds(1);
+/// Heartbeat age at which dskit stops using an instance (default of `ring.heartbeat-timeout`).
+inline constexpr base::Duration kRingHeartbeatTimeout = std::chrono::seconds(60);
+/// Heartbeat age that suffices if gossip does not list the instance's node as live either: twice
+/// Mimir's default heartbeat period, which is the longest among the dskit products.
+inline constexpr base::Duration kRingOrphanTimeout = std::chrono::seconds(30);
+/// Number of observed heartbeat periods without a heartbeat after which heartbeats have stopped.
+inline constexpr int kMissedHeartbeats = 2;
+/// Time for a heartbeat to spread by gossip and to be polled.
+inline constexpr base::Duration kHeartbeatSlack = std::chrono::seconds(2);
+/// Time for which an old heartbeat is watched for progress. If no instance advances in this time,
+/// heartbeats are disabled or slower than any default.
+inline constexpr base::Duration kHeartbeatWatchTime = std::chrono::seconds(20);
+/// Time in LEAVING, JOINING or PENDING after which an instance counts as stuck. A flush or a WAL
+/// replay usually takes less.
+inline constexpr base::Duration kRingTransitionTimeout = std::chrono::minutes(2);
+/// Minimum clock offset that is reported: half of the heartbeat timeout, and well above the error
+/// of the estimate, which is one heartbeat period.
+inline constexpr base::Duration kMinClockSkew = std::chrono::seconds(30);
+
 // Coverage
 
 /// Time after the first response for which the UDP and link checks are pending, unless they finish

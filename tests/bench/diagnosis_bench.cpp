@@ -1,11 +1,17 @@
 // Analyzer benchmarks with 1,000 polled members, and with 50,000 members known only from the local
 // member list.
+#include <algorithm>
 #include <memory>
+#include <numeric>
+#include <random>
 #include <string>
 #include <vector>
 
 #include <benchmark/benchmark.h>
 
+#include "engine/apps/limits.h"
+#include "engine/apps/serf/msgpack.h"
+#include "engine/apps/serf/serf_message.h"
 #include "engine/diagnosis/analyzer.h"
 
 namespace {
@@ -120,6 +126,57 @@ void EvaluatePartition(benchmark::State& state) {
     }
 }
 BENCHMARK(EvaluatePartition)->Unit(benchmark::kMillisecond);
+
+/// One poll round of 1,000 Serf agents, with an evaluation after every 100 responses. As in Go,
+/// each agent encodes its members in another order. The status times of left members differ too,
+/// because every push/pull increments them.
+void AnalyzeSerfRound(benchmark::State& state) {
+    const auto all = makeIdentities();
+    std::vector<std::size_t> order(kMembers + 10);
+    std::iota(order.begin(), order.end(), std::size_t{0});
+    std::mt19937 random(1);
+    std::vector<std::string> left;
+    for (std::size_t i = kMembers; i < order.size(); ++i) {
+        left.push_back(memberName(i));
+    }
+    std::vector<diagnosis::Input> round;
+    for (std::size_t observer = 0; observer < kMembers; ++observer) {
+        auto view = std::make_shared<poller::MemberView>(*makeFetchEvent(all, observer, 0).view);
+        view->userState = {static_cast<std::uint8_t>(apps::SerfType::PushPull)};
+        apps::Packer packer(view->userState);
+        std::shuffle(order.begin(), order.end(), random);
+        const auto writeStatusTimes = [&] {
+            packer.writeMapHeader(order.size());
+            for (const std::size_t member : order) {
+                packer.writeString(memberName(member));
+                packer.writeUint(member < kMembers ? member : member + observer);
+            }
+        };
+        const auto writeEvents = [&] {
+            packer.writeArrayHeader(apps::kSeenSlots);
+            for (std::size_t slot = 0; slot < apps::kSeenSlots; ++slot) {
+                packer.writeNil();
+            }
+        };
+        packer.writeFields(apps::Field{"Events", writeEvents}, apps::Field{"LeftMembers", left},
+                           apps::Field{"StatusLTimes", writeStatusTimes});
+        round.emplace_back(poller::FetchSucceeded{std::move(view)});
+    }
+    diagnosis::Analyzer analyzer;
+    const auto analyzeRound = [&] {
+        for (std::size_t i = 0; i < round.size(); ++i) {
+            analyzer.apply(base::Instant{} + 5s, round[i]);
+            if (i % 100 == 99) {
+                benchmark::DoNotOptimize(analyzer.evaluate(base::Instant{} + 5s));
+            }
+        }
+    };
+    analyzeRound();
+    for (auto _ : state) {
+        analyzeRound();
+    }
+}
+BENCHMARK(AnalyzeSerfRound)->Unit(benchmark::kMillisecond);
 
 /// Feeds the analyzer only the local node's member list, plus 200 failed fetches.
 void populateAnalyzer(diagnosis::Analyzer& analyzer, const std::vector<wire::IdentityRef>& all) {

@@ -1,5 +1,6 @@
 #include "engine/apps/dskit/dskit.h"
 
+#include <algorithm>
 #include <array>
 #include <utility>
 
@@ -70,8 +71,10 @@ std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::
         }
         rest = rest.subspan(*length);
         const dskit::InstancePb& from = pb.instance();
-        instances.push_back(
-            {pb.id(), from.address(), stateName(from.state()), from.zone(), from.read_only()});
+        const auto heartbeat = std::clamp<std::int64_t>(from.timestamp(), 0, UINT32_MAX);
+        instances.push_back({pb.id(), from.address(), stateName(from.state()), from.zone(),
+                             from.read_only(), static_cast<std::uint32_t>(heartbeat),
+                             static_cast<std::size_t>(from.tokens_size())});
     }
     return instances;
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -34,6 +35,9 @@ struct RingInstance {
     /// Empty if zones are not used.
     std::string zone;
     bool readOnly = false;
+    /// Time of the last heartbeat in Unix seconds, by the instance's own clock. 0 if it is unset.
+    std::uint32_t heartbeat = 0;
+    std::size_t tokenCount = 0;
 };
 
 /// Decodes a push/pull user state of length-prefixed pairs. Stops at the first malformed pair or

@@ -89,6 +89,8 @@ public:
     /// Reads an array and calls `item` to consume each element. Nil is read as an empty array.
     bool readArray(const std::function<bool()>& item);
     bool read(std::string& out);
+    /// Reads a string without copying it. The view refers to the input.
+    bool read(std::string_view& out) { return m_reader.readText(out); }
     bool read(base::Bytes& out);
     bool read(bool& out) { return m_reader.readBool(out); }
     bool read(std::int64_t& out) { return m_reader.readSigned(out); }

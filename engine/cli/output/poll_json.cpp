@@ -54,6 +54,8 @@ struct AppStateJsonWriter {
                              .add("state", instance.state)
                              .add("zone", instance.zone)
                              .add("readOnly", instance.readOnly)
+                             .add("heartbeat", std::uint64_t{instance.heartbeat})
+                             .add("tokens", std::uint64_t{instance.tokenCount})
                              .finish();
             }
         }

@@ -1,7 +1,38 @@
 #include "engine/diagnosis/evidence/evidence.h"
+#include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
 
-void collectApplicationEvidence(const Observations&, Evidence&) {}
+void collectApplicationEvidence(const Observations& observed, Evidence& evidence) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    const auto addFact = [&](const std::string& node, Fact fact) {
+        if (const auto member = snapshot.matrix().findMember(node)) {
+            evidence.node(snapshot, *member).facts.add(fact);
+        }
+    };
+    evidence.pools = findPools(observed);
+    evidence.foreignAgents = extractForeignAgents(observed, evidence.pools);
+    evidence.cluster.add(Fact::RunsSerf, observed.store.appStates.serf().hasData());
+    evidence.cluster.add(Fact::PoolPartitioned,
+                         observed.partitions.groups().size() > evidence.pools.size());
+    for (const ForeignAgent& agent : evidence.foreignAgents) {
+        addFact(agent.node, Fact::ForeignDatacenter);
+    }
+    for (const auto& [key, ring] : observed.store.appStates.ringHealth().rings()) {
+        for (const auto& [id, instance] : ring.instances) {
+            if (instance.heartbeat == RingTracker::Heartbeat::Stopped) {
+                addFact(instance.node, Fact::HeartbeatStopped);
+            }
+        }
+    }
+    for (auto& [member, node] : evidence.nodes) {
+        const MemberHistory& history = *node.status.history();
+        // Two agents with one name also alternate between two IDs.
+        node.facts.add(Fact::NodeIdReplaced,
+                       !history.previousNodeId.empty() &&
+                           snapshot.now() < history.nodeIdChangedAt + kNodeIdChangeRetention &&
+                           !snapshot.matrix().hasAddressConflict(member));
+    }
+}
 
 }  // namespace swimscope::diagnosis

@@ -10,6 +10,7 @@
 #include "engine/base/time.h"
 #include "engine/diagnosis/evidence/fact.h"
 #include "engine/diagnosis/evidence/path_evidence.h"
+#include "engine/diagnosis/evidence/pools.h"
 #include "engine/diagnosis/observation_store.h"
 #include "engine/diagnosis/probe_request.h"
 #include "engine/diagnosis/state/cluster_snapshot.h"
@@ -63,6 +64,9 @@ struct ProtocolMismatch {
 struct Evidence {
     std::vector<Symptom> symptoms;
     Facts cluster;
+    /// The gossip pools, largest first.
+    std::vector<Pool> pools;
+    std::vector<ForeignAgent> foreignAgents;
     /// One entry for each of ClusterSnapshot::nontrivialRows(), by row.
     std::map<std::size_t, NodeEvidence> nodes;
     PathEvidence paths;

@@ -119,6 +119,11 @@ enum class Fact : std::uint8_t {
 
     // Applications (evidence/application_evidence.cpp).
     RunsSerf,  ///< Cluster: the nodes run Serf, Consul or Nomad.
+    /// Cluster: one gossip pool has several groups, so its application state is expected to differ.
+    PoolPartitioned,
+    ForeignDatacenter,  ///< The agent has another datacenter or region than the servers.
+    NodeIdReplaced,     ///< The node recently began to advertise another Consul or Nomad node ID.
+    HeartbeatStopped,   ///< The node owns tokens in a hash ring and sends no heartbeats.
 };
 
 /// A set of facts.

@@ -52,6 +52,12 @@ public:
         if (rule.mismatchTitle) {
             reportMismatches(code, reporter);
         }
+        for (const auto& [probe, node] : reporter.requests()) {
+            const MemberStatus* status = findStatus(m_context.snapshot, node);
+            if (status && m_requested.emplace(probe, node).second) {
+                m_results.probeRequests.push_back({probe, node, status->address()});
+            }
+        }
         for (FindingBuilder& finding : reporter.findings()) {
             addFinding(rule, finding.build());
         }

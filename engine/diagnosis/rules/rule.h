@@ -2,7 +2,9 @@
 
 #include <deque>
 #include <optional>
+#include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "engine/base/phrase.h"
@@ -37,10 +39,27 @@ public:
     }
     std::deque<FindingBuilder>& findings() { return m_findings; }
 
+    /// Requests a probe that the rule needs before it can report a finding.
+    void request(Probe probe, std::string_view node) { m_requests.emplace_back(probe, node); }
+    /// Returns true if `node`, last polled at `polledAt`, has been polled since `due`. Otherwise
+    /// requests that poll.
+    bool awaitPoll(const ClusterSnapshot& snapshot, std::string_view node, base::Instant polledAt,
+                   base::Instant due) {
+        if (polledAt < due) {
+            snapshot.requestRecheck(due);
+            if (snapshot.now() >= due) {
+                request(Probe::Poll, node);
+            }
+        }
+        return polledAt >= due;
+    }
+    const std::vector<std::pair<Probe, std::string>>& requests() const { return m_requests; }
+
 private:
     CauseCode m_code;
     Severity m_severity;
     std::deque<FindingBuilder> m_findings;
+    std::vector<std::pair<Probe, std::string>> m_requests;
 };
 
 /// The text and advice for an endpoint, and the response that determined them.

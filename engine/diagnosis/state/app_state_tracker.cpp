@@ -2,37 +2,49 @@
 
 #include <utility>
 
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/thresholds.h"
+
 namespace swimscope::diagnosis {
 
-apps::UserState AppStateTracker::handleView(const poller::MemberView& view) {
-    // Hash rings are large and identical on all nodes, so decode them rarely.
-    constexpr base::Duration kRingRefreshInterval = std::chrono::seconds(1);
-    const bool knownRings = view.tcpOnly && m_ringsDecodedAt &&
-                            view.receivedAt < *m_ringsDecodedAt + kRingRefreshInterval;
-    apps::UserState state = knownRings ? apps::UserState() : apps::decodeUserState(view.userState);
-    if (const auto* agent = std::get_if<apps::SerfPushPull>(&state)) {
-        m_serf.handleView(view, *agent);
-    } else if (std::holds_alternative<apps::RingState>(state)) {
-        m_ringsDecodedAt = view.receivedAt;
-        m_rings = RingMembership(view, state);
-        m_undecodedRingParts = apps::undecodedParts(state, view.userState);
-    }
-    AppStateInfo facts;
-    facts.undecoded =
-        knownRings ? m_undecodedRingParts : apps::undecodedParts(state, view.userState);
-    if (const auto* replica = std::get_if<apps::AlertmanagerState>(&state)) {
-        facts.product = replica->product;
-    }
-    if (view.partial || (facts.undecoded.empty() && facts.product.empty())) {
+void AppStateTracker::handleView(const poller::MemberView& view,
+                                 std::optional<apps::WallTime> wallTime) {
+    AppStateInfo info = decodeState(view, wallTime);
+    if (view.partial || (info.undecoded.empty() && info.product.empty())) {
         m_infos.erase(view.observer);
     } else {
-        m_infos[view.observer] = std::move(facts);
+        m_infos[view.observer] = std::move(info);
     }
-    return state;
+}
+
+AppStateInfo AppStateTracker::decodeState(const poller::MemberView& view,
+                                          std::optional<apps::WallTime> wallTime) {
+    if (const auto serf = apps::summarizeSerfPushPull(view.userState)) {
+        m_serf.handleView(view, *serf);
+        return {};
+    }
+    if (view.tcpOnly && !m_rings.rings().empty() &&
+        view.receivedAt < m_rings.updatedAt() + kRingRefreshInterval) {
+        return {{}, m_undecodedRingParts};
+    }
+    const apps::UserState state = apps::decodeUserState(view.userState);
+    AppStateInfo info{{}, apps::undecodedParts(state, view.userState)};
+    if (const auto* rings = std::get_if<apps::RingState>(&state)) {
+        m_rings.handleView(view, *rings, wallTime);
+        m_undecodedRingParts = info.undecoded;
+    } else if (const auto* replica = std::get_if<apps::AlertmanagerState>(&state)) {
+        info.product = replica->product;
+        if (!view.partial && !view.observer.empty() &&
+            (m_replicas.size() < kMaxTracked || m_replicas.contains(view.observer))) {
+            m_replicas[view.observer].update(view, *replica);
+        }
+    }
+    return info;
 }
 
 void AppStateTracker::remove(const std::string& observer) {
     m_serf.remove(observer);
+    m_replicas.erase(observer);
     m_infos.erase(observer);
 }
 

@@ -2,10 +2,12 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
-#include "engine/diagnosis/state/ring_membership.h"
+#include "engine/diagnosis/state/replica.h"
+#include "engine/diagnosis/state/ring_tracker.h"
 #include "engine/diagnosis/state/serf_status_tracker.h"
 
 namespace swimscope::diagnosis {
@@ -22,22 +24,29 @@ using AppStateMap = std::map<std::string, AppStateInfo, std::less<>>;
 /// Stores the application state that arrives with member lists.
 class AppStateTracker {
 public:
-    /// Decodes and stores the application state of `view`. Returns the decoded state, which is
-    /// empty if the decoding of hash rings was skipped.
-    apps::UserState handleView(const poller::MemberView& view);
+    /// Decodes and stores the application state of `view`. `wallTime` is the time of the response
+    /// by this host's clock, if it is known.
+    void handleView(const poller::MemberView& view, std::optional<apps::WallTime> wallTime);
     void remove(const std::string& observer);
 
     const SerfStatusTracker& serf() const { return m_serf; }
-    /// Returns the hash rings that Loki and similar products send in a push/pull, as last decoded.
-    /// One copy is enough, because the rings converge quickly on all nodes.
-    const RingMembership& rings() const { return m_rings; }
+    /// Returns each member's entries in the hash rings of Loki and similar products.
+    const RingMembership& rings() const { return m_rings.membership(); }
+    const RingTracker& ringHealth() const { return m_rings; }
+    /// See RingTracker::takeForgottenNodes().
+    std::set<std::string> takeForgottenRingNodes() { return m_rings.takeForgottenNodes(); }
+    /// Returns the Alertmanager replicas by name. At most kMaxTracked.
+    const std::map<std::string, Replica>& replicas() const { return m_replicas; }
     const AppStateMap& infos() const { return m_infos; }
 
 private:
+    AppStateInfo decodeState(const poller::MemberView& view,
+                             std::optional<apps::WallTime> wallTime);
+
     SerfStatusTracker m_serf;
-    RingMembership m_rings;
-    std::optional<base::Instant> m_ringsDecodedAt;
+    RingTracker m_rings;
     std::vector<apps::UndecodedPart> m_undecodedRingParts;
+    std::map<std::string, Replica> m_replicas;
     AppStateMap m_infos;
 };
 

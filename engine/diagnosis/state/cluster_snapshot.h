@@ -134,6 +134,15 @@ inline const MemberStatus* findStatus(const ClusterSnapshot& snapshot, std::stri
     return member ? &snapshot.status(*member) : nullptr;
 }
 
+/// Returns true if the node's verdict is alive, its last poll did not fail, and it is not a
+/// Swimscope node.
+inline bool isRunningPeer(const ClusterSnapshot& snapshot, std::string_view name) {
+    const MemberStatus* status = findStatus(snapshot, name);
+    const Reachability* reach = snapshot.reachability().find(name);
+    return status && status->verdict() == Verdict::Alive && !status->isSwimscopeNode() &&
+           !(reach && reach->isFetchFailing());
+}
+
 /// Returns true if the node is run by a Swimscope instance, and so only monitors the cluster.
 inline bool isSwimscopeNode(const ClusterSnapshot& snapshot, std::string_view name) {
     const MemberStatus* status = findStatus(snapshot, name);

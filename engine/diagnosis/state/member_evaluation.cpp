@@ -238,6 +238,22 @@ void updateAbsence(const EvaluationInputs& inputs, const RowUpdate& update,
     }
 }
 
+/// Records the history that the checks of Consul and Nomad agents need.
+void updateAgentHistory(const EvaluationInputs& inputs, const RowUpdate& update,
+                        MemberHistory& history) {
+    const NodeEvaluation& now = update.evaluation;
+    if (now.verdict() == Verdict::Alive) {
+        history.failedAt.reset();
+    } else if (now.verdict() == Verdict::Suspect || now.serfStatus == "failed") {
+        history.failedAt = history.failedAt.value_or(inputs.now);
+    }
+    if (update.before && !update.before->role()->nodeId.empty() && !now.role->nodeId.empty() &&
+        update.before->role()->nodeId != now.role->nodeId) {
+        history.previousNodeId = update.before->role()->nodeId;
+        history.nodeIdChangedAt = inputs.now;
+    }
+}
+
 void updateDisagreement(const EvaluationInputs& inputs, const Tally& tally, const RowUpdate& update,
                         MemberHistory& history) {
     const NodeEvaluation& now = update.evaluation;
@@ -354,6 +370,7 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     MemberHistory history = before ? *before->history : MemberHistory();
     history.firstSuspicion = inputs.suspicions.firstSuspicion(update.name);
     updateAbsence(inputs, update, history);
+    updateAgentHistory(inputs, update, history);
     updateDisagreement(inputs, votes.tally, update, history);
     now.history = before && *before->history == history
                       ? before->history

@@ -92,6 +92,9 @@ MemberIndex::MemberIndex(const MemberStatuses& members)
         } else {
             undialableOrAbsent.push_back(row);
         }
+        if (role.isServer()) {
+            servers.push_back(row);
+        }
         if (!role.product.empty()) {
             hasSingleProduct = hasSingleProduct && (product.empty() || product == role.product);
             product = role.product;

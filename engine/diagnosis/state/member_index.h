@@ -38,6 +38,8 @@ struct MemberIndex {
     /// member with those versions or, if none is alive, the last member. Omits Swimscope nodes and
     /// members that no member list has included.
     std::vector<std::size_t> versionSamples;
+    /// The Consul and Nomad servers, whatever their verdict.
+    std::vector<std::size_t> servers;
     /// True if all members that identify a product run the same one.
     bool hasSingleProduct = true;
     bool hasNewMembers = false;

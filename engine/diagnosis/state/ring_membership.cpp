@@ -14,51 +14,55 @@ std::string_view stripRandomSuffix(std::string_view name) {
     return random ? name.substr(0, dash) : name;
 }
 
-/// Finds the members of one view by name or IP address.
-class MemberLookup {
-public:
-    explicit MemberLookup(const poller::MemberView& view) {
-        for (const poller::ViewRow& row : view.rows) {
-            m_byName.emplace(row.name(), row.name());
-            m_byName.emplace(stripRandomSuffix(row.name()), row.name());
-            m_byAddress.emplace(row.identity->address().ip, row.name());
-        }
-    }
-    /// Returns the member name for a ring instance, or an empty string if it is not listed.
-    std::string_view find(const apps::RingInstance& instance) const {
-        if (const auto named = m_byName.find(instance.id); named != m_byName.end()) {
-            return named->second;
-        }
-        const auto address = base::Endpoint::parse(instance.address);
-        const auto there = address ? m_byAddress.find(address->ip) : m_byAddress.end();
-        return there == m_byAddress.end() ? std::string_view() : there->second;
-    }
-
-private:
-    std::map<std::string_view, std::string_view> m_byName;
-    std::map<base::IpAddress, std::string_view> m_byAddress;
-};
-
 }  // namespace
+
+std::vector<const poller::ViewRow*> matchRingInstances(const poller::MemberView& view,
+                                                       const apps::RingState::Ring& ring) {
+    const auto offer = [](const poller::ViewRow*& chosen, const poller::ViewRow& row) {
+        if (!chosen || (!wire::isLiveState(chosen->state) && wire::isLiveState(row.state))) {
+            chosen = &row;
+        }
+    };
+    std::map<std::string_view, const poller::ViewRow*> byName;
+    for (const apps::RingInstance& instance : ring.instances) {
+        byName.emplace(instance.id, nullptr);
+    }
+    std::map<base::IpAddress, const poller::ViewRow*> byAddress;
+    for (const poller::ViewRow& row : view.rows) {
+        auto named = byName.find(row.name());
+        named = named != byName.end() ? named : byName.find(stripRandomSuffix(row.name()));
+        offer(named != byName.end() ? named->second : byAddress[row.identity->address().ip], row);
+    }
+    std::vector<const poller::ViewRow*> rows;
+    for (const apps::RingInstance& instance : ring.instances) {
+        const poller::ViewRow* named = byName[instance.id];
+        const auto address = base::Endpoint::parse(instance.address);
+        rows.push_back(named || !address ? named : byAddress[address->ip]);
+    }
+    return rows;
+}
 
 RingMembership::RingMembership(const poller::MemberView& view, const apps::UserState& state) {
     const auto* ringState = std::get_if<apps::RingState>(&state);
     if (ringState == nullptr) {
         return;
     }
-    const MemberLookup lookup(view);
     for (const apps::RingState::Ring& ring : ringState->rings) {
-        for (const apps::RingInstance& instance : ring.instances) {
-            const std::string_view member = lookup.find(instance);
-            if (member.empty()) {
-                continue;
-            }
-            apps::Tags& tags = m_tags[std::string(member)];
-            tags[ring.key] = instance.state + (instance.readOnly ? ", read-only" : "");
-            if (!instance.zone.empty()) {
-                tags[kZone] = instance.zone;
+        const std::vector<const poller::ViewRow*> rows = matchRingInstances(view, ring);
+        for (std::size_t i = 0; i < rows.size(); ++i) {
+            if (rows[i]) {
+                add(rows[i]->name(), ring.key, ring.instances[i]);
             }
         }
+    }
+}
+
+void RingMembership::add(std::string_view member, const std::string& key,
+                         const apps::RingInstance& instance) {
+    apps::Tags& tags = m_tags[std::string(member)];
+    tags[key] = instance.state + (instance.readOnly ? ", read-only" : "");
+    if (!instance.zone.empty()) {
+        tags[kZone] = instance.zone;
     }
 }
 

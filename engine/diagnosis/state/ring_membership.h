@@ -3,6 +3,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "engine/apps/event.h"
 #include "engine/apps/member_role.h"
@@ -16,11 +17,12 @@ namespace swimscope::diagnosis {
 class RingMembership {
 public:
     RingMembership() = default;
-    /// Matches each hash ring instance to a member by name, or else to the first member at the
-    /// instance's address. The name comparison ignores the eight-digit random suffix that Grafana's
-    /// dskit library appends to node names. `state` is the application state of `view`. It has
-    /// rings only for dskit products such as Loki.
+    /// `state` is the application state of `view`. It has rings only for dskit products such as
+    /// Loki.
     RingMembership(const poller::MemberView& view, const apps::UserState& state);
+
+    /// Adds an instance of the ring `key` to the tags of `member`.
+    void add(std::string_view member, const std::string& key, const apps::RingInstance& instance);
 
     bool empty() const { return m_tags.empty(); }
     /// Returns the member's ring tags. Empty if it is in no ring.
@@ -29,6 +31,13 @@ public:
 private:
     std::map<std::string, apps::Tags, std::less<>> m_tags;
 };
+
+/// Returns the row of `view` for each instance of `ring`, or null if the node is not listed. An
+/// instance is matched by name, without the eight-digit random suffix that dskit appends to node
+/// names, or else by IP address. Live nodes are preferred. A node that another instance matches by
+/// name is not matched by address, because addresses are reused.
+std::vector<const poller::ViewRow*> matchRingInstances(const poller::MemberView& view,
+                                                       const apps::RingState::Ring& ring);
 
 /// Fills the role and datacenter of `role` from a member's ring tags.
 void applyRingTags(const apps::Tags& tags, apps::MemberRole& role);

@@ -1,59 +1,214 @@
 #include "engine/diagnosis/state/serf_status_tracker.h"
 
+#include <algorithm>
+
 #include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/state/propagation.h"
+#include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
 
-void SerfStatusTracker::handleView(const poller::MemberView& view,
-                                   const apps::SerfPushPull& state) {
-    if (view.partial || view.observer.empty() ||
-        (m_agents.size() >= kMaxTracked && m_agents.count(view.observer) == 0)) {
-        return;
-    }
-    const auto isLive = [&view](std::string_view name) {
-        const poller::ViewRow* row = view.find(name);
-        return row && wire::isLiveState(row->state);
-    };
-    DepartedMembers departed;
-    for (apps::SerfListEntry& member : apps::buildSerfMemberList(state, isLive)) {
-        const bool isDeparted =
-            member.status == apps::SerfStatus::Failed || member.status == apps::SerfStatus::Left;
-        if (isDeparted && departed.size() < kMaxStateRecords) {
-            departed.emplace_back(std::move(member.name), member.status);
-        }
-    }
-    remove(view.observer);
-    const auto list = m_lists.emplace(std::move(departed), 0).first;
-    ++list->second;
-    m_agents.emplace(view.observer, &list->first);
+std::optional<apps::SerfStatus> SerfStatusTracker::Lists::findStatus(std::string_view node) const {
+    const auto at = std::partition_point(departed.begin(), departed.end(),
+                                         [node](const auto& entry) { return entry.first < node; });
+    return at != departed.end() && at->first == node ? std::optional(at->second) : std::nullopt;
 }
 
-void SerfStatusTracker::remove(std::string_view agent) {
-    if (const auto known = m_agents.find(agent); known != m_agents.end()) {
-        const auto list = m_lists.find(*known->second);
-        m_agents.erase(known);
-        if (--list->second == 0) {
-            m_lists.erase(list);
+void SerfStatusTracker::handleView(const poller::MemberView& view,
+                                   const apps::SerfStateSummary& state) {
+    if (view.partial || view.observer.empty() ||
+        (m_agents.size() >= kMaxTracked && !m_agents.contains(view.observer))) {
+        return;
+    }
+    ++m_responseNumber;
+    Agent& agent = m_agents[view.observer];
+    agent.polledAt = view.requestedAt;
+    agent.clocks = {state.ltime, state.eventLTime, state.queryLTime};
+    if (Member* self = findOrAddMember(view.observer)) {
+        self->agent = &agent;
+    }
+    markLiveMembers(view, agent);
+    const auto lists = m_lists.emplace(readLists(view, state, agent), 0).first;
+    ++lists->second;
+    releaseLists(agent);
+    agent.lists = &lists->first;
+}
+
+SerfStatusTracker::Member* SerfStatusTracker::findOrAddMember(std::string_view name) {
+    if (const auto known = m_members.find(name); known != m_members.end()) {
+        return &known->second;
+    }
+    return m_members.size() < kMaxTracked ? &m_members[std::string(name)] : nullptr;
+}
+
+/// Also compares the agent's clocks with those of its live peers. Agents of other pools have
+/// unrelated clocks.
+void SerfStatusTracker::markLiveMembers(const poller::MemberView& view, Agent& agent) {
+    std::array<std::pair<std::uint64_t, std::string_view>, ClockCount> highest{};
+    for (const poller::ViewRow& row : view.rows) {
+        Member* member = wire::isLiveState(row.state) ? findOrAddMember(row.name()) : nullptr;
+        if (!member) {
+            continue;
         }
+        member->liveIn = m_responseNumber;
+        member->failedSince = member->leftSince = std::nullopt;
+        for (std::size_t i = 0; member->agent && i < ClockCount; ++i) {
+            if (member->agent->clocks[i] > highest[i].first) {
+                highest[i] = {member->agent->clocks[i], row.name()};
+            }
+        }
+    }
+    for (std::size_t i = 0; i < ClockCount; ++i) {
+        const auto isBehind = [clock = agent.clocks[i]](std::uint64_t target) {
+            return target > clock && target - clock >= kSerfClockLag;
+        };
+        std::optional<ClockLag>& lag = agent.lags[i];
+        const Agent* peer = lag ? findAgent(lag->peer) : nullptr;
+        // The clocks reset when the whole cluster restarts, so the peer must still have the value.
+        if (!peer || peer->clocks[i] < lag->target || !isBehind(lag->target) ||
+            !view.find(lag->peer)) {
+            lag.reset();
+        }
+        if (!lag && isBehind(highest[i].first)) {
+            lag = {highest[i].first, std::string(highest[i].second), view.receivedAt};
+        }
+    }
+}
+
+/// Derives the statuses as apps::buildSerfMemberList() does.
+SerfStatusTracker::Lists SerfStatusTracker::readLists(const poller::MemberView& view,
+                                                      const apps::SerfStateSummary& state,
+                                                      Agent& agent) {
+    std::map<std::string_view, apps::SerfStatus> departed;
+    for (const std::string_view name : state.leftMembers) {
+        departed.emplace(name, apps::SerfStatus::Left);
+        if (Member* member = findOrAddMember(name)) {
+            member->leftIn = m_responseNumber;
+            member->leftSince = member->leftSince.value_or(view.receivedAt);
+        }
+    }
+    for (const auto& [name, ltime] : state.statusLTimes) {
+        Member* member = findOrAddMember(name);
+        if (!member) {
+            const poller::ViewRow* row = view.find(name);
+            if (!row || !wire::isLiveState(row->state)) {
+                departed.emplace(name, apps::SerfStatus::Failed);
+            }
+        } else if (member->liveIn == m_responseNumber && member->leftIn != m_responseNumber) {
+            const bool isSelf = member->agent == &agent;
+            agent.selfTime = isSelf ? ltime : agent.selfTime;
+            updateIntent(view, ltime, isSelf, *member);
+        } else {
+            if (member->intent) {
+                member->intent->agents.erase(view.observer);
+            }
+            if (departed.emplace(name, apps::SerfStatus::Failed).second) {
+                member->failedSince = member->failedSince.value_or(view.receivedAt);
+            }
+        }
+    }
+    Lists lists;
+    for (const auto& entry : departed) {
+        if (lists.departed.size() < kMaxStateRecords) {
+            lists.departed.emplace_back(entry);
+        }
+    }
+    for (const auto& entry : state.leaders) {
+        if (lists.leaders.size() < kMaxLeaderAnnouncements) {
+            lists.leaders.emplace_back(entry);
+        }
+    }
+    std::sort(lists.leaders.begin(), lists.leaders.end());
+    return lists;
+}
+
+void SerfStatusTracker::updateIntent(const poller::MemberView& view, std::uint64_t ltime,
+                                     bool isSelf, Member& member) {
+    std::unique_ptr<Intent>& intent = member.intent;
+    if (intent && ltime < intent->ltime) {
+        if (isSelf) {
+            intent->isMissed =
+                view.requestedAt >= intent->since + estimateGossipPropagationTime(view.rows.size());
+        }
+        intent->agents.erase(view.observer);
+    }
+    if (intent && (ltime > intent->ltime || intent->agents.empty() ||
+                   (isSelf && ltime == intent->ltime && !intent->isMissed))) {
+        intent.reset();
+    }
+    // Until the member has been polled, one agent is enough to remember the time.
+    const bool isKnown = member.agent && member.agent->selfTime;
+    if (isSelf || (isKnown ? ltime <= *member.agent->selfTime : intent != nullptr)) {
+        return;
+    }
+    if (!intent) {
+        intent = std::make_unique<Intent>(Intent{ltime, view.receivedAt, false, {}});
+    }
+    if (ltime == intent->ltime && intent->agents.size() < kMaxNamedSuspecters) {
+        intent->agents.insert(view.observer);
+    }
+}
+
+void SerfStatusTracker::releaseLists(const Agent& agent) {
+    if (agent.lists) {
+        if (const auto lists = m_lists.find(*agent.lists); --lists->second == 0) {
+            m_lists.erase(lists);
+        }
+    }
+}
+
+void SerfStatusTracker::remove(std::string_view node) {
+    if (const auto member = m_members.find(node); member != m_members.end()) {
+        m_members.erase(member);
+    }
+    if (const auto agent = m_agents.find(node); agent != m_agents.end()) {
+        releaseLists(agent->second);
+        m_agents.erase(agent);
     }
 }
 
 SerfStatusTracker::StatusCounts SerfStatusTracker::statusCounts(
     const std::function<bool(const std::string& agent)>& isResponding) const {
-    std::map<const DepartedMembers*, std::uint32_t> reporters;
-    for (const auto& [agent, list] : m_agents) {
-        if (isResponding(agent)) {
-            ++reporters[list];
+    std::map<const Lists*, std::uint32_t> reporters;
+    for (const auto& [name, agent] : m_agents) {
+        if (isResponding(name)) {
+            ++reporters[agent.lists];
         }
     }
     StatusCounts counts;
-    for (const auto& [list, agents] : reporters) {
-        for (const auto& [name, status] : *list) {
+    for (const auto& [lists, agents] : reporters) {
+        for (const auto& [name, status] : lists->departed) {
             StatusCount& count = counts[name];
             (status == apps::SerfStatus::Left ? count.left : count.failed) += agents;
         }
     }
     return counts;
+}
+
+const SerfStatusTracker::Agent* SerfStatusTracker::findAgent(std::string_view name) const {
+    const auto agent = m_agents.find(name);
+    return agent == m_agents.end() ? nullptr : &agent->second;
+}
+
+std::map<std::string_view, const SerfStatusTracker::Intent*> SerfStatusTracker::listIntents()
+    const {
+    std::map<std::string_view, const Intent*> intents;
+    for (const auto& [name, member] : m_members) {
+        if (member.intent && member.agent && member.agent->selfTime) {
+            intents.emplace(name, member.intent.get());
+        }
+    }
+    return intents;
+}
+
+std::map<std::string_view, base::Instant> SerfStatusTracker::listStatusConflicts() const {
+    std::map<std::string_view, base::Instant> conflicts;
+    for (const auto& [name, member] : m_members) {
+        if (member.failedSince && member.leftSince) {
+            conflicts.emplace(name, std::max(*member.failedSince, *member.leftSince));
+        }
+    }
+    return conflicts;
 }
 
 }  // namespace swimscope::diagnosis

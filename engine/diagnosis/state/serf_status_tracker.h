@@ -1,20 +1,27 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
+#include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
-#include "engine/apps/serf/serf_member_list.h"
+#include "engine/apps/serf/serf_members.h"
+#include "engine/apps/serf/serf_state_codec.h"
 #include "engine/poller/member_view.h"
 
 namespace swimscope::diagnosis {
 
-/// Stores the failed and left nodes in each Serf agent's member list. Serf keeps them for a day or
-/// more, while memberlist reaps them within a minute. Identical lists are stored once.
+/// Stores the Serf state that agents send in a push/pull: Lamport clocks, leave intents, leader
+/// announcements, and the failed and left nodes. Serf keeps those nodes for a day or more, while
+/// memberlist reaps them within a minute. A response costs two hash lookups per member.
 class SerfStatusTracker {
 public:
     /// Number of agents that list a member as failed and as left.
@@ -24,9 +31,49 @@ public:
     };
     using StatusCounts = std::map<std::string, StatusCount, std::less<>>;
 
-    /// Stores an agent's list. `state` is the Serf state that arrived with `view`.
-    void handleView(const poller::MemberView& view, const apps::SerfPushPull& state);
-    void remove(std::string_view agent);
+    /// The lists of one response. Agents with equal lists share one instance.
+    struct Lists {
+        /// The failed and left nodes, sorted by name.
+        std::vector<std::pair<std::string, apps::SerfStatus>> departed;
+        /// The Lamport times and names of the leaders that Consul announced, oldest first.
+        std::vector<std::pair<std::uint64_t, std::string>> leaders;
+
+        /// Returns Failed or Left, or nullopt if `node` is not in `departed`.
+        std::optional<apps::SerfStatus> findStatus(std::string_view node) const;
+        auto operator<=>(const Lists&) const = default;
+    };
+    /// Indexes of the Lamport clocks.
+    enum Clock : std::uint8_t { MemberClock, EventClock, QueryClock, ClockCount };
+    /// A clock value that the agent `peer` had reported and that an agent lacked at `since`.
+    struct ClockLag {
+        std::uint64_t target = 0;
+        std::string peer;
+        base::Instant since{};
+    };
+    /// The latest response of one agent.
+    struct Agent {
+        base::Instant polledAt{};
+        const Lists* lists = nullptr;
+        std::array<std::uint64_t, ClockCount> clocks{};
+        std::array<std::optional<ClockLag>, ClockCount> lags;
+        /// The status time that the agent reports for itself.
+        std::optional<std::uint64_t> selfTime;
+    };
+    /// A status time of a member that is later than the member's own. Unless the member has
+    /// rejoined since it was polled, the time belongs to a leave intent that the member missed.
+    struct Intent {
+        std::uint64_t ltime = 0;
+        base::Instant since{};
+        /// True if the member still lacked the intent after gossip had time to spread. The member
+        /// later adopts the time in a push/pull without refuting the intent.
+        bool isMissed = false;
+        /// The agents that report the time. At most kMaxNamedSuspecters.
+        std::set<std::string, std::less<>> agents;
+    };
+
+    /// Stores a response. `state` is the Serf state that arrived with `view`.
+    void handleView(const poller::MemberView& view, const apps::SerfStateSummary& state);
+    void remove(std::string_view node);
     /// Returns true if any agent's list has been received.
     bool hasData() const { return !m_agents.empty(); }
 
@@ -34,13 +81,44 @@ public:
     /// `isResponding` returns true.
     StatusCounts statusCounts(
         const std::function<bool(const std::string& agent)>& isResponding) const;
+    const std::map<std::string, Agent, std::less<>>& agents() const { return m_agents; }
+    /// Returns null if the agent has not responded.
+    const Agent* findAgent(std::string_view name) const;
+    /// Returns the intents of the members whose own status time is known, sorted by member.
+    std::map<std::string_view, const Intent*> listIntents() const;
+    /// Returns the nodes that were listed both as failed and as left since they were last live,
+    /// with the time at which the second of the two statuses appeared.
+    std::map<std::string_view, base::Instant> listStatusConflicts() const;
 
 private:
-    /// The names and statuses of the failed and left nodes.
-    using DepartedMembers = std::vector<std::pair<std::string, apps::SerfStatus>>;
+    struct Member {
+        /// The numbers of the last responses that listed the member as live and as left.
+        std::uint64_t liveIn = 0;
+        std::uint64_t leftIn = 0;
+        /// Null if the member has not responded.
+        const Agent* agent = nullptr;
+        std::unique_ptr<Intent> intent;
+        std::optional<base::Instant> failedSince;
+        std::optional<base::Instant> leftSince;
+    };
+    struct NameHash : std::hash<std::string_view> {
+        using is_transparent = void;
+    };
 
-    std::map<DepartedMembers, std::size_t> m_lists;
-    std::map<std::string, const DepartedMembers*, std::less<>> m_agents;
+    /// Returns null if the member is new and kMaxTracked is reached.
+    Member* findOrAddMember(std::string_view name);
+    void markLiveMembers(const poller::MemberView& view, Agent& agent);
+    Lists readLists(const poller::MemberView& view, const apps::SerfStateSummary& state,
+                    Agent& agent);
+    static void updateIntent(const poller::MemberView& view, std::uint64_t ltime, bool isSelf,
+                             Member& member);
+    void releaseLists(const Agent& agent);
+
+    /// The distinct lists and the number of agents that refer to each.
+    std::map<Lists, std::size_t> m_lists;
+    std::map<std::string, Agent, std::less<>> m_agents;
+    std::unordered_map<std::string, Member, NameHash, std::equal_to<>> m_members;
+    std::uint64_t m_responseNumber = 0;
 };
 
 }  // namespace swimscope::diagnosis

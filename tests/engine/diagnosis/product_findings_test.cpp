@@ -1,5 +1,3 @@
-#include "engine/diagnosis/rules/checks/product_findings.h"
-
 #include <gtest/gtest.h>
 
 #include "tests/support/analyzer_fixture.h"
@@ -19,7 +17,7 @@ TEST(ProductFindings, ReportsMembersOfDifferentProduct) {
         view.alive("c-03").tags({{"role", "nomad"}, {"region", "eu"}});
         view.alive("us").tags({{"swimscope", "0.1.0"}});
     });
-    EXPECT_EQ(scenario.text(CauseCode::Merged),
+    ASSERT_EQ(scenario.text(CauseCode::Merged),
               "Two clusters merged: c-03 runs Nomad in a cluster of 2 Consul nodes");
     EXPECT_EQ(scenario.find(CauseCode::Merged)->nodes, std::vector<std::string>{"c-03"});
 }

@@ -2,10 +2,43 @@
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+void reportSkewedClocks(const RuleContext& context, Reporter& out) {
+    for (const auto& [key, ring] : context.store.appStates.ringHealth().rings()) {
+        for (const auto& [id, instance] : ring.instances) {
+            if (instance.heartbeat != RingTracker::Heartbeat::Skewed) {
+                continue;
+            }
+            // Rounding keeps the text stable, because each estimate differs by a few seconds.
+            const Phrase offset = formatDuration(
+                std::chrono::round<std::chrono::duration<std::int64_t, std::ratio<30>>>(
+                    std::chrono::abs(instance.skew)));
+            const bool isAhead = instance.skew > base::Duration{};
+            out.add(instance.node)
+                .culprit(instance.node)
+                .text(isAhead ? phrase("Clock skew: {0} is ahead of its peers", instance.node)
+                              : phrase("Clock skew: {0} is behind its peers", instance.node))
+                .evidence(
+                    phrase("The heartbeats in {0} advance, but differ by about {1} from those "
+                           "of the other instances",
+                           key, offset))
+                .advice(
+                    phrase("Check time synchronization (NTP) on the host of {0}. An offset beyond "
+                           "the heartbeat timeout makes running instances appear unhealthy.",
+                           instance.node));
+        }
+    }
+}
+
+}  // namespace
+
 Rule makeClockSkewRule() {
     return {
         .code = "clock-skew",
         .severity = Severity::Warning,
+        .cluster = {.report = reportSkewedClocks},
+        .holdTime = kHeartbeatWatchTime,
     };
 }
 

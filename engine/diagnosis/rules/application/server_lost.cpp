@@ -2,10 +2,67 @@
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+void reportLostServer(const Pool& pool, const ServerSet& set, FindingBuilder& finding) {
+    const std::size_t missingCount = set.expectedCount - set.alive.size();
+    // The untagged nodes are the missing servers only if there is no other candidate.
+    std::vector<std::string> names = set.lost;
+    if (names.size() + set.untagged.size() <= missingCount) {
+        names.insert(names.end(), set.untagged.begin(), set.untagged.end());
+    }
+    for (const std::string& name : names) {
+        finding.culprit(name);
+    }
+    const std::string& application = pool.summary.application;
+    finding.nodes(set.alive).text(
+        names.empty()
+            ? phrase("Fewer {0} servers than expected in {1}", application, set.site)
+            : plural(names.size(), "{0} server lost in {1}: {2}", "{0} servers lost in {1}: {2}",
+                     application, set.site, formatList(names, 3)));
+    for (Phrase& line : describeServers(pool, set)) {
+        finding.evidence(std::move(line));
+    }
+    if (set.quorum == ServerSet::Quorum::Uncertain) {
+        finding.severity(Severity::Critical)
+            .evidence(set.alive.empty()
+                          ? phrase("The servers may still be running behind a failed link")
+                          : phrase("There is no quorum unless the servers left gracefully or were "
+                                   "removed one at a time"));
+    } else if (const std::size_t tolerance = set.alive.size() - set.majority(); tolerance > 0) {
+        finding.evidence(counted(tolerance, "The quorum survives {0} more server failure",
+                                 "The quorum survives {0} more server failures"));
+    } else {
+        finding.evidence(phrase("The quorum survives no further server failure"));
+    }
+    if (pool.hasOnlyServers && names.empty()) {
+        finding.evidence(phrase("A new cluster elects no leader until all servers have joined"));
+    }
+    finding.advice(
+        phrase("Check why the servers are missing, and restore or replace them. To list the "
+               "voters, run: {0}",
+               apps::raftPeersCommand(application)));
+}
+
+void reportLostServers(const RuleContext& context, Reporter& out) {
+    using enum ServerSet::Quorum;
+    for (const Pool& pool : context.evidence.pools) {
+        for (const ServerSet& set : pool.serverSets) {
+            if (set.alive.size() < set.expectedCount &&
+                (set.quorum == Present || set.quorum == Uncertain)) {
+                reportLostServer(pool, set, out.add(set.key));
+            }
+        }
+    }
+}
+
+}  // namespace
+
 Rule makeServerLostRule() {
     return {
         .code = "server-lost",
         .severity = Severity::Warning,
+        .cluster = {.report = reportLostServers},
     };
 }
 

@@ -2,10 +2,57 @@
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+void reportStaleLeaveIntents(const RuleContext& context, Reporter& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const SerfStatusTracker& serf = context.store.appStates.serf();
+    for (const auto& [member, intent] : serf.listIntents()) {
+        if (!isRunningPeer(snapshot, member)) {
+            continue;
+        }
+        // The member may be about to refute the intent, so both sides must be polled again.
+        const base::Instant due = intent->since + snapshot.gossipPropagationTime();
+        std::vector<std::string> agents;
+        for (const std::string& name : intent->agents) {
+            const auto* agent = serf.findAgent(name);
+            if (agent && isRunningPeer(snapshot, name) &&
+                out.awaitPoll(snapshot, name, agent->polledAt, due)) {
+                agents.push_back(name);
+            }
+        }
+        if (!out.awaitPoll(snapshot, member, serf.findAgent(member)->polledAt, due) ||
+            !intent->isMissed || agents.empty()) {
+            continue;
+        }
+        const std::string& product = findStatus(snapshot, member)->role()->product;
+        out.add(member)
+            .culprit(member)
+            .nodes(agents)
+            .text(plural(agents.size(), "Stale leave intent: {0} lists running node {1} as leaving",
+                         "Stale leave intent: {0} list running node {1} as leaving",
+                         formatList(agents), member))
+            .evidence(phrase("The Lamport time that these agents have recorded for {0} is later "
+                             "than the node's own",
+                             member))
+            .advice(
+                phrase("Rejoin the cluster by running this command on {0}: {1}", member,
+                       apps::joinCommand(product.empty() ? "Serf" : product,
+                                         findStatus(snapshot, agents[0])->address().toString())));
+    }
+}
+
+}  // namespace
+
 Rule makeStaleLeaveIntentRule() {
+    using enum Fact;
     return {
         .code = "stale-leave-intent",
         .severity = Severity::Warning,
+        .cluster = {.requiresAll = {RunsSerf},
+                    .excludedBy = {PoolPartitioned},
+                    .report = reportStaleLeaveIntents},
+        .probes = {Probe::Poll},
     };
 }
 

@@ -1,14 +1,9 @@
 #pragma once
 
-#include <chrono>
 #include <vector>
 
-#include "engine/apps/user_state.h"
 #include "engine/diagnosis/rules/checks/address_checker.h"
-#include "engine/diagnosis/rules/checks/leave_intent_checker.h"
-#include "engine/diagnosis/rules/checks/replica_checker.h"
 #include "engine/diagnosis/rules/checks/rtt_checker.h"
-#include "engine/diagnosis/rules/checks/serf_state_checker.h"
 #include "engine/poller/event.h"
 
 namespace swimscope::diagnosis {
@@ -19,26 +14,18 @@ namespace swimscope::diagnosis {
 /// other explanations.
 class ConsistencyChecks {
 public:
-    void handleView(const poller::MemberView& view, const apps::UserState& state);
     void handle(base::Instant now, const poller::GossipReceived& event) {
         m_addresses.handleGossip(now, event);
     }
     void handle(const poller::PingCompleted& event) { m_roundTrips.handlePing(event); }
     void handle(const poller::LinkProbed& event);
     void handle(const poller::ReverseProbeReceived& event);
-    void syncWallClock(base::Instant instant, std::chrono::system_clock::time_point time) {
-        m_replicas.syncWallClock(instant, time);
-    }
 
-    void collectFindings(const ClusterSnapshot& snapshot, bool isPartitioned,
-                         std::vector<Finding>& out);
+    void collectFindings(const ClusterSnapshot& snapshot, std::vector<Finding>& out);
 
 private:
     RttChecker m_roundTrips;
     AddressChecker m_addresses;
-    SerfStateChecker m_serf;
-    LeaveIntentChecker m_leaveIntents;
-    ReplicaChecker m_replicas;
 };
 
 }  // namespace swimscope::diagnosis

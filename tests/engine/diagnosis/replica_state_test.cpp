@@ -1,5 +1,3 @@
-#include "engine/diagnosis/rules/checks/replica_checker.h"
-
 #include <gtest/gtest.h>
 
 #include "tests/support/alertmanager_state.h"
@@ -16,7 +14,7 @@ using test::pollWithUserState;
 
 const auto kWall = test::WallTime(1763856000s);  // 2025-11-23 00:00:00 UTC
 
-TEST(ReplicaChecker, ReportsSilenceMissingOnOneReplica) {
+TEST(ReplicaState, ReportsSilenceMissingOnOneReplica) {
     AnalyzerFixture scenario;
     const auto all = memberNames("am", 3);
     scenario.feed(WallClockSynced{kWall});
@@ -39,7 +37,7 @@ TEST(ReplicaChecker, ReportsSilenceMissingOnOneReplica) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(ReplicaChecker, ReportsSilenceExpiredOnOneReplica) {
+TEST(ReplicaState, ReportsSilenceExpiredOnOneReplica) {
     AnalyzerFixture scenario;
     scenario.feed(WallClockSynced{kWall});
     pollWithUserState(scenario, memberNames("am", 2), 4, [](const std::string& observer) {
@@ -53,7 +51,7 @@ TEST(ReplicaChecker, ReportsSilenceExpiredOnOneReplica) {
                                   "am-02: expired at 2025-11-22 23:00:00 UTC"));
 }
 
-TEST(ReplicaChecker, IgnoresSilenceThatIsStillReplicating) {
+TEST(ReplicaState, IgnoresSilenceThatIsStillReplicating) {
     AnalyzerFixture scenario;
     int round = 0;
     pollWithUserState(scenario, memberNames("am", 3), 6, [&](const std::string& observer) {
@@ -69,7 +67,7 @@ TEST(ReplicaChecker, IgnoresSilenceThatIsStillReplicating) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(ReplicaChecker, IgnoresMissingExpiredRecord) {
+TEST(ReplicaState, IgnoresMissingExpiredRecord) {
     AnalyzerFixture scenario;
     scenario.feed(WallClockSynced{kWall});
     pollWithUserState(scenario, memberNames("am", 2), 4, [](const std::string& observer) {
@@ -82,7 +80,7 @@ TEST(ReplicaChecker, IgnoresMissingExpiredRecord) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(ReplicaChecker, ReportsNotificationMissingOnOneReplica) {
+TEST(ReplicaState, ReportsNotificationMissingOnOneReplica) {
     AnalyzerFixture scenario;
     pollWithUserState(scenario, memberNames("am", 3), 4, [](const std::string& observer) {
         AlertmanagerBuilder builder;
@@ -98,7 +96,7 @@ TEST(ReplicaChecker, ReportsNotificationMissingOnOneReplica) {
         test::hasEvidence(scenario.find(CauseCode::StateDiverged), "am-01 and am-02: present"));
 }
 
-TEST(ReplicaChecker, LaggingReplicaIsOneFinding) {
+TEST(ReplicaState, LaggingReplicaIsOneFinding) {
     AnalyzerFixture scenario;
     pollWithUserState(scenario, memberNames("am", 2), 4, [](const std::string& observer) {
         AlertmanagerBuilder builder;
@@ -120,7 +118,7 @@ base::Bytes makeOrganizationState(const std::string& number, const std::string& 
         {{"notificationlog:" + number, {}}, {"silences:" + number, parts->back().data}});
 }
 
-TEST(ReplicaChecker, ReportsDisjointGrafanaOrganizations) {
+TEST(ReplicaState, ReportsDisjointGrafanaOrganizations) {
     AnalyzerFixture scenario;
     pollWithUserState(scenario, memberNames("gf", 3), 4, [](const std::string& observer) {
         return observer == "gf-03" ? makeOrganizationState("7", "two")
@@ -136,7 +134,7 @@ TEST(ReplicaChecker, ReportsDisjointGrafanaOrganizations) {
         << "silences are not replicated across organizations: " << scenario.dump();
 }
 
-TEST(ReplicaChecker, ReportsMissingSilenceWithinOrganization) {
+TEST(ReplicaState, ReportsMissingSilenceWithinOrganization) {
     AnalyzerFixture scenario;
     scenario.feed(WallClockSynced{kWall});
     pollWithUserState(scenario, memberNames("gf", 2), 4, [](const std::string& observer) {

@@ -1,5 +1,3 @@
-#include "engine/diagnosis/rules/checks/serf_state_checker.h"
-
 #include <gtest/gtest.h>
 
 #include "engine/apps/serf/serf_state_codec.h"
@@ -29,7 +27,7 @@ base::Bytes makeSerfState(std::uint64_t eventClock, std::vector<std::string> lef
     return encode(state);
 }
 
-TEST(SerfStateChecker, ReportsLaggingClock) {
+TEST(SerfState, ReportsLaggingClock) {
     AnalyzerFixture scenario;
     pollWithUserState(scenario, memberNames("s", 3), 4, [](const std::string& observer) {
         return makeSerfState(observer == "s-02" ? 40 : 100);
@@ -39,7 +37,7 @@ TEST(SerfStateChecker, ReportsLaggingClock) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(SerfStateChecker, LagPersistsWhenAgentMissesRound) {
+TEST(SerfState, LagPersistsWhenAgentMissesRound) {
     AnalyzerFixture scenario;
     const auto all = memberNames("s", 3);
     const auto state = [](const std::string& observer) {
@@ -52,7 +50,7 @@ TEST(SerfStateChecker, LagPersistsWhenAgentMissesRound) {
     }
 }
 
-TEST(SerfStateChecker, DetectsLagWithInfrequentPolling) {
+TEST(SerfState, DetectsLagWithInfrequentPolling) {
     AnalyzerFixture scenario;
     for (int i = 0; i < 4; ++i) {
         pollWithUserState(scenario.wait(5min), memberNames("s", 3), 1,
@@ -63,7 +61,7 @@ TEST(SerfStateChecker, DetectsLagWithInfrequentPolling) {
     EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 1u) << scenario.dump();
 }
 
-TEST(SerfStateChecker, AdvancingClocksDoNotLag) {
+TEST(SerfState, AdvancingClocksDoNotLag) {
     AnalyzerFixture scenario;
     std::uint64_t clock = 100;
     pollWithUserState(scenario, memberNames("s", 3), 6,
@@ -71,7 +69,7 @@ TEST(SerfStateChecker, AdvancingClocksDoNotLag) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(SerfStateChecker, IgnoresClockResetAfterClusterRestart) {
+TEST(SerfState, IgnoresClockResetAfterClusterRestart) {
     AnalyzerFixture scenario;
     const auto all = memberNames("s", 3);
     pollWithUserState(scenario, all, 4, [](const std::string&) { return makeSerfState(160); });
@@ -79,7 +77,7 @@ TEST(SerfStateChecker, IgnoresClockResetAfterClusterRestart) {
     EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 0u) << scenario.dump();
 }
 
-TEST(SerfStateChecker, RemovesDeadNodeOnceSerfReapsIt) {
+TEST(SerfState, RemovesDeadNodeOnceSerfReapsIt) {
     AnalyzerFixture scenario;
     const auto all = memberNames("s", 3);
     const auto rounds = [&](int count, const std::vector<std::string>& failed) {
@@ -97,7 +95,7 @@ TEST(SerfStateChecker, RemovesDeadNodeOnceSerfReapsIt) {
     EXPECT_TRUE(scenario.status().headline.healthy) << scenario.status().headline.text.english();
 }
 
-TEST(SerfStateChecker, AcknowledgedNodeStaysDeadUntilItReturns) {
+TEST(SerfState, AcknowledgedNodeStaysDeadUntilItReturns) {
     AnalyzerFixture scenario;
     const auto all = memberNames("s", 3);
     const auto rounds = [&](int count) {
@@ -135,7 +133,7 @@ TEST(SerfStateChecker, AcknowledgedNodeStaysDeadUntilItReturns) {
     EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
 }
 
-TEST(SerfStateChecker, ReportsForceLeftMemberStillListedAsFailed) {
+TEST(SerfState, ReportsForceLeftMemberStillListedAsFailed) {
     AnalyzerFixture scenario;
     const auto all = memberNames("s", 4);
     const auto state = [](const std::string& observer) {
@@ -145,7 +143,7 @@ TEST(SerfStateChecker, ReportsForceLeftMemberStillListedAsFailed) {
     EXPECT_TRUE(scenario.findings().empty())
         << "the leave intent may still be spreading: " << scenario.dump();
     pollWithUserState(scenario, all, 2, state);
-    EXPECT_EQ(scenario.text(CauseCode::StaleMember),
+    ASSERT_EQ(scenario.text(CauseCode::StaleMember),
               "Stale entry: db-3 has left, but s-03 still lists it as failed");
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StaleMember),
                                   "Listed as left by: s-01, s-02 and s-04"));
@@ -155,13 +153,13 @@ TEST(SerfStateChecker, ReportsForceLeftMemberStillListedAsFailed) {
               "Check that db-3 is permanently gone. If it is, run force-leave for it on s-03.");
 }
 
-TEST(SerfStateChecker, ReportsForceLeftMemberUntilReaped) {
+TEST(SerfState, ReportsForceLeftMemberUntilReaped) {
     AnalyzerFixture scenario;
     const auto all = memberNames("s", 3);
     scenario.pollAll(all, [](test::ViewBuilder& view) {
         view.dead("db-3", 2).state(makeSerfState(5, {"db-3"}));
     });
-    EXPECT_EQ(scenario.text(CauseCode::StaleMember),
+    ASSERT_EQ(scenario.text(CauseCode::StaleMember),
               "Stale entry: db-3 was forced to leave, but s-01, s-02 and s-03 list it as dead");
     EXPECT_EQ(scenario.find(CauseCode::StaleMember)->severity, Severity::Info);
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
@@ -170,7 +168,7 @@ TEST(SerfStateChecker, ReportsForceLeftMemberUntilReaped) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(SerfStateChecker, FailedSwimscopeNodeIsInfoEvenAfterMemberlistReapsIt) {
+TEST(SerfState, FailedSwimscopeNodeIsInfoEvenAfterMemberlistReapsIt) {
     const auto all = memberNames("s", 2);
     AnalyzerFixture scenario;
     scenario.pollRound(all, [](test::ViewBuilder& view) {

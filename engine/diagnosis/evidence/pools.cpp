@@ -1,0 +1,452 @@
+#include "engine/diagnosis/evidence/pools.h"
+
+#include <algorithm>
+#include <charconv>
+#include <map>
+#include <set>
+
+#include "engine/diagnosis/evidence/evidence.h"
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/thresholds.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using MemberList = std::vector<const MemberStatus*>;
+
+const std::string& getSite(const apps::MemberRole& role) {
+    return role.product == "Nomad" ? role.region : role.datacenter;
+}
+
+bool isRunningServer(const MemberStatus& status) {
+    return status.verdict() == Verdict::Alive || status.verdict() == Verdict::Suspect;
+}
+
+/// Returns a member that shows the responder's application: the responder itself, unless it is
+/// unidentified or a Swimscope node. Returns null if there is no such member.
+const MemberStatus* findPoolSample(const ClusterSnapshot& snapshot, std::size_t responder) {
+    const poller::MemberView& view = snapshot.view(responder);
+    const MemberStatus* sample = findStatus(snapshot, view.observer);
+    for (auto row = view.rows.begin(); !sample || sample->isSwimscopeNode(); ++row) {
+        if (row == view.rows.end()) {
+            return nullptr;
+        }
+        sample = findStatus(snapshot, row->name());
+    }
+    return sample;
+}
+
+std::string detectApplication(const Observations& observed, const MemberStatus& sample) {
+    if (!sample.role()->product.empty()) {
+        return sample.role()->product;
+    }
+    // The dskit products differ only in the keys of their optional rings.
+    constexpr std::pair<std::string_view, const char*> kRingProducts[] = {
+        {"/scheduler", "Loki"},
+        {"/index-gateway", "Loki"},
+        {"/metrics-generator", "Tempo"},
+        {"/overrides-exporter", "Mimir"}};
+    const auto& rings = observed.store.appStates.ringHealth().rings();
+    for (const auto& entry : rings) {
+        for (const auto& [suffix, product] : kRingProducts) {
+            if (entry.first.ends_with(suffix)) {
+                return product;
+            }
+        }
+    }
+    return observed.store.appStates.serf().findAgent(sample.name()) ? "Serf"
+           : rings.empty()                                          ? ""
+                                                                    : "dskit";
+}
+
+std::vector<Pool> groupResponders(const Observations& observed) {
+    const bool areSeparate = observed.partitions.areSeparateClusters();
+    std::map<std::pair<bool, std::size_t>, Pool> byKey;
+    for (std::size_t responder = 0; responder < observed.snapshot.responderCount(); ++responder) {
+        const MemberStatus* sample = findPoolSample(observed.snapshot, responder);
+        if (!sample) {
+            continue;
+        }
+        const bool hasOnlyServers = apps::isInServerPool(*sample->role(), sample->name());
+        const bool isWan = hasOnlyServers && sample->role()->product == "Consul";
+        Pool& pool = byKey[{isWan, areSeparate ? observed.partitions.groupIndex(responder) : 0}];
+        if (pool.responders.empty()) {
+            pool.hasOnlyServers = hasOnlyServers;
+            pool.summary.application = detectApplication(observed, *sample);
+            pool.summary.pool = isWan ? "WAN" : pool.summary.application == "Consul" ? "LAN" : "";
+        }
+        pool.responders.push_back(responder);
+    }
+    std::vector<Pool> pools;
+    for (auto& entry : byKey) {
+        pools.push_back(std::move(entry.second));
+    }
+    return pools;
+}
+
+/// Returns true if a responder of the pool lists the member, in memberlist or in Serf.
+bool isListedInPool(const Observations& observed, const Pool& pool, std::size_t member) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    return std::any_of(pool.responders.begin(), pool.responders.end(), [&](std::size_t responder) {
+        if (snapshot.reportedState(member, responder)) {
+            return true;
+        }
+        const auto* agent =
+            snapshot.verdict(member) == Verdict::Alive
+                ? nullptr
+                : observed.store.appStates.serf().findAgent(snapshot.responderName(responder));
+        return agent && agent->lists->findStatus(snapshot.memberName(member));
+    });
+}
+
+/// Reads the leader announcements of a Consul LAN pool. Returns the announced servers.
+std::set<std::string_view> readElections(const Observations& observed, Pool& pool) {
+    std::set<const SerfStatusTracker::Lists*> lists;
+    std::uint64_t eventClock = 0;
+    for (const std::size_t responder : pool.responders) {
+        const std::string& name = observed.snapshot.responderName(responder);
+        if (const auto* agent = observed.store.appStates.serf().findAgent(name)) {
+            lists.insert(agent->lists);
+            eventClock = std::max(eventClock, agent->clocks[SerfStatusTracker::EventClock]);
+        }
+    }
+    // An agent drops the events from before its join, so no single agent needs to have them all.
+    std::set<std::pair<std::uint64_t, std::string_view>> elections;
+    for (const SerfStatusTracker::Lists* list : lists) {
+        elections.insert(list->leaders.begin(), list->leaders.end());
+    }
+    std::set<std::string_view> leaders;
+    for (const auto& [ltime, leader] : elections) {
+        leaders.insert(leader);
+        pool.summary.announcedLeader = leader;
+    }
+    pool.summary.elections = elections.size();
+    // Serf starts the clock at 1, and every agent adopts the highest value of its peers.
+    pool.hasNeverElected = eventClock == 1;
+    return leaders;
+}
+
+void readBootstrapTags(const MemberList& servers, ServerSet& set) {
+    const bool isAnyRunning = !set.alive.empty();
+    std::map<std::size_t, std::size_t> counts;
+    for (const MemberStatus* server : servers) {
+        const std::string& text = server->role()->expect;
+        std::uint16_t expect = 0;
+        std::from_chars(text.data(), text.data() + text.size(), expect);
+        if (expect > 0 && isRunningServer(*server) == isAnyRunning) {
+            ++counts[expect];
+        }
+        if (server->role()->isBootstrap && isRunningServer(*server)) {
+            set.bootstrapping.emplace_back(server->name());
+        }
+    }
+    const auto typical = std::max_element(counts.begin(), counts.end(),
+                                          [](auto a, auto b) { return a.second < b.second; });
+    set.expect = counts.empty() ? 0 : typical->first;
+    set.hasBootstrapConflict = set.bootstrapping.size() > 1 || (isAnyRunning && counts.size() > 1);
+}
+
+/// Counts the servers that were forced to leave and that Raft still counts. Only a leader can
+/// remove a voter, so a removal takes effect only if a majority was running at that time.
+std::size_t countUnremovedVoters(MemberList failed, std::size_t aliveCount) {
+    std::sort(failed.begin(), failed.end(),
+              [](const auto* a, const auto* b) { return a->verdictSince() < b->verdictSince(); });
+    std::size_t remaining = failed.size();
+    for (const MemberStatus* server : failed) {
+        const auto running = std::count_if(failed.begin(), failed.end(), [&](const auto* other) {
+            return other->history()->failedAt > server->verdictSince();
+        });
+        if (server->verdict() == Verdict::Left &&
+            2 * (aliveCount + static_cast<std::size_t>(running)) > aliveCount + remaining) {
+            --remaining;
+        }
+    }
+    return remaining;
+}
+
+/// Sorts the servers into `alive` and `lost`, and counts the voters. `untagged` contains the failed
+/// and left nodes whose role is unknown.
+void countServers(const MemberList& servers, const MemberList& untagged, ServerSet& set) {
+    std::set<std::string_view> runningIds;
+    std::multiset<base::Instant> joinTimes;
+    for (const MemberStatus* server : servers) {
+        if (isRunningServer(*server)) {
+            set.alive.emplace_back(server->name());
+            runningIds.insert(server->role()->nodeId);
+            joinTimes.insert(server->joinedAt().value_or(base::Instant::min()));
+        }
+    }
+    readBootstrapTags(servers, set);
+    MemberList failed;
+    std::vector<std::string> left;
+    for (const MemberStatus* server : servers) {
+        const std::string& id = server->role()->nodeId;
+        const auto& failedAt = server->history()->failedAt;
+        if (isRunningServer(*server) || (!id.empty() && runningIds.contains(id))) {
+            continue;
+        }
+        if (server->verdict() == Verdict::Left && !failedAt) {
+            left.emplace_back(server->name());
+            continue;
+        }
+        const auto replacement = joinTimes.upper_bound(failedAt.value_or(server->verdictSince()) -
+                                                       kServerReplacementWindow);
+        if (replacement != joinTimes.end() && set.alive.size() >= set.expect) {
+            joinTimes.erase(replacement);
+        } else if (failed.size() < kMaxFindingNodes) {
+            failed.push_back(server);
+            set.lost.emplace_back(server->name());
+        }
+    }
+    set.expectedCount = std::max(set.expect, set.alive.size() + failed.size());
+    std::size_t missing = set.expectedCount - set.alive.size() - failed.size();
+    for (std::size_t i = 0; i < left.size() && missing > 0; ++i, --missing) {
+        set.lost.push_back(left[i]);
+    }
+    // Assume that the remaining missing servers are the untagged nodes, the failed ones first.
+    // Missing servers beyond those have not joined since the running servers started.
+    std::size_t leftCount = 0;
+    for (const MemberStatus* node : missing > 0 ? untagged : MemberList()) {
+        set.untagged.emplace_back(node->name());
+        if (node->verdict() == Verdict::Left && !node->history()->failedAt) {
+            ++leftCount;
+        }
+    }
+    std::size_t failedCount = 0;
+    for (const MemberStatus* node : untagged) {
+        if (failedCount < missing && failed.size() < kMaxFindingNodes &&
+            (node->verdict() != Verdict::Left || node->history()->failedAt)) {
+            failed.push_back(node);
+            ++failedCount;
+        }
+    }
+    const std::size_t absentCount = missing - std::min(missing, failedCount + leftCount);
+    set.voterCount =
+        set.alive.size() + countUnremovedVoters(failed, set.alive.size()) + absentCount;
+}
+
+ServerSet::Quorum inferQuorum(const ClusterSnapshot& snapshot, const Pool& pool,
+                              const ServerSet& set) {
+    using enum ServerSet::Quorum;
+    if (set.alive.empty()) {
+        // The servers of another site may be running behind a failed WAN link.
+        return pool.hasOnlyServers ? Uncertain : Lost;
+    }
+    if (pool.hasNeverElected) {
+        base::Instant due{};
+        for (const std::string& name : set.alive) {
+            due = std::max(due, findStatus(snapshot, name)->verdictSince() + kElectionTime);
+        }
+        const bool canElect =
+            !set.bootstrapping.empty() ||
+            (set.expect > 0 && set.alive.size() >= set.expect && !set.hasBootstrapConflict);
+        if (!canElect ||
+            std::any_of(pool.responders.begin(), pool.responders.end(),
+                        [&](std::size_t i) { return snapshot.view(i).requestedAt >= due; })) {
+            return NeverElected;
+        }
+        snapshot.requestRecheck(due);
+    }
+    // A successor would have announced itself long before memberlist reaps the old leader.
+    const MemberStatus* leader = findStatus(snapshot, pool.summary.announcedLeader);
+    const bool isLeaderGone = leader && !isRunningServer(*leader) && leader->reapedSince();
+    if (set.alive.size() < set.majority() || isLeaderGone) {
+        return Lost;
+    }
+    const bool isLeftUnexplained = std::any_of(
+        set.untagged.begin(), set.untagged.end(),
+        [&](const std::string& name) { return !findStatus(snapshot, name)->history()->failedAt; });
+    return 2 * set.alive.size() <= set.expect && isLeftUnexplained ? Uncertain : Present;
+}
+
+/// Returns the servers of the pool by site, and adds its untagged nodes to `untagged`.
+std::map<std::string, MemberList> collectServers(const Observations& observed, Pool& pool,
+                                                 bool isOnlyPool, MemberList& untagged) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    std::map<std::string, MemberList> sites;
+    for (const std::size_t member : snapshot.memberIndex().servers) {
+        const MemberStatus& status = snapshot.status(member);
+        if (status.role()->product == pool.summary.application && !status.role()->isNonVoter &&
+            status.verdict() != Verdict::Unknown &&
+            (isOnlyPool || isListedInPool(observed, pool, member))) {
+            sites[getSite(*status.role())].push_back(&status);
+        }
+    }
+    std::set<std::string_view> leaders;
+    std::string lanSite;
+    if (!pool.hasOnlyServers) {
+        leaders = readElections(observed, pool);
+        lanSite = sites.empty() ? getSite(*findPoolSample(snapshot, pool.responders[0])->role())
+                                : sites.begin()->first;
+        sites[lanSite];
+    }
+    for (const std::size_t member : snapshot.nontrivialRows()) {
+        const MemberStatus& status = snapshot.status(member);
+        if (status.wasEverListed() || status.serfStatus().empty() || isRunningServer(status) ||
+            !(isOnlyPool || isListedInPool(observed, pool, member))) {
+            continue;
+        }
+        const std::size_t dot = status.name().rfind('.');
+        if (pool.hasOnlyServers && dot != std::string_view::npos) {
+            sites[std::string(status.name().substr(dot + 1))].push_back(&status);
+        } else if (leaders.contains(status.name())) {
+            sites[lanSite].push_back(&status);
+        } else if (!pool.hasOnlyServers) {
+            untagged.push_back(&status);
+        }
+    }
+    return sites;
+}
+
+void addServerSets(const Observations& observed, Pool& pool, bool isOnlyPool) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    MemberList untagged;
+    for (const auto& [site, servers] : collectServers(observed, pool, isOnlyPool, untagged)) {
+        ServerSet set;
+        set.site = set.key = site;
+        countServers(servers, untagged, set);
+        if (pool.hasOnlyServers && set.alive.empty() && set.voterCount == 0) {
+            continue;  // The site was decommissioned.
+        }
+        pool.summary.datacenters.push_back(site);
+        pool.summary.aliveServers += set.alive.size();
+        pool.summary.expectedServers += set.expectedCount;
+        if (snapshot.isOneShot() || snapshot.hasCompletedRound()) {
+            set.quorum = inferQuorum(snapshot, pool, set);
+            pool.serverSets.push_back(std::move(set));
+        }
+    }
+}
+
+/// Removes the sets that repeat another pool's, and gives unrelated sets of one site distinct keys.
+void removeDuplicateServerSets(std::vector<Pool>& pools) {
+    std::map<std::string, std::size_t> lanSites;
+    for (const Pool& pool : pools) {
+        for (const ServerSet& set : pool.serverSets) {
+            if (pool.summary.pool == "LAN") {
+                lanSites[set.site] += set.alive.size();
+            }
+        }
+    }
+    std::map<std::string, std::size_t> uses;
+    for (Pool& pool : pools) {
+        std::erase_if(pool.serverSets, [&](const ServerSet& set) {
+            const auto lan = lanSites.find(set.site);
+            // Clients that never joined the servers of their datacenter do not lack a quorum.
+            return lan != lanSites.end() &&
+                   (pool.summary.pool == "WAN" ||
+                    (pool.hasNeverElected && set.alive.empty() && lan->second > 0));
+        });
+        for (ServerSet& set : pool.serverSets) {
+            if (const std::size_t earlier = uses[set.site]++; earlier > 0) {
+                set.key += "#" + std::to_string(earlier);
+            }
+        }
+    }
+}
+
+}  // namespace
+
+std::vector<Pool> findPools(const Observations& observed) {
+    std::vector<Pool> pools = groupResponders(observed);
+    const std::size_t memberCount = observed.snapshot.memberCount();
+    for (Pool& pool : pools) {
+        pool.summary.nodeCount = pools.size() == 1 ? memberCount : 0;
+        for (std::size_t member = 0; pools.size() > 1 && member < memberCount; ++member) {
+            pool.summary.nodeCount += isListedInPool(observed, pool, member) ? 1 : 0;
+        }
+        if (pool.summary.application == "Consul" || pool.summary.application == "Nomad") {
+            addServerSets(observed, pool, pools.size() == 1);
+        }
+    }
+    std::stable_sort(pools.begin(), pools.end(), [](const Pool& a, const Pool& b) {
+        return a.summary.nodeCount > b.summary.nodeCount;
+    });
+    removeDuplicateServerSets(pools);
+    return pools;
+}
+
+std::vector<Phrase> describeServers(const Pool& pool, const ServerSet& set) {
+    std::vector<Phrase> lines;
+    if (set.expectedCount > 0) {
+        lines.push_back(
+            phrase("Servers alive: {0} of {1} expected", set.alive.size(), set.expectedCount));
+    }
+    if (!set.lost.empty()) {
+        lines.push_back(formatLabeledNames(phrase("Servers that failed or left"), set.lost));
+    }
+    if (!set.untagged.empty()) {
+        lines.push_back(formatLabeledNames(phrase("Failed or left, role unknown"), set.untagged));
+    }
+    if (!pool.summary.announcedLeader.empty()) {
+        lines.push_back(phrase("Last announced leader: {0}", pool.summary.announcedLeader));
+    }
+    return lines;
+}
+
+std::vector<ForeignAgent> extractForeignAgents(const Observations& observed,
+                                               std::vector<Pool>& pools) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    const Pool* home = nullptr;
+    const ServerSet* largest = nullptr;
+    for (const Pool& pool : pools) {
+        for (const ServerSet& set : pool.serverSets) {
+            if (pool.summary.pool != "WAN" &&
+                set.alive.size() > (largest ? largest->alive.size() : 0)) {
+                home = &pool;
+                largest = &set;
+            }
+        }
+    }
+    if (!largest) {
+        return {};
+    }
+    const ServerSet main = *largest;
+    std::vector<ForeignAgent> agents;
+    for (Pool& pool : pools) {
+        if (pool.summary.application != home->summary.application || pool.summary.pool == "WAN") {
+            continue;
+        }
+        // Regions share a pool, and two working datacenters can be observed together. Servers of
+        // another site are misplaced only if they cannot form a Raft cluster of their own.
+        const auto isMisplaced = [&](const ServerSet& set) {
+            if (pool.hasOnlyServers) {
+                return set.site != main.site && set.lost.empty() && main.lost.empty() &&
+                       !set.alive.empty() && set.expect == main.expect &&
+                       set.alive.size() + main.alive.size() == main.expect;
+            }
+            return set.site != main.site &&
+                   (&pool == home ||
+                    (pool.hasNeverElected && set.quorum != ServerSet::Quorum::Present));
+        };
+        std::map<std::string, std::string> sites;
+        for (const ServerSet& set : pool.serverSets) {
+            for (const std::string& name :
+                 isMisplaced(set) ? set.alive : std::vector<std::string>()) {
+                sites.emplace(name, set.site);
+            }
+        }
+        // Consul agents reject a node of another datacenter, so only its own view has its tags.
+        const bool wasMisplaced = std::erase_if(pool.serverSets, isMisplaced) > 0;
+        if (!pool.hasOnlyServers && observed.partitions.isPartitioned() &&
+            (wasMisplaced || &pool == home)) {
+            for (const std::size_t responder : pool.responders) {
+                const poller::MemberView& view = snapshot.view(responder);
+                const poller::ViewRow* row = view.find(view.observer);
+                const apps::MemberRole role =
+                    row ? apps::describeMember(row->identity->meta()) : apps::MemberRole();
+                if (role.product == "Consul" && role.datacenter != main.site) {
+                    sites.emplace(view.observer, role.datacenter);
+                }
+            }
+        }
+        for (const auto& [node, site] : sites) {
+            agents.push_back({node, site, main.site, pool.summary.application});
+        }
+    }
+    return agents;
+}
+
+}  // namespace swimscope::diagnosis

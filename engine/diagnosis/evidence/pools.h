@@ -1,0 +1,84 @@
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "engine/diagnosis/cluster_status.h"
+
+namespace swimscope::diagnosis {
+
+struct Observations;
+
+/// The voting servers of one Consul datacenter or Nomad region, which form one Raft cluster. Gossip
+/// does not carry the Raft configuration, so the voters are inferred from tags and Serf statuses.
+struct ServerSet {
+    enum class Quorum : std::uint8_t {
+        Present,
+        /// Servers left for an unknown reason, or all servers of a remote site are unreachable.
+        Uncertain,
+        Lost,
+        /// Consul has never announced a leader, and the servers have had time to elect one.
+        NeverElected,
+    };
+
+    /// The datacenter or region.
+    std::string site;
+    /// Identifies the set in findings.
+    std::string key;
+    /// Names of the servers that are alive or suspect.
+    std::vector<std::string> alive;
+    /// Names of the servers that failed and were not replaced, and of those that left gracefully
+    /// while they are still needed to meet `expect`.
+    std::vector<std::string> lost;
+    /// Nodes that may be the remaining missing servers. Serf lists them without tags.
+    std::vector<std::string> untagged;
+    /// The most common `expect` tag, or 0 if no server has one.
+    std::size_t expect = 0;
+    /// `expect`, or the number of servers seen if that is higher.
+    std::size_t expectedCount = 0;
+    /// Number of servers that Raft probably counts, including the failed ones.
+    std::size_t voterCount = 0;
+    /// Names of the live servers that have the `bootstrap` tag.
+    std::vector<std::string> bootstrapping;
+    /// True if several live servers have the `bootstrap` tag or their `expect` tags differ.
+    bool hasBootstrapConflict = false;
+    Quorum quorum = Quorum::Present;
+
+    std::size_t majority() const { return voterCount / 2 + 1; }
+};
+
+/// The nodes that gossip with each other, or would without a partition. Consul's LAN and WAN pools
+/// and unrelated clusters are separate pools.
+struct Pool {
+    PoolSummary summary;
+    /// Indexes of the responders in the ClusterSnapshot.
+    std::vector<std::size_t> responders;
+    /// True for Consul's WAN pool and for Nomad, where a name is a server name and its site.
+    bool hasOnlyServers = false;
+    /// True if the event clocks show that no Consul leader has ever announced itself.
+    bool hasNeverElected = false;
+    /// A set that is visible in both a LAN and a WAN pool belongs to the LAN pool. Empty until all
+    /// nodes have been polled.
+    std::vector<ServerSet> serverSets;
+};
+
+/// Returns the pools of the responding nodes, largest first.
+std::vector<Pool> findPools(const Observations& observed);
+
+/// Returns the evidence lines about the servers and the announced leader.
+std::vector<base::Phrase> describeServers(const Pool& pool, const ServerSet& set);
+
+/// An agent that is probably configured for the wrong Consul datacenter or Nomad region.
+struct ForeignAgent {
+    std::string node;
+    std::string site;
+    /// The site of most servers.
+    std::string expectedSite;
+    std::string application;
+};
+/// Returns the foreign agents and removes their server sets from `pools`.
+std::vector<ForeignAgent> extractForeignAgents(const Observations& observed,
+                                               std::vector<Pool>& pools);
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,186 @@
+#include <map>
+
+#include <gtest/gtest.h>
+
+#include "engine/apps/serf/serf_state_codec.h"
+#include "tests/support/analyzer_fixture.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// One Consul pool. Nodes in `failed` and `left` are only names in Serf's state.
+struct ConsulPool {
+    std::map<std::string, apps::Tags> running;
+    std::vector<std::string> failed = {};
+    std::vector<std::string> left = {};
+    std::vector<std::string> leaders = {};
+
+    void feed(test::AnalyzerFixture& scenario) const {
+        apps::SerfPushPull state;
+        state.eventLTime = 1;
+        for (const std::string& leader : leaders) {
+            state.events.emplace_back(apps::SerfEventSlot{
+                state.eventLTime++,
+                {{"consul:new-leader", base::toBytes(std::string_view(leader))}}});
+        }
+        state.leftMembers = left;
+        for (const auto* names : {&failed, &left}) {
+            for (const std::string& name : *names) {
+                state.statusLTimes[name] = 1;
+            }
+        }
+        for (const auto& observer : running) {
+            test::ViewBuilder view(observer.first);
+            for (const auto& [name, tags] : running) {
+                view.alive(name).tags(tags);
+            }
+            scenario.feedView(view.state(apps::encode(state)));
+        }
+    }
+    void depart(const std::string& name, std::vector<std::string>& list) {
+        running.erase(name);
+        std::erase(failed, name);
+        list.push_back(name);
+    }
+};
+
+ConsulPool makeConsulServers(int count, const std::string& suffix = {}) {
+    ConsulPool pool{.running = {}, .leaders = {"s1"}};
+    for (int i = 1; i <= count; ++i) {
+        const std::string name = "s" + std::to_string(i);
+        pool.running[name + suffix] = {
+            {"role", "consul"}, {"dc", "dc1"}, {"expect", "3"}, {"id", name}};
+    }
+    return pool;
+}
+
+/// Polls the pools for long enough that earlier views are stale.
+void pollConsul(test::AnalyzerFixture& scenario, const std::vector<ConsulPool>& pools) {
+    for (int round = 0; round < 8; ++round) {
+        scenario.wait(5s);
+        for (const ConsulPool& pool : pools) {
+            pool.feed(scenario);
+        }
+        scenario.pollRound({}).status();
+    }
+}
+
+TEST(ServerRules, SummarizesLanAndWanPools) {
+    test::AnalyzerFixture scenario;
+    ConsulPool lan = makeConsulServers(3);
+    lan.running["c1"] = {{"role", "node"}, {"dc", "dc1"}};
+    lan.running["replica"] = {{"role", "consul"}, {"dc", "dc1"}, {"read_replica", "1"}};
+    lan.leaders = {"s1", "s3"};
+    ConsulPool wan = makeConsulServers(3, ".dc1");
+    wan.leaders = {};
+    pollConsul(scenario, {lan, wan});
+    EXPECT_EQ(scenario.status().pools,
+              (std::vector<PoolSummary>{{"Consul", "LAN", {"dc1"}, 5, 3, 3, "s3", 2},
+                                        {"Consul", "WAN", {"dc1"}, 3, 3, 3, "", 0}}));
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum) + scenario.count(CauseCode::ServerLost), 0u);
+}
+
+TEST(ServerRules, FailedServerStaysLostAfterAutopilotRemovesIt) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(5);
+    pollConsul(scenario, {pool});
+    pool.depart("s5", pool.left);
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.count(CauseCode::ServerLost), 0u) << "a graceful leave: " << scenario.dump();
+    for (auto* list : {&pool.failed, &pool.left}) {
+        pool.depart("s4", *list);
+        pollConsul(scenario, {pool});
+        EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Consul server lost in dc1: s4");
+    }
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::ServerLost),
+                                  "The quorum survives 1 more server failure"));
+    pool.running["s6"] = makeConsulServers(6).running["s6"];
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.count(CauseCode::ServerLost), 0u) << scenario.dump();
+}
+
+TEST(ServerRules, ForceLeaveDoesNotRestoreQuorum) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    for (auto* list : {&pool.failed, &pool.left}) {
+        pool.depart("s2", *list);
+        pool.depart("s3", *list);
+        pollConsul(scenario, {pool});
+        EXPECT_EQ(scenario.text(CauseCode::NoQuorum),
+                  "No quorum in dc1: too few Consul servers are alive");
+    }
+}
+
+TEST(ServerRules, QuorumIsUncertainIfServersLeftBeforeMonitoring) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(1);
+    pool.left = {"s2", "s3"};
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+    ASSERT_EQ(scenario.text(CauseCode::ServerLost), "Consul servers lost in dc1: s2 and s3");
+    EXPECT_EQ(scenario.find(CauseCode::ServerLost)->severity, Severity::Critical);
+}
+
+TEST(ServerRules, NamesGroupWithMajority) {
+    test::AnalyzerFixture scenario;
+    ConsulPool majority = makeConsulServers(3);
+    ConsulPool minority = majority;
+    majority.depart("s3", majority.failed);
+    minority.depart("s1", minority.failed);
+    minority.depart("s2", minority.failed);
+    pollConsul(scenario, {majority, minority});
+    EXPECT_EQ(scenario.text(CauseCode::NoQuorum),
+              "No quorum in part of dc1: the majority is s1 and s2");
+}
+
+TEST(ServerRules, ReportsClusterThatIsStillBootstrapping) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(2);
+    pool.leaders = {};
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.text(CauseCode::NoQuorum),
+              "No quorum in dc1: Consul has never elected a leader");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(ServerRules, ReportsConflictingBootstrapSettings) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pool.running["s2"]["expect"] = "5";
+    pollConsul(scenario, {pool});
+    ASSERT_EQ(scenario.text(CauseCode::BootstrapMismatch),
+              "Bootstrap mismatch: bootstrap_expect differs in dc1");
+    EXPECT_EQ(scenario.find(CauseCode::BootstrapMismatch)->nodes[0], "s2");
+    pool.running["s1"]["bootstrap"] = pool.running["s3"]["bootstrap"] = "1";
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.text(CauseCode::BootstrapMismatch),
+              "Bootstrap mismatch: several servers in dc1 bootstrap alone");
+}
+
+TEST(ServerRules, ReportsAgentOfAnotherDatacenterUnlessThatHasALeader) {
+    test::AnalyzerFixture scenario;
+    ConsulPool other{.running = {{"x1", {{"role", "node"}, {"dc", "dc2"}}}}};
+    pollConsul(scenario, {makeConsulServers(3), other});
+    EXPECT_EQ(scenario.text(CauseCode::DatacenterMismatch),
+              "Datacenter mismatch: x1 is in dc2, not dc1");
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+    other.running["x2"] = {{"role", "consul"}, {"dc", "dc2"}, {"bootstrap", "1"}};
+    other.leaders = {"x2"};
+    pollConsul(scenario, {makeConsulServers(3), other});
+    EXPECT_EQ(scenario.count(CauseCode::DatacenterMismatch), 0u) << scenario.dump();
+}
+
+TEST(ServerRules, ReportsChangedNodeId) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pollConsul(scenario, {pool});
+    pool.running["s2"]["id"] = "new";
+    pollConsul(scenario, {pool});
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::NodeIdChanged), "The ID was s2 and is now new"));
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis
