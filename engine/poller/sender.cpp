@@ -67,7 +67,8 @@ void Sender::sendPaddedPing(const base::Endpoint& to, std::uint32_t seqNo, std::
     const base::Bytes shortest = encode(wire::kMinPingPadding);
     const base::BytesView view(shortest);
     const std::size_t minSize =
-        wire::encodePacket(std::span(&view, 1), m_security, {.compress = false}).size();
+        wire::encodePacket(std::span(&view, 1), m_security.forRequests(to), {.compress = false})
+            .size();
     sendPacket(to, size < minSize ? encodePing(seqNo, node)
                                   : encode(wire::kMinPingPadding + size - minSize));
 }
