@@ -19,9 +19,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// A conflict over the local node's name is reported for this long after the last response from the
-/// conflicting node.
-constexpr base::Duration kNameConflictTtl = 5s;
 /// Without new events, the status is reevaluated after this interval to update time-dependent
 /// results.
 constexpr base::Duration kReevaluateInterval = 1s;
@@ -100,17 +97,6 @@ std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snap
         }
     }
     std::vector<Finding> all = std::move(results.findings);
-    if (store.nameConflict.seenAt &&
-        snapshot.now() < *store.nameConflict.seenAt + kNameConflictTtl) {
-        all.push_back(FindingBuilder(CauseCode::DuplicateName, Severity::Warning, store.self)
-                          .text(base::phrase("Duplicate node name: {0} is already used by {1}",
-                                             store.self, store.nameConflict.address.toString()))
-                          .evidence(base::phrase("The cluster does not list the local node because "
-                                                 "another node has the same name"))
-                          .advice(base::phrase("Join with a different node name."))
-                          .culprit(store.self)
-                          .build());
-    }
     for (Finding& finding : all) {
         if (finding.evidence.empty()) {
             addAddressEvidence(snapshot, finding);
@@ -186,6 +172,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
             (finding.since >= coverageGap.from && finding.since <= coverageGap.until);
     }
     findingTracker.update(now, std::move(findings));
+    addProbeRequests(snapshot, findingTracker.heldFindings(), probeRequests);
 
     auto next = std::make_shared<ClusterStatus>();
     next->at = now;

@@ -63,7 +63,7 @@ struct InputVisitor {
     }
     bool operator()(const poller::GossipReceived& event) {
         store.suspicions.handleGossip(now, event);
-        store.checks.handle(now, event);
+        store.names.handleGossip(now, event);
         return true;
     }
     bool operator()(const poller::PingCompleted& event) {
@@ -92,7 +92,7 @@ struct InputVisitor {
         store.timings.handleReverseProbe(now, event);
         store.reachability.handleReverseProbe(now, event);
         store.paths.handleProbeTimeout(event.probeTimeout);
-        store.checks.handle(event);
+        store.names.handleReverseProbe(now, event);
         return true;
     }
     /// A join requires an evaluation only if it ends a suspicion, because thousands of nodes may

@@ -107,7 +107,68 @@ inline constexpr base::Duration kJointFailureWindow = std::chrono::seconds(60);
 
 // Life cycle
 
+/// Time between a leave and the exit of the process. Consul's default leave_drain_time is 5 s, and
+/// its leave propagation delay is 3 s.
+inline constexpr base::Duration kLeaveGraceTime = std::chrono::seconds(10);
+/// Time after a port closes in which a supervisor restarts the process or a leave reaches the
+/// member views: two poll intervals.
+inline constexpr base::Duration kExitGraceTime = std::chrono::seconds(10);
+/// A response shows for this long that the process is running: three poll intervals.
+inline constexpr base::Duration kResponseValidity = std::chrono::seconds(15);
+/// Time after a restart until all member views show the node alive: three poll intervals.
+inline constexpr base::Duration kRejoinTime = std::chrono::seconds(15);
+/// Restarts within this window belong to one rolling restart or crash loop. Kubernetes resets its
+/// restart backoff after the same time.
+inline constexpr base::Duration kRestartWindow = std::chrono::minutes(10);
+/// A completed restart is reported for this long. It is also the longest pause between two steps of
+/// a rolling restart. Chosen to exceed typical readiness delays.
+inline constexpr base::Duration kRestartReportTime = std::chrono::seconds(90);
+/// In a rolling restart, a node is expected to return within the longest earlier downtime
+/// multiplied by this factor. Chosen to tolerate the error of one poll interval.
+inline constexpr int kRestartTimeFactor = 2;
+/// Number of crashes at one address that make a crash loop. Two can be a failed start and a retry.
+inline constexpr std::size_t kCrashLoopExits = 3;
+/// A new node at another address replaces a node that went down if it joined in this period around
+/// the failure. Rollouts may start the new node first, and autoscalers need time to boot a host.
+inline constexpr base::Duration kReplacementLeadTime = std::chrono::seconds(30);
+inline constexpr base::Duration kReplacementDelay = std::chrono::minutes(3);
+/// Minimum number of such replacements. A single join near a failure can be a coincidence.
+inline constexpr std::size_t kMinReplacements = 2;
+/// memberlist keeps a dead entry for this long with WAN timing, and reaps it at the end of the next
+/// probe round (protocol.md 5.7). Two rounds with LAN timing take kReapTimePerMember per member.
+inline constexpr base::Duration kDeadEntryRetention = std::chrono::seconds(60);
+inline constexpr base::Duration kReapTimePerMember = std::chrono::seconds(2);
+/// A node is flapping after this many recoveries within kFlapWindow, and until kFlapExpiry after
+/// the last one. Healthy Serf clusters showed no recoveries in the interoperability tests.
+inline constexpr std::int64_t kFlapThreshold = 3;
+inline constexpr base::Duration kFlapWindow = std::chrono::minutes(10);
+inline constexpr base::Duration kFlapExpiry = std::chrono::minutes(2);
+/// Recoveries within this time are one event, seen in several member views of one poll round.
+inline constexpr base::Duration kRecoveryMergeWindow = std::chrono::seconds(8);
+
 // Names and addresses
+
+/// Time for which the names that responded at an address, and gossiped addresses, remain evidence.
+/// Chosen to span several polls of a rotating sample.
+inline constexpr base::Duration kAddressEvidenceTime = std::chrono::minutes(2);
+/// A name conflict is reported for this long after the last response of either process: two poll
+/// intervals. kIntermittentHoldTime bridges longer gaps.
+inline constexpr base::Duration kNameConflictTime = std::chrono::seconds(10);
+/// A process needs at least this long to exit and respond at another address.
+inline constexpr base::Duration kMinMoveTime = std::chrono::seconds(1);
+/// Time within which peers mark a node dead after a new node has taken its address. It exceeds the
+/// maximum suspicion timeout of a small cluster with LAN timing (protocol.md 5.3).
+inline constexpr base::Duration kAddressHandoverTime = std::chrono::seconds(60);
+/// Number of consecutive reverse probes with the same mismatch. One can cross a restart.
+inline constexpr std::size_t kMinSourceMismatches = 2;
+/// Nodes that appear within this time of each other joined together: two poll intervals.
+inline constexpr base::Duration kJointJoinWindow = std::chrono::seconds(10);
+/// A merge is reported for this long. Chosen so that an operator who is alerted still sees it.
+inline constexpr base::Duration kMergeReportTime = std::chrono::hours(1);
+/// A new process sends at most kNewProcessPings pings before Swimscope lists it, and then at most
+/// kMaxPingsPerSecond. LAN timing has one probe per second, and indirect probes add to that.
+inline constexpr double kNewProcessPings = 15;
+inline constexpr double kMaxPingsPerSecond = 2;
 
 // Configuration and endpoint checks
 
@@ -185,5 +246,16 @@ inline constexpr base::Duration kMinClockSkew = std::chrono::seconds(30);
 inline constexpr base::Duration kCheckDuration = std::chrono::seconds(10);
 
 // Finding history
+
+/// Rule::holdTime for evidence that is sampled, such as lost packets: six poll intervals.
+inline constexpr base::Duration kIntermittentHoldTime = std::chrono::seconds(30);
+/// Rule::holdTime that bridges one poll round: the five-second interval plus the round itself.
+inline constexpr base::Duration kPollRoundHoldTime = std::chrono::seconds(7);
+/// A node's finding returns to its previous cause only after the evidence for the current cause has
+/// been absent for this long: three poll intervals.
+inline constexpr base::Duration kCauseReversalDelay = std::chrono::seconds(15);
+/// A finding that returns within this time of being resolved is counted as a recurrence. Equal to
+/// the windows for crash loops and flapping.
+inline constexpr base::Duration kRecurrenceWindow = std::chrono::minutes(10);
 
 }  // namespace swimscope::diagnosis

@@ -17,6 +17,25 @@ Facts Evidence::factsOf(const ClusterSnapshot& snapshot, std::string_view name) 
     return known == nodes.end() ? cluster : known->second.facts | cluster;
 }
 
+std::vector<const NodeEvidence*> Evidence::nodesWith(Facts required, Facts excluded) const {
+    std::vector<const NodeEvidence*> found;
+    for (const auto& [member, entry] : nodes) {
+        if (entry.facts.hasAll(required) && !entry.facts.hasAny(excluded)) {
+            found.push_back(&entry);
+        }
+    }
+    return found;
+}
+
+std::vector<std::string> listNames(const std::vector<const NodeEvidence*>& nodes) {
+    std::vector<std::string> names;
+    names.reserve(nodes.size());
+    for (const NodeEvidence* node : nodes) {
+        names.emplace_back(node->name());
+    }
+    return names;
+}
+
 Evidence collectEvidence(const Observations& observed) {
     const ClusterSnapshot& snapshot = observed.snapshot;
     Evidence evidence;

@@ -47,6 +47,8 @@ struct NodeEvidence {
     const Reachability* reach;
     /// The node's facts and, once collectEvidence() returns, the facts about the cluster.
     Facts facts = {};
+    /// The node that replaced this one. Set with Fact::HasSuccessor.
+    std::string_view successor = {};
 
     std::string_view name() const { return status.name(); }
 };
@@ -79,7 +81,11 @@ struct Evidence {
     /// Returns the facts about the named node, or only the facts about the cluster if the node has
     /// no entry.
     Facts factsOf(const ClusterSnapshot& snapshot, std::string_view name) const;
+    /// Returns the nodes that have all of `required` and none of `excluded`, in member order.
+    std::vector<const NodeEvidence*> nodesWith(Facts required, Facts excluded = {}) const;
 };
+
+std::vector<std::string> listNames(const std::vector<const NodeEvidence*>& nodes);
 
 /// Runs the collectors below in the order of their declaration. A collector may read the facts of
 /// earlier collectors.

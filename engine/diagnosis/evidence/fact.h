@@ -22,7 +22,8 @@ enum class Fact : std::uint8_t {
     LateAcks,         ///< Acks arrive later than the probe timeout.
     LinkDown,         ///< The node and a peer cannot reach each other.
     RepeatedRefutes,  ///< The node keeps refuting suspicions.
-    Restarted,        ///< The node's process restarted.
+    Restarted,        ///< The process at the node's address keeps exiting and restarting.
+    PortClosed,       ///< The node's port has closed, and no peer has confirmed a failure yet.
     Renamed,          ///< A different name responds at the node's address.
 
     // Responses to polls and to endpoint checks. A healthy endpoint has none of the first group.
@@ -112,10 +113,29 @@ enum class Fact : std::uint8_t {
     FailedTogether,
 
     // Life cycle (evidence/lifecycle_evidence.cpp).
-    VerdictDead,  ///< The node's verdict is Dead.
+    VerdictDead,       ///< The node's verdict is Dead.
+    IsSwimscope,       ///< The node is run by a Swimscope instance.
+    Answers,           ///< The node recently accepted a connection or sent a response of any kind.
+    ProcessExited,     ///< The node's own host refuses connections, and the node sends no acks.
+    HostSilent,        ///< Connections to the node's host time out or have no route.
+    FailureConfirmed,  ///< Peers report the node down, or no peer is left to report on it.
+    Returned,          ///< The node is running again after its process exited.
+    Rejoining,         ///< The node returned so recently that member views may still show it down.
+    ReturnExpected,    ///< The node is down for no longer than the nodes that restarted before it.
+    HasSuccessor,      ///< The node is down, and a new node has taken its place.
 
     // Names and addresses (evidence/identity_evidence.cpp).
     AddressContested,  ///< Another name responds at the node's advertised address.
+    /// The node advertises an unspecified address, or a loopback address among routable ones.
+    AddressInvalid,
+    /// The node advertises an address that many hosts have, and has never responded there.
+    AddressHostLocal,
+    /// The node responds only at an address that it does not advertise, unlike other nodes.
+    RespondsElsewhere,
+    NeverResponded,  ///< The node has never responded to this host.
+    OtherFamily,     ///< The node's IP version is unreachable from its peers or from this host.
+    /// The node responds at a new address, while peers list a dead node with its name at another.
+    AddressRejected,
 
     // Applications (evidence/application_evidence.cpp).
     RunsSerf,  ///< Cluster: the nodes run Serf, Consul or Nomad.
@@ -169,5 +189,10 @@ private:
     /// One bit for each value of Fact's underlying type.
     std::array<std::uint64_t, 4> m_words{};
 };
+
+/// The symptoms that a node has while it is down or cannot be contacted.
+inline constexpr Facts kOutageSymptoms{Fact::ReportedDead, Fact::ReportedSuspect, Fact::Missing,
+                                       Fact::Reaped,       Fact::FetchFailed,     Fact::NoAck,
+                                       Fact::LinkDown,     Fact::PortClosed};
 
 }  // namespace swimscope::diagnosis

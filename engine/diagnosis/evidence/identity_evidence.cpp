@@ -1,7 +1,261 @@
+#include <algorithm>
+#include <array>
+#include <map>
+#include <tuple>
+
+#include "engine/base/allow_list.h"
 #include "engine/diagnosis/evidence/evidence.h"
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/rules/addresses.h"
+#include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
 
-void collectIdentityEvidence(const Observations&, Evidence&) {}
+namespace {
+
+/// Returns the network that contains `ip` if every host has its own copy of that network by
+/// default, and otherwise null.
+const base::Cidr* findHostLocalNetwork(const base::IpAddress& ip) {
+    static const std::array<base::Cidr, 5> kNetworks{{
+        {base::IpAddress::v4(172, 17, 0, 0), 16},     // Docker
+        {base::IpAddress::v4(10, 88, 0, 0), 16},      // Podman
+        {base::IpAddress::v4(192, 168, 122, 0), 24},  // libvirt
+        {base::IpAddress::v4(10, 0, 2, 15), 32},      // VirtualBox and QEMU NAT
+        {base::IpAddress::v4(169, 254, 0, 0), 16},    // link-local
+    }};
+    const auto found = std::ranges::find_if(
+        kNetworks, [&ip](const base::Cidr& network) { return network.contains(ip); });
+    return found == kNetworks.end() ? nullptr : &*found;
+}
+
+bool isComparable(const MemberStatus& status) {
+    return !status.isSwimscopeNode() && status.verdict() != Verdict::Left &&
+           (status.wasEverListed() || !status.address().ip.empty());
+}
+
+/// Returns true if peers report the node dead or suspect, or it keeps refuting such reports.
+bool isDisputedByPeers(const NodeEvidence& node) {
+    return node.facts.hasAny({Fact::ReportedDead, Fact::ReportedSuspect, Fact::Missing,
+                              Fact::Reaped, Fact::RepeatedRefutes});
+}
+
+/// Returns true if the node responded or refuted a suspicion after `time`.
+bool wasRunningAfter(const MemberStatus& status, base::Instant time) {
+    const auto& refutations = status.history()->refutations;
+    return status.lastResponseTime() > time || (!refutations.empty() && refutations.back() > time);
+}
+
+/// Returns the advertised addresses at which their nodes have responded.
+std::vector<base::IpAddress> listVerifiedAddresses(const Evidence& evidence) {
+    std::vector<base::IpAddress> verified;
+    for (const auto& [member, node] : evidence.nodes) {
+        if (node.reach && node.reach->respondsAsAdvertised && !node.status.isSwimscopeNode()) {
+            verified.push_back(node.status.address().ip);
+        }
+    }
+    return verified;
+}
+
+/// A cluster that runs entirely on loopback is a test setup, so loopback addresses are invalid only
+/// beside routable ones.
+void addInvalidAddressFacts(const ClusterSnapshot& snapshot, Evidence& evidence) {
+    const MemberIndex& index = snapshot.memberIndex();
+    const bool hasRoutable =
+        snapshot.memberCount() > index.undialableOrAbsent.size() + index.loopbackCount;
+    for (const std::size_t member : index.undialableOrAbsent) {
+        evidence.node(snapshot, member);
+    }
+    for (std::size_t i = 0; hasRoutable && index.loopbackCount > 0 && i < snapshot.memberCount();
+         ++i) {
+        if (snapshot.status(i).address().ip.isLoopback()) {
+            evidence.node(snapshot, i);
+        }
+    }
+    for (auto& [member, node] : evidence.nodes) {
+        const bool isRemote = node.reach && node.reach->fetchedAt &&
+                              !node.reach->fetchedFrom.ip.isLoopback() &&
+                              snapshot.responderCount() > 1;
+        const auto isInvalid = [&](const base::IpAddress& ip) {
+            return ip.empty() || ip.isUnspecified() ||
+                   (ip.isLoopback() && (hasRoutable || isRemote));
+        };
+        node.facts.add(Fact::AddressInvalid,
+                       isComparable(node.status) && (isInvalid(node.status.address().ip) ||
+                                                     isInvalid(ownAddress(snapshot, member).ip)));
+    }
+}
+
+/// Adds the facts that follow from the name that responds at the node's address.
+void addResponderFacts(const Observations& observed, NodeEvidence& node, Evidence& evidence) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    const AddressHistory& names = observed.store.names;
+    const base::Endpoint address = ownAddress(snapshot, node.member);
+    const auto contest = [&](std::string_view responder, base::Instant since) {
+        node.facts.add(Fact::AddressContested);
+        evidence.symptoms.push_back({Fact::Renamed,
+                                     std::string(node.name()),
+                                     {},
+                                     phrase("{0} responds at {1}, the address of {2}", responder,
+                                            address.toString(), node.name()),
+                                     since});
+    };
+    const AddressHistory::Period* last = names.findLastPeriod(address);
+    const auto pings = names.reverseProbes().find(node.name());
+    if (last && last->name != node.name() && last->last > node.status.joinedAt()) {
+        const auto other = snapshot.matrix().findMember(last->name);
+        const auto* back = other ? names.findLastPeriod(ownAddress(snapshot, *other)) : nullptr;
+        node.facts.add(Fact::Swapped, back && back->name == node.name() && !back->isAdvertised &&
+                                          !last->isAdvertised);
+        // A responder that has left no longer uses the address.
+        if (!other || snapshot.verdict(*other) != Verdict::Left) {
+            contest(last->name, last->from);
+        }
+    } else if (pings != names.reverseProbes().end() &&
+               pings->second.repeats >= kMinSourceMismatches) {
+        const std::string& sender = pings->second.last.advertisedName;
+        if (!sender.empty() && sender != node.name()) {
+            contest(sender, pings->second.firstAt);
+        }
+    }
+}
+
+void addReachabilityFacts(const ClusterSnapshot& snapshot,
+                          const std::vector<base::IpAddress>& verified, NodeEvidence& node) {
+    const Reachability* reach = node.reach;
+    const base::Endpoint address = ownAddress(snapshot, node.member);
+    const bool hasResponded = reach && (reach->fetchedAt || reach->udpAckAt || reach->tcpAckAt);
+    node.facts.add(Fact::NeverResponded, !hasResponded);
+    if (reach && reach->respondsAsAdvertised) {
+        if (node.facts.has(Fact::ReportedDead) && snapshot.isResponding(node.member)) {
+            for (const std::size_t peer : snapshot.observersByState(node.member).dead) {
+                node.facts.add(Fact::AddressRejected,
+                               reach->fetchedFrom == address &&
+                                   snapshot.row(node.member, peer)->identity->address() != address);
+            }
+        }
+    } else if (!verified.empty()) {
+        const base::Cidr* network = findHostLocalNetwork(address.ip);
+        const auto isInNetwork = [network](const auto& ip) { return network->contains(ip); };
+        // Any other address of this host qualifies only if the node is known to be running.
+        node.facts.add(
+            Fact::AddressHostLocal,
+            network
+                ? std::ranges::none_of(verified, isInNetwork) && !node.facts.has(Fact::Refused)
+                : reach && reach->refusedByThisHost && !node.status.history()->refutations.empty());
+        node.facts.add(Fact::RespondsElsewhere,
+                       reach && reach->unadvertisedAddress && snapshot.isResponding(node.member));
+    }
+}
+
+/// Decides for members that are listed at one address whether they run at the same time or the
+/// newest has replaced the others.
+void compareAddressUsers(const Observations& observed, std::vector<NodeEvidence*>& users) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    const auto rank = [&snapshot](const NodeEvidence* node) {
+        const bool isUp =
+            node->status.verdict() != Verdict::Dead && !node->status.history()->currentAbsence;
+        return std::tuple(isUp, node->status.joinedAt(), snapshot.isResponding(node->member));
+    };
+    NodeEvidence& newest = **std::ranges::max_element(users, {}, rank);
+    const auto [isUp, joinedAt, isResponding] = rank(&newest);
+    const bool alternates = observed.store.names.isShared(newest.status.address());
+    const base::Instant arrival = joinedAt.value_or(newest.status.verdictSince());
+    for (NodeEvidence* node : users) {
+        const bool isDead = node->status.verdict() == Verdict::Dead;
+        if (node == &newest) {
+            continue;
+        }
+        const bool runsToo = wasRunningAfter(node->status, arrival + kRejoinTime) &&
+                             wasRunningAfter(node->status, snapshot.now() - kAddressHandoverTime) &&
+                             !node->facts.has(Fact::Refused);
+        const bool respondsToo = !joinedAt && isResponding && snapshot.isResponding(node->member);
+        if (isUp && ((alternates && !isDead) || runsToo || respondsToo)) {
+            node->facts.add(Fact::SharedAddress);
+            newest.facts.add(Fact::SharedAddress);
+            node->facts.add(Fact::AddressContested);
+            newest.facts.add(Fact::AddressContested);
+        } else if (isDead ? joinedAt || (isUp && snapshot.matrix().tally(newest.member).alive > 0)
+                          : joinedAt > node->status.joinedAt() &&
+                                snapshot.now() < arrival + kAddressHandoverTime) {
+            node->facts.add(Fact::HasSuccessor);
+            node->successor = newest.name();
+        }
+    }
+}
+
+void addAddressReuseFacts(const Observations& observed, Evidence& evidence) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    std::map<base::Endpoint, std::vector<std::size_t>> byAddress;
+    const auto add = [&](std::size_t member) {
+        const base::Endpoint address = ownAddress(snapshot, member);
+        if (isComparable(snapshot.status(member)) && !address.ip.empty() &&
+            !address.ip.isUnspecified() && std::ranges::count(byAddress[address], member) == 0) {
+            byAddress[address].push_back(member);
+        }
+    };
+    std::ranges::for_each(snapshot.memberIndex().addressCollisions, add);
+    std::ranges::for_each(snapshot.nontrivialRows(), add);
+    for (const auto& [address, members] : byAddress) {
+        if (members.size() < 2) {
+            continue;
+        }
+        std::vector<NodeEvidence*> users;
+        for (const std::size_t member : members) {
+            users.push_back(&evidence.node(snapshot, member));
+        }
+        const Facts unusable{Fact::AddressInvalid, Fact::AddressHostLocal};
+        std::erase_if(users,
+                      [&](const NodeEvidence* node) { return node->facts.hasAny(unusable); });
+        if (users.size() > 1) {
+            compareAddressUsers(observed, users);
+        }
+    }
+}
+
+/// Adds Fact::OtherFamily to the nodes of one IP version if the other version works, and either
+/// this host has no route to them or they all run without being reachable for their peers.
+void addFamilyFacts(const std::vector<base::IpAddress>& verified, bool isV6, Evidence& evidence) {
+    const auto isInFamily = [isV6](const base::IpAddress& ip) {
+        return isV6 ? ip.isV6() : ip.isV4();
+    };
+    std::vector<NodeEvidence*> family;
+    std::size_t others = 0;
+    for (auto& [member, node] : evidence.nodes) {
+        if (isComparable(node.status) && isInFamily(node.status.address().ip)) {
+            family.push_back(&node);
+        } else if (isComparable(node.status) && node.facts.has(Fact::MemberList)) {
+            ++others;
+        }
+    }
+    const bool areAllDisputed =
+        others >= family.size() &&
+        std::ranges::all_of(family, [](const auto* node) { return isDisputedByPeers(*node); });
+    const bool isUnverified = std::ranges::none_of(verified, isInFamily);
+    for (NodeEvidence* node : family) {
+        const auto& history = *node->status.history();
+        const bool lacksRoute = others > 0 && isUnverified && node->facts.has(Fact::NoNetwork);
+        const bool isRunning = history.disputedSince || !history.refutations.empty();
+        node->facts.add(Fact::OtherFamily,
+                        areAllDisputed ? lacksRoute || (isRunning && !history.currentAbsence) ||
+                                             (isRunning && node->facts.has(Fact::NeverResponded))
+                                       : lacksRoute && !isDisputedByPeers(*node));
+    }
+}
+
+}  // namespace
+
+void collectIdentityEvidence(const Observations& observed, Evidence& evidence) {
+    addInvalidAddressFacts(observed.snapshot, evidence);
+    const std::vector<base::IpAddress> verified = listVerifiedAddresses(evidence);
+    for (auto& [member, node] : evidence.nodes) {
+        if (isComparable(node.status)) {
+            addResponderFacts(observed, node, evidence);
+            addReachabilityFacts(observed.snapshot, verified, node);
+        }
+    }
+    addAddressReuseFacts(observed, evidence);
+    addFamilyFacts(verified, /*isV6=*/true, evidence);
+    addFamilyFacts(verified, /*isV6=*/false, evidence);
+}
 
 }  // namespace swimscope::diagnosis

@@ -1,11 +1,222 @@
+#include <algorithm>
+#include <map>
+#include <set>
+
 #include "engine/diagnosis/evidence/evidence.h"
+#include "engine/diagnosis/formatting.h"
+#include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
 
-void collectLifecycleEvidence(const Observations&, Evidence& evidence) {
-    for (auto& [member, node] : evidence.nodes) {
-        node.facts.add(Fact::VerdictDead, node.status.verdict() == Verdict::Dead);
+namespace {
+
+void addContactFacts(const ClusterSnapshot& snapshot, NodeEvidence& node) {
+    const Reachability* reach = node.reach;
+    if (!reach || !reach->isFetchFailing()) {
+        return node.facts.add(Fact::Answers, snapshot.isResponding(node.member));
     }
+    const auto ack = std::max(reach->udpAckAt, reach->tcpAckAt);
+    const bool isRefused = node.facts.has(Fact::Refused);
+    const bool answers =
+        (ack >= reach->failedSince && reach->lastFailureAt < *ack + kResponseValidity) ||
+        (!isRefused && (reach->isHostReachable() || node.facts.has(Fact::RespondsOtherwise)));
+    // A refusal at any other address may come from a port forward or an unrelated host.
+    const bool isOwnHost = !reach->fetchedAt || reach->address == reach->fetchedFrom ||
+                           (reach->respondsAsAdvertised && reach->address == node.status.address());
+    node.facts.add(Fact::Answers, answers);
+    node.facts.add(Fact::ProcessExited, !answers && isRefused && isOwnHost);
+    node.facts.add(Fact::HostSilent, !answers && node.facts.has(Fact::NoRoute));
+}
+
+/// Returns true if the peers confirm that a node whose port has closed is down. Without that, a
+/// firewall may be rejecting only this host.
+bool isExitConfirmed(const ClusterSnapshot& snapshot, const NodeEvidence& node) {
+    const base::Instant exit = *node.reach->failedSince;
+    const bool isOverdue = snapshot.isOneShot() || snapshot.now() >= exit + kExitGraceTime;
+    const ObserversByState sides = snapshot.observersByState(node.member);
+    if (sides.total() == 0) {
+        return isOverdue && node.reach->respondsAsAdvertised;
+    }
+    // A member view from before the exit is expected to show the node alive.
+    const auto alive = std::ranges::count_if(sides.alive, [&](std::size_t responder) {
+        return snapshot.isOneShot() || snapshot.view(responder).requestedAt > exit;
+    });
+    const auto dead = std::ssize(sides.dead);
+    const auto suspect = std::ssize(sides.suspect);
+    return sides.left.empty() && node.status.serfStatus() != "left" &&
+           (dead > alive + suspect || (isOverdue && dead + suspect > alive));
+}
+
+/// Replaces the failed poll of a node that has just exited with Fact::PortClosed. Until the peers
+/// react, a crash cannot be told apart from a restart or a leave.
+void markClosedPorts(const ClusterSnapshot& snapshot, Evidence& evidence) {
+    for (Symptom& symptom : evidence.symptoms) {
+        const auto member = snapshot.matrix().findMember(symptom.node);
+        if (symptom.kind != Fact::FetchFailed || !member || snapshot.isOneShot()) {
+            continue;
+        }
+        const NodeEvidence& node = evidence.node(snapshot, *member);
+        if (node.facts.has(Fact::ProcessExited) && !node.facts.has(Fact::FailureConfirmed) &&
+            (snapshot.now() < symptom.since + kExitGraceTime ||
+             node.facts.has(Fact::ReportedSuspect))) {
+            symptom.kind = Fact::PortClosed;
+        }
+    }
+}
+
+/// Returns true if `down` continues a rolling restart and is not overdue. The nodes that returned
+/// earlier must have restarted in at least two steps, and no more nodes may be down than in a step.
+bool isNextRestartStep(base::Instant now, const Absence& down, std::size_t downCount,
+                       std::vector<Absence> restarts) {
+    std::erase_if(restarts, [&down](const Absence& restart) { return restart.until > down.from; });
+    std::size_t stepSize = 0;
+    base::Duration longest{};
+    base::Instant lastReturn{};
+    for (const Absence& restart : restarts) {
+        const auto overlapping = std::ranges::count_if(restarts, [&restart](const Absence& other) {
+            return other.from <= restart.from && restart.from <= other.until;
+        });
+        stepSize = std::max(stepSize, static_cast<std::size_t>(overlapping));
+        longest = std::max(longest, restart.until - restart.from);
+        lastReturn = std::max(lastReturn, restart.until);
+    }
+    return downCount <= stepSize && restarts.size() >= 2 * stepSize &&
+           down.from < lastReturn + kRestartReportTime &&
+           now < down.from + std::max(kRejoinTime, kRestartTimeFactor * longest);
+}
+
+/// An absence is a restart only if the port was closed, which proves that the process exited.
+void addRestartFacts(base::Instant now, Evidence& evidence) {
+    std::vector<Absence> restarts;
+    std::vector<NodeEvidence*> down;
+    for (auto& [member, node] : evidence.nodes) {
+        const MemberHistory& history = *node.status.history();
+        if (node.facts.hasAny({Fact::IsSwimscope, Fact::SharedAddress, Fact::HasSuccessor})) {
+            continue;
+        }
+        if (history.currentAbsence && !node.status.reapedSince()) {
+            down.push_back(&node);
+        }
+        const auto isRestart = [now](const Absence& absence) {
+            return absence.refused && now < absence.until + kRestartWindow;
+        };
+        if (history.absences.empty() || !isRestart(history.absences.back())) {
+            continue;
+        }
+        const Absence& last = history.absences.back();
+        const auto crashes = static_cast<std::size_t>(std::ranges::count_if(
+            history.absences,
+            [&](const Absence& absence) { return isRestart(absence) && !absence.graceful; }));
+        if (crashes >= kCrashLoopExits && node.status.verdict() != Verdict::Left &&
+            (history.currentAbsence || now < last.until + kRestartReportTime)) {
+            evidence.symptoms.push_back(
+                {Fact::Restarted,
+                 std::string(node.name()),
+                 {},
+                 phrase("The port of {0} closed and reopened {1} times", node.name(), crashes),
+                 std::ranges::find_if(history.absences, isRestart)->from});
+        } else if (!history.currentAbsence) {
+            restarts.push_back(last);
+            node.facts.add(Fact::Returned);
+            node.facts.add(Fact::Rejoining, now < last.until + kRejoinTime);
+        }
+    }
+    for (NodeEvidence* node : down) {
+        node->facts.add(Fact::ReturnExpected,
+                        down.size() <= restarts.size() && !node->facts.has(Fact::Answers) &&
+                            isNextRestartStep(now, *node->status.history()->currentAbsence,
+                                              down.size(), restarts));
+    }
+}
+
+/// Adds a symptom for each of several short-lived names at one address.
+void addRenamedRestartSymptoms(base::Instant now, Evidence& evidence) {
+    std::map<base::Endpoint, std::vector<const NodeEvidence*>> byAddress;
+    for (const NodeEvidence* node : evidence.nodesWith({Fact::HasSuccessor})) {
+        const MemberStatus& status = node->status;
+        if (now < status.verdictSince() + kRestartWindow &&
+            (status.joinedAt() || !status.isStartTimeEstimated())) {
+            byAddress[status.address()].push_back(node);
+        }
+    }
+    for (const auto& [address, nodes] : byAddress) {
+        for (std::size_t i = 0; nodes.size() >= kCrashLoopExits && i < nodes.size(); ++i) {
+            evidence.symptoms.push_back({Fact::Restarted,
+                                         std::string(nodes[i]->name()),
+                                         {},
+                                         phrase("{0} exited, and a new name appeared at {1}",
+                                                nodes[i]->name(), address.toString()),
+                                         nodes[i]->status.verdictSince()});
+        }
+    }
+}
+
+/// Pairs nodes that went down with nodes of the same role that joined at other addresses at about
+/// the same time.
+void addSuccessorFacts(const ClusterSnapshot& snapshot, Evidence& evidence) {
+    std::multimap<base::Instant, NodeEvidence*> departed;
+    std::set<std::string_view> successors;
+    for (auto& [member, node] : evidence.nodes) {
+        const auto& absence = node.status.history()->currentAbsence;
+        if (node.facts.has(Fact::HasSuccessor)) {
+            successors.insert(node.successor);
+        } else if (absence && !node.facts.hasAny({Fact::Answers, Fact::IsSwimscope}) &&
+                   !(node.facts.has(Fact::VerdictDead) && node.status.isStartTimeEstimated())) {
+            departed.emplace(absence->from, &node);
+        }
+    }
+    if (departed.empty() || !snapshot.memberIndex().hasNewMembers) {
+        return;
+    }
+    std::multimap<base::Instant, const MemberStatus*> joined;
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        const MemberStatus& status = snapshot.status(member);
+        if (status.joinedAt() && status.wasEverListed() && !status.isSwimscopeNode() &&
+            !successors.contains(status.name())) {
+            joined.emplace(*status.joinedAt(), &status);
+        }
+    }
+    std::vector<std::pair<NodeEvidence*, std::string_view>> pairs;
+    for (const auto& [since, node] : departed) {
+        const MemberStatus& old = node->status;
+        const auto end = joined.upper_bound(since + kReplacementDelay);
+        const auto match = std::find_if(
+            joined.lower_bound(since - kReplacementLeadTime), end, [&old](const auto& entry) {
+                return entry.first >
+                           old.joinedAt().value_or(base::Instant::min()) + kJointJoinWindow &&
+                       entry.second->role()->role == old.role()->role;
+            });
+        if (match != end) {
+            pairs.emplace_back(node, match->second->name());
+            joined.erase(match);
+        }
+    }
+    for (std::size_t i = 0; pairs.size() >= kMinReplacements && i < pairs.size(); ++i) {
+        pairs[i].first->facts.add(Fact::HasSuccessor);
+        pairs[i].first->successor = pairs[i].second;
+    }
+}
+
+}  // namespace
+
+void collectLifecycleEvidence(const Observations& observed, Evidence& evidence) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    const bool hasBaseline = snapshot.isOneShot() || snapshot.hasCompletedRound();
+    for (auto& [member, node] : evidence.nodes) {
+        const Verdict verdict = node.status.verdict();
+        node.facts.add(Fact::VerdictDead, verdict == Verdict::Dead);
+        node.facts.add(Fact::IsSwimscope, node.status.isSwimscopeNode());
+        addContactFacts(snapshot, node);
+        node.facts.add(
+            Fact::FailureConfirmed,
+            hasBaseline && (verdict == Verdict::Dead ||
+                            (verdict != Verdict::Left && node.facts.has(Fact::ProcessExited) &&
+                             isExitConfirmed(snapshot, node))));
+    }
+    markClosedPorts(snapshot, evidence);
+    addRenamedRestartSymptoms(snapshot.now(), evidence);
+    addSuccessorFacts(snapshot, evidence);
+    addRestartFacts(snapshot.now(), evidence);
 }
 
 }  // namespace swimscope::diagnosis

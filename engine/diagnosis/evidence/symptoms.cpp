@@ -5,6 +5,7 @@
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/rules/addresses.h"
 #include "engine/diagnosis/state/flapping.h"
+#include "engine/diagnosis/thresholds.h"
 #include "engine/swim/membership/transition.h"
 
 namespace swimscope::diagnosis {
@@ -97,33 +98,26 @@ private:
     }
 
     /// Adds a symptom if the node still responds after peers have listed it as left for longer than
-    /// gossip takes to spread.
+    /// a process takes to exit. Only member lists that were fetched after that time count, because
+    /// the node may have restarted and rejoined.
     void checkResponseAfterLeave(const MemberStatus& status, const ObserversByState& sides) {
-        if (sides.left.empty() || !sides.dead.empty() || !m_snapshot.isResponding(m_member)) {
+        const Reachability* reach = m_snapshot.reachability().find(status.name());
+        if (sides.left.empty() || !reach || !m_snapshot.isResponding(m_member)) {
             return;
         }
-        // The node may have rejoined after its leave. Ignore member lists that were fetched before
-        // gossip could spread the rejoin, because they are expected to show the node as left.
-        const auto selfIndex = m_snapshot.findResponder(status.name());
-        base::Instant back =
-            selfIndex ? m_snapshot.reportStartTime(m_member, *selfIndex) : base::Instant{};
-        if (!status.history()->absences.empty()) {
-            back = std::max(back, status.history()->absences.back().until);
-        }
-        back += m_snapshot.gossipPropagationTime();
-        std::vector<std::size_t> polled;
-        std::copy_if(
-            sides.left.begin(), sides.left.end(), std::back_inserter(polled),
-            [&](std::size_t responder) { return m_snapshot.view(responder).requestedAt >= back; });
-        const Reachability* reach = m_snapshot.reachability().find(status.name());
         const base::Instant first = earliestReportTime(sides.left);
-        const base::Instant due = first + m_snapshot.gossipPropagationTime();
-        if (polled.empty() || !reach || !reach->fetchedAt || *reach->fetchedAt < due) {
-            return m_snapshot.requestRecheck(std::max(due, back));
+        const auto& absences = status.history()->absences;
+        const base::Instant due =
+            std::max(first, absences.empty() ? first : absences.back().until) + kLeaveGraceTime;
+        const auto reporters = std::ranges::count_if(sides.left, [&](std::size_t responder) {
+            return m_snapshot.view(responder).requestedAt >= due;
+        });
+        if (reporters == 0 || reach->fetchedAt < due) {
+            return m_snapshot.requestRecheck(due);
         }
         addSymptom(Fact::ReportedDead,
                    phrase("{0} is responding but is marked as left by {1} of {2}", status.name(),
-                          polled.size(), formatObserverCount(sides.total())),
+                          reporters, formatObserverCount(sides.total())),
                    first);
     }
 

@@ -1,193 +1,159 @@
 #include "engine/diagnosis/rules/finding_tracker.h"
 
 #include <algorithm>
-#include <map>
+#include <set>
+#include <span>
 #include <tuple>
 
-#include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/rules/registry.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
 
-/// A finding that recurs within this time is reopened instead of reported as new.
-constexpr base::Duration kReopenWindow = std::chrono::seconds(30);
-
-/// Time for which a finding stays active after it was last detected. This bridges a single
-/// evaluation that misses the problem, for example while a node is flapping or misses a poll round.
-constexpr base::Duration kShortGracePeriod = std::chrono::milliseconds(1500);
-
-/// Time until all nodes have been polled again: the five-second interval plus the duration of a
-/// round.
-constexpr base::Duration kNextPollRound = std::chrono::seconds(7);
-
-/// Returns true for a generic finding that reports a symptom without a cause.
-bool isUnexplained(const Finding& finding) {
-    return finding.cause == CauseCode::Unreachable || finding.cause == CauseCode::Suspected;
-}
-
-/// Returns true if the finding is inferred from sporadic evidence, such as lost packets, suspicions
-/// or alternating responders, so some evaluations miss it.
-bool isIntermittent(const Finding& finding) {
-    switch (finding.cause) {
-        case CauseCode::LinkBroken:
-            // A finding for a single link is based on direct measurements and is stable. Only the
-            // cluster-wide finding, which is inferred from suspicions, is intermittent.
-            return finding.subject == "cluster";
-        case CauseCode::FalseSuspicions:
-        case CauseCode::PacketLoss:
-        case CauseCode::Flapping:
-        case CauseCode::CrashLoop:
-        case CauseCode::SettingDiffers:
-        case CauseCode::SlowLink:
-        case CauseCode::DuplicateName:
-        case CauseCode::DuplicateAddress:
-            return true;
-        default:
-            return false;
-    }
-}
-
-bool hasCulprit(const Finding& finding, const std::string& name) {
-    const auto culprits = finding.nodes.begin() + static_cast<std::ptrdiff_t>(finding.culpritCount);
-    return std::find(finding.nodes.begin(), culprits, name) != culprits;
-}
-
-/// Returns how long a finding stays visible with info severity after it is no longer detected, so
-/// that the cluster is not reported as healthy between two occurrences. The period is nonzero only
-/// for false suspicions, recurring problems other than restarts, and unexplained suspicions.
-base::Duration cooldownPeriod(const Finding& finding, bool isRecurring) {
-    return finding.cause == CauseCode::FalseSuspicions             ? 4 * kReopenWindow
-           : isRecurring && finding.cause != CauseCode::Restarting ? kReopenWindow
-           : finding.cause == CauseCode::Suspected                 ? kNextPollRound
-                                                                   : base::Duration();
+std::span<const std::string> culpritsOf(const Finding& finding) {
+    return std::span(finding.nodes).first(std::min(finding.culpritCount, finding.nodes.size()));
 }
 
 std::vector<std::string> listCulprits(const Finding& finding) {
-    const std::size_t count =
-        std::min({finding.culpritCount, finding.nodes.size(), kMaxFindingNodes});
-    return {finding.nodes.begin(), finding.nodes.begin() + static_cast<std::ptrdiff_t>(count)};
+    const auto culprits = culpritsOf(finding);
+    return {culprits.begin(), culprits.end()};
 }
 
-/// Returns a copy of a finding that is no longer detected, downgraded to info severity. The copy
-/// advises the user to wait and see whether the problem recurs.
-Finding makeCooldownFinding(const Finding& finding) {
-    Finding remark = finding;
-    remark.severity = Severity::Info;
-    remark.advisesRemoval = false;
-    remark.text = base::phrase("Recently cleared: {0}", finding.text);
-    remark.advice = base::phrase(
-        "Wait briefly. This finding resolves automatically unless the problem recurs.");
-    return remark;
+/// Returns true if `nodes` includes the first culprit of `finding`.
+bool includesCulprit(std::span<const std::string> nodes, const Finding& finding) {
+    return !finding.nodes.empty() && std::ranges::find(nodes, finding.nodes.front()) != nodes.end();
 }
 
-/// Copies the start time from the earlier instance of the same finding.
-void copyStartTime(const Finding& before, Finding& finding) {
-    finding.since = before.since;
-    finding.isStartTimeEstimated = before.isStartTimeEstimated;
+/// Returns true if the finding states a cause that can produce the symptoms of `other`.
+bool isCauseFor(const Finding& finding, const Finding& other) {
+    return !isSymptom(finding.cause) &&
+           findRule(finding.cause).explains.hasAny(findRule(other.cause).explains);
+}
+
+/// Returns true if `detected` is a better explanation than `held`. Any cause supersedes a symptom.
+/// To supersede a cause, it must blame the same node or be more severe.
+bool supersedes(const Finding& detected, const Finding& held) {
+    if (!isCauseFor(detected, held)) {
+        return false;
+    }
+    return isSymptom(held.cause) || detected.severity > held.severity
+               ? includesCulprit(detected.nodes, held)
+               : detected.severity != Severity::Info && includesCulprit(culpritsOf(detected), held);
+}
+
+/// Returns true if `detected` would return the culprit of `current` to `previousCause` without
+/// stronger evidence.
+bool isReversal(const Finding& detected, const Finding& current,
+                std::optional<CauseCode> previousCause) {
+    return detected.cause == previousCause && detected.severity <= current.severity &&
+           includesCulprit(culpritsOf(detected), current);
 }
 
 bool hasHigherPriority(const Finding& a, const Finding& b) {
-    const bool plainA = isUnexplained(a);
-    const bool plainB = isUnexplained(b);
-    return std::tie(b.severity, plainA, a.since, a.cause, a.subject) <
-           std::tie(a.severity, plainB, b.since, b.cause, b.subject);
+    const bool isSymptomA = isSymptom(a.cause);
+    const bool isSymptomB = isSymptom(b.cause);
+    return std::tie(b.severity, isSymptomA, a.since, a.cause, a.subject) <
+           std::tie(a.severity, isSymptomB, b.since, b.cause, b.subject);
 }
 
 }  // namespace
 
 void FindingTracker::update(base::Instant now, std::vector<Finding> findings) {
-    std::map<Key, Finding> before;
-    for (Finding& finding : m_findings) {
-        before.emplace(Key{finding.cause, finding.subject}, std::move(finding));
-    }
-    m_findings.clear();
-    std::map<Key, DetectionState> trackings;
-    for (Finding& finding : findings) {
+    std::set<Key> detected;
+    std::erase_if(findings, [&detected](const Finding& finding) {
+        return !detected.emplace(finding.cause, finding.subject).second;
+    });
+    std::map<Key, Finding> continued;
+    std::vector<Finding> ended;
+    std::map<Key, History> histories;
+    m_held.clear();
+    for (Finding& finding : std::exchange(m_findings, {})) {
         Key key{finding.cause, finding.subject};
-        if (trackings.contains(key)) {
-            continue;
-        }
-        DetectionState tracking;
-        tracking.lastSeen = now;
-        if (const auto known = before.find(key); known != before.end()) {
-            copyStartTime(known->second, finding);
-            before.erase(known);
-        } else if (const auto previous = reopen(now, key)) {
-            copyStartTime(*previous, finding);
+        if (detected.contains(key)) {
+            continued.emplace(std::move(key), std::move(finding));
+        } else if (shouldHold(now, finding, findings)) {
+            histories[key] = m_histories[key];
+            m_held.push_back(std::move(finding));
         } else {
-            if (finding.since == base::Instant{}) {
-                finding.since = now;
+            ended.push_back(std::move(finding));
+        }
+    }
+    for (Finding& finding : findings) {
+        finding.nodes.resize(std::min(finding.nodes.size(), kMaxFindingNodes));
+        finding.culpritCount = std::min(finding.culpritCount, finding.nodes.size());
+        const Key key{finding.cause, finding.subject};
+        History history = m_histories[key];
+        if (const auto known = continued.find(key); known != continued.end()) {
+            finding.since = known->second.since;
+            finding.isStartTimeEstimated = known->second.isStartTimeEstimated;
+            finding.occurrences = known->second.occurrences;
+        } else if (isSuppressed(finding)) {
+            continue;
+        } else {
+            begin(now, finding);
+            const auto previous = std::ranges::find_if(ended, [&finding](const Finding& other) {
+                return other.severity != Severity::Info && isCauseFor(other, finding) &&
+                       isCauseFor(finding, other) && includesCulprit(culpritsOf(finding), other);
+            });
+            if (previous != ended.end() && previous->cause != finding.cause) {
+                history.previousCause = previous->cause;
             }
-            m_changes.push_back({Change::Kind::FindingBegan,
-                                 finding.since,
-                                 {},
-                                 finding.severity,
-                                 finding.text,
-                                 listCulprits(finding)});
         }
-        if (finding.nodes.size() > kMaxFindingNodes) {
-            finding.nodes.resize(kMaxFindingNodes);
-            finding.culpritCount = std::min(finding.culpritCount, kMaxFindingNodes);
-        }
-        trackings.emplace(std::move(key), std::move(tracking));
+        history.lastDetectedAt = now;
+        histories[key] = history;
         m_findings.push_back(std::move(finding));
     }
-    const bool isRecurring =
-        before.size() > 1 || (!m_resolvedFindings.empty() &&
-                              now < *m_resolvedFindings.front().until + 2 * kReopenWindow);
-    for (auto& [key, finding] : before) {
-        DetectionState& tracking = m_tracking[key];
-        if (shouldStayActive(now, tracking, finding)) {
-            m_findings.push_back(std::move(finding));
-            trackings.emplace(key, std::move(tracking));
-        } else if (m_findings.empty() &&
-                   now < tracking.lastSeen + cooldownPeriod(tracking.findingBeforeCooldown
-                                                                ? *tracking.findingBeforeCooldown
-                                                                : finding,
-                                                            isRecurring)) {
-            tracking.findingBeforeCooldown =
-                tracking.findingBeforeCooldown.value_or(std::move(finding));
-            m_findings.push_back(makeCooldownFinding(*tracking.findingBeforeCooldown));
-            trackings.emplace(key, std::move(tracking));
-        } else {
-            resolve(tracking.findingBeforeCooldown ? tracking.lastSeen : now,
-                    tracking.findingBeforeCooldown.value_or(std::move(finding)));
-        }
+    for (Finding& finding : ended) {
+        resolve(now, std::move(finding));
     }
-    m_tracking = std::move(trackings);
+    m_histories = std::move(histories);
+    m_findings.insert(m_findings.end(), m_held.begin(), m_held.end());
     std::sort(m_findings.begin(), m_findings.end(), hasHigherPriority);
-    if (m_findings.size() > kMaxFindings) {
-        m_findings.resize(kMaxFindings);
+    m_findings.resize(std::min(m_findings.size(), kMaxFindings));
+}
+
+bool FindingTracker::shouldHold(base::Instant now, const Finding& finding,
+                                const std::vector<Finding>& detected) const {
+    const History& history = m_histories.at({finding.cause, finding.subject});
+    const auto reverses = [&](const Finding& other) {
+        return isReversal(other, finding, history.previousCause);
+    };
+    if (history.previousCause && std::ranges::any_of(detected, reverses)) {
+        return now < history.lastDetectedAt + kCauseReversalDelay;
     }
+    return now < history.lastDetectedAt + findRule(finding.cause).holdTime &&
+           std::ranges::none_of(detected,
+                                [&](const Finding& other) { return supersedes(other, finding); });
 }
 
-bool FindingTracker::shouldStayActive(base::Instant now, const DetectionState& tracking,
-                                      const Finding& finding) const {
-    const bool skips =
-        finding.cause == CauseCode::Isolated || finding.cause == CauseCode::StateDiverged;
-    const base::Duration lingerTime = isIntermittent(finding) ? kReopenWindow
-                                      : skips                 ? kShortGracePeriod
-                                                              : base::Duration();
-    return !tracking.findingBeforeCooldown && now < tracking.lastSeen + lingerTime &&
-           !isSuperseded(finding);
-}
-
-bool FindingTracker::isSuperseded(const Finding& finding) const {
-    return std::any_of(m_findings.begin(), m_findings.end(), [&finding](const Finding& other) {
-        // A partition finding supersedes a finding about any node in that partition, because the
-        // partition explains why the node suspects the nodes in the other groups.
-        if (other.cause == CauseCode::Partition && other.severity == Severity::Critical) {
-            return std::find(other.nodes.begin(), other.nodes.end(), finding.subject) !=
-                   other.nodes.end();
+bool FindingTracker::isSuppressed(const Finding& finding) const {
+    return std::ranges::any_of(m_held, [&](const Finding& held) {
+        if (!isSymptom(finding.cause)) {
+            return isReversal(finding, held,
+                              m_histories.at({held.cause, held.subject}).previousCause);
         }
-        const std::size_t named = other.severity == Severity::Info ? 1 : finding.nodes.size();
-        const std::size_t all = std::min(named, finding.nodes.size());
-        return std::any_of(finding.nodes.begin(),
-                           finding.nodes.begin() + static_cast<std::ptrdiff_t>(all),
-                           [&other](const auto& name) { return hasCulprit(other, name); });
+        return finding.culpritCount == 1 && finding.severity <= held.severity &&
+               isCauseFor(held, finding) && includesCulprit(culpritsOf(held), finding);
     });
+}
+
+void FindingTracker::begin(base::Instant now, Finding& finding) {
+    finding.since = finding.since == base::Instant{} ? now : finding.since;
+    const auto earlier = std::ranges::find_if(m_resolvedFindings, [&](const Finding& resolved) {
+        return resolved.cause == finding.cause && resolved.subject == finding.subject;
+    });
+    if (earlier != m_resolvedFindings.end() && now <= *earlier->until + kRecurrenceWindow) {
+        finding.occurrences = earlier->occurrences + 1;
+        m_resolvedFindings.erase(earlier);
+    }
+    m_changes.push_back({Change::Kind::FindingBegan,
+                         finding.since,
+                         {},
+                         finding.severity,
+                         finding.text,
+                         listCulprits(finding)});
 }
 
 void FindingTracker::resolve(base::Instant at, Finding finding) {
@@ -202,24 +168,6 @@ void FindingTracker::resolve(base::Instant at, Finding finding) {
     if (m_resolvedFindings.size() > kMaxResolvedFindings) {
         m_resolvedFindings.pop_back();
     }
-}
-
-std::optional<Finding> FindingTracker::reopen(base::Instant now, const Key& key) {
-    // Never reopen a lost connection. Nodes have responded since it was resolved, so this is a
-    // separate outage.
-    if (key.first == CauseCode::ConnectionLost) {
-        return std::nullopt;
-    }
-    const auto known = std::find_if(
-        m_resolvedFindings.begin(), m_resolvedFindings.end(), [&](const Finding& finding) {
-            return finding.cause == key.first && finding.subject == key.second;
-        });
-    if (known == m_resolvedFindings.end() || now > *known->until + kReopenWindow) {
-        return std::nullopt;
-    }
-    Finding previous = std::move(*known);
-    m_resolvedFindings.erase(known);
-    return previous;
 }
 
 FindingBuilder makeUdpBlockedFinding(std::string_view name) {

@@ -3,7 +3,6 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <unordered_set>
 #include <utility>
 #include <vector>
 
@@ -14,10 +13,13 @@
 namespace swimscope::diagnosis {
 
 /// Tracks findings across evaluations. It preserves their start times, sorts them and keeps the
-/// resolved ones. A finding that recurs within 30 seconds is reopened. An intermittent finding,
-/// such as packet loss, stays active until it has not been detected for 30 seconds. When problems
-/// occur in quick succession, the last finding remains briefly with info severity. This keeps the
-/// cluster from being reported as healthy between two problems.
+/// resolved ones.
+///
+/// A finding that is no longer detected is held for its Rule::holdTime, unless a detected cause
+/// supersedes it. A held cause suppresses the symptom findings of its culprits. A node's finding
+/// returns to its previous cause only after kCauseReversalDelay, or if that cause is more severe. A
+/// finding that returns within kRecurrenceWindow replaces its resolved entry and counts the
+/// occurrence.
 class FindingTracker {
 public:
     /// Replaces the active findings. If two have the same cause and subject, the first wins. An
@@ -26,6 +28,8 @@ public:
     /// Returns the active findings, sorted by severity, then explained before unexplained, then
     /// oldest first.
     const std::vector<Finding>& findings() const { return m_findings; }
+    /// Returns the active findings that the last update did not detect.
+    const std::vector<Finding>& heldFindings() const { return m_held; }
     /// Returns the resolved findings, most recent first.
     const std::vector<Finding>& resolvedFindings() const { return m_resolvedFindings; }
     /// Returns a change for each finding that began or was resolved since the last call.
@@ -34,26 +38,25 @@ public:
 private:
     using Key = std::pair<CauseCode, std::string>;
 
-    struct DetectionState {
-        /// When the finding was last detected.
-        base::Instant lastSeen{};
-        /// The original finding, saved during the cooldown. The cooldown is a short period after a
-        /// problem is last detected, in which a copy with info severity is shown instead.
-        std::optional<Finding> findingBeforeCooldown;
+    struct History {
+        base::Instant lastDetectedAt{};
+        /// The cause that was stated for the same node until this finding began.
+        std::optional<CauseCode> previousCause;
     };
 
-    /// Returns true if a finding should stay active although this evaluation did not detect it.
-    bool shouldStayActive(base::Instant now, const DetectionState& tracking,
-                          const Finding& finding) const;
-    /// Returns true if another active finding now blames the culprit or an affected node of
-    /// `finding`.
-    bool isSuperseded(const Finding& finding) const;
+    /// Returns true if `finding`, which is not among `detected`, stays active.
+    bool shouldHold(base::Instant now, const Finding& finding,
+                    const std::vector<Finding>& detected) const;
+    /// Returns true if a held finding takes the place of the newly detected `finding`.
+    bool isSuppressed(const Finding& finding) const;
+    /// Sets the start time and the number of occurrences of a new finding, and records its change.
+    void begin(base::Instant now, Finding& finding);
     void resolve(base::Instant at, Finding finding);
-    /// Removes and returns the finding with `key` if it was resolved within kReopenWindow.
-    std::optional<Finding> reopen(base::Instant now, const Key& key);
 
     std::vector<Finding> m_findings;
-    std::map<Key, DetectionState> m_tracking;
+    std::vector<Finding> m_held;
+    /// One entry for each active finding.
+    std::map<Key, History> m_histories;
     std::vector<Finding> m_resolvedFindings;
     std::vector<Change> m_changes;
 };

@@ -224,4 +224,29 @@ RuleResults applyRules(const Observations& observed, const Evidence& evidence,
     return runner.takeResults();
 }
 
+void addProbeRequests(const ClusterSnapshot& snapshot, const std::vector<Finding>& findings,
+                      std::vector<ProbeRequest>& requests) {
+    if (findings.empty()) {
+        return;
+    }
+    std::set<std::pair<Probe, std::string>> known;
+    for (const ProbeRequest& request : requests) {
+        known.emplace(request.probe, request.node);
+    }
+    for (const Finding& finding : findings) {
+        std::vector<Probe> probes = findRule(finding.cause).probes;
+        for (const Candidate& candidate : finding.candidates) {
+            std::ranges::copy(findRule(candidate.cause).probes, std::back_inserter(probes));
+        }
+        for (const std::string& node : std::span(finding.nodes).first(finding.culpritCount)) {
+            const MemberStatus* status = findStatus(snapshot, node);
+            for (const Probe probe : probes) {
+                if (status && known.emplace(probe, node).second) {
+                    requests.push_back({probe, node, status->address()});
+                }
+            }
+        }
+    }
+}
+
 }  // namespace swimscope::diagnosis

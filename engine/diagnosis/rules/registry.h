@@ -27,4 +27,8 @@ struct RuleResults {
 RuleResults applyRules(const Observations& observed, const Evidence& evidence,
                        const std::set<CauseCode>& disabled, const Hypotheses& unported);
 
+/// Appends the probes that `findings` and their candidates need, unless `requests` has them.
+void addProbeRequests(const ClusterSnapshot& snapshot, const std::vector<Finding>& findings,
+                      std::vector<ProbeRequest>& requests);
+
 }  // namespace swimscope::diagnosis

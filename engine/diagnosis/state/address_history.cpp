@@ -1,30 +1,10 @@
 #include "engine/diagnosis/state/address_history.h"
 
-#include <algorithm>
+#include <set>
 
 #include "engine/diagnosis/limits.h"
 
 namespace swimscope::diagnosis {
-
-namespace {
-
-/// Minimum time that a process needs to exit and restart at another address. If one name responds
-/// at two addresses within this time, two processes are using that name.
-constexpr base::Duration kMinRestartTime = std::chrono::seconds(1);
-
-}  // namespace
-
-std::set<std::string> AddressHistory::Entry::names() const {
-    std::set<std::string> all;
-    for (const Period& period : periods) {
-        all.insert(period.name);
-    }
-    return all;
-}
-
-bool AddressHistory::Entry::hasAlternatingNames() const {
-    return names().size() < periods.size();
-}
 
 void AddressHistory::handleView(const poller::MemberView& view) {
     if (!view.observer.empty()) {
@@ -41,72 +21,63 @@ void AddressHistory::handleView(const poller::MemberView& view) {
 }
 
 void AddressHistory::recordName(const poller::MemberView& view, const std::string& name) {
-    if (m_entries.size() >= kMaxTracked && m_entries.count(view.address) == 0) {
+    if (m_periods.size() >= kMaxTracked && !m_periods.contains(view.address)) {
         return;
     }
-    Entry& record = m_entries[view.address];
-    record.address = view.address;
-    if (record.periods.empty() || record.periods.back().name != name) {
-        if (record.periods.size() >= kMaxAddressPeriods) {
-            record.periods.erase(record.periods.begin());
+    Periods& periods = m_periods[view.address];
+    if (periods.empty() || periods.back().name != name) {
+        if (periods.size() >= kMaxAddressPeriods) {
+            periods.erase(periods.begin());
         }
-        record.periods.push_back({name, view.receivedAt, view.receivedAt});
+        periods.push_back({name, view.receivedAt, view.receivedAt});
     }
-    record.periods.back().last = view.receivedAt;
+    periods.back().last = view.receivedAt;
     const poller::ViewRow* selfRow = view.find(name);
-    record.periods.back().isAdvertised =
-        selfRow && selfRow->identity->address().isSameAddress(view.address);
+    periods.back().isAdvertised = selfRow && selfRow->identity->address() == view.address;
 }
 
-std::vector<const AddressHistory::Entry*> AddressHistory::sharedAddresses(
-    base::Instant from) const {
-    std::vector<const Entry*> found;
-    for (const auto& entry : m_entries) {
-        const auto& periods = entry.second.periods;
-        if (periods.size() > 1 && periods[periods.size() - 2].last >= from) {
-            found.push_back(&entry.second);
-        }
+void AddressHistory::handleGossip(base::Instant now, const poller::GossipReceived& gossip) {
+    if (gossip.kind == poller::GossipKind::Alive &&
+        (m_announcements.size() < kMaxTracked || m_announcements.contains(gossip.node))) {
+        m_announcements[gossip.node] = {gossip.address, gossip.incarnation, gossip.sender, now};
     }
-    return found;
 }
 
-std::map<std::string, std::vector<base::Endpoint>> AddressHistory::duplicateNames(
-    base::Instant from) const {
-    std::map<std::string, std::vector<const Entry*>> byName;
-    for (const auto& entry : m_entries) {
-        const Entry& record = entry.second;
-        if (!record.periods.empty() && record.periods.back().isAdvertised &&
-            record.periods.back().last >= from) {
-            byName[record.periods.back().name].push_back(&record);
-        }
+void AddressHistory::handleReverseProbe(base::Instant now,
+                                        const poller::ReverseProbeReceived& probe) {
+    if (m_reverseProbes.size() >= kMaxTracked && !m_reverseProbes.contains(probe.node)) {
+        return;
     }
-    std::map<std::string, std::vector<base::Endpoint>> found;
-    for (const auto& [name, entries] : byName) {
-        const auto [first, last] =
-            std::minmax_element(entries.begin(), entries.end(), [](const Entry* a, const Entry* b) {
-                return a->periods.back().last < b->periods.back().last;
-            });
-        if (entries.size() > 1 &&
-            (*last)->periods.back().last < (*first)->periods.back().last + kMinRestartTime) {
-            for (const Entry* record : entries) {
-                found[name].push_back(record->address);
-            }
-        }
-    }
-    return found;
+    ReverseProbes& known =
+        m_reverseProbes.try_emplace(probe.node, ReverseProbes{probe, 0, probe.seqNo, now})
+            .first->second;
+    const bool isRepeat = known.last.advertisedName == probe.advertisedName &&
+                          known.last.advertisedAddress == probe.advertisedAddress &&
+                          known.last.source.ip == probe.source.ip;
+    known.repeats = isRepeat ? known.repeats + 1 : 1;
+    known.last = probe;
+}
+
+const AddressHistory::Period* AddressHistory::findLastPeriod(const base::Endpoint& address) const {
+    const auto known = m_periods.find(address);
+    return known == m_periods.end() ? nullptr : &known->second.back();
 }
 
 bool AddressHistory::isShared(const base::Endpoint& address) const {
-    const auto known = m_entries.find(address);
-    return known != m_entries.end() && known->second.hasAlternatingNames();
+    const auto known = m_periods.find(address);
+    if (known == m_periods.end()) {
+        return false;
+    }
+    std::set<std::string_view> names;
+    for (const Period& period : known->second) {
+        names.insert(period.name);
+    }
+    return names.size() < known->second.size();
 }
 
-const std::string& AddressHistory::lastResponderName(const base::Endpoint& address) const {
-    static const std::string kNoName;
-    const auto known = m_entries.find(address);
-    return known == m_entries.end() || known->second.periods.empty()
-               ? kNoName
-               : known->second.periods.back().name;
+std::string_view AddressHistory::lastResponderName(const base::Endpoint& address) const {
+    const Period* last = findLastPeriod(address);
+    return last ? std::string_view(last->name) : std::string_view();
 }
 
 }  // namespace swimscope::diagnosis

@@ -1,18 +1,19 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "engine/base/address.h"
 #include "engine/base/time.h"
-#include "engine/poller/member_view.h"
+#include "engine/poller/event.h"
 
 namespace swimscope::diagnosis {
 
 /// Records which node names have responded at each address. A change of name indicates a restart
-/// under a new name, two hosts with one address, a load balancer or swapped addresses.
+/// under a new name, two hosts with one address, a load balancer or swapped addresses. Also
+/// records the addresses that each node uses in gossip and in reverse probes.
 class AddressHistory {
 public:
     /// A period in which one name responded at an address, until another name did.
@@ -23,33 +24,51 @@ public:
         /// True if the node advertises this address.
         bool isAdvertised = false;
     };
-    struct Entry {
+    /// Oldest first, at most kMaxAddressPeriods and never empty.
+    using Periods = std::vector<Period>;
+    /// A node's latest alive message in gossip.
+    struct Announcement {
         base::Endpoint address;
-        /// Oldest first, at most kMaxAddressPeriods.
-        std::vector<Period> periods;
-
-        std::set<std::string> names() const;
-        /// Returns true if a node responded at this address again after a different node had
-        /// responded there. Both nodes must then be running.
-        bool hasAlternatingNames() const;
+        std::uint32_t incarnation = 0;
+        std::string sender;
+        base::Instant at{};
     };
+    /// The pings that a node sent to this host on request.
+    struct ReverseProbes {
+        poller::ReverseProbeReceived last;
+        /// Number of consecutive pings with the same sender name, source IP address and advertised
+        /// address.
+        std::size_t repeats = 0;
+        /// The sequence number of the first ping, which counts the pings that the process had sent.
+        std::uint32_t firstSeqNo = 0;
+        base::Instant firstAt{};
+    };
+    template <typename Value>
+    using ByName = std::map<std::string, Value, std::less<>>;
 
     void handleView(const poller::MemberView& view);
-    /// Returns the addresses at which more than one name has responded since `from`.
-    std::vector<const Entry*> sharedAddresses(base::Instant from) const;
-    /// Returns the names that responded at several addresses almost simultaneously and advertised
-    /// each of them. A single process advertises only one address.
-    std::map<std::string, std::vector<base::Endpoint>> duplicateNames(base::Instant from) const;
-    /// Returns true if several nodes keep responding alternately at `address`.
+    void handleGossip(base::Instant now, const poller::GossipReceived& gossip);
+    void handleReverseProbe(base::Instant now, const poller::ReverseProbeReceived& probe);
+
+    const std::map<base::Endpoint, Periods>& periods() const { return m_periods; }
+    const ByName<Announcement>& announcements() const { return m_announcements; }
+    const ByName<ReverseProbes>& reverseProbes() const { return m_reverseProbes; }
+    /// Returns the latest period at `address`, or null if no identified node has responded there.
+    const Period* findLastPeriod(const base::Endpoint& address) const;
+    /// Returns true if a node responded at `address` again after a different node had responded
+    /// there.
     bool isShared(const base::Endpoint& address) const;
     /// Returns the name that last responded at `address`, or an empty string if none was
     /// identified.
-    const std::string& lastResponderName(const base::Endpoint& address) const;
+    std::string_view lastResponderName(const base::Endpoint& address) const;
 
 private:
     void recordName(const poller::MemberView& view, const std::string& name);
 
-    std::map<base::Endpoint, Entry> m_entries;
+    /// Each map has at most kMaxTracked entries.
+    std::map<base::Endpoint, Periods> m_periods;
+    ByName<Announcement> m_announcements;
+    ByName<ReverseProbes> m_reverseProbes;
 };
 
 }  // namespace swimscope::diagnosis

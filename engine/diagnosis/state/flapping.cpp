@@ -2,20 +2,9 @@
 
 #include <algorithm>
 
+#include "engine/diagnosis/thresholds.h"
+
 namespace swimscope::diagnosis {
-
-namespace {
-
-using namespace std::chrono_literals;
-
-/// This many recoveries within kFlapWindow count as flapping.
-constexpr std::int64_t kFlapThreshold = 3;
-constexpr base::Duration kFlapWindow = 10min;
-constexpr base::Duration kRecoveryMergeWindow = 8s;
-/// A node stops counting as flapping this long after its last recovery.
-constexpr base::Duration kFlapExpiry = 2min;
-
-}  // namespace
 
 std::int64_t countRecoveries(const MemberStatus& status, base::Instant now) {
     std::vector<base::Instant> times = status.history()->refutations;

@@ -167,10 +167,7 @@ TEST(Analyzer, ReapedMemberStaysDead) {
             .feedNoResponse("a-04", poller::FetchError::Refused)
             .pollRound(rest, [&](ViewBuilder& view) { i < 8 ? view.dead("a-04") : view; });
         ASSERT_EQ(scenario.findings().size(), 1u) << i << "\n" << scenario.dump();
-        // For the first three rounds, the node has been down so briefly that it is diagnosed as
-        // restarting.
-        EXPECT_EQ(scenario.findings()[0].cause, i < 3 ? CauseCode::Restarting : CauseCode::Dead)
-            << i;
+        EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Dead) << i;
         EXPECT_EQ(scenario.status().counts.dead, 1u) << i;
     }
     EXPECT_TRUE(scenario.status().find("a-04")->reapedSince());
@@ -192,17 +189,17 @@ TEST(Analyzer, SerfListAddsReapedMember) {
     ASSERT_NE(scenario.status().find("n3"), nullptr);
     EXPECT_EQ(scenario.status().find("n3")->verdict(), Verdict::Dead);
     EXPECT_EQ(scenario.status().find("n3")->serfStatus(), "failed");
-    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Suspected), 1u) << scenario.dump();
 }
 
-TEST(Analyzer, NodesKnownOnlyToSerfAreDeadNotPartitioned) {
+TEST(Analyzer, NodesKnownOnlyToSerfAreUnverifiedFailures) {
     AnalyzerFixture scenario;
     scenario.pollRound({"n1", "n2"}, [](ViewBuilder& view) {
         view.state(serfState({"n1", "n2", "n3", "n4", "n5"}));
     });
     EXPECT_EQ(scenario.count(CauseCode::Partition), 0u) << scenario.dump();
-    EXPECT_EQ(scenario.count(CauseCode::Dead), 3u) << scenario.dump();
-    EXPECT_EQ(scenario.status().headline.text.english(), "3 nodes down: n3, n4 and n5");
+    EXPECT_EQ(scenario.count(CauseCode::Suspected), 3u) << scenario.dump();
+    EXPECT_EQ(scenario.text(CauseCode::Suspected), "Node reported dead: n3 (not verified)");
 }
 
 TEST(Analyzer, DropsUnidentifiedViewOnceAddressIsIdentified) {
@@ -254,7 +251,7 @@ TEST(Analyzer, SeparateClustersWithDeadNodeAreNotAPartition) {
     });
     EXPECT_EQ(scenario.text(CauseCode::Partition),
               "Separate clusters: 2 groups with no nodes in common");
-    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Suspected), 1u) << scenario.dump();
 }
 
 TEST(Analyzer, UnpolledNodeAcrossPartitionIsNotDead) {
@@ -281,8 +278,8 @@ TEST(Analyzer, UnlistedLocalNodeDoesNotHideDeadNodes) {
     });
     scenario.feedView(ViewBuilder("us").alive("us"));
     EXPECT_EQ(scenario.findings().size(), 2u) << scenario.dump();
-    EXPECT_EQ(scenario.count(CauseCode::Dead), 2u) << scenario.dump();
-    EXPECT_EQ(scenario.status().headline.nodes, (std::vector<std::string>{"n4", "n5"}));
+    EXPECT_EQ(scenario.count(CauseCode::Suspected), 2u) << scenario.dump();
+    EXPECT_EQ(scenario.status().counts.dead, 2u);
 }
 
 TEST(Analyzer, NewMemberIsAliveBeforeAllPeersListIt) {
@@ -942,7 +939,7 @@ TEST(Analyzer, RestoresMembersFromEarlierRun) {
     EXPECT_TRUE(scenario.status().find("a-02")->isStartTimeEstimated());
     ASSERT_NE(scenario.status().find("a-03"), nullptr);
     EXPECT_EQ(scenario.status().find("a-03")->verdict(), Verdict::Dead);
-    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Suspected), 1u) << scenario.dump();
 }
 
 TEST(Analyzer, LocalNodeWithoutPeersMarksNoNodeDead) {
@@ -1055,9 +1052,9 @@ TEST(Analyzer, RollingRestartIsOneInfoFinding) {
         scenario.wait(5s)
             .feedNoResponse(down, poller::FetchError::Refused)
             .pollRound(rest, [&](ViewBuilder& view) { view.suspect(down); });
-        ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-        EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Restarting);
-        EXPECT_EQ(scenario.findings()[0].severity, Severity::Info);
+        // Two completed restarts establish the pattern. Until then, a stopped node is a symptom.
+        EXPECT_EQ(scenario.count(CauseCode::Suspected), down < "a-03" ? 1u : 0u) << scenario.dump();
+        EXPECT_EQ(scenario.findings().at(0).severity, Severity::Info);
         scenario.wait(5s).pollRound(all);
         ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
         EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Restarting);
@@ -1090,7 +1087,7 @@ TEST(Analyzer, GracefulRollingRestartIsOneInfoFinding) {
         EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Restarting);
         EXPECT_EQ(scenario.findings()[0].severity, Severity::Info);
     }
-    EXPECT_EQ(scenario.text(CauseCode::Restarting).rfind("6 nodes restarted", 0), 0u)
+    EXPECT_EQ(scenario.text(CauseCode::Restarting).rfind("Nodes restarted: a-01, a-02", 0), 0u)
         << scenario.dump();
 }
 
@@ -1151,7 +1148,7 @@ TEST(Analyzer, DeadNodesSupersedeFlapping) {
 }
 
 /// Alertmanager takes a new name on every start. A new name at a dead node's address must therefore
-/// be reported as a restart of that node.
+/// be reported as a replacement of that node.
 TEST(Analyzer, NewNameAtDeadNodesAddressIsSuccessor) {
     AnalyzerFixture scenario;
     const auto peers = memberNames("a", 3);
@@ -1168,10 +1165,9 @@ TEST(Analyzer, NewNameAtDeadNodesAddressIsSuccessor) {
     round([&](ViewBuilder& view) {
         view.dead("z-old").address(address).alive("b-new").address(address);
     });
-    EXPECT_NE(scenario.dump().find("Node restarted with a new name: b-new (was z-old)"),
-              std::string::npos)
-        << scenario.dump();
-    EXPECT_EQ(scenario.dump().find("(was b-new)"), std::string::npos) << scenario.dump();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Replaced),
+                                  "b-new has taken the address of z-old"));
 }
 
 /// One host joins and leaves repeatedly under alternating names. Only one name is running at a
@@ -1222,9 +1218,9 @@ TEST(Analyzer, ReportsNewHostRejectedUnderDeadNodesName) {
     EXPECT_EQ(scenario.text(CauseCode::DuplicateName),
               "Name conflict: w is rejected at its new address 10.9.0.6:7946")
         << scenario.dump();
-    EXPECT_TRUE(test::hasEvidence(
-        scenario.find(CauseCode::DuplicateName),
-        "A dead node with this name at 10.9.0.5:7946 is still listed by 3 nodes"));
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::DuplicateName),
+                          "Peers still list a dead node with this name at another address"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
@@ -1264,7 +1260,7 @@ TEST(Analyzer, RefusesToAcknowledgeALiveNode) {
     EXPECT_FALSE(scenario.analyzer().apply(scenario.now(), NodeAcknowledged{"unknown", true}));
     rounds(wire::NodeState::Dead);
     EXPECT_FALSE(scenario.status().find("x")->isAcknowledged());
-    EXPECT_EQ(scenario.count(CauseCode::Dead), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Suspected), 1u) << scenario.dump();
 }
 
 TEST(Analyzer, FindingIsAcknowledgedOnlyWithAllItsDeadNodes) {
@@ -1305,9 +1301,7 @@ TEST(Analyzer, SlowRestartIsAWarning) {
         takeDown(scenario, all, {item}, 6);
         scenario.wait(5s).pollRound(all).status();
     }
-    takeDown(scenario, all, {"a-03"}, 2);
-    EXPECT_EQ(scenario.findings()[0].severity, Severity::Info) << scenario.dump();
-    takeDown(scenario, all, {"a-03"}, 4);
+    takeDown(scenario, all, {"a-03"}, 6);
     EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Restarting) << scenario.dump();
     EXPECT_EQ(scenario.findings()[0].severity, Severity::Warning);
     takeDown(scenario, all, {"a-03"}, 8);
@@ -1467,10 +1461,8 @@ TEST(Analyzer, RestartsUnderNewNamesAreOneCrashLoop) {
     EXPECT_EQ(scenario.findings()[0].cause, CauseCode::CrashLoop);
 }
 
-/// Stops node a2 and then adds nodes b1 and b3. Node b3 reuses the address of a2. The `more`
-/// callback can add entries to the member lists.
-void mergeAtReusedAddress(AnalyzerFixture& scenario,
-                          const std::function<void(ViewBuilder&)>& more) {
+/// Stops node a2 and then adds nodes b1 and b3. Node b3 reuses the address of a2.
+void mergeAtReusedAddress(AnalyzerFixture& scenario) {
     const auto addAt = [](ViewBuilder& view, const char* name, const char* address) {
         view.alive(name).address(address);
     };
@@ -1487,30 +1479,27 @@ void mergeAtReusedAddress(AnalyzerFixture& scenario,
         addAt(view, "a1", "10.0.0.1:7946");
         addAt(view, "b1", "10.0.0.7:7946");
         addAt(view, "b3", "10.0.0.2:7946");
-        more(view);
     });
+}
+
+TEST(Analyzer, JoinAtReusedAddressIsOnlyPossibleMerge) {
+    AnalyzerFixture scenario;
+    mergeAtReusedAddress(scenario);
+    ASSERT_EQ(scenario.text(CauseCode::Merged), "Possible cluster merge at a reused address");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Merged), "New nodes: b1 and b3"));
+    EXPECT_EQ(scenario.find(CauseCode::Merged)->severity, Severity::Info);
 }
 
 TEST(Analyzer, ReportsMergeAtReusedAddress) {
     AnalyzerFixture scenario;
-    mergeAtReusedAddress(scenario, [](ViewBuilder& view) {
-        view.row("b2", wire::NodeState::Dead, 1).address("10.0.0.8:7946");
-    });
-    EXPECT_EQ(scenario.text(CauseCode::Merged), "Two clusters merged (1 + 2 nodes)")
-        << scenario.dump();
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Merged), "Existing nodes: a1"));
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Merged), "New nodes: b1 and b3"));
+    mergeAtReusedAddress(scenario);
+    scenario.status();
+    poller::ReverseProbeReceived probe;
+    probe.node = "b1";
+    probe.seqNo = 500;
+    scenario.feed(probe);
+    ASSERT_EQ(scenario.text(CauseCode::Merged), "Two clusters merged");
     EXPECT_EQ(scenario.find(CauseCode::Merged)->severity, Severity::Critical);
-}
-
-TEST(Analyzer, RenameWithOneJoinIsOnlyPossibleMerge) {
-    AnalyzerFixture scenario;
-    mergeAtReusedAddress(scenario, [](ViewBuilder&) {});
-    EXPECT_EQ(scenario.text(CauseCode::Merged), "Two clusters probably merged (1 + 2 nodes)")
-        << scenario.dump();
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Merged), "Existing nodes: a1"));
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Merged), "New nodes: b1 and b3"));
-    EXPECT_EQ(scenario.find(CauseCode::Merged)->severity, Severity::Info);
 }
 
 TEST(Analyzer, RefusingNodeIsNotDeadWhilePeersReportAlive) {
@@ -1551,9 +1540,8 @@ TEST(Analyzer, ReportsRespondingNodeThatPeersListAsLeft) {
                      1);
         });
     }
-    EXPECT_EQ(scenario.text(CauseCode::Suspected),
-              "c is responding but is marked as left by 2 of 2 nodes")
-        << scenario.dump();
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Suspected),
+                                  "c is responding but is marked as left by 2 of 2 nodes"));
     EXPECT_FALSE(scenario.status().headline.healthy);
 }
 
@@ -1675,8 +1663,7 @@ TEST(Analyzer, MassJoinIsOneChangeAndSharesEqualEvaluations) {
     const std::vector<Change> changes = scenario.analyzer().takeChanges();
     ASSERT_FALSE(changes.empty());
     EXPECT_EQ(changes.front().newcomers.size(), 400u);
-    EXPECT_NE(scenario.dump().find("399 nodes joined at once"), std::string::npos)
-        << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Merged), 0u) << "a scale-up is not a merge";
 }
 
 TEST(Analyzer, ReportsTheSameFindingOnDay400AsOnTheFirstDay) {

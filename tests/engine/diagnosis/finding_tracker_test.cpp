@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -27,22 +28,23 @@ TEST(FindingTracker, KeepsStartTimeWhileActive) {
     EXPECT_EQ(tracker.findings()[0].text.english(), "two");
     tracker.update(kStart + 6s, {});
     EXPECT_EQ(tracker.resolvedFindings().size(), 1u);
-    tracker.update(kStart + 7s, {makeFinding(CauseCode::Dead, Severity::Warning, "a")});
-    EXPECT_EQ(tracker.findings()[0].since, kStart) << "the finding is still active";
-    EXPECT_TRUE(tracker.resolvedFindings().empty());
-    tracker.update(kStart + 8s, {});
-    tracker.update(kStart + 60s, {makeFinding(CauseCode::Dead, Severity::Warning, "a")});
-    EXPECT_EQ(tracker.findings()[0].since, kStart + 60s);
 }
 
-TEST(FindingTracker, DoesNotReopenConnectionLoss) {
+TEST(FindingTracker, CountsRecurrences) {
     FindingTracker tracker;
-    tracker.update(kStart, {makeFinding(CauseCode::ConnectionLost, Severity::Critical, "")});
-    tracker.update(kStart + 5s, {});
-    tracker.update(kStart + 10s, {makeFinding(CauseCode::ConnectionLost, Severity::Critical, "")});
-    ASSERT_EQ(tracker.findings().size(), 1u);
-    EXPECT_EQ(tracker.findings()[0].since, kStart + 10s);
-    EXPECT_EQ(tracker.resolvedFindings().size(), 1u);
+    const Finding dead = makeFinding(CauseCode::Dead, Severity::Warning, "a");
+    for (std::size_t i = 0; i < 3; ++i) {
+        const base::Instant start = kStart + static_cast<int>(i) * 1min;
+        tracker.update(start, {dead});
+        tracker.update(start + 1s, {dead});
+        EXPECT_EQ(tracker.findings().at(0).occurrences, i + 1);
+        EXPECT_EQ(tracker.findings().at(0).since, start);
+        EXPECT_TRUE(tracker.resolvedFindings().empty());
+        tracker.update(start + 2s, {});
+    }
+    tracker.update(kStart + 1h, {dead});
+    EXPECT_EQ(tracker.findings().at(0).occurrences, 1u);
+    EXPECT_EQ(tracker.resolvedFindings().at(0).occurrences, 3u);
 }
 
 TEST(FindingTracker, BeginAndEndChangesListCulprits) {
@@ -57,55 +59,50 @@ TEST(FindingTracker, BeginAndEndChangesListCulprits) {
     EXPECT_EQ(changes[1].culprits, std::vector<std::string>{"a"});
 }
 
-TEST(FindingTracker, IsolationSurvivesOneMissedEvaluation) {
-    FindingTracker tracker;
-    tracker.update(kStart, {makeFinding(CauseCode::Isolated, Severity::Critical, "a")});
-    tracker.update(kStart + 1s, {});
-    EXPECT_EQ(tracker.findings().size(), 1u)
-        << "one evaluation without the finding must not resolve it";
-    tracker.update(kStart + 2s, {});
-    EXPECT_TRUE(tracker.findings().empty());
+Finding blameNode(CauseCode cause, Severity severity = Severity::Warning) {
+    return FindingBuilder(cause, severity, "a").culprit("a").build();
 }
 
-TEST(FindingTracker, IntermittentFindingLingers) {
+TEST(FindingTracker, HoldsFindingForHoldTimeOfItsRule) {
     FindingTracker tracker;
-    const auto lossy =
-        FindingBuilder(CauseCode::PacketLoss, Severity::Warning, "a").culprit("a").build();
-    tracker.update(kStart, {lossy});
-    tracker.update(kStart + 29s, {});
+    tracker.update(kStart, {blameNode(CauseCode::DuplicateName)});
+    tracker.update(kStart + kIntermittentHoldTime - 1s, {});
+    EXPECT_EQ(tracker.findings().at(0).since, kStart);
+    EXPECT_EQ(tracker.heldFindings().size(), 1u);
+    tracker.update(kStart + kIntermittentHoldTime, {});
+    EXPECT_TRUE(tracker.findings().empty());
+    EXPECT_EQ(tracker.resolvedFindings().size(), 1u);
+}
+
+TEST(FindingTracker, CauseResolvesSymptomAtOnce) {
+    FindingTracker tracker;
+    tracker.update(kStart, {blameNode(CauseCode::Suspected)});
+    tracker.update(kStart + 1s, {blameNode(CauseCode::Replaced, Severity::Info)});
     ASSERT_EQ(tracker.findings().size(), 1u);
-    EXPECT_EQ(tracker.findings()[0].since, kStart);
-    tracker.update(kStart + 30s, {});
-    EXPECT_TRUE(tracker.findings().empty());
-    ASSERT_EQ(tracker.resolvedFindings().size(), 1u);
+    EXPECT_EQ(tracker.findings()[0].cause, CauseCode::Replaced);
 }
 
-TEST(FindingTracker, LastSuspicionRemainsAsInfo) {
+TEST(FindingTracker, HeldCauseSuppressesSymptom) {
     FindingTracker tracker;
-    const auto suspicion = [](const char* target) {
-        return FindingBuilder(CauseCode::Suspected, Severity::Warning, target)
-            .text(base::verbatim("suspected"))
-            .culprit(target)
-            .build();
+    tracker.update(kStart, {blameNode(CauseCode::DuplicateName)});
+    tracker.update(kStart + 1s, {blameNode(CauseCode::Suspected)});
+    ASSERT_EQ(tracker.findings().size(), 1u);
+    EXPECT_EQ(tracker.findings()[0].cause, CauseCode::DuplicateName);
+}
+
+TEST(FindingTracker, CauseDoesNotAlternate) {
+    FindingTracker tracker;
+    const auto detect = [&tracker](base::Duration at, CauseCode cause) {
+        tracker.update(kStart + at, {blameNode(cause)});
+        EXPECT_EQ(tracker.findings().size(), 1u);
+        return tracker.findings().at(0).cause;
     };
-    tracker.update(kStart, {suspicion("a"), suspicion("b")});
-    tracker.update(kStart + 1s, {suspicion("b")});
-    EXPECT_EQ(tracker.findings().size(), 1u) << "no info finding is needed while another is active";
-    tracker.update(kStart + 2s, {});
-    ASSERT_EQ(tracker.findings().size(), 1u) << "a brief gap must not resolve the finding";
-    EXPECT_EQ(tracker.findings()[0].severity, Severity::Info);
-    EXPECT_EQ(tracker.findings()[0].text.english(), "Recently cleared: suspected");
-    tracker.update(kStart + 20s, {suspicion("b")});
-    ASSERT_EQ(tracker.findings().size(), 1u);
-    EXPECT_EQ(tracker.findings()[0].severity, Severity::Warning);
-    EXPECT_EQ(tracker.findings()[0].since, kStart);
-    tracker.update(kStart + 21s, {});
-    tracker.update(kStart + 50s, {});
-    EXPECT_TRUE(tracker.findings().empty());
-    ASSERT_EQ(tracker.resolvedFindings().size(), 2u);
-    EXPECT_EQ(tracker.resolvedFindings()[0].text.english(), "suspected");
-    EXPECT_EQ(*tracker.resolvedFindings()[0].until, kStart + 20s)
-        << "expected the time it was last active";
+    EXPECT_EQ(detect(0s, CauseCode::StaleMember), CauseCode::StaleMember);
+    EXPECT_EQ(detect(1s, CauseCode::Dead), CauseCode::Dead);
+    EXPECT_EQ(detect(2s, CauseCode::StaleMember), CauseCode::Dead);
+    EXPECT_EQ(detect(3s, CauseCode::Dead), CauseCode::Dead);
+    EXPECT_EQ(detect(4s, CauseCode::StaleMember), CauseCode::Dead);
+    EXPECT_EQ(detect(3s + kCauseReversalDelay, CauseCode::StaleMember), CauseCode::StaleMember);
 }
 
 TEST(FindingTracker, NewCauseSupersedesIntermittentFinding) {

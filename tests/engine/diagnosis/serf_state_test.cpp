@@ -86,7 +86,7 @@ TEST(SerfState, RemovesDeadNodeOnceSerfReapsIt) {
                 all, [&](test::ViewBuilder& view) { view.state(makeSerfState(5, {}, failed)); });
             scenario.status();
         }
-        return scenario.count(CauseCode::Dead);
+        return scenario.count(CauseCode::Suspected);
     };
     EXPECT_EQ(rounds(20, {"db-3"}), 1u) << scenario.dump();
     EXPECT_EQ(rounds(2, {}), 1u) << "the node may be listed again: " << scenario.dump();
@@ -104,7 +104,7 @@ TEST(SerfState, AcknowledgedNodeStaysDeadUntilItReturns) {
                 all, [](test::ViewBuilder& view) { view.state(makeSerfState(5, {}, {"db-3"})); });
             scenario.status();
         }
-        return scenario.count(CauseCode::Dead);
+        return scenario.count(CauseCode::Suspected);
     };
     ASSERT_EQ(rounds(10), 1u) << scenario.dump();
     const auto saved = scenario.analyzer().saveMembers().size();
@@ -113,8 +113,8 @@ TEST(SerfState, AcknowledgedNodeStaysDeadUntilItReturns) {
     EXPECT_EQ(scenario.status().find("db-3")->verdict(), Verdict::Dead);
     EXPECT_EQ(scenario.status().counts.left, 0u);
     EXPECT_FALSE(scenario.status().headline.healthy);
-    EXPECT_TRUE(
-        scenario.status().headline.text.english().starts_with("[Acknowledged] Node down: db-3"));
+    EXPECT_TRUE(scenario.status().headline.text.english().starts_with(
+        "[Acknowledged] Node reported dead: db-3"));
     EXPECT_EQ(scenario.analyzer().saveMembers().size(), saved - 1);
     scenario.feed(NodeAcknowledged{"db-3", false});
     EXPECT_EQ(scenario.status().headline.severity, Severity::Critical);

@@ -42,8 +42,8 @@ TEST(SuspicionTracker, GossipNamesSuspecterBeforeMemberLists) {
     scenario.pollAll(memberNames("a", 4)).wait(1s);
     scenario.feed(suspectGossip("a-02", "a-04", "a-02"));
     scenario.feed(suspectGossip("a-03", "a-04", "a-01"));
-    EXPECT_EQ(scenario.text(CauseCode::Suspected),
-              "a-04 is suspected by a-02 and a-03 (reported in gossip)");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Suspected),
+                                  "a-04 is suspected by a-02 and a-03 (reported in gossip)"));
     EXPECT_EQ(statusOf(scenario, "a-04").suspectedBy(), (std::vector<std::string>{"a-02", "a-03"}));
 }
 

@@ -27,21 +27,11 @@ void detectPartitions(const RuleContext& context, Hypotheses& out);
 /// Returns true if one side of a partition reports `member` dead and the member has not been polled
 /// yet. It may be alive on the other side.
 bool isPossiblyPartitioned(const RuleContext& context, std::size_t member);
-/// Adds a hypothesis for each dead node.
-void detectDeadNodes(const RuleContext& context, Hypotheses& out);
 /// Detects nodes that suspect many live peers.
 void detectFalseSuspicions(const RuleContext& context, Hypotheses& out);
 /// Detects live nodes that keep suspecting each other while no single node is at fault, which
 /// indicates broken links. Returns true if a hypothesis was added.
 bool detectMutualSuspicions(const RuleContext& context, Hypotheses& out);
-/// Detects stale entries: departed nodes that some peers list as alive, and live nodes that some
-/// peers list as dead.
-void detectStaleMembers(const RuleContext& context, Hypotheses& out);
-
-/// Detects restarts, crash loops and flapping nodes.
-void detectRestarts(const RuleContext& context, Hypotheses& out);
-/// Detects conflicts over names, addresses and node IDs.
-void detectIdentityConflicts(const RuleContext& context, Hypotheses& out);
 
 /// Runs all rules.
 void runAllRules(const RuleContext& context, Hypotheses& out);

@@ -33,15 +33,9 @@ void runAllRules(const RuleContext& context, Hypotheses& out) {
     if (!mutual && !measured) {
         detectPartitions(context, out);
     }
-    detectDeadNodes(context, out);
     if (!partition && !mutual) {
         detectFalseSuspicions(context, out);
     }
-    if (!partition) {
-        detectStaleMembers(context, out);
-    }
-    detectRestarts(context, out);
-    detectIdentityConflicts(context, out);
     for (const Finding& link : context.store.badLinks) {
         out.addCandidate(link);
     }

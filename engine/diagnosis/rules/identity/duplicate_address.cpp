@@ -1,8 +1,32 @@
+#include <map>
+
+#include "engine/diagnosis/rules/addresses.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
+
+void reportDuplicateAddresses(const RuleContext& context, Reporter& out) {
+    std::map<base::Endpoint, std::vector<std::string>> byAddress;
+    for (const NodeEvidence* node :
+         context.evidence.nodesWith({Fact::SharedAddress}, {Fact::Swapped})) {
+        byAddress[ownAddress(context.snapshot, node->member)].emplace_back(node->name());
+    }
+    for (const auto& [address, names] : byAddress) {
+        FindingBuilder& finding = out.add(address.toString());
+        finding
+            .text(phrase("Duplicate address: {0} is used by {1}", address.toString(),
+                         formatList(names)))
+            .evidence(
+                phrase("These nodes are running at the same time and advertise the same address"))
+            .advice(phrase("Set a unique address and advertise address on each host. Do not remove "
+                           "the nodes, because they are still running."));
+        for (const std::string& name : names) {
+            finding.culprit(name);
+        }
+    }
+}
 
 EndpointMessage describeDuplicateAddress(const poller::EndpointCheckResult& check) {
     const std::string firstName = quoteUntrusted(check.namesAtAddress.front());
@@ -18,12 +42,16 @@ Rule makeDuplicateAddressRule() {
     using enum Fact;
     return {
         .code = "duplicate-address",
-        .severity = Severity::Warning,
+        .severity = Severity::Critical,
         .kind = RuleKind::IndependentCause,
-        .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown,
-                     Renamed, RepeatedRefutes},
+        .explains = kOutageSymptoms | Facts{Renamed, RepeatedRefutes, PingLoss},
+        .cluster = {.report = reportDuplicateAddresses},
         .endpoint = {.requiresAll = {NameVaries, SharedAddress},
                      .report = describeDuplicateAddress},
+        .candidate = {.requiresAny = {Renamed},
+                      .check = phrase("The names that respond at the address in further polls")},
+        .probes = {Probe::Poll},
+        .holdTime = kIntermittentHoldTime,
     };
 }
 

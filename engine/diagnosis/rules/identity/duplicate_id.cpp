@@ -1,11 +1,54 @@
+#include <map>
+#include <set>
+
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
+
+namespace {
+
+void reportDuplicateIds(const RuleContext& context, Reporter& out) {
+    std::map<std::string_view, std::vector<const MemberStatus*>> byId;
+    for (const std::size_t member : context.snapshot.memberIndex().ambiguousIdentities) {
+        const MemberStatus& status = context.snapshot.status(member);
+        // A renamed agent keeps its ID, and its old name stays alive until peers detect the exit.
+        if (!status.role()->nodeId.empty() && !status.history()->currentAbsence) {
+            byId[status.role()->nodeId].push_back(&status);
+        }
+    }
+    for (const auto& [id, members] : byId) {
+        // A Consul server is NAME in the LAN pool and NAME.DATACENTER in the WAN pool.
+        std::set<std::string> wanNames;
+        std::vector<std::string> names;
+        for (const MemberStatus* member : members) {
+            if (!wanNames.contains(std::string(member->name())) &&
+                !context.factsOf(member->name()).has(Fact::HasSuccessor)) {
+                names.emplace_back(member->name());
+            }
+            wanNames.insert(std::string(member->name()) + "." + member->role()->datacenter);
+        }
+        if (names.size() < 2) {
+            continue;
+        }
+        FindingBuilder& finding = out.add(id);
+        finding.text(phrase("Duplicate node ID: {0}", formatList(names)))
+            .evidence(phrase("Node ID: {0}", base::truncateText(id, 80)))
+            .advice(phrase("Check whether these are separate agents that were started from a "
+                           "copied image or data directory. A renamed agent also keeps its ID. "
+                           "Do not delete the ID of a server: it is the server's Raft identity."));
+        for (const std::string& name : names) {
+            finding.culprit(name);
+        }
+    }
+}
+
+}  // namespace
 
 Rule makeDuplicateIdRule() {
     return {
         .code = "duplicate-id",
         .severity = Severity::Warning,
+        .cluster = {.report = reportDuplicateIds},
     };
 }
 

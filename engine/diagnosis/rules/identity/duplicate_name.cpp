@@ -1,6 +1,134 @@
+#include <algorithm>
+#include <map>
+
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
+
+namespace {
+
+FindingBuilder& addNameConflict(Reporter& out, std::string_view name, const base::Endpoint& first,
+                                const base::Endpoint& second) {
+    return out.add(name)
+        .culprit(name)
+        .text(phrase("Address conflict: {0} is listed at {1} and {2}", name, first.toString(),
+                     second.toString()))
+        .advice(
+            phrase("Check whether a node is running at both addresses. If so, rename one of them. "
+                   "Otherwise, the node has moved and some peers still list its old address."));
+}
+
+/// Reports processes that respond under one name at the same time, each at the address that it
+/// advertises.
+void reportDuplicateProcesses(const RuleContext& context, Reporter& out) {
+    std::map<std::string_view, std::pair<base::Endpoint, const AddressHistory::Period*>> byName;
+    for (const auto& [address, periods] : context.store.names.periods()) {
+        const AddressHistory::Period& period = periods.back();
+        if (!period.isAdvertised || context.snapshot.now() > period.last + kNameConflictTime) {
+            continue;
+        }
+        const auto [firstAddress, first] =
+            byName.try_emplace(period.name, address, &period).first->second;
+        if (first != &period && std::max(first->from, period.from) <
+                                    std::min(first->last, period.last) + kMinMoveTime) {
+            out.add(period.name)
+                .culprit(period.name)
+                .text(phrase("Duplicate node name: {0} at {1} and {2}", period.name,
+                             firstAddress.toString(), address.toString()))
+                .evidence(phrase("Each address has a separate process that uses this name and "
+                                 "advertises that address"))
+                .advice(phrase("Set a unique node name for each process."));
+        }
+    }
+}
+
+/// Reports a running node that member lists show at two addresses at the same time.
+void reportListedAddresses(const ClusterSnapshot& snapshot, std::size_t member, Reporter& out) {
+    struct Reports {
+        std::vector<std::string> reporters;
+        base::Instant first = base::Instant::max();
+        base::Instant last{};
+    };
+    std::map<base::Endpoint, Reports> byAddress;
+    for (std::size_t peer = 0; peer < snapshot.responderCount(); ++peer) {
+        // A member list with an unknown sender may be an old copy of the member's own.
+        const poller::ViewRow* row = snapshot.row(member, peer);
+        if (row && row->state != wire::NodeState::Dead && row->state != wire::NodeState::Left &&
+            !snapshot.view(peer).observer.empty()) {
+            Reports& reports = byAddress[row->identity->address()];
+            reports.reporters.push_back(snapshot.responderName(peer));
+            reports.first = std::min(reports.first, snapshot.reportStartTime(member, peer));
+            reports.last = std::max(reports.last, snapshot.view(peer).receivedAt);
+        }
+    }
+    if (byAddress.size() < 2) {
+        return;
+    }
+    const auto& [firstAddress, first] = *byAddress.begin();
+    const auto& [secondAddress, second] = *byAddress.rbegin();
+    if (!snapshot.isOneShot() &&
+        std::min(first.last, second.last) < std::max(first.first, second.first)) {
+        return;
+    }
+    FindingBuilder& finding =
+        addNameConflict(out, snapshot.memberName(member), firstAddress, secondAddress);
+    for (const auto& [address, reports] : byAddress) {
+        finding.evidence(phrase("{0}: {1}", address.toString(), formatList(reports.reporters, 12)));
+    }
+}
+
+/// Reports an address in gossip that the member lists have not adopted.
+void reportGossipedAddresses(const RuleContext& context, const Facts& excluded, Reporter& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    for (const auto& [name, alive] : context.store.names.announcements()) {
+        const MemberStatus* status = findStatus(snapshot, name);
+        if (status && isLivePeer(*status) && alive.address != status->address() &&
+            alive.incarnation > status->incarnation() && alive.sender != name &&
+            snapshot.now() > alive.at + kRejoinTime &&
+            snapshot.now() < alive.at + kAddressEvidenceTime &&
+            !context.factsOf(name).hasAny(excluded)) {
+            addNameConflict(out, name, status->address(), alive.address)
+                .evidence(phrase("{0}: gossip from {1}", alive.address.toString(), alive.sender));
+        }
+    }
+}
+
+/// The first finding for a name is kept, so the strongest evidence comes first.
+void reportDuplicateNames(const RuleContext& context, Reporter& out) {
+    using enum Fact;
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const auto& [holder, seenAt] = context.store.nameConflict;
+    if (const std::string& self = context.store.self; seenAt > snapshot.now() - kNameConflictTime) {
+        out.add(self)
+            .culprit(self)
+            .text(
+                phrase("Duplicate node name: {0} is already used by {1}", self, holder.toString()))
+            .evidence(phrase(
+                "The cluster does not list the local node because another node has the same name"))
+            .advice(phrase("Join with a different node name."));
+    }
+    reportDuplicateProcesses(context, out);
+    const Facts excluded{IsSwimscope, VerdictDead, AddressContested, AddressInvalid,
+                         RespondsElsewhere};
+    for (const std::size_t member : snapshot.matrix().conflictingMembers()) {
+        if (snapshot.matrix().hasAddressConflict(member) &&
+            !context.factsOf(snapshot.memberName(member)).hasAny(excluded)) {
+            reportListedAddresses(snapshot, member, out);
+        }
+    }
+    // Peers reject a new address until they have reaped the old entry (protocol.md 4.4).
+    for (const NodeEvidence* node : context.evidence.nodesWith({AddressRejected})) {
+        out.add(node->name())
+            .culprit(node->name())
+            .text(phrase("Name conflict: {0} is rejected at its new address {1}", node->name(),
+                         node->reach->fetchedFrom.toString()))
+            .evidence(phrase("Peers still list a dead node with this name at another address"))
+            .advice(phrase("Wait about a minute for the peers to reap the old entry."));
+    }
+    reportGossipedAddresses(context, excluded, out);
+}
+
+}  // namespace
 
 Rule makeDuplicateNameRule() {
     using enum Fact;
@@ -8,8 +136,10 @@ Rule makeDuplicateNameRule() {
         .code = "duplicate-name",
         .severity = Severity::Warning,
         .kind = RuleKind::IndependentCause,
-        .explains = {ReportedDead, ReportedSuspect, Missing, FetchFailed, NoAck, Renamed,
-                     RepeatedRefutes},
+        .explains = kOutageSymptoms | Facts{Renamed, RepeatedRefutes, PingLoss},
+        .cluster = {.report = reportDuplicateNames},
+        .probes = {Probe::Poll},
+        .holdTime = kIntermittentHoldTime,
     };
 }
 

@@ -1,11 +1,126 @@
+#include <algorithm>
+#include <map>
+
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+FindingBuilder& addMerge(Reporter& out, std::string_view subject,
+                         const std::vector<std::string>& names) {
+    return out.add(subject).nodes(names).advice(
+        phrase("Check whether all these nodes belong in one cluster. If they do not, set a "
+               "separate label or gossip key for each cluster."));
+}
+
+void reportMixedProducts(const ClusterSnapshot& snapshot, Reporter& out) {
+    std::map<std::string, std::vector<std::string>> byProduct;
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        const MemberStatus& status = snapshot.status(member);
+        if (isLivePeer(status) && !status.role()->product.empty()) {
+            byProduct[status.role()->product].emplace_back(status.name());
+        }
+    }
+    const auto usual = std::ranges::max_element(
+        byProduct, {}, [](const auto& entry) { return entry.second.size(); });
+    for (const auto& [product, names] : byProduct) {
+        if (product != usual->first) {
+            addMerge(out, product, names)
+                .text(phrase("Two clusters merged: {0} nodes in a {1} cluster", product,
+                             usual->first))
+                .evidence(formatLabeledNames(base::verbatim(product), names))
+                .evidence(formatLabeledNames(base::verbatim(usual->first), usual->second));
+        }
+    }
+}
+
+/// Returns true if the new node had sent more pings than it can have sent since it joined. A node
+/// without peers sends none, so this node was a member of another cluster.
+bool hadPeersBeforeJoin(const AddressHistory& history, const MemberStatus& status) {
+    const auto pings = history.reverseProbes().find(status.name());
+    return pings != history.reverseProbes().end() &&
+           pings->second.firstSeqNo >
+               kNewProcessPings +
+                   kMaxPingsPerSecond * base::toSeconds(pings->second.firstAt - *status.joinedAt());
+}
+
+/// Reports nodes that joined together if they had peers before. A reused address is weaker
+/// evidence: peers that retry the address can reach a node of another cluster, but a scale-up looks
+/// the same.
+void reportJointJoin(const RuleContext& context, const std::vector<const MemberStatus*>& joined,
+                     Reporter& out) {
+    const auto established = std::ranges::count_if(joined, [&context](const MemberStatus* status) {
+        return hadPeersBeforeJoin(context.store.names, *status);
+    });
+    std::vector<std::string> names;
+    for (const MemberStatus* status : joined) {
+        names.emplace_back(status->name());
+    }
+    const NodeEvidence* former = nullptr;
+    std::size_t replacements = 0;
+    for (const NodeEvidence* node : context.evidence.nodesWith({Fact::HasSuccessor})) {
+        if (std::ranges::find(names, node->successor) != names.end()) {
+            ++replacements;
+            const bool isReused =
+                findStatus(context.snapshot, node->successor)->address() == node->status.address();
+            former = isReused && !node->status.joinedAt() ? node : former;
+        }
+    }
+    const bool isProven = established > 1 || (former && established > 0);
+    if (!isProven && !(former && replacements == 1 && names.size() > 1)) {
+        return;
+    }
+    FindingBuilder& finding =
+        addMerge(out, names.front(), names).since(*joined.front()->joinedAt());
+    finding.severity(isProven ? Severity::Critical : Severity::Info)
+        .text(isProven ? phrase("Two clusters merged")
+                       : phrase("Possible cluster merge at a reused address"))
+        .evidence(phrase("New nodes: {0}", formatList(names, 12)));
+    if (isProven) {
+        finding.evidence(phrase(
+            "The sequence numbers of their pings show that they had peers before they joined"));
+    }
+    if (former) {
+        finding.evidence(phrase("The address {0} belonged to {1} and is now used by {2}",
+                                former->status.address().toString(), former->name(),
+                                former->successor));
+    }
+}
+
+void reportMerges(const RuleContext& context, Reporter& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    if (!snapshot.memberIndex().hasSingleProduct) {
+        reportMixedProducts(snapshot, out);
+    }
+    if (!snapshot.memberIndex().hasNewMembers ||
+        (context.store.names.reverseProbes().empty() &&
+         context.evidence.nodesWith({Fact::HasSuccessor}).empty())) {
+        return;
+    }
+    std::map<base::Instant, std::vector<const MemberStatus*>> batches;
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        const MemberStatus& status = snapshot.status(member);
+        if (const auto& at = status.joinedAt();
+            at > snapshot.now() - kMergeReportTime && isLivePeer(status)) {
+            const auto near = batches.lower_bound(*at - kJointJoinWindow);
+            const bool isNear = near != batches.end() && near->first <= *at + kJointJoinWindow;
+            (isNear ? near->second : batches[*at]).push_back(&status);
+        }
+    }
+    for (const auto& [at, joined] : batches) {
+        reportJointJoin(context, joined, out);
+    }
+}
+
+}  // namespace
+
 Rule makeMergedRule() {
+    using enum Fact;
     return {
         .code = "merged",
-        .severity = Severity::Warning,
+        .severity = Severity::Critical,
+        .cluster = {.excludedBy = {GroupsDiverged}, .report = reportMerges},
     };
 }
 

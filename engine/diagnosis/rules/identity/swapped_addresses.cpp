@@ -1,8 +1,25 @@
+#include "engine/diagnosis/rules/addresses.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
+
+void reportSwappedAddresses(const RuleContext& context, Reporter& out) {
+    for (const NodeEvidence* node : context.evidence.nodesWith({Fact::Swapped})) {
+        const std::string name(node->name());
+        const std::string other(
+            context.store.names.lastResponderName(ownAddress(context.snapshot, node->member)));
+        if (name < other) {
+            out.add(name + "|" + other)
+                .culprit(name)
+                .culprit(other)
+                .text(phrase("Swapped advertise addresses: {0} and {1}", name, other))
+                .advice(
+                    phrase("Set each node's advertise address to the address of its own host."));
+        }
+    }
+}
 
 EndpointMessage describeSwappedAddresses(const poller::EndpointCheckResult& check) {
     const std::string nodeName = quoteUntrusted(poller::lookUpName(check).name);
@@ -19,10 +36,10 @@ Rule makeSwappedAddressesRule() {
     using enum Fact;
     return {
         .code = "swapped-addresses",
-        .severity = Severity::Warning,
+        .severity = Severity::Critical,
         .kind = RuleKind::IndependentCause,
-        .explains = {ReportedDead, ReportedSuspect, Missing, FetchFailed, NoAck, LinkDown, Renamed,
-                     RepeatedRefutes},
+        .explains = kOutageSymptoms | Facts{Renamed, RepeatedRefutes, PingLoss},
+        .cluster = {.report = reportSwappedAddresses},
         .endpoint = {.requiresAll = {UnexpectedName, Swapped},
                      .excludedBy = {NameVaries},
                      .report = describeSwappedAddresses},

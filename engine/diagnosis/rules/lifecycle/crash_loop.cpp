@@ -1,15 +1,48 @@
+#include <map>
+
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
+
+namespace {
+
+void reportCrashLoops(const RuleContext& context, Reporter& out) {
+    std::map<base::Endpoint, std::vector<const NodeEvidence*>> byAddress;
+    for (const NodeEvidence* node : context.evidence.nodesWith({Fact::Restarted})) {
+        byAddress[node->status.address()].push_back(node);
+    }
+    for (const auto& [endpoint, nodes] : byAddress) {
+        const NodeEvidence& first = *nodes.front();
+        if (nodes.size() == 1) {
+            out.add(first.name())
+                .culprit(first.name())
+                .text(phrase("Crash loop: {0}", first.name()))
+                .advice(phrase("Check the logs of {0} for errors that preceded each exit.",
+                               first.name()));
+            continue;
+        }
+        const std::string address = endpoint.toString();
+        out.add(address)
+            .culprit(first.successor)
+            .nodes(listNames(nodes))
+            .text(phrase("Crash loop: process at {0} (new name on each restart)", address))
+            .advice(phrase("Check the logs of the process at {0}, and set a stable node name.",
+                           address));
+    }
+}
+
+}  // namespace
 
 Rule makeCrashLoopRule() {
     using enum Fact;
     return {
         .code = "crash-loop",
-        .severity = Severity::Warning,
+        .severity = Severity::Critical,
         .kind = RuleKind::IndependentCause,
-        .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown,
-                     Restarted, Renamed},
+        .explains = kOutageSymptoms | Facts{Restarted, Renamed, PingLoss, RepeatedRefutes},
+        .cluster = {.report = reportCrashLoops},
+        .candidate = {.requiresAny = {Restarted}, .check = phrase("The logs of the node")},
+        .holdTime = kIntermittentHoldTime,
     };
 }
 

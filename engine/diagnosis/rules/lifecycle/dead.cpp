@@ -1,13 +1,66 @@
+#include "engine/apps/member_role.h"
+#include "engine/diagnosis/rules/lifecycle/product.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
+
+namespace {
+
+void reportDeadNode(const RuleContext& context, const NodeEvidence& node, FindingBuilder& finding) {
+    const MemberStatus& status = node.status;
+    const std::string_view name = node.name();
+    const std::string product = findNodeProduct(context.snapshot, status);
+    const bool hasExited = node.facts.has(Fact::ProcessExited);
+    const Phrase reason =
+        hasExited ? phrase("connection refused") : phrase("host down or unreachable");
+    finding.text(product == "Consul" ? phrase("Node failed: {0} ({1})", name, reason)
+                                     : phrase("Node down: {0} ({1})", name, reason));
+    if (node.facts.has(Fact::VerdictDead)) {
+        finding.since(status.verdictSince(), status.isStartTimeEstimated());
+    }
+    for (const SuspicionRecord& suspicion : context.store.suspicions.openSuspicions(name)) {
+        finding.evidence(formatEvidence(suspicion, context.store.self));
+    }
+    const Tally tally = context.snapshot.matrix().tally(node.member);
+    const std::string command = apps::forceLeaveCommand(product, name, status.role()->datacenter);
+    if (!hasExited) {
+        finding.advice(
+            phrase("Check that the host of {0} is up and reachable. A host failure and "
+                   "a lost network connection cannot be told apart from here.",
+                   name));
+    } else if (tally.liveCount() > 0 || !node.facts.has(Fact::VerdictDead)) {
+        finding.advice(
+            phrase("Restart {0} unless it is already starting. Do not remove it yet, "
+                   "because some nodes may still list it as alive or suspect.",
+                   name));
+    } else if (command.empty()) {
+        finding.advice(
+            phrase("Restart {0}. If it is permanently gone, no action is needed because "
+                   "the cluster reaps it automatically.",
+                   name));
+    } else {
+        finding.advice(phrase("Restart {0}. If it is permanently gone, run: {1}", name, command))
+            .markRemovalAdvised();
+    }
+}
+
+}  // namespace
 
 Rule makeDeadRule() {
     using enum Fact;
     return {
         .code = "dead",
         .severity = Severity::Critical,
-        .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown},
+        .explains = kOutageSymptoms,
+        .node = {.requiresAll = {FailureConfirmed},
+                 .requiresAny = {ProcessExited, HostSilent},
+                 .excludedBy = {Answers, IsSwimscope, HasSuccessor, ReturnExpected, Restarted,
+                                AddressContested, AddressInvalid, AddressHostLocal, OtherFamily},
+                 .report = reportDeadNode},
+        .candidate = {.requiresAny = {ReportedDead, ReportedSuspect, Reaped, PortClosed, Refused,
+                                      NoRoute},
+                      .check = phrase("A connection to the node, and the reports of its peers")},
+        .probes = {Probe::Poll, Probe::AddressLookup},
         .page = Headline::Page::Nodes,
     };
 }

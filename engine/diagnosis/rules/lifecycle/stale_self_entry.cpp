@@ -1,11 +1,51 @@
+#include "engine/apps/member_role.h"
+#include "engine/diagnosis/rules/lifecycle/product.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
 
+namespace {
+
+/// Reports Swimscope nodes that exited while no peer could receive their leave message.
+void reportStaleSelfEntries(const RuleContext& context, Reporter& out) {
+    for (const NodeEvidence* node :
+         context.evidence.nodesWith({Fact::IsSwimscope, Fact::VerdictDead})) {
+        const MemberStatus& status = node->status;
+        if (context.snapshot.matrix().tally(node->member).dead == 0 &&
+            status.serfStatus() != "failed") {
+            continue;
+        }
+        const std::string_view name = node->name();
+        FindingBuilder& finding = out.add(name).culprit(name);
+        finding.since(status.verdictSince(), status.isStartTimeEstimated())
+            .text(phrase("Stale entry from an earlier Swimscope session: {0}", name))
+            .evidence(
+                phrase("Peers report the node at {0} as failed, and its tags identify it as a "
+                       "Swimscope node",
+                       status.address().toString()))
+            .advice(phrase("Join the cluster as {0} and then leave gracefully, or wait for the "
+                           "cluster to reap the entry.",
+                           name));
+        // A node whose polls time out may still be running behind a partition.
+        const std::string command =
+            apps::forceLeaveCommand(findNodeProduct(context.snapshot, status), name);
+        if (!command.empty() && (!node->reach || node->facts.has(Fact::ProcessExited))) {
+            finding
+                .advice(phrase("Join the cluster as {0} and then leave gracefully, or remove the "
+                               "entry by running: {1}",
+                               name, command))
+                .markRemovalAdvised();
+        }
+    }
+}
+
+}  // namespace
+
 Rule makeStaleSelfEntryRule() {
     return {
         .code = "stale-self-entry",
-        .severity = Severity::Warning,
+        .severity = Severity::Info,
+        .cluster = {.report = reportStaleSelfEntries},
     };
 }
 

@@ -1,6 +1,45 @@
+#include "engine/diagnosis/state/flapping.h"
+
+#include <functional>
+#include <map>
+
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
+
+namespace {
+
+/// Reports one finding for all flapping nodes. A node that is cut off at times suspects its peers,
+/// so they refute too. The node that recovers most often is listed first.
+void reportFlappingNodes(const RuleContext& context, Reporter& out) {
+    std::multimap<std::int64_t, std::string, std::greater<>> byRecoveries;
+    for (const Symptom* symptom : context.unexplained) {
+        if (symptom->kind == Fact::RepeatedRefutes) {
+            byRecoveries.emplace(countRecoveries(*findStatus(context.snapshot, symptom->node),
+                                                 context.snapshot.now()),
+                                 symptom->node);
+        }
+    }
+    if (byRecoveries.empty()) {
+        return;
+    }
+    const auto& [most, worst] = *byRecoveries.begin();
+    const bool standsOut =
+        byRecoveries.size() == 1 || most >= 2 * std::next(byRecoveries.begin())->first;
+    FindingBuilder& finding = out.add("");
+    finding
+        .text(standsOut
+                  ? phrase("Node flapping: {0} (repeatedly suspected, refutes each time)", worst)
+                  : phrase("Several nodes flapping (repeatedly suspected, refute each time)"))
+        .advice(phrase("Check the load on {0} and UDP between that node and its peers. Probes are "
+                       "lost or answered too late.",
+                       worst));
+    for (const auto& [recoveries, name] : byRecoveries) {
+        finding.culprit(name);
+    }
+}
+
+}  // namespace
 
 Rule makeFlappingRule() {
     using enum Fact;
@@ -10,6 +49,9 @@ Rule makeFlappingRule() {
         .kind = RuleKind::Symptom,
         .explains = {ReportedDead, ReportedSuspect, Missing, NoAck, PingLoss, LinkDown,
                      RepeatedRefutes},
+        .cluster = {.report = reportFlappingNodes},
+        .probes = {Probe::Poll, Probe::PingSeries, Probe::IndirectProbes},
+        .holdTime = kIntermittentHoldTime,
         .page = Headline::Page::Nodes,
     };
 }

@@ -1,103 +1,135 @@
 #include <algorithm>
 #include <map>
 
+#include "engine/diagnosis/rules/lifecycle/product.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
 
-Phrase formatSymptomAdvice(const ClusterSnapshot& snapshot, const Symptom& symptom) {
-    // A response that predates the symptom does not show that the node is running.
-    const Reachability* reach = snapshot.reachability().find(symptom.node);
-    const auto last = reach ? reach->lastResponseTime() : std::nullopt;
-    const bool isRunning = last && *last > symptom.since && !reach->isFetchFailing();
+using SymptomsByNode = std::map<std::string_view, std::vector<const Symptom*>>;
+
+/// Sets the title and advice of a node that its peers report as down and that does not respond.
+void describeUnverifiedFailure(const ClusterSnapshot& snapshot, const MemberStatus& status,
+                               FindingBuilder& finding) {
+    const std::string_view name = status.name();
+    finding.severity(Severity::Critical)
+        .since(status.verdictSince(), status.isStartTimeEstimated())
+        .text(findNodeProduct(snapshot, status) == "Consul"
+                  ? phrase("Node reported failed: {0} (not verified)", name)
+                  : phrase("Node reported dead: {0} (not verified)", name))
+        .advice(phrase("Check whether {0} is running. Swimscope has not reached its host, so the "
+                       "node may be down or cut off from its peers.",
+                       name));
+}
+
+void describeSymptom(const Symptom& symptom, bool isRunning, FindingBuilder& finding) {
+    const std::string& name = symptom.node;
     switch (symptom.kind) {
-        case Fact::ReportedSuspect:
-            return isRunning
-                       ? phrase(
-                             "Check the network between the node and the peers that suspect it, "
-                             "starting with UDP. The node is running and responds to Swimscope.")
-                       : phrase(
-                             "Check that {0} is running and not overloaded. It will be declared "
-                             "dead within seconds unless it refutes the suspicion.",
-                             symptom.node);
+        case Fact::PortClosed:
+        case Fact::Restarted:
+            finding
+                .text(symptom.kind == Fact::Restarted
+                          ? phrase("Node keeps restarting: {0}", name)
+                          : phrase("Node stopped: {0} (crash, restart or leave)", name))
+                .advice(phrase("Check the logs of {0} unless the exit was planned.", name));
+            break;
+        case Fact::Renamed:
+            finding.text(phrase("Another node responds at the address of {0}", name))
+                .advice(phrase("Check the advertise addresses of both nodes. The address was "
+                               "reassigned or is advertised by mistake."));
+            break;
         case Fact::Missing:
-            return phrase(
-                "Wait for a push/pull with a node that lists {0}. If the entry is still missing, "
-                "check for failing push/pull syncs or an allowlist that rejects its address.",
-                symptom.node);
+            finding.text(phrase("Node missing from member lists: {0}", name))
+                .advice(phrase("Check for failing push/pull syncs, or an allowlist that rejects "
+                               "the address of {0}.",
+                               name));
+            break;
+        case Fact::FetchFailed:
         case Fact::PingLoss:
         case Fact::NoAck:
-            return phrase("Check the network between this host and {0}, starting with UDP.",
-                          symptom.node);
+            finding.text(phrase("Missing responses from {0}", name))
+                .advice(phrase("Check the network between this host and {0}.", name));
+            break;
         default:
-            return phrase(
-                "Check that {0} is running, and poll the cluster again to see how each node lists "
-                "it.",
-                symptom.node);
+            finding
+                .text(symptom.kind == Fact::LinkDown
+                          ? phrase("Probes between {0} and its peers fail", name)
+                      : symptom.kind == Fact::ReportedDead
+                          ? phrase("Node marked down by some peers: {0}", name)
+                          : phrase("Node suspected: {0}", name))
+                .advice(isRunning
+                            ? phrase("Check the network between {0} and its peers, starting with "
+                                     "UDP. The node is running and responds to Swimscope.",
+                                     name)
+                            : phrase("Check that {0} is running and not overloaded.", name));
     }
 }
 
-/// Reports each observer whose member list lacks several live nodes.
-void reportIncompleteMemberLists(std::vector<Symptom>& symptoms, Reporter& out) {
-    std::map<std::string, std::vector<Symptom>> missing;
-    for (const Symptom& symptom : symptoms) {
-        if (symptom.kind == Fact::Missing && !symptom.other.empty()) {
-            missing[symptom.other].push_back(symptom);
+/// Reports each observer whose member list lacks several live nodes, and removes those symptoms.
+void reportIncompleteMemberLists(SymptomsByNode& byNode, Reporter& out) {
+    std::map<std::string_view, std::vector<std::string>> missing;
+    for (const auto& [name, symptoms] : byNode) {
+        if (symptoms.size() == 1 && symptoms[0]->kind == Fact::Missing &&
+            !symptoms[0]->other.empty()) {
+            missing[symptoms[0]->other].emplace_back(name);
         }
     }
-    for (const auto& [nodeName, all] : missing) {
-        if (all.size() < 2) {
+    for (const auto& [observer, names] : missing) {
+        if (names.size() < 2) {
             continue;
         }
-        std::vector<std::string> names;
-        FindingBuilder& finding = out.add(nodeName);
-        finding.culprit(nodeName);
-        for (const Symptom& symptom : all) {
-            names.push_back(symptom.node);
-            finding.node(symptom.node).evidence(symptom.text).setStartTimeIfEarlier(symptom.since);
-        }
+        FindingBuilder& finding = out.add(observer).culprit(observer).nodes(names);
         finding
-            .text(phrase("Incomplete member list: {0} does not list {1}", nodeName,
+            .text(phrase("Incomplete member list: {0} does not list {1}", observer,
                          formatList(names)))
             .advice(phrase("Rejoin {0} to the cluster, and check whether its push/pull syncs are "
                            "failing. Other nodes report the missing nodes as alive.",
-                           nodeName));
-        std::erase_if(symptoms, [&nodeName = nodeName](const Symptom& symptom) {
-            return symptom.kind == Fact::Missing && symptom.other == nodeName;
-        });
+                           observer));
+        for (const std::string& name : names) {
+            const Symptom& symptom = *byNode.extract(name).mapped().front();
+            finding.evidence(symptom.text).setStartTimeIfEarlier(symptom.since);
+        }
     }
 }
 
-/// Returns true if the suspicion is so recent that it may still be refuted.
-bool isNewSuspicion(const ClusterSnapshot& snapshot, const Symptom& symptom) {
-    return symptom.kind == Fact::ReportedSuspect && !snapshot.isOneShot() &&
-           snapshot.now() < symptom.since + kRefuteTime;
-}
-
+/// Reports every remaining symptom. It is the last rule, so no symptom is left without a finding.
 void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
-    std::vector<Symptom> symptoms;
+    const ClusterSnapshot& snapshot = context.snapshot;
+    SymptomsByNode byNode;
     for (const Symptom* symptom : context.unexplained) {
-        symptoms.push_back(*symptom);
+        byNode[symptom->node].push_back(symptom);
     }
-    reportIncompleteMemberLists(symptoms, out);
-    std::map<std::string, std::vector<const Symptom*>> byNode;
-    for (const Symptom& symptom : symptoms) {
-        byNode[symptom.node].push_back(&symptom);
-    }
-    for (const auto& [name, all] : byNode) {
-        const bool isNew = std::all_of(all.begin(), all.end(), [&](const Symptom* symptom) {
-            return isNewSuspicion(context.snapshot, *symptom);
-        });
+    reportIncompleteMemberLists(byNode, out);
+    for (const auto& [name, symptoms] : byNode) {
         FindingBuilder& finding = out.add(name).culprit(name);
-        finding.severity(isNew ? Severity::Info : Severity::Warning)
-            .text(all.front()->text)
-            .advice(formatSymptomAdvice(context.snapshot, *all.front()));
-        for (const Symptom* symptom : all) {
+        const Facts facts = context.factsOf(name);
+        if (facts.has(Fact::VerdictDead) &&
+            !facts.hasAny({Fact::Answers, Fact::AddressContested})) {
+            describeUnverifiedFailure(snapshot, *findStatus(snapshot, name), finding);
+            continue;
+        }
+        const Symptom* main = symptoms.front();
+        base::Instant since = main->since;
+        for (const Symptom* symptom : symptoms) {
+            since = std::min(since, symptom->since);
+            main = Facts{Fact::PortClosed, Fact::Restarted, Fact::Renamed}.has(symptom->kind)
+                       ? symptom
+                       : main;
             if (!symptom->other.empty()) {
                 finding.node(symptom->other);
             }
+        }
+        // A response that predates the symptom does not show that the node is running.
+        describeSymptom(
+            *main,
+            facts.has(Fact::Answers) && findStatus(snapshot, name)->lastResponseTime() > since,
+            finding);
+        // The node may still refute the suspicion or complete a restart.
+        if (!snapshot.isOneShot() && !facts.has(Fact::VerdictDead) &&
+            snapshot.now() < since + (facts.has(Fact::PortClosed) ? kExitGraceTime : kRefuteTime)) {
+            finding.severity(Severity::Info);
         }
     }
 }
@@ -110,9 +142,10 @@ Rule makeSuspectedRule() {
         .code = "suspected",
         .severity = Severity::Warning,
         .kind = RuleKind::Symptom,
-        .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, NoAck, PingLoss, LinkDown,
-                     RepeatedRefutes},
+        .explains = kOutageSymptoms | Facts{PingLoss, RepeatedRefutes, Restarted, Renamed},
         .cluster = {.report = reportSuspectedNodes},
+        .probes = {Probe::Poll},
+        .holdTime = kPollRoundHoldTime,
         .page = Headline::Page::Nodes,
     };
 }

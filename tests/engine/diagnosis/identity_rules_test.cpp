@@ -1,5 +1,4 @@
-#include "engine/diagnosis/rules/checks/address_checker.h"
-
+// Tests the rules for node names and addresses.
 #include <gtest/gtest.h>
 
 #include "tests/support/analyzer_fixture.h"
@@ -21,7 +20,7 @@ poller::ReverseProbeReceived makeReverseProbe(const std::string& node, const std
     return probe;
 }
 
-TEST(AddressChecker, ReportsLoopbackAmongRoutableAddresses) {
+TEST(IdentityRules, ReportsLoopbackAmongRoutableAddresses) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3),
                      [](ViewBuilder& view) { view.alive("a-02").address("127.0.0.1:7946"); });
@@ -29,7 +28,7 @@ TEST(AddressChecker, ReportsLoopbackAmongRoutableAddresses) {
               "Loopback advertise address: a-02 (127.0.0.1:7946)");
 }
 
-TEST(AddressChecker, ReportsUnpolledNodeMovingToLoopback) {
+TEST(IdentityRules, ReportsUnpolledNodeMovingToLoopback) {
     AnalyzerFixture scenario;
     std::string address = "10.0.1.1:7946";
     const auto round = [&] {
@@ -50,18 +49,18 @@ TEST(AddressChecker, ReportsUnpolledNodeMovingToLoopback) {
     }
 }
 
-TEST(AddressChecker, IgnoresClusterEntirelyOnLoopback) {
+TEST(IdentityRules, IgnoresClusterEntirelyOnLoopback) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3), [](ViewBuilder& view) {
         view.alive("a-01").address("127.0.0.1:7001");
         view.alive("a-02").address("127.0.0.1:7002");
         view.alive("a-03").address("127.0.0.1:7003");
-        view.polledAddress("127.0.0.1:7001");
+        view.polledAddress("127.0.0.1:700" + view.build()->observer.substr(3));
     });
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(AddressChecker, LocalNodeDoesNotAffectLoopbackCluster) {
+TEST(IdentityRules, LocalNodeDoesNotAffectLoopbackCluster) {
     AnalyzerFixture scenario;
     scenario.feed(LocalNodeStarted{"us"});
     scenario.pollAll(memberNames("a", 2), [](ViewBuilder& view) {
@@ -73,7 +72,7 @@ TEST(AddressChecker, LocalNodeDoesNotAffectLoopbackCluster) {
     EXPECT_EQ(scenario.count(CauseCode::BadAdvertiseAddress), 0u) << scenario.dump();
 }
 
-TEST(AddressChecker, ReportsUnspecifiedAddress) {
+TEST(IdentityRules, ReportsUnspecifiedAddress) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3),
                      [](ViewBuilder& view) { view.alive("a-02").address("0.0.0.0:7946"); });
@@ -81,7 +80,7 @@ TEST(AddressChecker, ReportsUnspecifiedAddress) {
               "Invalid advertise address: a-02 (0.0.0.0:7946)");
 }
 
-TEST(AddressChecker, ReportsNameAtTwoAddresses) {
+TEST(IdentityRules, ReportsNameAtTwoAddresses) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3), [](ViewBuilder& view) {
         const bool isOutlier = view.build()->observer == "a-02";
@@ -94,7 +93,7 @@ TEST(AddressChecker, ReportsNameAtTwoAddresses) {
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::DuplicateName), "10.9.9.2:7946: a-02"));
 }
 
-TEST(AddressChecker, ReportsNameAtTwoPortsOfOneHost) {
+TEST(IdentityRules, ReportsNameAtTwoPortsOfOneHost) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3), [](ViewBuilder& view) {
         const std::string self = view.build()->observer;
@@ -113,7 +112,7 @@ TEST(AddressChecker, ReportsNameAtTwoPortsOfOneHost) {
     EXPECT_EQ(scenario.text(CauseCode::BadAdvertiseAddress), "");
 }
 
-TEST(AddressChecker, TreatsIpv4MappedAddressAsEqual) {
+TEST(IdentityRules, TreatsIpv4MappedAddressAsEqual) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3), [](ViewBuilder& view) {
         const bool isOutlier = view.build()->observer == "a-02";
@@ -122,22 +121,21 @@ TEST(AddressChecker, TreatsIpv4MappedAddressAsEqual) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(AddressChecker, ReportsTwoNamesAtOneAddress) {
+TEST(IdentityRules, ReportsTwoNamesAtOneAddress) {
     AnalyzerFixture scenario;
-    scenario.pollAll(memberNames("a", 3), [](ViewBuilder& view) {
-        view.alive("new").address("10.9.9.1:7946");
-        view.alive("old").address("10.9.9.1:7946");
-    });
-    EXPECT_EQ(scenario.text(CauseCode::Restarting),
-              "Shared address: new and old are listed at 10.9.9.1:7946");
-    scenario.wait(5s).pollAll(memberNames("a", 3), [](ViewBuilder& view) {
-        view.alive("new").address("10.9.9.1:7946");
-        view.left("old").address("10.9.9.1:7946");
-    });
+    const auto round = [&scenario](wire::NodeState old) {
+        scenario.wait(10s).pollAll(memberNames("a", 3), [old](ViewBuilder& view) {
+            view.alive("new").address("10.9.9.1:7946");
+            view.row("old", old, 1).address("10.9.9.1:7946");
+        });
+    };
+    round(wire::NodeState::Dead);
+    EXPECT_EQ(scenario.text(CauseCode::Replaced), "Node replaced: old");
+    round(wire::NodeState::Left);
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(AddressChecker, ReportsConflictingGossipedAddress) {
+TEST(IdentityRules, ReportsConflictingGossipedAddress) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 3);
     scenario.pollAll(all);
@@ -145,14 +143,14 @@ TEST(AddressChecker, ReportsConflictingGossipedAddress) {
     alive.address = *base::Endpoint::parse("10.9.9.9:7946");
     scenario.feed(alive);
     EXPECT_TRUE(scenario.findings().empty()) << "the member lists may not be updated yet";
-    scenario.wait(10s).pollAll(all);
+    scenario.wait(20s).pollAll(all);
     EXPECT_NE(scenario.text(CauseCode::DuplicateName).find("and 10.9.9.9:7946"), std::string::npos)
         << scenario.dump();
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::DuplicateName),
                                   "10.9.9.9:7946: gossip from a-03"));
 }
 
-TEST(AddressChecker, ReportsSourceAddressMismatch) {
+TEST(IdentityRules, ReportsSourceAddressMismatch) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3));
     scenario.feed(makeReverseProbe("a-02", "172.17.0.2:7946", "10.1.1.1:7946"));
@@ -166,14 +164,81 @@ TEST(AddressChecker, ReportsSourceAddressMismatch) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(AddressChecker, ReportsUnexpectedNameAtAddress) {
+TEST(IdentityRules, ReportsUnexpectedNameAtAddress) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3));
     poller::ReverseProbeReceived probe = makeReverseProbe("a-02", "10.1.1.1:7946", "10.1.1.1:7946");
     probe.advertisedName = "thief";
     scenario.feed(probe).feed(probe);
-    EXPECT_EQ(scenario.text(CauseCode::AnotherName),
-              "Unexpected node: thief responds at the address of a-02");
+    EXPECT_EQ(scenario.text(CauseCode::Suspected), "Another node responds at the address of a-02");
+    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Suspected), "thief responds at"));
+}
+
+TEST(IdentityRules, ReportsMembersOfDifferentProduct) {
+    AnalyzerFixture scenario;
+    scenario.pollAll(memberNames("c", 3), [](ViewBuilder& view) {
+        view.alive("c-01").tags({{"role", "consul"}, {"dc", "fra"}});
+        view.alive("c-02").tags({{"role", "node"}, {"dc", "fra"}});
+        view.alive("c-03").tags({{"role", "nomad"}, {"region", "eu"}});
+        view.alive("us").tags({{"swimscope", "0.1.0"}});
+    });
+    EXPECT_EQ(scenario.text(CauseCode::Merged),
+              "Two clusters merged: Nomad nodes in a Consul cluster");
+    EXPECT_EQ(scenario.find(CauseCode::Merged)->nodes, std::vector<std::string>{"c-03"});
+}
+
+/// Polls a, b and c several times. They list x as dead at `address`, where polls fail with `error`.
+void loseNodeAt(AnalyzerFixture& scenario, const std::string& address, poller::FetchError error) {
+    for (int i = 0; i < 3; ++i) {
+        scenario.wait(5s).pollRound({"a", "b", "c"},
+                                    [&](ViewBuilder& view) { view.dead("x").address(address); });
+        scenario.feed(poller::FetchFailed{*base::Endpoint::parse(address), "x", {}, error})
+            .status();
+    }
+}
+
+TEST(IdentityRules, ReportsAddressOfDockerBridge) {
+    AnalyzerFixture scenario;
+    loseNodeAt(scenario, "172.17.0.1:7946", poller::FetchError::TimedOut);
+    EXPECT_EQ(scenario.text(CauseCode::BadAdvertiseAddress),
+              "Host-local advertise address: x (172.17.0.1:7946)");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(IdentityRules, ReportsIpv6NodeAmongIpv4Nodes) {
+    AnalyzerFixture scenario;
+    loseNodeAt(scenario, "[fd00::4]:7946", poller::FetchError::NoNetwork);
+    EXPECT_EQ(scenario.text(CauseCode::AddressFamily),
+              "Mixed IP versions: peers cannot reach x over IPv6")
+        << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Dead), 0u);
+}
+
+TEST(IdentityRules, UnadvertisedAddressIsWrongOnlyIfPeersFail) {
+    for (const wire::NodeState state : {wire::NodeState::Alive, wire::NodeState::Dead}) {
+        AnalyzerFixture scenario;
+        scenario.pollRound({"a", "b"}, [state](ViewBuilder& view) { view.row("x", state, 1); });
+        scenario.feedView(
+            ViewBuilder("x").polledAddress("10.9.9.9:7946").alive("a").alive("b").alive("x"));
+        EXPECT_EQ(scenario.count(CauseCode::BadAdvertiseAddress),
+                  state == wire::NodeState::Dead ? 1u : 0u)
+            << scenario.dump();
+    }
+}
+
+TEST(IdentityRules, JointJoinIsMergeOnlyIfNodesHadPeersBefore) {
+    for (const std::uint32_t seqNo : {3u, 500u}) {
+        AnalyzerFixture scenario;
+        scenario.pollRound({"a", "b"}).status();
+        scenario.wait(5s).pollRound({"a", "b", "x", "y", "z"}).status();
+        for (const char* name : {"x", "y", "z"}) {
+            poller::ReverseProbeReceived probe;
+            probe.node = name;
+            probe.seqNo = seqNo;
+            scenario.feed(probe);
+        }
+        EXPECT_EQ(scenario.count(CauseCode::Merged), seqNo == 500 ? 1u : 0u) << scenario.dump();
+    }
 }
 
 }  // namespace

@@ -1,0 +1,115 @@
+// Tests the rules for nodes that exit, restart or are replaced.
+#include <algorithm>
+
+#include <gtest/gtest.h>
+
+#include "tests/support/analyzer_fixture.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+using poller::FetchError;
+using test::ViewBuilder;
+using wire::NodeState;
+
+/// A cluster of the nodes a to f that has been polled once.
+class LifecycleRules : public ::testing::Test, public test::AnalyzerFixture {
+protected:
+    LifecycleRules() { pollRound(m_nodes).status(); }
+
+    /// Runs a round in which polls of `down` fail with `error` and the peers report `state`.
+    void runRound(const std::vector<std::string>& down, NodeState state = NodeState::Dead,
+                  FetchError error = FetchError::Refused) {
+        std::vector<std::string> running = m_nodes;
+        wait(5s);
+        for (const std::string& name : down) {
+            std::erase(running, name);
+            feedNoResponse(name, error);
+        }
+        pollRound(running, [&](ViewBuilder& view) {
+            for (const std::string& name : down) {
+                view.row(name, state, 1);
+            }
+        });
+        status();
+    }
+
+    std::vector<std::string> m_nodes{"a", "b", "c", "d", "e", "f"};
+};
+
+TEST_F(LifecycleRules, CrashIsSymptomUntilPeersConfirmIt) {
+    runRound({"f"}, NodeState::Alive);
+    ASSERT_EQ(findings().size(), 1u) << dump();
+    EXPECT_EQ(findings()[0].text.english(), "Node stopped: f (crash, restart or leave)");
+    EXPECT_EQ(findings()[0].severity, Severity::Info);
+    EXPECT_EQ(std::ranges::count(findings()[0].candidates, CauseCode::Dead, &Candidate::cause), 1);
+    for (int i = 0; i < 4; ++i) {
+        runRound({"f"});
+        ASSERT_EQ(findings().size(), 1u) << dump();
+        EXPECT_EQ(findings()[0].text.english(), "Node down: f (connection refused)");
+        EXPECT_EQ(findings()[0].severity, Severity::Critical);
+    }
+}
+
+TEST_F(LifecycleRules, SilentHostGetsNoRemovalAdvice) {
+    runRound({"f"}, NodeState::Dead, FetchError::TimedOut);
+    ASSERT_EQ(text(CauseCode::Dead), "Node down: f (host down or unreachable)");
+    EXPECT_FALSE(find(CauseCode::Dead)->advisesRemoval);
+}
+
+TEST_F(LifecycleRules, NodeThatAnswersAnythingIsNotDead) {
+    for (const FetchError error : {FetchError::KeyMismatch, FetchError::InvalidResponse,
+                                   FetchError::Closed, FetchError::Unresponsive}) {
+        runRound({"f"}, NodeState::Dead, error);
+        EXPECT_EQ(count(CauseCode::Dead), 0u) << dump();
+        EXPECT_FALSE(findings().empty());
+    }
+}
+
+TEST_F(LifecycleRules, MassFailureAfterRollingRestartIsCritical) {
+    for (const char* name : {"a", "b", "c"}) {
+        runRound({name});
+        runRound({});
+    }
+    runRound({"d", "e", "f"});
+    EXPECT_EQ(count(CauseCode::Dead), 3u) << dump();
+}
+
+TEST_F(LifecycleRules, RolloutAtNewAddressesIsReplacement) {
+    m_nodes.emplace_back("new-1");
+    runRound({"f"});
+    EXPECT_EQ(count(CauseCode::Dead), 1u) << "one join can be a coincidence";
+    m_nodes.emplace_back("new-2");
+    runRound({"e", "f"});
+    ASSERT_EQ(findings().size(), 1u) << dump();
+    EXPECT_EQ(text(CauseCode::Replaced), "Nodes replaced: e and f");
+    EXPECT_EQ(findings()[0].severity, Severity::Info);
+}
+
+TEST_F(LifecycleRules, ThreeCrashesAreCrashLoopOrSymptom) {
+    for (int i = 0; i < 3; ++i) {
+        runRound({"f"});
+        runRound({});
+    }
+    EXPECT_EQ(text(CauseCode::CrashLoop), "Crash loop: f");
+    feed(RuleDisabled{CauseCode::CrashLoop}).wait(30s);
+    runRound({});
+    ASSERT_EQ(findings().size(), 1u) << dump();
+    EXPECT_EQ(text(CauseCode::Suspected), "Node keeps restarting: f");
+}
+
+TEST_F(LifecycleRules, HeldFindingKeepsItsProbeRequests) {
+    runRound({"f"}, NodeState::Left);
+    wait(5s).pollRound({"a", "b", "c", "d", "e"},
+                       [](ViewBuilder& view) { view.left("f").suspect("e"); });
+    ASSERT_EQ(count(CauseCode::Suspected), 1u) << dump();
+    wait(1s).pollRound({"a", "b", "c", "d", "e"},
+                       [](ViewBuilder& view) { view.left("f").alive("e", 2); });
+    ASSERT_EQ(count(CauseCode::Suspected), 1u) << dump();
+    const ProbeRequest poll{Probe::Poll, "e", test::addressForName("e")};
+    EXPECT_EQ(std::ranges::count(status().probeRequests, poll), 1);
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis
