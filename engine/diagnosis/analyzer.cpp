@@ -142,11 +142,14 @@ void Analyzer::Impl::evaluate(base::Instant now) {
         store.matrix.addMember(entry.first);
     }
     updateRingRows();
+    const base::Instant responseCutoff =
+        std::min(store.freshnessCutoff(now), store.viewCutoff(now));
+    const bool isSampled = store.cadence.staleBefore() && store.cadence.hasCompletedRound();
     const auto updateVerdicts = [&] {
-        store.tracker.evaluate({now, store.freshnessCutoff(now), store.matrix, store.reachability,
+        store.tracker.evaluate({now, responseCutoff, store.matrix, store.reachability,
                                 store.suspicions, store.appStates, serfCounts,
                                 !store.cadence.isOneShot(), store.cadence.hasCompletedRound(),
-                                store.self, topology});
+                                store.self, topology, isSampled});
     };
     updateVerdicts();
     std::optional<ClusterSnapshot> current(std::in_place, now, store.matrix, store.tracker,
@@ -177,6 +180,8 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     auto next = std::make_shared<ClusterStatus>();
     next->at = now;
     next->connectionLostSince = store.connectionLostSince(now);
+    next->isPaused = store.isPaused;
+    next->isSampled = isSampled;
     next->members = store.tracker.members();
     next->counts = store.tracker.memberIndex().counts;
     if (partitions.isPartitioned()) {

@@ -227,6 +227,11 @@ Headline makeHeadline(const ClusterStatus& status) {
                 status.connectionLostSince,
                 false};
     }
+    if (status.isPaused) {
+        Headline paused;
+        paused.text = phrase("Polling paused, showing earlier data");
+        return paused;
+    }
     return summarizeNormalState(status);
 }
 

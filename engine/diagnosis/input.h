@@ -36,6 +36,10 @@ struct WallClockSynced {
 };
 /// This host has resumed from suspend, so all earlier data is stale.
 struct SystemResumed {};
+/// Polling has been paused or resumed. The caller does not advance the time during a pause.
+struct PollingPaused {
+    bool isPaused = true;
+};
 /// IP addresses of this host, in addition to those reported earlier. Nodes on this host respond
 /// even when the network is down, so their responses are ignored during an outage.
 struct LocalAddressesFound {
@@ -87,7 +91,7 @@ using Input = std::variant<
     swim::NodeJoined, swim::NodeJoinBatch, swim::NodeSuspected, swim::SuspicionConfirmed,
     swim::NodeRefuted, swim::NodeDied, swim::NameTaken, swim::ProbeAnswered, swim::ProbeFailed,
     // Facts from the session.
-    WallClockSynced, SystemResumed, LocalAddressesFound, MembersRestored, LocalNodeStarted,
+    WallClockSynced, SystemResumed, PollingPaused, LocalAddressesFound, MembersRestored, LocalNodeStarted,
     LocalNodeStopped, InboundUdpChecked, UdpProbingChanged, NodeAcknowledged, RuleDisabled>;
 
 /// Returns the event as an input, or nullopt if the analyzer does not use events of its type.

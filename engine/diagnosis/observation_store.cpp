@@ -55,7 +55,7 @@ struct InputVisitor {
     bool operator()(const poller::PollProgress& event) {
         const auto summarize = [&cadence = store.cadence] {
             return std::tuple(cadence.isOneShot(), cadence.hasCompletedRound(),
-                              cadence.skippedCount());
+cadence.skippedCount(), cadence.staleBefore());
         };
         const auto before = summarize();
         store.cadence.handleProgress(event);
@@ -132,6 +132,9 @@ struct InputVisitor {
     bool operator()(const SystemResumed&) {
         store.cadence.handleSystemResume(now);
         return true;
+    }
+    bool operator()(const PollingPaused& input) {
+        return std::exchange(store.isPaused, input.isPaused) != input.isPaused;
     }
     bool operator()(const LocalAddressesFound& input) {
         store.reachability.addLocalAddresses(input.addresses);
@@ -289,8 +292,15 @@ base::Instant ObservationStore::freshnessCutoff(base::Instant now) const {
     return std::max(newest - PollCadence::kOneShotWindow, cadence.lastResumeTime());
 }
 
+/// A sampled view stays current until the poller observes a change, which requires a connection.
+base::Instant ObservationStore::viewCutoff(base::Instant now) const {
+    return cadence.staleBefore() && !connectionLostSince(now)
+               ? std::max(*cadence.staleBefore(), cadence.lastResumeTime())
+               : freshnessCutoff(now);
+}
+
 void ObservationStore::updateResponders(base::Instant now) {
-    const base::Instant from = freshnessCutoff(now);
+    const base::Instant from = viewCutoff(now);
     const auto responders = reachability.referenceNodes();
     const bool connectionLost =
         std::none_of(responders.begin(), responders.end(), [](const auto* responder) {

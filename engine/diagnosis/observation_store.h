@@ -26,6 +26,8 @@ struct ObservationStore {
 
     /// Returns the time before which responses count as stale.
     base::Instant freshnessCutoff(base::Instant now) const;
+    /// Returns the time before which member views are stale and do not vote.
+    base::Instant viewCutoff(base::Instant now) const;
     /// Marks each observer in `matrix` as responding or not.
     void updateResponders(base::Instant now);
     /// Removes the member lists of nodes that have long stopped responding, and expired members.
@@ -65,6 +67,7 @@ struct ObservationStore {
     std::optional<base::Instant> firstResponseAt;
     /// Time since which the session sends UDP probes, or nullopt if it sends none.
     std::optional<base::Instant> probingSince;
+    bool isPaused = false;
     /// The same moment on the monotonic clock and on the wall clock.
     base::Instant wallInstant{};
     std::chrono::system_clock::time_point wallTime;

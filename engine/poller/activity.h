@@ -59,9 +59,11 @@ struct PollerContext {
     Sender sender;
     KnownMembers knownMembers;
     LocalNodeSource localNode;
-    IndirectProbeLimiter probeLimiter{options};
     /// Activities wait for TrafficBudget::availableAt() before they start a request.
     TrafficBudget budget{options.bytesPerSecond};
+    /// Estimated traffic of one poll, based on the last response.
+    std::size_t bytesPerFetch = 0;
+    IndirectProbeLimiter probeLimiter{options, budget};
     std::vector<PollerEvent> events;
     // Counters, incremented by the activity that performs the operation.
     std::uint64_t fetches = 0;

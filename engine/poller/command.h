@@ -28,12 +28,19 @@ struct PollCluster {
     /// Lifts the limit on the number of polled hosts outside the seeds' subnets. The limit keeps a
     /// forged member list from making the poller scan other networks.
     bool anySubnet = false;
-    /// Slows polling while the cluster is idle. The interval is three times the original after one
-    /// round without changes, and six times after two, so 5 seconds become memberlist's push/pull
-    /// interval of 30 seconds. The backoff applies only while Swimscope has joined the cluster. Its
-    /// own node then receives changes by gossip and triggers a new poll at once, so the longer
-    /// interval does not delay them.
-    bool idleBackoff = false;
+    enum class Coverage : std::uint8_t {
+        Full,     ///< Every round polls every node.
+        Sampled,  ///< Each round polls the nodes that PollSampler selects.
+        FullThenSampled,
+    };
+    Coverage coverage = Coverage::Full;
+};
+/// Fetches the member lists of these members ahead of their turn. Ignores unknown names, hosts that
+/// the subnet limit excludes, and members that have just been polled. The result is immediate.
+struct PollMembers {
+    std::vector<std::string> names;
+    /// True if the cluster may have changed, so sampled rounds must widen; see PollSampler.
+    bool widen = false;
 };
 /// Pings the known members in turn to collect piggybacked gossip, at a total rate of `perSecond` (0
 /// selects the default from PollerOptions). A negative rate or StopPolling ends sampling. May be
@@ -60,6 +67,8 @@ struct ScanLinks {
 /// interval or StopPolling ends the probes.
 struct RunReverseProbes {
     base::Duration interval = std::chrono::seconds(5);
+    /// Minimum time between two requests once kReverseProbeBurst requests have been sent.
+    base::Duration spacing{};
 };
 /// Tests how an endpoint responds. `name` is the expected node name; empty accepts any node.
 struct CheckEndpoint {
@@ -112,7 +121,7 @@ struct SendPaddedPings {
 struct StopPolling {};
 
 using PollerCommand =
-    std::variant<FetchMembers, PollCluster, SampleGossip, MeasureConnectivity, SampleLinks,
+    std::variant<FetchMembers, PollCluster, PollMembers, SampleGossip, MeasureConnectivity, SampleLinks,
                  ScanLinks, RunReverseProbes, CheckEndpoint, SendAppQuery, AddFormerMember,
                  SendPingSeries, SendPaddedPings, StopPolling>;
 

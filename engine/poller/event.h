@@ -60,6 +60,12 @@ struct FetchFailed {
     /// round.
     bool presumedDown = false;
 };
+/// The nodes that a poll round fetches; see PollSampler.
+enum class PollScope : std::uint8_t {
+    Full,    ///< Every node.
+    Wide,    ///< As many nodes as the rate limit allows in a few seconds.
+    Narrow,  ///< A small rotating sample, because nothing has changed recently.
+};
 /// Progress of a poll round. Exactly one event per round has `done` set.
 struct PollProgress {
     PollerCommandId id = 0;
@@ -74,8 +80,14 @@ struct PollProgress {
     std::size_t skipped = 0;
     bool done = false;
     base::Duration elapsed{};
-    /// Interval between rounds. 0 for a single round.
+    /// Interval between rounds, including any wait for the rate limit. 0 for a single round.
     base::Duration interval{};
+    PollScope scope = PollScope::Full;
+    /// Set if rounds are sampled. Member lists received before this time are stale, because they
+    /// are old or may predate a change. Later lists are current although they were not refetched.
+    std::optional<base::Instant> staleBefore = {};
+    /// "SEED: reason" for each seed whose host name did not resolve. Set only if `done` is set.
+    std::vector<base::Phrase> unresolvedSeeds = {};
 };
 
 enum class GossipKind : std::uint8_t { Alive, Suspect, Dead, User };

@@ -58,6 +58,17 @@ void KnownMembers::removeView(std::string_view observer) {
     removeUnlisted();
 }
 
+void KnownMembers::removeViewsBefore(base::Instant time) {
+    std::erase_if(m_views, [&](const auto& entry) {
+        const MemberView& view = *entry.second.view;
+        if (view.receivedAt < time) {
+            updateCounts(view, /*added=*/false);
+        }
+        return view.receivedAt < time;
+    });
+    removeUnlisted();
+}
+
 void KnownMembers::replaceView(const std::string& key, const MemberViewRef& view) {
     const auto known = m_views.find(key);
     if (known == m_views.end() && m_views.size() >= kMaxHosts) {

@@ -39,8 +39,8 @@ struct KnownMember {
 };
 
 /// Union of the nodes in the fetched member lists, sorted by name and limited to kMaxHosts. Only
-/// the latest list of each polled node (observer) counts, until removeView() removes it. References
-/// stay valid until the next addView() or removeView().
+/// the latest list of each polled node (observer) counts, until it is removed. References stay
+/// valid until the next list is added or removed.
 class KnownMembers {
 public:
     /// `defaultPort` is used for rows without a port, as in memberlist.
@@ -51,6 +51,8 @@ public:
     void addView(const MemberViewRef& view);
     /// Removes the stored member list of the node `observer`, which has become unreachable.
     void removeView(std::string_view observer);
+    /// Removes the member lists that were received before `time`.
+    void removeViewsBefore(base::Instant time);
 
     /// Allows polling of all hosts in the seed's subnet. Hosts outside the seeds' subnets are
     /// polled only while their number does not exceed the limit from setOutsideHostLimit().

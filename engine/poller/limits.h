@@ -61,6 +61,11 @@ inline constexpr std::size_t kMaxNameGuesses = 64;
 /// Members are pinged in round-robin order to collect piggybacked gossip, and a member that does
 /// not ack is retried ahead of its turn. This is the maximum number of such retries in a row.
 inline constexpr std::uint32_t kMaxSampleRetries = 8;
+/// Number of reverse probes that are sent before RunReverseProbes::spacing applies. They provide
+/// the first measurements of a small cluster without delay.
+inline constexpr std::size_t kReverseProbeBurst = 64;
+/// Maximum number of queued fetches for PollMembers commands.
+inline constexpr std::size_t kMaxUrgentFetches = 64;
 /// Maximum number of pending application queries, and their timeout.
 inline constexpr std::size_t kMaxAppQueries = 256;
 inline constexpr base::Duration kAppQueryTimeout = std::chrono::seconds(5);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <limits>
 #include <optional>
 
 #include "engine/base/address.h"
@@ -32,8 +33,8 @@ struct PollerOptions {
     /// Maximum number of concurrent fetches, not counting idle ones.
     std::size_t maxConcurrentFetches = 16;
     double fetchesPerSecond = 200;
-    /// Limit on the bytes per second that polls and probes send and receive.
-    double bytesPerSecond = 256'000;
+    /// Limit on the bytes per second that polls and probes send and receive; see TrafficBudget.
+    double bytesPerSecond = std::numeric_limits<double>::infinity();
     /// Maximum number of hosts to poll outside the seeds' subnets (/24 for IPv4, /120 for IPv6). If
     /// the member lists contain more such hosts, none of them is polled. Member lists are
     /// untrusted, and a forged list could otherwise make the poller scan arbitrary networks.
@@ -41,7 +42,7 @@ struct PollerOptions {
     /// Default number of pings per second for gossip sampling, across all members. The rate is low
     /// because each broadcast that is piggybacked on an ack uses up one of its limited
     /// retransmissions.
-    double samplesPerSecond = 5;
+    double samplesPerSecond = 3;
     double maxSamplesPerSecond = 50;
     /// Maximum indirect probe requests per second, per helper and in total.
     double linksPerHelper = 1;

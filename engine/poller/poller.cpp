@@ -45,9 +45,22 @@ void Poller::Impl::handlePacket(base::Instant at, const base::Endpoint& from,
     now = at;
     sender = from;
     bytesReceived += bytes.size();
+    chargeUdp(wireBytesReceived, bytes.size());
     const PeerSecurity& peers = context.peerSecurity;
     decoder.decode(bytes, peers.respondsInPlaintext(from) ? peers.forResponses() : context.security,
                    *this);
+}
+
+void Poller::Impl::chargeUdp(std::uint64_t& counter, std::size_t payload) {
+    const std::uint64_t bytes = estimateUdpBytes(1, payload);
+    counter += bytes;
+    context.budget.chargeUdp(now, bytes);
+}
+
+void Poller::Impl::chargeTcp(std::uint64_t& counter, std::size_t connections, std::size_t payload) {
+    const std::uint64_t bytes = estimateTcpBytes(connections, payload);
+    counter += bytes;
+    context.budget.chargeTcp(now, bytes);
 }
 
 void Poller::Impl::onMessage(wire::MessageType type, base::BytesView body) {
@@ -121,6 +134,11 @@ void Poller::setSecurity(wire::Security security) {
     m_impl->context.peerSecurity.reset();
 }
 
+void Poller::setRateLimit(base::Instant now, double bytesPerSecond) {
+    m_impl->context.budget.setRate(now, bytesPerSecond);
+    expire(now);
+}
+
 void Poller::setLocalAddresses(const base::Endpoint& self, std::optional<base::Endpoint> other) {
     m_impl->context.options.self = self;
     m_impl->context.options.otherSelf = other;
@@ -158,6 +176,8 @@ Poller::Counters Poller::counters() const {
     counters.bytesSent = context.sender.bytesSent();
     counters.bytesReceived = m_impl->bytesReceived;
     counters.rejected = context.rejected;
+    counters.wireBytesSent = m_impl->wireBytesSent;
+    counters.wireBytesReceived = m_impl->wireBytesReceived;
     return counters;
 }
 
@@ -171,6 +191,8 @@ void Poller::datagramFailed(base::Instant now, const base::Endpoint& to,
 }
 
 void Poller::streamOpened(base::Instant now, io::ExchangeId id) {
+    m_impl->now = now;
+    m_impl->chargeTcp(m_impl->wireBytesReceived, 1, 0);
     m_impl->dispatch([&](Activity& activity) { return activity.handleStreamOpened(now, id); });
 }
 
@@ -179,7 +201,9 @@ void Poller::streamAccepted(base::Instant, io::ExchangeId id, const base::Endpoi
 }
 
 void Poller::streamData(base::Instant now, io::ExchangeId id, base::BytesView bytes) {
+    m_impl->now = now;
     m_impl->bytesReceived += bytes.size();
+    m_impl->chargeTcp(m_impl->wireBytesReceived, 0, bytes.size());
     m_impl->dispatch([&](Activity& activity) { return activity.handleStreamData(now, id, bytes); });
 }
 
@@ -201,6 +225,7 @@ void Poller::resolved(base::Instant now, io::ResolveId id,
 }
 
 void Poller::expire(base::Instant now) {
+    m_impl->now = now;
     for (const auto& activity : m_impl->activities) {
         activity->expire(now);
     }
@@ -219,6 +244,15 @@ std::optional<base::Instant> Poller::deadline() const {
 
 void Poller::takeActions(std::vector<io::Action>& out) {
     m_impl->context.sender.takeActions(out);
+    for (const io::Action& action : out) {
+        if (const auto* packet = std::get_if<io::SendDatagram>(&action)) {
+            m_impl->chargeUdp(m_impl->wireBytesSent, packet->bytes.size());
+        } else if (const auto* data = std::get_if<io::SendOnStream>(&action)) {
+            m_impl->chargeTcp(m_impl->wireBytesSent, 0, data->bytes.size());
+        } else if (std::holds_alternative<io::OpenStream>(action)) {
+            m_impl->chargeTcp(m_impl->wireBytesSent, 1, 0);
+        }
+    }
 }
 
 }  // namespace swimscope::poller

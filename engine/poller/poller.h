@@ -32,6 +32,9 @@ public:
         std::uint64_t bytesSent = 0;
         std::uint64_t bytesReceived = 0;
         std::uint64_t rejected = 0;
+        /// `bytesSent` and `bytesReceived` plus the estimated IP, TCP and UDP headers.
+        std::uint64_t wireBytesSent = 0;
+        std::uint64_t wireBytesReceived = 0;
 
         bool operator==(const Counters&) const = default;
     };
@@ -44,6 +47,8 @@ public:
     void submitCommand(base::Instant now, PollerCommandId id, PollerCommand command);
     /// Replaces the keys and security settings. Open connections continue with the new settings.
     void setSecurity(wire::Security security);
+    /// Replaces PollerOptions::bytesPerSecond.
+    void setRateLimit(base::Instant now, double bytesPerSecond);
     /// Updates the addresses at which members can ping this host.
     void setLocalAddresses(const base::Endpoint& self, std::optional<base::Endpoint> other);
     /// Registers the local node. Poll rounds call `read` instead of connecting to `address`. `read`

@@ -22,6 +22,8 @@ struct Poller::Impl final : wire::PacketSink {
     void onMessage(wire::MessageType type, base::BytesView body) override;
     void onPacketFault(wire::PacketFault fault, const base::LocalizedText& reason,
                        base::BytesView bytes) override;
+    void chargeUdp(std::uint64_t& counter, std::size_t payload);
+    void chargeTcp(std::uint64_t& counter, std::size_t connections, std::size_t payload);
     void reject(base::LocalizedText reason);
 
     template <typename Handler>
@@ -39,9 +41,11 @@ struct Poller::Impl final : wire::PacketSink {
     wire::PacketDecoder decoder;
     wire::Scratch scratch;
     std::uint64_t bytesReceived = 0;
+    std::uint64_t wireBytesSent = 0;
+    std::uint64_t wireBytesReceived = 0;
     bool captureGossip = false;
     std::vector<GossipMessage> gossip;
-    /// Arrival time and source address of the packet being decoded.
+    /// Time of the last input, and source address of the packet being decoded.
     base::Instant now{};
     base::Endpoint sender;
 };

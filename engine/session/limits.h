@@ -60,6 +60,12 @@ inline constexpr std::size_t kMaxStateFile = 8u << 20;
 /// The state file stores the members known from earlier sessions. At most this many of them are
 /// polled as additional seeds.
 inline constexpr std::size_t kMaxRestoredSeeds = 64;
+/// The nodes that an active finding blames are polled at this interval, at most
+/// kMaxCulpritPolls at a time, so that the finding's evidence does not become stale.
+inline constexpr base::Duration kCulpritPollInterval = std::chrono::seconds(60);
+inline constexpr std::size_t kMaxCulpritPolls = 16;
+/// Time between two reverse probes in Observe mode, after the first measurements.
+inline constexpr base::Duration kSteadyReverseProbeSpacing = std::chrono::seconds(2);
 /// Serf's push/pull state lists failed members by name only, so their addresses are requested from
 /// Serf agents. These are the maximum numbers of pending queries and of agents whose state is
 /// searched for one name.

@@ -62,19 +62,17 @@ struct LiveSettings {
     /// contains keys or payloads and is created if missing. Empty disables it.
     std::string stateFile;
 
-    /// Interval between poll rounds. Zero runs a single round.
+    /// Interval between poll rounds, which are sampled; see poller::PollSampler. Zero runs a single
+    /// round.
     base::Duration pollInterval = std::chrono::seconds(5);
     /// Limit on the bytes per second that polls and probes send and receive, at least
     /// kMinRateLimit. It does not apply to the protocol traffic of the local node.
     std::uint64_t rateLimit = 256'000;
-    /// Reports the local node's metrics every second while they change. If false, they are reported
-    /// only on request.
+    /// Reports metrics every second while they change. If false, they are reported only on request.
+    /// While the cluster is healthy and unchanged, the local node's successful probes and
+    /// push/pulls are then reported in batches. A batch is reported within five seconds, and always
+    /// before the next event of another kind.
     bool emitMetrics = true;
-    /// If true, a healthy and unchanged cluster is polled less often in Join mode, because the
-    /// local node receives changes through gossip. Successful probes and push/pulls are then
-    /// reported in batches. A batch is reported within five seconds, and always before the next
-    /// event of another kind.
-    bool idleBackoff = false;
     /// If true, the session starts fetching member lists automatically and, in Observe mode, pings
     /// nodes to collect their piggybacked gossip. If false, the session only executes commands.
     bool autoStart = true;

@@ -12,9 +12,6 @@ namespace swimscope::gui {
 
 namespace {
 
-/// Poll often, because a killed node stays suspect for only a few seconds in a small LAN cluster.
-constexpr base::Duration kPollInterval = std::chrono::seconds(1);
-
 struct Mapping {
     Q_DECLARE_TR_FUNCTIONS(Mapping)
 };
@@ -91,7 +88,6 @@ base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& set
     mapped.seeds = collectSeeds(settings);
     mapped.allowMerge = settings.allowMerge;
     mapped.keys = collectKeys(settings);
-    mapped.pollInterval = kPollInterval;
     mapped.stateFile = settings.stateFile.toStdString();
     mapped.allowServerTags = settings.allowServerTags;
     for (auto tag = settings.tags.begin(); tag != settings.tags.end(); ++tag) {

@@ -262,7 +262,6 @@ ParsedNodeOptions parseNodeOptions(command_line::Arguments arguments,
                  "swimscope-node");
     NodeProgramOptions options;
     options.settings.mode = session::AccessMode::Join;
-    options.settings.idleBackoff = true;
     options.settings.emitMetrics = false;
     command_line::addVersion(app);
     command_line::addJoinOptions(app, options.settings);

@@ -65,7 +65,12 @@ VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& up
     votes.tally = inputs.matrix.tally(row);
     if (reach) {
         const auto last = reach->lastResponseTime();
-        votes.responds = last && *last >= inputs.freshnessCutoff && !reach->isUnresponsive();
+        // In a sampled cluster, a node may wait minutes for its next poll or ping. Its last
+        // response stays valid for as long as all current views report the node alive.
+        const bool isUncontested =
+            inputs.isSampled && votes.tally.alive > 0 && votes.tally.alive == votes.tally.total();
+        votes.responds =
+            last && (*last >= inputs.freshnessCutoff || isUncontested) && !reach->isUnresponsive();
     }
     votes.responds = votes.responds || (!name.empty() && name == inputs.self);
     votes.isRecentJoin = isRecentJoin(inputs, update) && !(reach && reach->isFetchFailing());

@@ -37,6 +37,8 @@ struct EvaluationInputs {
     /// During a partition, a member on which the observers disagree is marked as disputed
     /// immediately, without waiting for gossip to spread.
     Topology topology = Topology::Connected;
+    /// See ClusterStatus::isSampled.
+    bool isSampled = false;
 };
 
 /// Internal per-member state that is not published.

@@ -15,9 +15,10 @@ public:
     static constexpr base::Duration kOneShotWindow = std::chrono::seconds(60);
 
     void handleProgress(const poller::PollProgress& progress) {
-        // The poller uses a longer interval while the cluster is idle. When the interval shrinks
-        // again, keep the longer one until the round is complete. Otherwise the responses from the
-        // last slow round would suddenly count as stale.
+        m_staleBefore = progress.staleBefore;
+        // The rate limit can lengthen the interval. When the interval shrinks again, keep the
+        // longer one until the round is complete. Otherwise the responses from the last slow round
+        // would suddenly count as stale.
         const bool repeats = progress.done || progress.interval == base::Duration{};
         m_interval = repeats ? progress.interval : std::max(m_interval, progress.interval);
         m_currentRoundTime = progress.done ? base::Duration{} : progress.elapsed;
@@ -33,7 +34,10 @@ public:
     /// Returns when this host last resumed from suspend. Earlier responses are stale.
     base::Instant lastResumeTime() const { return m_lastResumeTime; }
 
-    /// Returns true if every node has been polled at least once.
+    /// See poller::PollProgress::staleBefore. Set only if the rounds are sampled.
+    const std::optional<base::Instant>& staleBefore() const { return m_staleBefore; }
+
+    /// Returns true once a round has ended. In a large cluster, that round is only a sample.
     bool hasCompletedRound() const { return m_hasCompletedRound; }
     /// See poller::PollProgress::skipped.
     std::size_t skippedCount() const { return m_skippedCount; }
@@ -57,6 +61,7 @@ private:
     base::Duration m_lastRoundTime{};
     /// Elapsed time of the unfinished round, which may take longer than the previous one.
     base::Duration m_currentRoundTime{};
+    std::optional<base::Instant> m_staleBefore;
     base::Instant m_lastResumeTime = base::Instant::min();
 };
 

@@ -69,7 +69,7 @@ bool Reachability::isHostReachable() const {
 }
 
 bool Reachability::isUnresponsive() const {
-    const bool pingsLost = consecutiveLosses >= kSilentPings &&
+    const bool pingsLost = consecutiveLosses >= kSilentPings && !tcpOnlySince &&
                            (!fetchedAt || lastLossAt > *fetchedAt + kFetchValidity);
     return !hasTcpAckSinceFailure() &&
            ((isFetchFailing() && !hasUdpAckSinceFailure()) || pingsLost);

@@ -180,7 +180,7 @@ void ViewMatrix::fillColumn(Column& column, const std::string& observer,
             }
             adjustCounts(observer, id, row, !view.partial, 1);
         }
-        if (!same || !isSameIdentity(was->identity, row.identity)) {
+        if (!same || !column.responding || !isSameIdentity(was->identity, row.identity)) {
             markChanged(id);
         }
     }
@@ -228,6 +228,7 @@ void ViewMatrix::setResponding(std::size_t observer, bool responding) {
     for (std::size_t i = 0; i < column.ids->size(); ++i) {
         adjustCounts(m_observers[observer], (*column.ids)[i], column.view->rows[i],
                      !column.view->partial, responding ? 1 : -1);
+        invalidateSummary((*column.ids)[i]);
     }
     ++m_revision;
     column.responding = responding;
@@ -432,6 +433,7 @@ void ViewMatrix::computeSummaries() const {
 
 const ViewMatrix::Summary& ViewMatrix::computeSummary(Id id) const {
     const poller::ViewRow* newest = nullptr;
+    bool isNewestCurrent = false;
     const poller::ViewRow* first = nullptr;
     const poller::ViewRow* lastLive = nullptr;
     Summary& summary = m_summaries.edit(id);
@@ -443,11 +445,18 @@ const ViewMatrix::Summary& ViewMatrix::computeSummary(Id id) const {
         if (!row) {
             continue;
         }
-        if (!newest || isNewer(*row, *newest)) {
+        // A stale view may describe an earlier process with a higher incarnation.
+        const bool isRunning = column.responding && isLive(*row);
+        if (!newest || (isRunning && !isNewestCurrent) ||
+            (isNewer(*row, *newest) && (column.responding || !lastLive))) {
             newest = row;
+            isNewestCurrent = column.responding;
             summary.newestColumn = static_cast<ColumnIndex>(&column - m_columns.data());
         }
-        if (column.responding && isLive(*row)) {
+        if (!column.responding) {
+            continue;
+        }
+        if (isLive(*row)) {
             summary.hasAddressConflict =
                 summary.hasAddressConflict ||
                 (lastLive && lastLive->identity != row->identity &&

@@ -195,8 +195,8 @@ public:
     }
 
     Tally tally(std::size_t member) const;
-    /// Returns the entry with the highest incarnation, preferring an alive one. Returns null if no
-    /// observer lists the member.
+    /// Returns the entry with the highest incarnation, preferring an alive one. Stale views do not
+    /// count if a current view reports the member live. Returns null if no view lists the member.
     const poller::ViewRow* newestEntry(std::size_t member) const {
         const ColumnIndex column = summary(member).newestColumn;
         return column == kNoColumn ? nullptr : row(member, column);

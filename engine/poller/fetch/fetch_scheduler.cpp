@@ -11,16 +11,28 @@ namespace {
 
 /// Retry delay for a host that already has a fetch in progress.
 constexpr base::Duration kBusyPause = std::chrono::milliseconds(10);
+/// A fetch has two directions on each of three connections: the push/pull and two pings that
+/// identify the node.
+constexpr std::size_t kFetchDirections = 6;
 
 }  // namespace
 
 void FetchScheduler::add(Request request) {
-    (request.presumedDown ? m_presumedDown : m_ready).push_back(std::move(request));
+    const auto hasSameTarget = [&](const Request& other) { return other.target == request.target; };
+    if (request.isUrgent &&
+        (m_urgent.size() >= kMaxUrgentFetches || std::ranges::any_of(m_urgent, hasSameTarget))) {
+        return;
+    }
+    (request.commandId || request.isUrgent ? m_urgent
+     : request.presumedDown                ? m_presumedDown
+                                           : m_ready)
+        .push_back(std::move(request));
 }
 
 void FetchScheduler::cancelRound() {
     const auto inRound = [](const Request& request) { return !request.commandId; };
     std::erase_if(m_ready, inRound);
+    std::erase_if(m_urgent, inRound);
     m_presumedDown.clear();
     std::erase_if(m_deferred, [&](const auto& entry) { return inRound(entry.second); });
     for (auto next = m_running.begin(); next != m_running.end();) {
@@ -117,6 +129,7 @@ void FetchScheduler::dispatchUpdates(base::Instant now, ActiveFetch& running) {
     if (updates.view) {
         running.inRound = false;
         m_throttle.recordSuccess();
+        m_context.bytesPerFetch = estimateTcpBytes(kFetchDirections, updates.view->wireBytes);
         m_listener.onFetchSucceeded(now, running.request, updates.view);
         running.request.commandId.reset();
     } else if (updates.failure) {
@@ -156,7 +169,7 @@ void FetchScheduler::startQueuedFetches(base::Instant now) {
     // Nodes that no member list reports as live are polled only to confirm that they are down.
     // Start those fetches only while fewer than half of the concurrency slots are in use, which
     // leaves capacity for the live nodes in the next round.
-    while (!m_ready.empty() ||
+    while (!m_ready.empty() || !m_urgent.empty() ||
            (!m_presumedDown.empty() &&
             2 * m_throttle.activeCount() < m_context.options.maxConcurrentFetches)) {
         const auto slot = m_throttle.nextSlotTime(now);
@@ -164,11 +177,16 @@ void FetchScheduler::startQueuedFetches(base::Instant now) {
             m_running.size() >= m_context.options.maxConcurrentFetches + kMaxStalledFetches) {
             return;
         }
-        if (*slot > now) {
-            m_nextSlot = slot;
+        const base::Instant affordable = m_context.budget.pollAvailableAt(
+            now, m_throttle.activeCount() * m_context.bytesPerFetch);
+        if (*slot > now || affordable > now) {
+            m_nextSlot = affordable > now ? std::max({*slot, affordable, now + kBusyPause}) : slot;
             return;
         }
-        std::deque<Request>& from = m_ready.empty() ? m_presumedDown : m_ready;
+        m_wasLastUrgent = !m_urgent.empty() && (m_ready.empty() || !m_wasLastUrgent);
+        std::deque<Request>& from = m_wasLastUrgent   ? m_urgent
+                                    : m_ready.empty() ? m_presumedDown
+                                                      : m_ready;
         Request request = std::move(from.front());
         from.pop_front();
         schedule(now, std::move(request));
@@ -184,21 +202,22 @@ void FetchScheduler::schedule(base::Instant now, Request request) {
     }
     const auto running = m_running.find(request.target.address);
     const base::Instant from = m_throttle.hostReadyAt(request.target.address);
+    const bool isRequired = request.commandId || request.isInRound();
     if (running != m_running.end()) {
         ActiveFetch& busy = running->second;
-        if (!request.commandId && !request.presumedDown && busy.fetch->isWaiting()) {
+        if (request.isInRound() && busy.fetch->isWaiting()) {
             // A fetch from this node is still pending. Let the new poll round wait for its result
             // instead of starting a second fetch.
             busy.inRound = true;
             busy.fetch->allowNewFailureReport(now);
             dispatchUpdates(now, busy);
             busy.due = nextDeadline(busy);
-        } else if (!request.presumedDown) {
+        } else if (isRequired) {
             m_deferred.emplace(now + kBusyPause, std::move(request));
         }
     } else if (from <= now) {
         start(now, std::move(request));
-    } else if (!request.presumedDown) {
+    } else if (isRequired) {
         m_deferred.emplace(from, std::move(request));
     }
 }
@@ -218,7 +237,7 @@ void FetchScheduler::start(base::Instant now, Request request) {
     m_throttle.acquire(now);
     ++m_context.fetches;
     ActiveFetch running;
-    running.inRound = !request.commandId && !request.presumedDown;
+    running.inRound = request.isInRound();
     running.request = std::move(request);
     running.fetch = std::make_unique<MemberFetch>(now, m_context, m_identities, std::move(task));
     running.due = nextDeadline(running);

@@ -16,12 +16,18 @@ namespace swimscope::poller {
 /// response.
 class FetchScheduler {
 public:
-    /// A fetch for a FetchMembers command or, if `commandId` is empty, for the current poll round.
+    /// A fetch for a FetchMembers command, for a PollMembers command or for the current poll round.
     struct Request {
         PollTarget target;
+        /// Set for a FetchMembers command.
         std::optional<PollerCommandId> commandId;
         /// True if every fetched member list shows the node as dead or no longer lists it.
         bool presumedDown = false;
+        /// True for a PollMembers command.
+        bool isUrgent = false;
+
+        /// Returns true if the poll round waits for the result.
+        bool isInRound() const { return !commandId && !presumedDown && !isUrgent; }
     };
     /// Receives fetch results. The callbacks must not call into FetchScheduler, except for add().
     class Listener {
@@ -100,6 +106,9 @@ private:
     /// nodes have the lowest priority.
     std::deque<Request> m_ready;
     std::deque<Request> m_presumedDown;
+    /// Fetches for commands. They alternate with those in `m_ready`, so that neither queue starves.
+    std::deque<Request> m_urgent;
+    bool m_wasLastUrgent = false;
     std::multimap<base::Instant, Request> m_deferred;
     /// Time at which the rate limit allows the next queued fetch.
     std::optional<base::Instant> m_nextSlot;

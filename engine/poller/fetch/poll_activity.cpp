@@ -1,7 +1,6 @@
 #include "engine/poller/fetch/poll_activity.h"
 
 #include <algorithm>
-#include <array>
 #include <cstdio>
 #include <utility>
 
@@ -12,10 +11,8 @@ namespace swimscope::poller {
 
 namespace {
 
-/// Interval multipliers for PollCluster::idleBackoff, indexed by the number of consecutive rounds
-/// without changes. Without idle backoff, swimscope-node uses 2.8 times as much CPU time in the
-/// idle benchmark of tests/bench/beside_go.py.
-constexpr std::array kBackoffFactors{1, 3, 6};
+/// PollMembers ignores a member that has been polled within this time.
+constexpr base::Duration kMinUrgentPollInterval = std::chrono::seconds(2);
 
 std::string formatMilliseconds(base::Duration duration) {
     char text[32];
@@ -33,9 +30,11 @@ base::Phrase formatFetchResult(const MemberView& view) {
 
 }  // namespace
 
-PollProgress PollActivity::ActivePoll::progress(base::Instant now,
-                                                const KnownMembers& knownMembers) const {
+PollProgress PollActivity::ActivePoll::progress(base::Instant now, const KnownMembers& knownMembers,
+                                                const PollSampler& sampler) const {
     PollProgress progress = round->progress(now);
+    progress.scope = sampler.scope();
+    progress.staleBefore = isSampled() ? std::optional(sampler.staleBefore()) : std::nullopt;
     progress.skipped = knownMembers.skippedMemberCount() -
                        std::min(knownMembers.skippedMemberCount(), outsideHostsPolled);
     return progress;
@@ -47,9 +46,13 @@ bool PollActivity::handleCommand(base::Instant now, PollerCommandId id,
         begin(id, *fetch);
     } else if (const auto* pollCommand = std::get_if<PollCluster>(&command)) {
         begin(now, id, *pollCommand);
+    } else if (const auto* members = std::get_if<PollMembers>(&command)) {
+        begin(now, id, *members);
     } else if (const auto* seek = std::get_if<AddFormerMember>(&command)) {
         m_former.add(now, seek->name, seek->address);
-        queueDownNode(seek->name, seek->address);
+        if (canDial(seek->address)) {
+            m_scheduler.add({{seek->address, seek->name}, std::nullopt, /*presumedDown=*/true});
+        }
         context().completeCommand(id, /*ok=*/true,
                                   base::phrase("Polling {0} at its last known address, {1}",
                                                seek->name, seek->address.toString()));
@@ -76,6 +79,27 @@ void PollActivity::begin(PollerCommandId id, const FetchMembers& fetch) {
     m_lookups.emplace(lookup, Lookup{id, fetch.address, seed->name});
 }
 
+void PollActivity::begin(base::Instant now, PollerCommandId id, const PollMembers& command) {
+    if (command.widen) {
+        m_sampler.widen(now);
+    }
+    for (const std::string& name : command.names) {
+        const KnownMember* member = context().knownMembers.find(name);
+        const auto former = m_former.all().find(name);
+        if (m_isStopped || (member == nullptr && former == m_former.all().end())) {
+            continue;
+        }
+        const base::Endpoint address = member ? member->address() : former->second.address;
+        if (canDial(address) && !m_sampler.wasPolledAfter(address, now - kMinUrgentPollInterval)) {
+            m_scheduler.add({{address, name},
+                             std::nullopt,
+                             /*presumedDown=*/!member || !member->isLive(),
+                             /*isUrgent=*/true});
+        }
+    }
+    context().completeCommand(id, /*ok=*/true, base::phrase("Polls queued"));
+}
+
 void PollActivity::tryNextAddress(PollerCommandId id) {
     Request& request = m_requests.at(id);
     if (request.addresses.empty()) {
@@ -97,13 +121,15 @@ void PollActivity::begin(base::Instant now, PollerCommandId id, const PollCluste
     m_poll.emplace(ActivePoll{});
     m_poll->id = id;
     m_poll->command = pollCommand;
-    m_poll->interval = pollCommand.interval;
+    m_isStopped = false;
+    m_sampler.restart(now);
     context().knownMembers.setOutsideHostLimit(
         pollCommand.anySubnet ? kMaxHosts : context().options.maxOutsideHosts);
     startRound(now);
 }
 
 void PollActivity::stop(base::Instant now) {
+    m_isStopped = true;
     endPoll(base::phrase("Polling stopped"));
     advance(now);
 }
@@ -122,8 +148,6 @@ void PollActivity::endPoll(const base::Phrase& reason) {
     m_poll.reset();
 }
 
-/// Starts a round. Nodes that responded before are queued first so that unresponsive nodes do not
-/// delay them.
 void PollActivity::startRound(base::Instant now) {
     ActivePoll& poll = *m_poll;
     KnownMembers& knownMembers = context().knownMembers;
@@ -131,24 +155,28 @@ void PollActivity::startRound(base::Instant now) {
     poll.downNodesQueued = false;
     poll.lastWork = now;
     poll.outsideHostsPolled = 0;
+    poll.unresolvedSeeds.clear();
+    const bool isFirst = ++poll.rounds == 1;
+    m_sampler.beginRound(
+        now, poll.command.interval,
+        !poll.isSampled() ||
+            (isFirst && poll.command.coverage == PollCluster::Coverage::FullThenSampled));
     poll.round = std::make_unique<PollRound>(
-        poll.id, ++poll.rounds, now, poll.interval,
-        [&knownMembers](const base::Endpoint& address) { return knownMembers.canPoll(address); });
+        poll.id, poll.rounds, now, poll.command.interval, [this](const base::Endpoint& address) {
+            return m_sampler.isSelected(address) && context().knownMembers.canPoll(address);
+        });
+    const std::vector<PollTarget> members = m_sampler.selectMembers();
     for (const std::string& seed : poll.command.seeds) {
         addSeed(seed);
     }
     m_former.add(now, knownMembers.takeReapedMembers());
     m_former.prune(now, knownMembers);
-    if (poll.rounds == 1) {
+    // The seeds of a new command may belong to another cluster than the known members.
+    if (isFirst && !poll.isSampled()) {
         return;
     }
-    for (const bool hasView : {true, false}) {
-        for (const KnownMember& member : knownMembers.all()) {
-            if (member.isLive() && knownMembers.canPoll(member) &&
-                hasView == (knownMembers.findView(member.name()) != nullptr)) {
-                poll.round->addKnownNode({member.address(), std::string(member.name())});
-            }
-        }
+    for (const PollTarget& member : members) {
+        poll.round->addKnownNode(member);
     }
     if (knownMembers.liveCount() == 0) {
         // No node is known to be live, because none responded in the last round. Poll the nodes
@@ -173,12 +201,20 @@ void PollActivity::addSeed(const std::string& text) {
         if (target.name.empty()) {
             target.name = nameAtAddress(target.address);
         }
-        context().knownMembers.addSeedSubnet(target.address.ip);
-        m_poll->round->add(target);
+        addSeed(target);
     } else {
         ++m_poll->lookups;
         const auto lookup = context().sender.resolve(seed->host, seed->port);
         m_lookups.emplace(lookup, Lookup{std::nullopt, text, seed->name});
+    }
+}
+
+/// Adds a seed to the round. A seed that is a live member waits for its turn in a narrow round.
+void PollActivity::addSeed(const PollTarget& target) {
+    context().knownMembers.addSeedSubnet(target.address.ip);
+    const KnownMember* member = context().knownMembers.findByAddress(target.address);
+    if (m_sampler.scope() != PollScope::Narrow || member == nullptr || !member->isLive()) {
+        m_poll->round->add(target);
     }
 }
 
@@ -203,11 +239,11 @@ bool PollActivity::handleHostResolved(base::Instant now, io::ResolveId id,
     } else {
         --m_poll->lookups;
         for (const base::Endpoint& address : usable) {
-            context().knownMembers.addSeedSubnet(address.ip);
-            m_poll->round->add({address, lookup.name});
+            addSeed(PollTarget{address, lookup.name});
         }
         if (usable.empty()) {
             m_poll->round->addUnusable(lookup.text, noAddress);
+            m_poll->unresolvedSeeds.push_back(base::phrase("{0}: {1}", lookup.text, noAddress));
         }
     }
     advance(now);
@@ -290,6 +326,10 @@ void PollActivity::advance(base::Instant now) {
         m_scheduler.process(now);
     } while (queueRoundTargets() || queueDownNodes());
     endRoundIfComplete(now);
+    // The first change after a narrow round starts the next round at once.
+    if (m_poll && m_poll->nextRound && m_sampler.isWideningDue(now)) {
+        m_poll->nextRound = std::min(*m_poll->nextRound, now + std::chrono::milliseconds(1));
+    }
 }
 
 bool PollActivity::queueRoundTargets() {
@@ -308,18 +348,11 @@ bool PollActivity::queueRoundTargets() {
     return any;
 }
 
-/// Queues a short-timeout fetch that checks whether a dead, left or reaped node is still running.
-/// Returns false if the address cannot be polled or has already responded in this round.
-bool PollActivity::queueDownNode(const std::string& name, const base::Endpoint& address) {
+/// Returns true if an address from a member list may be polled.
+bool PollActivity::canDial(const base::Endpoint& address) const {
     const base::IpAddress ip = address.ip.unmapped();
-    const bool dialable =
-        (ip.isV4() || ip.isV6()) && !ip.isUnspecified() && (m_clusterIsLocal || !ip.isLoopback());
-    const bool answered = m_poll && m_poll->round && m_poll->round->hasResponseFrom(address);
-    if (!dialable || answered || !context().knownMembers.canPoll(address)) {
-        return false;
-    }
-    m_scheduler.add({{address, name}, std::nullopt, /*presumedDown=*/true});
-    return true;
+    return (ip.isV4() || ip.isV6()) && !ip.isUnspecified() &&
+           (m_clusterIsLocal || !ip.isLoopback()) && context().knownMembers.canPoll(address);
 }
 
 /// Once per round, after the live nodes, queues fetches that check whether dead, left and reaped
@@ -332,18 +365,26 @@ bool PollActivity::queueDownNodes() {
     if (m_scheduler.hasDownNodeFetches()) {
         return false;
     }
-    bool any = false;
+    std::vector<PollTarget> targets;
     for (const KnownMember& member : context().knownMembers.all()) {
         if (context().knownMembers.canPoll(member) &&
             (!member.isLive() ||
-             m_poll->round->isNodeUnpolled(std::string(member.name()), member.address()))) {
-            any = queueDownNode(std::string(member.name()), member.address()) || any;
+             (m_sampler.isSelected(member.address()) &&
+              m_poll->round->isNodeUnpolled(std::string(member.name()), member.address())))) {
+            targets.push_back({member.address(), std::string(member.name())});
         }
     }
     for (const auto& [name, former] : m_former.all()) {
-        any = queueDownNode(name, former.address) || any;
+        targets.push_back({former.address, name});
     }
-    return any;
+    std::erase_if(targets, [this](const PollTarget& target) {
+        return !canDial(target.address) || m_poll->round->hasResponseFrom(target.address);
+    });
+    targets = m_sampler.selectDownNodes(std::move(targets));
+    for (const PollTarget& target : targets) {
+        m_scheduler.add({target, std::nullopt, /*presumedDown=*/true});
+    }
+    return !targets.empty();
 }
 
 bool PollActivity::isRoundComplete() const {
@@ -359,13 +400,17 @@ void PollActivity::endRoundIfComplete(base::Instant now) {
         return;
     }
     ActivePoll& poll = *m_poll;
-    PollProgress done = poll.progress(now, context().knownMembers);
-    const auto before = std::exchange(poll.membersVersion, context().knownMembers.revision());
-    const bool quiet = before == poll.membersVersion && done.failed == 0;
-    const bool backOff = poll.command.idleBackoff && context().localNode.read && quiet;
-    poll.quietRounds = backOff ? std::min(poll.quietRounds + 1, kBackoffFactors.size() - 1) : 0;
-    poll.interval = kBackoffFactors[poll.quietRounds] * poll.command.interval;
-    done.interval = poll.interval;
+    m_sampler.endRound(now, poll.round->hasAnyResponse());
+    PollProgress done = poll.progress(now, context().knownMembers, m_sampler);
+    const base::Duration period =
+        poll.isSampled() ? m_sampler.roundPeriod(now) : poll.command.interval;
+    if (!once) {
+        done.interval = std::max(period, context().budget.pollAvailableAt(now) - now);
+    }
+    if (done.staleBefore) {
+        context().knownMembers.removeViewsBefore(*done.staleBefore);
+    }
+    done.unresolvedSeeds = std::move(poll.unresolvedSeeds);
     done.done = true;
     const std::unique_ptr<PollRound> round = std::move(poll.round);
     context().emitEvent(done);
@@ -375,8 +420,10 @@ void PollActivity::endRoundIfComplete(base::Instant now) {
         // interval. Add random jitter, because polls at a fixed interval could always miss a fault
         // that recurs with the same period.
         const base::Duration pause =
-            poll.interval * static_cast<std::int64_t>(80 + context().random.nextBelow(41)) / 100;
-        poll.nextRound = std::max(now + std::chrono::milliseconds(1), poll.lastWork + pause);
+            period * static_cast<std::int64_t>(80 + context().random.nextBelow(41)) / 100;
+        const base::Instant from =
+            done.scope == PollScope::Full ? poll.lastWork : m_sampler.roundStart();
+        poll.nextRound = std::max(now + std::chrono::milliseconds(1), from + pause);
         context().emitEvent(
             PollerResult{poll.id, /*final=*/false, round->hasAnyResponse(), round->summary(now)});
         return;
@@ -394,6 +441,7 @@ std::string PollActivity::nameAtAddress(const base::Endpoint& address) const {
 void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Request& request,
                                     const MemberViewRef& view) {
     m_clusterIsLocal = m_clusterIsLocal || view->address.ip.unmapped().isLoopback();
+    m_sampler.recordView(now, *view);
     context().knownMembers.addView(view);
     context().emitEvent(FetchSucceeded{view});
     if (request.commandId) {
@@ -402,6 +450,10 @@ void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Req
     }
     if (m_poll && m_poll->round) {
         m_poll->lastWork = now;
+        // The list may have added members. recordResponse() queues those that are selected.
+        if (m_sampler.scope() == PollScope::Wide) {
+            m_sampler.selectMembers();
+        }
         std::vector<FetchFailed> unusable;
         m_poll->round->recordResponse(request.target, *view, unusable);
         for (FetchFailed& entry : unusable) {
@@ -414,6 +466,7 @@ void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Req
 void PollActivity::onFetchFailed(base::Instant now, const FetchScheduler::Request& request,
                                  const MemberFetch::FailureInfo& failure) {
     ++context().failed;
+    m_sampler.recordFailure(now, request.target.address);
     context().knownMembers.removeView(request.target.name);
     context().emitEvent(FetchFailed{request.target.address, request.target.name, failure.reason,
                                     failure.kind, request.presumedDown});
@@ -440,7 +493,7 @@ void PollActivity::onCommandFailed(base::Instant, PollerCommandId request,
 /// Emits progress after each fetch except the last, which is covered by the end-of-round event.
 void PollActivity::emitProgress(base::Instant now) {
     if (!isRoundComplete()) {
-        context().emitEvent(m_poll->progress(now, context().knownMembers));
+        context().emitEvent(m_poll->progress(now, context().knownMembers, m_sampler));
     }
 }
 

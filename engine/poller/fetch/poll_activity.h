@@ -11,17 +11,18 @@
 #include "engine/poller/fetch/fetch_scheduler.h"
 #include "engine/poller/fetch/former_members.h"
 #include "engine/poller/fetch/poll_round.h"
+#include "engine/poller/fetch/poll_sampler.h"
 
 namespace swimscope::poller {
 
-/// Handles FetchMembers and PollCluster: selects the nodes to fetch and emits the results. Each
-/// poll round fetches from every node that any member list reports as alive or suspect. Dead, left
-/// and reaped nodes are then tried with a short timeout, in case they are still running. Those
-/// fetches do not count toward the round's progress.
+/// Handles FetchMembers, PollCluster and PollMembers. A poll round fetches from the nodes that any
+/// member list reports as alive or suspect, or from a sample of them. Dead, left and reaped nodes
+/// are then tried with a short timeout, in case they are still running. Those fetches do not count
+/// toward the round's progress.
 class PollActivity final : public Activity, private FetchScheduler::Listener {
 public:
     explicit PollActivity(PollerContext& context)
-        : Activity(context), m_scheduler(context, *this) {}
+        : Activity(context), m_scheduler(context, *this), m_sampler(context) {}
 
     bool handleCommand(base::Instant now, PollerCommandId id,
                        const PollerCommand& command) override;
@@ -62,12 +63,7 @@ private:
         /// True once this round's fetches from live nodes have finished and the fetches that
         /// recheck dead, left and reaped nodes have been queued.
         bool downNodesQueued = false;
-        /// Change counter of the known members at the end of the last round. An equal value after
-        /// the next round means that membership has not changed.
-        std::optional<std::uint64_t> membersVersion;
-        std::size_t quietRounds = 0;
-        /// Current interval between rounds, including backoff.
-        base::Duration interval{};
+        std::vector<base::Phrase> unresolvedSeeds;
         /// Time of the round's last response or failure, from which the interval until the next
         /// round is measured. Timeouts do not update it, so that unresponsive nodes do not lengthen
         /// the interval.
@@ -75,7 +71,9 @@ private:
         std::optional<base::Instant> nextRound;
         bool hadResponse = false;
 
-        PollProgress progress(base::Instant now, const KnownMembers& knownMembers) const;
+        bool isSampled() const { return command.coverage != PollCluster::Coverage::Full; }
+        PollProgress progress(base::Instant now, const KnownMembers& knownMembers,
+                              const PollSampler& sampler) const;
     };
     /// A pending DNS lookup for a FetchMembers command or a seed.
     struct Lookup {
@@ -96,23 +94,28 @@ private:
 
     void begin(PollerCommandId id, const FetchMembers& fetch);
     void begin(base::Instant now, PollerCommandId id, const PollCluster& pollCommand);
+    void begin(base::Instant now, PollerCommandId id, const PollMembers& command);
     void tryNextAddress(PollerCommandId id);
     void endPoll(const base::Phrase& reason);
     void startRound(base::Instant now);
     void addSeed(const std::string& text);
+    void addSeed(const PollTarget& target);
     void advance(base::Instant now);
     bool queueRoundTargets();
-    bool queueDownNode(const std::string& name, const base::Endpoint& address);
+    bool canDial(const base::Endpoint& address) const;
     bool queueDownNodes();
     void endRoundIfComplete(base::Instant now);
     bool isRoundComplete() const;
     void emitProgress(base::Instant now);
 
     FetchScheduler m_scheduler;
+    PollSampler m_sampler;
     FormerMembers m_former;
     std::map<io::ResolveId, Lookup> m_lookups;
     std::map<PollerCommandId, Request> m_requests;
     std::optional<ActivePoll> m_poll;
+    /// True from StopPolling until the next PollCluster. PollMembers then has no effect.
+    bool m_isStopped = false;
     /// True if a node responded at a loopback address, so the cluster runs on this host. Only then
     /// are dead nodes with loopback addresses polled.
     bool m_clusterIsLocal = false;

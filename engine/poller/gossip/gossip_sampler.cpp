@@ -197,7 +197,7 @@ void GossipSampler::expire(base::Instant now) {
         recordMiss(lost->name);
         context().emitEvent(PingCompleted{std::move(lost->name), lost->to, std::nullopt, {}});
     }
-    if (m_id && now >= m_next) {
+    if (m_id && now >= std::max(m_next, context().budget.availableAt())) {
         pingNext(now);
         // Skip missed intervals to avoid a burst after a suspend.
         m_next = std::max(m_next + m_interval, now);
@@ -212,7 +212,8 @@ std::optional<base::Instant> GossipSampler::deadline() const {
     if (!m_id) {
         return lost;
     }
-    return lost ? std::min(*lost, m_next) : m_next;
+    const base::Instant next = std::max(m_next, context().budget.availableAt());
+    return lost ? std::min(*lost, next) : next;
 }
 
 }  // namespace swimscope::poller

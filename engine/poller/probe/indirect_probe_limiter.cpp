@@ -19,14 +19,16 @@ base::Duration intervalForRate(double perSecond) {
                : std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(seconds));
 }
 
-IndirectProbeLimiter::IndirectProbeLimiter(const PollerOptions& options)
-    : m_globalInterval(intervalForRate(options.linksPerSecond)),
+IndirectProbeLimiter::IndirectProbeLimiter(const PollerOptions& options,
+                                           const TrafficBudget& budget)
+    : m_budget(budget),
+      m_globalInterval(intervalForRate(options.linksPerSecond)),
       m_helperInterval(intervalForRate(options.linksPerHelper)) {}
 
 base::Instant IndirectProbeLimiter::readyAt(base::Instant now, const base::Endpoint& helper) const {
     const auto found = m_helpers.find(helper);
     const base::Instant helperReady = found == m_helpers.end() ? now : found->second.ready;
-    return std::max({now, m_ready, helperReady});
+    return std::max({now, globalReadyAt(), helperReady});
 }
 
 void IndirectProbeLimiter::recordRequest(base::Instant now, const base::Endpoint& helper,

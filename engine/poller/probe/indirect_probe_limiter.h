@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -8,6 +9,7 @@
 #include "engine/base/address.h"
 #include "engine/base/time.h"
 #include "engine/poller/options.h"
+#include "engine/poller/traffic_budget.h"
 
 namespace swimscope::poller {
 
@@ -15,10 +17,11 @@ namespace swimscope::poller {
 /// measurement and reverse probes. Tracks at most kMaxHosts helpers.
 class IndirectProbeLimiter {
 public:
-    explicit IndirectProbeLimiter(const PollerOptions& options);
+    /// `budget` must outlive the limiter.
+    IndirectProbeLimiter(const PollerOptions& options, const TrafficBudget& budget);
 
-    /// Returns the earliest time at which the overall limit allows another request.
-    base::Instant globalReadyAt() const { return m_ready; }
+    /// Returns the earliest time at which the overall limit and the budget allow another request.
+    base::Instant globalReadyAt() const { return std::max(m_ready, m_budget.availableAt()); }
     /// Returns the earliest time, not before `now`, at which a request may be sent to `helper`.
     base::Instant readyAt(base::Instant now, const base::Endpoint& helper) const;
     /// Records that a request was sent to `helper`. The helper's next request may follow after
@@ -35,6 +38,7 @@ private:
         std::uint64_t requests = 0;
     };
 
+    const TrafficBudget& m_budget;
     base::Duration m_globalInterval;
     base::Duration m_helperInterval;
     base::Instant m_ready = base::Instant::min();

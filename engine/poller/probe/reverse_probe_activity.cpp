@@ -42,6 +42,8 @@ bool ReverseProbeActivity::handleCommand(base::Instant now, PollerCommandId id,
     }
     m_id = id;
     m_interval = std::max<base::Duration>(request->interval, std::chrono::seconds(1));
+    m_spacing = request->spacing;
+    m_sentCount = 0;
     m_next = now;
     m_missedCount = 0;
     m_suppressWarning = false;
@@ -69,7 +71,8 @@ void ReverseProbeActivity::sendNextProbe(base::Instant now) {
     }
     m_lastTarget = helper->name();
     const auto liveCount = static_cast<base::Duration::rep>(context().knownMembers.liveCount());
-    m_next = now + m_interval / liveCount;
+    m_next = now + std::max(m_interval / liveCount,
+                            ++m_sentCount < kReverseProbeBurst ? base::Duration{} : m_spacing);
     const std::uint32_t seqNo = context().sender.nextSeqNo();
     PendingProbe pending;
     pending.name = helper->name();

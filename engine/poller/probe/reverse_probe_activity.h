@@ -50,6 +50,8 @@ private:
 
     std::optional<PollerCommandId> m_id;
     base::Duration m_interval{};
+    base::Duration m_spacing{};
+    std::size_t m_sentCount = 0;
     base::Instant m_next{};
     /// Name of the most recently probed member.
     std::string m_lastTarget;

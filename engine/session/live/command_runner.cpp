@@ -423,7 +423,7 @@ void CommandRunner::operator()(const SetPollingCommand& set) {
 }
 
 void CommandRunner::operator()(const RefreshCommand&) {
-    m_monitor.polls().refresh();
+    m_monitor.submitInternal(poller::PollCluster{});
     reply(true, base::phrase("Polling every node"));
 }
 

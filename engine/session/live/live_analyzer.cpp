@@ -57,7 +57,7 @@ void LiveAnalyzer::scheduleEvaluation(base::Instant now) {
 
 void LiveAnalyzer::evaluate(base::Instant now) {
     m_deadline.reset();
-    if (m_closed) {
+    if (m_phase == Phase::CatchingUp || isClosed()) {
         return;
     }
     const base::Duration before = m_environment.cpuTime();
@@ -80,7 +80,7 @@ void LiveAnalyzer::evaluate(base::Instant now) {
 }
 
 void LiveAnalyzer::tick(base::Instant now) {
-    if (m_closed) {
+    if (m_phase != Phase::Running) {
         return;
     }
     if (!m_status->headline.healthy) {
@@ -97,7 +97,33 @@ void LiveAnalyzer::tick(base::Instant now) {
     }
 }
 
+void LiveAnalyzer::pause(base::Instant now) {
+    if (m_phase == Phase::Running) {
+        apply(now, diagnosis::PollingPaused{});
+        evaluate(now);
+        m_phase = Phase::Paused;
+    }
+}
+
+void LiveAnalyzer::beginCatchUp(base::Instant now) {
+    if (m_phase == Phase::Paused) {
+        m_phase = Phase::CatchingUp;
+        apply(now, diagnosis::SystemResumed{});
+    }
+}
+
+void LiveAnalyzer::endRound(base::Instant now, bool isPaused) {
+    if (m_phase == Phase::CatchingUp) {
+        m_phase = Phase::Running;
+        isPaused ? pause(now) : apply(now, diagnosis::PollingPaused{false});
+    }
+    evaluateIfChanged(now);
+}
+
 base::Instant LiveAnalyzer::syncClocks(base::Instant now) {
+    if (m_phase == Phase::Paused) {
+        return m_now;
+    }
     m_now = std::max(m_now, now);
     const ClockReading reading = m_environment.clocksAt(m_now);
     if (m_clocks.detectSuspend(reading)) {
@@ -110,10 +136,10 @@ base::Instant LiveAnalyzer::syncClocks(base::Instant now) {
 }
 
 void LiveAnalyzer::close(base::Instant now) {
-    if (!m_closed) {
+    if (!isClosed()) {
         evaluate(now);
         save();
-        m_closed = true;
+        m_phase = Phase::Closed;
     }
 }
 

@@ -23,10 +23,17 @@ public:
     /// Re-evaluates periodically, because a missing response produces no event. Called from
     /// ClusterMonitor::tick().
     void tick(base::Instant now);
-    /// Passes an event from the poller or the local node to the analyzer.
+    /// Stops the analyzer's clock, so that no data becomes stale and no timeout expires.
+    void pause(base::Instant now);
+    /// Accepts events again after pause(). Evaluations resume with endRound(), because the earlier
+    /// data is stale and the new data is incomplete until then.
+    void beginCatchUp(base::Instant now);
+    /// Evaluates the results of a poll round. `isPaused` is true if no further round follows.
+    void endRound(base::Instant now, bool isPaused);
+    /// Passes an event from the poller or the local node to the analyzer, except during a pause.
     template <typename Event>
     void handle(base::Instant now, const Event& event) {
-        if (const auto input = diagnosis::toInput(event)) {
+        if (const auto input = diagnosis::toInput(event); input && m_phase != Phase::Paused) {
             apply(now, *input);
         }
     }
@@ -46,9 +53,11 @@ public:
     const diagnosis::ClusterStatus& status() const { return *m_status; }
     /// Runs a final evaluation, writes the state file and stops evaluating.
     void close(base::Instant now);
-    bool isClosed() const { return m_closed; }
+    bool isClosed() const { return m_phase == Phase::Closed; }
 
 private:
+    enum class Phase : std::uint8_t { Running, Paused, CatchingUp, Closed };
+
     void scheduleEvaluation(base::Instant now);
     /// Checks for suspend and wall clock jumps, and returns the analyzer's current time. Called
     /// before each event and evaluation.
@@ -71,7 +80,7 @@ private:
     base::Duration m_delay = kEvaluateDelay;
     std::optional<base::Instant> m_deadline;
     bool m_changed = false;
-    bool m_closed = false;
+    Phase m_phase = Phase::Running;
     /// Ensures that a write error is reported only once.
     bool m_writeFailed = false;
 };

@@ -83,13 +83,16 @@ void LiveEngine::expire(base::Instant now) {
 }
 
 bool LiveEngine::isIdle(base::Instant now) {
-    return m_monitor.polls().isIdle(m_monitor.status()) && now >= m_lastActivity + kHealthyInterval;
+    return !m_config.settings.emitMetrics && m_monitor.hasLocalNode() &&
+           m_monitor.polls().isIdle(m_monitor.status()) && now >= m_lastActivity + kHealthyInterval;
 }
 
 void LiveEngine::tick(base::Instant now) {
-    if (m_clocks.detectSuspend(m_environment.clocksAt(now)) && m_modes.localNode()) {
-        m_monitor.polls().cancelBackoff();
-        m_modes.localNode()->apply(now, join::Resumed{});
+    if (m_clocks.detectSuspend(m_environment.clocksAt(now))) {
+        m_monitor.polls().widen();
+        if (m_modes.localNode()) {
+            m_modes.localNode()->apply(now, join::Resumed{});
+        }
     }
     if (!isIdle(now) || now >= m_lastRefresh + kHealthyInterval - kTickInterval / 2) {
         m_lastRefresh = now;

@@ -35,8 +35,8 @@ public:
     LiveAnalyzer& analyzer() { return m_monitor.analyzer(); }
 
 private:
-    /// Returns true if polling has backed off and there has been no recent command or non-routine
-    /// node event; see LiveSettings::idleBackoff.
+    /// Returns true if the joined cluster is unchanged and there has been no recent command or
+    /// non-routine node event; see LiveSettings::emitMetrics.
     bool isIdle(base::Instant now);
     void tick(base::Instant now);
 

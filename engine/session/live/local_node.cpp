@@ -84,6 +84,7 @@ base::Status LocalNode::createNode(std::vector<base::Endpoint> listen) {
                                m_environment.drawSeed(), SWIMSCOPE_VERSION});
     m_node = std::make_unique<apps::AppNode>(*std::move(options), *std::move(security),
                                              std::move(protocol), m_environment.drawSeed());
+    m_countedTraffic = {};
     m_transport = *std::move(transport);
     m_transport->attach(*m_node);
     return {};
@@ -235,7 +236,7 @@ void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDef
     m_machine.handleNodeEvent(context(now), event);
     warn(m_warnings.onEvent(event));
     if (isMembershipEvent(event)) {
-        m_monitor.polls().cancelBackoff();
+        m_monitor.polls().widen();
     }
     if (m_machine.isAdmitted()) {
         m_monitor.analyzer().handle(now, event);
@@ -280,6 +281,8 @@ void LocalNode::tick(base::Instant now) {
     }
     apply(now, join::Tick{});
     warn(m_warnings.onMetrics(node().counters(), m_transport->droppedPackets()));
+    m_monitor.poller().addLocalNodeTraffic(m_countedTraffic, node().counters());
+    m_countedTraffic = node().counters();
     if (m_config.settings.emitMetrics) {
         const events::NodeMetrics metrics = collectMetrics();
         if (!(metrics.counters == m_lastMetrics.counters) || metrics.lost != m_lastMetrics.lost ||

@@ -77,6 +77,8 @@ private:
     /// The user's commands that the node has not finished.
     std::set<swim::CommandId> m_pendingCommands;
     events::NodeMetrics m_lastMetrics;
+    /// The counters as they were last added to the session's total traffic.
+    swim::Counters m_countedTraffic;
 };
 
 }  // namespace swimscope::session

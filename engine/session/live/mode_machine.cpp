@@ -224,7 +224,7 @@ base::Status ModeMachine::enterJoinMode(base::Instant now,
         return status;
     }
     settings.mode = AccessMode::Join;
-    m_monitor.setMode(AccessMode::Join);
+    m_monitor.setMode(now, AccessMode::Join);
     start(now);
     if (settings.seeds.size() > 1) {
         // A newly added seed may belong to a different cluster than the one polled so far.
@@ -241,7 +241,7 @@ base::Status ModeMachine::enterJoinMode(base::Instant now,
 void ModeMachine::enterObserveMode(base::Instant now, AccessMode mode) {
     m_state = Observing{};
     m_config.settings.mode = mode;
-    m_monitor.setMode(mode);
+    m_monitor.setMode(now, mode);
     reportObserving(now);
 }
 

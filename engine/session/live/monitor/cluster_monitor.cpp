@@ -15,7 +15,7 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
       m_outbox(outbox),
       m_analyzer(now, m_config.settings.stateFile, environment, outbox),
       m_poller(m_config, environment),
-      m_polls(m_config.settings, m_poller),
+      m_polls(m_config.settings, m_poller, outbox),
       m_probes(m_config.settings, m_poller, m_analyzer, outbox),
       m_dispatcher(m_config.settings, m_poller, environment.drawSeed()),
       m_seedChecker(m_config, m_poller) {}
@@ -35,10 +35,10 @@ void ClusterMonitor::tick(base::Instant now) {
         reportTraffic();
     }
     // The status is frozen after close(), so it would trigger the same requests forever.
-    if (m_analyzer.isClosed()) {
+    if (m_analyzer.isClosed() || m_polls.isPaused()) {
         return;
     }
-    m_polls.tick(status());
+    m_polls.tick(now, status());
     updateUdpProbing(now);
     updateAddresses(now);
     m_probes.tick(now);
@@ -51,7 +51,11 @@ void ClusterMonitor::close(base::Instant now) {
     m_analyzer.close(now);
 }
 
-void ClusterMonitor::setMode(AccessMode mode) {
+void ClusterMonitor::setMode(base::Instant now, AccessMode mode) {
+    // Joining and leaving depend on polls.
+    if (m_polls.isPaused()) {
+        configurePolling(now, {.paused = false});
+    }
     const AccessMode before = std::exchange(m_config.settings.mode, mode);
     if (mode == AccessMode::Observe && m_lastView) {
         m_probes.startSampling();
@@ -63,16 +67,27 @@ void ClusterMonitor::setMode(AccessMode mode) {
     }
 }
 
-events::PollingState ClusterMonitor::configurePolling(base::Instant,
+events::PollingState ClusterMonitor::configurePolling(base::Instant now,
                                                       const SetPollingCommand& command) {
     LiveSettings& settings = m_config.settings;
-    settings.rateLimit = command.rateLimit.value_or(settings.rateLimit);
     settings.pollInterval = command.interval.value_or(settings.pollInterval);
-    if (command.interval) {
+    if (command.rateLimit) {
+        settings.rateLimit = *command.rateLimit;
+        m_poller.poller().setRateLimit(now, static_cast<double>(settings.rateLimit));
+        m_poller.transport().flush();
+    }
+    const bool wasPaused = m_polls.isPaused();
+    m_polls.setPaused(command.paused.value_or(wasPaused));
+    if (m_polls.isPaused() && !wasPaused) {
+        submitInternal(poller::StopPolling{});
+        m_analyzer.pause(now);
+    } else if (command.interval || wasPaused) {
         m_polls.restart();
     }
-    const events::PollingState state{command.paused.value_or(false), settings.pollInterval,
-                                     settings.rateLimit};
+    if (wasPaused && !m_polls.isPaused() && settings.mode == AccessMode::Observe && m_lastView) {
+        m_probes.startSampling();
+    }
+    const events::PollingState state{m_polls.isPaused(), settings.pollInterval, settings.rateLimit};
     m_outbox.report(state);
     return state;
 }
@@ -82,8 +97,6 @@ void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand co
     if (auto* poll = std::get_if<poller::PollCluster>(&command)) {
         m_config.settings.allowAnySubnet = m_config.settings.allowAnySubnet || poll->anySubnet;
         *poll = m_polls.complete(std::move(*poll));
-    } else if (std::holds_alternative<poller::StopPolling>(command)) {
-        m_polls.handleStop();
     } else if (auto* check = std::get_if<poller::CheckEndpoint>(&command)) {
         if (check->reverseProbe || m_config.settings.mode == AccessMode::Join) {
             check->versions = announcedVersions(m_config.settings);
@@ -136,6 +149,9 @@ void ClusterMonitor::detachLocalNode(base::Instant now, std::string excludedName
 
 ClusterMonitor::Output ClusterMonitor::drain(base::Instant now) {
     Output output;
+    if (m_polls.takeRoundRequest()) {
+        m_analyzer.beginCatchUp(now);
+    }
     for (poller::PollerEvent& event : m_poller.takeEvents(now)) {
         handleEvent(now, std::move(event), output);
     }
@@ -151,6 +167,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         return;
     }
     m_probes.handleEvent(now, event);
+    m_polls.handleEvent(event);
     if (const auto* result = std::get_if<poller::PollerResult>(&event)) {
         return handleResult(now, *result);
     }
@@ -188,7 +205,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     } else if (const auto* progress = std::get_if<poller::PollProgress>(&event)) {
         // The status of a round is reported before its end.
         if (progress->done) {
-            m_analyzer.evaluateIfChanged(now);
+            m_analyzer.endRound(now, m_polls.isPaused());
         }
         m_polls.handleProgress(*progress);
     } else if (const auto* probe = std::get_if<poller::ReverseProbeReceived>(&event)) {
@@ -214,7 +231,8 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
                          "and connectivity measurements are unavailable."));
     }
     const bool isFirst = !std::exchange(m_lastView, view);
-    if (isFirst && m_config.settings.mode == AccessMode::Observe && m_config.settings.autoStart) {
+    if (isFirst && m_config.settings.mode == AccessMode::Observe && m_config.settings.autoStart &&
+        !m_polls.isPaused()) {
         m_probes.startSampling();
     }
 }

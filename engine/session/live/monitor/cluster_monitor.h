@@ -37,8 +37,8 @@ public:
     /// Stops all automatic requests for good and closes the analyzer.
     void close(base::Instant now);
 
-    /// Sets the access mode, which determines what the poller may send.
-    void setMode(AccessMode mode);
+    /// Sets the access mode, which determines what the poller may send. Ends a pause.
+    void setMode(base::Instant now, AccessMode mode);
     /// Applies a validated command, and reports and returns the resulting state.
     events::PollingState configurePolling(base::Instant now, const SetPollingCommand& command);
     /// Queues a poller command. Its result is reported like that of any other session command.

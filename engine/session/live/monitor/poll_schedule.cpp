@@ -1,13 +1,22 @@
 #include "engine/session/live/monitor/poll_schedule.h"
 
+#include <algorithm>
+#include <utility>
+
+#include "engine/apps/serf/serf_codec.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {
 
 namespace {
 
-bool needsAttention(const diagnosis::ClusterStatus& status) {
-    return status.headline.severity != diagnosis::Severity::Info || status.undecidedUntil;
+using Coverage = poller::PollCluster::Coverage;
+
+/// Returns true for a Serf leave intent. It changes the state of a failed node without any change
+/// in memberlist's member list.
+bool isLeaveIntent(base::BytesView message) {
+    return !message.empty() && message[0] == static_cast<std::uint8_t>(apps::SerfType::Leave) &&
+           apps::decodeSerfLeave(message.subspan(1));
 }
 
 }  // namespace
@@ -23,10 +32,13 @@ void PollSchedule::start(const diagnosis::ClusterStatus& restored) {
     restart();
 }
 
-poller::PollCluster PollSchedule::complete(poller::PollCluster command) const {
+poller::PollCluster PollSchedule::complete(poller::PollCluster command) {
+    m_hasRoundRequest = true;
     if (command.seeds.empty()) {
-        command.interval = m_settings.pollInterval;
-        command.idleBackoff = m_settings.idleBackoff && m_pace != Pace::FullRate;
+        command.interval = m_isPaused ? base::Duration{} : m_settings.pollInterval;
+        if (command.coverage == Coverage::Full) {
+            command.coverage = Coverage::FullThenSampled;
+        }
         for (const std::string& seed : m_settings.seeds) {
             // Strip the optional "NAME/" prefix.
             command.seeds.push_back(seed.substr(seed.find('/') + 1));
@@ -41,45 +53,77 @@ poller::PollCluster PollSchedule::complete(poller::PollCluster command) const {
 }
 
 void PollSchedule::restart() {
-    if (m_isStarted) {
-        m_hasBacklog = false;
-        m_pace = m_pace == Pace::BackedOff ? Pace::Normal : m_pace;
-        m_poller.submitInternal(complete({}));
+    if (m_isStarted && !m_isPaused) {
+        m_poller.submitInternal(complete({.seeds = {}, .coverage = Coverage::Sampled}));
     }
 }
 
 void PollSchedule::requestPoll() {
-    if (!m_hasBacklog) {
+    if (m_progress.done || m_progress.known == 0 || m_progress.scope != poller::PollScope::Full) {
         restart();
     }
 }
 
-void PollSchedule::cancelBackoff() {
-    if (m_pace == Pace::BackedOff) {
-        restart();
+void PollSchedule::pollMembers(std::vector<std::string> names, bool widens) {
+    if (m_isStarted && !m_isPaused) {
+        m_poller.submitInternal(poller::PollMembers{std::move(names), widens});
+    }
+}
+
+void PollSchedule::handleEvent(const poller::PollerEvent& event) {
+    const auto* ping = std::get_if<poller::PingCompleted>(&event);
+    const auto* gossip = std::get_if<poller::GossipReceived>(&event);
+    if (ping && !ping->rtt && !ping->viaTcp) {
+        pollMembers({ping->node}, /*widens=*/false);
+    } else if (gossip && gossip->isFirst &&
+               (gossip->kind != poller::GossipKind::User || isLeaveIntent(gossip->bytes))) {
+        pollMembers({gossip->node, gossip->from}, /*widens=*/true);
     }
 }
 
 void PollSchedule::handleProgress(const poller::PollProgress& progress) {
-    m_hasBacklog = !progress.done && progress.requested < progress.known;
+    m_progress = progress;
     if (!progress.done) {
         return;
     }
-    if (m_pace != Pace::FullRate) {
-        m_pace = progress.interval > m_settings.pollInterval ? Pace::BackedOff : Pace::Normal;
+    // If no node responds, the seeds are diagnosed instead.
+    if (progress.answered > 0 && progress.unresolvedSeeds != m_unresolvedSeeds) {
+        m_unresolvedSeeds = progress.unresolvedSeeds;
+        for (const base::Phrase& seed : m_unresolvedSeeds) {
+            m_outbox.notify(events::SessionNotice::Severity::Warning,
+                            base::phrase("Cannot poll {0}", seed));
+        }
     }
 }
 
-void PollSchedule::tick(const diagnosis::ClusterStatus& status) {
-    const bool attention = needsAttention(status);
-    if (m_pace == (attention ? Pace::BackedOff : Pace::FullRate)) {
-        m_pace = attention ? Pace::FullRate : Pace::Normal;
-        restart();
+void PollSchedule::tick(base::Instant now, const diagnosis::ClusterStatus& status) {
+    decltype(m_findings) findings;
+    std::vector<std::string> culprits;
+    for (const diagnosis::Finding& finding : status.findings) {
+        if (finding.severity != diagnosis::Severity::Info) {
+            findings.emplace(finding.cause, finding.subject);
+        }
+        for (std::size_t i = 0; i < std::min(finding.culpritCount, finding.nodes.size()) &&
+                                culprits.size() < kMaxCulpritPolls;
+             ++i) {
+            culprits.push_back(finding.nodes[i]);
+        }
+    }
+    const bool awaitsRecheck = status.undecidedUntil && *status.undecidedUntil > now;
+    if (std::exchange(m_findings, findings) != findings || awaitsRecheck) {
+        widen();
+    }
+    if (culprits.empty()) {
+        m_nextCulpritPoll = now + kCulpritPollInterval;
+    } else if (now >= m_nextCulpritPoll) {
+        m_nextCulpritPoll = now + kCulpritPollInterval;
+        pollMembers(std::move(culprits), /*widens=*/false);
     }
 }
 
 bool PollSchedule::isIdle(const diagnosis::ClusterStatus& status) const {
-    return m_pace == Pace::BackedOff && !needsAttention(status);
+    return m_progress.scope == poller::PollScope::Narrow && m_findings.empty() &&
+           !status.undecidedUntil;
 }
 
 }  // namespace swimscope::session

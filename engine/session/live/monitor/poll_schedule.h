@@ -1,18 +1,20 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "engine/session/live/monitor/poller_host.h"
 
 namespace swimscope::session {
 
-/// Decides which seeds the poll rounds start from and when they may back off.
+/// Starts the poll rounds, and passes the symptoms that call for more polls to the poller.
 class PollSchedule {
 public:
-    PollSchedule(const LiveSettings& settings, PollerHost& poller)
-        : m_settings(settings), m_poller(poller) {}
+    PollSchedule(const LiveSettings& settings, PollerHost& poller, EventOutbox& outbox)
+        : m_settings(settings), m_poller(poller), m_outbox(outbox) {}
 
     /// Starts polling if LiveSettings::autoStart is set. The members in `restored`, saved by an
     /// earlier session, serve as additional seeds. A member that the configured seeds have reaped
@@ -20,38 +22,48 @@ public:
     void start(const diagnosis::ClusterStatus& restored);
     /// Prevents any further round from being started by this class.
     void close() { m_isStarted = false; }
-    /// Adds the session's seeds and interval to a command that has no seeds.
-    poller::PollCluster complete(poller::PollCluster command) const;
+    /// While paused, this class starts no round and requests no poll.
+    void setPaused(bool isPaused) { m_isPaused = isPaused; }
+    bool isPaused() const { return m_isPaused; }
+    /// Adds the session's seeds and interval to a command that has no seeds, and makes the rounds
+    /// after the first one sampled. During a pause, the command runs a single round.
+    poller::PollCluster complete(poller::PollCluster command);
+    /// Returns true if complete() has been called since the last call.
+    bool takeRoundRequest() { return std::exchange(m_hasRoundRequest, false); }
     /// Sets the address at which the local node serves as a seed.
     void setLocalNode(std::optional<base::Endpoint> address) { m_localNode = address; }
     const std::optional<base::Endpoint>& localNode() const { return m_localNode; }
-    /// Starts a new round now.
+    /// Starts a new sampled round now.
     void restart();
-    /// Starts a round that polls every node.
-    void refresh() { restart(); }
-    /// Starts a new round now, unless the current round still has nodes to contact.
+    /// Calls restart(), unless that would cancel a round that polls every node.
     void requestPoll();
-    /// Returns to the full polling rate, because the cluster may have changed.
-    void cancelBackoff();
-    void handleStop() { m_pace = Pace::Normal; }
+    /// Widens the sampled rounds, because the cluster may have changed.
+    void widen() { pollMembers({}, /*widens=*/true); }
+    /// Polls the nodes that lose pings or that piggybacked gossip names.
+    void handleEvent(const poller::PollerEvent& event);
     void handleProgress(const poller::PollProgress& progress);
-    void tick(const diagnosis::ClusterStatus& status);
-    /// Returns true if polling has backed off because the cluster is healthy and unchanged.
+    /// Widens the rounds if the findings have changed, and polls their culprits occasionally.
+    void tick(base::Instant now, const diagnosis::ClusterStatus& status);
+    /// Returns true if the cluster is healthy and unchanged.
     bool isIdle(const diagnosis::ClusterStatus& status) const;
 
 private:
-    /// Normal allows the poller to back off. FullRate forbids that while the cluster has a problem
-    /// or the state of a node is still unclear.
-    enum class Pace : std::uint8_t { Normal, BackedOff, FullRate };
+    void pollMembers(std::vector<std::string> names, bool widens);
 
     const LiveSettings& m_settings;
     PollerHost& m_poller;
+    EventOutbox& m_outbox;
     bool m_isStarted = false;
-    Pace m_pace = Pace::Normal;
+    bool m_isPaused = false;
+    bool m_hasRoundRequest = false;
     std::vector<std::string> m_restoredSeeds;
     std::optional<base::Endpoint> m_localNode;
-    /// True if the current round has not contacted every node yet.
-    bool m_hasBacklog = false;
+    /// The last progress of any round, and the seeds that the last complete round did not resolve.
+    poller::PollProgress m_progress;
+    std::vector<base::Phrase> m_unresolvedSeeds;
+    /// Cause and subject of the warnings and critical findings at the last tick.
+    std::set<std::pair<diagnosis::CauseCode, std::string>> m_findings;
+    base::Instant m_nextCulpritPoll{};
 };
 
 }  // namespace swimscope::session

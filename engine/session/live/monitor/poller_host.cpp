@@ -1,5 +1,6 @@
 #include "engine/session/live/monitor/poller_host.h"
 
+#include "engine/poller/traffic_budget.h"
 #include "engine/session/limits.h"
 #include "engine/session/live/address_choice.h"
 
@@ -18,6 +19,7 @@ base::Status PollerHost::bind() {
     m_address = selectAddress();
     poller::PollerOptions options;
     options.self = m_address;
+    options.bytesPerSecond = static_cast<double>(m_config.settings.rateLimit);
     options.otherSelf = selectSecondaryAddress();
     if (!m_config.settings.allowAnySubnet) {
         options.maxOutsideHosts = kMaxOutOfSubnetHosts;
@@ -97,15 +99,31 @@ std::vector<poller::PollerEvent> PollerHost::takeEvents(base::Instant now) {
     return events;
 }
 
+void PollerHost::addLocalNodeTraffic(const swim::Counters& before, const swim::Counters& after) {
+    const std::uint64_t streams =
+        after.streamsIn + after.streamsOut - before.streamsIn - before.streamsOut;
+    m_localBytesSent +=
+        poller::estimateUdpBytes(after.packetsOut - before.packetsOut,
+                                 after.bytesOut - before.bytesOut) +
+        poller::estimateTcpBytes(streams, after.streamBytesOut - before.streamBytesOut);
+    m_localBytesReceived +=
+        poller::estimateUdpBytes(after.packetsIn - before.packetsIn,
+                                 after.bytesIn - before.bytesIn) +
+        poller::estimateTcpBytes(streams, after.streamBytesIn - before.streamBytesIn);
+}
+
 std::optional<events::PollerMetrics> PollerHost::takeMetrics() {
-    const poller::Poller::Counters counters = m_poller->counters();
+    poller::Poller::Counters counters = m_poller->counters();
+    counters.wireBytesSent += m_localBytesSent;
+    counters.wireBytesReceived += m_localBytesReceived;
     if (std::exchange(m_lastCounters, counters) == counters) {
         return std::nullopt;
     }
     return events::PollerMetrics{
-        counters.fetches,  counters.failed,        counters.pings,        counters.indirectProbes,
-        counters.gossip,   counters.datagramsSent, counters.bytesSent,    counters.bytesReceived,
-        counters.rejected, counters.bytesSent,     counters.bytesReceived};
+        counters.fetches,        counters.failed,           counters.pings,
+        counters.indirectProbes, counters.gossip,           counters.datagramsSent,
+        counters.bytesSent,      counters.bytesReceived,    counters.rejected,
+        counters.wireBytesSent,  counters.wireBytesReceived};
 }
 
 }  // namespace swimscope::session

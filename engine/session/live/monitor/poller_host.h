@@ -38,6 +38,8 @@ public:
     /// Passes the queued commands to the poller and returns its events.
     std::vector<poller::PollerEvent> takeEvents(base::Instant now);
     bool hasQueuedCommands() const { return !m_commands.empty(); }
+    /// Adds the growth of the local node's counters to the total traffic.
+    void addLocalNodeTraffic(const swim::Counters& before, const swim::Counters& after);
     /// Returns the traffic counters if they have changed since the last call.
     std::optional<events::PollerMetrics> takeMetrics();
 
@@ -54,6 +56,8 @@ private:
     std::vector<std::pair<poller::PollerCommandId, poller::PollerCommand>> m_commands;
     poller::PollerCommandId m_lastInternalId = kInternalIds;
     poller::Poller::Counters m_lastCounters;
+    std::uint64_t m_localBytesSent = 0;
+    std::uint64_t m_localBytesReceived = 0;
 };
 
 }  // namespace swimscope::session

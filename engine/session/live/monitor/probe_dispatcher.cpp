@@ -24,7 +24,7 @@ struct ProbePolicy {
 ProbePolicy findProbePolicy(Probe probe) {
     switch (probe) {
         case Probe::Poll:
-            return {3s, 10s, 16, false};
+            return {3s, 30s, 16, false};
 
         case Probe::PingSeries:
             return {10s, 20s, 8, true};
@@ -85,7 +85,7 @@ void ProbeDispatcher::send(const diagnosis::ProbeRequest& request,
                            const diagnosis::ClusterStatus& status) {
     switch (request.probe) {
         case Probe::Poll:
-            m_poller.submitInternal(poller::FetchMembers{request.address.toString()});
+            m_poller.submitInternal(poller::PollMembers{{request.node}});
             break;
 
         case Probe::PingSeries:

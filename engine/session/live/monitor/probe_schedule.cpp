@@ -24,7 +24,7 @@ void ProbeSchedule::startSampling() {
         m_sampling = On{};
     }
     m_poller.submitInternal(std::get<On>(m_sampling).rate);
-    m_poller.submitInternal(poller::RunReverseProbes{});
+    m_poller.submitInternal(poller::RunReverseProbes{.spacing = kSteadyReverseProbeSpacing});
 }
 
 void ProbeSchedule::handleCommand(poller::PollerCommandId id,

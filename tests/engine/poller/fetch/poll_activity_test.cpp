@@ -70,30 +70,6 @@ TEST(PollActivity, ReadsLocalNodeWithoutTcp) {
     EXPECT_GT(dialed, 0u);
 }
 
-TEST(PollActivity, BacksOffWhenIdleWithLocalNode) {
-    PolledCluster polled(convergedCluster(5));
-    polled.run(PollCluster{{polled.addressOf(1)}, {}});
-    const MemberViewRef localView = polled.view("n-0001");
-    ASSERT_TRUE(localView);
-    const auto rounds = [&](bool idleBackoff) {
-        polled.command(PollCluster{{polled.addressOf(1)}, 5s, /*anySubnet=*/false, idleBackoff});
-        polled.cluster.runFor(20s);
-        polled.eventLog.clear();
-        polled.cluster.runFor(60s);
-        return roundsDone(polled);
-    };
-    EXPECT_GE(rounds(true), 9u) << "polling is the only source of updates";
-    polled.poller().setLocalNode(localView->address, [&](base::Instant) { return localView; });
-    EXPECT_LE(rounds(true), 4u);
-    EXPECT_EQ(polled.all<PollProgress>().back().interval, 30s);
-    EXPECT_GE(rounds(false), 9u);
-    // A failed node resets the interval to its base value.
-    rounds(true);
-    ASSERT_TRUE(polled.cluster.apply(sim::Kill{3}));
-    polled.cluster.runFor(40s);
-    EXPECT_EQ(polled.all<PollProgress>().back().interval, 5s);
-}
-
 TEST(PollActivity, SharesIdentitiesAcrossViews) {
     PolledCluster polled(convergedCluster(10));
     polled.run(PollCluster{{polled.addressOf(1)}, {}});

@@ -15,7 +15,8 @@ TEST(IndirectProbeLimiter, AppliesPerHelperAndGlobalLimits) {
     PollerOptions options;
     options.linksPerHelper = 1;
     options.linksPerSecond = 50;
-    IndirectProbeLimiter limiter(options);
+    const TrafficBudget budget(options.bytesPerSecond);
+    IndirectProbeLimiter limiter(options, budget);
     const base::Instant now{1h};
     EXPECT_EQ(limiter.readyAt(now, helperAt(1)), now);
     limiter.recordRequest(now, helperAt(1));
@@ -25,7 +26,8 @@ TEST(IndirectProbeLimiter, AppliesPerHelperAndGlobalLimits) {
 }
 
 TEST(IndirectProbeLimiter, CountsRequestsPerHelper) {
-    IndirectProbeLimiter limiter(PollerOptions{});
+    const TrafficBudget budget(1000);
+    IndirectProbeLimiter limiter(PollerOptions{}, budget);
     limiter.recordRequest({}, helperAt(1));
     limiter.recordRequest({}, helperAt(1));
     EXPECT_EQ(limiter.requestCount(helperAt(1)), 2u);

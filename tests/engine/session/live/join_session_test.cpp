@@ -48,48 +48,13 @@ TEST(JoinSession, TwoNodesJoinEachOther) {
     Pair pair;
 }
 
-TEST(JoinSession, BacksOffOnlyWhileHealthy) {
-    using namespace std::chrono_literals;
-    LiveSettings settings = memberSettings("one");
-    settings.pollInterval = 100ms;
-    settings.idleBackoff = true;
-    // The test needs a peer to cause a finding, but the diagnosis ignores Swimscope nodes. Give the
-    // peers custom metadata so that they appear as ordinary nodes.
-    const auto other = [](const std::string& name) {
-        LiveSettings result = memberSettings(name);
-        result.meta = base::toBytes("other");
-        return result;
-    };
-    Pair pair(settings, other("two"));
-    const auto isBackedOff = [](const poller::PollProgress& round) {
-        return round.interval == 600ms;
-    };
-    ASSERT_TRUE(pair.a.awaitEvent<poller::PollProgress>(isBackedOff));
-    // Add a node "Two", which causes a warning about similar names. The cluster is stable
-    // afterward, so only that warning can keep polling at the full rate.
-    SessionHarness similar(withSeed(other("Two"), pair.a));
-    ASSERT_TRUE(pair.a.awaitEvent<events::StatusUpdated>([](const events::StatusUpdated& update) {
-        return update.status->headline.severity == diagnosis::Severity::Warning;
-    }));
-    int inARow = 0;
-    pair.a.clearEvents();
-    EXPECT_TRUE(pair.a.awaitEvent<poller::PollProgress>([&](const poller::PollProgress& round) {
-        inARow = round.interval == 100ms ? inARow + (round.done ? 1 : 0) : 0;
-        return inARow == 10;
-    }));
-    similar.end();
-    pair.a.clearEvents();
-    EXPECT_TRUE(pair.a.awaitEvent<poller::PollProgress>(isBackedOff));
-}
-
 TEST(JoinSession, StoppedPollingDoesNotResumeOnGossip) {
     using namespace std::chrono_literals;
     LiveSettings settings = memberSettings("one");
     settings.pollInterval = 100ms;
-    settings.idleBackoff = true;
     Pair pair(settings);
     ASSERT_TRUE(pair.a.awaitEvent<poller::PollProgress>(
-        [](const poller::PollProgress& round) { return round.interval == 600ms; }));
+        [](const poller::PollProgress& round) { return round.done; }));
     ASSERT_TRUE(pair.a.execute(poller::PollerCommand(poller::StopPolling{})).ok);
     pair.a.clearEvents();
     pair.b.submit(SetMetaCommand{base::toBytes("updated")});
@@ -101,7 +66,7 @@ TEST(JoinSession, StoppedPollingDoesNotResumeOnGossip) {
 TEST(JoinSession, ReportsEveryProbeInOrderWhileIdle) {
     LiveSettings settings = memberSettings("one");
     settings.pollInterval = std::chrono::milliseconds(500);
-    settings.idleBackoff = true;
+    settings.emitMetrics = false;
     Pair pair(settings);
     // Wait for enough probes that the session becomes idle and defers their events. The checks
     // below verify that no deferred event is lost or reordered.

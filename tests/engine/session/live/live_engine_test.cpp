@@ -324,7 +324,7 @@ protected:
     void SetUp() override {
         std::cout << "repeat with SWIMSCOPE_SEED=" << GetParam() << "\n";
         laptop.settings.app = random.nextBelow(2) == 0 ? "auto" : "plain";
-        laptop.settings.idleBackoff = random.nextBelow(2) == 0;
+        laptop.settings.emitMetrics = random.nextBelow(2) == 0;
     }
     void TearDown() override {
         laptop.host.finish();
