@@ -42,7 +42,7 @@ struct PollerOptions {
     /// Default number of pings per second for gossip sampling, across all members. The rate is low
     /// because each broadcast that is piggybacked on an ack uses up one of its limited
     /// retransmissions.
-    double samplesPerSecond = 3;
+    double samplesPerSecond = 4;
     double maxSamplesPerSecond = 50;
     /// Maximum indirect probe requests per second, per helper and in total.
     double linksPerHelper = 1;
