@@ -181,7 +181,6 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     next->at = now;
     next->connectionLostSince = store.connectionLostSince(now);
     next->isPaused = store.isPaused;
-    next->isSampled = isSampled;
     next->members = store.tracker.members();
     next->counts = store.tracker.memberIndex().counts;
     if (partitions.isPartitioned()) {

@@ -126,9 +126,6 @@ struct ClusterStatus {
     /// Set while polling is paused, and after a pause until the first round has ended. The data is
     /// then as of `at`, and the cluster is never reported as healthy.
     bool isPaused = false;
-    /// True if the rounds are sampled and the first one has ended. A member that is alive only
-    /// according to its peers may then be waiting for its turn, which is not a problem.
-    bool isSampled = false;
     /// Sorted bytewise by name. The indexes match the rows of `matrix`, which is empty in a lab.
     MemberStatuses members;
     VerdictCounts counts;

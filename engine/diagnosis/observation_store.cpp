@@ -55,7 +55,7 @@ struct InputVisitor {
     bool operator()(const poller::PollProgress& event) {
         const auto summarize = [&cadence = store.cadence] {
             return std::tuple(cadence.isOneShot(), cadence.hasCompletedRound(),
-cadence.skippedCount(), cadence.staleBefore());
+                              cadence.skippedCount(), cadence.staleBefore());
         };
         const auto before = summarize();
         store.cadence.handleProgress(event);

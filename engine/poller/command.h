@@ -121,8 +121,8 @@ struct SendPaddedPings {
 struct StopPolling {};
 
 using PollerCommand =
-    std::variant<FetchMembers, PollCluster, PollMembers, SampleGossip, MeasureConnectivity, SampleLinks,
-                 ScanLinks, RunReverseProbes, CheckEndpoint, SendAppQuery, AddFormerMember,
-                 SendPingSeries, SendPaddedPings, StopPolling>;
+    std::variant<FetchMembers, PollCluster, PollMembers, SampleGossip, MeasureConnectivity,
+                 SampleLinks, ScanLinks, RunReverseProbes, CheckEndpoint, SendAppQuery,
+                 AddFormerMember, SendPingSeries, SendPaddedPings, StopPolling>;
 
 }  // namespace swimscope::poller

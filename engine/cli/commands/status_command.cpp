@@ -1,10 +1,7 @@
 #include <algorithm>
-#include <set>
 
-#include "engine/base/seed.h"
 #include "engine/cli/commands/poll_command.h"
 #include "engine/cli/commands/time_limit.h"
-#include "engine/session/settings.h"
 
 namespace swimscope::cli {
 
@@ -22,7 +19,7 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
     app.add_flag("--gossip", options.printGossip,
                  "Print the gossip piggybacked on acks; add --watch to follow it");
     app.add_option("--rate", options.perSecond,
-                   "Set the total pings per second, up to 50 (default: 5 with --watch, "
+                   "Set the total pings per second, up to 50 (default: 4 with --watch, "
                    "otherwise 4 per node)")
         ->type_name("N");
 }
@@ -41,14 +38,11 @@ public:
 private:
     void start() override;
     void onPollFinished(const poller::PollProgress& progress) override;
-    void onResult(const swim::CommandResult& result) override;
-    void checkSeedNames();
     void awaitReport();
 
     base::Instant m_start{};
     /// Time at which the first poll with a response ended.
     std::optional<base::Instant> m_firstPoll;
-    std::set<swim::CommandId> m_seedChecks;
 };
 
 void StatusCommand::start() {
@@ -61,9 +55,6 @@ void StatusCommand::start() {
 void StatusCommand::onPollFinished(const poller::PollProgress& progress) {
     if (progress.answered > 0 && !m_firstPoll) {
         m_firstPoll = m_loop.now();
-        if (progress.failed > 0 && m_options.settings.seeds.size() > 1) {
-            checkSeedNames();
-        }
         if (!m_options.interval && m_options.sendsPings() && m_options.perSecond == 0) {
             submit(poller::SampleGossip{kOneShotPingRate * double(progress.known)});
         }
@@ -73,30 +64,13 @@ void StatusCommand::onPollFinished(const poller::PollProgress& progress) {
     }
 }
 
-/// Fetches each seed with a host name, because a poll round only counts the names that do not
-/// resolve, and the session diagnoses them only if no node responds.
-void StatusCommand::checkSeedNames() {
-    for (const std::string& text : m_options.settings.seeds) {
-        if (const auto seed = base::parseSeed(text, session::kDefaultPort); seed && !seed->ip) {
-            m_seedChecks.insert(submit(poller::FetchMembers{text}));
-        }
-    }
-}
-
-void StatusCommand::onResult(const swim::CommandResult& result) {
-    if (m_seedChecks.erase(result.id) > 0 && !result.ok) {
-        m_progress.finish();
-        printError(m_stdio.errors, "Cannot poll " + result.text.phrase().english());
-    }
-}
-
 /// Ends a one-shot run, or prints the first report of a watch, once the status is conclusive or the
 /// time is up.
 void StatusCommand::awaitReport() {
     const diagnosis::ClusterStatus& status = *m_printer.results().status;
     const base::Duration elapsed = m_loop.now() - m_start;
     base::Duration limit = oneShotTimeLimit(status);
-    if (!m_firstPoll || !m_seedChecks.empty()) {
+    if (!m_firstPoll) {
         limit = std::max(limit, kCheckTimeLimit);
     }
     if (m_firstPoll && m_options.interval) {

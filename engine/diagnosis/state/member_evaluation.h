@@ -37,7 +37,7 @@ struct EvaluationInputs {
     /// During a partition, a member on which the observers disagree is marked as disputed
     /// immediately, without waiting for gossip to spread.
     Topology topology = Topology::Connected;
-    /// See ClusterStatus::isSampled.
+    /// True if the poll rounds are sampled and the first one has ended.
     bool isSampled = false;
 };
 

@@ -67,9 +67,7 @@ bool PathActivity::run(base::Instant now, Task& task) {
     if (!task.probe || now < task.probe->deadline()) {
         return false;
     }
-    const std::uint64_t sentBefore = context().sender.bytesSent();
     std::optional<PollerEvent> result = task.probe->advance(now);
-    context().budget.charge(now, context().sender.bytesSent() - sentBefore);
     if (!result) {
         return false;
     }
