@@ -9,7 +9,6 @@
 #include "engine/diagnosis/headline.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/observation_store.h"
-#include "engine/diagnosis/rules/causes/causes.h"
 #include "engine/diagnosis/rules/finding_tracker.h"
 #include "engine/diagnosis/rules/registry.h"
 
@@ -69,11 +68,11 @@ void Analyzer::Impl::updateCoverageGap(base::Instant now) {
 
 std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snapshot,
                                                      const Partitions& partitions) {
-    store.badLinks.clear();
-    store.links.collectFindings(snapshot, partitions, store.badLinks);
-    store.suspicions.updateMutualSuspicions(snapshot);
+    store.suspicions.updateMutualSuspicions(snapshot, store.separation.separatedAt + kRefuteTime);
     const Observations observed{snapshot, partitions, store};
     const Evidence evidence = collectEvidence(observed);
+    store.separation.record(snapshot.now(), partitions.isPartitioned(),
+                            evidence.connectivity.isSeparated);
     if (!evidence.symptoms.empty()) {
         store.timings.handleFault(snapshot.now());
     }
@@ -82,20 +81,8 @@ std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snap
         pools.push_back(pool.summary);
     }
 
-    Hypotheses unported;
-    runAllRules({observed, evidence}, unported);
-    if (!partitions.areSeparateClusters()) {
-        store.checks.collectFindings(snapshot, unported.findings);
-    }
-
-    RuleResults results = applyRules(observed, evidence, store.disabledRules, unported);
+    RuleResults results = applyRules(observed, evidence, store.disabledRules);
     probeRequests = std::move(results.probeRequests);
-    // No other probe can reach a node without an address, whichever finding explains its failure.
-    for (const auto& [member, node] : evidence.nodes) {
-        if (node.facts.has(Fact::AddressUnknown)) {
-            probeRequests.push_back({Probe::AddressLookup, std::string(node.name()), {}});
-        }
-    }
     std::vector<Finding> all = std::move(results.findings);
     for (Finding& finding : all) {
         if (finding.evidence.empty()) {

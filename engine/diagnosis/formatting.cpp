@@ -52,18 +52,6 @@ std::string formatUtcTime(std::chrono::system_clock::time_point time) {
     return text;
 }
 
-Phrase formatPartition(const std::vector<std::vector<std::string>>& groups) {
-    constexpr std::size_t kMaxGroups = 6;
-    std::string sizes = std::to_string(groups[0].size());
-    for (std::size_t i = 1; i < groups.size() && i < kMaxGroups; ++i) {
-        sizes += " + " + std::to_string(groups[i].size());
-    }
-    if (groups.size() > kMaxGroups) {
-        sizes += " + ...";
-    }
-    return phrase("Network partition: {0} groups ({1} nodes)", groups.size(), sizes);
-}
-
 Phrase formatPoolName(const PoolSummary& pool) {
     const Phrase name = pool.application.empty() ? phrase("Plain memberlist")
                         : pool.pool.empty()      ? base::verbatim(pool.application)

@@ -28,8 +28,6 @@ Phrase formatReport(const std::vector<std::string>& reporters, wire::NodeState s
                     std::uint32_t incarnation);
 /// Formats a label followed by names, for example "Encrypted: a and b".
 Phrase formatLabeledNames(const Phrase& description, const std::vector<std::string>& names);
-/// Formats a partition title such as "Network partition: 2 groups (4 + 3 nodes)".
-Phrase formatPartition(const std::vector<std::vector<std::string>>& groups);
 /// Formats the application, pool and datacenters, for example "Consul LAN pool, datacenter dc1".
 Phrase formatPoolName(const PoolSummary& pool);
 /// Formats the servers, the last announced leader and the elections, as far as they are known.

@@ -69,7 +69,7 @@ struct InputVisitor {
     bool operator()(const poller::PingCompleted& event) {
         store.reachability.handlePing(now, event);
         store.paths.handlePing(now, event);
-        store.checks.handle(event);
+        store.links.handlePing(event);
         return true;
     }
     bool operator()(const poller::PingSeriesCompleted& event) {
@@ -85,7 +85,6 @@ struct InputVisitor {
         store.timings.handleLinkProbe(event);
         store.paths.handleProbeTimeout(event.probeTimeout);
         store.links.handleLinkProbe(now, event);
-        store.checks.handle(event);
         return true;
     }
     bool operator()(const poller::ReverseProbeReceived& event) {
@@ -331,6 +330,7 @@ void ObservationStore::updateResponders(base::Instant now) {
 }
 
 void ObservationStore::pruneStaleState(base::Instant now) {
+    links.prune(now);
     std::vector<std::string> old;
     for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
         if (!matrix.isResponding(i) && now > matrix.view(i)->receivedAt + kStaleViewRetention) {

@@ -7,9 +7,8 @@
 #include <vector>
 
 #include "engine/diagnosis/input.h"
-#include "engine/diagnosis/rules/checks/consistency_checks.h"
-#include "engine/diagnosis/rules/checks/link_checker.h"
 #include "engine/diagnosis/state/address_history.h"
+#include "engine/diagnosis/state/link_tracker.h"
 #include "engine/diagnosis/state/member_tracker.h"
 #include "engine/diagnosis/state/path_tracker.h"
 #include "engine/diagnosis/state/poll_cadence.h"
@@ -48,9 +47,8 @@ struct ObservationStore {
     AppStateTracker appStates;
     SuspicionTracker suspicions;
     AddressHistory names;
-    LinkChecker links;
-    std::vector<Finding> badLinks;
-    ConsistencyChecks checks;
+    LinkTracker links;
+    SeparationHistory separation;
     PollCadence cadence;
     MemberTracker tracker;
     std::set<CauseCode> disabledRules;

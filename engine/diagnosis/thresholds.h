@@ -104,6 +104,71 @@ inline constexpr base::Duration kStallLifetime = std::chrono::seconds(75);
 /// Nodes that are marked dead within this window may have a common cause. It covers the longest
 /// suspicion timeout of memberlist's LAN profile in a cluster of 100 nodes.
 inline constexpr base::Duration kJointFailureWindow = std::chrono::seconds(60);
+/// Consecutive failed probes, counted over both directions, after which a link counts as part of a
+/// failed row or block. A single link needs up to three more, because no other link confirms it.
+inline constexpr std::uint32_t kMinLinkFailures = 2;
+/// Minimum number of failed links between groups. Two groups of two nodes have four.
+inline constexpr std::size_t kMinBlockLinks = 4;
+/// Groups may contain one failed link for this many failed links between them.
+inline constexpr std::size_t kBlockToleranceRatio = 5;
+/// Minimum number of links for a finding about a node instead of its links.
+inline constexpr std::size_t kMinRowLinks = 3;
+/// Time for the poller to scan the links of the two nodes after the first failure.
+inline constexpr base::Duration kLinkScanTime = std::chrono::seconds(4);
+/// Time within which the poller retests a failed link (4 s), plus a WAN probe timeout.
+inline constexpr base::Duration kLinkRetestTime = std::chrono::seconds(7);
+/// A failure expires without a retest. The poller needs 26 s to retest its maximum of failed links.
+inline constexpr base::Duration kLinkFailureLifetime = std::chrono::seconds(40);
+/// A success rules out a fault of the node's links for this long. The scan is then repeated.
+inline constexpr base::Duration kLinkSuccessLifetime = std::chrono::seconds(20);
+/// Results are kept for one rotation over the links of 40 nodes.
+inline constexpr base::Duration kLinkRetention = std::chrono::minutes(30);
+/// Failures that begin within this time belong to one incident. A scan of 20 nodes takes 15 s.
+inline constexpr base::Duration kLinkOnsetWindow = std::chrono::seconds(30);
+/// After one of a node's links has recovered, its other failures may be packet loss or about to
+/// end. They are not reported for this time, which spans several retests.
+inline constexpr base::Duration kLinkRecoveryTime = std::chrono::seconds(20);
+/// Time after which a node without connectivity suspects a peer: two probe intervals of
+/// memberlist's WAN profile.
+inline constexpr base::Duration kSuspicionDelay = std::chrono::seconds(10);
+/// Time for which a partition still causes suspicions and stale entries after it has ended: two
+/// push/pull intervals of memberlist's LAN profile.
+inline constexpr base::Duration kSeparationEcho = std::chrono::seconds(60);
+/// Bridges the evaluations between a refutation of an isolated node and the next suspicion.
+inline constexpr base::Duration kIsolationHoldTime = std::chrono::milliseconds(1500);
+/// A node raises false suspicions if it has suspected this many live peers within the window. One
+/// or two refuted suspicions are normal.
+inline constexpr std::size_t kMinFalseSuspicionTargets = 3;
+inline constexpr base::Duration kFalseSuspicionWindow = std::chrono::minutes(5);
+/// A suspicion that a running node has not refuted after this time counts as false.
+inline constexpr base::Duration kRefuteTimeout = std::chrono::seconds(15);
+/// A suspicion that is no longer gossiped expires after this time. It is the longest suspicion
+/// timeout in a LAN cluster of 10,000 nodes.
+inline constexpr base::Duration kMaxSuspicionAge = std::chrono::seconds(96);
+/// Tolerance for matching a suspicion to a node's outage. Two events observed within this interval
+/// may have happened in either order.
+inline constexpr base::Duration kOrderingTolerance = std::chrono::seconds(20);
+/// Time within which the gossip about a suspicion follows its appearance in a member list.
+inline constexpr base::Duration kGossipDelay = std::chrono::seconds(4);
+/// Minimum numbers of false suspicions and of suspected nodes within the window for cluster-wide
+/// mutual suspicion. Fewer suspicions can occur by chance.
+inline constexpr std::size_t kMinMutualSuspicions = 8;
+inline constexpr std::size_t kMinMutualTargets = 3;
+inline constexpr base::Duration kMutualWindow = std::chrono::minutes(2);
+/// Two groups of member views count as partitioned if at most one in this many entries for the
+/// other group is alive. Nodes detect a partition at different times.
+inline constexpr std::size_t kAliveToleranceRatio = 10;
+/// Number of RTT samples that a link needs, and of which the minimum is used.
+inline constexpr std::size_t kRttSamples = 3;
+/// A link is slow if its RTT exceeds this multiple of the RTT of several detours by the excess. The
+/// excess is well above the scheduling jitter of a busy host.
+inline constexpr int kSlowLinkFactor = 3;
+inline constexpr base::Duration kSlowLinkExcess = std::chrono::milliseconds(20);
+inline constexpr std::size_t kMinDetours = 2;
+/// The excess for a whole node, and for the difference between an RTT and Serf's estimate.
+inline constexpr base::Duration kDistantNodeExcess = std::chrono::milliseconds(50);
+/// A Serf coordinate is trusted if its relative error estimate is at most this value.
+inline constexpr double kMaxCoordinateError = 0.3;
 
 // Life cycle
 

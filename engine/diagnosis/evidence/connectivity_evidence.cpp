@@ -1,45 +1,280 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <set>
+#include <tuple>
 
 #include "engine/diagnosis/evidence/evidence.h"
+#include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
 
-void addFailedNodeFacts(Evidence& evidence) {
-    std::multimap<base::Instant, NodeEvidence*> silent;
-    for (auto& [member, node] : evidence.nodes) {
-        if (node.status.verdict() != Verdict::Dead || node.status.isSwimscopeNode()) {
-            continue;
+/// Faults of a node that make its links fail without a fault of the network between the nodes.
+constexpr Facts kFaultsThatFailLinks{
+    Fact::PathLossy, Fact::PathSlow,     Fact::AcksInBursts, Fact::LargePingsLost,  Fact::PingLoss,
+    Fact::NoAck,     Fact::Unresponsive, Fact::MinorityKey,  Fact::AddressContested};
+
+class ConnectivityCollector {
+public:
+    ConnectivityCollector(const Observations& observed, Evidence& evidence)
+        : m_observed(observed),
+          m_snapshot(observed.snapshot),
+          m_evidence(evidence),
+          m_out(evidence.connectivity) {}
+
+    void collect() {
+        const SeparationHistory& history = m_observed.store.separation;
+        // Links between nodes that list each other as dead are not retested, so their last failures
+        // must not outlive the partition.
+        const base::Instant validFrom =
+            std::max(history.viewsDivergedAt, m_snapshot.now() - kLinkFailureLifetime) -
+            kLinkRetestTime;
+        m_out.links = readLinkMatrix(m_snapshot, m_observed.store.links,
+                                     m_snapshot.isOneShot() ? base::Instant::min() : validFrom,
+                                     [this](const std::string& name) { return isEvaluated(name); });
+        addLinkFacts();
+        addBlockFacts();
+        if (m_observed.partitions.isPartitioned() && !hasClusterFact(Fact::GroupsBridged) &&
+            (m_snapshot.isOneShot() || m_snapshot.hasCompletedRound())) {
+            addViewFacts();
         }
-        node.facts.add(Fact::AddressUnknown, node.status.isDeadWithoutAddress() && !node.reach);
-        if (!node.reach || (node.reach->isUnresponsive() && !node.reach->isHostReachable())) {
-            silent.emplace(node.status.verdictSince(), &node);
+        addFailedNodeFacts();
+        Facts& cluster = m_evidence.cluster;
+        cluster.add(Fact::GroupsDiverged,
+                    m_observed.partitions.isPartitioned() || !m_out.links.groups.empty());
+        cluster.add(Fact::RecentlyDiverged,
+                    m_out.isSeparated || history.separatedAt > m_snapshot.now() - kSeparationEcho);
+        cluster.add(Fact::MutualSuspicions,
+                    !m_observed.store.suspicions.mutuallySuspectedNodes().empty());
+    }
+
+private:
+    bool hasClusterFact(Fact fact) const { return m_evidence.cluster.has(fact); }
+    /// Returns the entry of a node that is known to be a member.
+    NodeEvidence& node(const std::string& name) {
+        return m_evidence.node(m_snapshot, *m_snapshot.matrix().findMember(name));
+    }
+    void addSymptom(const std::string& name, Phrase text, const std::string& peer = {}) {
+        m_evidence.symptoms.push_back(
+            {Fact::LinkDown, name, peer, std::move(text), m_out.links.since});
+    }
+
+    /// Returns true if a failed probe to or from the node is evidence about the network.
+    bool isEvaluated(const std::string& name) const {
+        const MemberStatus* status = findStatus(m_snapshot, name);
+        const Reachability* reach = m_snapshot.reachability().find(name);
+        return status && !status->isSwimscopeNode() && status->verdict() != Verdict::Dead &&
+               status->verdict() != Verdict::Left && !(reach && reach->hasAmbiguousAddress()) &&
+               !m_evidence.factsOf(m_snapshot, name).hasAny(kFaultsThatFailLinks);
+    }
+
+    /// Returns true if the node is suspected, or was recently. memberlist falls back to a TCP ping,
+    /// so blocked UDP alone causes no suspicion.
+    bool isSuspected(const std::string& name) {
+        const NodeEvidence& suspect = node(name);
+        const std::vector<base::Instant>& refutations = suspect.status.history()->refutations;
+        return suspect.facts.hasAny({Fact::ReportedSuspect, Fact::ReportedDead}) ||
+               (!refutations.empty() &&
+                refutations.back() >
+                    std::max(m_out.links.since, m_snapshot.now() - kSeparationEcho));
+    }
+
+    /// Returns true if the node's member list was fetched late enough to show the suspicions that a
+    /// complete cut would cause. Requests that list otherwise.
+    bool hasLateView(const std::string& name) {
+        const Reachability* reach = m_snapshot.reachability().find(name);
+        const base::Instant due = m_out.links.since + kSuspicionDelay;
+        if (reach && !reach->isFetchFailing() &&
+            reach->fetchedAt >= (m_snapshot.isOneShot() ? base::Instant::min() : due)) {
+            return true;
+        }
+        m_snapshot.requestRecheck(due);
+        return false;
+    }
+
+    void addLinkFacts() {
+        std::map<std::string_view, int> working;
+        std::set<std::string_view> failing;
+        for (const auto& [names, link] : m_observed.store.links.all()) {
+            if (std::max(link.lastSuccess(), link.lastFailure()) <
+                m_snapshot.now() - kLinkSuccessLifetime) {
+                continue;
+            }
+            for (const std::string* name : {&names.first, &names.second}) {
+                link.failures() > 0 ? void(failing.insert(*name)) : void(++working[*name]);
+            }
+        }
+        for (const auto& [name, count] : working) {
+            const auto member = m_snapshot.matrix().findMember(name);
+            if (member && count > 1 && !failing.contains(name)) {
+                m_evidence.node(m_snapshot, *member).facts.add(Fact::PeerLinksWork);
+            }
+        }
+        for (const auto* entry : m_out.links.failedLinks) {
+            const auto& [a, b] = entry->first;
+            node(a).facts.add(Fact::PeerLinkBroken);
+            node(b).facts.add(Fact::PeerLinkBroken);
+            addSymptom(a, phrase("Indirect probes between {0} and {1} fail", a, b), b);
+        }
+        for (const std::string& name : m_out.links.cutOffNodes) {
+            const bool isCutOff = isSuspected(name);
+            Facts& facts = node(name).facts;
+            facts = facts | Facts{Fact::PeerLinksFail, Fact::PeerLinkBroken};
+            facts.add(Fact::CutOffFromPeers, isCutOff);
+            facts.add(Fact::KeptAliveByTcp, !isCutOff && hasLateView(name));
+            m_out.isSeparated |= isCutOff;
+            addSymptom(name, phrase("Indirect probes between {0} and its peers fail", name));
         }
     }
-    for (auto next = silent.begin(); next != silent.end() && ++next != silent.end();) {
-        const auto& [since, node] = *std::prev(next);
-        // A node that restarted under new names is one failure, not several.
-        const bool isSameHost = !node->status.isDeadWithoutAddress() &&
-                                node->status.address() == next->second->status.address();
-        if (next->first <= since + kJointFailureWindow && !isSameHost) {
-            node->facts.add(Fact::FailedTogether);
-            next->second->facts.add(Fact::FailedTogether);
+
+    void addBlockFacts() {
+        const NodeGroups& groups = m_out.links.groups;
+        if (groups.empty()) {
+            return;
+        }
+        std::size_t suspected = 0;
+        std::size_t localLinks = 0;
+        bool hasView = false;
+        for (const auto& group : groups) {
+            bool reachesLocalNode = false;
+            for (const std::string& name : group) {
+                node(name).facts.add(Fact::PeerLinkBroken);
+                suspected += isSuspected(name) ? 1 : 0;
+                hasView = hasView || hasLateView(name);
+                const PeerLink* link = m_observed.store.links.find(name, m_observed.store.self);
+                reachesLocalNode |=
+                    link && link->failures() == 0 && link->lastSuccess() >= m_out.links.since;
+            }
+            localLinks += reachesLocalNode ? 1 : 0;
+        }
+        for (const std::string& name : groups.back()) {
+            addSymptom(name, phrase("Indirect probes between {0} and several peers fail", name));
+        }
+        m_out.groups = groups;
+        m_out.isLocalNodeBridge = localLinks > 1 && groups.front().size() > 1;
+        const bool isBridged = !m_out.links.bridges.empty() || m_out.isLocalNodeBridge;
+        const bool isCutOff = !isBridged && suspected > 1;
+        m_evidence.cluster.add(Fact::GroupsBridged, isBridged);
+        m_evidence.cluster.add(Fact::GroupsCutOff, isCutOff);
+        m_evidence.cluster.add(Fact::GroupsKeptAliveByTcp, !isBridged && !isCutOff && hasView);
+        m_out.isSeparated |= isBridged || isCutOff;
+    }
+
+    /// Returns the groups of the member views, from the gossip pool that has the most of them.
+    /// Omits groups whose nodes all have a fault that separates them from their peers.
+    NodeGroups findViewGroups() const {
+        std::map<std::tuple<std::string, bool, std::string>, NodeGroups> byPool;
+        for (const auto& responders : m_observed.partitions.groups()) {
+            std::vector<std::string> names = m_snapshot.responderNames(responders);
+            const auto peer = std::ranges::find_if(names, [this](const std::string& name) {
+                return !isSwimscopeNode(m_snapshot, name) &&
+                       !m_evidence.factsOf(m_snapshot, name)
+                            .hasAny({Fact::MinorityKey, Fact::AddressContested});
+            });
+            const MemberStatus* status =
+                peer == names.end() ? nullptr : findStatus(m_snapshot, *peer);
+            if (status) {
+                const apps::MemberRole& role = status->role();
+                const bool isConsul = role.product == "Consul";
+                const bool isServerPool = apps::isInServerPool(role, status->name());
+                byPool[{isConsul || isServerPool ? role.product : "", isServerPool,
+                        isConsul && !isServerPool ? role.datacenter : ""}]
+                    .push_back(std::move(names));
+            }
+        }
+        const auto most = std::ranges::max_element(
+            byPool, {}, [](const auto& entry) { return entry.second.size(); });
+        return most == byPool.end() ? NodeGroups() : most->second;
+    }
+
+    /// Returns true if a group lists a node of another group in any state, or if Serf lists a
+    /// running node as failed.
+    bool haveCommonPast(const NodeGroups& groups) const {
+        const auto lists = [this](const std::string& observer, const std::string& name) {
+            const MemberStatus* status = findStatus(m_snapshot, name);
+            return (status && status->serfStatus() == "failed") ||
+                   m_snapshot.view(*m_snapshot.findResponder(observer)).find(name);
+        };
+        return std::any_of(groups.begin() + 1, groups.end(), [&](const auto& group) {
+            const auto anyListed = [&](const auto& observers, const auto& names) {
+                return std::ranges::any_of(
+                    names, [&](const std::string& name) { return lists(observers.front(), name); });
+            };
+            return anyListed(groups.front(), group) || anyListed(group, groups.front());
+        });
+    }
+
+    void addViewFacts() {
+        NodeGroups groups = findViewGroups();
+        if (groups.size() < 2) {
+            return;
+        }
+        if (!haveCommonPast(groups) &&
+            m_observed.store.separation.separatedAt <= m_snapshot.now() - kSeparationEcho) {
+            m_evidence.cluster.add(Fact::GroupsDisjoint);
+            m_out.groups = std::move(groups);
+            return;
+        }
+        if (groups[1].size() > 1 || groups.front().size() < groups.size()) {
+            m_evidence.cluster.add(Fact::GroupsCutOff);
+            m_out.isSeparated = true;
+            m_out.groups = std::move(groups);
+            return;
+        }
+        // A brief suspicion or a restart must not be taken for isolation.
+        for (auto group = groups.begin() + 1; group != groups.end(); ++group) {
+            const MemberStatus* status = findStatus(m_snapshot, group->front());
+            const auto since = status ? status->history()->disputedSince : std::nullopt;
+            if (since && (m_snapshot.isOneShot() || m_snapshot.now() > *since + kRefuteTime)) {
+                node(group->front()).facts.add(Fact::CutOffFromPeers);
+                m_out.isSeparated = true;
+            } else if (since) {
+                m_snapshot.requestRecheck(*since + kRefuteTime);
+            }
         }
     }
-}
+
+    void addFailedNodeFacts() {
+        std::multimap<base::Instant, NodeEvidence*> silent;
+        for (auto& [member, failed] : m_evidence.nodes) {
+            if (failed.status.verdict() != Verdict::Dead || failed.status.isSwimscopeNode()) {
+                continue;
+            }
+            const Reachability* reach = failed.reach;
+            if (failed.status.isDeadWithoutAddress() && !reach) {
+                failed.facts.add(Fact::AddressUnknown);
+                m_evidence.probeRequests.push_back(
+                    {Probe::AddressLookup, std::string(failed.name()), {}});
+            }
+            if (!reach || (reach->isUnresponsive() && !reach->isHostReachable())) {
+                silent.emplace(failed.status.verdictSince(), &failed);
+            }
+        }
+        for (auto next = silent.begin(); next != silent.end() && ++next != silent.end();) {
+            const auto& [since, failed] = *std::prev(next);
+            // A node that restarted under new names is one failure, not several.
+            const bool isSameHost = !failed->status.isDeadWithoutAddress() &&
+                                    failed->status.address() == next->second->status.address();
+            if (next->first <= since + kJointFailureWindow && !isSameHost) {
+                failed->facts.add(Fact::FailedTogether);
+                next->second->facts.add(Fact::FailedTogether);
+            }
+        }
+    }
+
+    const Observations& m_observed;
+    const ClusterSnapshot& m_snapshot;
+    Evidence& m_evidence;
+    ConnectivityEvidence& m_out;
+};
 
 }  // namespace
 
 void collectConnectivityEvidence(const Observations& observed, Evidence& evidence) {
-    evidence.cluster.add(Fact::GroupsDiverged, observed.partitions.isPartitioned());
-    evidence.cluster.add(Fact::RecentlyDiverged, observed.partitions.isPartitioned());
-    evidence.cluster.add(Fact::MutualSuspicions,
-                         !observed.store.suspicions.mutuallySuspectedNodes().empty());
-    addFailedNodeFacts(evidence);
+    ConnectivityCollector(observed, evidence).collect();
 }
 
 }  // namespace swimscope::diagnosis

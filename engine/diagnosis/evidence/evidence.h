@@ -9,6 +9,7 @@
 #include "engine/base/phrase.h"
 #include "engine/base/time.h"
 #include "engine/diagnosis/evidence/fact.h"
+#include "engine/diagnosis/evidence/link_matrix.h"
 #include "engine/diagnosis/evidence/path_evidence.h"
 #include "engine/diagnosis/evidence/pools.h"
 #include "engine/diagnosis/observation_store.h"
@@ -62,6 +63,18 @@ struct ProtocolMismatch {
     Facts facts;
 };
 
+/// What the member views and indirect probes show about the connectivity between nodes.
+struct ConnectivityEvidence {
+    LinkPattern links;
+    /// The groups that GroupsCutOff, GroupsBridged, GroupsKeptAliveByTcp or GroupsDisjoint refers
+    /// to.
+    NodeGroups groups;
+    /// True if the local node has working links to several of `groups`.
+    bool isLocalNodeBridge = false;
+    /// True if nodes of one cluster are cut off from each other.
+    bool isSeparated = false;
+};
+
 /// The facts that the rules match against in one evaluation.
 struct Evidence {
     std::vector<Symptom> symptoms;
@@ -69,6 +82,7 @@ struct Evidence {
     /// The gossip pools, largest first.
     std::vector<Pool> pools;
     std::vector<ForeignAgent> foreignAgents;
+    ConnectivityEvidence connectivity;
     /// One entry for each of ClusterSnapshot::nontrivialRows(), by row.
     std::map<std::size_t, NodeEvidence> nodes;
     PathEvidence paths;

@@ -97,7 +97,7 @@ enum class Fact : std::uint8_t {
 
     // Connectivity between nodes (evidence/connectivity_evidence.cpp).
     PeerLinksWork,   ///< Indirect probes to and from the node succeed.
-    PeerLinksFail,   ///< Indirect probes between the node and nearly all peers fail.
+    PeerLinksFail,   ///< Indirect probes between the node and all probed peers fail.
     GroupsDiverged,  ///< Cluster: member views or indirect probes separate the nodes into groups.
     /// Cluster: groups diverged or a node was isolated so recently that suspicions, refutations and
     /// stale entries may still result from it. Also set while that condition lasts.
@@ -106,6 +106,14 @@ enum class Fact : std::uint8_t {
     /// the suspicions.
     MutualSuspicions,
     PeerLinkBroken,  ///< Indirect probes between the node and at least one peer keep failing.
+    /// The node is running, but its peers and the node suspect each other and cannot refute that.
+    CutOffFromPeers,
+    KeptAliveByTcp,  ///< With PeerLinksFail, no peer suspects the node, so TCP pings succeed.
+    GroupsCutOff,    ///< Cluster: groups of running nodes have no connection to each other.
+    GroupsBridged,   ///< Cluster: groups cannot reach each other, but some nodes reach several.
+    /// Cluster: indirect probes between groups fail, but the nodes do not suspect each other.
+    GroupsKeptAliveByTcp,
+    GroupsDisjoint,  ///< Cluster: groups have never been seen to list each other's nodes.
     /// The node is reported failed and has never been contacted, because its address is unknown.
     AddressUnknown,
     /// The node and at least one other were marked dead at about the same time, and their hosts do

@@ -30,11 +30,6 @@ public:
                 checkReachability(status);
             }
         }
-        for (const Finding& link : m_context.store.badLinks) {
-            m_symptoms.push_back({Fact::LinkDown, link.nodes.front(),
-                                  link.nodes.size() > 1 ? link.nodes[1] : std::string(), link.text,
-                                  link.since});
-        }
         return std::move(m_symptoms);
     }
 

@@ -35,7 +35,7 @@ public:
         }
     }
 
-    void run(CauseCode code, const Hypotheses& unported) {
+    void run(CauseCode code) {
         const Rule& rule = findRule(code);
         if (rule.kind == RuleKind::Symptom) {
             m_context.unexplained = listUnexplained();
@@ -60,11 +60,6 @@ public:
         }
         for (FindingBuilder& finding : reporter.findings()) {
             addFinding(rule, finding.build());
-        }
-        for (const Finding& finding : unported.findings) {
-            if (finding.cause == code) {
-                addFinding(rule, finding);
-            }
         }
     }
 
@@ -214,11 +209,11 @@ std::optional<CauseCode> findEndpointCause(const Facts& facts) {
 }
 
 RuleResults applyRules(const Observations& observed, const Evidence& evidence,
-                       const std::set<CauseCode>& disabled, const Hypotheses& unported) {
+                       const std::set<CauseCode>& disabled) {
     RuleRunner runner(observed, evidence, disabled);
     for (std::size_t i = 0; i < kCauseCodeCount; ++i) {
         if (const auto code = static_cast<CauseCode>(i); !disabled.contains(code)) {
-            runner.run(code, unported);
+            runner.run(code);
         }
     }
     return runner.takeResults();

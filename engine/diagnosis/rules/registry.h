@@ -4,7 +4,6 @@
 #include <span>
 #include <vector>
 
-#include "engine/diagnosis/rules/causes/causes.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -25,7 +24,7 @@ struct RuleResults {
 /// Runs all rules except those in `disabled`. Each symptom becomes evidence of the first finding
 /// that explains it. The result is deterministic.
 RuleResults applyRules(const Observations& observed, const Evidence& evidence,
-                       const std::set<CauseCode>& disabled, const Hypotheses& unported);
+                       const std::set<CauseCode>& disabled);
 
 /// Appends the probes that `findings` and their candidates need, unless `requests` has them.
 void addProbeRequests(const ClusterSnapshot& snapshot, const std::vector<Finding>& findings,

@@ -3,13 +3,11 @@
 #include <algorithm>
 #include <numeric>
 
+#include "engine/diagnosis/thresholds.h"
+
 namespace swimscope::diagnosis {
 
 namespace {
-
-/// Two groups still count as partitioned if at most one in this many cross-group member list
-/// entries is alive. The tolerance is needed because nodes detect a partition at different times.
-constexpr std::size_t kAliveToleranceRatio = 10;
 
 bool isAlive(std::optional<wire::NodeState> reported) {
     return reported == wire::NodeState::Alive;

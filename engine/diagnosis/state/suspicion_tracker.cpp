@@ -7,47 +7,14 @@
 
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/limits.h"
-#include "engine/diagnosis/rules/finding_tracker.h"
+#include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
 
-using namespace std::chrono_literals;
-
-/// A suspicion that is no longer gossiped expires after this time. It is the longest suspicion
-/// timeout in a LAN cluster of 10,000 nodes.
-constexpr base::Duration kMaxSuspicionAge = 96s;
-/// Tolerance for matching a suspicion to a node's outage. Two events observed within this interval
-/// may have happened in either order.
-constexpr base::Duration kOrderingTolerance = 20s;
-constexpr base::Duration kRefuteTimeout = 15s;
-constexpr base::Duration kGossipDelay = 4s;
-/// Suspicions older than this are ignored when deciding whether a node raises false suspicions.
-constexpr base::Duration kSuspecterWindow = 10min;
-/// Minimum numbers of false suspicions and of suspected nodes for a report of cluster-wide mutual
-/// suspicion, which indicates broken links. Fewer suspicions can occur by chance. The report also
-/// requires that no single node is involved in most suspicions. In simulations, a faulty node is
-/// involved in at least 60% of them, while a healthy node that connects two partitioned groups is
-/// involved in fewer.
-constexpr std::size_t kMinMutualSuspicions = 8;
-constexpr std::size_t kMinMutualTargets = 3;
-constexpr base::Duration kMutualWindow = 2min;
-
 bool isSuspectOrDead(wire::NodeState state) {
     return state == wire::NodeState::Suspect || state == wire::NodeState::Dead;
-}
-
-/// Returns true if an observer has reported `member` as suspect or dead for longer than a
-/// refutation takes.
-bool isPersistentlySuspected(const ClusterSnapshot& snapshot, std::size_t member) {
-    const ObserversByState sides = snapshot.observersByState(member);
-    const auto old = [&](std::size_t responder) {
-        return snapshot.isOneShot() ||
-               snapshot.now() > snapshot.reportStartTime(member, responder) + kRefuteTimeout;
-    };
-    return std::any_of(sides.suspect.begin(), sides.suspect.end(), old) ||
-           std::any_of(sides.dead.begin(), sides.dead.end(), old);
 }
 
 /// Returns true if `member` has responded after `at` and its polls are not failing.
@@ -68,7 +35,7 @@ bool wasDown(const MemberStatus& status, base::Instant at) {
     return overlapsAny(status.history()->absences, at);
 }
 
-/// Returns true if at least half of the peers did not report the node alive around `at`.
+/// Returns true if the node was down around `at`, or half of its peers did not report it alive.
 bool wasIsolated(const ClusterSnapshot& snapshot, std::string_view name, base::Instant at) {
     const MemberStatus* status = findStatus(snapshot, name);
     if (!status) {
@@ -76,7 +43,7 @@ bool wasIsolated(const ClusterSnapshot& snapshot, std::string_view name, base::I
     }
     const MemberHistory& history = status->history();
     return (history.disputedSince && *history.disputedSince <= at + kOrderingTolerance) ||
-           overlapsAny(history.disputes, at);
+           overlapsAny(history.disputes, at) || wasDown(*status, at);
 }
 
 }  // namespace
@@ -395,7 +362,7 @@ std::set<std::string> SuspicionTracker::refutedSuspicionOrigins(std::string_view
     return names;
 }
 
-void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot) {
+void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot, base::Instant from) {
     std::vector<std::string> targets;
     std::map<std::string_view, std::size_t> involvement;
     std::size_t suspicionCount = 0;
@@ -407,7 +374,7 @@ void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot) {
         }
         bool isRecent = false;
         for (const FirstSuspicion& suspicion : known->second.refuted) {
-            if (snapshot.now() < suspicion.at + kMutualWindow &&
+            if (suspicion.at > std::max(from, snapshot.now() - kMutualWindow) &&
                 !wasDown(snapshot.status(member), suspicion.at)) {
                 isRecent = true;
                 ++suspicionCount;
@@ -420,7 +387,8 @@ void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot) {
         }
     }
     // Nodes count as suspecting each other if there are many false suspicions and no single node is
-    // involved in most of them. Once that is detected, looser thresholds apply (hysteresis).
+    // involved in most of them. In simulations, a faulty node is involved in at least 60%. Once
+    // that is detected, looser thresholds apply (hysteresis).
     const bool mutual =
         m_mutuallySuspectedNodes.empty()
             ? suspicionCount >= kMinMutualSuspicions && 9 * maxInvolved <= 5 * suspicionCount
@@ -434,56 +402,26 @@ void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot) {
     m_mutuallySuspectedNodes = std::move(targets);
 }
 
-std::vector<FalseSuspecter> SuspicionTracker::findFalseSuspecters(
-    const ClusterSnapshot& snapshot) const {
-    std::map<std::string, FalseSuspecter> suspecters;
-    std::size_t all = 0;
-    const auto count = [&](const std::string& nodeName, const std::string& target, bool proven) {
-        FalseSuspecter& suspecter = suspecters[nodeName];
-        suspecter.name = nodeName;
-        suspecter.targets.insert(target);
-        if (proven) {
-            suspecter.falselySuspected.insert(target);
-        }
-        ++suspecter.suspicionCount;
-        ++all;
-    };
-    for (const std::size_t member : snapshot.nontrivialRows()) {
-        const std::string_view target = snapshot.memberName(member);
-        if (!snapshot.isResponding(member) || snapshot.status(member).isSwimscopeNode()) {
+SuspicionTracker::TargetsBySuspecter SuspicionTracker::findFalseSuspicions(
+    const ClusterSnapshot& snapshot, base::Instant from) const {
+    TargetsBySuspecter found;
+    for (const auto& [target, entry] : m_targets) {
+        const auto member = snapshot.matrix().findMember(target);
+        if (!member || snapshot.verdict(*member) == Verdict::Dead ||
+            snapshot.status(*member).isSwimscopeNode()) {
             continue;
         }
-        if (const auto known = m_targets.find(target); known != m_targets.end()) {
-            for (const FirstSuspicion& suspicion : known->second.refuted) {
-                if (snapshot.now() < suspicion.at + kSuspecterWindow &&
-                    !wasDown(snapshot.status(member), suspicion.at) &&
-                    !wasIsolated(snapshot, suspicion.suspecter, suspicion.at)) {
-                    count(suspicion.suspecter, std::string(target), /*proven=*/true);
-                }
+        std::vector<FirstSuspicion> disproved = entry.refuted;
+        if (entry.open && entry.first &&
+            hasRespondedSince(snapshot, target, entry.first->at + kRefuteTimeout)) {
+            disproved.push_back(*entry.first);
+        }
+        for (const FirstSuspicion& suspicion : disproved) {
+            if (suspicion.at > from && !wasDown(snapshot.status(*member), suspicion.at) &&
+                !wasIsolated(snapshot, suspicion.suspecter, suspicion.at)) {
+                found[suspicion.suspecter].insert(target);
             }
         }
-        const Tally tally = snapshot.matrix().tally(member);
-        if (tally.suspect + tally.dead == 0) {
-            continue;
-        }
-        const auto first = firstSuspicion(target);
-        // The suspicion was correct, because the node was down. It has since returned, but some
-        // peers have not received that update yet.
-        if (first && wasDown(snapshot.status(member), first->at)) {
-            continue;
-        }
-        if (snapshot.isOneShot() || !first || hasRespondedSince(snapshot, target, first->at)) {
-            const std::string nodeName = firstSuspecter(snapshot, member);
-            if (!nodeName.empty() && !wasIsolated(snapshot, nodeName, snapshot.now())) {
-                count(nodeName, std::string(target), isPersistentlySuspected(snapshot, member));
-                ++suspecters[nodeName].openCount;
-            }
-        }
-    }
-    std::vector<FalseSuspecter> found;
-    for (auto& [name, suspecter] : suspecters) {
-        suspecter.totalCount = all;
-        found.push_back(std::move(suspecter));
     }
     return found;
 }

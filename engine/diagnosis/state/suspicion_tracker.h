@@ -14,20 +14,6 @@
 
 namespace swimscope::diagnosis {
 
-/// A node that recently suspected nodes that were alive.
-struct FalseSuspecter {
-    std::string name;
-    std::set<std::string> targets;
-    /// The targets for which the suspicion is known to be false. Each has either refuted it, or
-    /// still responds after being suspected for longer than a refutation takes.
-    std::set<std::string> falselySuspected;
-    /// Number of targets that are currently suspected.
-    std::size_t openCount = 0;
-    /// Number of false suspicions that this node started, out of `totalCount` in the cluster.
-    std::size_t suspicionCount = 0;
-    std::size_t totalCount = 0;
-};
-
 /// Formats a suspicion and its source as a line of evidence. `self` is the name of the local node,
 /// or empty.
 base::Phrase formatEvidence(const SuspicionRecord& suspicion, const std::string& self);
@@ -64,11 +50,14 @@ public:
     bool isSuspectedInGossip(const ClusterSnapshot& snapshot, std::string_view target) const;
     /// Returns the nodes that started the suspicions that `target` has refuted.
     std::set<std::string> refutedSuspicionOrigins(std::string_view target) const;
-    /// Returns the nodes that suspected live nodes, sorted by name. Suspicions raised by an
-    /// isolated node are ignored, because such a node suspects all of its peers.
-    std::vector<FalseSuspecter> findFalseSuspecters(const ClusterSnapshot& snapshot) const;
-    /// Recomputes mutuallySuspectedNodes(). Call it before each evaluation.
-    void updateMutualSuspicions(const ClusterSnapshot& snapshot);
+    using TargetsBySuspecter = std::map<std::string, std::set<std::string>>;
+    /// Returns the suspicions after `from` whose target refuted them or kept responding. Suspicions
+    /// raised by an isolated node are ignored, because such a node suspects all of its peers.
+    TargetsBySuspecter findFalseSuspicions(const ClusterSnapshot& snapshot,
+                                           base::Instant from) const;
+    /// Recomputes mutuallySuspectedNodes() from the suspicions after `from`. Call it before each
+    /// evaluation.
+    void updateMutualSuspicions(const ClusterSnapshot& snapshot, base::Instant from);
     /// Returns the live nodes that were recently suspected as part of a cluster-wide pattern of
     /// false suspicions. The list is empty if there are too few suspicions, or if a single node is
     /// involved in most of them.

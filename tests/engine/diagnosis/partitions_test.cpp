@@ -39,13 +39,11 @@ TEST(Partitions, DetectsTwoGroups) {
     addGroupViews(scenario, left, right, wire::NodeState::Dead);
     addGroupViews(scenario, right, left, wire::NodeState::Dead);
     EXPECT_EQ(scenario.text(CauseCode::Partition), "Network partition: 2 groups (3 + 2 nodes)");
-    EXPECT_TRUE(
-        test::evidenceContains(scenario.find(CauseCode::Partition), "b-01 and b-02 report"));
+    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Partition), ": b-01 and b-02"));
     const Finding* finding = scenario.find(CauseCode::Partition);
     EXPECT_EQ(finding->severity, Severity::Critical);
     EXPECT_EQ(finding->nodes, concat(right, left));
-    EXPECT_EQ(finding->evidence[0].english(),
-              "a-01, a-02 and a-03 report the nodes outside their group as dead (6)");
+    EXPECT_EQ(finding->evidence[0].english(), "Group 1: a-01, a-02 and a-03");
     // Symptoms that the partition explains get no findings of their own.
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
@@ -108,7 +106,8 @@ TEST(Partitions, SingleNodeGroupIsReportedAsIsolated) {
     const auto rest = memberNames("a", 3);
     addGroupViews(scenario, rest, {"z"}, wire::NodeState::Dead);
     addGroupViews(scenario, {"z"}, rest, wire::NodeState::Dead);
-    EXPECT_EQ(scenario.text(CauseCode::Isolated), "Node isolated: z (cut off from 3 other nodes)");
+    EXPECT_EQ(scenario.text(CauseCode::Isolated),
+              "Node isolated: z (running, but cut off from its peers)");
     EXPECT_TRUE(test::hasEvidence(
         scenario.find(CauseCode::Isolated),
         "z and its peers all respond to Swimscope but do not report each other as alive"));
@@ -117,11 +116,11 @@ TEST(Partitions, SingleNodeGroupIsReportedAsIsolated) {
 TEST(Partitions, ReportsDisjointMemberLists) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 2)).pollAll(memberNames("b", 2));
-    EXPECT_EQ(scenario.text(CauseCode::Partition), "Network partition: 2 groups (2 + 2 nodes)");
+    EXPECT_EQ(scenario.text(CauseCode::Partition), "Disjoint member lists: 2 groups (2 + 2 nodes)");
     EXPECT_TRUE(
-        test::evidenceContains(scenario.find(CauseCode::Partition), "a-01 and a-02 report"));
-    EXPECT_TRUE(
-        test::evidenceContains(scenario.find(CauseCode::Partition), "b-01 and b-02 report"));
+        scenario.find(CauseCode::Partition)->advice.english().starts_with("Check the join"));
+    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Partition), ": a-01 and a-02"));
+    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Partition), ": b-01 and b-02"));
 }
 
 /// Like addGroupViews() with dead peers, except that the first node of `otherGroup` is still listed
@@ -153,10 +152,10 @@ TEST(Partitions, DetectsPartitionWhileOneSideLags) {
     addGroupViews(scenario, memberNames("a", 4), memberNames("b", 3), wire::NodeState::Dead);
     addLaggingGroupViews(scenario, memberNames("b", 3), memberNames("a", 4));
     EXPECT_EQ(scenario.text(CauseCode::Partition), "Network partition: 2 groups (4 + 3 nodes)");
-    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Partition),
-                                       "a-01, a-02, a-03 and a-04 report"));
     EXPECT_TRUE(
-        test::evidenceContains(scenario.find(CauseCode::Partition), "b-01, b-02 and b-03 report"));
+        test::evidenceContains(scenario.find(CauseCode::Partition), ": a-01, a-02, a-03 and a-04"));
+    EXPECT_TRUE(
+        test::evidenceContains(scenario.find(CauseCode::Partition), ": b-01, b-02 and b-03"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 

@@ -159,7 +159,7 @@ TEST(SuspicionTracker, BlamesNodeThatSuspectsManyLiveNodes) {
     scenario.feed(suspectGossip("a-07", "a-06", "a-05"));
     scenario.feed(aliveGossip("a-06", "a-05", 2));
     EXPECT_EQ(scenario.text(CauseCode::FalseSuspicions),
-              "False suspicions: a-01 has suspected 3 live nodes");
+              "False suspicions: a-01 suspects healthy peers");
     EXPECT_EQ(scenario.find(CauseCode::FalseSuspicions)->nodes[0], "a-01");
 }
 

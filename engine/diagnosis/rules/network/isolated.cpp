@@ -1,14 +1,49 @@
-#include "engine/diagnosis/rules/rule.h"
+#include "engine/diagnosis/rules/network/group_text.h"
 
 namespace swimscope::diagnosis {
+
+namespace {
+
+void reportIsolatedNode(const RuleContext& context, const NodeEvidence& node,
+                        FindingBuilder& finding) {
+    const auto responder = context.snapshot.findResponder(node.name());
+    const bool isProbed = node.facts.has(Fact::PeerLinksFail);
+    // A node that restarted without a join address also lists only itself.
+    const bool isAlone =
+        !isProbed && responder && context.snapshot.view(*responder).rows.size() < 2;
+    finding.text(phrase("Node isolated: {0} (running, but cut off from its peers)", node.name()))
+        .evidence(isProbed
+                      ? phrase("{0} responds to Swimscope, but its peers suspect it", node.name())
+                      : phrase("{0} and its peers all respond to Swimscope but do not report "
+                               "each other as alive",
+                               node.name()))
+        .advice(isAlone ? phrase("Check the join addresses of {0} and the network between the node "
+                                 "and its peers. Do not remove the node. {1}",
+                                 node.name(), formatMergeAdvice(context))
+                        : phrase("Check the network between {0} and its peers, for both TCP and "
+                                 "UDP. Do not remove the node. {1}",
+                                 node.name(), formatMergeAdvice(context)));
+    addAffectedNodes(context, finding);
+}
+
+}  // namespace
 
 Rule makeIsolatedRule() {
     using enum Fact;
     return {
         .code = "isolated",
         .severity = Severity::Critical,
-        .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown,
-                     RepeatedRefutes},
+        .kind = RuleKind::IndependentCause,
+        .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, LinkDown, RepeatedRefutes},
+        .node = {.requiresAll = {CutOffFromPeers},
+                 .excludedBy = {MinorityKey, AddressContested, PathLossy, PathSlow, AcksInBursts,
+                                LargePingsLost, Unresponsive, Refused, Restarted},
+                 .report = reportIsolatedNode},
+        .candidate = {.requiresAny = {ReportedSuspect, ReportedDead, LinkDown},
+                      .excludedBy = {PeerLinksWork, KeptAliveByTcp, FetchFailed, AddressUnknown},
+                      .check = phrase("Indirect probes to and from the node")},
+        .probes = {Probe::Poll, Probe::IndirectProbes},
+        .holdTime = kIsolationHoldTime,
         .page = Headline::Page::MemberViews,
     };
 }

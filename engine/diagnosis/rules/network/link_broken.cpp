@@ -1,13 +1,92 @@
-#include "engine/diagnosis/rules/rule.h"
+#include <algorithm>
+#include <map>
+
+#include "engine/diagnosis/rules/network/group_text.h"
 
 namespace swimscope::diagnosis {
+
+namespace {
+
+/// Reports repeated mutual suspicions, if no probe has tested the links and no node has a fault
+/// that explains them.
+void reportUntestedLinks(const RuleContext& context, Reporter& out) {
+    const Facts& cluster = context.evidence.cluster;
+    const auto hasOtherCause = [](const auto& entry) {
+        return entry.second.facts.hasAny({Fact::PingLoss, Fact::NoAck, Fact::PathSlow,
+                                          Fact::AcksInBursts, Fact::LargePingsLost});
+    };
+    if (!cluster.has(Fact::MutualSuspicions) || !context.store.links.all().empty() ||
+        std::ranges::any_of(context.evidence.nodes, hasOtherCause)) {
+        return;
+    }
+    const std::vector<std::string>& targets = context.store.suspicions.mutuallySuspectedNodes();
+    FindingBuilder& finding = out.add("cluster").severity(Severity::Critical);
+    finding.text(phrase("Connectivity failure: some nodes cannot reach each other"))
+        .evidence(phrase(
+            "These nodes respond to Swimscope but are repeatedly suspected by their peers: {0}",
+            formatList(targets, 12)))
+        .evidence(phrase("The links were not tested, because indirect probes need UDP"))
+        .advice(phrase("Check routing, firewalls and packet loss between these nodes. Do not "
+                       "remove any node."))
+        .nodes(targets);
+    addAffectedNodes(context, finding);
+}
+
+void reportBrokenLinks(const RuleContext& context, Reporter& out) {
+    reportUntestedLinks(context, out);
+    std::vector<const LinkTracker::Links::value_type*> broken;
+    std::map<std::string, std::vector<std::string>> peers;
+    for (const auto* entry : context.evidence.connectivity.links.failedLinks) {
+        if (!entry->second.findOnlyFailedDirection()) {
+            broken.push_back(entry);
+            peers[entry->first.first].push_back(entry->first.second);
+            peers[entry->first.second].push_back(entry->first.first);
+        }
+    }
+    // A node with several broken links gets one finding for all of them.
+    std::erase_if(peers, [](const auto& entry) { return entry.second.size() < kMinRowLinks; });
+    for (const auto& [name, names] : peers) {
+        out.add(name)
+            .text(phrase("Links down: {0} cannot reach some of its peers", name))
+            .evidence(phrase("Unreachable peers: {0}", formatList(names, 12)))
+            .advice(phrase("Check the firewall and routes of {0} for these peers.", name))
+            .culprit(name)
+            .nodes(names);
+    }
+    for (const auto* entry : broken) {
+        const auto& [names, link] = *entry;
+        const auto [from, to] =
+            link.forward.failures > 0 ? names : std::pair(names.second, names.first);
+        if (peers.contains(from) || peers.contains(to)) {
+            continue;
+        }
+        out.add(names.first + "|" + names.second)
+            .text(link.forward.failures > 0 && link.back.failures > 0
+                      ? phrase("Link down: {0} and {1} cannot reach each other", from, to)
+                      : phrase("Link down: {0} cannot reach {1} (reverse not measured yet)", from,
+                               to))
+            .advice(phrase("Check firewalls and routing between {0} and {1}, starting with UDP. "
+                           "Other nodes relay their gossip and probes.",
+                           from, to))
+            .node(from)
+            .node(to);
+    }
+}
+
+}  // namespace
 
 Rule makeLinkBrokenRule() {
     using enum Fact;
     return {
         .code = "link-broken",
         .severity = Severity::Warning,
+        .kind = RuleKind::IndependentCause,
         .explains = {ReportedDead, ReportedSuspect, LinkDown, RepeatedRefutes},
+        .cluster = {.excludedBy = {AllPathsLossy, GroupsCutOff}, .report = reportBrokenLinks},
+        .candidate = {.requiresAny = {LinkDown, RepeatedRefutes},
+                      .excludedBy = {PeerLinksWork, PeerLinksFail, GroupsDiverged, FetchFailed},
+                      .check = phrase("Indirect probes to and from the node")},
+        .probes = {Probe::IndirectProbes},
         .page = Headline::Page::Connectivity,
     };
 }

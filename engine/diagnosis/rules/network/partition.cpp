@@ -1,14 +1,79 @@
-#include "engine/diagnosis/rules/rule.h"
+#include "engine/diagnosis/rules/network/group_text.h"
 
 namespace swimscope::diagnosis {
+
+namespace {
+
+/// Reports groups that list none of each other's nodes. Nothing shows that they were ever joined.
+void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
+    const NodeGroups& groups = context.evidence.connectivity.groups;
+    const MemberStatus* first = findStatus(context.snapshot, groups.front().front());
+    const std::string command =
+        first ? apps::joinCommand(first->role()->product, first->address().toString()) : "";
+    finding.advice(
+        command.empty()
+            ? phrase("Check the join addresses of these nodes. If the groups belong to one "
+                     "cluster, join a node of each group to another group. Otherwise connect to "
+                     "each cluster separately.")
+            : phrase("Check the join addresses of these nodes. If the groups belong to one "
+                     "cluster, run \"{0}\" on a node outside group 1. Otherwise connect to each "
+                     "cluster separately.",
+                     command));
+    // Only Serf lists failed nodes for long enough to rule out an old partition.
+    if (!context.partitions.areSeparateClusters()) {
+        finding
+            .text(phrase("Disjoint member lists: {0} groups ({1} nodes)", groups.size(),
+                         formatGroupSizes(groups)))
+            .evidence(phrase("The groups never joined each other, or were separated before "
+                             "monitoring began"));
+        return;
+    }
+    // A single node is not a cluster, and agents of one datacenter belong together.
+    const bool isFault = groups.back().size() == 1 || (first && !first->role()->nodeId.empty());
+    finding.severity(isFault ? Severity::Warning : Severity::Info)
+        .text(phrase("Separate clusters: {0} groups with no nodes in common", groups.size()));
+}
+
+void reportPartition(const RuleContext& context, Reporter& out) {
+    const ConnectivityEvidence& connectivity = context.evidence.connectivity;
+    FindingBuilder& finding = out.add("cluster");
+    addGroups(context, finding);
+    if (context.evidence.cluster.has(Fact::GroupsDisjoint)) {
+        return reportDisjointGroups(context, finding);
+    }
+    const std::string tags = findGroupTags(context);
+    const std::string sizes = formatGroupSizes(connectivity.groups);
+    finding
+        .text(tags.empty() ? phrase("Network partition: {0} groups ({1} nodes)",
+                                    connectivity.groups.size(), sizes)
+                           : phrase("Network partition: {0} ({1} nodes)", tags, sizes))
+        .advice(phrase("Check routing and firewalls between the groups. {0}",
+                       formatMergeAdvice(context)));
+    if (context.partitions.isPartitioned()) {
+        finding.evidence(
+            phrase("All groups respond to Swimscope, but each group reports the other "
+                   "groups as suspect or dead, or has reaped them"));
+    }
+    if (!connectivity.links.groups.empty()) {
+        finding.evidence(phrase("Indirect probes succeed within the groups and fail between them"));
+    }
+    addAffectedNodes(context, finding);
+}
+
+}  // namespace
 
 Rule makePartitionRule() {
     using enum Fact;
     return {
         .code = "partition",
         .severity = Severity::Critical,
-        .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown,
-                     RepeatedRefutes},
+        .kind = RuleKind::IndependentCause,
+        .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, LinkDown, RepeatedRefutes},
+        .cluster = {.requiresAny = {GroupsCutOff, GroupsDisjoint}, .report = reportPartition},
+        .candidate = {.requiresAny = {FailedTogether, AddressUnknown, ReportedSuspect, LinkDown},
+                      .excludedBy = {PeerLinksWork, Refused, Unresponsive, RespondsOtherwise},
+                      .check = phrase("Member lists and indirect probes from both sides")},
+        .probes = {Probe::Poll, Probe::IndirectProbes},
         .page = Headline::Page::MemberViews,
     };
 }

@@ -1,4 +1,4 @@
-#include "engine/diagnosis/rules/rule.h"
+#include "engine/diagnosis/rules/network/group_text.h"
 
 namespace swimscope::diagnosis {
 
@@ -34,6 +34,45 @@ void reportLocalUdp(const RuleContext& context, Reporter& out) {
         .nodes(context.evidence.paths.tcpOnlyNodes);
 }
 
+/// Reports nodes whose indirect probes fail while memberlist's TCP fallback keeps them alive.
+void reportUdpBetweenNodes(const RuleContext& context, Reporter& out) {
+    const ConnectivityEvidence& connectivity = context.evidence.connectivity;
+    const Phrase fallback = phrase("No suspicion follows, so the TCP fallback pings succeed");
+    for (const std::string& name : connectivity.links.cutOffNodes) {
+        if (context.factsOf(name).has(Fact::KeptAliveByTcp)) {
+            out.add(name)
+                .text(phrase("UDP blocked between {0} and its peers", name))
+                .evidence(fallback)
+                .advice(
+                    phrase("Check the firewall rules and connection tracking entries for UDP on "
+                           "the gossip port of {0}. Without UDP, gossip reaches the node only "
+                           "through push/pull.",
+                           name))
+                .culprit(name);
+        }
+    }
+    if (context.evidence.cluster.has(Fact::GroupsKeptAliveByTcp)) {
+        const std::string tags = findGroupTags(context);
+        FindingBuilder& finding = out.add("cluster");
+        finding
+            .text(connectivity.groups.front().size() == 1 ? phrase("UDP blocked between all nodes")
+                  : tags.empty() ? phrase("UDP blocked between {0} groups of nodes",
+                                          connectivity.groups.size())
+                                 : phrase("UDP blocked between groups of nodes: {0}", tags))
+            .evidence(fallback)
+            .advice(phrase("Allow UDP on the gossip port between these nodes, in both directions. "
+                           "Without UDP, gossip spreads only through push/pull."));
+        addGroups(context, finding);
+    }
+}
+
+void reportClusterUdp(const RuleContext& context, Reporter& out) {
+    if (context.evidence.cluster.has(Fact::UdpUnavailable)) {
+        reportLocalUdp(context, out);
+    }
+    reportUdpBetweenNodes(context, out);
+}
+
 }  // namespace
 
 Rule makeUdpBlockedRule() {
@@ -46,11 +85,13 @@ Rule makeUdpBlockedRule() {
         .node = {.requiresAll = {NoAck, PathSilent},
                  .excludedBy = {UdpUnavailable, PathClean, PathLossy, PathSlow, AcksInBursts},
                  .report = reportNodeUdp},
-        .cluster = {.requiresAll = {UdpUnavailable}, .report = reportLocalUdp},
+        .cluster = {.report = reportClusterUdp},
         .endpoint = {.requiresAll = {MemberList, NoAck},
                      .excludedBy = {UdpAck, Forbidden},
                      .report = describeUdpBlocked},
-        .candidate = {.requiresAny = {NoAck}, .check = phrase("Ping series to the node")},
+        .candidate = {.requiresAny = {NoAck, LinkDown},
+                      .excludedBy = {CutOffFromPeers, GroupsCutOff},
+                      .check = phrase("Ping series, and member lists after a failed probe")},
         .probes = {Probe::PingSeries},
         .page = Headline::Page::Nodes,
     };

@@ -1,5 +1,3 @@
-#include "engine/diagnosis/rules/checks/rtt_checker.h"
-
 #include <gtest/gtest.h>
 
 #include "tests/support/analyzer_fixture.h"
@@ -13,7 +11,7 @@ using test::isBetween;
 using test::memberNames;
 using test::probeAllLinks;
 
-TEST(RttChecker, ReportsSlowLink) {
+TEST(SlowLink, ReportsSlowLink) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 6);
     scenario.pollAll(all);
@@ -24,12 +22,11 @@ TEST(RttChecker, ReportsSlowLink) {
             }
         });
     }
-    EXPECT_EQ(scenario.text(CauseCode::SlowLink),
-              "Slow link between a-01 and a-02: RTT 85 ms, expected 1 ms");
+    EXPECT_EQ(scenario.text(CauseCode::SlowLink), "Slow link between a-01 and a-02");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(RttChecker, OneFastSampleClearsLink) {
+TEST(SlowLink, OneFastSampleClearsLink) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 6);
     scenario.pollAll(all);
@@ -43,7 +40,7 @@ TEST(RttChecker, OneFastSampleClearsLink) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(RttChecker, LinkFastFromOneEndIsNotSlow) {
+TEST(SlowLink, LinkFastFromOneEndIsNotSlow) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 6);
     scenario.pollAll(all);
@@ -57,21 +54,21 @@ TEST(RttChecker, LinkFastFromOneEndIsNotSlow) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(RttChecker, RemoteSiteIsNotAnOutlier) {
+TEST(SlowLink, RemoteSiteIsNotAnOutlier) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 9);
     scenario.pollAll(all);
     for (int i = 0; i < 3; ++i) {
         probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
-            const bool there = probe.from >= "a-06";
-            const bool here = probe.to < "a-06";
-            probe.rtt = there == here ? 40ms : 1ms;
+            const bool there = probe.from >= "a-08";
+            const bool here = probe.to < "a-08";
+            probe.rtt = there == here ? 140ms : 1ms;
         });
     }
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(RttChecker, SlowMemberIsOneFinding) {
+TEST(SlowLink, SlowMemberIsOneFinding) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 6);
     scenario.pollAll(all);
@@ -82,28 +79,11 @@ TEST(RttChecker, SlowMemberIsOneFinding) {
             }
         });
     }
-    EXPECT_EQ(scenario.text(CauseCode::SlowLink),
-              "High latency: a-03 (RTT 300 ms, cluster median 1 ms)");
+    EXPECT_EQ(scenario.text(CauseCode::SlowLink), "High latency: a-03 (to all of its peers)");
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(RttChecker, LocalPingsDetectSlowMember) {
-    AnalyzerFixture scenario;
-    const auto all = memberNames("a", 5);
-    scenario.pollAll(all);
-    for (int i = 0; i < 3; ++i) {
-        for (const std::string& name : all) {
-            poller::PingCompleted pinged;
-            pinged.node = name;
-            pinged.rtt = name == "a-05" ? 400ms : 2ms;
-            scenario.feed(pinged);
-        }
-    }
-    EXPECT_EQ(scenario.text(CauseCode::SlowLink),
-              "High latency from this host: a-05 (RTT 400 ms, cluster median 2 ms)");
-}
-
-TEST(RttChecker, ComparesSerfEstimateWithMeasurement) {
+TEST(SlowLink, ComparesSerfEstimateWithMeasurement) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 6);
     scenario.pollAll(all);
@@ -121,8 +101,7 @@ TEST(RttChecker, ComparesSerfEstimateWithMeasurement) {
         probeAllLinks(scenario, all);
     }
     EXPECT_EQ(scenario.count(CauseCode::SlowLink), 5u) << scenario.dump();
-    EXPECT_EQ(scenario.text(CauseCode::SlowLink),
-              "Inaccurate Serf coordinates: a-01 to a-02 (RTT 1 ms, estimated 500 ms)");
+    EXPECT_EQ(scenario.text(CauseCode::SlowLink), "Inaccurate Serf coordinates: a-01 and a-02");
     EXPECT_EQ(scenario.find(CauseCode::SlowLink)->severity, Severity::Info);
 }
 

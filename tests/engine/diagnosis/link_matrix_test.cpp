@@ -1,4 +1,4 @@
-#include "engine/diagnosis/rules/checks/link_checker.h"
+#include "engine/diagnosis/evidence/link_matrix.h"
 
 #include <gtest/gtest.h>
 
@@ -20,7 +20,7 @@ void fail(poller::LinkProbed& probe) {
     probe.rtt.reset();
 }
 
-TEST(LinkChecker, IgnoresSingleFailure) {
+TEST(LinkMatrix, IgnoresSingleFailure) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
     scenario.pollAll(all);
@@ -32,7 +32,7 @@ TEST(LinkChecker, IgnoresSingleFailure) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(LinkChecker, RequiresMoreFailuresIfOneWayTestPasses) {
+TEST(LinkMatrix, RequiresMoreFailuresIfOneWayTestPasses) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 3);
     scenario.pollAll(all);
@@ -52,18 +52,29 @@ TEST(LinkChecker, RequiresMoreFailuresIfOneWayTestPasses) {
               "Asymmetric link: a-01 cannot reach a-02, but a-02 can reach a-01");
 }
 
-TEST(LinkChecker, DetectsPartitionMissingFromMemberLists) {
+/// Feeds two rounds of probes that fail for the pairs that `isCut` selects.
+void cutLinks(AnalyzerFixture& scenario, const std::vector<std::string>& all,
+              const std::function<bool(const std::string&, const std::string&)>& isCut) {
+    for (int i = 0; i < 2; ++i) {
+        probeAllLinks(scenario, all, [&](poller::LinkProbed& probe) {
+            if (isCut(probe.from, probe.to) || isCut(probe.to, probe.from)) {
+                fail(probe);
+            }
+        });
+    }
+}
+
+bool isAcrossGroups(const std::string& a, const std::string& b) {
+    return a <= "a-04" && b > "a-04" && b != "bridge";
+}
+
+TEST(LinkMatrix, FailedBlockWithSuspicionsIsPartition) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 7);
-    const auto left = [](const std::string& name) { return name <= "a-04"; };
     scenario.pollRound(all);
-    for (int i = 0; i < 2; ++i) {
-        probeAllLinks(scenario, all, [&](poller::LinkProbed& probe) {
-            if (left(probe.from) != left(probe.to)) {
-                fail(probe);
-            }
-        });
-    }
+    cutLinks(scenario, all, isAcrossGroups);
+    scenario.wait(5s).feed(test::suspectGossip("a-01", "a-05", "a-02"));
+    scenario.feed(test::suspectGossip("a-06", "a-02", "a-07"));
     EXPECT_EQ(scenario.text(CauseCode::Partition), "Network partition: 2 groups (4 + 3 nodes)");
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Partition),
                                   "Group 1: a-01, a-02, a-03 and a-04"));
@@ -72,30 +83,67 @@ TEST(LinkChecker, DetectsPartitionMissingFromMemberLists) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(LinkChecker, DetectsPartitionBridgedByOneMember) {
+TEST(LinkMatrix, FailedBlockWithoutSuspicionsIsBlockedUdpAfterNextPoll) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 7);
+    scenario.pollRound(all);
+    cutLinks(scenario, all, isAcrossGroups);
+    scenario.wait(5s).pollRound(all);
+    ASSERT_FALSE(scenario.findings().empty());
+    EXPECT_TRUE(isSymptom(scenario.findings().front().cause)) << scenario.dump();
+    scenario.wait(6s).pollRound(all);
+    EXPECT_EQ(scenario.text(CauseCode::UdpBlocked), "UDP blocked between 2 groups of nodes");
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 0u) << scenario.dump();
+}
+
+TEST(LinkMatrix, NamesBridgeOfPartialPartition) {
     AnalyzerFixture scenario;
     std::vector<std::string> all = memberNames("a", 7);
-    all.push_back("monitor");
-    const auto side = [](const std::string& name) {
-        return name == "monitor" ? 0 : name <= "a-04" ? 1 : 2;
-    };
-    scenario.pollRound(all);
-    for (int i = 0; i < 2; ++i) {
-        probeAllLinks(scenario, all, [&](poller::LinkProbed& probe) {
-            if (side(probe.from) * side(probe.to) == 2) {
-                fail(probe);
-            }
-        });
-    }
-    EXPECT_EQ(scenario.text(CauseCode::Partition), "Network partition: 2 groups (4 + 3 nodes)");
-    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::Partition),
-                                  "Group 1: a-01, a-02, a-03 and a-04"));
-    EXPECT_TRUE(
-        test::hasEvidence(scenario.find(CauseCode::Partition), "Group 2: a-05, a-06 and a-07"));
+    all.push_back("bridge");
+    scenario.pollAll(all);
+    cutLinks(scenario, all, isAcrossGroups);
+    EXPECT_EQ(scenario.text(CauseCode::PartialPartition),
+              "Partial partition: 2 groups, bridged by bridge");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::PartialPartition),
+                                  "Group 2: a-05, a-06 and a-07"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(LinkChecker, ReportsDirectionOfOneWayLink) {
+TEST(LinkMatrix, NoWorkingLinkIsOneFindingAboutAllNodes) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 3);
+    scenario.pollAll(all);
+    cutLinks(scenario, all, [](const auto&, const auto&) { return true; });
+    EXPECT_EQ(scenario.text(CauseCode::UdpBlocked), "UDP blocked between all nodes");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(LinkMatrix, SeveralBrokenLinksOfOneNodeAreOneFinding) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 7);
+    scenario.pollAll(all);
+    cutLinks(scenario, all, [](const auto& a, const auto& b) { return a == "a-01" && b > "a-04"; });
+    EXPECT_EQ(scenario.text(CauseCode::LinkBroken),
+              "Links down: a-01 cannot reach some of its peers");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(LinkMatrix, IgnoresInconclusiveNacks) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 4);
+    scenario.pollAll(all);
+    for (int i = 0; i < 4; ++i) {
+        probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
+            if (probe.from == "a-02" || probe.to == "a-02") {
+                fail(probe);
+                probe.isInconclusive = true;
+            }
+        });
+    }
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(LinkMatrix, ReportsDirectionOfOneWayLink) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
     scenario.pollAll(all);
@@ -113,7 +161,7 @@ TEST(LinkChecker, ReportsDirectionOfOneWayLink) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
-TEST(LinkChecker, OneWayLinkWithTwoLostPingsIsNotPacketLoss) {
+TEST(LinkMatrix, OneWayLinkWithTwoLostPingsIsNotPacketLoss) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 8);
     scenario.pollAll(all);
@@ -129,7 +177,7 @@ TEST(LinkChecker, OneWayLinkWithTwoLostPingsIsNotPacketLoss) {
     EXPECT_EQ(scenario.count(CauseCode::LinkOneWay), 1u) << scenario.dump();
 }
 
-TEST(LinkChecker, OneWayTestFindsFailingDirection) {
+TEST(LinkMatrix, OneWayTestFindsFailingDirection) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 3);
     scenario.pollAll(all);
@@ -148,7 +196,7 @@ TEST(LinkChecker, OneWayTestFindsFailingDirection) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(LinkChecker, BrokenLinkIsOneFinding) {
+TEST(LinkMatrix, BrokenLinkIsOneFinding) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
     scenario.pollAll(all);
@@ -165,7 +213,7 @@ TEST(LinkChecker, BrokenLinkIsOneFinding) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
-TEST(LinkChecker, IgnoresOutdatedReverseResult) {
+TEST(LinkMatrix, IgnoresOutdatedReverseResult) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 3);
     scenario.pollAll(all);
@@ -179,43 +227,21 @@ TEST(LinkChecker, IgnoresOutdatedReverseResult) {
               "Link down: a-01 cannot reach a-02 (reverse not measured yet)");
 }
 
-TEST(LinkChecker, IsolatedNodeIsOneFinding) {
-    AnalyzerFixture scenario;
-    const auto all = memberNames("a", 5);
-    scenario.pollAll(all);
-    for (int i = 0; i < 2; ++i) {
-        probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
-            if (probe.from == "a-04" || probe.to == "a-04") {
-                fail(probe);
-            }
-        });
-    }
-    EXPECT_EQ(scenario.text(CauseCode::Isolated),
-              "Node isolated: a-04 (no connectivity to or from 4 nodes)");
-    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-}
-
-TEST(LinkChecker, UnpingableNodeWithWorkingTcpHasBlockedUdp) {
+TEST(LinkMatrix, FailedRowIsBlockedUdpUntilTheNodeIsSuspected) {
     for (const std::size_t members : {3, 5}) {
         AnalyzerFixture scenario;
         const auto all = memberNames("a", members);
         scenario.pollAll(all);
-        probeAllLinks(scenario, all, [](poller::LinkProbed& probe) {
-            if (probe.from == "a-02" || probe.to == "a-02") {
-                fail(probe);
-            }
-            // The node does not even receive the probe request.
-            if (probe.from == "a-02") {
-                probe.verdict = poller::LinkProbed::Verdict::HelperUnresponsive;
-            }
-        });
-        EXPECT_EQ(scenario.text(CauseCode::UdpBlocked),
-                  "UDP blocked: a-02 (responds over TCP only)");
+        cutLinks(scenario, all, [](const auto& a, const auto&) { return a == "a-02"; });
+        EXPECT_EQ(scenario.text(CauseCode::UdpBlocked), "UDP blocked between a-02 and its peers");
         EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+        scenario.feed(test::suspectGossip("a-01", "a-02", "a-01"));
+        EXPECT_EQ(scenario.text(CauseCode::Isolated),
+                  "Node isolated: a-02 (running, but cut off from its peers)");
     }
 }
 
-TEST(LinkChecker, IgnoresLinksToDeadNodes) {
+TEST(LinkMatrix, IgnoresLinksToDeadNodes) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
     scenario.pollAll({"a-01", "a-02", "a-03"}, [](ViewBuilder& view) { view.dead("a-04"); });
@@ -225,7 +251,7 @@ TEST(LinkChecker, IgnoresLinksToDeadNodes) {
     EXPECT_EQ(scenario.count(CauseCode::LinkBroken), 0u) << scenario.dump();
 }
 
-TEST(LinkChecker, IgnoresUnresponsiveHelper) {
+TEST(LinkMatrix, IgnoresUnresponsiveHelper) {
     AnalyzerFixture scenario;
     scenario.pollAll(memberNames("a", 3));
     poller::LinkProbed mute = makeLinkResult("a-01", "a-02", false);

@@ -1,0 +1,207 @@
+#include "engine/diagnosis/evidence/link_matrix.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <set>
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+using LinkEntry = LinkTracker::Links::value_type;
+
+/// One node's row and column, as the names of its peers.
+struct LinkRow {
+    /// Links that have worked since the failures began.
+    std::set<std::string> working;
+    /// Links with at least kMinLinkFailures.
+    std::set<std::string> failed;
+    base::Instant recoveredAt = base::Instant::min();
+};
+using LinkRows = std::map<std::string, LinkRow>;
+
+/// Returns when the current failures began. A link that failed long before most others does not
+/// count, because successes between the two times say nothing about the later fault.
+base::Instant findOnset(const std::vector<const LinkEntry*>& failing) {
+    std::vector<base::Instant> starts;
+    for (const LinkEntry* entry : failing) {
+        starts.push_back(entry->second.firstFailure());
+    }
+    std::sort(starts.begin(), starts.end());
+    return *std::lower_bound(starts.begin(), starts.end(),
+                             starts[starts.size() / 2] - kLinkOnsetWindow);
+}
+
+/// Returns each node as a group if no link works and no single node is involved in all failures.
+NodeGroups readWholeMatrix(const LinkRows& rows) {
+    NodeGroups groups;
+    std::size_t repeated = 0;
+    for (const auto& [name, row] : rows) {
+        if (!row.working.empty()) {
+            return {};
+        }
+        groups.push_back({name});
+        repeated += row.failed.size() > 1 ? 1 : 0;
+    }
+    return repeated > 2 ? groups : NodeGroups();
+}
+
+/// Removes and returns the nodes whose links all fail although their peers have working links.
+std::vector<std::string> takeCutOffNodes(LinkRows& rows) {
+    const auto hasWorkingLink = [&rows](const std::string& peer) {
+        return !rows.at(peer).working.empty();
+    };
+    std::vector<std::string> names;
+    for (const auto& [name, row] : rows) {
+        if (row.working.empty() && std::ranges::count_if(row.failed, hasWorkingLink) > 1) {
+            names.push_back(name);
+        }
+    }
+    for (const std::string& name : names) {
+        for (const std::string& peer : rows.at(name).failed) {
+            rows.at(peer).failed.erase(name);
+        }
+        rows.erase(name);
+    }
+    return names;
+}
+
+/// Divides the nodes with failed links into groups that working links connect.
+NodeGroups findConnectedGroups(const LinkRows& rows) {
+    NodeGroups groups;
+    std::set<std::string> assigned;
+    const auto assign = [&](const std::string& name) {
+        return !rows.at(name).failed.empty() && assigned.insert(name).second;
+    };
+    for (const auto& entry : rows) {
+        if (!assign(entry.first)) {
+            continue;
+        }
+        std::vector<std::string>& group = groups.emplace_back(1, entry.first);
+        for (std::size_t i = 0; i < group.size(); ++i) {
+            const std::set<std::string>& peers = rows.at(group[i]).working;
+            std::ranges::copy_if(peers, std::back_inserter(group), assign);
+        }
+        std::sort(group.begin(), group.end());
+    }
+    std::ranges::stable_sort(groups, std::greater(), &std::vector<std::string>::size);
+    return groups;
+}
+
+/// Sets the groups and bridges if nearly all failed links run between groups of several nodes.
+void readBlocks(const LinkRows& rows, LinkPattern& pattern) {
+    NodeGroups groups = findConnectedGroups(rows);
+    if (groups.size() < 2 || groups[1].size() < 2) {
+        return;
+    }
+    std::map<std::string_view, std::size_t> groupOf;
+    for (std::size_t i = 0; i < groups.size(); ++i) {
+        for (const std::string& name : groups[i]) {
+            groupOf[name] = i;
+        }
+    }
+    std::size_t inside = 0;
+    std::size_t across = 0;
+    std::vector<std::string> bridges;
+    for (const auto& [name, row] : rows) {
+        for (const std::string& peer : row.failed) {
+            ++(groupOf[name] == groupOf[peer] ? inside : across);
+        }
+        std::set<std::size_t> reached;
+        for (const std::string& peer : row.working) {
+            if (const auto group = groupOf.find(peer); group != groupOf.end()) {
+                reached.insert(group->second);
+            }
+        }
+        if (row.failed.empty() && reached.size() > 1) {
+            bridges.push_back(name);
+        }
+    }
+    // Each link was counted at both ends.
+    if (across >= 2 * kMinBlockLinks && inside * kBlockToleranceRatio <= across) {
+        pattern.groups = std::move(groups);
+        pattern.bridges = std::move(bridges);
+    }
+}
+
+/// Returns true if the link has failed too often for chance, and both nodes have other links that
+/// work reliably.
+bool isPersistentFailure(const ClusterSnapshot& snapshot, const LinkRows& rows,
+                         const LinkEntry& entry) {
+    const auto& [names, link] = entry;
+    const auto isReliable = [&](const std::string& name) {
+        const auto row = rows.find(name);
+        return row != rows.end() && (!row->second.working.empty() || rows.size() == 2) &&
+               row->second.recoveredAt < snapshot.now() - kLinkRecoveryTime;
+    };
+    const auto isDelivered = [](const LinkResults& results) {
+        return results.failures == 0 || results.oneWayDelivered == true;
+    };
+    const bool isOneSided = link.forward.failures == 0 || link.back.failures == 0;
+    std::uint32_t required = kMinLinkFailures;
+    required += snapshot.isOneShot() ? 0 : isOneSided ? 2 : 1;
+    required += isDelivered(link.forward) && isDelivered(link.back) ? 1 : 0;
+    return link.failures() >= required && isReliable(names.first) && isReliable(names.second);
+}
+
+}  // namespace
+
+LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& links,
+                           base::Instant validFrom,
+                           const std::function<bool(const std::string&)>& isEvaluated) {
+    const auto isCurrent = [&](const std::string& name, base::Instant failedAt) {
+        return isEvaluated(name) &&
+               failedAt > findStatus(snapshot, name)->evaluation()->linkFailureCutoff;
+    };
+    std::vector<const LinkEntry*> failing;
+    for (const LinkEntry& entry : links.all()) {
+        const auto& [names, link] = entry;
+        if (link.failures() > 0 && link.lastFailure() >= validFrom &&
+            isCurrent(names.first, link.lastFailure()) &&
+            isCurrent(names.second, link.lastFailure())) {
+            failing.push_back(&entry);
+        }
+    }
+    LinkPattern pattern;
+    if (failing.empty()) {
+        return pattern;
+    }
+    pattern.since = findOnset(failing);
+    if (!snapshot.isOneShot() && snapshot.now() < pattern.since + kLinkScanTime) {
+        return pattern;
+    }
+    LinkRows rows;
+    for (const auto& [names, link] : links.all()) {
+        if (link.failures() == 0 && link.lastSuccess() >= pattern.since &&
+            isEvaluated(names.first) && isEvaluated(names.second)) {
+            for (const auto& [node, peer] : {names, std::pair(names.second, names.first)}) {
+                rows[node].working.insert(peer);
+                rows[node].recoveredAt = std::max(rows[node].recoveredAt, link.recoveredAt);
+            }
+        }
+    }
+    for (const LinkEntry* entry : failing) {
+        const auto& [names, link] = *entry;
+        for (const auto& [node, peer] : {names, std::pair(names.second, names.first)}) {
+            LinkRow& row = rows[node];
+            row.recoveredAt = std::max(row.recoveredAt, link.recoveredAt);
+            if (link.failures() >= kMinLinkFailures) {
+                row.failed.insert(peer);
+            }
+        }
+    }
+    pattern.groups = readWholeMatrix(rows);
+    if (pattern.groups.empty()) {
+        pattern.cutOffNodes = takeCutOffNodes(rows);
+        readBlocks(rows, pattern);
+    }
+    if (pattern.groups.empty()) {
+        std::ranges::copy_if(
+            failing, std::back_inserter(pattern.failedLinks),
+            [&](const LinkEntry* entry) { return isPersistentFailure(snapshot, rows, *entry); });
+    }
+    return pattern;
+}
+
+}  // namespace swimscope::diagnosis

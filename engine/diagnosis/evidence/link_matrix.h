@@ -1,0 +1,37 @@
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "engine/diagnosis/state/link_tracker.h"
+
+namespace swimscope::diagnosis {
+
+/// Groups of node names, largest first. Each group is sorted.
+using NodeGroups = std::vector<std::vector<std::string>>;
+
+/// The pattern that the failed links form. The link matrix is read as a whole, by row and column,
+/// by block and finally by cell. Each failed link belongs to the first of these that it fits. The
+/// matrix may be partly filled, so the lists contain only nodes whose links were probed.
+struct LinkPattern {
+    /// Groups with working links inside and failed links between them. If no link works at all,
+    /// each node is a group. Empty if the failures form no such block.
+    NodeGroups groups;
+    /// Nodes with working links to several groups and no failed link.
+    std::vector<std::string> bridges;
+    /// Nodes whose links all fail, while their peers have working links.
+    std::vector<std::string> cutOffNodes;
+    /// The remaining links that fail persistently.
+    std::vector<const LinkTracker::Links::value_type*> failedLinks;
+    /// When the failures began.
+    base::Instant since{};
+};
+
+/// Returns the pattern of the current failures. `isEvaluated` selects the nodes to consider.
+/// Failures before `validFrom` are ignored.
+LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& links,
+                           base::Instant validFrom,
+                           const std::function<bool(const std::string&)>& isEvaluated);
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,116 @@
+#include "engine/diagnosis/rules/network/group_text.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "engine/apps/app_protocol.h"
+
+namespace swimscope::diagnosis {
+
+namespace {
+
+/// Limits that keep a title short.
+constexpr std::size_t kMaxGroupTagsLength = 32;
+constexpr std::size_t kMaxGroupsInTitle = 6;
+
+/// Returns the values that each tag has among `names`. A missing tag counts as an empty value.
+std::map<std::string, std::set<std::string>> collectTagValues(
+    const ClusterSnapshot& snapshot, const std::vector<std::string>& names) {
+    std::map<std::string, std::set<std::string>> values;
+    std::map<std::string, std::size_t> counts;
+    std::size_t total = 0;
+    for (const std::string& name : names) {
+        const MemberStatus* status = findStatus(snapshot, name);
+        if (!status || status->isSwimscopeNode()) {
+            continue;
+        }
+        ++total;
+        // Most tags of Consul and Nomad are internal settings.
+        const bool isAgent = !status->role()->nodeId.empty();
+        for (const auto& [key, value] : apps::readTags(status->identity()->meta())) {
+            if (!isAgent || key == "dc" || key == "region" || key == "segment") {
+                values[key].insert(value);
+                ++counts[key];
+            }
+        }
+    }
+    for (const auto& [key, count] : counts) {
+        if (count < total) {
+            values[key].emplace();
+        }
+    }
+    return values;
+}
+
+}  // namespace
+
+std::string findGroupTags(const RuleContext& context) {
+    const NodeGroups& groups = context.evidence.connectivity.groups;
+    if (groups.back().size() < 2) {
+        return {};
+    }
+    std::vector<std::map<std::string, std::set<std::string>>> others;
+    for (const auto& group : groups) {
+        others.push_back(collectTagValues(context.snapshot, group));
+    }
+    const auto smallest = std::move(others.back());
+    others.pop_back();
+    std::string best;
+    for (const auto& [key, values] : smallest) {
+        const std::string tag = key + "=" + *values.begin();
+        bool isUnique = values.size() == 1 && tag.size() <= kMaxGroupTagsLength;
+        bool isUniform = true;
+        std::string all;
+        for (auto& group : others) {
+            isUnique = isUnique && !group[key].contains(*values.begin());
+            isUniform = isUniform && group[key].size() == 1;
+            all += isUniform ? key + "=" + *group[key].begin() + " | " : "";
+        }
+        if (isUnique && isUniform && all.size() + tag.size() <= kMaxGroupTagsLength) {
+            return all + tag;
+        }
+        best = isUnique && best.empty() ? tag : best;
+    }
+    return best;
+}
+
+std::string formatGroupSizes(const NodeGroups& groups) {
+    std::string sizes = std::to_string(groups[0].size());
+    for (std::size_t i = 1; i < groups.size() && i < kMaxGroupsInTitle; ++i) {
+        sizes += " + " + std::to_string(groups[i].size());
+    }
+    return groups.size() > kMaxGroupsInTitle ? sizes + " + ..." : sizes;
+}
+
+void addGroups(const RuleContext& context, FindingBuilder& finding) {
+    const NodeGroups& groups = context.evidence.connectivity.groups;
+    for (std::size_t i = 0; i < groups.size(); ++i) {
+        finding.evidence(phrase("Group {0}: {1}", i + 1, formatList(groups[i], 12)))
+            .nodes(groups[groups.size() - 1 - i]);
+    }
+}
+
+void addAffectedNodes(const RuleContext& context, FindingBuilder& finding) {
+    for (const auto& [member, node] : context.evidence.nodes) {
+        // A node that has not been contacted yet may be running in another group.
+        const bool mayRun =
+            node.reach ? !node.reach->isUnresponsive() : !node.facts.has(Fact::AddressUnknown);
+        if (mayRun && node.facts.hasAny({Fact::ReportedDead, Fact::ReportedSuspect, Fact::Missing,
+                                         Fact::RepeatedRefutes})) {
+            finding.node(node.name());
+        }
+    }
+}
+
+Phrase formatMergeAdvice(const RuleContext& context) {
+    return context.evidence.cluster.has(Fact::RunsSerf)
+               ? phrase(
+                     "The agents retry failed nodes and merge by themselves once the network "
+                     "works.")
+               : phrase(
+                     "memberlist does not retry dead nodes. Unless the application rejoins "
+                     "periodically, join the nodes again once the network works.");
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,94 @@
+#include "engine/diagnosis/state/link_tracker.h"
+
+#include "engine/diagnosis/limits.h"
+
+namespace swimscope::diagnosis {
+
+base::Duration LinkResults::rtt() const {
+    return *std::min_element(
+        rtts.begin(), rtts.begin() + static_cast<std::ptrdiff_t>(std::min(rttCount, kRttSamples)));
+}
+
+base::Instant PeerLink::firstFailure() const {
+    return std::min(forward.failures > 0 ? forward.firstFailure : base::Instant::max(),
+                    back.failures > 0 ? back.firstFailure : base::Instant::max());
+}
+
+const LinkResults* PeerLink::findOnlyFailedDirection() const {
+    const auto failsAlone = [](const LinkResults& failed, const LinkResults& other) {
+        return other.failures > 0 ? failed.oneWayDelivered == false && other.oneWayDelivered == true
+                                  : other.lastSuccess >= failed.firstFailure;
+    };
+    return forward.failures > 0 && failsAlone(forward, back) ? &forward
+           : back.failures > 0 && failsAlone(back, forward)  ? &back
+                                                             : nullptr;
+}
+
+void LinkTracker::handleLinkProbe(base::Instant now, const poller::LinkProbed& probe) {
+    const bool isSuccess = probe.verdict == poller::LinkProbed::Verdict::Reachable;
+    if ((!isSuccess && !probe.isLinkFailure()) ||
+        (m_links.size() >= kMaxLinks && !find(probe.from, probe.to))) {
+        return;
+    }
+    PeerLink& link = m_links[std::minmax(probe.from, probe.to)];
+    LinkResults& results = probe.from < probe.to ? link.forward : link.back;
+    if (isSuccess) {
+        link.recoveredAt = std::exchange(results.failures, 0) > 0 ? now : link.recoveredAt;
+        results.lastSuccess = now;
+        results.oneWayDelivered.reset();
+        if (probe.rtt) {
+            results.rtts[results.rttCount++ % kRttSamples] = *probe.rtt;
+        }
+        return;
+    }
+    results.firstFailure = results.failures == 0 ? now : results.firstFailure;
+    results.lastFailure = now;
+    if (probe.oneWayDelivered) {
+        // A one-way test repeats the result of the failed probe, which must not count twice.
+        results.oneWayDelivered = probe.oneWayDelivered;
+        results.failures = std::max(results.failures, 1u);
+    } else {
+        ++results.failures;
+    }
+}
+
+void LinkTracker::handlePing(const poller::PingCompleted& ping) {
+    if (ping.payload.empty() ||
+        (m_coordinates.size() >= kMaxTracked && !m_coordinates.contains(ping.node))) {
+        return;
+    }
+    if (const auto coordinate = apps::decodeAckPayload(ping.payload)) {
+        m_coordinates[ping.node] = *coordinate;
+    }
+}
+
+void LinkTracker::prune(base::Instant now) {
+    std::erase_if(m_links, [now](const auto& entry) {
+        return std::max(entry.second.lastFailure(), entry.second.lastSuccess()) <
+               now - kLinkRetention;
+    });
+}
+
+const PeerLink* LinkTracker::find(const std::string& a, const std::string& b) const {
+    const auto known = m_links.find(std::minmax(a, b));
+    return known == m_links.end() ? nullptr : &known->second;
+}
+
+const apps::Coordinate* LinkTracker::findCoordinate(const std::string& node) const {
+    const auto known = m_coordinates.find(node);
+    return known == m_coordinates.end() ? nullptr : &known->second;
+}
+
+LinkCoverage LinkTracker::coverage(const ClusterSnapshot& snapshot) const {
+    const VerdictCounts& counts = snapshot.memberIndex().counts;
+    const std::size_t live = counts.alive + counts.suspect + counts.disputed;
+    const std::size_t possible = live < 2 ? 0 : live * (live - 1);
+    std::size_t tested = 0;
+    for (const auto& [names, link] : m_links) {
+        tested += link.forward.lastResult() > base::Instant::min() ? 1 : 0;
+        tested += link.back.lastResult() > base::Instant::min() ? 1 : 0;
+    }
+    return {std::min(tested, possible), possible};
+}
+
+}  // namespace swimscope::diagnosis

@@ -1,0 +1,97 @@
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "engine/apps/serf/coordinate.h"
+#include "engine/diagnosis/state/cluster_snapshot.h"
+#include "engine/diagnosis/thresholds.h"
+#include "engine/poller/event.h"
+
+namespace swimscope::diagnosis {
+
+/// Numbers of directed links between live nodes.
+struct LinkCoverage {
+    /// Links with a conclusive result that is at most kLinkRetention old.
+    std::size_t tested = 0;
+    std::size_t possible = 0;
+};
+
+/// The results of the indirect probes from one node to another.
+struct LinkResults {
+    /// Number of consecutive failures, and the times of the first and the last of them.
+    std::uint32_t failures = 0;
+    base::Instant firstFailure{};
+    base::Instant lastFailure = base::Instant::min();
+    base::Instant lastSuccess = base::Instant::min();
+    /// Whether packets arrive in this direction. Set only while the probes fail.
+    std::optional<bool> oneWayDelivered;
+    /// The last kRttSamples round-trip times, as a ring buffer.
+    std::array<base::Duration, kRttSamples> rtts{};
+    std::size_t rttCount = 0;
+
+    base::Instant lastResult() const { return std::max(lastFailure, lastSuccess); }
+    /// Returns the minimum of the stored RTTs, which ignores load spikes. Requires `rttCount` > 0.
+    base::Duration rtt() const;
+};
+
+/// The probe results for an unordered pair of nodes.
+struct PeerLink {
+    /// Probes from the node with the lower name, and probes to that node.
+    LinkResults forward;
+    LinkResults back;
+    /// When a probe last succeeded after a failure.
+    base::Instant recoveredAt = base::Instant::min();
+
+    std::uint32_t failures() const { return forward.failures + back.failures; }
+    base::Instant firstFailure() const;
+    /// Returns the direction that fails while the other one is known to work, or null.
+    const LinkResults* findOnlyFailedDirection() const;
+    base::Instant lastFailure() const { return std::max(forward.lastFailure, back.lastFailure); }
+    base::Instant lastSuccess() const { return std::max(forward.lastSuccess, back.lastSuccess); }
+};
+
+/// The most recent evaluations in which nodes were separated from each other.
+struct SeparationHistory {
+    /// The member views formed several groups.
+    base::Instant viewsDivergedAt = base::Instant::min();
+    /// Nodes of one cluster were cut off from each other, according to views or probes.
+    base::Instant separatedAt = base::Instant::min();
+
+    void record(base::Instant now, bool haveViewsDiverged, bool areNodesSeparated) {
+        viewsDivergedAt = haveViewsDiverged ? now : viewsDivergedAt;
+        separatedAt = areNodesSeparated ? now : separatedAt;
+    }
+};
+
+/// Stores the conclusive results of indirect probes, for at most kMaxLinks pairs of nodes.
+class LinkTracker {
+public:
+    /// By the two node names in ascending order.
+    using Links = std::map<std::pair<std::string, std::string>, PeerLink>;
+
+    void handleLinkProbe(base::Instant now, const poller::LinkProbed& probe);
+    /// Stores the Serf coordinate in the ack, if there is one.
+    void handlePing(const poller::PingCompleted& ping);
+    /// Removes the links that have had no result for kLinkRetention.
+    void prune(base::Instant now);
+
+    const Links& all() const { return m_links; }
+    /// Returns the link between two nodes in either order, or null if it has no result.
+    const PeerLink* find(const std::string& a, const std::string& b) const;
+    /// Returns the node's Serf coordinate, or null if it is unknown.
+    const apps::Coordinate* findCoordinate(const std::string& node) const;
+    LinkCoverage coverage(const ClusterSnapshot& snapshot) const;
+
+private:
+    Links m_links;
+    /// At most kMaxTracked entries.
+    std::map<std::string, apps::Coordinate> m_coordinates;
+};
+
+}  // namespace swimscope::diagnosis
