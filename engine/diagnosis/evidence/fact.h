@@ -199,8 +199,8 @@ private:
 };
 
 /// The symptoms that a node has while it is down or cannot be contacted.
-inline constexpr Facts kOutageSymptoms{Fact::ReportedDead, Fact::ReportedSuspect, Fact::Missing,
-                                       Fact::Reaped,       Fact::FetchFailed,     Fact::NoAck,
-                                       Fact::LinkDown,     Fact::PortClosed};
+inline constexpr Facts kNoContactSymptoms{Fact::ReportedDead, Fact::ReportedSuspect, Fact::Missing,
+                                          Fact::Reaped,       Fact::FetchFailed,     Fact::NoAck,
+                                          Fact::LinkDown,     Fact::PortClosed};
 
 }  // namespace swimscope::diagnosis

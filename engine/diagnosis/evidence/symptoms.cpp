@@ -198,10 +198,10 @@ private:
         if (!reach || status.verdict() == Verdict::Left) {
             return;
         }
-        // With periodic polling, ignore fetch failures that predate the node's current state, such
-        // as those from an outage that has ended.
+        // With periodic polling, ignore fetch failures from an outage that has ended.
         if (reach->isFetchFailing() &&
-            (m_snapshot.isOneShot() || reach->lastFailureAt >= status.verdictSince())) {
+            (m_snapshot.isOneShot() || status.verdict() != Verdict::Alive ||
+             reach->lastFailureAt >= status.verdictSince())) {
             const bool isConfirmed = m_snapshot.isOneShot() ||
                                      reach->isFetchFailingPersistently(m_snapshot.now()) ||
                                      reach->isConnectionRefused() ||

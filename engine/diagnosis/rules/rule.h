@@ -98,11 +98,6 @@ struct CandidateClause {
     base::Phrase check = {};
 };
 
-/// The symptoms of a node that cannot exchange messages with its peers.
-inline constexpr Facts kNoContactSymptoms{Fact::ReportedDead, Fact::ReportedSuspect, Fact::Missing,
-                                          Fact::Reaped,       Fact::FetchFailed,     Fact::NoAck,
-                                          Fact::LinkDown};
-
 enum class RuleKind : std::uint8_t {
     /// A finding is omitted if earlier findings already explain all of its symptoms.
     Cause,

@@ -41,7 +41,7 @@ Rule makeAddressFamilyRule() {
     return {
         .code = "address-family",
         .severity = Severity::Warning,
-        .explains = kOutageSymptoms | Facts{RepeatedRefutes},
+        .explains = kNoContactSymptoms | Facts{RepeatedRefutes},
         .cluster = {.report = reportAddressFamily},
         .holdTime = kIntermittentHoldTime,
     };

@@ -49,7 +49,7 @@ Rule makeBadAdvertiseAddressRule() {
         .code = "bad-advertise-address",
         .severity = Severity::Warning,
         .kind = RuleKind::IndependentCause,
-        .explains = kOutageSymptoms | Facts{Renamed, RepeatedRefutes, PingLoss},
+        .explains = kNoContactSymptoms | Facts{Renamed, RepeatedRefutes, PingLoss},
         .cluster = {.report = reportBadAdvertiseAddresses},
         .candidate =
             {.requiresAny = {NeverResponded, RespondsElsewhere},

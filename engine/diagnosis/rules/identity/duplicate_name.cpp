@@ -136,7 +136,7 @@ Rule makeDuplicateNameRule() {
         .code = "duplicate-name",
         .severity = Severity::Warning,
         .kind = RuleKind::IndependentCause,
-        .explains = kOutageSymptoms | Facts{Renamed, RepeatedRefutes, PingLoss},
+        .explains = kNoContactSymptoms | Facts{Renamed, RepeatedRefutes, PingLoss},
         .cluster = {.report = reportDuplicateNames},
         .probes = {Probe::Poll},
         .holdTime = kIntermittentHoldTime,

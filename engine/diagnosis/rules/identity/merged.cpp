@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "engine/diagnosis/rules/rule.h"
 
@@ -32,6 +33,48 @@ void reportMixedProducts(const ClusterSnapshot& snapshot, Reporter& out) {
                 .evidence(formatLabeledNames(base::verbatim(product), names))
                 .evidence(formatLabeledNames(base::verbatim(usual->first), usual->second));
         }
+    }
+}
+
+/// Reports Alertmanager replicas that gossip with each other but have no organization in common.
+void reportDisjointReplicas(const RuleContext& context, Reporter& out) {
+    struct Group {
+        std::set<std::string> organizations;
+        std::vector<std::string> names;
+    };
+    std::vector<Group> groups;
+    for (const auto& [name, replica] : context.store.appStates.replicas()) {
+        if (!context.snapshot.findResponder(name)) {
+            continue;
+        }
+        Group joined{replica.organizations, {name}};
+        std::erase_if(groups, [&joined](const Group& group) {
+            const bool overlaps = std::ranges::any_of(
+                group.organizations,
+                [&joined](const std::string& id) { return joined.organizations.contains(id); });
+            if (overlaps) {
+                joined.organizations.insert(group.organizations.begin(), group.organizations.end());
+                joined.names.insert(joined.names.begin(), group.names.begin(), group.names.end());
+            }
+            return overlaps;
+        });
+        groups.push_back(std::move(joined));
+    }
+    if (groups.size() < 2) {
+        return;
+    }
+    FindingBuilder& finding = out.add("organizations").severity(Severity::Warning);
+    finding.text(phrase("Alertmanager replicas share no state (different organizations)"))
+        .advice(phrase(
+            "Set the same organizations on replicas that should work together. Run Grafana "
+            "and Prometheus Alertmanagers in separate clusters, because they never share state. "
+            "Until then, each group sends its own copy of every notification."));
+    for (const auto& [organizations, names] : groups) {
+        finding.nodes(names).evidence(
+            organizations.contains("")
+                ? phrase("{0}: Prometheus Alertmanager", formatList(names, 16))
+                : phrase("{0}: Grafana organization {1}", formatList(names, 16),
+                         formatList({organizations.begin(), organizations.end()}, 16)));
     }
 }
 
@@ -93,6 +136,7 @@ void reportMerges(const RuleContext& context, Reporter& out) {
     if (!snapshot.memberIndex().hasSingleProduct) {
         reportMixedProducts(snapshot, out);
     }
+    reportDisjointReplicas(context, out);
     if (!snapshot.memberIndex().hasNewMembers ||
         (context.store.names.reverseProbes().empty() &&
          context.evidence.nodesWith({Fact::HasSuccessor}).empty())) {

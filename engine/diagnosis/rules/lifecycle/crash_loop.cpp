@@ -39,7 +39,7 @@ Rule makeCrashLoopRule() {
         .code = "crash-loop",
         .severity = Severity::Critical,
         .kind = RuleKind::IndependentCause,
-        .explains = kOutageSymptoms | Facts{Restarted, Renamed, PingLoss, RepeatedRefutes},
+        .explains = kNoContactSymptoms | Facts{Restarted, Renamed, PingLoss, RepeatedRefutes},
         .cluster = {.report = reportCrashLoops},
         .candidate = {.requiresAny = {Restarted}, .check = phrase("The logs of the node")},
         .holdTime = kIntermittentHoldTime,

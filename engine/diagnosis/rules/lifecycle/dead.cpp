@@ -51,7 +51,7 @@ Rule makeDeadRule() {
     return {
         .code = "dead",
         .severity = Severity::Critical,
-        .explains = kOutageSymptoms,
+        .explains = kNoContactSymptoms,
         .node = {.requiresAll = {FailureConfirmed},
                  .requiresAny = {ProcessExited, HostSilent},
                  .excludedBy = {Answers, IsSwimscope, HasSuccessor, ReturnExpected, Restarted,

@@ -37,7 +37,7 @@ Rule makeReplacedRule() {
         .code = "replaced",
         .severity = Severity::Info,
         .kind = RuleKind::IndependentCause,
-        .explains = kOutageSymptoms | Facts{Renamed, PingLoss},
+        .explains = kNoContactSymptoms | Facts{Renamed, PingLoss},
         .cluster = {.report = reportReplacedNodes},
     };
 }

@@ -26,7 +26,7 @@ void reportRestarts(const RuleContext& context, Reporter& out) {
     }
     for (const NodeEvidence* node : returned) {
         // The restart does not explain symptoms that remain after the node had time to rejoin.
-        if (node->facts.has(Fact::Rejoining) || !node->facts.hasAny(kOutageSymptoms)) {
+        if (node->facts.has(Fact::Rejoining) || !node->facts.hasAny(kNoContactSymptoms)) {
             finding.node(node->name());
         }
     }
@@ -55,7 +55,7 @@ Rule makeRestartingRule() {
         .code = "restarting",
         .severity = Severity::Info,
         .kind = RuleKind::IndependentCause,
-        .explains = kOutageSymptoms,
+        .explains = kNoContactSymptoms,
         .cluster = {.report = reportRestarts},
         .candidate = {.requiresAny = {PortClosed}, .check = phrase("The return of the node")},
     };

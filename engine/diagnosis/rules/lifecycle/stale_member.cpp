@@ -74,8 +74,66 @@ void reportUnreapedEntry(const ClusterSnapshot& snapshot, const NodeEvidence& no
     }
 }
 
+/// Returns the agents whose Serf member list has `node` with this status.
+std::vector<std::string> findSerfReporters(const RuleContext& context, std::string_view node,
+                                           apps::SerfStatus status) {
+    std::vector<std::string> names;
+    for (const auto& [name, agent] : context.store.appStates.serf().agents()) {
+        if (agent.lists && agent.lists->findStatus(node) == status &&
+            context.snapshot.findResponder(name)) {
+            names.push_back(name);
+        }
+    }
+    return names;
+}
+
+/// Reports a node that has left for most Serf agents and is failed for the others.
+void reportStaleFailedEntry(const RuleContext& context, std::string_view node, base::Instant since,
+                            Reporter& out) {
+    const std::vector<std::string> left = findSerfReporters(context, node, apps::SerfStatus::Left);
+    std::vector<std::string> failed = findSerfReporters(context, node, apps::SerfStatus::Failed);
+    std::erase_if(failed, [&](const std::string& agent) {
+        return !out.awaitPoll(context.snapshot, agent,
+                              context.store.appStates.serf().findAgent(agent)->polledAt,
+                              since + context.snapshot.gossipPropagationTime());
+    });
+    if (failed.empty() || failed.size() > left.size()) {
+        return;
+    }
+    out.add(node)
+        .culprit(node)
+        .nodes(failed)
+        .text(plural(failed.size(), "Stale entry: {0} has left, but {1} still lists it as failed",
+                     "Stale entry: {0} has left, but {1} still list it as failed", node,
+                     formatList(failed)))
+        .evidence(formatLabeledNames(phrase("Listed as left by"), left))
+        .evidence(phrase("Agents keep trying to reconnect to a failed node and would readmit it"))
+        .advice(
+            phrase("Check that {0} is permanently gone. If it is, run force-leave for it on {1}.",
+                   node, failed.front()));
+}
+
+/// Reports the dead entry of a node that Serf lists as left, which is the result of a force-leave.
+void reportForcedLeave(const ClusterSnapshot& snapshot, const NodeEvidence& node,
+                       const ObserversByState& sides, Reporter& out) {
+    const std::vector<std::string> reporters = snapshot.responderNames(sides.dead);
+    out.add(node.name())
+        .severity(Severity::Info)
+        .culprit(node.name())
+        .nodes(reporters)
+        .text(plural(reporters.size(),
+                     "Stale entry: {0} was forced to leave, but {1} lists it as dead",
+                     "Stale entry: {0} was forced to leave, but {1} list it as dead", node.name(),
+                     formatList(reporters)))
+        .evidence(phrase("No node lists the entry as alive, so it cannot be revived"))
+        .advice(phrase("No action is needed. Dead entries are reaped after 30 to 60 seconds."));
+}
+
 void reportStaleMembers(const RuleContext& context, Reporter& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
+    for (const auto& [node, since] : context.store.appStates.serf().listStatusConflicts()) {
+        reportStaleFailedEntry(context, node, since, out);
+    }
     for (const NodeEvidence* node :
          context.evidence.nodesWith({}, {Fact::Answers, Fact::IsSwimscope})) {
         const Tally tally = snapshot.matrix().tally(node->member);
@@ -88,6 +146,8 @@ void reportStaleMembers(const RuleContext& context, Reporter& out) {
         const ObserversByState sides = snapshot.observersByState(node->member);
         if (tally.liveCount() > 0) {
             reportStaleAliveEntry(snapshot, *node, sides, out);
+        } else if (tally.dead > 0 && node->status.serfStatus() == "left") {
+            reportForcedLeave(snapshot, *node, sides, out);
         } else if (node->status.verdict() == Verdict::Left) {
             reportUnreapedEntry(snapshot, *node, sides, out);
         }
@@ -101,7 +161,7 @@ Rule makeStaleMemberRule() {
     return {
         .code = "stale-member",
         .severity = Severity::Warning,
-        .explains = kOutageSymptoms,
+        .explains = kNoContactSymptoms,
         .cluster = {.excludedBy = {RecentlyDiverged}, .report = reportStaleMembers},
         .page = Headline::Page::MemberViews,
     };

@@ -48,6 +48,7 @@ void describeSymptom(const Symptom& symptom, bool isRunning, FindingBuilder& fin
             break;
         case Fact::FetchFailed:
         case Fact::PingLoss:
+        case Fact::LateAcks:
         case Fact::NoAck:
             finding.text(phrase("Missing responses from {0}", name))
                 .advice(phrase("Check the network between this host and {0}.", name));
@@ -142,7 +143,8 @@ Rule makeSuspectedRule() {
         .code = "suspected",
         .severity = Severity::Warning,
         .kind = RuleKind::Symptom,
-        .explains = kOutageSymptoms | Facts{PingLoss, RepeatedRefutes, Restarted, Renamed},
+        .explains =
+            kNoContactSymptoms | Facts{PingLoss, LateAcks, RepeatedRefutes, Restarted, Renamed},
         .cluster = {.report = reportSuspectedNodes},
         .probes = {Probe::Poll},
         .holdTime = kPollRoundHoldTime,
