@@ -39,7 +39,7 @@ struct VerdictCounts {
 
 /// A one-sentence summary of the cluster and the page that shows the details.
 struct Headline {
-    enum class Page : std::uint8_t { Nodes, MemberViews, Connectivity, Findings };
+    enum class Page : std::uint8_t { Nodes, MemberViews, Connectivity, Findings, Checks };
     /// True if no problem was found, no check is pending and no node was skipped.
     bool healthy = false;
     Severity severity = Severity::Info;

@@ -64,17 +64,29 @@ Phrase formatPoolName(const PoolSummary& pool) {
                : plural(count, "{0}, datacenter {1}", "{0}, datacenters {1}", name, places);
 }
 
-std::vector<Phrase> formatPoolDetails(const PoolSummary& pool) {
-    std::vector<Phrase> details;
+Phrase formatPool(const PoolSummary& pool) {
+    Phrase text = phrase("{0}: {1}", formatPoolName(pool), formatObserverCount(pool.nodeCount));
     if (const std::size_t total = std::max(pool.aliveServers, pool.expectedServers); total > 0) {
-        details.push_back(plural(total, "{0} of {1} server alive", "{0} of {1} servers alive",
-                                 pool.aliveServers, total));
+        text = plural(total, "{0}, {1} of {2} server alive", "{0}, {1} of {2} servers alive", text,
+                      pool.aliveServers, total);
     }
     if (!pool.announcedLeader.empty()) {
-        details.push_back(phrase("last announced leader {0}", pool.announcedLeader));
-        details.push_back(counted(pool.elections, "{0} election", "{0} elections"));
+        text = plural(pool.elections, "{0}, last announced leader {1}, {2} election",
+                      "{0}, last announced leader {1}, {2} elections", text, pool.announcedLeader,
+                      pool.elections);
     }
-    return details;
+    return text;
+}
+
+std::vector<Phrase> formatCandidates(const Finding& finding) {
+    std::vector<Phrase> lines;
+    for (const Candidate& candidate : finding.candidates) {
+        const std::string code = causeName(candidate.cause);
+        lines.push_back(candidate.check.empty()
+                            ? base::verbatim(code)
+                            : phrase("{0} (deciding check: {1})", code, candidate.check));
+    }
+    return lines;
 }
 
 Phrase formatObserverCount(std::size_t count) {

@@ -30,8 +30,10 @@ Phrase formatReport(const std::vector<std::string>& reporters, wire::NodeState s
 Phrase formatLabeledNames(const Phrase& description, const std::vector<std::string>& names);
 /// Formats the application, pool and datacenters, for example "Consul LAN pool, datacenter dc1".
 Phrase formatPoolName(const PoolSummary& pool);
-/// Formats the servers, the last announced leader and the elections, as far as they are known.
-std::vector<Phrase> formatPoolDetails(const PoolSummary& pool);
+/// Formats the pool's name, size, servers, last announced leader and elections, as far as known.
+Phrase formatPool(const PoolSummary& pool);
+/// Formats each candidate of a finding, for example "mtu (deciding check: padded pings)".
+std::vector<Phrase> formatCandidates(const Finding& finding);
 /// Formats a time as "2025-11-23 00:00:00 UTC".
 std::string formatUtcTime(std::chrono::system_clock::time_point time);
 /// Formats a count such as "3 nodes".

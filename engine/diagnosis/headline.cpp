@@ -143,7 +143,7 @@ Headline summarizeNormalState(const ClusterStatus& status) {
         headline.text =
             phrase("{0} discovered, none polled yet", counted(expected, "{0} node", "{0} nodes"));
     } else if (status.skippedNodeCount > 0) {
-        headline.page = Headline::Page::Findings;
+        headline.page = Headline::Page::Checks;
         headline.text = phrase("Partly checked: {0} of {1} not polled, no issues found in the rest",
                                status.skippedNodeCount, counted(expected, "{0} node", "{0} nodes"));
     } else if (responding < expected && !isComplete) {
@@ -161,13 +161,13 @@ Headline summarizeNormalState(const ClusterStatus& status) {
                          counted(expected, "{0} node responding", "{0} nodes responding"),
                          formatList(addresses));
     } else if (!isComplete) {
-        headline.page = Headline::Page::Findings;
+        headline.page = Headline::Page::Checks;
         headline.text = phrase("Checks in progress: {0} alive, no issues found so far",
                                counted(expected, "{0} node", "{0} nodes"));
     } else {
         const std::size_t views = status.matrix.responderCount();
         headline.healthy = true;
-        headline.page = Headline::Page::Findings;
+        headline.page = Headline::Page::Checks;
         headline.text = expected == 1 ? phrase("Healthy: 1 node alive")
                         : views < expected
                             ? phrase("Healthy: all {0} nodes alive, {1} sampled", expected,
@@ -214,7 +214,7 @@ Headline makeHeadline(const ClusterStatus& status) {
                 return member != nullptr && member->isDeadWithoutAddress();
             });
         // A node without a known address appears in no member list. Link to the Findings page,
-        // which offers to look up the address.
+        // which explains its absence.
         headline.page = lost ? Headline::Page::Findings : headline.page;
         return headline;
     }

@@ -210,9 +210,16 @@ void SessionBridge::ping(const QString& node) {
 }
 
 void SessionBridge::pollNow() {
-    // A PollCluster command without seeds uses the session's seeds and leaves the poll interval
-    // unchanged.
-    submit(session::SessionCommand{poller::PollerCommand{poller::PollCluster{}}});
+    submit(session::RefreshCommand{});
+}
+
+void SessionBridge::setPolling(const session::SetPollingCommand& command) {
+    submit(command);
+}
+
+void SessionBridge::includeSkippedNodes() {
+    // A PollCluster command without seeds uses the session's seeds and interval.
+    submit(poller::PollerCommand{poller::PollCluster{{}, {}, /*anySubnet=*/true}});
 }
 
 void SessionBridge::setAccessMode(AccessMode mode) {

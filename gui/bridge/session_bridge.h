@@ -71,8 +71,11 @@ public:
 
     void send(const OutgoingMessage& message);
     void ping(const QString& node);
-    /// Polls all nodes once. Applies to Observe mode.
+    /// Polls all nodes once, even while polling is paused.
     void pollNow();
+    void setPolling(const session::SetPollingCommand& command);
+    /// Polls the nodes outside the seeds' networks too, for the rest of the session.
+    void includeSkippedNodes();
     /// Changes the access mode of the running session. In Join mode, this contacts the seeds again.
     void setAccessMode(AccessMode mode);
     /// Marks dead nodes as acknowledged by the user, or removes that mark.

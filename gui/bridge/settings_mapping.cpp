@@ -88,6 +88,7 @@ base::Result<session::LiveSettings> toLiveSettings(const ConnectionSettings& set
     mapped.seeds = collectSeeds(settings);
     mapped.allowMerge = settings.allowMerge;
     mapped.keys = collectKeys(settings);
+    mapped.rateLimit = settings.rateLimit.value_or(mapped.rateLimit);
     mapped.stateFile = settings.stateFile.toStdString();
     mapped.allowServerTags = settings.allowServerTags;
     for (auto tag = settings.tags.begin(); tag != settings.tags.end(); ++tag) {

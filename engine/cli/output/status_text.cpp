@@ -185,12 +185,7 @@ std::string changeText(const diagnosis::Change& change, const WallAnchor& now,
 std::string poolsText(std::span<const diagnosis::PoolSummary> pools) {
     std::string text;
     for (const diagnosis::PoolSummary& pool : pools) {
-        std::string line = diagnosis::formatPoolName(pool).english() + ": " +
-                           diagnosis::formatObserverCount(pool.nodeCount).english();
-        for (const std::string& detail : base::english(diagnosis::formatPoolDetails(pool))) {
-            line += ", " + detail;
-        }
-        text += printable(line) + "\n";
+        text += printable(diagnosis::formatPool(pool).english()) + "\n";
     }
     return text;
 }
@@ -209,11 +204,8 @@ std::string checksText(std::span<const diagnosis::Check> checks, const TextStyle
 
 std::string candidatesText(const diagnosis::Finding& finding) {
     std::string text;
-    for (const diagnosis::Candidate& candidate : finding.candidates) {
-        text += std::string("    Possible cause: ") + diagnosis::causeName(candidate.cause) +
-                (candidate.check.empty()
-                     ? "\n"
-                     : " (deciding check: " + printable(candidate.check.english()) + ")\n");
+    for (const std::string& line : base::english(diagnosis::formatCandidates(finding))) {
+        text += "    Possible cause: " + printable(line) + "\n";
     }
     return text;
 }

@@ -179,6 +179,10 @@ void PageNavigator::showHeadlinePage() {
             showPage(SideBar::Findings);
             m_widgets.pages->findings().select(0);
             return;
+        case TargetPage::Checks:
+            showPage(SideBar::Findings);
+            m_widgets.pages->findings().showChecks();
+            return;
         case TargetPage::Nodes:
             break;
     }

@@ -131,6 +131,7 @@ ConnectionSettings toConnectionSettings(const CLI::App& app, const session::Live
     settings.advertise = QString::fromStdString(live.advertise);
     settings.label = QString::fromStdString(live.label);
     settings.app = QString::fromStdString(live.app);
+    settings.rateLimit = live.rateLimit;
     settings.timing = givenValue(app, "--timing", settings.timing);
     settings.meta = givenValue(app, "--meta", settings.meta);
     for (const base::Bytes& key : live.keys) {

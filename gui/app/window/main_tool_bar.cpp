@@ -31,6 +31,21 @@ QToolButton* makeToolButton(QWidget* parent, QAction* action, Qt::ToolButtonStyl
     return button;
 }
 
+QWidget* makePollingControls(QWidget* parent, const WindowMenus& menus) {
+    auto* controls = makeWidget<QWidget>(parent, QStringLiteral("pollingControls"));
+    QToolButton* refresh = makeToolButton(controls, menus.refresh, Qt::ToolButtonTextBesideIcon);
+    auto* settings = makeWidget<QMenu>(refresh, QStringLiteral("pollingMenu"));
+    settings->addMenu(menus.pollInterval);
+    settings->addMenu(menus.rateLimit);
+    refresh->setMenu(settings);
+    refresh->setPopupMode(QToolButton::MenuButtonPopup);
+    makeRowLayout(
+        controls,
+        {refresh, makeToolButton(controls, menus.pausePolling, Qt::ToolButtonTextBesideIcon)},
+        {.margins = {12, 0, 0, 0}, .spacing = 6});
+    return controls;
+}
+
 }  // namespace
 
 MainToolBar::MainToolBar(NodeTableModel& nodes, const WindowMenus& menus,
@@ -42,6 +57,7 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const WindowMenus& menus,
     m_cluster = makeButton(row, QStringLiteral("clusterButton"));
     m_cluster->setFont(fontForRole(FontRole::Heading));
     m_cluster->setIconSize({18, 10});
+    m_polling = makePollingControls(row, menus);
     m_counts = new StateCounts(nodes, row);
     QToolButton* connectTo = makeToolButton(row, menus.connectTo, Qt::ToolButtonTextBesideIcon);
     auto* saved = makeWidget<QMenu>(connectTo, QStringLiteral("savedMenu"));
@@ -52,7 +68,7 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const WindowMenus& menus,
     makeRowLayout(
         row,
         {m_cluster, connectTo, makeToolButton(row, menus.disconnect, Qt::ToolButtonTextBesideIcon),
-         Stretch{}, m_counts, makeToolButton(row, menus.find, Qt::ToolButtonIconOnly),
+         m_polling, Stretch{}, m_counts, makeToolButton(row, menus.find, Qt::ToolButtonIconOnly),
          makeToolButton(row, menus.details, Qt::ToolButtonIconOnly)},
         {.margins = {12, 0, 12, 0}, .spacing = 6});
     addWidget(row);

@@ -9,6 +9,7 @@
 #include <QPushButton>
 #include <QTimer>
 
+#include "gui/app/controllers/polling_controller.h"
 #include "gui/app/controllers/row_export.h"
 #include "gui/app/platform/desktop_alerts.h"
 #include "gui/app/platform/diagnostics.h"
@@ -174,6 +175,7 @@ void MainWindow::connectClusterActions() {
     connect(&pages.memberViews(), &MemberViewsPage::pollRequested, &m_bridge,
             &SessionBridge::pollNow);
     connect(&pages.findings(), &FindingsPage::pollRequested, &m_bridge, &SessionBridge::pollNow);
+    new PollingController(m_bridge, m_menus, m_widgets, this);
     const auto measure = [this] { m_sending.submitLine(QStringLiteral("connectivity")); };
     connect(&pages.connectivity(), &ConnectivityPage::measureRequested, this, measure);
     connect(&pages.findings(), &FindingsPage::measureRequested, this, measure);
@@ -290,6 +292,7 @@ void MainWindow::tick() {
     SessionPages& pages = *m_widgets.pages;
     pages.selectionSummary().tick(clock);
     m_widgets.banner->tick();
+    m_widgets.status->refresh();
     pages.memberViews().tick(now);
     pages.connectivity().tick(now);
     pages.findings().tick(now);

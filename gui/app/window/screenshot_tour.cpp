@@ -265,10 +265,10 @@ QString ScreenshotTour::summary(SessionBridge& bridge) {
     text += formatField(QStringLiteral("health score"),
                         QString::number(status.metrics().healthScore()));
     text +=
-        formatField(status.isObserving() ? QStringLiteral("bytes/s") : QStringLiteral("packets/s"),
+        formatField(status.isLabView() ? QStringLiteral("packets/s") : QStringLiteral("bytes/s"),
                     QStringLiteral("in %1, out %2")
-                        .arg(status.metrics().trafficRate().in, 0, 'f', 1)
-                        .arg(status.metrics().trafficRate().out, 0, 'f', 1));
+                        .arg(status.metrics().trafficRate(status.referenceTime()).in, 0, 'f', 1)
+                        .arg(status.metrics().trafficRate(status.referenceTime()).out, 0, 'f', 1));
     text += formatField(QStringLiteral("dropped"),
                         QString::number(status.metrics().droppedEventCount()));
     text += formatField(QStringLiteral("rejected"),

@@ -175,6 +175,13 @@ void WindowMenus::makeClusterMenu() {
     // The menu shows Observe first, but the list is indexed by AccessMode.
     accessModes.swapItemsAt(0, 1);
     menu->addSeparator();
+    refresh = createAction(menu, "actionRefresh", QT_TR_NOOP("Re&fresh now"), "F5", "restart");
+    pausePolling =
+        createAction(menu, "actionPausePolling", QT_TR_NOOP("Pa&use polling"), "Shift+F5", "pause");
+    pausePolling->setCheckable(true);
+    pollInterval = addMenu(menu, "pollIntervalMenu", QT_TR_NOOP("Poll inter&val"));
+    rateLimit = addMenu(menu, "rateLimitMenu", QT_TR_NOOP("Rate &limit"));
+    menu->addSeparator();
     nextNode = createAction(menu, "actionNextNode", QT_TR_NOOP("Ne&xt node"), "Ctrl+Down");
     previousNode =
         createAction(menu, "actionPreviousNode", QT_TR_NOOP("&Previous node"), "Ctrl+Up");

@@ -66,6 +66,11 @@ public:
     QAction* previousNode;
     /// Indexed by AccessMode.
     QList<QAction*> accessModes;
+    QAction* refresh;
+    QAction* pausePolling;
+    /// PollingController fills these menus.
+    QMenu* pollInterval;
+    QMenu* rateLimit;
     QAction* ping;
     QAction* message;
     QAction* kill;

@@ -5,6 +5,7 @@
 #include <climits>
 #include <cstdint>
 
+#include "engine/diagnosis/formatting.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
@@ -98,6 +99,14 @@ QString translateCapitalized(const base::Phrase& phrase) {
         text[0] = text[0].toUpper();
     }
     return text;
+}
+
+QString describePools(const std::vector<diagnosis::PoolSummary>& pools) {
+    QStringList lines;
+    for (const diagnosis::PoolSummary& pool : pools) {
+        lines << translatePhrase(diagnosis::formatPool(pool));
+    }
+    return lines.join(QLatin1Char('\n'));
 }
 
 QString englishText(const base::Phrase& phrase) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/base/localized_text.h"
+#include "engine/diagnosis/cluster_status.h"
 
 namespace swimscope::gui {
 
@@ -19,6 +20,8 @@ QStringList translatePhrase(const std::vector<base::Phrase>& lines);
 /// Like translatePhrase(), but capitalizes the first letter unless it belongs to a name. Engine
 /// phrases start in lowercase so that they can follow a colon.
 QString translateCapitalized(const base::Phrase& phrase);
+/// Describes each pool on one line: its name, size, servers and last announced leader.
+QString describePools(const std::vector<diagnosis::PoolSummary>& pools);
 /// Returns the English text regardless of the UI language, for the clipboard, JSON and files.
 QString englishText(const base::Phrase& phrase);
 QStringList englishText(const std::vector<base::Phrase>& lines);

@@ -234,14 +234,14 @@ QString TextFormat::toolTip(const QString& first, const QString& tip) {
     return toRichText(first + QLatin1Char('\n')).chopped(5) + tip.sliced(kRichTextTag.size());
 }
 
-QString TextFormat::stateLabel(MemberState state) {
+QString TextFormat::stateLabel(MemberState state, bool callsDeadNodesFailed) {
     switch (state) {
         case MemberState::Alive:
             return tr("alive");
         case MemberState::Suspect:
             return tr("suspect");
         case MemberState::Dead:
-            return tr("dead");
+            return callsDeadNodesFailed ? tr("failed", "node state") : tr("dead");
         case MemberState::Left:
             return tr("left");
         case MemberState::Disputed:

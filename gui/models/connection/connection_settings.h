@@ -39,6 +39,9 @@ struct ConnectionSettings {
     /// as a server.
     bool allowServerTags = false;
     QString meta;
+    /// Limit on the traffic of polls and probes in bytes per second, if not the default. Never
+    /// saved.
+    std::optional<quint64> rateLimit;
     /// File that preserves the cluster's state between runs; empty for none. It is derived from the
     /// saved profile but not stored in it.
     QString stateFile;

@@ -229,6 +229,10 @@ private:
         if (token.comparison != QLatin1String(":") && token.comparison != QLatin1String("=")) {
             return requireSupportedOperator(token, {});
         }
+        if (token.value.compare(QLatin1String("failed"), Qt::CaseInsensitive) == 0) {
+            // Consul and Nomad clusters display the dead state under this name.
+            return [](const NodeRecord& r, qint64) { return r.state() == MemberState::Dead; };
+        }
         // State names are never translated, so that filters can be shared between users.
         for (const MemberState state : kMemberStates) {
             const QLatin1String name(memberStateName(state));

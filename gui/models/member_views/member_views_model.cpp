@@ -239,6 +239,7 @@ ViewCellDetails MemberViewsModel::cellDetails(int row, int column) const {
     details.isSelf = m_snapshot->isSelf(row, column);
     details.since = m_snapshot->clock.toWallTime(details.cell.since);
     details.responseTime = m_snapshot->responseTime(column);
+    details.isStale = !isFromLab() && m_snapshot->isStale(column);
     if (const auto selfIndex = m_snapshot->matrix().findObserver(raw)) {
         details.selfReported = m_snapshot->matrix().cell(observed, *selfIndex);
     }

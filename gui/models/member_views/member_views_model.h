@@ -28,6 +28,8 @@ struct ViewCellDetails {
     bool isSelf = false;
     qint64 since = 0;
     qint64 responseTime = 0;
+    /// True if the observer's member view is too old to count toward the verdict.
+    bool isStale = false;
     /// The node's entry in its own member list, if the node was polled.
     std::optional<diagnosis::ViewCell> selfReported;
     /// Number of responding observers that agree with the verdict, and the total number of

@@ -23,7 +23,15 @@ QString MemberViewsText::describeCell(const diagnosis::ViewCell& cell) {
                        : tr("not listed");
 }
 
+QString MemberViewsText::describeOldView(qint64 responseTime) {
+    return tr("This member view is from %1 and does not count toward the verdict.")
+        .arg(TextFormat::shortTime(responseTime));
+}
+
 QString MemberViewsText::stateExplanation(const ViewCellDetails& details) {
+    if (details.isStale) {
+        return describeOldView(details.responseTime);
+    }
     if (!details.cell.listed) {
         return tr("%1 does not list %2. The entry was either never added or has been reaped.")
             .arg(details.observer, details.node);

@@ -27,6 +27,9 @@ public:
     static QString labSummary(const MemberViewsModel& model);
     /// Formats an age to fit above a narrow column: "1.8", "45", "12m", "3h".
     static QString formatShortAge(qint64 milliseconds);
+    /// Dates a member view that does not count toward the verdicts. `responseTime` is in
+    /// milliseconds since the epoch.
+    static QString describeOldView(qint64 responseTime);
 };
 
 }  // namespace swimscope::gui

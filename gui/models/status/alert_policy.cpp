@@ -15,7 +15,8 @@ using diagnosis::Severity;
 constexpr std::size_t kSuspectRatioDivisor = 10;
 constexpr std::size_t kMinSuspects = 3;
 
-/// Returns true for any critical finding, and for warnings about nodes that are down or isolated.
+/// Returns true for any critical finding, and for warnings about nodes, servers or ring instances
+/// that are down or isolated.
 bool shouldAlert(const diagnosis::Finding& finding) {
     switch (finding.cause) {
         case CauseCode::Dead:
@@ -24,6 +25,10 @@ bool shouldAlert(const diagnosis::Finding& finding) {
         case CauseCode::ConnectionLost:
         case CauseCode::Hung:
         case CauseCode::CrashLoop:
+        case CauseCode::PartialPartition:
+        case CauseCode::ServerLost:
+        case CauseCode::NoQuorum:
+        case CauseCode::RingUnhealthy:
             return finding.severity != Severity::Info;
         default:
             return finding.severity == Severity::Critical;

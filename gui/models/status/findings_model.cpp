@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/headline.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
@@ -95,6 +96,10 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
             return translatePhrase(finding.advice);
         case NodesRole:
             return TextFormat::nodeNames(finding.nodes);
+        case CandidatesRole:
+            return translatePhrase(diagnosis::formatCandidates(finding));
+        case OccurrencesRole:
+            return static_cast<int>(finding.occurrences);
         case DeadNodesRole:
             return QVariant::fromValue(finding.until ? DeadNodes()
                                                      : findDeadNodes(finding.nodes, *m_status));
@@ -195,8 +200,14 @@ QString FindingsModel::toPlainText(int row) const {
     if (item.until) {
         text += QStringLiteral("until %1\n").arg(isoTime(m_clock.toWallTime(*item.until)));
     }
+    if (item.occurrences > 1) {
+        text += QStringLiteral("%1 occurrences\n").arg(item.occurrences);
+    }
     for (const QString& line : englishText(item.evidence)) {
         text += QStringLiteral("- ") + line + QLatin1Char('\n');
+    }
+    for (const QString& line : englishText(diagnosis::formatCandidates(item))) {
+        text += QStringLiteral("Possible cause: %1\n").arg(line);
     }
     return text + englishText(item.advice) + QLatin1Char('\n');
 }
@@ -221,6 +232,8 @@ ExportTable FindingsModel::exportRows(const QList<int>& rows) const {
         {"since", [at](const Finding& f) { return at(f.since); }},
         {"sinceBefore", [](const Finding& f) { return f.isStartTimeEstimated; }},
         {"until", [at](const Finding& f) { return f.until ? at(*f.until) : QVariant(); }},
+        {"candidates", [](const Finding& f) { return englishText(formatCandidates(f)); }},
+        {"occurrences", [](const Finding& f) { return static_cast<int>(f.occurrences); }},
     };
     return makeExportTable(QStringLiteral("findings"), fields, std::move(findings));
 }

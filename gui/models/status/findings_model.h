@@ -26,6 +26,10 @@ public:
         EvidenceRole,
         AdviceRole,
         NodesRole,
+        /// QStringList: each possible cause of a symptom, with the check that would decide.
+        CandidatesRole,
+        /// int: see Finding::occurrences.
+        OccurrencesRole,
         /// DeadNodes: the dead nodes that an active finding names.
         DeadNodesRole,
         /// See ClusterStatus::isAcknowledged().

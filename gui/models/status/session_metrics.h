@@ -3,8 +3,7 @@
 #include <QtGlobal>
 #include <cstdint>
 #include <deque>
-#include <map>
-#include <string>
+#include <optional>
 
 #include "engine/events/event_record.h"
 
@@ -19,42 +18,46 @@ public:
         double out = 0;
     };
 
-    /// Returns the rate over the last few seconds: packets per second in Join mode, bytes per
-    /// second in Observe mode.
-    TrafficRate trafficRate() const;
+    /// Returns the rate in the seconds before `now`. For a real cluster, this is all traffic of the
+    /// session in bytes per second. For a lab, it is the viewpoint's packets per second.
+    TrafficRate trafficRate(qint64 now) const;
     std::uint32_t healthScore() const { return m_health; }
     /// Returns the number of events dropped before they reached the GUI.
     std::uint64_t droppedEventCount() const { return m_droppedEventCount; }
-    std::uint64_t rejectedPacketCount() const { return m_rejectedPacketCount; }
-    /// Returns the number of responding observers.
-    int observerCount() const { return static_cast<int>(m_responseTimes.size()); }
-    /// Takes the latest response of each observer and returns the oldest of these times.
-    qint64 oldestResponseTime() const;
+    std::uint64_t rejectedPacketCount() const { return m_rejectedByNode + m_rejectedByPoller; }
+    /// Returns how the session polls, or nullopt in a lab and without a session.
+    const std::optional<events::PollingState>& pollingState() const { return m_pollingState; }
+    bool isPaused() const { return m_pollingState && m_pollingState->isPaused; }
+    /// Returns the number of nodes whose member view is current.
+    int observerCount() const { return m_observerCount; }
+    /// Returns when the latest member view arrived, or 0 before the first.
+    qint64 lastPollTime() const { return m_lastPollTime; }
     /// Returns the time since which no node has responded, or 0 while connected.
     qint64 connectionLostSince() const { return m_connectionLostSince; }
 
     /// Returns true if the event has changed a metric.
-    bool apply(const events::EventRecord& report, bool isObserving);
-    void clearTraffic() { m_traffic.clear(); }
-    void clearResponses() { m_responseTimes.clear(); }
+    bool apply(const events::EventRecord& report, bool isLabView);
+    /// Discards the traffic samples and the polling state.
+    void markEnded();
 
 private:
     struct TrafficSample {
-        base::Instant at{};
+        qint64 at = 0;
         std::uint64_t in = 0;
         std::uint64_t out = 0;
     };
 
     bool applyStatus(const events::EventRecord& report, const diagnosis::ClusterStatus& status);
-    bool finishPollRound(const events::EventRecord& report, const poller::PollProgress& round);
     void addTrafficSample(TrafficSample point);
 
     std::deque<TrafficSample> m_traffic;
     std::uint32_t m_health = 0;
     std::uint64_t m_droppedEventCount = 0;
-    std::uint64_t m_rejectedPacketCount = 0;
-    /// Time of the latest response, by observer name, or by address while the name is unknown.
-    std::map<std::string, qint64> m_responseTimes;
+    std::uint64_t m_rejectedByNode = 0;
+    std::uint64_t m_rejectedByPoller = 0;
+    std::optional<events::PollingState> m_pollingState;
+    int m_observerCount = 0;
+    qint64 m_lastPollTime = 0;
     qint64 m_connectionLostSince = 0;
 };
 

@@ -80,7 +80,7 @@ void SessionStatus::apply(const std::vector<events::EventRecord>& reports) {
     for (const events::EventRecord& report : reports) {
         if (report.observer == 0) {
             hasChanged |= applyEvent(report);
-            hasChanged |= m_metrics.apply(report, isObserving());
+            hasChanged |= m_metrics.apply(report, m_isLabView);
             hasChanged |= m_notices.apply(report);
         }
     }
@@ -97,6 +97,13 @@ bool SessionStatus::applyEvent(const events::EventRecord& report) {
         applyConnectionState(*state);
     } else if (const auto* fetched = eventAs<poller::FetchSucceeded>(report)) {
         applyMemberView(*fetched->view);
+    } else if (const auto* update = eventAs<events::StatusUpdated>(report)) {
+        const int skipped = static_cast<int>(update->status->skippedNodeCount);
+        const bool isSame =
+            m_cluster.pools == update->status->pools && m_cluster.skippedNodeCount == skipped;
+        m_cluster.pools = update->status->pools;
+        m_cluster.skippedNodeCount = skipped;
+        return !isSame;
     } else if (const auto* metrics = eventAs<events::NodeMetrics>(report)) {
         m_cluster.isEncrypted = metrics->encrypted;
         m_payloadLimits = metrics->payloadLimits;
@@ -134,15 +141,10 @@ void SessionStatus::applyStart(const events::SessionStarted& event) {
 void SessionStatus::applyConnectionState(const events::ConnectionState& state) {
     const bool wasObserving = isObserving();
     m_connectionState = state;
-    if (wasObserving != isObserving()) {
-        // The two modes measure traffic in different units.
-        m_metrics.clearTraffic();
-    }
     if (!isObserving()) {
         advancePhase(Phase::Joined);
     } else if (!wasObserving) {
         advancePhase(Phase::Starting);
-        m_metrics.clearResponses();
     }
 }
 
@@ -170,7 +172,7 @@ void SessionStatus::advancePhase(Phase phase) {
 void SessionStatus::markEnded() {
     m_phase = Phase::Ended;
     m_endedAt = QDateTime::currentMSecsSinceEpoch();
-    m_metrics.clearTraffic();
+    m_metrics.markEnded();
 }
 
 }  // namespace swimscope::gui

@@ -22,6 +22,9 @@ struct ClusterProperties {
     bool isEncrypted = false;
     /// True if the cluster uses only TCP, as Loki does, so UDP measurements are unavailable.
     bool isTcpOnly = false;
+    /// See diagnosis::ClusterStatus.
+    std::vector<diagnosis::PoolSummary> pools;
+    int skippedNodeCount = 0;
 };
 
 /// Summary of the session's state for the banners, the status bar and the window title.

@@ -18,6 +18,16 @@ QString formatBulletList(const QStringList& lines) {
                            : QStringLiteral("•  ") + lines.join(QStringLiteral("\n•  "));
 }
 
+/// Creates a widget with a heading and a paragraph, and returns the paragraph.
+QLabel* makeCandidatesSection(QWidget* parent) {
+    auto* section = makeWidget<QWidget>(parent, QStringLiteral("candidatesSection"));
+    QLabel* title = makeLabel(section, QStringLiteral("candidatesTitle"), FontRole::Heading);
+    onLanguageChange(*title, [title] { title->setText(FindingCard::tr("Possible causes")); });
+    QLabel* list = makeParagraph(section, QStringLiteral("findingCandidates"));
+    makeColumnLayout(section, {title, list}, {.margins = {0, 12, 0, 0}, .spacing = 6});
+    return list;
+}
+
 }  // namespace
 
 FindingCard::FindingCard(QWidget* parent) : QFrame(parent) {
@@ -32,16 +42,17 @@ QWidget* FindingCard::makeBody() {
     auto* body = makeWidget<QWidget>(nullptr, QStringLiteral("findingBody"));
     m_glyph = new GlyphLabel(Glyph::Info, 20, body);
     m_title = makeParagraph(body, QStringLiteral("findingTitle"), FontRole::Page);
-    m_since = makeLabel(body, QStringLiteral("findingSince"), FontRole::Small, "secondary");
+    m_since = makeParagraph(body, QStringLiteral("findingSince"), FontRole::Small, "secondary");
     m_evidenceTitle = makeLabel(body, QStringLiteral("evidenceTitle"), FontRole::Heading);
     m_evidence = makeParagraph(body, QStringLiteral("findingEvidence"));
+    m_candidates = makeCandidatesSection(body);
     m_adviceTitle = makeLabel(body, QStringLiteral("adviceTitle"), FontRole::Heading);
     m_advice = makeParagraph(body, QStringLiteral("findingAdvice"));
     m_acknowledge = makeButton(body, QStringLiteral("findingAcknowledge"));
     connect(m_acknowledge, &QPushButton::clicked, this, [this] {
         Q_EMIT acknowledgeRequested(QStringList(m_deadNodes.names), !m_deadNodes.acknowledged);
     });
-    for (QLabel* label : {m_title, m_evidence, m_advice}) {
+    for (QLabel* label : {m_title, m_evidence, m_candidates, m_advice}) {
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
     auto* header =
@@ -52,6 +63,7 @@ QWidget* FindingCard::makeBody() {
                       Spacing{12},
                       m_evidenceTitle,
                       m_evidence,
+                      m_candidates->parentWidget(),
                       Spacing{12},
                       m_adviceTitle,
                       m_advice,
@@ -107,6 +119,12 @@ void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
                          : tr("%1 · Resolved · Started %2, ended %3 (%4)")
                                .arg(severityText, start, TextFormat::shortTime(until),
                                     TextFormat::age(until - since, before)));
+    if (const int count = finding.data(FindingsModel::OccurrencesRole).toInt(); count > 1) {
+        m_since->setText(tr("%1 · %n occurrence(s)", nullptr, count).arg(m_since->text()));
+    }
+    const QStringList candidates = finding.data(FindingsModel::CandidatesRole).toStringList();
+    m_candidates->setText(formatBulletList(candidates));
+    m_candidates->parentWidget()->setVisible(!candidates.isEmpty());
     const QStringList evidence = finding.data(FindingsModel::EvidenceRole).toStringList();
     m_evidence->setText(formatBulletList(evidence));
     m_evidenceTitle->setVisible(!evidence.isEmpty());

@@ -12,8 +12,8 @@ namespace swimscope::gui {
 
 class GlyphLabel;
 
-/// Shows the details of one finding (title, start time, evidence and advice) with its action
-/// buttons.
+/// Shows the details of one finding (title, start time, evidence, candidates and advice) with its
+/// action buttons.
 class FindingCard final : public QFrame {
     Q_OBJECT
 
@@ -48,6 +48,7 @@ private:
     QLabel* m_since;
     QLabel* m_evidenceTitle;
     QLabel* m_evidence;
+    QLabel* m_candidates;
     QLabel* m_adviceTitle;
     QLabel* m_advice;
     QPushButton* m_show;

@@ -12,6 +12,7 @@
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"
+#include "gui/pages/findings/checks_panel.h"
 #include "gui/pages/findings/finding_card.h"
 #include "gui/widgets/style/severity_glyph.h"
 #include "gui/widgets/style/theme.h"
@@ -127,11 +128,9 @@ FindingsPage::FindingsPage(FindingsModel& model, QWidget* parent)
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_list->setResizeMode(QListView::Adjust);
-    m_empty = makeParagraph(this, QStringLiteral("findingsEmpty"), FontRole::Body, "secondary");
-    m_empty->setContentsMargins(20, 20, 20, 20);
-    m_empty->setAlignment(Qt::AlignCenter);
+    m_checks = new ChecksPanel(this);
     m_card = new FindingCard(this);
-    auto* row = makeRowLayout(nullptr, {m_list, {m_card, 1}, {m_empty, 1}});
+    auto* row = makeRowLayout(nullptr, {m_list, {m_card, 1}, {m_checks, 1}});
     makeColumnLayout(this, {makeToolBar(), {row, 1}});
     connect(&model, &FindingsModel::statusUpdated, this, &FindingsPage::refresh);
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
@@ -159,7 +158,7 @@ QWidget* FindingsPage::makeToolBar() {
     auto* bar = makePanel(this, QStringLiteral("findingsBar"), "bar");
     setScaledHeight(*bar, kFindingBarHeight);
     auto* row = makeRowLayout(bar, {}, {.margins = {12, 0, 12, 0}});
-    m_filterButtons = makeSegmentButtons(bar, QStringLiteral("findingsShown"), 3);
+    m_filterButtons = makeSegmentButtons(bar, QStringLiteral("findingsShown"), 4);
     for (QToolButton* segment : std::as_const(m_filterButtons)) {
         row->addWidget(segment);
         connect(segment, &QToolButton::toggled, this, &FindingsPage::applyFilter);
@@ -188,6 +187,10 @@ void FindingsPage::select(int row) {
         m_filterButtons[All]->click();
     }
     m_list->setCurrentIndex(m_model.index(row, FindingsModel::Text));
+}
+
+void FindingsPage::showChecks() {
+    m_filterButtons[Checks]->click();
 }
 
 ExportTable FindingsPage::exportRows(RowScope which) const {
@@ -229,6 +232,7 @@ void FindingsPage::refresh() {
     m_filterButtons[All]->setText(tr("All"));
     m_filterButtons[Active]->setText(tr("Active (%1)").arg(activeCount));
     m_filterButtons[Resolved]->setText(tr("Resolved (%1)").arg(m_model.rowCount() - activeCount));
+    m_filterButtons[Checks]->setText(tr("Checks"));
     const diagnosis::Severity severities[] = {
         diagnosis::Severity::Critical, diagnosis::Severity::Warning, diagnosis::Severity::Info};
     for (int i = 0; i < std::ssize(severities); ++i) {
@@ -248,17 +252,24 @@ void FindingsPage::applyFilter() {
     const int activeCount = m_model.activeCount();
     int first = -1;
     for (int row = 0; row < m_model.rowCount(); ++row) {
-        const bool hidden = m_filterButtons[row < activeCount ? Resolved : Active]->isChecked();
+        const bool hidden = m_filterButtons[Checks]->isChecked() ||
+                            m_filterButtons[row < activeCount ? Resolved : Active]->isChecked();
         m_list->setRowHidden(row, hidden);
         first = first < 0 && !hidden ? row : first;
     }
-    m_empty->setText(
-        m_model.status() == nullptr ? tr("Findings will appear here once nodes start responding.")
+    const diagnosis::ClusterStatus* status = m_model.status().get();
+    m_checks->showStatus(
+        status == nullptr ||
+                (activeCount == 0 && status->members.empty() && !status->headline.healthy)
+            ? tr("Findings will appear here once nodes start responding.")
         : m_filterButtons[Resolved]->isChecked() ? tr("No resolved findings in this session.")
-                                                 : tr("No issues detected."));
+        : activeCount > 0                        ? QString()
+        : status->headline.healthy               ? tr("No issues detected.")
+                                                 : tr("No issues detected so far."),
+        status);
     m_list->setVisible(first >= 0);
     m_card->setVisible(first >= 0);
-    m_empty->setVisible(first < 0);
+    m_checks->setVisible(first < 0);
     const int selected = selectedRow();
     const int target = selected >= 0 && !m_list->isRowHidden(selected) ? selected : first;
     if (target >= 0 && m_list->currentIndex().row() != target) {
@@ -277,10 +288,13 @@ void FindingsPage::showSelectedFinding() {
                          m_isMuted && m_isMuted(index.data(FindingsModel::KeyRole).toString()));
 }
 
-/// Selects the first active finding if a resolved one was selected, because a returning user most
-/// likely wants the current problems.
+/// Selects the first active finding if a resolved one or the checks were shown, because a returning
+/// user most likely wants the current problems.
 void FindingsPage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
+    if (m_filterButtons[Checks]->isChecked()) {
+        m_filterButtons[All]->click();
+    }
     if (selectedRow() >= m_model.activeCount() && m_model.activeCount() > 0 &&
         !m_filterButtons[Resolved]->isChecked()) {
         select(0);

@@ -11,19 +11,21 @@ class QToolButton;
 
 namespace swimscope::gui {
 
+class ChecksPanel;
 class FindingCard;
 class FindingsModel;
 
 /// The Findings page: a list of active and resolved findings, and the selected finding's evidence
-/// and advice.
+/// and advice. The checks take their place on request and while no finding is listed.
 class FindingsPage final : public QWidget, public TablePage {
     Q_OBJECT
 
 public:
-    enum StatusFilter { All, Active, Resolved };
+    enum StatusFilter { All, Active, Resolved, Checks };
 
     explicit FindingsPage(FindingsModel& model, QWidget* parent = nullptr);
     void select(int row);
+    void showChecks();
     QListView& list() { return *m_list; }
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
@@ -60,7 +62,7 @@ private:
     QLabel* m_checked;
     QListView* m_list;
     FindingCard* m_card;
-    QLabel* m_empty;
+    ChecksPanel* m_checks;
     std::function<bool(const QString&)> m_isMuted;
     QString m_key;
     qint64 m_now = 0;

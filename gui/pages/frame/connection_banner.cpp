@@ -177,9 +177,8 @@ QString ConnectionBanner::pollResponseSummary() const {
     if (m_status.metrics().observerCount() == 0) {
         return tr("No response yet");
     }
-    const qint64 age =
-        QDateTime::currentMSecsSinceEpoch() - m_status.metrics().oldestResponseTime();
-    return tr("%n node(s) responding · data age %1", nullptr, m_status.metrics().observerCount())
+    const qint64 age = QDateTime::currentMSecsSinceEpoch() - m_status.metrics().lastPollTime();
+    return tr("%n member view(s) · last poll %1 ago", nullptr, m_status.metrics().observerCount())
         .arg(QStringLiteral("<b>%1</b>").arg(TextFormat::duration(std::max<qint64>(0, age))));
 }
 
@@ -299,7 +298,7 @@ QString ConnectionBanner::metricsTooltip() const {
         case Mode::ObserveTcp:
         case Mode::Observe:
             return tr(
-                "Number of responding nodes and time since the stalest member list was updated");
+                "Number of nodes whose member list is current, and time since the latest poll");
         case Mode::Simulation:
         case Mode::LiveLab:
             return {};

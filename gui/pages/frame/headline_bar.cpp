@@ -63,6 +63,7 @@ QString targetIconName(Target target) {
         case Target::Connectivity:
             return QStringLiteral("connectivity");
         case Target::Findings:
+        case Target::Checks:
             return QStringLiteral("findings");
         case Target::Nodes:
             break;
@@ -102,6 +103,8 @@ QString HeadlineBar::targetPageName() const {
             return tr("Connectivity");
         case Target::Findings:
             return tr("Findings");
+        case Target::Checks:
+            return tr("Checks");
         case Target::Nodes:
             break;
     }

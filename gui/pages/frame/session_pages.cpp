@@ -16,6 +16,7 @@
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/failure_banner.h"
 #include "gui/pages/frame/notice_banner.h"
+#include "gui/pages/frame/polling_banner.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/pages/member_views/member_views_matrix.h"
 #include "gui/pages/member_views/member_views_page.h"
@@ -65,6 +66,10 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_rowMenu->attach(m_events->table(), *m_events, SideBar::Events);
     m_rowMenu->attach(m_messages->table(), *m_messages, SideBar::Messages);
     m_failureBanner = new FailureBanner(models.status, this);
+    auto* polling = new PollingBanner(models.status, this);
+    connect(polling, &PollingBanner::resumeRequested, this, &SessionPages::resumeRequested);
+    connect(polling, &PollingBanner::includeSkippedRequested, this,
+            &SessionPages::includeSkippedRequested);
     m_selectionSummary = new SelectionSummary(models.nodes, this);
     m_stack->addWidget(m_nodes);
     m_stack->addWidget(m_memberViews);
@@ -74,6 +79,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     m_stack->addWidget(m_messages);
     makeColumnLayout(this, {m_failureBanner,
                             new NoticeBanner(models.status, this),
+                            polling,
                             {m_stack, 1},
                             m_selectionSummary,
                             makeConsoleBar()});

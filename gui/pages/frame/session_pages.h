@@ -74,6 +74,9 @@ public:
 
 Q_SIGNALS:
     void consoleRequested();
+    /// Forwarded from the PollingBanner.
+    void resumeRequested();
+    void includeSkippedRequested();
 
 private:
     QWidget* makeConsoleBar();

@@ -51,7 +51,7 @@ QString StateCounts::summaryText() const {
     for (const MemberState state : visibleStates()) {
         parts << QStringLiteral("%1 %2")
                      .arg(m_model.countByState(state))
-                     .arg(TextFormat::stateLabel(state));
+                     .arg(TextFormat::stateLabel(state, m_model.callsDeadNodesFailed()));
     }
     if (const QString when = staleSinceText(); !when.isEmpty()) {
         parts << when;
@@ -66,7 +66,9 @@ QSize StateCounts::sizeHint() const {
     for (const MemberState state : visibleStates()) {
         width += kCountGlyphSize + kGap +
                  strong.horizontalAdvance(QString::number(m_model.countByState(state)));
-        width += m_compact ? 0 : 4 + body.horizontalAdvance(TextFormat::stateLabel(state));
+        width += m_compact ? 0
+                           : 4 + body.horizontalAdvance(
+                                     TextFormat::stateLabel(state, m_model.callsDeadNodesFailed()));
         width += kItemSpacing;
     }
     return {width + body.horizontalAdvance(staleSinceText()), 28};
@@ -96,7 +98,8 @@ void StateCounts::paintEvent(QPaintEvent*) {
         draw(QString::number(count), strong, count > 0 && !stale ? theme().text : theme().text3);
         if (!m_compact) {
             left += 4;
-            draw(TextFormat::stateLabel(state), body, stale ? theme().text3 : theme().text2);
+            draw(TextFormat::stateLabel(state, m_model.callsDeadNodesFailed()), body,
+                 stale ? theme().text3 : theme().text2);
         }
         left += kItemSpacing;
     }

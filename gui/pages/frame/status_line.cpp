@@ -4,6 +4,8 @@
 #include <QLocale>
 #include <QTimer>
 
+#include "engine/diagnosis/formatting.h"
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/status/session_status.h"
@@ -14,6 +16,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kStatusHeight = 23;
+constexpr int kMaxApplicationWidth = 400;
 constexpr int kMessageTimeoutMs = 10'000;
 
 using Phase = SessionStatus::Phase;
@@ -39,10 +42,13 @@ StatusLine::StatusLine(const SessionStatus& status, const NodeTableModel& nodes,
     m_dropCountLabel = label("statusLost");
     m_cluster = label("statusCluster");
     auto* row = makeRowLayout(this, {m_connection}, {.margins = {12, 0, 12, 0}, .spacing = 12});
-    for (QLabel* item : {m_count, m_traffic, m_dropCountLabel}) {
+    for (QLabel* item : {m_count, m_traffic}) {
         row->addWidget(makeDivider(this));
         row->addWidget(item);
     }
+    m_dropCountDivider = makeDivider(this);
+    row->addWidget(m_dropCountDivider);
+    row->addWidget(m_dropCountLabel);
     row->addStretch(1);
     row->addWidget(m_cluster);
     connect(&status, &SessionStatus::changed, this, &StatusLine::refresh);
@@ -79,7 +85,8 @@ QString StatusLine::connectionText() const {
         case Phase::Ended:
             return tr("Disconnected");
         case Phase::Observing:
-            return m_status.metrics().connectionLostSince() > 0
+            return m_status.metrics().isPaused() ? tr("Polling paused")
+                   : m_status.metrics().connectionLostSince() > 0
                        ? tr("No nodes responding")
                        : tr("Polling %n node(s)", nullptr, m_status.metrics().observerCount());
         case Phase::Starting:
@@ -116,6 +123,23 @@ QString StatusLine::nonMemberText() const {
     }
 }
 
+QString StatusLine::applicationText() const {
+    const ClusterProperties& cluster = m_status.cluster();
+    if (!cluster.pools.empty() && !cluster.pools.front().application.empty()) {
+        QStringList names;
+        for (const diagnosis::PoolSummary& pool : cluster.pools) {
+            names << translatePhrase(diagnosis::formatPoolName(pool));
+        }
+        return names.join(QStringLiteral(" · "));
+    }
+    // Without a detected product, only the application protocol is known.
+    return cluster.application == QLatin1String("serf")           ? tr("Serf")
+           : cluster.application == QLatin1String("alertmanager") ? tr("Alertmanager")
+           : cluster.application == QLatin1String("dskit")        ? tr("dskit (e.g. Loki, Mimir)")
+           : cluster.application == QLatin1String("auto")         ? QString()
+                                                                  : tr("Plain memberlist");
+}
+
 QString StatusLine::clusterText() const {
     if (m_status.labKind() == LabKind::Simulation) {
         return tr("The same random seed reproduces this run");
@@ -125,24 +149,20 @@ QString StatusLine::clusterText() const {
         return tr("No response yet");
     }
     QStringList parts;
-    if (m_status.cluster().application == QLatin1String("serf")) {
-        parts << tr("Serf");
-    } else if (m_status.cluster().application == QLatin1String("alertmanager")) {
-        parts << tr("Alertmanager");
-    } else if (m_status.cluster().application == QLatin1String("dskit")) {
-        parts << tr("dskit (e.g. Loki, Mimir)");
-    } else if (m_status.cluster().application != QLatin1String("auto")) {
-        parts << tr("Plain memberlist");
+    if (const QString application = applicationText(); !application.isEmpty()) {
+        parts << elideText(application, m_cluster->font(), scaled(kMaxApplicationWidth));
     }
-    parts << (m_status.cluster().label.isEmpty() ? tr("no label")
-                                                 : tr("label “%1”").arg(m_status.cluster().label));
+    if (!m_status.cluster().label.isEmpty()) {
+        parts << tr("label “%1”").arg(m_status.cluster().label);
+    }
     parts << (m_status.cluster().isEncrypted ? tr("encrypted") : tr("not encrypted"));
     return parts.join(tr(", "));
 }
 
 QString StatusLine::trafficText() const {
-    const SessionMetrics::TrafficRate flow = m_status.metrics().trafficRate();
-    if (m_status.isObserving()) {
+    const SessionMetrics::TrafficRate flow =
+        m_status.metrics().trafficRate(m_status.referenceTime());
+    if (!m_status.isLabView()) {
         return tr("In %1/s, out %2/s")
             .arg(TextFormat::byteSize(qRound64(flow.in)), TextFormat::byteSize(qRound64(flow.out)));
     }
@@ -165,13 +185,23 @@ void StatusLine::refresh() {
         tr("Number of events dropped before they could be displayed and number of incoming packets "
            "rejected"));
     m_cluster->setText(clusterText());
+    m_cluster->setToolTip(m_status.cluster().pools.empty()
+                              ? QString()
+                              : TextFormat::toolTip(describePools(m_status.cluster().pools)));
+    const auto& polling = m_status.metrics().pollingState();
+    m_traffic->setToolTip(
+        polling ? tr("All TCP and UDP traffic of Swimscope. Polls and probes are limited to %1/s.")
+                      .arg(TextFormat::byteSize(static_cast<qint64>(polling->rateLimit)))
+                : QString());
+    const SessionMetrics& metrics = m_status.metrics();
+    const bool hasDrops = known && metrics.droppedEventCount() + metrics.rejectedPacketCount() > 0;
     for (QLabel* label : {m_count, m_traffic, m_dropCountLabel, m_cluster}) {
-        label->setVisible(known);
+        label->setVisible(label == m_dropCountLabel ? hasDrops : known);
         label->setAccessibleName(label->text());
     }
     m_connection->setAccessibleName(m_connection->text());
     for (auto* line : findChildren<QFrame*>(QStringLiteral("hairline"))) {
-        line->setVisible(known);
+        line->setVisible(line == m_dropCountDivider ? hasDrops : known);
     }
     setAccessibleName(tr("Status"));
 }

@@ -8,8 +8,8 @@ namespace swimscope::gui {
 class NodeTableModel;
 class SessionStatus;
 
-/// Contents of the status bar: the connection state, the node count, traffic rates, and dropped and
-/// rejected counts.
+/// Contents of the status bar: the connection state, the node count, traffic rates, any dropped and
+/// rejected counts, and the cluster's application, pool and datacenter.
 class StatusLine final : public QWidget {
     Q_OBJECT
 
@@ -19,11 +19,13 @@ public:
     void setProgress(const QString& text);
     /// Like setProgress(), but removes the message after ten seconds.
     void showTemporaryMessage(const QString& message);
+    /// Updates all texts, including the traffic rates.
+    void refresh();
 
 private:
-    void refresh();
     QString connectionText() const;
     QString nonMemberText() const;
+    QString applicationText() const;
     QString clusterText() const;
     QString trafficText() const;
 
@@ -33,6 +35,7 @@ private:
     QLabel* m_count;
     QLabel* m_traffic;
     QLabel* m_dropCountLabel;
+    QFrame* m_dropCountDivider;
     QLabel* m_cluster;
     QString m_progress;
 };

@@ -95,6 +95,10 @@ QString MemberViewsMatrix::cellText(int row, int column) const {
     QString text = tr("%2 as reported by %1: %3")
                        .arg(m_model.snapshot().columnName(column), m_model.snapshot().rowName(row),
                             MemberViewsText::describeCell(m_model.snapshot().cell(row, column)));
+    if (!m_model.isFromLab() && m_model.snapshot().isStale(column)) {
+        text += QLatin1Char('\n') +
+                MemberViewsText::describeOldView(m_model.snapshot().responseTime(column));
+    }
     if (m_model.snapshot().hasEntryChanged(row, column)) {
         text += QLatin1Char('\n') + tr("Changed since the previous response");
     }
@@ -209,7 +213,8 @@ void MemberViewsMatrix::paintEntry(QPainter& painter, const QRect& cell, int row
 QString MemberViewsMatrix::rowNote(int row) const {
     const diagnosis::MemberStatus& member = m_model.snapshot().memberStatus(row);
     return tr("%1 %2/%3", "verdict, agreeing observers, total observers")
-        .arg(TextFormat::stateLabel(toMemberState(member.nodeVerdict())))
+        .arg(TextFormat::stateLabel(toMemberState(member.nodeVerdict()),
+                                    m_model.snapshot().status->callsDeadNodesFailed()))
         .arg(member.agreeingObserverCount())
         .arg(member.observerCount());
 }

@@ -73,7 +73,7 @@ QWidget* NodeReportView::makeHistorySection() {
 
 void NodeReportView::showNode(const NodeTableModel& model, const NodeRecord& record, qint64 now) {
     m_glyph->setGlyph(severityGlyph(record.state()));
-    m_glyph->setAccessibleName(TextFormat::stateLabel(record.state()));
+    m_glyph->setAccessibleName(TextFormat::stateLabel(record.state(), record.callsDeadNodesFailed));
     m_name->setText(record.name);
     m_name->setToolTip(TextFormat::toolTip(record.name));
     QStringList summary{record.address.isEmpty() ? tr("address unknown") : record.address,

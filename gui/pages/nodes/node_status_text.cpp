@@ -52,7 +52,8 @@ QString describeDisputedNode(const NodeRecord& record, qint64 now) {
                     : NodeStatusText::tr("Reported as %3 by %1 of %2 nodes.")
                           .arg(record.agreeingCount())
                           .arg(record.observerCount())
-                          .arg(TextFormat::stateLabel(toMemberState({record.verdict.verdict}))));
+                          .arg(TextFormat::stateLabel(toMemberState({record.verdict.verdict}),
+                                                      record.callsDeadNodesFailed)));
 }
 
 QString describeDeadNode(const NodeRecord& record, qint64 now) {
@@ -64,7 +65,8 @@ QString describeDeadNode(const NodeRecord& record, qint64 now) {
                    "The node did not respond to probes or refute the suspicion in time.");
     }
     const QString since =
-        bold(NodeStatusText::tr("Dead since %1.")
+        bold((record.callsDeadNodesFailed ? NodeStatusText::tr("Failed since %1.")
+                                          : NodeStatusText::tr("Dead since %1."))
                  .arg(TextFormat::startTime(record.since, record.isStartTimeEstimated)));
     return record.suspectedBy.empty() ? since
                                       : since + NodeStatusText::tr("Declared dead by %1.")

@@ -161,6 +161,12 @@ class TextClippingTest : public QObject {
         const diagnosis::ClusterStatusRef findings =
             StatusBuilder().dead(nodeName(5)).deadWithoutAddress(nodeName(6)).build();
         status->findings = findings->findings;
+        status->findings[0].candidates = {
+            {diagnosis::CauseCode::Hung, base::verbatim("a TCP ping")}};
+        status->findings[0].occurrences = 12;
+        status->pools = {{"Consul", "LAN", {"eu-west-1"}, 240, 3, 3, nodeName(1), 2}};
+        status->skippedNodeCount = 2750;
+        events.add(events::PollingState{false, std::chrono::seconds(5), 256'000});
         status->headline.severity = diagnosis::Severity::Warning;
         status->headline.text = base::phrase(
             "{0} is marked dead, but {1} still reports it as alive", nodeName(5), nodeName(6));

@@ -82,27 +82,12 @@ private Q_SLOTS:
         addPollRound(events.after(500), {MemberViewBuilder("b").add("a")});
         status.apply(events.take());
         QCOMPARE(status.phase(), Phase::Observing);
-        QCOMPARE(status.metrics().observerCount(), 2);
-        QCOMPARE(status.metrics().oldestResponseTime(), swimscope::gui::test::kStart + 500);
         QVERIFY(status.notices().failure() == nullptr);
-        poller::PollProgress round;
-        round.done = true;
-        round.answered = 1;
-        round.elapsed = std::chrono::milliseconds(5);
-        events.after(2000).add(poller::PollerEvent(round));
-        addPollRound(events, {MemberViewBuilder("b").add("a")});
-        status.apply(events.take());
-        QCOMPARE(status.metrics().observerCount(), 1);
-        addPollRound(events.after(500), {MemberViewBuilder("a").add("a").add("b")});
+        addPollRound(events.after(500),
+                     {MemberViewBuilder("a").add("a"), MemberViewBuilder("b").add("a")});
         status.apply(events.take());
         QCOMPARE(status.metrics().observerCount(), 2);
-        auto later = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
-        QCOMPARE(later->members[1].name(), std::string_view("b"));
-        diagnosis::NodeEvaluation departed = *later->members[1].evaluation();
-        departed.nodeVerdict.verdict = diagnosis::Verdict::Left;
-        later->members.edit(1) = {later->members[1].identity(), departed};
-        status.apply(events.add(events::StatusUpdated{later}).take());
-        QCOMPARE(status.metrics().observerCount(), 1);
+        QVERIFY(status.metrics().lastPollTime() >= swimscope::gui::test::kStart + 1000);
     }
 
     void keepsAPersistentWarningAfterTheJoin() {
@@ -203,18 +188,36 @@ private Q_SLOTS:
         QCOMPARE(status.metrics().healthScore(), 0u);
     }
 
-    void computesRecentPacketRate() {
+    void countsAllTrafficInJoinModeAndDropsToZeroWithoutSamples() {
         SessionStatus status;
+        status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::Join));
+        EventBuilder events;
+        events::PollerMetrics totals;
+        events.add(totals).after(2000).add(traffic(7, 7));
+        totals.totalBytesReceived = 8000;
+        totals.totalBytesSent = 2000;
+        status.apply(events.add(totals).take());
+        const qint64 now = swimscope::gui::test::kStart + 2000;
+        QCOMPARE(status.metrics().trafficRate(now).in, 4000.0);
+        QCOMPARE(status.metrics().trafficRate(now).out, 1000.0);
+        QCOMPARE(status.metrics().trafficRate(now + 60'000).in, 0.0);
+    }
+
+    void computesRecentPacketRateOfALab() {
+        SessionStatus status;
+        ConnectionSettings settings;
+        settings.lab.emplace();
+        status.setStarting(settings);
         EventBuilder events;
         status.apply(events.add(traffic(1000, 500)).take());
-        QCOMPARE(status.metrics().trafficRate().in, 0.0);
+        QCOMPARE(status.metrics().trafficRate(swimscope::gui::test::kStart).in, 0.0);
         status.apply(events.after(1000).add(traffic(1040, 510)).take());
-        QCOMPARE(status.metrics().trafficRate().in, 40.0);
-        QCOMPARE(status.metrics().trafficRate().out, 10.0);
+        QCOMPARE(status.metrics().trafficRate(swimscope::gui::test::kStart).in, 40.0);
+        QCOMPARE(status.metrics().trafficRate(swimscope::gui::test::kStart).out, 10.0);
         for (int i = 0; i < 10; ++i) {
             status.apply(events.after(1000).add(traffic(1040, 510)).take());
         }
-        QCOMPARE(status.metrics().trafficRate().in, 0.0);
+        QCOMPARE(status.metrics().trafficRate(swimscope::gui::test::kStart).in, 0.0);
         QCOMPARE(status.metrics().droppedEventCount(), std::uint64_t(7));
         QCOMPARE(status.metrics().rejectedPacketCount(), std::uint64_t(3));
         QCOMPARE(status.metrics().healthScore(), 2u);

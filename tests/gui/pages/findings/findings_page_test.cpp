@@ -9,7 +9,6 @@
 #include "gui/models/status/findings_model.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
-#include "tests/gui/support/painted_text.h"
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/test_program.h"
 
@@ -37,12 +36,6 @@ private Q_SLOTS:
         model.apply(builder.add(events::StatusUpdated{StatusBuilder().healthy()}).take());
         auto& empty = find<QLabel>(view, "findingsEmpty");
         QVERIFY(empty.text() != initialText);
-        view.resize(900, 500);
-        QCoreApplication::processEvents();
-        const auto lines = paintedTexts(empty);
-        QVERIFY(!lines.isEmpty());
-        QVERIFY(qAbs(lines.first().bounds.center().x() - empty.rect().center().x()) < 20);
-        QVERIFY(qAbs(lines.first().bounds.center().y() - empty.rect().center().y()) < 20);
     }
 
     void showsSelectedFindingAndItsNode() {
@@ -68,6 +61,52 @@ private Q_SLOTS:
             builder.add(events::StatusUpdated{StatusBuilder().dead("f").dead("g").dead("h")})
                 .take());
         QCOMPARE(find<QLabel>(view, "findingTitle").text(), QStringLiteral("Node h is down"));
+        QCOMPARE(findUnnamedWidgets(view).join('\n'), QString());
+    }
+
+    void showsCandidatesAndOccurrences() {
+        FindingsModel model;
+        FindingsPage view(model);
+        view.show();
+        auto status = std::make_shared<diagnosis::ClusterStatus>(
+            *StatusBuilder().dead("g").dead("h").build());
+        status->findings[0].candidates = {{diagnosis::CauseCode::Mtu, base::verbatim("pings")}};
+        status->findings[0].occurrences = 3;
+        EventBuilder builder;
+        model.apply(builder.add(events::StatusUpdated{status}).take());
+        const auto& candidates = find<QLabel>(view, "findingCandidates");
+        QVERIFY(candidates.isVisible());
+        QVERIFY(candidates.text().endsWith("mtu (deciding check: pings)"));
+        QVERIFY(find<QLabel>(view, "findingSince").text().contains("3 occurrence"));
+        QVERIFY(view.selectedText().contains("Possible cause: mtu"));
+        view.select(1);
+        QVERIFY(!candidates.isVisible());
+        QVERIFY(!find<QLabel>(view, "findingSince").text().contains("occurrence"));
+    }
+
+    void listsChecksWithoutFindingsAndOnRequest() {
+        using Check = diagnosis::Check;
+        FindingsModel model;
+        FindingsPage view(model);
+        view.show();
+        EventBuilder builder;
+        const auto show = [&](const StatusBuilder& from) {
+            auto status = std::make_shared<diagnosis::ClusterStatus>(*from.build());
+            status->checks = {
+                {Check::Kind::Raft, Check::State::NotChecked, base::verbatim("Raft")}};
+            status->pools = {{"Consul", "LAN", {"dc1"}, 5, 3, 3, "s1", 2}};
+            model.apply(builder.add(events::StatusUpdated{status}).take());
+        };
+        show(StatusBuilder().healthy());
+        const auto& state = find<QLabel>(view, "checkState0");
+        QVERIFY(state.isVisible());
+        QCOMPARE(state.text(), QStringLiteral("Not checked"));
+        QVERIFY(find<QLabel>(view, "poolsText").text().contains("last announced leader s1"));
+        show(StatusBuilder().dead("g"));
+        QVERIFY(!state.isVisible());
+        view.showChecks();
+        QVERIFY(state.isVisible());
+        QVERIFY(!find<QLabel>(view, "findingsEmpty").isVisible());
         QCOMPARE(findUnnamedWidgets(view).join('\n'), QString());
     }
 

@@ -82,7 +82,7 @@ private Q_SLOTS:
         QCOMPARE(answers->text(), QStringLiteral("No response yet"));
         EventBuilder builder;
         m_status->apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
-        QVERIFY2(answers->text().contains("1 node(s) responding"), qPrintable(answers->text()));
+        QVERIFY2(answers->text().contains("1 member view(s)"), qPrintable(answers->text()));
         QVERIFY(sendToggle().isHidden());
         StatusBuilder lost;
         lost.connectionLost(builder.instant());

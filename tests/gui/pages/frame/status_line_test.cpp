@@ -82,6 +82,15 @@ private Q_SLOTS:
         QCOMPARE(label("statusLocalNode").text(), QStringLiteral("No nodes responding"));
     }
 
+    void namesTheApplicationPoolAndDatacenter() {
+        auto status = std::make_shared<diagnosis::ClusterStatus>();
+        status->pools = {{"Consul", "LAN", {"dc1"}, 5, 3, 3, "s1", 2}};
+        EventBuilder builder;
+        m_status.apply(builder.add(events::StatusUpdated{status}).take());
+        QVERIFY(label("statusCluster").text().startsWith("Consul LAN pool, datacenter dc1"));
+        QVERIFY(label("statusCluster").toolTip().contains("last announced leader s1"));
+    }
+
     void progressReplacesConnectionState() {
         m_line->setProgress("Leaving the cluster… (3 s)");
         QCOMPARE(label("statusLocalNode").text(), QStringLiteral("Leaving the cluster… (3 s)"));

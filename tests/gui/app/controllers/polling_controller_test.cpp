@@ -1,0 +1,43 @@
+#include <QPushButton>
+
+#include "gui/bridge/settings_mapping.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+using namespace swimscope;
+using namespace swimscope::gui;
+using namespace swimscope::gui::test;
+
+class PollingControllerTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void pollsLikeTheCliByDefault() {
+        const auto mapped = toLiveSettings({});
+        QVERIFY(mapped->pollInterval == session::LiveSettings().pollInterval);
+        QCOMPARE(mapped->rateLimit, session::LiveSettings().rateLimit);
+    }
+
+    void controlsChangeTheSession() {
+        WindowFixture fixture;
+        const SessionStatus& status = fixture.bridge->status();
+        QVERIFY(!fixture.action("actionRefresh").isEnabled());
+        QCOMPARE(fixture.startDemo(2), QString());
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.find<QWidget>("pollingControls").isVisible(), kTimeoutMs);
+        QVERIFY(fixture.action("rateLimitMenu256000").isChecked());
+
+        fixture.action("pollIntervalMenu15000").trigger();
+        fixture.action("rateLimitMenu64000").trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(status.metrics().pollingState()->rateLimit == 64'000, kTimeoutMs);
+        QCOMPARE(fixture.action("actionRefresh").iconText(), QStringLiteral("Refresh: 15 s"));
+
+        fixture.action("actionPausePolling").trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.find<QWidget>("pollingBanner").isVisible(), kTimeoutMs);
+        fixture.find<QPushButton>("pollingAction").click();
+        QTRY_VERIFY_WITH_TIMEOUT(!status.metrics().isPaused(), kTimeoutMs);
+        QVERIFY(!fixture.action("actionPausePolling").isChecked());
+    }
+};
+
+SWIMSCOPE_GUI_TEST(PollingControllerTest)
+#include "polling_controller_test.moc"
