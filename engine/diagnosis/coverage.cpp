@@ -82,7 +82,7 @@ private:
                        std::max<base::Duration>(m_status.at - oldest, std::chrono::seconds(1))));
         if (m_status.undecidedUntil) {
             return add(Kind::MemberViews, State::Pending,
-                       phrase("{0}; another poll is needed to compare them", text));
+                       phrase("{0}; polling again to confirm an observation", text));
         }
         add(Kind::MemberViews,
             views == total                        ? State::Checked

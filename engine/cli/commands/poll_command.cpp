@@ -118,7 +118,11 @@ void PollCommand::handlePollerEvent(const poller::PollerEvent& event) {
         onPollerEvent(event);
     } else if (progress->done) {
         m_hasPolled = true;
-        m_isReachable = progress->answered > 0;
+        // A sampled round may consist only of nodes that are down.
+        const bool isSample = progress->scope != poller::PollScope::Full;
+        m_isReachable =
+            progress->answered > 0 ||
+            (isSample && m_isReachable && !m_printer.results().status->connectionLostSince);
         onPollFinished(*progress);
         finishIfUnreachable();
     } else if (!m_printer.hasReported()) {

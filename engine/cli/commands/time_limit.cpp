@@ -6,7 +6,7 @@ namespace swimscope::cli {
 
 base::Duration oneShotTimeLimit(const diagnosis::ClusterStatus& status) {
     const auto hasCandidates = [](const auto& finding) { return !finding.candidates.empty(); };
-    if (std::ranges::any_of(status.findings, hasCandidates)) {
+    if (std::ranges::any_of(status.findings, hasCandidates) || status.undecidedUntil) {
         return kDiagnosisTimeLimit;
     }
     // Failed polls, suspicions and probe requests precede the finding that reports them.

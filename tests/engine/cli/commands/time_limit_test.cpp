@@ -14,6 +14,12 @@ TEST(OneShotTimeLimit, WaitsOnlyForPendingChecks) {
     EXPECT_EQ(oneShotTimeLimit(status), base::Duration{});
 }
 
+TEST(OneShotTimeLimit, WaitsForARecheckThatARuleRequested) {
+    diagnosis::ClusterStatus status;
+    status.undecidedUntil = status.at + std::chrono::seconds(20);
+    EXPECT_EQ(oneShotTimeLimit(status), kDiagnosisTimeLimit);
+}
+
 TEST(OneShotTimeLimit, WaitsForTheFindingAndThenForItsCause) {
     diagnosis::ClusterStatus status;
     status.failedPollCount = 1;
