@@ -78,9 +78,9 @@ Phrase formatPool(const PoolSummary& pool) {
     return text;
 }
 
-std::vector<Phrase> formatCandidates(const Finding& finding) {
+std::vector<Phrase> formatCandidates(std::span<const Candidate> candidates) {
     std::vector<Phrase> lines;
-    for (const Candidate& candidate : finding.candidates) {
+    for (const Candidate& candidate : candidates) {
         const std::string code = causeName(candidate.cause);
         lines.push_back(candidate.check.empty()
                             ? base::verbatim(code)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -33,7 +34,7 @@ Phrase formatPoolName(const PoolSummary& pool);
 /// Formats the pool's name, size, servers, last announced leader and elections, as far as known.
 Phrase formatPool(const PoolSummary& pool);
 /// Formats each candidate of a finding, for example "mtu (deciding check: padded pings)".
-std::vector<Phrase> formatCandidates(const Finding& finding);
+std::vector<Phrase> formatCandidates(std::span<const Candidate> candidates);
 /// Formats a time as "2025-11-23 00:00:00 UTC".
 std::string formatUtcTime(std::chrono::system_clock::time_point time);
 /// Formats a count such as "3 nodes".

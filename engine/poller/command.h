@@ -9,6 +9,7 @@
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
 #include "engine/base/time.h"
+#include "engine/poller/doctor/endpoint_check_result.h"
 
 /// Commands accepted by the poller. Each command produces PollerResult events with its ID.
 namespace swimscope::poller {
@@ -79,9 +80,7 @@ struct CheckEndpoint {
     bool reverseProbe = false;
     /// The six version bytes that the local node would advertise. Empty if no join is planned.
     base::Bytes versions = {};
-    /// Only identifies the protocol, the label and the encryption. Such a check waits for the
-    /// traffic budget, and is skipped if another check of the address is running.
-    bool protocolOnly = false;
+    CheckScope scope = CheckScope::Connection;
 };
 /// Sends an application-level query, such as a Serf query, to one member. A user message counts as
 /// the response if it comes from that member, starts with `responseType` and arrives within

@@ -14,6 +14,7 @@
 #include "engine/io/failure.h"
 #include "engine/poller/doctor/endpoint_check_result.h"
 #include "engine/poller/member_view.h"
+#include "engine/poller/path/path_results.h"
 #include "engine/wire/message.h"
 
 /// Events emitted by the poller. The poller is not a member, so all states in these events are
@@ -134,39 +135,6 @@ struct PingCompleted {
     std::optional<io::Failure> failure = {};
     /// True if the ping was already reported as timed out. This event corrects that result.
     bool isLate = false;
-};
-
-/// One ping of a series.
-struct PingSample {
-    base::Instant sentAt{};
-    /// Round-trip time, or nullopt if no ack arrived before the end of the series.
-    std::optional<base::Duration> rtt;
-};
-/// An indirect probe for which the helper returned an ack or a nack.
-struct PeerProbe {
-    std::string peer;
-    bool isAcked = false;
-};
-/// Result of SendPingSeries.
-struct PingSeriesCompleted {
-    std::string node;
-    base::Endpoint address;
-    /// In the order of sending. The last ping is acked unless the node had stopped responding.
-    std::vector<PingSample> pings = {};
-    std::vector<PeerProbe> peers = {};
-};
-/// Result of SendPaddedPings.
-struct PaddedPingsCompleted {
-    enum class Result : std::uint8_t {
-        NoLimit,       ///< A packet of 1,500 bytes was acked.
-        Limited,       ///< Packets above `maxPacketSize` are lost, and smaller ones are acked.
-        Inconclusive,  ///< Small pings were lost too, or the loss did not depend on the size.
-    };
-    std::string node;
-    base::Endpoint address;
-    Result result = Result::Inconclusive;
-    /// Size in bytes including the IP header, rounded down to a multiple of 4.
-    std::size_t maxPacketSize = 0;
 };
 
 /// Result of an indirect probe from one member to another.

@@ -39,6 +39,8 @@ inline constexpr std::size_t kMaxKeysTried = 8;
 inline constexpr std::size_t kMaxNamesAtAddress = 4;
 inline constexpr std::size_t kMaxNamesPinged = 16;
 inline constexpr std::size_t kMaxRepeatedPings = 5;
+/// Maximum number of peers that an endpoint check pings if the advertised address is unreachable.
+inline constexpr std::size_t kMaxPeersPinged = 2;
 /// Maximum number of leading bytes stored to identify a protocol, and maximum total response size
 /// in an endpoint check.
 inline constexpr std::size_t kMaxResponsePrefixBytes = 4096;

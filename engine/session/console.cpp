@@ -329,6 +329,7 @@ ParseResult parseDoctor(Arguments& arguments) {
         return base::Error{base::phrase("Usage: doctor HOST[:PORT] [NAME]")};
     }
     poller::CheckEndpoint diagnose;
+    diagnose.scope = poller::CheckScope::Node;
     diagnose.address = arguments.takeNext();
     diagnose.name = arguments.empty() ? "" : arguments.takeNext();
     return toConsoleLine(std::move(diagnose));

@@ -48,6 +48,13 @@ class DoctorTest(Case):
         self.record(f"{verdict}: '{entry['text']}'")
         return entry
 
+    def with_peer(self, **more):
+        """Returns a Serf agent named a that has one peer."""
+        agent = SerfAgent("a", self.network.address(), **more)
+        wait_converged([agent, SerfAgent("b", self.network.address(), [agent.address], **more)],
+                       {"a", "b"})
+        return agent
+
     def listener(self):
         """Returns a listening socket on a new address. It is closed at the end of the test."""
         server = socket.create_server((self.network.address(), PORT))
@@ -78,10 +85,11 @@ class DoctorTest(Case):
         self.addCleanup(server.shutdown, socket.SHUT_RDWR)
 
     def test_healthy_node_is_left_unchanged(self):
-        agent = SerfAgent("a", self.network.address())
+        agent = self.with_peer()
         before = agent.members()
         entry = self.verdict(agent.address, "healthy", "--name", "a", status=0)
         self.assertIn("'a'", entry["text"])
+        self.assertIn("Checked:", entry["advice"])
         self.assertEqual(agent.members(), before)
 
     def test_different_node_name(self):
@@ -91,16 +99,17 @@ class DoctorTest(Case):
 
     def test_keys(self):
         key = new_key()
-        encrypted = SerfAgent("encrypted", self.network.address(), key=key)
+        encrypted = self.with_peer(key=key)
         plain = SerfAgent("plain", self.network.address())
         self.verdict(encrypted.address, "healthy", "--key", key, status=0)
         self.assertIn("version 1", self.verdict(encrypted.address, "encrypted")["text"])
         self.verdict(encrypted.address, "wrong-key", "--key", new_key())
+        self.verdict(encrypted.address, "label", "--key", key, "--label", "eu")
         self.verdict(plain.address, "not-encrypted", "--key", key)
 
     def test_labels(self):
         peer = GoPeer("go", self.network.address(), label="eu", generation="new")
-        self.verdict(peer.address, "healthy", "--label", "eu", status=0)
+        self.verdict(peer.address, "isolated", "--label", "eu", status=1)
         self.verdict(peer.address, "label")
         self.verdict(peer.address, "label", "--label", "us")
 
@@ -117,7 +126,7 @@ class DoctorTest(Case):
         agent.stop()
         self.verdict(agent.address, "unresponsive")
         agent.resume()
-        self.verdict(agent.address, "healthy", status=0)
+        self.verdict(agent.address, "isolated", status=1)
 
     def test_an_http_server(self):
         server = http.server.HTTPServer((self.network.address(), PORT), QuietHandler)
@@ -128,7 +137,7 @@ class DoctorTest(Case):
 
     def test_alertmanager_web_port(self):
         peer = Alertmanager("am", self.network.address(), self.scratch)
-        self.verdict(peer.address, "healthy", status=0)
+        self.verdict(peer.address, "isolated", status=1)
         self.verdict(endpoint(peer.address.split(":")[0], 9093), "http")
 
     def test_unrelated_server(self):

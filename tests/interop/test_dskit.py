@@ -73,6 +73,17 @@ class DskitTest(Case):
         local.wait_event("connection", state="refused")
         self.assertIn("dskit discards", local.try_command("broadcast hello")["text"])
 
+    def test_a_label_mismatch_is_diagnosed(self):
+        labeled = DskitPeer("a", self.network.address(), options=["-memberlist.cluster-label=loki"])
+        unlabeled = DskitPeer("b", self.network.address())
+        for peer, more in ((labeled, []), (labeled, ["--label", "mimir"]),
+                           (unlabeled, ["--label", "loki"])):
+            for subcommand in ("doctor", "status"):
+                run = CliRun(subcommand, peer.address, more=more)
+                found = run.of("diagnosis") + run.of("finding")
+                self.assertEqual({o["cause"] for o in found}, {"label"}, found)
+                self.assertIn("--label", found[0]["advice"])
+
     def test_a_label_is_read(self):
         peers = self.ingesters("-memberlist.cluster-label=loki")
         run = CliRun("members", peers[0].address, more=["--label", "loki"])

@@ -59,8 +59,16 @@ public:
         return feed(progress);
     }
     AnalyzerFixture& feedNoResponse(const std::string& member, poller::FetchError reason) {
-        return feed(poller::FetchFailed{addressForName(member), member,
-                                        base::verbatim("no response"), reason});
+        feed(poller::FetchFailed{addressForName(member), member, base::verbatim("no response"),
+                                 reason});
+        if (reason == poller::FetchError::Unresponsive) {
+            // A silent node does not respond to the protocol check either.
+            auto check = std::make_shared<poller::EndpointCheckResult>();
+            check->address = addressForName(member);
+            check->responses.emplace_back().reply = poller::CheckReply::Unresponsive;
+            feed(poller::EndpointChecked{0, std::move(check)});
+        }
+        return *this;
     }
 
     diagnosis::Analyzer& analyzer() { return m_analyzer; }

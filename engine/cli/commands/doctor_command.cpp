@@ -12,7 +12,7 @@ void addDoctorOptions(CLI::App& app, PollProgramOptions& options) {
         ->type_name("NODE");
 }
 
-/// Checks each address, like the connection test of the GUI.
+/// Checks each address, including the path to it and the node's place in its cluster.
 class DoctorCommand : public PollCommand {
 public:
     using PollCommand::PollCommand;
@@ -21,7 +21,10 @@ private:
     void start() override {
         m_pending = m_options.settings.seeds.size();
         for (const std::string& address : m_options.settings.seeds) {
-            submit(poller::CheckEndpoint{address, m_options.name, /*reverseProbe=*/true});
+            submit(poller::CheckEndpoint{.address = address,
+                                         .name = m_options.name,
+                                         .reverseProbe = true,
+                                         .scope = poller::CheckScope::Node});
         }
     }
 
@@ -70,7 +73,7 @@ const PollCommandDefinition kDoctorCommand{
     "Check these addresses",
     "Prints the diagnosis, the evidence and the recommended action. Detects problems such as a\n"
     "wrong port, a missing label, keys in the wrong order, a firewall (including one on this\n"
-    "host), a hung process or a load balancer.\n",
+    "host), a hung process, a load balancer, delay, packet loss or an MTU black hole.\n",
     addDoctorOptions,
     [](const CLI::App&, PollProgramOptions& options) { options.settings.autoStart = false; },
     runPollCommand<DoctorCommand>};

@@ -43,7 +43,7 @@ std::string formatFinding(const diagnosis::Finding& finding, bool isUpdate, cons
     const std::string title = ": " + printable(finding.text.english()) + "\n";
     return timeOfDay(at.wall) + " " +
            (finding.until ? style.colored("resolved", Color::Green) + title
-            : isUpdate    ? "updated" + title + candidatesText(finding)
+            : isUpdate    ? "updated" + title + candidatesText(finding.candidates)
                           : findingsText(std::span(&finding, 1), at, style));
 }
 

@@ -5,6 +5,7 @@
 #include "engine/apps/app_protocol.h"
 #include "engine/apps/user_state.h"
 #include "engine/cli/output/json_line.h"
+#include "engine/cli/output/status_json.h"
 #include "engine/cli/output/wall_time.h"
 #include "engine/diagnosis/state/ring_membership.h"
 
@@ -333,6 +334,7 @@ std::string diagnosisJson(const diagnosis::EndpointDiagnosis& finding, WallTime 
         .add("node", finding.node)
         .add("text", finding.text.english())
         .add("evidence", evidence)
+        .addObjects("candidates", candidatesJson(finding.candidates))
         .add("bytes", base::toHex(finding.bytes))
         .add("advice", finding.advice.english())
         .add("inboundUdp", inboundStatusName(finding.inbound))

@@ -7,6 +7,7 @@
 #include "engine/apps/user_state.h"
 #include "engine/cli/output/event_text.h"
 #include "engine/cli/output/number_text.h"
+#include "engine/cli/output/status_text.h"
 #include "engine/diagnosis/state/ring_membership.h"
 
 namespace swimscope::cli {
@@ -197,6 +198,7 @@ std::string diagnosisText(const diagnosis::EndpointDiagnosis& finding) {
     if (!finding.bytes.empty()) {
         text += "    Received bytes: " + base::toHex(finding.bytes) + "\n";
     }
+    text += candidatesText(finding.candidates);
     text += "    -> " + printable(finding.advice.english()) + "\n";
     return finding.joinAdvice.empty() ? text
                                       : text + "    Join: " + finding.joinAdvice.english() + "\n";

@@ -56,14 +56,18 @@ std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAncho
     return lines;
 }
 
-std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now) {
-    const char* const cause = diagnosis::causeName(finding.cause);
-    std::vector<JsonLine> candidates;
-    for (const diagnosis::Candidate& candidate : finding.candidates) {
-        candidates.emplace_back()
+std::vector<JsonLine> candidatesJson(const std::vector<diagnosis::Candidate>& candidates) {
+    std::vector<JsonLine> objects;
+    for (const diagnosis::Candidate& candidate : candidates) {
+        objects.emplace_back()
             .add("cause", diagnosis::causeName(candidate.cause))
             .add("check", candidate.check.english());
     }
+    return objects;
+}
+
+std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now) {
+    const char* const cause = diagnosis::causeName(finding.cause);
     JsonLine json = beginLine("finding", now.wall);
     json.add("cause", cause)
         .add("kind", cause)
@@ -71,7 +75,7 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
         .add("subject", finding.subject)
         .add("text", finding.text.english())
         .add("evidence", base::english(finding.evidence))
-        .addObjects("candidates", candidates)
+        .addObjects("candidates", candidatesJson(finding.candidates))
         .add("occurrences", std::uint64_t{finding.occurrences})
         .add("advice", finding.advice.english())
         .add("nodes", finding.nodes)

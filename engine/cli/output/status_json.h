@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "engine/cli/output/json_line.h"
 #include "engine/cli/output/wall_time.h"
 #include "engine/diagnosis/cluster_status.h"
 
@@ -13,6 +14,8 @@ namespace swimscope::cli {
 /// output.
 std::string verdictsJson(const diagnosis::ClusterStatus& status, const WallAnchor& now,
                          const diagnosis::MemberStatuses& previous = {});
+/// Returns the elements of a "candidates" array.
+std::vector<JsonLine> candidatesJson(const std::vector<diagnosis::Candidate>& candidates);
 /// Returns a "finding" line. A resolved finding has "until" and is followed by a "findingResolved"
 /// line.
 std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now);

@@ -202,9 +202,9 @@ std::string checksText(std::span<const diagnosis::Check> checks, const TextStyle
     return text;
 }
 
-std::string candidatesText(const diagnosis::Finding& finding) {
+std::string candidatesText(std::span<const diagnosis::Candidate> candidates) {
     std::string text;
-    for (const std::string& line : base::english(diagnosis::formatCandidates(finding))) {
+    for (const std::string& line : base::english(diagnosis::formatCandidates(candidates))) {
         text += "    Possible cause: " + printable(line) + "\n";
     }
     return text;
@@ -225,7 +225,7 @@ std::string findingsText(std::span<const diagnosis::Finding> findings, const Wal
         for (const std::string& line : base::english(finding.evidence)) {
             text += "    " + printable(line) + "\n";
         }
-        text += candidatesText(finding);
+        text += candidatesText(finding.candidates);
         text +=
             finding.advice.empty() ? "" : "    -> " + printable(finding.advice.english()) + "\n";
     }

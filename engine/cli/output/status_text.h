@@ -26,7 +26,7 @@ std::string poolsText(std::span<const diagnosis::PoolSummary> pools);
 /// Formats one line per check, starting with its state.
 std::string checksText(std::span<const diagnosis::Check> checks, const TextStyle& style = {});
 /// Formats one indented line per candidate cause, with the check that would decide.
-std::string candidatesText(const diagnosis::Finding& finding);
+std::string candidatesText(std::span<const diagnosis::Candidate> candidates);
 /// Formats one line per finding, followed by its evidence, candidates and advice. Empty if there
 /// are no findings.
 std::string findingsText(std::span<const diagnosis::Finding> findings, const WallAnchor& now,

@@ -47,6 +47,28 @@ base::Phrase formatJoinAdvice(InboundStatus inbound) {
         "would constantly suspect it. Use Observe mode instead.");
 }
 
+/// Returns the advice for a healthy endpoint, which states what was and was not checked.
+Phrase formatCoverage(const poller::EndpointCheckResult& check) {
+    std::vector<Phrase> checked{phrase("protocol"), phrase("encryption"), phrase("label"),
+                                phrase("protocol versions")};
+    if (check.paddedPings) {
+        checked.push_back(phrase("RTT"));
+    }
+    if (check.paddedPings &&
+        check.paddedPings->result == poller::PaddedPingsCompleted::Result::NoLimit) {
+        checked.push_back(phrase("large packets to the node"));
+    }
+    const std::string name = poller::lookUpName(check).name;
+    if (std::ranges::count(check.namesAtAddress, name) > 0 ||
+        check.find(poller::CheckKind::AdvertisedPing)) {
+        checked.push_back(phrase("advertised address"));
+    }
+    return phrase(
+        "No action is needed. Checked: {0}. The other nodes and the links between nodes were not "
+        "checked.",
+        formatList(std::move(checked)));
+}
+
 EndpointMessage describeHealthy(const poller::EndpointCheckResult& check) {
     const std::string nodeName = poller::lookUpName(check).name;
     Phrase rows = base::counted(check.rows, "{0} node", "{0} nodes");
@@ -54,7 +76,7 @@ EndpointMessage describeHealthy(const poller::EndpointCheckResult& check) {
                                       check.address.toString(), rows)
                              : phrase("{0} at {1} responds over TCP and UDP and lists {2}.",
                                       quoteUntrusted(nodeName), check.address.toString(), rows),
-            phrase("No action is needed."), &check.first()};
+            formatCoverage(check), &check.first()};
 }
 
 }  // namespace
@@ -65,6 +87,9 @@ EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check) {
     finding.cause = findEndpointCause(signs);
     const EndpointMessage message =
         finding.cause ? findRule(*finding.cause).endpoint.report(check) : describeHealthy(check);
+    if (finding.cause && isSymptom(*finding.cause)) {
+        finding.candidates = listCandidates(signs);
+    }
     finding.responds =
         !(signs & Facts{Fact::MemberList, Fact::UdpAck, Fact::TcpAck, Fact::Truncated}).isEmpty();
     if (const poller::CheckResponse* dskit = check.find(poller::CheckKind::Dskit)) {

@@ -8,7 +8,7 @@
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
 #include "engine/base/phrase.h"
-#include "engine/diagnosis/cause_code.h"
+#include "engine/diagnosis/finding.h"
 #include "engine/poller/doctor/endpoint_check_result.h"
 
 namespace swimscope::diagnosis {
@@ -21,6 +21,8 @@ enum class InboundStatus : std::uint8_t { NotRequested, NotMeasured, Open, Close
 struct EndpointDiagnosis {
     /// Empty if the endpoint is healthy.
     std::optional<CauseCode> cause;
+    /// The possible causes if `cause` is a symptom.
+    std::vector<Candidate> candidates;
     /// True if a node responds over at least one transport, even if it has a problem.
     bool responds = false;
     base::Endpoint address;

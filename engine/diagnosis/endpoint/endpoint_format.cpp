@@ -5,6 +5,7 @@
 
 #include "engine/apps/product_port.h"
 #include "engine/base/bytes.h"
+#include "engine/diagnosis/endpoint/endpoint_observations.h"
 
 namespace swimscope::diagnosis {
 
@@ -75,6 +76,8 @@ Phrase formatRequest(const poller::CheckRequest& tried, const EndpointCheckResul
         case CheckKind::Ping:
             return phrase("ping for any node");
         case CheckKind::NamedPing:
+        case CheckKind::AdvertisedPing:
+        case CheckKind::PeerPing:
             break;
     }
     return phrase("ping for {0}", quoteUntrusted(tried.targetName));
@@ -110,6 +113,25 @@ void appendPingEvidence(const PingResult& pings, const Phrase& target, std::vect
     out.push_back(phrase("UDP ping for {0}: {1}", target, result));
 }
 
+void appendPathEvidence(const EndpointCheckResult& check, std::vector<Phrase>& out) {
+    using enum poller::PaddedPingsCompleted::Result;
+    if (const auto& padded = check.paddedPings) {
+        out.push_back(padded->result == NoLimit ? phrase("Padded UDP pings: 1,500 bytes are acked")
+                      : padded->result == Limited
+                          ? phrase("Padded UDP pings: lost above {0} bytes (IP packet size)",
+                                   padded->maxPacketSize)
+                          : phrase("Padded UDP pings: inconclusive"));
+    }
+    const PathRecord path = summarizePath(check);
+    if (!path.series.empty() && path.series.back().rtt) {
+        const auto& pings = check.series->pings;
+        out.push_back(phrase(
+            "UDP ping series: {0} of {1} lost, RTT {2}, stalls: {3}",
+            std::ranges::count_if(pings, [](const auto& ping) { return !ping.rtt; }), pings.size(),
+            base::formatMilliseconds(*path.series.back().rtt), path.stalls.size()));
+    }
+}
+
 Phrase formatNames(const std::vector<std::string>& names) {
     std::vector<Phrase> out;
     for (const std::string& name : names) {
@@ -126,7 +148,8 @@ std::string quoteUntrusted(std::string_view text) {
 
 Phrase formatGossipPortAdvice(const EndpointCheckResult& check) {
     const auto port = apps::findProductPort(check.address.port);
-    if (check.protocolOnly || (port && port->use == apps::PortService::Gossip)) {
+    if (check.scope == poller::CheckScope::Protocol ||
+        (port && port->use == apps::PortService::Gossip)) {
         return phrase(
             "Check the address, and which process or proxy listens on port {0} there (ss -ltnp).",
             check.address.port);
@@ -157,6 +180,7 @@ std::vector<Phrase> formatEvidence(const EndpointCheckResult& check) {
                 : phrase("UDP reverse probe to {0}: no ping received (requests sent: {1})",
                          check.self.toString(), check.reversePing.sent));
     }
+    appendPathEvidence(check, out);
     if (check.rows > 0) {
         Phrase rows = base::counted(check.rows, "{0} node", "{0} nodes");
         out.push_back(check.namesAtAddress.empty()

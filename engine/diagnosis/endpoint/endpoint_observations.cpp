@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/apps/product_port.h"
+#include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
 
@@ -76,6 +77,8 @@ void addFollowUpObservations(const CheckResponse& response, Facts& signs) {
     const CheckReply reply = response.reply;
     const bool web = reply == CheckReply::Http || reply == CheckReply::Http2;
     signs.add(Fact::Http, web);
+    signs.add(Fact::ConnectsFail,
+              reply == CheckReply::NotConnected && signs.has(Fact::Unresponsive));
     signs.add(Fact::Tls, reply == CheckReply::Tls);
     signs.add(Fact::Dskit, poller::usesDskit(response.request.kind) &&
                                (isMemberlistReply(reply) || reply == CheckReply::LabelRead));
@@ -100,6 +103,8 @@ void addFollowUpObservations(const CheckResponse& response, Facts& signs) {
             break;
         case CheckKind::Dskit:
         case CheckKind::TlsHello:
+        case CheckKind::AdvertisedPing:
+        case CheckKind::PeerPing:
             break;
         case CheckKind::Ping:
         case CheckKind::NamedPing:
@@ -138,7 +143,48 @@ void addPingObservations(const EndpointCheckResult& check, Facts& signs) {
     signs.add(Fact::NoAck, check.unnamedPing.sent > 0 && !check.hasUdpAck());
 }
 
+void addPathObservations(const EndpointCheckResult& check, Facts& signs) {
+    using Result = poller::PaddedPingsCompleted::Result;
+    signs.add(Fact::LargePingsLost,
+              check.paddedPings && check.paddedPings->result == Result::Limited);
+    signs.add(Fact::LargePingsAcked,
+              check.paddedPings && check.paddedPings->result == Result::NoLimit);
+    const PathRecord path = summarizePath(check);
+    if (path.series.empty() || !path.series.back().rtt) {
+        return;
+    }
+    const SeriesSummary& series = path.series.back();
+    const bool isSlow = *series.rtt > kDefaultProbeTimeout;
+    signs.add(Fact::PathSlow, isSlow && path.stalls.empty());
+    signs.add(Fact::AcksInBursts, path.stalls.size() >= kMinStalls);
+    signs.add(Fact::PathLossy, series.loss.isSignificant());
+    signs.add(Fact::LateAcks, !path.stalls.empty());
+    signs.add(Fact::PingLoss, series.hasOutage);
+    signs.add(Fact::PathClean, !isSlow && path.stalls.empty() && !series.hasOutage &&
+                                   series.loss.rate() <= kMaxCleanLoss);
+}
+
+void addMemberObservations(const EndpointCheckResult& check, Facts& signs) {
+    signs.add(Fact::ListsOnlyItself,
+              check.scope == poller::CheckScope::Node && check.liveCount == 1);
+    const CheckResponse* advertised = check.find(CheckKind::AdvertisedPing);
+    if (advertised && advertised->reply != CheckReply::Ack) {
+        const CheckResponse* peer = check.find(CheckKind::PeerPing);
+        signs.add(Fact::AdvertisedUnreachable);
+        signs.add(Fact::Forwarded,
+                  peer ? peer->reply != CheckReply::Ack : check.address.ip.isLoopback());
+    }
+}
+
 }  // namespace
+
+PathRecord summarizePath(const EndpointCheckResult& check) {
+    PathTracker tracker;
+    if (check.series) {
+        tracker.handleSeries(*check.series);
+    }
+    return tracker.all().empty() ? PathRecord() : tracker.all().begin()->second;
+}
 
 Facts collectObservations(const EndpointCheckResult& check) {
     Facts signs;
@@ -152,6 +198,9 @@ Facts collectObservations(const EndpointCheckResult& check) {
     }
     addPingObservations(check, signs);
     addNameObservations(check, signs);
+    addPathObservations(check, signs);
+    addMemberObservations(check, signs);
+    signs.add(Fact::TcpPingsAcked, signs.hasAll({Fact::Unresponsive, Fact::TcpAck}));
     signs.add(Fact::VersionConflict, check.versionConflict.has_value());
     signs.add(Fact::LocalVersionRejected, check.localVersionConflict.has_value());
     const auto port = apps::findProductPort(check.address.port);

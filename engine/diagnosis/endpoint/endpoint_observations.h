@@ -1,10 +1,13 @@
 #pragma once
 
 #include "engine/diagnosis/evidence/fact.h"
+#include "engine/diagnosis/state/path_tracker.h"
 #include "engine/poller/doctor/endpoint_check_result.h"
 
 namespace swimscope::diagnosis {
 
+/// Returns the statistics of the check's ping series. The record has no series if none was sent.
+PathRecord summarizePath(const poller::EndpointCheckResult& check);
 /// Returns the facts that an endpoint check observed.
 Facts collectObservations(const poller::EndpointCheckResult& check);
 

@@ -63,8 +63,14 @@ enum class Fact : std::uint8_t {
     /// Two nodes have swapped addresses: each responds at the address that the member list has for
     /// the other.
     Swapped,
-    SharedAddress,  ///< The member list has several live nodes at this address.
-    OtherPort,      ///< The port is a known product port that is not used for gossip.
+    SharedAddress,    ///< The member list has several live nodes at this address.
+    OtherPort,        ///< The port is a known product port that is not used for gossip.
+    ConnectsFail,     ///< Accepts some connections, while other connection attempts time out.
+    ListsOnlyItself,  ///< The node's member list has no other live node.
+    /// The node does not respond at its advertised address, only at the checked one.
+    AdvertisedUnreachable,
+    /// This host seems to reach the cluster only through a port forward or NAT.
+    Forwarded,
     /// A protocol check got a response that is not a member list, so a process is running.
     RespondsOtherwise,
     /// The node accepts connections but returns no member list, and the protocol check is pending.

@@ -149,18 +149,13 @@ private:
 
     /// Adds the causes that the facts about `node` neither confirm nor exclude.
     void addCandidates(const std::string& node, std::vector<Candidate>& candidates) {
-        const Facts facts = m_context.factsOf(node);
-        for (std::size_t i = 0; i < kCauseCodeCount; ++i) {
-            const auto code = static_cast<CauseCode>(i);
-            const Rule& rule = findRule(code);
-            if (m_disabled.contains(code) || !facts.hasAny(rule.candidate.requiresAny) ||
-                facts.hasAny(rule.candidate.excludedBy | rule.node.excludedBy)) {
+        for (Candidate& candidate : listCandidates(m_context.factsOf(node))) {
+            if (m_disabled.contains(candidate.cause)) {
                 continue;
             }
-            requestProbes(rule, node);
-            if (std::none_of(candidates.begin(), candidates.end(),
-                             [code](const Candidate& known) { return known.cause == code; })) {
-                candidates.push_back({code, rule.candidate.check});
+            requestProbes(findRule(candidate.cause), node);
+            if (std::ranges::count(candidates, candidate.cause, &Candidate::cause) == 0) {
+                candidates.push_back(std::move(candidate));
             }
         }
     }
@@ -206,6 +201,18 @@ std::optional<CauseCode> findEndpointCause(const Facts& facts) {
         }
     }
     return std::nullopt;
+}
+
+std::vector<Candidate> listCandidates(const Facts& facts) {
+    std::vector<Candidate> candidates;
+    for (std::size_t i = 0; i < kCauseCodeCount; ++i) {
+        const Rule& rule = allRules()[i];
+        if (facts.hasAny(rule.candidate.requiresAny) &&
+            !facts.hasAny(rule.candidate.excludedBy | rule.node.excludedBy)) {
+            candidates.push_back({static_cast<CauseCode>(i), rule.candidate.check});
+        }
+    }
+    return candidates;
 }
 
 RuleResults applyRules(const Observations& observed, const Evidence& evidence,

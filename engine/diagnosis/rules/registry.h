@@ -15,6 +15,9 @@ const Rule& findRule(CauseCode code);
 /// Returns the first rule whose endpoint clause matches, or nullopt if the endpoint is healthy.
 std::optional<CauseCode> findEndpointCause(const Facts& facts);
 
+/// Returns the causes that the facts neither confirm nor exclude, in order of precedence.
+std::vector<Candidate> listCandidates(const Facts& facts);
+
 struct RuleResults {
     std::vector<Finding> findings;
     /// The probes that the findings and their candidates need, without duplicates.

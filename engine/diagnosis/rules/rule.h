@@ -10,6 +10,7 @@
 #include "engine/base/phrase.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/endpoint/endpoint_format.h"
+#include "engine/diagnosis/endpoint/endpoint_observations.h"
 #include "engine/diagnosis/evidence/evidence.h"
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/probe_request.h"

@@ -16,6 +16,9 @@ namespace {
 /// Type byte 0x0a, four length bytes and the encryption version (protocol.md 2.4).
 constexpr std::size_t kEncryptedHeaderSize = 6;
 
+/// An RTT from which a ping series is worth its time: half of the default LAN probe timeout.
+constexpr base::Duration kSuspiciousRtt = std::chrono::milliseconds(250);
+
 bool startsWith(base::BytesView bytes, std::string_view text) {
     return bytes.size() >= text.size() && base::asText(bytes.first(text.size())) == text;
 }
@@ -177,6 +180,19 @@ bool needsPingResults(const EndpointCheckResult& result) {
     }
 }
 
+bool needsPingSeries(const EndpointCheckResult& result) {
+    const auto isAbnormal = [](const PingResult& pings) {
+        return pings.rtt && (pings.sent > 1 || *pings.rtt > kSuspiciousRtt);
+    };
+    const CheckResponse& first = result.first();
+    const bool isSilent =
+        first.reply == CheckReply::Unresponsive || first.reply == CheckReply::Truncated ||
+        (first.reply == CheckReply::NotConnected && first.failure != io::Failure::Refused);
+    return isSilent || isAbnormal(result.unnamedPing) || isAbnormal(result.namedPing) ||
+           isAbnormal(result.reversePing) ||
+           result.paddedPings->result == PaddedPingsCompleted::Result::Inconclusive;
+}
+
 namespace {
 
 /// Returns the first of `kinds` that has not been tried. Returns nullopt once one of them has
@@ -250,12 +266,11 @@ std::size_t namedPingCount(const EndpointCheckResult& result, const std::string&
 /// does not apply.
 std::optional<CheckRequest> makeAddressSwapRequest(const EndpointCheckResult& result,
                                                    const std::string& name) {
-    const auto home = std::find_if(result.members.begin(), result.members.end(),
-                                   [&](const ListedMember& entry) { return entry.name == name; });
+    const ListedMember* home = result.findMember(name);
     const bool checked = std::any_of(
         result.responses.begin(), result.responses.end(),
         [](const CheckResponse& response) { return response.request.otherAddress.has_value(); });
-    if (checked || home == result.members.end() || home->address.isSameAddress(result.address)) {
+    if (checked || !home || home->address.isSameAddress(result.address)) {
         return std::nullopt;
     }
     CheckRequest request = makeNamedPing(result.namesAtAddress.front());
@@ -315,6 +330,34 @@ std::optional<CheckRequest> nextRequestAfterMemberList(const EndpointCheckResult
                : std::nullopt;
 }
 
+/// Returns the next request that tests the node's advertised address.
+std::optional<CheckRequest> nextAddressRequest(const EndpointCheckResult& result) {
+    const NameLookup lookup = lookUpName(result);
+    const ListedMember* self = result.findMember(lookup.name);
+    if (!result.pingsDone || lookup.varies || !self ||
+        self->address.isSameAddress(result.address)) {
+        return std::nullopt;
+    }
+    const CheckResponse* advertised = result.find(CheckKind::AdvertisedPing);
+    if (!advertised) {
+        return CheckRequest{CheckKind::AdvertisedPing, self->name, 0, self->address};
+    }
+    // Any peer may be down, so several are tried.
+    std::size_t tried = 0;
+    for (const CheckResponse& response : result.responses) {
+        tried += response.request.kind == CheckKind::PeerPing ? 1 : 0;
+    }
+    if (result.responses.back().reply == CheckReply::Ack || tried >= kMaxPeersPinged) {
+        return std::nullopt;
+    }
+    for (const ListedMember& peer : result.members) {
+        if (peer.address != self->address && tried-- == 0) {
+            return CheckRequest{CheckKind::PeerPing, peer.name, 0, peer.address};
+        }
+    }
+    return std::nullopt;
+}
+
 }  // namespace
 
 std::optional<CheckRequest> nextCheckRequest(const EndpointCheckResult& result) {
@@ -330,7 +373,14 @@ std::optional<CheckRequest> nextCheckRequest(const EndpointCheckResult& result) 
         case CheckReply::KeyRefused:
             return nextKeyRequest(result);
         case CheckReply::MemberList:
-            return result.protocolOnly ? std::nullopt : nextRequestAfterMemberList(result);
+            if (result.scope == CheckScope::Protocol) {
+                return std::nullopt;
+            }
+            if (auto next = nextRequestAfterMemberList(result);
+                next || result.scope != CheckScope::Node) {
+                return next;
+            }
+            return nextAddressRequest(result);
         case CheckReply::WrongKey:
             // The label is authenticated with each message. A node without label support returns an
             // encrypted error, which therefore cannot be decrypted while a label is configured.

@@ -41,5 +41,7 @@ CheckResponse classifyResponse(CheckRequest request, const RawCheckResponse& raw
 std::optional<CheckRequest> nextCheckRequest(const EndpointCheckResult& result);
 /// Returns true if the diagnosis depends on the UDP pings, so the check must wait for them.
 bool needsPingResults(const EndpointCheckResult& result);
+/// Returns true if the results so far suggest loss, delay or stalls. Requires the padded pings.
+bool needsPingSeries(const EndpointCheckResult& result);
 
 }  // namespace swimscope::poller

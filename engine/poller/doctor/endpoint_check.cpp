@@ -5,6 +5,8 @@
 
 #include "engine/base/seed.h"
 #include "engine/poller/limits.h"
+#include "engine/poller/path/packet_size_search.h"
+#include "engine/poller/path/ping_series.h"
 
 namespace swimscope::poller {
 
@@ -20,6 +22,23 @@ constexpr base::Duration kDrainTime = std::chrono::milliseconds(200);
 /// the connection during this delay, whereas a node that parses labels waits for the rest.
 constexpr base::Duration kPartialLabelDelay = std::chrono::milliseconds(500);
 
+/// Returns the next path measurement, or null if none is needed.
+std::unique_ptr<PathProbe> makePathProbe(base::Instant now, PollerContext& context,
+                                         const EndpointCheckResult& result) {
+    if (result.scope != CheckScope::Node || !result.hasUdpAck()) {
+        return nullptr;
+    }
+    const std::string name = result.unnamedPing.rtt ? std::string() : result.pingedName;
+    if (!result.paddedPings) {
+        return std::make_unique<PacketSizeSearch>(now, context,
+                                                  SendPaddedPings{name, result.address});
+    }
+    if (!result.series && needsPingSeries(result)) {
+        return std::make_unique<PingSeries>(now, context, SendPingSeries{name, result.address});
+    }
+    return nullptr;
+}
+
 }  // namespace
 
 EndpointCheck::EndpointCheck(PollerContext& context, const CheckEndpoint& command)
@@ -30,7 +49,7 @@ EndpointCheck::EndpointCheck(PollerContext& context, const CheckEndpoint& comman
     m_result.target = command.address;
     m_result.expectedName = command.name;
     m_result.reversePingRequested = command.reverseProbe;
-    m_result.protocolOnly = command.protocolOnly;
+    m_result.scope = command.scope;
     m_result.keys = context.security.keyring.keys().size();
     m_result.label = context.security.label;
 }
@@ -184,7 +203,7 @@ bool EndpointCheck::handleAck(base::Instant now, const wire::Ack& ack) {
         m_unnamed.done = true;
     } else if (recordReply(now, m_named, m_result.namedPing, ack.seqNo)) {
         m_named.done = true;
-    } else {
+    } else if (!m_pathProbe || !m_pathProbe->handleAck(now, ack.seqNo)) {
         return false;
     }
     advance(now);
@@ -239,7 +258,7 @@ void EndpointCheck::sendRequest(const CheckRequest& request) {
     if (!omitsLabel(kind)) {
         sender.sendLabel(id);
     }
-    if (kind == CheckKind::Ping || kind == CheckKind::NamedPing) {
+    if (kind == CheckKind::Ping || kind == CheckKind::NamedPing || request.otherAddress) {
         return sender.sendStreamPing(id, sender.nextSeqNo(), request.targetName,
                                      selectSecurity(kind));
     }
@@ -407,7 +426,7 @@ void EndpointCheck::addLiveMember(ListedMember member) {
 }
 
 void EndpointCheck::advance(base::Instant now) {
-    if (m_done || m_connection || m_addresses.empty()) {
+    if (m_done || m_connection || m_pathProbe || m_addresses.empty()) {
         return;
     }
     m_result.pingsDone = m_unnamed.done && m_named.done;
@@ -415,7 +434,10 @@ void EndpointCheck::advance(base::Instant now) {
         open(now, *std::move(next));
         return;
     }
-    m_done = (m_result.pingsDone && m_reverse.done) || !needsPingResults(m_result);
+    if ((m_result.pingsDone && m_reverse.done) || !needsPingResults(m_result)) {
+        m_pathProbe = makePathProbe(now, m_context, m_result);
+        m_done = !m_pathProbe;
+    }
 }
 
 void EndpointCheck::expire(base::Instant now) {
@@ -428,6 +450,16 @@ void EndpointCheck::expire(base::Instant now) {
         m_result.resolveError = "DNS lookup timed out";
         m_done = true;
         return;
+    }
+    if (m_pathProbe && now >= m_pathProbe->deadline()) {
+        if (std::optional<PollerEvent> result = m_pathProbe->advance(now)) {
+            m_pathProbe.reset();
+            if (auto* series = std::get_if<PingSeriesCompleted>(&*result)) {
+                m_result.series = std::move(*series);
+            } else {
+                m_result.paddedPings = std::get<PaddedPingsCompleted>(*std::move(result));
+            }
+        }
     }
     retryPing(now, m_unnamed, m_result.unnamedPing);
     retryPing(now, m_named, m_result.namedPing);
@@ -473,6 +505,7 @@ std::optional<base::Instant> EndpointCheck::deadline() const {
     };
     consider(m_resolving.has_value(), m_resolveDue);
     consider(m_connection.has_value(), m_connection ? m_connection->due : base::Instant{});
+    consider(m_pathProbe != nullptr, m_pathProbe ? m_pathProbe->deadline() : base::Instant{});
     consider(!m_unnamed.done, m_unnamed.due);
     consider(!m_named.done, m_named.due);
     consider(!m_reverse.done, m_reverse.due);

@@ -8,13 +8,14 @@
 
 #include "engine/poller/activity.h"
 #include "engine/poller/doctor/check_analysis.h"
+#include "engine/poller/path/path_probe.h"
 #include "engine/wire/stream_codec.h"
 
 namespace swimscope::poller {
 
 /// Checks one endpoint by sending the TCP requests chosen by nextCheckRequest() in sequence, with
 /// UDP pings in parallel. Takes one round trip for a healthy node and about
-/// PollerOptions::streamTimeout in the worst case.
+/// PollerOptions::streamTimeout in the worst case, plus the path measurements of CheckScope::Node.
 class EndpointCheck {
 public:
     EndpointCheck(PollerContext& context, const CheckEndpoint& command);
@@ -102,6 +103,7 @@ private:
     PingAttempts m_unnamed;
     PingAttempts m_named;
     PingAttempts m_reverse;
+    std::unique_ptr<PathProbe> m_pathProbe;
     bool m_done = false;
 };
 

@@ -21,6 +21,11 @@ const CheckResponse& EndpointCheckResult::findReply(
     return first();
 }
 
+const ListedMember* EndpointCheckResult::findMember(const std::string& name) const {
+    const auto found = std::ranges::find(members, name, &ListedMember::name);
+    return found == members.end() ? nullptr : &*found;
+}
+
 NamedPingCounts EndpointCheckResult::countNamedPings(const std::string& name) const {
     NamedPingCounts counts;
     for (const CheckResponse& response : responses) {

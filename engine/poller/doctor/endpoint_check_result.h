@@ -10,10 +10,20 @@
 #include "engine/base/time.h"
 #include "engine/io/failure.h"
 #include "engine/poller/doctor/version_ranges.h"
+#include "engine/poller/path/path_results.h"
 
 /// Raw results of checking one endpoint: the requests sent and the responses received.
 /// engine/diagnosis interprets them.
 namespace swimscope::poller {
+
+/// The extent of an endpoint check. Each scope includes the previous ones.
+enum class CheckScope : std::uint8_t {
+    /// Identifies the protocol, the label and the encryption. Such a check waits for the traffic
+    /// budget, and is skipped if another check of the address is running.
+    Protocol,
+    Connection,  ///< Also tests UDP, the node's name and the protocol versions.
+    Node,        ///< Also measures the path, and examines the node's peers and advertised address.
+};
 
 /// The first bytes sent on a TCP connection to test how the remote side responds.
 enum class CheckKind : std::uint8_t {
@@ -31,6 +41,11 @@ enum class CheckKind : std::uint8_t {
     TlsHello,
     Ping,       ///< A ping without a target name.
     NamedPing,  ///< A ping addressed to a specific node name.
+    /// A named ping to the node's advertised address, if that is not the checked address.
+    AdvertisedPing,
+    /// A named ping to one of the node's peers. Shows whether this host reaches the cluster's
+    /// network at all.
+    PeerPing,
 };
 
 inline bool omitsLabel(CheckKind kind) {
@@ -125,8 +140,7 @@ struct EndpointCheckResult {
     /// Number of configured keys. The first key is used for encryption.
     std::size_t keys = 0;
     std::string label;
-    /// See CheckEndpoint::protocolOnly.
-    bool protocolOnly = false;
+    CheckScope scope = CheckScope::Connection;
     /// True if the host name could not be resolved. `resolveError` gives the reason.
     bool unresolved = false;
     std::string resolveError;
@@ -145,6 +159,10 @@ struct EndpointCheckResult {
     /// The node name used in the named UDP pings.
     std::string pingedName;
     bool pingsDone = false;
+    /// The path measurements of CheckScope::Node. The series runs only if another result is
+    /// abnormal.
+    std::optional<PaddedPingsCompleted> paddedPings;
+    std::optional<PingSeriesCompleted> series;
     // Data from the fetched member list.
     std::size_t rows = 0;
     std::size_t liveCount = 0;
@@ -170,6 +188,8 @@ struct EndpointCheckResult {
     /// Counts the TCP pings for `name` at the checked address. UDP pings are excluded because a
     /// missing ack may be packet loss, whereas a closed connection is a definite rejection.
     NamedPingCounts countNamedPings(const std::string& name) const;
+    /// Returns the live member with this name, or null if it is not among `members`.
+    const ListedMember* findMember(const std::string& name) const;
     /// Returns true if any UDP ping was acked.
     bool hasUdpAck() const { return unnamedPing.rtt || namedPing.rtt; }
 };

@@ -43,7 +43,8 @@ bool EndpointChecker::handleCommand(base::Instant now, PollerCommandId id,
             base::phrase("Too many endpoint checks are running. Try again when they finish."));
         return true;
     }
-    if (request->protocolOnly && std::ranges::any_of(m_checks, [request](const auto& active) {
+    if (request->scope == CheckScope::Protocol &&
+        std::ranges::any_of(m_checks, [request](const auto& active) {
             return active->check.result().address.toString() == request->address;
         })) {
         context().completeCommand(id, /*ok=*/false,
@@ -51,8 +52,9 @@ bool EndpointChecker::handleCommand(base::Instant now, PollerCommandId id,
         return true;
     }
     m_checks.push_back(std::make_unique<ActiveCheck>(id, context(), *request));
-    m_checks.back()->startAt =
-        request->protocolOnly ? std::max(now, context().budget.availableAt()) : now;
+    m_checks.back()->startAt = request->scope == CheckScope::Protocol
+                                   ? std::max(now, context().budget.availableAt())
+                                   : now;
     expire(now);
     return true;
 }

@@ -97,7 +97,7 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
         case NodesRole:
             return TextFormat::nodeNames(finding.nodes);
         case CandidatesRole:
-            return translatePhrase(diagnosis::formatCandidates(finding));
+            return translatePhrase(diagnosis::formatCandidates(finding.candidates));
         case OccurrencesRole:
             return static_cast<int>(finding.occurrences);
         case DeadNodesRole:
@@ -206,7 +206,7 @@ QString FindingsModel::toPlainText(int row) const {
     for (const QString& line : englishText(item.evidence)) {
         text += QStringLiteral("- ") + line + QLatin1Char('\n');
     }
-    for (const QString& line : englishText(diagnosis::formatCandidates(item))) {
+    for (const QString& line : englishText(diagnosis::formatCandidates(item.candidates))) {
         text += QStringLiteral("Possible cause: %1\n").arg(line);
     }
     return text + englishText(item.advice) + QLatin1Char('\n');
@@ -232,7 +232,8 @@ ExportTable FindingsModel::exportRows(const QList<int>& rows) const {
         {"since", [at](const Finding& f) { return at(f.since); }},
         {"sinceBefore", [](const Finding& f) { return f.isStartTimeEstimated; }},
         {"until", [at](const Finding& f) { return f.until ? at(*f.until) : QVariant(); }},
-        {"candidates", [](const Finding& f) { return englishText(formatCandidates(f)); }},
+        {"candidates",
+         [](const Finding& f) { return englishText(formatCandidates(f.candidates)); }},
         {"occurrences", [](const Finding& f) { return static_cast<int>(f.occurrences); }},
     };
     return makeExportTable(QStringLiteral("findings"), fields, std::move(findings));

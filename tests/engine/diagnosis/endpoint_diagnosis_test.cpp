@@ -483,23 +483,85 @@ TEST(EndpointDiagnosis, ReportsNoLocalNetwork) {
         << finding->text.english();
 }
 
+EndpointDiagnosis diagnoseNode(ScriptedPeer& peer) {
+    peer.events.clear();
+    peer.command(1, poller::CheckEndpoint{
+                        .address = kAddress, .name = {}, .scope = poller::CheckScope::Node});
+    peer.run();
+    return diagnoseEndpoint(*peer.checkResult());
+}
+
+bool hasCandidate(const EndpointDiagnosis& finding, CauseCode cause) {
+    return std::ranges::count(finding.candidates, cause, &Candidate::cause) == 1;
+}
+
+TEST(EndpointDiagnosis, HealthyNodeListsWhatWasChecked) {
+    ScriptedPeer peer;
+    FakeMember member;
+    member.attachTo(peer);
+    expectComplete(diagnoseNode(peer), CauseCode::Isolated);
+    member.table.push_back({"b", "10.0.0.2:7946"});
+    const EndpointDiagnosis finding = diagnoseNode(peer);
+    expectComplete(finding, kHealthy);
+    EXPECT_TRUE(mentions(finding.advice.english(), "large packets to the node and advertised"));
+}
+
+TEST(EndpointDiagnosis, PathFaultsAreNotFdExhaustion) {
+    ScriptedPeer peer;
+    const FakeMember member;
+    peer.datagram = [&](const auto&, const base::Bytes& bytes) {
+        return bytes.size() > 1252 ? std::vector<base::Bytes>() : member.datagram(bytes);
+    };
+    const EndpointDiagnosis limited = diagnoseNode(peer);
+    expectComplete(limited, CauseCode::Mtu);
+    EXPECT_TRUE(mentions(limited.text.english(), "1280")) << limited.text.english();
+
+    int count = 0;
+    peer.datagram = [&](const auto&, const base::Bytes& bytes) {
+        return ++count % 3 == 0 ? std::vector<base::Bytes>() : member.datagram(bytes);
+    };
+    expectComplete(diagnoseNode(peer), CauseCode::PacketLoss);
+}
+
+TEST(EndpointDiagnosis, ComparesAdvertisedAddressWithThoseOfPeers) {
+    ScriptedPeer peer;
+    FakeMember member;
+    member.table = {{"a", "172.17.0.1:7946"}, {"b", "10.0.0.2:7946"}};
+    member.attachTo(peer);
+    FakeMember other;
+    other.name = "b";
+    peer.stream = [&](const base::Bytes& request) {
+        return (peer.lastDialed.toString() == kAddress ? member : other).stream(request);
+    };
+    peer.dial = [](const base::Endpoint& to) {
+        return to.ip.toString() == "172.17.0.1" ? "silence" : "";
+    };
+    expectComplete(diagnoseNode(peer), CauseCode::BadAdvertiseAddress);
+    peer.dial = [](const base::Endpoint& to) { return to.toString() == kAddress ? "" : "silence"; };
+    expectComplete(diagnoseNode(peer), CauseCode::BehindNat);
+}
+
 TEST(EndpointDiagnosis, SilentTcpWithUdpAcksIsFdExhaustion) {
     ScriptedPeer peer;
     FakeMember member;
     member.attachTo(peer);
     peer.stream = [](const auto&) { return StreamResponse{}; };
-    const auto finding = diagnoseAt(peer);
+    const EndpointDiagnosis finding = diagnoseNode(peer);
     expectComplete(finding, CauseCode::FdExhaustion);
-    EXPECT_TRUE(finding->responds);
+    EXPECT_TRUE(finding.responds);
 }
 
-TEST(EndpointDiagnosis, OnlyTcpAcksIsStalledGossip) {
+TEST(EndpointDiagnosis, OnlyTcpAcksIsStalledGossipOrMtu) {
     ScriptedPeer peer;
     FakeMember member;
     peer.stream = [&](const base::Bytes& request) {
         return request.front() == 0 ? member.stream(request) : StreamResponse{};
     };
-    expectComplete(diagnoseAt(peer), CauseCode::GossipStalled);
+    const EndpointDiagnosis finding = diagnoseNode(peer);
+    expectComplete(finding, CauseCode::Unresponsive);
+    EXPECT_TRUE(hasCandidate(finding, CauseCode::GossipStalled));
+    EXPECT_TRUE(hasCandidate(finding, CauseCode::Mtu));
+    EXPECT_FALSE(hasCandidate(finding, CauseCode::Hung));
 }
 
 TEST(EndpointDiagnosis, RpcPortAdvisesGossipPort) {

@@ -52,9 +52,11 @@ TEST(EndpointRules, EverySymptomHasACause) {
 TEST(EndpointRules, NeverSelectsExcludedCause) {
     const std::pair<Facts, const char*> all[] = {
         // A process that answers a ping is not hung.
-        {{Unresponsive, UdpAck}, "fd-exhaustion"},
+        {{Unresponsive, UdpAck, PathClean, LargePingsAcked}, "fd-exhaustion"},
+        {{Unresponsive, UdpAck}, "unresponsive"},
+        {{Unresponsive, NoAck, ConnectsFail}, "unresponsive"},
         {{Unresponsive, NoAck}, "hung"},
-        {{Unresponsive, NoAck, TcpAck}, "gossip-stalled"},
+        {{Unresponsive, NoAck, TcpAck}, "unresponsive"},
         // If this host blocks the outgoing packet, the missing ack proves nothing about the remote
         // node.
         {{Refused, NoAck, Forbidden}, "local-firewall"},

@@ -25,9 +25,9 @@ protected:
     void runChecks(test::ScriptedPeer& peer) {
         for (const ProbeRequest& request : requestedChecks()) {
             peer.events.clear();
-            peer.command(
-                1, poller::CheckEndpoint{
-                       .address = request.address.toString(), .name = {}, .protocolOnly = true});
+            peer.command(1, poller::CheckEndpoint{.address = request.address.toString(),
+                                                  .name = {},
+                                                  .scope = poller::CheckScope::Protocol});
             peer.run();
             m_scenario.feed(poller::EndpointChecked{1, peer.checkResult()});
         }

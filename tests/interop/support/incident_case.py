@@ -28,9 +28,9 @@ class IncidentCase(DiagnosisCase):
         """Starts agents n1 to nSIZE with Serf's default timing."""
         return self.agents(*(f"n{i}" for i in range(1, size + 1)), timing="lan", **more)
 
-    def watch(self, *addresses):
+    def watch(self, *addresses, more=()):
         """Starts `status --watch` with the default interval and waits for its first verdict."""
-        poller = Poller("status", *addresses, every="5s")
+        poller = Poller("status", *addresses, every="5s", more=more)
         poller.wait_event("verdict")
         return poller
 

@@ -23,7 +23,9 @@ Rule makeBrokenOffRule() {
     return {
         .code = "broken-off",
         .severity = Severity::Warning,
-        .endpoint = {.requiresAll = {Truncated}, .report = describeTruncatedResponse},
+        .endpoint = {.requiresAll = {Truncated},
+                     .excludedBy = {LargePingsLost, PathLossy, PathSlow, AcksInBursts},
+                     .report = describeTruncatedResponse},
     };
 }
 

@@ -41,6 +41,15 @@ void reportBadAdvertiseAddresses(const RuleContext& context, Reporter& out) {
     }
 }
 
+EndpointMessage describeBadAdvertiseAddress(const poller::EndpointCheckResult& check) {
+    const poller::CheckResponse& advertised = *check.find(poller::CheckKind::AdvertisedPing);
+    return {phrase("The node at {0} advertises {1}, but does not respond there.",
+                   check.address.toString(), advertised.address.toString()),
+            phrase("Check the node's advertise address. Peers send all traffic to that address, so "
+                   "they must be able to reach it."),
+            &check.first()};
+}
+
 }  // namespace
 
 Rule makeBadAdvertiseAddressRule() {
@@ -51,6 +60,9 @@ Rule makeBadAdvertiseAddressRule() {
         .kind = RuleKind::IndependentCause,
         .explains = kNoContactSymptoms | Facts{Renamed, RepeatedRefutes, PingLoss},
         .cluster = {.report = reportBadAdvertiseAddresses},
+        .endpoint = {.requiresAll = {AdvertisedUnreachable},
+                     .excludedBy = {Forwarded, UnexpectedName},
+                     .report = describeBadAdvertiseAddress},
         .candidate =
             {.requiresAny = {NeverResponded, RespondsElsewhere},
              .excludedBy = {ProcessExited, RespondsOtherwise, Unresponsive},

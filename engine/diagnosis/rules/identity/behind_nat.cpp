@@ -43,6 +43,16 @@ void reportNodesBehindNat(const RuleContext& context, Reporter& out) {
     }
 }
 
+EndpointMessage describeForwardedNode(const poller::EndpointCheckResult& check) {
+    return {phrase("The node at {0} advertises {1}, but this host cannot reach the cluster's "
+                   "advertised addresses.",
+                   check.address.toString(),
+                   check.find(poller::CheckKind::AdvertisedPing)->address.toString()),
+            phrase("Check the advertise addresses, unless you connect through NAT or a port "
+                   "forward. To examine the other nodes, run Swimscope in the cluster's network."),
+            &check.first()};
+}
+
 }  // namespace
 
 Rule makeBehindNatRule() {
@@ -52,6 +62,9 @@ Rule makeBehindNatRule() {
         .severity = Severity::Warning,
         .explains = {ReportedDead, ReportedSuspect, Missing, NoAck, LinkDown, RepeatedRefutes},
         .cluster = {.report = reportNodesBehindNat},
+        .endpoint = {.requiresAll = {AdvertisedUnreachable, Forwarded},
+                     .excludedBy = {NoAck, UnexpectedName},
+                     .report = describeForwardedNode},
     };
 }
 

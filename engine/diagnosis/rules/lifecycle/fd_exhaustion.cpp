@@ -36,7 +36,7 @@ Rule makeFdExhaustionRule() {
                  .excludedBy = {TcpAck, RespondsOtherwise, PathSilent, PathLossy, AcksInBursts,
                                 LargePingsLost, AllPathsLossy},
                  .report = reportFdExhaustion},
-        .endpoint = {.requiresAll = {Unresponsive, UdpAck},
+        .endpoint = {.requiresAll = {Unresponsive, UdpAck, PathClean, LargePingsAcked},
                      .excludedBy = {TcpAck},
                      .report = describeFdExhaustion},
         .candidate = {.requiresAny = {Unresponsive},

@@ -4,15 +4,6 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-EndpointMessage describeGossipStalled(const poller::EndpointCheckResult& check) {
-    return {phrase("Gossip is stalled on the node at {0}. The node responds to TCP pings, but "
-                   "push/pull times out.",
-                   check.address.toString()),
-            phrase("Check whether an event handler or the application is blocked. Restart the node "
-                   "if it stays blocked."),
-            &check.findReply({poller::CheckReply::Ack})};
-}
-
 void reportStalledGossip(const RuleContext&, const NodeEvidence& node, FindingBuilder& finding) {
     finding.text(phrase("Gossip stalled: {0} (push/pull does not complete)", node.name()))
         .evidence(phrase(
@@ -36,7 +27,6 @@ Rule makeGossipStalledRule() {
                  .excludedBy = {PathLossy, PathSlow, AcksInBursts, LargePingsLost, AllPathsLossy,
                                 AllPathsLimited},
                  .report = reportStalledGossip},
-        .endpoint = {.requiresAll = {Unresponsive, TcpAck}, .report = describeGossipStalled},
         .candidate = {.requiresAny = {TcpPingsAcked},
                       .check = phrase("Thread dump of the process")},
         .probes = {Probe::Poll, Probe::PingSeries},

@@ -26,6 +26,17 @@ void reportIsolatedNode(const RuleContext& context, const NodeEvidence& node,
     addAffectedNodes(context, finding);
 }
 
+EndpointMessage describeLoneNode(const poller::EndpointCheckResult& check) {
+    if (check.rows > 1) {
+        return {phrase("The node at {0} lists no other node as alive.", check.address.toString()),
+                phrase("Check whether its peers are running and whether the node can reach them."),
+                &check.first()};
+    }
+    return {phrase("The node at {0} lists only itself.", check.address.toString()),
+            phrase("Check the node's join addresses and its log, unless it is meant to run alone."),
+            &check.first()};
+}
+
 }  // namespace
 
 Rule makeIsolatedRule() {
@@ -39,6 +50,7 @@ Rule makeIsolatedRule() {
                  .excludedBy = {MinorityKey, AddressContested, PathLossy, PathSlow, AcksInBursts,
                                 LargePingsLost, Unresponsive, Refused, Restarted},
                  .report = reportIsolatedNode},
+        .endpoint = {.requiresAll = {ListsOnlyItself}, .report = describeLoneNode},
         .candidate = {.requiresAny = {ReportedSuspect, ReportedDead, LinkDown},
                       .excludedBy = {PeerLinksWork, KeptAliveByTcp, FetchFailed, AddressUnknown},
                       .check = phrase("Indirect probes to and from the node")},

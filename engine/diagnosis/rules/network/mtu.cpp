@@ -34,6 +34,13 @@ void reportLocalMtu(const RuleContext& context, Reporter& out) {
     }
 }
 
+EndpointMessage describeMtuLimit(const poller::EndpointCheckResult& check) {
+    return {phrase("Packets above {1} bytes from this host to {0} are dropped.",
+                   check.address.toString(), check.paddedPings->maxPacketSize),
+            phrase("Check the MTU of the interfaces, VPNs and tunnels at both ends, and allow ICMP "
+                   "for path MTU discovery.")};
+}
+
 }  // namespace
 
 Rule makeMtuRule() {
@@ -47,6 +54,7 @@ Rule makeMtuRule() {
                  .excludedBy = {PathSilent},
                  .report = reportNodeMtu},
         .cluster = {.requiresAll = {AllPathsLimited}, .report = reportLocalMtu},
+        .endpoint = {.requiresAll = {LargePingsLost}, .report = describeMtuLimit},
         // An acked padded ping does not exclude a limit in the reverse direction.
         .candidate = {.requiresAny = {Unresponsive, Truncated},
                       .check = phrase("Large pings in both directions")},

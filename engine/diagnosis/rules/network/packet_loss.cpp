@@ -19,6 +19,13 @@ void reportNodeLoss(const RuleContext& context, const NodeEvidence& node, Findin
     }
 }
 
+EndpointMessage describeLossyPath(const poller::EndpointCheckResult& check) {
+    return {phrase("UDP packets between this host and {0} are lost intermittently.",
+                   check.address.toString()),
+            phrase("Check the links and rate limits at both ends. Run 'status' to compare the node "
+                   "with other nodes, because the loss may be on this host's link.")};
+}
+
 }  // namespace
 
 Rule makePacketLossRule() {
@@ -32,6 +39,7 @@ Rule makePacketLossRule() {
         .node = {.requiresAll = {PathLossy},
                  .excludedBy = {PathClean, PathSilent},
                  .report = reportNodeLoss},
+        .endpoint = {.requiresAll = {PathLossy}, .report = describeLossyPath},
         .candidate = {.requiresAny = {PingLoss, NoAck, FetchFailed, ReportedSuspect,
                                       RepeatedRefutes},
                       .excludedBy = {AllPathsLossy, PathSlow, AcksInBursts, Refused},

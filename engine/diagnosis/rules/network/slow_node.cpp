@@ -16,6 +16,16 @@ void reportSlowNode(const RuleContext& context, const NodeEvidence& node, Findin
                        node.name()));
 }
 
+EndpointMessage describeSlowResponse(const poller::EndpointCheckResult& check) {
+    return {
+        phrase("The node at {0} responds after {1}, which exceeds the default LAN probe timeout of "
+               "{2}.",
+               check.address.toString(), formatDuration(*summarizePath(check).series.back().rtt),
+               formatDuration(kDefaultProbeTimeout)),
+        phrase("Check the node's load and the network path to it. Run 'status' to compare it with "
+               "other nodes, because the delay may be on this host's link.")};
+}
+
 }  // namespace
 
 Rule makeSlowNodeRule() {
@@ -29,6 +39,7 @@ Rule makeSlowNodeRule() {
         .node = {.requiresAll = {PathSlow},
                  .excludedBy = {AcksInBursts, PathClean},
                  .report = reportSlowNode},
+        .endpoint = {.requiresAll = {PathSlow}, .report = describeSlowResponse},
         .candidate = {.requiresAny = {LateAcks, PingLoss, NoAck, ReportedSuspect, RepeatedRefutes},
                       .excludedBy = {PathSilent, PathLossy, Refused},
                       .check = phrase("RTT of a ping series, compared with other nodes")},

@@ -15,6 +15,13 @@ void reportStalls(const RuleContext& context, const NodeEvidence& node, FindingB
                        node.name()));
 }
 
+EndpointMessage describeAckBursts(const poller::EndpointCheckResult& check) {
+    return {phrase("The node at {0} pauses repeatedly and then acks pings in a burst.",
+                   check.address.toString()),
+            phrase("Check the node for CPU throttling, swapping, garbage collection pauses and CPU "
+                   "steal.")};
+}
+
 }  // namespace
 
 Rule makeStallsRule() {
@@ -28,6 +35,7 @@ Rule makeStallsRule() {
         .node = {.requiresAll = {AcksInBursts},
                  .excludedBy = {PathClean, PathSlow},
                  .report = reportStalls},
+        .endpoint = {.requiresAll = {AcksInBursts}, .report = describeAckBursts},
         .candidate = {.requiresAny = {LateAcks, PingLoss, Unresponsive, ReportedSuspect,
                                       RepeatedRefutes},
                       .excludedBy = {PathLossy, Refused},

@@ -7,9 +7,13 @@ namespace swimscope::diagnosis {
 namespace {
 
 EndpointMessage describeUnexplainedResponse(const poller::EndpointCheckResult& check) {
-    return {phrase("{0} accepts TCP connections but does not return a member list.",
-                   check.address.toString()),
-            phrase("Check the log of the process at this address."), &check.first()};
+    const std::string address = check.address.toString();
+    return {check.rows > 0
+                ? phrase("The node at {0} stops responding to pings at times.", address)
+                : phrase("{0} accepts TCP connections but does not return a member list.", address),
+            phrase("Check the log and load of the process and the network path to it. The cause is "
+                   "not confirmed."),
+            &check.first()};
 }
 
 /// Returns true if the symptom is about a node that responds in some way.
@@ -71,7 +75,7 @@ Rule makeUnresponsiveRule() {
         .kind = RuleKind::Symptom,
         .explains = {FetchFailed, NoAck, PingLoss, LateAcks},
         .cluster = {.report = reportUnresponsiveNodes},
-        .endpoint = {.requiresAny = {Unresponsive, Closed, UnknownProtocol},
+        .endpoint = {.requiresAny = {Unresponsive, Closed, UnknownProtocol, LateAcks, PingLoss},
                      .report = describeUnexplainedResponse},
     };
 }

@@ -173,7 +173,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     }
     if (const auto* checked = std::get_if<poller::EndpointChecked>(&event)) {
         m_analyzer.handle(now, event);
-        if (checked->result->protocolOnly) {
+        if (checked->result->scope == poller::CheckScope::Protocol) {
             return;
         }
         m_lastDiagnosis = {checked->id, diagnosis::diagnoseEndpoint(*checked->result)};

@@ -107,8 +107,9 @@ void ProbeDispatcher::send(const diagnosis::ProbeRequest& request,
             break;
 
         case Probe::ProtocolCheck:
-            m_poller.submitInternal(poller::CheckEndpoint{
-                .address = request.address.toString(), .name = {}, .protocolOnly = true});
+            m_poller.submitInternal(poller::CheckEndpoint{.address = request.address.toString(),
+                                                          .name = {},
+                                                          .scope = poller::CheckScope::Protocol});
             break;
     }
 }

@@ -256,11 +256,11 @@ TEST(PollProgram, SignalStopsGossipSampling) {
     EXPECT_FALSE(result.eventsNamed("traffic").empty());
 }
 
-TEST(PollProgram, DoctorReportsHealthyEndpoint) {
+TEST(PollProgram, DoctorReportsNodeWithoutPeers) {
     SingleNode member;
     const PollOutput result = run(makeOptions(PollSubcommand::Doctor, member.address));
-    EXPECT_EQ(result.code, 0) << result.errors;
-    EXPECT_EQ(result.eventsNamed("diagnosis").front()["verdict"], "healthy");
+    EXPECT_EQ(result.code, 1) << result.errors;
+    EXPECT_EQ(result.eventsNamed("diagnosis").front()["verdict"], "isolated");
     EXPECT_EQ(result.eventsNamed("diagnosis").front()["inboundUdp"], "yes");
 }
 
