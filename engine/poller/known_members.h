@@ -62,6 +62,9 @@ public:
     bool canPoll(const KnownMember& member) const {
         return m_outsideCount <= m_maxOutsideHosts || !member.outsideSubnets;
     }
+    /// Like canPoll(), but also rejects a missing or wildcard address, and a loopback address
+    /// unless a node has responded at one, which shows that the cluster runs on this host.
+    bool canDial(const base::Endpoint& address) const;
     bool isOutsideSubnets(const base::Endpoint& address) const;
     /// Returns the number of live members that are not polled because they are outside the seeds'
     /// subnets and the limit on such hosts is exceeded.
@@ -123,6 +126,7 @@ private:
     std::map<std::string, StoredView, std::less<>> m_views;
     std::size_t m_liveCount = 0;
     bool m_hasUnlisted = false;
+    bool m_isClusterLocal = false;
     std::uint64_t m_version = 0;
     std::set<base::Endpoint> m_tcpOnly;
     std::vector<base::Cidr> m_networks;

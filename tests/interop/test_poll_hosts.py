@@ -140,7 +140,7 @@ class PollHostsTest(Case):
         self.assertEqual([(f["cause"], f["subject"]) for f in active], [("udp-blocked", "")])
         self.assertEqual(poller.events("findingResolved", cause="udp-blocked", subject=""), [])
         self.assertEqual(poller.notices(RESUME_NOTICE), [])
-        # UDP is retried every 5 s. The normal rate is 5 pings per second.
+        # UDP is retried every 5 s. The normal rate is 4 pings per second.
         retries = poller.events("ping", since, via="udp")
         self.assertTrue(0 < len(retries) < FALLBACK_POLLS, retries)
 

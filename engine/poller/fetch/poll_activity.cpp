@@ -50,7 +50,7 @@ bool PollActivity::handleCommand(base::Instant now, PollerCommandId id,
         begin(now, id, *members);
     } else if (const auto* seek = std::get_if<AddFormerMember>(&command)) {
         m_former.add(now, seek->name, seek->address);
-        if (canDial(seek->address)) {
+        if (context().knownMembers.canDial(seek->address)) {
             m_scheduler.add({{seek->address, seek->name}, std::nullopt, /*presumedDown=*/true});
         }
         context().completeCommand(id, /*ok=*/true,
@@ -90,7 +90,8 @@ void PollActivity::begin(base::Instant now, PollerCommandId id, const PollMember
             continue;
         }
         const base::Endpoint address = member ? member->address() : former->second.address;
-        if (canDial(address) && !m_sampler.wasPolledAfter(address, now - kMinUrgentPollInterval)) {
+        if (context().knownMembers.canDial(address) &&
+            !m_sampler.wasPolledAfter(address, now - kMinUrgentPollInterval)) {
             m_scheduler.add({{address, name},
                              std::nullopt,
                              /*presumedDown=*/!member || !member->isLive(),
@@ -348,17 +349,10 @@ bool PollActivity::queueRoundTargets() {
     return any;
 }
 
-/// Returns true if an address from a member list may be polled.
-bool PollActivity::canDial(const base::Endpoint& address) const {
-    const base::IpAddress ip = address.ip.unmapped();
-    return (ip.isV4() || ip.isV6()) && !ip.isUnspecified() &&
-           (m_clusterIsLocal || !ip.isLoopback()) && context().knownMembers.canPoll(address);
-}
-
 /// Once per round, after the live nodes, queues fetches that check whether dead, left and reaped
 /// nodes are still running. Returns true if any was queued.
 bool PollActivity::queueDownNodes() {
-    if (!isRoundComplete() || m_poll->downNodesQueued) {
+    if (!m_poll || !m_poll->isRoundComplete() || m_poll->downNodesQueued) {
         return false;
     }
     m_poll->downNodesQueued = true;
@@ -378,7 +372,8 @@ bool PollActivity::queueDownNodes() {
         targets.push_back({former.address, name});
     }
     std::erase_if(targets, [this](const PollTarget& target) {
-        return !canDial(target.address) || m_poll->round->hasResponseFrom(target.address);
+        return !context().knownMembers.canDial(target.address) ||
+               m_poll->round->hasResponseFrom(target.address);
     });
     targets = m_sampler.selectDownNodes(std::move(targets));
     for (const PollTarget& target : targets) {
@@ -387,16 +382,12 @@ bool PollActivity::queueDownNodes() {
     return !targets.empty();
 }
 
-bool PollActivity::isRoundComplete() const {
-    return m_poll && m_poll->round && m_poll->lookups == 0 && m_poll->round->isComplete();
-}
-
 /// Ends the round if it is complete. Repeated polling does not wait for the fetches that recheck
 /// dead, left and reaped nodes. A one-shot poll does wait for them, because no later round would
 /// report their results.
 void PollActivity::endRoundIfComplete(base::Instant now) {
     const bool once = m_poll && m_poll->command.interval <= base::Duration{};
-    if (!isRoundComplete() || (once && m_scheduler.hasDownNodeFetches())) {
+    if (!m_poll || !m_poll->isRoundComplete() || (once && m_scheduler.hasDownNodeFetches())) {
         return;
     }
     ActivePoll& poll = *m_poll;
@@ -440,7 +431,6 @@ std::string PollActivity::nameAtAddress(const base::Endpoint& address) const {
 
 void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Request& request,
                                     const MemberViewRef& view) {
-    m_clusterIsLocal = m_clusterIsLocal || view->address.ip.unmapped().isLoopback();
     m_sampler.recordView(now, *view);
     context().knownMembers.addView(view);
     context().emitEvent(FetchSucceeded{view});
@@ -492,7 +482,7 @@ void PollActivity::onCommandFailed(base::Instant, PollerCommandId request,
 
 /// Emits progress after each fetch except the last, which is covered by the end-of-round event.
 void PollActivity::emitProgress(base::Instant now) {
-    if (!isRoundComplete()) {
+    if (!m_poll->isRoundComplete()) {
         context().emitEvent(m_poll->progress(now, context().knownMembers, m_sampler));
     }
 }

@@ -71,6 +71,7 @@ private:
         std::optional<base::Instant> nextRound;
         bool hadResponse = false;
 
+        bool isRoundComplete() const { return round && lookups == 0 && round->isComplete(); }
         bool isSampled() const { return command.coverage != PollCluster::Coverage::Full; }
         PollProgress progress(base::Instant now, const KnownMembers& knownMembers,
                               const PollSampler& sampler) const;
@@ -102,10 +103,8 @@ private:
     void addSeed(const PollTarget& target);
     void advance(base::Instant now);
     bool queueRoundTargets();
-    bool canDial(const base::Endpoint& address) const;
     bool queueDownNodes();
     void endRoundIfComplete(base::Instant now);
-    bool isRoundComplete() const;
     void emitProgress(base::Instant now);
 
     FetchScheduler m_scheduler;
@@ -116,9 +115,6 @@ private:
     std::optional<ActivePoll> m_poll;
     /// True from StopPolling until the next PollCluster. PollMembers then has no effect.
     bool m_isStopped = false;
-    /// True if a node responded at a loopback address, so the cluster runs on this host. Only then
-    /// are dead nodes with loopback addresses polled.
-    bool m_clusterIsLocal = false;
 };
 
 }  // namespace swimscope::poller
