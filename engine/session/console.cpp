@@ -347,7 +347,7 @@ struct CommandSpec {
     bool takesNode = false;
 };
 
-constexpr std::array<CommandSpec, 30> kCommandSpecs{{
+constexpr auto kCommandSpecs = std::to_array<CommandSpec>({
     {"members", "members", "List all known nodes and their states.", parseMembers},
     {"join", "join [--merge] [NAME/]HOST[:PORT] ...",
      "Join a cluster through these seeds. Use --merge to allow merging separate clusters.",
@@ -412,7 +412,7 @@ constexpr std::array<CommandSpec, 30> kCommandSpecs{{
      parseStop},
     {"help", "help", "List the console commands.", nullptr},
     {"quit", "quit", "Leave the cluster and exit.", nullptr},
-}};
+});
 
 /// Returns the candidates that start with `prefix`. If any match needs quotes, all matches are
 /// quoted. Otherwise the opening quote would leave the matches without a common prefix to complete.

@@ -113,6 +113,20 @@ TEST(Console, ParsesKeyCommands) {
     }
 }
 
+TEST(Console, ParsesPollingCommands) {
+    const auto parse = [](const char* line) {
+        return std::get<SetPollingCommand>(std::get<SessionCommand>(*parseConsoleLine(line)));
+    };
+    EXPECT_EQ(parse("pause").paused, true);
+    EXPECT_EQ(parse("resume").paused, false);
+    EXPECT_EQ(parse("interval 2s").interval, std::chrono::seconds(2));
+    EXPECT_EQ(parse("rate-limit 64k").rateLimit, 64'000u);
+    EXPECT_EQ(parse("rate-limit 2MB/s").rateLimit, 2'000'000u);
+    for (const char* bad : {"pause x", "interval", "rate-limit k", "rate-limit -1", "refresh x"}) {
+        EXPECT_FALSE(parseConsoleLine(bad)) << bad;
+    }
+}
+
 TEST(Console, RejectsInvalidLineWithUsage) {
     for (const char* bad : {"",
                             "   ",
