@@ -252,23 +252,27 @@ struct InputVisitor {
     }
 };
 
-/// Drops a member list whose sender is unknown if a known node responds at the same address. A
-/// push/pull response does not name its sender, so one node's list can be stored under both its
-/// address and its name, and would then count twice.
+/// Drops a member list whose sender is unknown if a known node responds at the same address, or if
+/// all live nodes in it respond under their names. A push/pull response does not name its sender,
+/// so one node's list can be stored under both an address and a name, and would then count twice.
 void dropDuplicateViews(ViewMatrix& matrix) {
     std::set<base::Endpoint> named;
-    std::vector<base::Endpoint> unnamed;
+    std::vector<poller::MemberViewRef> unnamed;
     for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
-        const poller::MemberView& view = *matrix.view(i);
-        if (view.observer.empty()) {
-            unnamed.push_back(view.address);
+        if (matrix.view(i)->observer.empty()) {
+            unnamed.push_back(matrix.view(i));
         } else if (matrix.isResponding(i)) {
-            named.insert(view.address);
+            named.insert(matrix.view(i)->address);
         }
     }
-    for (const base::Endpoint& address : unnamed) {
-        if (named.contains(address)) {
-            matrix.removeObserver(address.toString());
+    const auto cannotBeUnnamed = [&matrix](const poller::ViewRow& row) {
+        const auto column = matrix.findObserver(row.name());
+        return row.state != wire::NodeState::Alive || (column && matrix.isResponding(*column));
+    };
+    for (const poller::MemberViewRef& view : unnamed) {
+        if (named.contains(view->address) ||
+            (!named.empty() && std::ranges::all_of(view->rows, cannotBeUnnamed))) {
+            matrix.removeObserver(view->address.toString());
         }
     }
 }

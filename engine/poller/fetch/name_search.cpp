@@ -86,6 +86,11 @@ MemberView NameSearch::takeResult(ResponderHistory& responder) {
         m_view.observer = m_nameAfterFetch;
     }
     responder.update(m_view, m_lastTriedName);
+    // Behind a load balancer the pings reach other nodes, but a node without peers lists only
+    // itself.
+    if (m_view.observer.empty() && !m_view.partial && m_view.rows.size() == 1) {
+        m_view.observer = m_view.rows[0].name();
+    }
     return std::move(m_view);
 }
 

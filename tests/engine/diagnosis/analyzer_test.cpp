@@ -204,9 +204,8 @@ TEST(Analyzer, NodesKnownOnlyToSerfAreUnverifiedFailures) {
 
 TEST(Analyzer, DropsUnidentifiedViewOnceAddressIsIdentified) {
     AnalyzerFixture scenario;
-    const auto all = memberNames("a", 3);
     const std::string address = "10.9.9.9:7946";
-    scenario.pollRound(all).status();
+    scenario.pollRound(memberNames("a", 2), [](ViewBuilder& view) { view.alive("a-03"); }).status();
     scenario.feedView(
         ViewBuilder("").polledAddress(address).alive("a-01").alive("a-02").alive("a-03"));
     EXPECT_TRUE(scenario.status().matrix.findObserver(address));

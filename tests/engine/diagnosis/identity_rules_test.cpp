@@ -241,5 +241,12 @@ TEST(IdentityRules, JointJoinIsMergeOnlyIfNodesHadPeersBefore) {
     }
 }
 
+TEST(IdentityRules, LoadBalancerAddressIsNotCountedAsNode) {
+    AnalyzerFixture scenario;
+    scenario.pollRound({"a", "b"});
+    scenario.feedView(ViewBuilder("").polledAddress("192.0.2.50:7946").alive("a").alive("b"));
+    EXPECT_EQ(scenario.status().matrix.observers(), (std::vector<std::string>{"a", "b"}));
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
