@@ -5,7 +5,7 @@
 
 #include "engine/diagnosis/evidence/evidence.h"
 #include "engine/diagnosis/formatting.h"
-#include "engine/diagnosis/rules/addresses.h"
+#include "engine/diagnosis/state/addresses.h"
 #include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {

@@ -3,7 +3,7 @@
 
 #include "engine/diagnosis/evidence/evidence.h"
 #include "engine/diagnosis/formatting.h"
-#include "engine/diagnosis/rules/addresses.h"
+#include "engine/diagnosis/state/addresses.h"
 #include "engine/diagnosis/state/flapping.h"
 #include "engine/diagnosis/thresholds.h"
 #include "engine/swim/membership/transition.h"

@@ -170,14 +170,4 @@ void FindingTracker::resolve(base::Instant at, Finding finding) {
     }
 }
 
-FindingBuilder makeUdpBlockedFinding(std::string_view name) {
-    FindingBuilder finding(CauseCode::UdpBlocked, Severity::Warning, name);
-    finding.text(phrase("UDP blocked: {0} (responds over TCP only)", name))
-        .advice(phrase(
-            "Allow UDP on the gossip port of {0} in both directions. Blocked UDP causes flapping.",
-            name))
-        .culprit(name);
-    return finding;
-}
-
 }  // namespace swimscope::diagnosis

@@ -61,8 +61,4 @@ private:
     std::vector<Change> m_changes;
 };
 
-/// Starts the finding for a node that responds over TCP but not UDP. Shared by several rules, so
-/// they yield one finding.
-FindingBuilder makeUdpBlockedFinding(std::string_view name);
-
 }  // namespace swimscope::diagnosis

@@ -1,5 +1,5 @@
-#include "engine/diagnosis/rules/addresses.h"
 #include "engine/diagnosis/rules/rule.h"
+#include "engine/diagnosis/state/addresses.h"
 
 namespace swimscope::diagnosis {
 

@@ -1,7 +1,7 @@
 #include <map>
 
-#include "engine/diagnosis/rules/addresses.h"
 #include "engine/diagnosis/rules/rule.h"
+#include "engine/diagnosis/state/addresses.h"
 
 namespace swimscope::diagnosis {
 

@@ -57,6 +57,7 @@ Rule makeFalseSuspicionsRule() {
                       .excludedBy = kFaultsThatCauseSuspicions | Facts{RecentlyDiverged},
                       .check = phrase("Origin of further suspicions")},
         .probes = {Probe::PingSeries, Probe::IndirectProbes},
+        .holdTime = kIntermittentHoldTime,
         .page = Headline::Page::MemberViews,
     };
 }

@@ -128,6 +128,7 @@ Rule makeSlowLinkRule() {
         .code = "slow-link",
         .severity = Severity::Warning,
         .cluster = {.report = reportSlowLinks},
+        .holdTime = kIntermittentHoldTime,
         .page = Headline::Page::Connectivity,
     };
 }

@@ -1,4 +1,4 @@
-#include "engine/diagnosis/rules/addresses.h"
+#include "engine/diagnosis/state/addresses.h"
 
 namespace swimscope::diagnosis {
 
