@@ -68,7 +68,7 @@ FindingBuilder& FindingBuilder::since(base::Instant since, bool isStartTimeEstim
 
 FindingBuilder& FindingBuilder::setStartTimeIfEarlier(base::Instant since) {
     if (m_finding.since == base::Instant{} || since < m_finding.since) {
-        this->since(since);
+        m_finding.since = since;
     }
     return *this;
 }

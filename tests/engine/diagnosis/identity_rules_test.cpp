@@ -248,5 +248,15 @@ TEST(IdentityRules, LoadBalancerAddressIsNotCountedAsNode) {
     EXPECT_EQ(scenario.status().matrix.observers(), (std::vector<std::string>{"a", "b"}));
 }
 
+TEST(IdentityRules, UnrelatedNodesBehindLoadBalancerAreNotCritical) {
+    AnalyzerFixture scenario;
+    for (const char* name : {"a", "b", "c", "a", "b", "c"}) {
+        scenario.wait(2s).feedView(ViewBuilder(name).polledAddress("192.0.2.50:7946").alive(name));
+        scenario.pollRound({name}).status();
+    }
+    EXPECT_EQ(scenario.text(CauseCode::LoadBalancer), "Load balancer: 192.0.2.50:7946");
+    EXPECT_NE(scenario.status().headline.severity, Severity::Critical) << scenario.dump();
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
