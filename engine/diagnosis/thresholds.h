@@ -56,6 +56,9 @@ inline constexpr base::Duration kMinOutageSilence = std::chrono::seconds(15);
 inline constexpr std::size_t kReferenceNodes = 5;
 /// A lost or late ping requests a series for this long, which exceeds the session's backoff.
 inline constexpr base::Duration kSeriesRequestTime = std::chrono::seconds(25);
+/// Time after a node's last ack in which two series can test its silence. Without a result, for
+/// example because UDP is no longer used, the reports of its peers decide.
+inline constexpr base::Duration kSilenceTestTime = std::chrono::seconds(30);
 /// Lifetimes of the latest series and of padded pings: twice the session's repetition interval.
 inline constexpr base::Duration kSeriesLifetime = std::chrono::seconds(50);
 inline constexpr base::Duration kPaddedPingsLifetime = std::chrono::seconds(70);

@@ -50,8 +50,7 @@ void addUdpFacts(const Observations& observed, Evidence& evidence) {
         lastAck = std::max(lastAck, node->second.udpAckAt.value_or(lastAck));
     }
     const auto losing = std::ranges::count_if(nodes, [lastAck](const auto* node) {
-        return node->second.consecutiveLosses > 0 &&
-               node->second.lastLossAt > lastAck + kLostPingDelay;
+        return node->second.lastLossAt > lastAck + kLostPingDelay;
     });
     for (const auto& [member, node] : evidence.nodes) {
         if (node.facts.has(Fact::NoAck)) {

@@ -239,6 +239,7 @@ private:
         if (latest && !latest->rtt && reach.udpAckAt < latest->from) {
             return node.facts.add(Fact::PathSilent, !m_evidence.cluster.has(Fact::NoNodeAcks));
         }
+        node.facts.add(Fact::AckedRecently, reach.udpAckAt > m_now - kSilenceTestTime);
         const bool isLimited = m_evidence.paths.maxPacketSizes.contains(node.name());
         node.facts.add(Fact::LargePingsLost, isLimited);
         node.facts.add(Fact::LargePingsAcked, !isLimited && findPadded(node.name()));
@@ -319,7 +320,10 @@ private:
         const bool isStalling = path.stallCount >= kMinStalls;
         const bool isAbnormal = path.loss.rate() > kMaxCleanLoss || path.stallCount > 0 ||
                                 m_store.paths.isLate(path.rtt);
-        node.facts.add(Fact::PathLossy, isCompared && path.loss.isSignificant() &&
+        // If every path loses packets, one series of some node is often an outlier by chance.
+        const bool isOutlier = !m_evidence.cluster.has(Fact::AllPathsLossy) ||
+                               (series.size() > 1 && path.loss.exceeds(m_evidence.paths.loss));
+        node.facts.add(Fact::PathLossy, isCompared && isOutlier && path.loss.isSignificant() &&
                                             path.loss.exceeds(path.referenceLoss));
         node.facts.add(Fact::PathSlow, isSlow);
         // Bursts from most nodes are due to this host or its link.

@@ -246,6 +246,10 @@ void ReachabilityTracker::handleView(const poller::MemberView& view) {
     }
     if (Reachability* reach = findOrAdd(observerKey(view))) {
         reach->address = view.address;
+        if (!reach->isFetchFailing() && !isOnThisHost(*reach)) {
+            // TCP never failed, so the lost pings may be due to blocked UDP instead of an outage.
+            m_missed.clear();
+        }
         recordResponse(view.receivedAt, observerKey(view), *reach);
         reach->sharesAddress = reach->sharesAddress || reach->replacedAt;
         reach->replacedAt.reset();

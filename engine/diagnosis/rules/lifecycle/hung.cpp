@@ -37,7 +37,7 @@ Rule makeHungRule() {
         .node = {.requiresAll = {PollsKeepFailing, Unresponsive},
                  .requiresAny = {PathSilent, ReportedSuspect, ReportedDead, Reaped, VerdictDead},
                  .excludedBy = {UdpAck, TcpAck, RespondsOtherwise, ProtocolUntested, PathLossy,
-                                PathSlow, AcksInBursts, LargePingsLost},
+                                PathSlow, AcksInBursts, LargePingsLost, AckedRecently},
                  .report = reportHungNode},
         .endpoint = {.requiresAll = {Unresponsive},
                      .excludedBy = {UdpAck, TcpAck, Forbidden, Http, Tls, Dskit, ConnectsFail},
