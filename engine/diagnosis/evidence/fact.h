@@ -86,14 +86,14 @@ enum class Fact : std::uint8_t {
     UdpUnavailable,  ///< In addition, nodes respond over TCP. Also set if reverse probes fail.
 
     // The path between this host and a node (evidence/path_evidence.cpp).
-    PathClean,       ///< A ping series had no significant loss, delay or stall.
-    PathLossy,       ///< The node loses significantly more pings than the other nodes.
-    PathSlow,        ///< Acks arrive consistently later than the probe timeout.
-    AcksInBursts,    ///< Acks are delayed and then arrive together.
-    LargePingsLost,  ///< Padded pings are lost while small pings are acked.
-    AllPathsLossy,   ///< Cluster: pings to most nodes are lost at a similar rate.
-    PathSilent,      ///< No ping of a series was acked, although other nodes ack pings.
-    AckedRecently,   ///< The node acked a recent UDP ping, and no series has shown it silent since.
+    PathClean,           ///< A ping series had no significant loss, delay or stall.
+    PathLossy,           ///< The node loses significantly more pings than the other nodes.
+    PathSlow,            ///< Acks arrive consistently later than the probe timeout.
+    AcksInBursts,        ///< Acks are delayed and then arrive together.
+    LargePingsLost,      ///< Padded pings are lost while small pings are acked.
+    AllPathsLossy,       ///< Cluster: pings to most nodes are lost at a similar rate.
+    PathSilent,          ///< No ping of a series was acked, although other nodes ack pings.
+    NoRecentAck,         ///< The node acked no UDP ping of a series, or none for a long time.
     LargePingsAcked,     ///< A ping of 1,500 bytes reached the node.
     PollsKeepFailing,    ///< Several polls in a row have failed, or the only poll has.
     TcpPingsAcked,       ///< The node keeps acking TCP pings while its polls fail.

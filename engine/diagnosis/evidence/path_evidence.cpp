@@ -216,6 +216,7 @@ private:
         const bool isPersistent =
             isOneShot ? reach.isFetchFailing() : reach.isFetchFailingPersistently(m_now);
         node.facts.add(Fact::PollsKeepFailing, isPersistent);
+        node.facts.add(Fact::NoRecentAck, reach.udpAckAt < m_now - kSilenceTestTime);
         node.facts.add(Fact::TcpPingsAcked,
                        reach.consecutiveTcpAcks >= (isOneShot ? 1 : kMinTcpAcks));
         const bool isUnconfirmed =
@@ -237,9 +238,9 @@ private:
         }
         const SeriesSummary* latest = record->series.empty() ? nullptr : &record->series.back();
         if (latest && !latest->rtt && reach.udpAckAt < latest->from) {
+            node.facts.add(Fact::NoRecentAck);
             return node.facts.add(Fact::PathSilent, !m_evidence.cluster.has(Fact::NoNodeAcks));
         }
-        node.facts.add(Fact::AckedRecently, reach.udpAckAt > m_now - kSilenceTestTime);
         const bool isLimited = m_evidence.paths.maxPacketSizes.contains(node.name());
         node.facts.add(Fact::LargePingsLost, isLimited);
         node.facts.add(Fact::LargePingsAcked, !isLimited && findPadded(node.name()));

@@ -23,7 +23,9 @@ Rule makeGossipStalledRule() {
         .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, LinkDown},
         // A blocked handler keeps memberlist's node lock, which push/pull and UDP acks need and TCP
         // acks do not. If UDP pings are acked, the path may be dropping the large response instead.
-        .node = {.requiresAll = {PollsKeepFailing, Unresponsive, TcpPingsAcked, PathSilent},
+        .node = {.requiresAll = {PollsKeepFailing, TcpPingsAcked, PathSilent},
+                 // memberlist closes the connection once too many push/pulls are pending.
+                 .requiresAny = {Unresponsive, Closed},
                  .excludedBy = {PathLossy, PathSlow, AcksInBursts, LargePingsLost, AllPathsLossy,
                                 AllPathsLimited},
                  .report = reportStalledGossip},

@@ -34,10 +34,10 @@ Rule makeHungRule() {
         .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, PingLoss,
                      LinkDown},
         // A bad path from this host also silences TCP, so UDP or the peers must confirm the hang.
-        .node = {.requiresAll = {PollsKeepFailing, Unresponsive},
+        .node = {.requiresAll = {PollsKeepFailing, Unresponsive, NoRecentAck},
                  .requiresAny = {PathSilent, ReportedSuspect, ReportedDead, Reaped, VerdictDead},
                  .excludedBy = {UdpAck, TcpAck, RespondsOtherwise, ProtocolUntested, PathLossy,
-                                PathSlow, AcksInBursts, LargePingsLost, AckedRecently},
+                                PathSlow, AcksInBursts, LargePingsLost},
                  .report = reportHungNode},
         .endpoint = {.requiresAll = {Unresponsive},
                      .excludedBy = {UdpAck, TcpAck, Forbidden, Http, Tls, Dskit, ConnectsFail},
