@@ -22,9 +22,10 @@ public:
         const bool repeats = progress.done || progress.interval == base::Duration{};
         m_interval = repeats ? progress.interval : std::max(m_interval, progress.interval);
         m_currentRoundTime = progress.done ? base::Duration{} : progress.elapsed;
-        // A new round does not know the skipped nodes until its first response arrives.
-        m_skippedCount =
-            progress.done ? progress.skipped : std::max(m_skippedCount, progress.skipped);
+        // The count varies during a round, so only the start and the end of skipping apply at once.
+        if (progress.done || progress.skipped == 0 || m_skippedCount == 0) {
+            m_skippedCount = progress.skipped;
+        }
         if (progress.done) {
             m_hasCompletedRound = true;
             m_lastRoundTime = progress.elapsed;

@@ -89,8 +89,11 @@ TEST_F(Coverage, SkippedNodesPreventAHealthyHeadline) {
               "not-checked: 2 nodes not polled: outside the seeds' networks");
     EXPECT_FALSE(headline().healthy);
     EXPECT_TRUE(headline().text.english().starts_with("Partly checked: 2 of 3 nodes"));
-    m_scenario.pollRound(m_nodes);
+    poller::PollProgress unfinished;
+    unfinished.interval = std::chrono::seconds(5);
+    m_scenario.feed(unfinished);
     EXPECT_EQ(describe(Check::Kind::SkippedNodes), "");
+    m_scenario.pollRound(m_nodes);
     EXPECT_TRUE(headline().healthy);
 }
 
