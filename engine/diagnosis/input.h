@@ -6,6 +6,7 @@
 #include <variant>
 #include <vector>
 
+#include "engine/apps/serf/serf_address_lookup.h"
 #include "engine/base/address.h"
 #include "engine/diagnosis/cause_code.h"
 #include "engine/diagnosis/state/verdict.h"
@@ -91,6 +92,7 @@ using Input = std::variant<
     swim::NodeJoined, swim::NodeJoinBatch, swim::NodeSuspected, swim::SuspicionConfirmed,
     swim::NodeRefuted, swim::NodeDied, swim::NameTaken, swim::ProbeAnswered, swim::ProbeFailed,
     // Facts from the session.
+    apps::SerfMemberAddress,
     WallClockSynced, SystemResumed, PollingPaused, LocalAddressesFound, MembersRestored,
     LocalNodeStarted, LocalNodeStopped, InboundUdpChecked, UdpProbingChanged, NodeAcknowledged,
     RuleDisabled>;

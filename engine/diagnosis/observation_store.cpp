@@ -128,6 +128,10 @@ struct InputVisitor {
         store.wallTime = input.time;
         return false;
     }
+    bool operator()(const apps::SerfMemberAddress& input) {
+        store.appStates.handleLookup(now, input);
+        return true;
+    }
     bool operator()(const SystemResumed&) {
         store.cadence.handleSystemResume(now);
         return true;

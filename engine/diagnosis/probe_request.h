@@ -14,6 +14,7 @@ enum class Probe : std::uint8_t {
     PaddedPings,     ///< Finds the largest packet that reaches the node.
     IndirectProbes,  ///< Probes the links between the node and its peers.
     AddressLookup,   ///< Queries Serf agents for the address of a failed node.
+    StatusLookup,    ///< Queries a Serf agent for the node's Serf status and tags.
     ProtocolCheck,   ///< Identifies the service at the node's address, as `doctor` does.
 };
 

@@ -272,6 +272,13 @@ inline constexpr base::Duration kTimingHoldTime = std::chrono::seconds(30);
 /// Minimum lag of a Serf Lamport clock, in ticks. A smaller lag is normal, because gossip may lose
 /// a few events until the next push/pull.
 inline constexpr std::uint64_t kSerfClockLag = 16;
+/// Number of members with the latest status times whose Serf status is looked up. A leave intent
+/// has a later time than all joins before it, and each lookup advances an agent's query clock.
+inline constexpr std::size_t kStatusLookupCount = 8;
+/// Time for which a status lookup is requested, which allows one repetition.
+inline constexpr base::Duration kStatusLookupTime = std::chrono::seconds(4);
+/// Time for which a node keeps running after its leave intent: Serf's broadcast timeout.
+inline constexpr base::Duration kGracefulLeaveDuration = std::chrono::seconds(5);
 /// Time for an Alertmanager record to reach all replicas: 25 of its gossip intervals of 200 ms.
 inline constexpr base::Duration kRecordPropagationTime = std::chrono::seconds(5);
 /// Number of records that the same replicas must lack to be reported in one finding.

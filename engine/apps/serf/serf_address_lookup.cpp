@@ -2,9 +2,10 @@
 
 #include <chrono>
 
-#include "engine/apps/member_role.h"
+#include "engine/apps/limits.h"
 #include "engine/apps/serf/msgpack.h"
 #include "engine/apps/serf/serf_codec.h"
+#include "engine/apps/tags.h"
 
 namespace swimscope::apps {
 
@@ -13,6 +14,8 @@ namespace {
 /// Query timeout, after which an agent no longer responds.
 constexpr std::chrono::nanoseconds kTimeout = std::chrono::seconds(5);
 constexpr std::string_view kConflictQuery = "_serf_conflict";
+/// See serf/serf.go, MemberStatus.
+constexpr std::int64_t kStatusLeaving = 2;
 
 }  // namespace
 
@@ -67,19 +70,25 @@ std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message) 
     SerfMemberAddress member;
     base::Bytes ip;
     Unpacker reader(base::BytesView(response->payload).subspan(1));
-    const auto scanTags = [&] {
+    Tags tags;
+    const auto readTags = [&] {
         return reader.readMap([&](std::string_view tag) {
-            member.isSwimscope = member.isSwimscope || tag == kSwimscopeTag;
-            return reader.skip();
+            return tags.size() < kMaxTags ? reader.read(tags[std::string(tag)]) : reader.skip();
         });
     };
+    std::int64_t status = 0;
     const bool ok = reader.readFields(Field{"Addr", ip}, Field{"Name", member.name},
-                                      Field{"Port", member.address.port}, Field{"Tags", scanTags});
+                                      Field{"Port", member.address.port}, Field{"Status", status},
+                                      Field{"Tags", readTags});
     const auto known = base::IpAddress::fromBytes(ip);
     if (!ok || member.name.empty() || !known || !(known->isV4() || known->isV6())) {
         return std::nullopt;
     }
     member.address.ip = known->unmapped();
+    member.isSwimscope = tags.contains(std::string(kSwimscopeTag));
+    member.role = describeMember(encodeTagMap(tags));
+    member.isLeaving = status == kStatusLeaving;
+    member.agent = response->from;
     return member;
 }
 

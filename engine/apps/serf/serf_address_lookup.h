@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "engine/apps/member_role.h"
 #include "engine/apps/serf/serf_message.h"
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
@@ -20,6 +21,12 @@ struct SerfMemberAddress {
     base::Endpoint address;
     /// True if the member is a Swimscope node, according to its last known tags.
     bool isSwimscope = false;
+    /// The role according to those tags.
+    MemberRole role = {};
+    /// True if the agent has a leave intent for the member. Serf's push/pull state omits this.
+    bool isLeaving = false;
+    /// Name of the agent that responded.
+    std::string agent = {};
 
     bool operator==(const SerfMemberAddress&) const = default;
 };

@@ -103,7 +103,7 @@ TableRow makeRow(const diagnosis::MemberStatus& member, const WallAnchor* now,
             std::to_string(member.observerCount()),
         pings ? rttText(member, *pings) : "",
         now ? formatSinceTime(member.verdictSince(), member.isStartTimeEstimated(), *now) : "",
-        member.wasEverListed() ? metadataText(member.identity()->meta(), member.ringTags()) : ""};
+        metadataText(member.identity()->meta(), member.ringTags())};
 }
 
 /// Returns text such as "c: suspect according to a, b; alive according to d", or an empty string if

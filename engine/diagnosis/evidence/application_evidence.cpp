@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "engine/diagnosis/evidence/evidence.h"
 #include "engine/diagnosis/thresholds.h"
 
@@ -15,6 +17,13 @@ void collectApplicationEvidence(const Observations& observed, Evidence& evidence
     evidence.cluster.add(Fact::RunsSerf, observed.store.appStates.serf().hasData());
     evidence.cluster.add(Fact::PoolPartitioned,
                          observed.partitions.groups().size() > evidence.pools.size());
+    for (const Pool& pool : evidence.pools) {
+        for (const ServerSet& set : pool.serverSets) {
+            for (std::size_t i = 0; i < std::min(set.untagged.size(), kStatusLookupCount); ++i) {
+                evidence.probeRequests.push_back({Probe::StatusLookup, set.untagged[i], {}});
+            }
+        }
+    }
     for (const ForeignAgent& agent : evidence.foreignAgents) {
         addFact(agent.node, Fact::ForeignDatacenter);
     }

@@ -255,9 +255,12 @@ ServerSet::Quorum inferQuorum(const ClusterSnapshot& snapshot, const Pool& pool,
     if (set.alive.size() < set.majority() || isLeaderGone) {
         return Lost;
     }
-    const bool isLeftUnexplained = std::any_of(
-        set.untagged.begin(), set.untagged.end(),
-        [&](const std::string& name) { return !findStatus(snapshot, name)->history()->failedAt; });
+    const auto hasLeftUnobserved = [&snapshot](const std::string& name) {
+        const MemberStatus* status = findStatus(snapshot, name);
+        return !status->wasEverListed() && !status->history()->failedAt;
+    };
+    const bool isLeftUnexplained = std::ranges::any_of(set.untagged, hasLeftUnobserved) ||
+                                   std::ranges::any_of(set.lost, hasLeftUnobserved);
     return 2 * set.alive.size() <= set.expect && isLeftUnexplained ? Uncertain : Present;
 }
 
@@ -284,7 +287,8 @@ std::map<std::string, MemberList> collectServers(const Observations& observed, P
     }
     for (const std::size_t member : snapshot.nontrivialRows()) {
         const MemberStatus& status = snapshot.status(member);
-        if (status.wasEverListed() || status.serfStatus().empty() || isRunningServer(status) ||
+        if (status.wasEverListed() || !status.role()->product.empty() ||
+            status.serfStatus().empty() || isRunningServer(status) ||
             !(isOnlyPool || isListedInPool(observed, pool, member))) {
             continue;
         }

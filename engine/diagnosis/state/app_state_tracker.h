@@ -27,6 +27,9 @@ public:
     /// Decodes and stores the application state of `view`. `wallTime` is the time of the response
     /// by this host's clock, if it is known.
     void handleView(const poller::MemberView& view, std::optional<apps::WallTime> wallTime);
+    void handleLookup(base::Instant now, const apps::SerfMemberAddress& member) {
+        m_serf.handleLookup(now, member);
+    }
     void remove(const std::string& observer);
 
     const SerfStatusTracker& serf() const { return m_serf; }

@@ -316,6 +316,11 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     NodeEvaluation& now = update.evaluation;
     TrackingState& tracking = update.tracking;
     updateIdentity(selectNewestEntry(inputs, update.row), update);
+    if (const apps::MemberRole* role =
+            now.wasEverListed ? nullptr : inputs.apps.serf().findRole(update.name)) {
+        now.role = *role;
+        now.isSwimscopeNode = role->product == "Swimscope";
+    }
     if (const apps::Tags& ring = inputs.apps.rings().memberTags(update.name); !ring.empty()) {
         now.ringTags = ring;
         now.role.modify([&ring](apps::MemberRole& role) { applyRingTags(ring, role); });

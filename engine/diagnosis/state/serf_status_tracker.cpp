@@ -1,6 +1,7 @@
 #include "engine/diagnosis/state/serf_status_tracker.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/state/propagation.h"
@@ -124,6 +125,11 @@ SerfStatusTracker::Lists SerfStatusTracker::readLists(const poller::MemberView& 
 
 void SerfStatusTracker::updateIntent(const poller::MemberView& view, std::uint64_t ltime,
                                      bool isSelf, Member& member) {
+    if (ltime > member.statusTime) {
+        member.statusTime = ltime;
+        member.statusSince = view.receivedAt;
+        member.isStatusChecked = false;
+    }
     std::unique_ptr<Intent>& intent = member.intent;
     if (intent && ltime < intent->ltime) {
         if (isSelf) {
@@ -146,6 +152,29 @@ void SerfStatusTracker::updateIntent(const poller::MemberView& view, std::uint64
     }
     if (ltime == intent->ltime && intent->agents.size() < kMaxNamedSuspecters) {
         intent->agents.insert(view.observer);
+    }
+}
+
+void SerfStatusTracker::handleLookup(base::Instant now, const apps::SerfMemberAddress& reported) {
+    const auto known = m_members.find(reported.name);
+    if (known == m_members.end()) {
+        return;
+    }
+    Member& member = known->second;
+    member.isStatusChecked = true;
+    member.role = std::make_unique<apps::MemberRole>(reported.role);
+    if (!reported.isLeaving) {
+        if (member.intent) {
+            member.intent->agents.erase(reported.agent);
+        }
+        return;
+    }
+    if (!member.intent) {
+        member.intent = std::make_unique<Intent>(
+            Intent{member.statusTime, now + kGracefulLeaveDuration, true, {}});
+    }
+    if (member.intent->agents.size() < kMaxNamedSuspecters) {
+        member.intent->agents.insert(reported.agent);
     }
 }
 
@@ -194,7 +223,8 @@ std::map<std::string_view, const SerfStatusTracker::Intent*> SerfStatusTracker::
     const {
     std::map<std::string_view, const Intent*> intents;
     for (const auto& [name, member] : m_members) {
-        if (member.intent && member.agent && member.agent->selfTime) {
+        if (member.intent &&
+            (member.intent->isMissed || (member.agent && member.agent->selfTime))) {
             intents.emplace(name, member.intent.get());
         }
     }
@@ -209,6 +239,32 @@ std::map<std::string_view, base::Instant> SerfStatusTracker::listStatusConflicts
         }
     }
     return conflicts;
+}
+
+std::vector<std::string_view> SerfStatusTracker::listUncheckedMembers(base::Instant now) const {
+    std::vector<const decltype(m_members)::value_type*> recent;
+    for (const auto& entry : m_members) {
+        if (entry.second.statusTime > 0 && now < entry.second.statusSince + kStatusLookupTime) {
+            recent.push_back(&entry);
+        }
+    }
+    const auto end =
+        recent.begin() + static_cast<std::ptrdiff_t>(std::min(recent.size(), kStatusLookupCount));
+    std::partial_sort(recent.begin(), end, recent.end(), [](const auto* a, const auto* b) {
+        return std::tie(b->second.statusTime, a->first) < std::tie(a->second.statusTime, b->first);
+    });
+    std::vector<std::string_view> names;
+    for (auto entry = recent.begin(); entry != end; ++entry) {
+        if (!(*entry)->second.isStatusChecked) {
+            names.push_back((*entry)->first);
+        }
+    }
+    return names;
+}
+
+const apps::MemberRole* SerfStatusTracker::findRole(std::string_view node) const {
+    const auto member = m_members.find(node);
+    return member == m_members.end() ? nullptr : member->second.role.get();
 }
 
 }  // namespace swimscope::diagnosis

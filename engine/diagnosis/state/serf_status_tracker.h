@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/apps/serf/serf_address_lookup.h"
 #include "engine/apps/serf/serf_members.h"
 #include "engine/apps/serf/serf_state_codec.h"
 #include "engine/poller/member_view.h"
@@ -64,8 +65,8 @@ public:
     struct Intent {
         std::uint64_t ltime = 0;
         base::Instant since{};
-        /// True if the member still lacked the intent after gossip had time to spread. The member
-        /// later adopts the time in a push/pull without refuting the intent.
+        /// True if the member still lacked the intent after gossip had time to spread, or if a
+        /// lookup returned it. The member later adopts the time without refuting the intent.
         bool isMissed = false;
         /// The agents that report the time. At most kMaxNamedSuspecters.
         std::set<std::string, std::less<>> agents;
@@ -73,6 +74,8 @@ public:
 
     /// Stores a response. `state` is the Serf state that arrived with `view`.
     void handleView(const poller::MemberView& view, const apps::SerfStateSummary& state);
+    /// Stores an agent's response to a status or address lookup.
+    void handleLookup(base::Instant now, const apps::SerfMemberAddress& reported);
     void remove(std::string_view node);
     /// Returns true if any agent's list has been received.
     bool hasData() const { return !m_agents.empty(); }
@@ -84,11 +87,17 @@ public:
     const std::map<std::string, Agent, std::less<>>& agents() const { return m_agents; }
     /// Returns null if the agent has not responded.
     const Agent* findAgent(std::string_view name) const;
-    /// Returns the intents of the members whose own status time is known, sorted by member.
+    /// Returns the intents that were looked up or whose member has been polled, by member.
     std::map<std::string_view, const Intent*> listIntents() const;
     /// Returns the nodes that were listed both as failed and as left since they were last live,
     /// with the time at which the second of the two statuses appeared.
     std::map<std::string_view, base::Instant> listStatusConflicts() const;
+    /// Returns the live members whose status time is new and has not been looked up, at most the
+    /// kStatusLookupCount with the latest times. A push/pull gives a member the time of a leave
+    /// intent that it missed, and only a lookup can then tell that intent from a join.
+    std::vector<std::string_view> listUncheckedMembers(base::Instant now) const;
+    /// Returns the role from the member's last lookup, or null.
+    const apps::MemberRole* findRole(std::string_view node) const;
 
 private:
     struct Member {
@@ -98,6 +107,11 @@ private:
         /// Null if the member has not responded.
         const Agent* agent = nullptr;
         std::unique_ptr<Intent> intent;
+        /// The latest status time while the member was live, and when that time was first seen.
+        std::uint64_t statusTime = 0;
+        base::Instant statusSince{};
+        bool isStatusChecked = false;
+        std::unique_ptr<apps::MemberRole> role;
         std::optional<base::Instant> failedSince;
         std::optional<base::Instant> leftSince;
     };

@@ -77,6 +77,25 @@ TEST(SerfState, IgnoresClockResetAfterClusterRestart) {
     EXPECT_EQ(scenario.count(CauseCode::StateDiverged), 0u) << scenario.dump();
 }
 
+TEST(SerfState, LooksUpLeaveIntentWhoseTimeTheNodeHasAdopted) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("s", 2);
+    const auto state = [&](const std::string&) { return makeSerfState(5, {}, all); };
+    pollWithUserState(scenario.feed(UdpProbingChanged{true}), all, 1, state);
+    EXPECT_EQ(std::ranges::count(scenario.status().probeRequests, Probe::StatusLookup,
+                                 &ProbeRequest::probe),
+              2);
+    apps::SerfMemberAddress reported{
+        .name = "s-02", .address = {}, .isLeaving = true, .agent = "s-01"};
+    pollWithUserState(scenario.feed(reported), all, 1, state);
+    EXPECT_EQ(scenario.count(CauseCode::StaleLeaveIntent), 0u) << "the node may be leaving";
+    pollWithUserState(scenario, all, 1, state);
+    EXPECT_EQ(scenario.text(CauseCode::StaleLeaveIntent),
+              "Stale leave intent: s-01 lists running node s-02 as leaving");
+    reported.isLeaving = false;
+    EXPECT_EQ(scenario.feed(reported).count(CauseCode::StaleLeaveIntent), 0u);
+}
+
 TEST(SerfState, RemovesDeadNodeOnceSerfReapsIt) {
     AnalyzerFixture scenario;
     const auto all = memberNames("s", 3);

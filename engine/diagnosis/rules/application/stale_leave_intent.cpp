@@ -7,6 +7,12 @@ namespace {
 void reportStaleLeaveIntents(const RuleContext& context, Reporter& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const SerfStatusTracker& serf = context.store.appStates.serf();
+    for (const std::string_view member : serf.listUncheckedMembers(snapshot.now())) {
+        if (context.store.probingSince && snapshot.memberCount() > 1 &&
+            isRunningPeer(snapshot, member)) {
+            out.request(Probe::StatusLookup, member);
+        }
+    }
     for (const auto& [member, intent] : serf.listIntents()) {
         if (!isRunningPeer(snapshot, member)) {
             continue;
@@ -21,7 +27,8 @@ void reportStaleLeaveIntents(const RuleContext& context, Reporter& out) {
                 agents.push_back(name);
             }
         }
-        if (!out.awaitPoll(snapshot, member, serf.findAgent(member)->polledAt, due) ||
+        const auto* self = serf.findAgent(member);
+        if (!out.awaitPoll(snapshot, member, self ? self->polledAt : base::Instant{}, due) ||
             !intent->isMissed || agents.empty()) {
             continue;
         }
@@ -32,8 +39,8 @@ void reportStaleLeaveIntents(const RuleContext& context, Reporter& out) {
             .text(plural(agents.size(), "Stale leave intent: {0} lists running node {1} as leaving",
                          "Stale leave intent: {0} list running node {1} as leaving",
                          formatList(agents), member))
-            .evidence(phrase("The Lamport time that these agents have recorded for {0} is later "
-                             "than the node's own",
+            .evidence(phrase("These agents have a leave intent that {0} never received and "
+                             "therefore never refuted",
                              member))
             .advice(
                 phrase("Rejoin the cluster by running this command on {0}: {1}", member,
@@ -52,7 +59,7 @@ Rule makeStaleLeaveIntentRule() {
         .cluster = {.requiresAll = {RunsSerf},
                     .excludedBy = {PoolPartitioned},
                     .report = reportStaleLeaveIntents},
-        .probes = {Probe::Poll},
+        .probes = {Probe::Poll, Probe::StatusLookup},
     };
 }
 

@@ -10,6 +10,19 @@ namespace swimscope::session {
 std::optional<poller::SendAppQuery> AddressLookup::makeQuery(const std::string& node,
                                                              const diagnosis::ClusterStatus& status,
                                                              const base::Endpoint& replyTo) {
+    auto query = makeStatusQuery(node, status, replyTo);
+    if (query) {
+        if (m_pending.size() >= kMaxLookups) {
+            m_pending.clear();
+        }
+        m_pending.insert(node);
+    }
+    return query;
+}
+
+std::optional<poller::SendAppQuery> AddressLookup::makeStatusQuery(
+    const std::string& node, const diagnosis::ClusterStatus& status,
+    const base::Endpoint& replyTo) {
     const diagnosis::ViewMatrix& matrix = status.matrix;
     const std::size_t count = matrix.observers().size();
     ++m_lastId;
@@ -17,17 +30,15 @@ std::optional<poller::SendAppQuery> AddressLookup::makeQuery(const std::string& 
         const std::size_t column = (m_lastId + i) % count;
         const poller::MemberView& view = *matrix.view(column);
         const diagnosis::MemberStatus* agent = status.find(view.observer);
-        if (!matrix.isResponding(column) || (agent && agent->isSwimscopeNode())) {
+        // An agent ignores a query about itself.
+        if (!matrix.isResponding(column) || view.observer == node ||
+            (agent && agent->isSwimscopeNode())) {
             continue;
         }
         ++decoded;
         const auto state = apps::decodeUserState(view.userState);
         const auto* serf = std::get_if<apps::SerfPushPull>(&state);
         if (serf && serf->statusLTimes.contains(node)) {
-            if (m_pending.size() >= kMaxLookups) {
-                m_pending.clear();
-            }
-            m_pending.insert(node);
             return poller::SendAppQuery{
                 view.address, apps::encodeAddressQuery(node, serf->queryLTime, m_lastId, replyTo),
                 static_cast<std::uint8_t>(apps::SerfType::QueryResponse)};

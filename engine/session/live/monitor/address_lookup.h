@@ -25,6 +25,10 @@ public:
     std::optional<poller::SendAppQuery> makeQuery(const std::string& node,
                                                   const diagnosis::ClusterStatus& status,
                                                   const base::Endpoint& replyTo);
+    /// Like makeQuery(), but the response does not cause the node to be polled.
+    std::optional<poller::SendAppQuery> makeStatusQuery(const std::string& node,
+                                                        const diagnosis::ClusterStatus& status,
+                                                        const base::Endpoint& replyTo);
     /// If `member` answers a pending query, returns a command to poll the failed member at that
     /// address.
     std::optional<poller::AddFormerMember> handleResponse(const apps::SerfMemberAddress& member);

@@ -188,6 +188,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     }
     if (auto member = isUserMessage ? apps::decodeAddressResponse(gossip->bytes) : std::nullopt) {
         m_dispatcher.handleAddress(*member);
+        m_analyzer.apply(now, *member);
         output.inputs.emplace_back(*std::move(member));
         return;
     }

@@ -36,6 +36,7 @@ ProbePolicy findProbePolicy(Probe probe) {
             return {15s, 30s, 2, true};
 
         case Probe::AddressLookup:
+        case Probe::StatusLookup:
             return {3s, 5min, 16, true};
 
         case Probe::ProtocolCheck:
@@ -59,7 +60,8 @@ void ProbeDispatcher::tick(base::Instant now, const diagnosis::ClusterStatus& st
         const ProbePolicy policy = findProbePolicy(request.probe);
         const bool needsLookup = request.address == base::Endpoint{};
         if ((policy.needsUdp && m_settings.mode == AccessMode::ObserveTcp) ||
-            needsLookup != (request.probe == Probe::AddressLookup)) {
+            (request.probe != Probe::StatusLookup &&
+             needsLookup != (request.probe == Probe::AddressLookup))) {
             continue;
         }
         Backoff& backoff = m_backoffs[{request.probe, request.node}];
@@ -102,6 +104,13 @@ void ProbeDispatcher::send(const diagnosis::ProbeRequest& request,
 
         case Probe::AddressLookup:
             if (auto query = m_addressLookup.makeQuery(request.node, status, m_poller.address())) {
+                m_poller.submitInternal(*std::move(query));
+            }
+            break;
+
+        case Probe::StatusLookup:
+            if (auto query =
+                    m_addressLookup.makeStatusQuery(request.node, status, m_poller.address())) {
                 m_poller.submitInternal(*std::move(query));
             }
             break;

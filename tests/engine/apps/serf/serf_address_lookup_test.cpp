@@ -37,6 +37,8 @@ TEST(SerfAddressLookup, DecodesCapturedResponses) {
         ASSERT_TRUE(lookup) << generation;
         EXPECT_EQ(lookup->name, "node-b");
         EXPECT_EQ(lookup->address.toString(), "10.0.0.2:7946");
+        EXPECT_EQ(lookup->role.product, "Serf");
+        EXPECT_FALSE(lookup->isLeaving);
         EXPECT_FALSE(
             decodeAddressResponse(makeQueryResponse(vectors.at("conflict-response-unknown"))))
             << generation;
@@ -48,7 +50,10 @@ TEST(SerfAddressLookup, AgentSideRoundTrips) {
     const auto query = decodeAddressQuery(encodeAddressQuery("node-b", 12, 7, address));
     ASSERT_TRUE(query);
     const base::Bytes response = encodeAddressResponse(*query, "node-b", address);
-    EXPECT_EQ(decodeAddressResponse(response), (SerfMemberAddress{"node-b", address}));
+    const auto member = decodeAddressResponse(response);
+    ASSERT_TRUE(member);
+    EXPECT_EQ(member->name, "node-b");
+    EXPECT_EQ(member->address, address);
     EXPECT_FALSE(decodeAddressQuery(response));
 }
 
