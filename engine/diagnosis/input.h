@@ -92,10 +92,9 @@ using Input = std::variant<
     swim::NodeJoined, swim::NodeJoinBatch, swim::NodeSuspected, swim::SuspicionConfirmed,
     swim::NodeRefuted, swim::NodeDied, swim::NameTaken, swim::ProbeAnswered, swim::ProbeFailed,
     // Facts from the session.
-    apps::SerfMemberAddress,
-    WallClockSynced, SystemResumed, PollingPaused, LocalAddressesFound, MembersRestored,
-    LocalNodeStarted, LocalNodeStopped, InboundUdpChecked, UdpProbingChanged, NodeAcknowledged,
-    RuleDisabled>;
+    apps::SerfMemberAddress, WallClockSynced, SystemResumed, PollingPaused, LocalAddressesFound,
+    MembersRestored, LocalNodeStarted, LocalNodeStopped, InboundUdpChecked, UdpProbingChanged,
+    NodeAcknowledged, RuleDisabled>;
 
 /// Returns the event as an input, or nullopt if the analyzer does not use events of its type.
 std::optional<Input> toInput(const poller::PollerEvent& event);

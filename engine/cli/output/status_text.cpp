@@ -92,18 +92,17 @@ std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pi
 TableRow makeRow(const diagnosis::MemberStatus& member, const WallAnchor* now,
                  const PingResults* pings, const char* deadName) {
     const apps::MemberRole role = agentRole(*member.role());
-    return {
-        printableName(member.name()),
-        member.address().ip.empty() ? "?" : member.address().toString(),
-        verdictCell(member.nodeVerdict(), deadName),
-        printable(role.role),
-        printable(role.version),
-        printable(role.datacenter),
-        std::to_string(member.agreeingObserverCount()) + "/" +
-            std::to_string(member.observerCount()),
-        pings ? rttText(member, *pings) : "",
-        now ? formatSinceTime(member.verdictSince(), member.isStartTimeEstimated(), *now) : "",
-        metadataText(member.identity()->meta(), member.ringTags())};
+    return {printableName(member.name()),
+            member.address().ip.empty() ? "?" : member.address().toString(),
+            verdictCell(member.nodeVerdict(), deadName),
+            printable(role.role),
+            printable(role.version),
+            printable(role.datacenter),
+            std::to_string(member.agreeingObserverCount()) + "/" +
+                std::to_string(member.observerCount()),
+            pings ? rttText(member, *pings) : "",
+            now ? formatSinceTime(member.verdictSince(), member.isStartTimeEstimated(), *now) : "",
+            metadataText(member.identity()->meta(), member.ringTags())};
 }
 
 /// Returns text such as "c: suspect according to a, b; alive according to d", or an empty string if

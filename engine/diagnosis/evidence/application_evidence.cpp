@@ -7,11 +7,6 @@ namespace swimscope::diagnosis {
 
 void collectApplicationEvidence(const Observations& observed, Evidence& evidence) {
     const ClusterSnapshot& snapshot = observed.snapshot;
-    const auto addFact = [&](const std::string& node, Fact fact) {
-        if (const auto member = snapshot.matrix().findMember(node)) {
-            evidence.node(snapshot, *member).facts.add(fact);
-        }
-    };
     evidence.pools = findPools(observed);
     evidence.foreignAgents = extractForeignAgents(observed, evidence.pools);
     evidence.cluster.add(Fact::RunsSerf, observed.store.appStates.serf().hasData());
@@ -19,19 +14,15 @@ void collectApplicationEvidence(const Observations& observed, Evidence& evidence
                          observed.partitions.groups().size() > evidence.pools.size());
     for (const Pool& pool : evidence.pools) {
         for (const ServerSet& set : pool.serverSets) {
+            evidence.cluster.add(Fact::QuorumLost, set.quorum == ServerSet::Quorum::Lost);
             for (std::size_t i = 0; i < std::min(set.untagged.size(), kStatusLookupCount); ++i) {
                 evidence.probeRequests.push_back({Probe::StatusLookup, set.untagged[i], {}});
             }
         }
     }
     for (const ForeignAgent& agent : evidence.foreignAgents) {
-        addFact(agent.node, Fact::ForeignDatacenter);
-    }
-    for (const auto& [key, ring] : observed.store.appStates.ringHealth().rings()) {
-        for (const auto& [id, instance] : ring.instances) {
-            if (instance.heartbeat == RingTracker::Heartbeat::Stopped) {
-                addFact(instance.node, Fact::HeartbeatStopped);
-            }
+        if (const auto member = snapshot.matrix().findMember(agent.node)) {
+            evidence.node(snapshot, *member).facts.add(Fact::ForeignDatacenter);
         }
     }
     for (auto& [member, node] : evidence.nodes) {

@@ -158,7 +158,7 @@ enum class Fact : std::uint8_t {
     PoolPartitioned,
     ForeignDatacenter,  ///< The agent has another datacenter or region than the servers.
     NodeIdReplaced,     ///< The node recently began to advertise another Consul or Nomad node ID.
-    HeartbeatStopped,   ///< The node owns tokens in a hash ring and sends no heartbeats.
+    QuorumLost,         ///< Cluster: the Consul or Nomad servers of a site have no quorum.
 };
 
 /// A set of facts.

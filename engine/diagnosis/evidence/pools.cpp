@@ -20,8 +20,12 @@ const std::string& getSite(const apps::MemberRole& role) {
     return role.product == "Nomad" ? role.region : role.datacenter;
 }
 
+/// A suspect server counts as running unless its port is closed. Nomad's slow timing would
+/// otherwise report the quorum as intact for half a minute after it was lost.
 bool isRunningServer(const MemberStatus& status) {
-    return status.verdict() == Verdict::Alive || status.verdict() == Verdict::Suspect;
+    const std::optional<Absence>& absence = status.history()->currentAbsence;
+    return status.verdict() == Verdict::Alive ||
+           (status.verdict() == Verdict::Suspect && !(absence && absence->refused));
 }
 
 /// Returns a member that shows the responder's application: the responder itself, unless it is

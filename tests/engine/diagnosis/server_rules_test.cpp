@@ -113,6 +113,32 @@ TEST(ServerRules, ForceLeaveDoesNotRestoreQuorum) {
     }
 }
 
+TEST(ServerRules, AdvisesNoRemovalWithoutQuorum) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pollConsul(scenario, {pool});
+    pool.depart("s2", pool.failed);
+    pool.depart("s3", pool.failed);
+    for (int i = 0; i < 3; ++i) {
+        pollConsul(scenario.feedNoResponse("s2", poller::FetchError::Refused), {pool});
+    }
+    scenario.feedNoResponse("s2", poller::FetchError::Refused);
+    ASSERT_TRUE(scenario.find(CauseCode::Dead)) << scenario.dump();
+    EXPECT_FALSE(scenario.find(CauseCode::Dead)->advisesRemoval);
+}
+
+TEST(ServerRules, LookupShowsThatReapedNodeWasClient) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(2);
+    pool.left = {"c1", "s3"};
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Fewer Consul servers than expected in dc1");
+    const apps::Tags client{{"role", "node"}, {"dc", "dc1"}};
+    scenario.feed(apps::SerfMemberAddress{
+        .name = "c1", .address = {}, .role = apps::describeMember(apps::encodeTagMap(client))});
+    EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Consul server lost in dc1: s3");
+}
+
 TEST(ServerRules, QuorumIsUncertainIfServersLeftBeforeMonitoring) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(1);

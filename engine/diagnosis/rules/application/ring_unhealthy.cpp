@@ -31,7 +31,10 @@ void reportUnhealthyInstances(const RuleContext& context, Reporter& out) {
     for (const auto& [key, ring] : tracker.rings()) {
         for (const auto& [id, instance] : ring.instances) {
             const std::string& state = instance.entry.state;
-            if (instance.heartbeat == RingTracker::Heartbeat::Stopped) {
+            // The latest response may be from a node that is cut off from a running instance.
+            const bool isCutOff =
+                !instance.liveAddress && isRunningPeer(context.snapshot, instance.node);
+            if (instance.heartbeat == RingTracker::Heartbeat::Stopped && !isCutOff) {
                 reportStoppedHeartbeat(key, instance,
                                        out.add(key + "|" + id).culprit(instance.node));
             } else if (state == "LEAVING" || state == "JOINING" || state == "PENDING") {

@@ -33,6 +33,11 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
             phrase("Restart {0} unless it is already starting. Do not remove it yet, "
                    "because some nodes may still list it as alive or suspect.",
                    name));
+    } else if (node.facts.has(Fact::QuorumLost)) {
+        finding.advice(
+            phrase("Restart {0} with its data directory. Do not remove it while the servers have "
+                   "no quorum.",
+                   name));
     } else if (command.empty()) {
         finding.advice(
             phrase("Restart {0}. If it is permanently gone, no action is needed because "
