@@ -131,6 +131,9 @@ inline constexpr base::Duration kLinkOnsetWindow = std::chrono::seconds(30);
 /// After one of a node's links has recovered, its other failures may be packet loss or about to
 /// end. They are not reported for this time, which spans several retests.
 inline constexpr base::Duration kLinkRecoveryTime = std::chrono::seconds(20);
+/// Brief failures within this window add up to packet loss between a node and its peers. It spans
+/// about 20 samples of each node in a cluster of eight.
+inline constexpr base::Duration kPeerLossWindow = std::chrono::seconds(90);
 /// Time after which a node without connectivity suspects a peer: two probe intervals of
 /// memberlist's WAN profile.
 inline constexpr base::Duration kSuspicionDelay = std::chrono::seconds(10);

@@ -42,13 +42,13 @@ class DiagnosisPartitionTest(DiagnosisCase):
                               app="serf", timing="lan")
         local.wait_event("connection", state="joined")
         cluster.partition()
-        self.wait_diagnosis(local, "partition", *LEFT, *RIGHT, running_nodes=LEFT + RIGHT,
+        self.wait_diagnosis(local, "partial-partition", *LEFT, *RIGHT, running_nodes=LEFT + RIGHT,
                             timeout=90)
 
         def causes():
             return [f["cause"] for f in active_problems(active_findings(local.seen(bool)))]
 
-        assert_stays(lambda: causes() == ["partition"], "the partition is the only problem", 60)
+        assert_stays(lambda: causes() == ["partial-partition"], "no other problem is active", 60)
 
     def test_partition_finding_is_stable_until_resolved(self):
         cluster = PartitionedCluster(self.hosts())

@@ -49,6 +49,8 @@ public:
                     m_out.isSeparated || history.separatedAt > m_snapshot.now() - kSeparationEcho);
         cluster.add(Fact::MutualSuspicions,
                     !m_observed.store.suspicions.mutuallySuspectedNodes().empty());
+        addPeerLossFacts();
+        addSuspecterFacts();
     }
 
 private:
@@ -127,6 +129,45 @@ private:
             facts.add(Fact::KeptAliveByTcp, !isCutOff && hasLateView(name));
             m_out.isSeparated |= isCutOff;
             addSymptom(name, phrase("Indirect probes between {0} and its peers fail", name));
+        }
+    }
+
+    /// Finds the nodes that have most of the links that failed once and then worked again.
+    void addPeerLossFacts() {
+        const base::Instant from = m_snapshot.now() - kPeerLossWindow;
+        std::map<std::string, std::vector<base::Instant>> losses;
+        std::size_t total = 0;
+        for (const auto& [names, link] : m_observed.store.links.all()) {
+            if (link.briefLossAt > from) {
+                losses[names.first].push_back(link.briefLossAt);
+                losses[names.second].push_back(link.briefLossAt);
+                ++total;
+            }
+        }
+        for (const auto& [name, times] : losses) {
+            // One short outage affects all links at the same time.
+            const auto [first, last] = std::ranges::minmax(times);
+            if (times.size() >= kMinRowLinks && times.size() + 1 >= total &&
+                last > first + kLinkRetestTime && !hasClusterFact(Fact::RecentlyDiverged) &&
+                isEvaluated(name) && !node(name).facts.has(Fact::PeerLinksFail)) {
+                node(name).facts.add(Fact::PeerLinksLossy);
+                m_evidence.symptoms.push_back(
+                    {Fact::LinkDown,
+                     name,
+                     {},
+                     phrase("Indirect probes between {0} and its peers fail intermittently", name),
+                     first});
+            }
+        }
+    }
+
+    void addSuspecterFacts() {
+        std::set<std::string_view> suspecters;
+        for (const Symptom& symptom : m_evidence.symptoms) {
+            if (symptom.kind == Fact::ReportedSuspect && findStatus(m_snapshot, symptom.other) &&
+                !suspecters.insert(symptom.other).second) {
+                node(symptom.other).facts.add(Fact::SuspectsPeers);
+            }
         }
     }
 
@@ -240,7 +281,9 @@ private:
     void addFailedNodeFacts() {
         std::multimap<base::Instant, NodeEvidence*> silent;
         for (auto& [member, failed] : m_evidence.nodes) {
-            if (failed.status.verdict() != Verdict::Dead || failed.status.isSwimscopeNode()) {
+            const Verdict verdict = failed.status.verdict();
+            if ((verdict != Verdict::Dead && verdict != Verdict::Suspect) ||
+                failed.status.isSwimscopeNode()) {
                 continue;
             }
             const Reachability* reach = failed.reach;
@@ -249,7 +292,8 @@ private:
                 m_evidence.probeRequests.push_back(
                     {Probe::AddressLookup, std::string(failed.name()), {}});
             }
-            if (!reach || (reach->isUnresponsive() && !reach->isHostReachable())) {
+            if (reach ? reach->isUnresponsive() && !reach->isHostReachable()
+                      : verdict == Verdict::Dead) {
                 silent.emplace(failed.status.verdictSince(), &failed);
             }
         }

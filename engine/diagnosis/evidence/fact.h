@@ -113,6 +113,8 @@ enum class Fact : std::uint8_t {
     /// the suspicions.
     MutualSuspicions,
     PeerLinkBroken,  ///< Indirect probes between the node and at least one peer keep failing.
+    PeerLinksLossy,  ///< Indirect probes fail intermittently, and mostly those of this node.
+    SuspectsPeers,   ///< The node started the suspicions of several running nodes.
     /// The node is running, but its peers and the node suspect each other and cannot refute that.
     CutOffFromPeers,
     KeptAliveByTcp,  ///< With PeerLinksFail, no peer suspects the node, so TCP pings succeed.
@@ -123,7 +125,7 @@ enum class Fact : std::uint8_t {
     GroupsDisjoint,  ///< Cluster: groups have never been seen to list each other's nodes.
     /// The node is reported failed and has never been contacted, because its address is unknown.
     AddressUnknown,
-    /// The node and at least one other were marked dead at about the same time, and their hosts do
+    /// The node and at least one other were marked down at about the same time, and their hosts do
     /// not respond. An outage and a partition both have this effect.
     FailedTogether,
 
@@ -132,7 +134,7 @@ enum class Fact : std::uint8_t {
     IsSwimscope,       ///< The node is run by a Swimscope instance.
     Answers,           ///< The node recently accepted a connection or sent a response of any kind.
     ProcessExited,     ///< The node's own host refuses connections, and the node sends no acks.
-    HostSilent,        ///< Connections to the node's host time out or have no route.
+    HostSilent,        ///< The node's host does not respond, and FailedTogether is absent.
     FailureConfirmed,  ///< Peers report the node down, or no peer is left to report on it.
     Returned,          ///< The node is running again after its process exited.
     Rejoining,         ///< The node returned so recently that member views may still show it down.

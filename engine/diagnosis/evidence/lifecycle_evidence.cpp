@@ -25,7 +25,8 @@ void addContactFacts(const ClusterSnapshot& snapshot, NodeEvidence& node) {
                            (reach->respondsAsAdvertised && reach->address == node.status.address());
     node.facts.add(Fact::Answers, answers);
     node.facts.add(Fact::ProcessExited, !answers && isRefused && isOwnHost);
-    node.facts.add(Fact::HostSilent, !answers && node.facts.has(Fact::NoRoute));
+    node.facts.add(Fact::HostSilent, !answers && node.facts.has(Fact::NoRoute) &&
+                                         !node.facts.has(Fact::FailedTogether));
 }
 
 /// Returns true if the peers confirm that a node whose port has closed is down. Without that, a

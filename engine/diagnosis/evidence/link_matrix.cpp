@@ -17,7 +17,14 @@ struct LinkRow {
     std::set<std::string> working;
     /// Links with at least kMinLinkFailures.
     std::set<std::string> failed;
-    base::Instant recoveredAt = base::Instant::min();
+    /// The latest PeerLink::repairedAt and PeerLink::briefLossAt.
+    base::Instant repairedAt = base::Instant::min();
+    base::Instant briefLossAt = base::Instant::min();
+
+    void addRecoveries(const PeerLink& link) {
+        repairedAt = std::max(repairedAt, link.repairedAt);
+        briefLossAt = std::max(briefLossAt, link.briefLossAt);
+    }
 };
 using LinkRows = std::map<std::string, LinkRow>;
 
@@ -90,7 +97,7 @@ NodeGroups findConnectedGroups(const LinkRows& rows) {
 }
 
 /// Sets the groups and bridges if nearly all failed links run between groups of several nodes.
-void readBlocks(const LinkRows& rows, LinkPattern& pattern) {
+void readBlocks(base::Instant now, const LinkRows& rows, LinkPattern& pattern) {
     NodeGroups groups = findConnectedGroups(rows);
     if (groups.size() < 2 || groups[1].size() < 2) {
         return;
@@ -115,6 +122,10 @@ void readBlocks(const LinkRows& rows, LinkPattern& pattern) {
             }
         }
         if (row.failed.empty() && reached.size() > 1) {
+            // When a partition ends, the nodes that are retested first resemble bridges.
+            if (row.repairedAt > now - kLinkRetestTime) {
+                return;
+            }
             bridges.push_back(name);
         }
     }
@@ -133,7 +144,8 @@ bool isPersistentFailure(const ClusterSnapshot& snapshot, const LinkRows& rows,
     const auto isReliable = [&](const std::string& name) {
         const auto row = rows.find(name);
         return row != rows.end() && (!row->second.working.empty() || rows.size() == 2) &&
-               row->second.recoveredAt < snapshot.now() - kLinkRecoveryTime;
+               std::max(row->second.repairedAt, row->second.briefLossAt) <
+                   snapshot.now() - kLinkRecoveryTime;
     };
     const auto isDelivered = [](const LinkResults& results) {
         return results.failures == 0 || results.oneWayDelivered == true;
@@ -168,6 +180,9 @@ LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& l
         return pattern;
     }
     pattern.since = findOnset(failing);
+    if (snapshot.now() < pattern.since + kLinkRetestTime) {
+        snapshot.requestRecheck(pattern.since + kLinkRetestTime);
+    }
     if (!snapshot.isOneShot() && snapshot.now() < pattern.since + kLinkScanTime) {
         return pattern;
     }
@@ -177,7 +192,7 @@ LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& l
             isEvaluated(names.first) && isEvaluated(names.second)) {
             for (const auto& [node, peer] : {names, std::pair(names.second, names.first)}) {
                 rows[node].working.insert(peer);
-                rows[node].recoveredAt = std::max(rows[node].recoveredAt, link.recoveredAt);
+                rows[node].addRecoveries(link);
             }
         }
     }
@@ -185,7 +200,7 @@ LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& l
         const auto& [names, link] = *entry;
         for (const auto& [node, peer] : {names, std::pair(names.second, names.first)}) {
             LinkRow& row = rows[node];
-            row.recoveredAt = std::max(row.recoveredAt, link.recoveredAt);
+            row.addRecoveries(link);
             if (link.failures() >= kMinLinkFailures) {
                 row.failed.insert(peer);
             }
@@ -194,7 +209,7 @@ LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& l
     pattern.groups = readWholeMatrix(rows);
     if (pattern.groups.empty()) {
         pattern.cutOffNodes = takeCutOffNodes(rows);
-        readBlocks(rows, pattern);
+        readBlocks(snapshot.now(), rows, pattern);
     }
     if (pattern.groups.empty()) {
         std::ranges::copy_if(

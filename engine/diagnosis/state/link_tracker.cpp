@@ -4,7 +4,7 @@
 
 namespace swimscope::diagnosis {
 
-base::Duration LinkResults::rtt() const {
+base::Duration PeerLink::rtt() const {
     return *std::min_element(
         rtts.begin(), rtts.begin() + static_cast<std::ptrdiff_t>(std::min(rttCount, kRttSamples)));
 }
@@ -33,11 +33,17 @@ void LinkTracker::handleLinkProbe(base::Instant now, const poller::LinkProbed& p
     PeerLink& link = m_links[std::minmax(probe.from, probe.to)];
     LinkResults& results = probe.from < probe.to ? link.forward : link.back;
     if (isSuccess) {
-        link.recoveredAt = std::exchange(results.failures, 0) > 0 ? now : link.recoveredAt;
+        if (results.failures > 0) {
+            (link.failures() > 1 ? link.repairedAt : link.briefLossAt) = now;
+        }
+        results.failures = 0;
         results.lastSuccess = now;
         results.oneWayDelivered.reset();
         if (probe.rtt) {
-            results.rtts[results.rttCount++ % kRttSamples] = *probe.rtt;
+            if (link.rttCount > 0 && isMuchSlower(*probe.rtt, link.rtt())) {
+                link.rttCount = 0;
+            }
+            link.rtts[link.rttCount++ % kRttSamples] = *probe.rtt;
         }
         return;
     }

@@ -31,13 +31,8 @@ struct LinkResults {
     base::Instant lastSuccess = base::Instant::min();
     /// Whether packets arrive in this direction. Set only while the probes fail.
     std::optional<bool> oneWayDelivered;
-    /// The last kRttSamples round-trip times, as a ring buffer.
-    std::array<base::Duration, kRttSamples> rtts{};
-    std::size_t rttCount = 0;
 
     base::Instant lastResult() const { return std::max(lastFailure, lastSuccess); }
-    /// Returns the minimum of the stored RTTs, which ignores load spikes. Requires `rttCount` > 0.
-    base::Duration rtt() const;
 };
 
 /// The probe results for an unordered pair of nodes.
@@ -45,9 +40,16 @@ struct PeerLink {
     /// Probes from the node with the lower name, and probes to that node.
     LinkResults forward;
     LinkResults back;
-    /// When a probe last succeeded after a failure.
-    base::Instant recoveredAt = base::Instant::min();
+    /// When a probe last succeeded after several failures, and after a single failure.
+    base::Instant repairedAt = base::Instant::min();
+    base::Instant briefLossAt = base::Instant::min();
+    /// The last kRttSamples round-trip times from either end, as a ring buffer. A much higher RTT
+    /// replaces all earlier ones.
+    std::array<base::Duration, kRttSamples> rtts{};
+    std::size_t rttCount = 0;
 
+    /// Returns the minimum of the stored RTTs, which ignores load spikes. Requires `rttCount` > 0.
+    base::Duration rtt() const;
     std::uint32_t failures() const { return forward.failures + back.failures; }
     base::Instant firstFailure() const;
     /// Returns the direction that fails while the other one is known to work, or null.
@@ -55,6 +57,11 @@ struct PeerLink {
     base::Instant lastFailure() const { return std::max(forward.lastFailure, back.lastFailure); }
     base::Instant lastSuccess() const { return std::max(forward.lastSuccess, back.lastSuccess); }
 };
+
+/// Returns true if `rtt` exceeds `expected` by more than jitter can explain.
+inline bool isMuchSlower(base::Duration rtt, base::Duration expected) {
+    return rtt > kSlowLinkFactor * expected + kSlowLinkExcess;
+}
 
 /// The most recent evaluations in which nodes were separated from each other.
 struct SeparationHistory {

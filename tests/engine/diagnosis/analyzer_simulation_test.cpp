@@ -2,6 +2,7 @@
 // findings, and injected faults the matching ones.
 #include <algorithm>
 #include <cstdlib>
+#include <map>
 
 #include <gtest/gtest.h>
 
@@ -114,6 +115,7 @@ bool blamesMembers(const Finding& finding) {
 TEST(AnalyzerSimulation, BridgedPartitionBlamesNoNode) {
     std::size_t evaluations = 0;
     std::size_t wrong = 0;
+    std::map<std::string, int> wrongTitles;
     std::size_t early = 0;
     std::size_t isolatedCount = 0;
     for (const std::uint64_t seed : seeds(20)) {
@@ -134,11 +136,14 @@ TEST(AnalyzerSimulation, BridgedPartitionBlamesNoNode) {
         analysis.run(60s, [&] {
             const std::vector<Finding>& now = analysis.status().findings;
             ++evaluations;
-            wrong += std::any_of(now.begin(), now.end(), blamesMembers) ? 1 : 0;
+            if (const auto found = std::ranges::find_if(now, blamesMembers); found != now.end()) {
+                ++wrong;
+                ++wrongTitles[found->text.english()];
+            }
             return false;
         });
     }
-    EXPECT_LT(100 * wrong, evaluations);
+    EXPECT_LT(100 * wrong, evaluations) << testing::PrintToString(wrongTitles);
     EXPECT_LT(20 * isolatedCount, early);
 }
 

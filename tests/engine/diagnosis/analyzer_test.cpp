@@ -151,9 +151,9 @@ TEST(Analyzer, RespondingNodeIsNeverDead) {
         EXPECT_EQ(scenario.status().headline.text.english(),
                   "Network partition: 2 groups (4 + 3 nodes)");
         EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Partition),
-                                           "db-1, db-2, db-3 and db-4 report"));
+                                           ": db-1, db-2, db-3 and db-4"));
         EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Partition),
-                                           "web-1, web-2 and web-3 report"));
+                                           ": web-1, web-2 and web-3"));
     }
 }
 
@@ -198,8 +198,9 @@ TEST(Analyzer, NodesKnownOnlyToSerfAreUnverifiedFailures) {
         view.state(serfState({"n1", "n2", "n3", "n4", "n5"}));
     });
     EXPECT_EQ(scenario.count(CauseCode::Partition), 0u) << scenario.dump();
-    EXPECT_EQ(scenario.count(CauseCode::Suspected), 3u) << scenario.dump();
-    EXPECT_EQ(scenario.text(CauseCode::Suspected), "Node reported dead: n3 (not verified)");
+    EXPECT_EQ(scenario.count(CauseCode::Suspected), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.text(CauseCode::Suspected),
+              "Outage or partition: several nodes failed together");
 }
 
 TEST(Analyzer, DropsUnidentifiedViewOnceAddressIsIdentified) {
@@ -276,8 +277,8 @@ TEST(Analyzer, UnlistedLocalNodeDoesNotHideDeadNodes) {
         view.state(serfState({"n1", "n2", "n3", "n4", "n5"}));
     });
     scenario.feedView(ViewBuilder("us").alive("us"));
-    EXPECT_EQ(scenario.findings().size(), 2u) << scenario.dump();
-    EXPECT_EQ(scenario.count(CauseCode::Suspected), 2u) << scenario.dump();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::Suspected), 1u) << scenario.dump();
     EXPECT_EQ(scenario.status().counts.dead, 2u);
 }
 
@@ -307,7 +308,7 @@ TEST(Analyzer, BlamesSuspecterRatherThanItsTargets) {
         }
     });
     ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
-    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::FalseSuspicions);
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Suspected) << "the node may be isolated";
     EXPECT_EQ(scenario.findings()[0].nodes[0], "a-01");
     EXPECT_EQ(scenario.status().counts.alive, 43u);
 }

@@ -109,6 +109,28 @@ TEST(LinkMatrix, NamesBridgeOfPartialPartition) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
+TEST(LinkMatrix, FirstRepairedNodeIsNotABridge) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 7);
+    scenario.pollAll(all);
+    cutLinks(scenario, all, isAcrossGroups);
+    cutLinks(scenario, all,
+             [](const auto& a, const auto& b) { return a != "a-01" && isAcrossGroups(a, b); });
+    EXPECT_EQ(scenario.count(CauseCode::PartialPartition), 0u) << scenario.dump();
+}
+
+TEST(LinkMatrix, BriefFailuresOfOneNodeArePacketLoss) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 6);
+    for (const char* peer : {"a-02", "a-03", "a-04"}) {
+        scenario.wait(5s).pollRound(all);
+        EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+        scenario.feed(makeLinkResult(peer, "a-01", false)).feed(makeLinkResult(peer, "a-01", true));
+    }
+    ASSERT_EQ(scenario.count(CauseCode::PacketLoss), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.find(CauseCode::PacketLoss)->subject, "a-01");
+}
+
 TEST(LinkMatrix, NoWorkingLinkIsOneFindingAboutAllNodes) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 3);

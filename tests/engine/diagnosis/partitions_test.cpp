@@ -1,5 +1,7 @@
 #include "engine/diagnosis/state/partitions.h"
 
+#include <algorithm>
+
 #include <gtest/gtest.h>
 
 #include "tests/support/analyzer_fixture.h"
@@ -157,6 +159,24 @@ TEST(Partitions, DetectsPartitionWhileOneSideLags) {
     EXPECT_TRUE(
         test::evidenceContains(scenario.find(CauseCode::Partition), ": b-01, b-02 and b-03"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(Partitions, NodesThatFailTogetherAreASymptomWithCandidates) {
+    AnalyzerFixture scenario;
+    const auto rest = memberNames("a", 3);
+    scenario.pollRound(concat(rest, {"x", "y"}));
+    for (int i = 0; i < 4; ++i) {
+        scenario.wait(5s).feedNoResponse("x", poller::FetchError::TimedOut);
+        scenario.feedNoResponse("y", poller::FetchError::TimedOut);
+        scenario.pollRound(rest, [](ViewBuilder& view) { view.dead("x").dead("y"); }).status();
+    }
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    const Finding finding = scenario.findings().front();
+    EXPECT_TRUE(isSymptom(finding.cause));
+    EXPECT_EQ(finding.severity, Severity::Critical);
+    for (const CauseCode cause : {CauseCode::Dead, CauseCode::Partition}) {
+        EXPECT_EQ(std::ranges::count(finding.candidates, cause, &Candidate::cause), 1);
+    }
 }
 
 TEST(Partitions, ResolvesWhenPartitionHeals) {

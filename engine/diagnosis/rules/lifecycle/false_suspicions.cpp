@@ -53,7 +53,7 @@ Rule makeFalseSuspicionsRule() {
         .explains = {ReportedDead, ReportedSuspect, Missing, RepeatedRefutes},
         .cluster = {.excludedBy = {RecentlyDiverged, MutualSuspicions, AllPathsLossy},
                     .report = reportFalseSuspicions},
-        .candidate = {.requiresAny = {RepeatedRefutes},
+        .candidate = {.requiresAny = {SuspectsPeers, RepeatedRefutes},
                       .excludedBy = kFaultsThatCauseSuspicions | Facts{RecentlyDiverged},
                       .check = phrase("Origin of further suspicions")},
         .probes = {Probe::PingSeries, Probe::IndirectProbes},

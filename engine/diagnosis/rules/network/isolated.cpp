@@ -52,7 +52,7 @@ Rule makeIsolatedRule() {
                                 Restarted},
                  .report = reportIsolatedNode},
         .endpoint = {.requiresAll = {ListsOnlyItself}, .report = describeLoneNode},
-        .candidate = {.requiresAny = {ReportedSuspect, ReportedDead, LinkDown},
+        .candidate = {.requiresAny = {ReportedSuspect, ReportedDead, LinkDown, SuspectsPeers},
                       .excludedBy = {PeerLinksWork, KeptAliveByTcp, FetchFailed, AddressUnknown},
                       .check = phrase("Indirect probes to and from the node")},
         .probes = {Probe::Poll, Probe::IndirectProbes},

@@ -27,8 +27,10 @@ void reportUntestedLinks(const RuleContext& context, Reporter& out) {
             formatList(targets, 12)))
         .evidence(phrase("The links were not tested, because indirect probes need UDP"))
         .advice(phrase("Check routing, firewalls and packet loss between these nodes. Do not "
-                       "remove any node."))
-        .nodes(targets);
+                       "remove any node."));
+    for (const std::string& target : targets) {
+        finding.culprit(target);
+    }
     addAffectedNodes(context, finding);
 }
 

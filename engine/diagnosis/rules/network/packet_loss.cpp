@@ -26,6 +26,17 @@ EndpointMessage describeLossyPath(const poller::EndpointCheckResult& check) {
                    "with other nodes, because the loss may be on this host's link.")};
 }
 
+void reportPeerLoss(const RuleContext& context, Reporter& out) {
+    for (const NodeEvidence* node : context.evidence.nodesWith({Fact::PeerLinksLossy})) {
+        out.add(node->name())
+            .text(
+                phrase("High UDP packet loss: {0} (between the node and its peers)", node->name()))
+            .advice(phrase("Check the network and rate limits between {0} and its peers.",
+                           node->name()))
+            .culprit(node->name());
+    }
+}
+
 }  // namespace
 
 Rule makePacketLossRule() {
@@ -39,9 +50,10 @@ Rule makePacketLossRule() {
         .node = {.requiresAll = {PathLossy},
                  .excludedBy = {PathClean, PathSilent},
                  .report = reportNodeLoss},
+        .cluster = {.excludedBy = {AllPathsLossy}, .report = reportPeerLoss},
         .endpoint = {.requiresAll = {PathLossy}, .report = describeLossyPath},
         .candidate = {.requiresAny = {PingLoss, NoAck, FetchFailed, ReportedSuspect,
-                                      RepeatedRefutes},
+                                      RepeatedRefutes, PeerLinksLossy},
                       .excludedBy = {AllPathsLossy, PathSlow, AcksInBursts, Refused},
                       .check = phrase("Loss in a ping series, compared with other nodes")},
         .probes = {Probe::PingSeries},

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "engine/diagnosis/rules/rule.h"
 
@@ -9,17 +10,6 @@ namespace {
 
 /// The RTTs from each node to its peers.
 using RttRows = std::map<std::string_view, std::map<std::string_view, base::Duration>>;
-
-/// Returns the lower RTT of the two directions. Both use the same network path, so a difference
-/// means that one node was busy.
-base::Duration findLinkRtt(const PeerLink& link) {
-    return std::min(link.forward.rttCount > 0 ? link.forward.rtt() : base::Duration::max(),
-                    link.back.rttCount > 0 ? link.back.rtt() : base::Duration::max());
-}
-
-bool isMuchSlower(base::Duration rtt, base::Duration expected) {
-    return rtt > kSlowLinkFactor * expected + kSlowLinkExcess;
-}
 
 /// Reports a link that is much slower than detours through other nodes. Distance cannot cause this,
 /// so the links between two sites are not reported.
@@ -68,7 +58,9 @@ void compareWithCoordinates(const LinkTracker& links, const std::string& a, cons
 }
 
 /// Reports the nodes that are far from all of their peers, while most nodes have a peer nearby.
-void reportDistantNodes(const RttRows& rows, Reporter& out) {
+/// `remeasured` contains the nodes that have a link with enough samples to rule out a load spike.
+void reportDistantNodes(const RttRows& rows, const std::set<std::string_view>& remeasured,
+                        Reporter& out) {
     std::vector<std::pair<base::Duration, std::string_view>> nearest;
     for (const auto& [name, row] : rows) {
         // A node that was compared with only some of its peers may belong to a remote site.
@@ -81,7 +73,7 @@ void reportDistantNodes(const RttRows& rows, Reporter& out) {
     std::sort(nearest.begin(), nearest.end());
     for (const auto& [rtt, name] : nearest) {
         const base::Duration typical = nearest[(nearest.size() - 1) / 2].first;
-        if (rtt > kSlowLinkFactor * typical + kDistantNodeExcess) {
+        if (rtt > kSlowLinkFactor * typical + kDistantNodeExcess && remeasured.contains(name)) {
             out.add(name)
                 .text(phrase("High latency: {0} (to all of its peers)", name))
                 .evidence(phrase("RTT to the nearest peer: {0}, typically {1}", formatDuration(rtt),
@@ -102,23 +94,23 @@ void reportSlowLinks(const RuleContext& context, Reporter& out) {
     };
     RttRows rows;
     for (const auto& [names, link] : links.all()) {
-        const base::Duration rtt = findLinkRtt(link);
-        if (rtt != base::Duration::max() && isMeasurable(names.first) &&
-            isMeasurable(names.second)) {
-            rows[names.first][names.second] = rows[names.second][names.first] = rtt;
+        if (link.rttCount > 0 && isMeasurable(names.first) && isMeasurable(names.second)) {
+            rows[names.first][names.second] = rows[names.second][names.first] = link.rtt();
         }
     }
-    reportDistantNodes(rows, out);
+    std::set<std::string_view> remeasured;
     for (const auto& [names, link] : links.all()) {
-        if (link.forward.rttCount + link.back.rttCount >= kRttSamples &&
-            rows.contains(names.first) && rows.contains(names.second)) {
-            const base::Duration rtt = findLinkRtt(link);
+        if (link.rttCount >= kRttSamples && rows.contains(names.first) &&
+            rows.contains(names.second)) {
+            const base::Duration rtt = link.rtt();
+            remeasured.insert({names.first, names.second});
             if (rtt > kSlowLinkExcess) {
                 compareWithDetours(rows, names.first, names.second, out);
             }
             compareWithCoordinates(links, names.first, names.second, rtt, out);
         }
     }
+    reportDistantNodes(rows, remeasured, out);
 }
 
 }  // namespace

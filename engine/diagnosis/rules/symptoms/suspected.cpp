@@ -95,6 +95,54 @@ void reportIncompleteMemberLists(SymptomsByNode& byNode, Reporter& out) {
     }
 }
 
+/// Reports each node that is the only one to suspect several peers, and removes those symptoms.
+void reportLoneSuspecters(const ClusterSnapshot& snapshot, SymptomsByNode& byNode, Reporter& out) {
+    std::map<std::string_view, std::vector<std::string>> targets;
+    for (const auto& [name, symptoms] : byNode) {
+        const auto member = snapshot.matrix().findMember(name);
+        if (symptoms.size() == 1 && symptoms[0]->kind == Fact::ReportedSuspect &&
+            !symptoms[0]->other.empty() && member &&
+            snapshot.matrix().tally(*member).suspect == 1) {
+            targets[symptoms[0]->other].emplace_back(name);
+        }
+    }
+    for (const auto& [suspecter, names] : targets) {
+        if (names.size() < kMinFalseSuspicionTargets || byNode.contains(suspecter)) {
+            continue;
+        }
+        FindingBuilder& finding = out.add(suspecter).culprit(suspecter).nodes(names);
+        finding.text(phrase("Several running nodes are suspected by {0}", suspecter))
+            .evidence(phrase("Suspected nodes: {0}", formatList(names, 12)))
+            .advice(phrase("Check the load on {0} and its connection to its peers.", suspecter));
+        for (const std::string& name : names) {
+            finding.setStartTimeIfEarlier(byNode.extract(name).mapped().front()->since);
+        }
+    }
+}
+
+/// Reports the nodes that failed together as one finding, and removes their symptoms.
+void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Reporter& out) {
+    auto nodes =
+        context.evidence.nodesWith({Fact::FailedTogether}, {Fact::Answers, Fact::AddressContested});
+    std::erase_if(nodes, [&](const NodeEvidence* node) { return !byNode.contains(node->name()); });
+    if (nodes.size() < 2) {
+        return;
+    }
+    FindingBuilder& finding = out.add("").severity(Severity::Critical);
+    finding.text(phrase("Outage or partition: several nodes failed together"))
+        .evidence(phrase("Affected nodes: {0}", formatList(listNames(nodes), 12)))
+        .evidence(phrase("Swimscope has not reached their hosts, so they may still be running"))
+        .advice(phrase("Check whether these hosts are up. If they are, check routing and firewalls "
+                       "between them and the rest of the cluster."));
+    const NodeEvidence* first = std::ranges::min(
+        nodes, {}, [](const NodeEvidence* node) { return node->status.verdictSince(); });
+    finding.since(first->status.verdictSince(), first->status.isStartTimeEstimated());
+    for (const NodeEvidence* node : nodes) {
+        finding.culprit(node->name());
+        byNode.erase(node->name());
+    }
+}
+
 /// Reports every remaining symptom. It is the last rule, so no symptom is left without a finding.
 void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
@@ -103,6 +151,8 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
         byNode[symptom->node].push_back(symptom);
     }
     reportIncompleteMemberLists(byNode, out);
+    reportLoneSuspecters(snapshot, byNode, out);
+    reportJointFailure(context, byNode, out);
     for (const auto& [name, symptoms] : byNode) {
         FindingBuilder& finding = out.add(name).culprit(name);
         const Facts facts = context.factsOf(name);

@@ -42,7 +42,9 @@ Phrase formatUnreachableAdvice(const ClusterSnapshot& snapshot,
 void reportUnreachableNodes(const RuleContext& context, Reporter& out) {
     std::vector<Symptom> symptoms;
     for (const Symptom* symptom : context.unexplained) {
-        if (symptom->kind == Fact::FetchFailed) {
+        // Nodes that their peers cannot reach either are not a problem of this host's access.
+        if (symptom->kind == Fact::FetchFailed &&
+            !context.factsOf(symptom->node).has(Fact::FailedTogether)) {
             symptoms.push_back(*symptom);
         }
     }
