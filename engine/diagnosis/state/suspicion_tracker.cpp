@@ -363,6 +363,10 @@ std::set<std::string> SuspicionTracker::refutedSuspicionOrigins(std::string_view
 }
 
 void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot, base::Instant from) {
+    // Broken links can separate the views for a moment, which must not end an established pattern.
+    const base::Instant start =
+        std::max(m_mutuallySuspectedNodes.empty() ? from : base::Instant::min(),
+                 snapshot.now() - kMutualWindow);
     std::vector<std::string> targets;
     std::map<std::string_view, std::size_t> involvement;
     std::size_t suspicionCount = 0;
@@ -374,8 +378,7 @@ void SuspicionTracker::updateMutualSuspicions(const ClusterSnapshot& snapshot, b
         }
         bool isRecent = false;
         for (const FirstSuspicion& suspicion : known->second.refuted) {
-            if (suspicion.at > std::max(from, snapshot.now() - kMutualWindow) &&
-                !wasDown(snapshot.status(member), suspicion.at)) {
+            if (suspicion.at > start && !wasDown(snapshot.status(member), suspicion.at)) {
                 isRecent = true;
                 ++suspicionCount;
                 maxInvolved = std::max(

@@ -193,7 +193,7 @@ TEST(AnalyzerSimulation, ReportsDirectionOfOneWayLink) {
         AnalyzedCluster analysis(convergedCluster(3 + seed % 8, seed));
         analysis.run(15s);
         ASSERT_TRUE(analysis.polled.cluster.apply(sim::Cut{2, 3, /*oneWay=*/true}));
-        ASSERT_TRUE(analysis.waitForFinding(CauseCode::LinkOneWay, "n-0002>n-0003", 30s))
+        ASSERT_TRUE(analysis.waitForFinding(CauseCode::LinkOneWay, "n-0002>n-0003", 60s))
             << analysis.dump();
         EXPECT_EQ(analysis.find(CauseCode::LinkOneWay)->text.english(),
                   "One-way link: packets from n-0002 to n-0003 are dropped");

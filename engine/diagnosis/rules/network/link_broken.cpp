@@ -83,7 +83,7 @@ Rule makeLinkBrokenRule() {
         .code = "link-broken",
         .severity = Severity::Warning,
         .kind = RuleKind::IndependentCause,
-        .explains = {ReportedDead, ReportedSuspect, LinkDown, RepeatedRefutes},
+        .explains = {ReportedDead, ReportedSuspect, Missing, LinkDown, RepeatedRefutes},
         .cluster = {.excludedBy = {AllPathsLossy, GroupsCutOff}, .report = reportBrokenLinks},
         .candidate = {.requiresAny = {LinkDown, RepeatedRefutes},
                       .excludedBy = {PeerLinksWork, PeerLinksFail, GroupsDiverged, FetchFailed},
