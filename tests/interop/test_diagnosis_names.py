@@ -57,7 +57,7 @@ class DiagnosisNamesTest(DiagnosisCase):
         self.assert_verdicts(poller, a="alive", b="alive", remote="alive")
 
     def test_duplicate_node_id(self):
-        copied = {"role": "node", "dc": "dc1", "id": "11111111-2222-3333-4444-555555555555"}
+        copied = {"role": "consul", "dc": "dc1", "id": "11111111-2222-3333-4444-555555555555"}
         agents = self.agents("web-1", "web-7", tags=copied)
         self.assert_diagnosis(CliRun("status", agents[0].address), "duplicate-id", "web-1", "web-7",
                               running_nodes=["web-1", "web-7"])

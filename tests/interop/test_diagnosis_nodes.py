@@ -114,7 +114,7 @@ class DiagnosisNodesTest(DiagnosisCase):
         self.assert_no_problem_reported(poller, since)
 
     def test_another_swimscope_node_causes_no_finding(self):
-        agents = self.agents(tags={"role": "node", "dc": "dc1"})
+        agents = self.agents(tags={"role": "web"})
         poller = self.start_poller(agents[0])
         since = poller.mark()
         local = SwimscopeNode("local", self.network.address(), [agents[0].address], "serf")

@@ -1,4 +1,6 @@
 // Tests the rules for node names and addresses.
+#include <span>
+
 #include <gtest/gtest.h>
 
 #include "tests/support/analyzer_fixture.h"
@@ -256,6 +258,29 @@ TEST(IdentityRules, UnrelatedNodesBehindLoadBalancerAreNotCritical) {
     }
     EXPECT_EQ(scenario.text(CauseCode::LoadBalancer), "Load balancer: 192.0.2.50:7946");
     EXPECT_NE(scenario.status().headline.severity, Severity::Critical) << scenario.dump();
+}
+
+TEST(IdentityRules, LanAndWanPoolsOfOneServerDoNotConflict) {
+    AnalyzerFixture scenario;
+    for (int round = 0; round < 6; ++round) {
+        for (const std::string suffix : {"", ".dc1"}) {
+            const std::vector<std::string> names{"a" + suffix, "b" + suffix, "c" + suffix};
+            scenario.wait(2s).pollRound(names, [&names](ViewBuilder& view) {
+                for (const std::string& name : names) {
+                    view.alive(name).tags(
+                        {{"role", "consul"}, {"dc", "dc1"}, {"id", name.substr(0, 1)}});
+                }
+            });
+            for (const std::string& name : std::span(names).first(suffix.empty() ? 3 : 1)) {
+                poller::ReverseProbeReceived probe;
+                probe.node = name;
+                probe.probeTimeout = suffix.empty() ? 500ms : 3000ms;
+                scenario.feed(probe);
+            }
+        }
+    }
+    EXPECT_EQ(scenario.count(CauseCode::DuplicateId), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::SettingDiffers), 0u) << scenario.dump();
 }
 
 }  // namespace

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <cmath>
 
 #include "engine/diagnosis/rules/configuration/node_groups.h"
@@ -14,18 +15,22 @@ std::string_view classifyTiming(base::Duration probeTimeout) {
                                                 : "WAN";
 }
 
-/// Returns true if the measurements of the node reflect its settings.
-bool hasComparableTiming(const RuleContext& context, const std::string& name) {
-    const MemberStatus* status = findStatus(context.snapshot, name);
+/// Returns true if the node belongs to `pool` and its measurements reflect its settings.
+bool hasComparableTiming(const RuleContext& context, const Pool& pool, const std::string& name) {
+    const auto member = context.snapshot.matrix().findMember(name);
+    const auto listsNode = [&](std::size_t peer) { return context.snapshot.row(*member, peer); };
+    const MemberStatus* status = member && std::ranges::any_of(pool.responders, listsNode)
+                                     ? &context.snapshot.status(*member)
+                                     : nullptr;
     return status && status->verdict() == Verdict::Alive && !status->isSwimscopeNode() &&
            !context.factsOf(name).hasAny({Fact::PathSlow, Fact::AcksInBursts});
 }
 
-void reportProbeTimeouts(const RuleContext& context, Reporter& out) {
+void reportProbeTimeouts(const RuleContext& context, const Pool& pool, Reporter& out) {
     const auto& timings = context.store.timings.all();
     std::map<std::string_view, std::vector<std::string>> groups;
     for (const auto& [name, timing] : timings) {
-        if (timing.probeTimeout() && hasComparableTiming(context, name)) {
+        if (timing.probeTimeout() && hasComparableTiming(context, pool, name)) {
             groups[classifyTiming(*timing.probeTimeout())].push_back(name);
         }
     }
@@ -47,10 +52,10 @@ void reportProbeTimeouts(const RuleContext& context, Reporter& out) {
     }
 }
 
-void reportProbeRates(const RuleContext& context, Reporter& out) {
+void reportProbeRates(const RuleContext& context, const Pool& pool, Reporter& out) {
     std::vector<std::pair<poller::ProbeCount, std::string_view>> counts;
     for (const auto& [name, timing] : context.store.timings.all()) {
-        if (const auto total = timing.total(); total && hasComparableTiming(context, name)) {
+        if (const auto total = timing.total(); total && hasComparableTiming(context, pool, name)) {
             counts.emplace_back(*total, name);
         }
     }
@@ -76,10 +81,14 @@ void reportProbeRates(const RuleContext& context, Reporter& out) {
 }
 
 void reportTimingSettings(const RuleContext& context, Reporter& out) {
-    reportProbeTimeouts(context, out);
-    // A different preset also has a different probe interval.
-    if (out.findings().empty()) {
-        reportProbeRates(context, out);
+    // Pools have their own timing, as Consul's LAN and WAN pools do.
+    for (const Pool& pool : context.evidence.pools) {
+        const std::size_t earlier = out.findings().size();
+        reportProbeTimeouts(context, pool, out);
+        // A different preset also has a different probe interval.
+        if (out.findings().size() == earlier) {
+            reportProbeRates(context, pool, out);
+        }
     }
 }
 
