@@ -15,7 +15,9 @@ void reportRingAddresses(const std::string& key, const RingTracker::Ring& ring, 
         if (instance.liveAddress && instance.entry.state != "LEFT" &&
             instance.heartbeat != RingTracker::Heartbeat::Stopped) {
             byAddress[instance.entry.address].push_back(instance.node);
-            hosts.insert(instance.liveAddress->ip);
+            // All loopback addresses belong to one host.
+            hosts.insert(instance.liveAddress->ip.isLoopback() ? base::IpAddress()
+                                                               : instance.liveAddress->ip);
         }
     }
     for (const auto& [address, nodes] : byAddress) {
