@@ -6,6 +6,12 @@ from support.harness import Case, wait_until
 from support.peers import DskitPeer, SwimscopeNode
 
 
+def unexpected_findings(poller):
+    """Returns all findings except the info about the ingester that is LEAVING on purpose."""
+    return [f for f in poller.events("finding")
+            if (f["cause"], f["severity"]) != ("ring-unhealthy", "info")]
+
+
 class DskitTest(Case):
     def ingesters(self, *options):
         first = DskitPeer("ingester-0", self.network.address(), zone="eu-a", options=options)
@@ -44,7 +50,7 @@ class DskitTest(Case):
         for poller in pollers:
             for _ in range(20):
                 poller.wait_event("poll", since=poller.mark(), responded=3)
-            self.assertFalse(poller.events("finding"))
+            self.assertFalse(unexpected_findings(poller))
             self.assertFalse(poller.events("ping"))
         peers[2].kill()
         for poller in pollers:
@@ -61,7 +67,7 @@ class DskitTest(Case):
             poller.wait_event("poll", since=poller.mark())
         for progress in poller.events("poll"):
             self.assertEqual((progress["known"], progress["responded"]), (3, 3))
-        self.assertFalse(poller.events("finding"))
+        self.assertFalse(unexpected_findings(poller))
 
     def test_doctor_exits_0_for_a_node_that_it_can_read(self):
         run = CliRun("doctor", DskitPeer("ingester-0", self.network.address()).address)

@@ -72,7 +72,7 @@ class SerfKeysTest(Case):
         wait_converged([first, second, outdated], {"a1", "a2", "a3"})
         run = CliRun("status", first.address, more=["--key", new, "--key", old])
         self.assertEqual([f["text"] for f in run.of("finding", cause="key-mismatch")],
-                         ["Key rotation incomplete: old key on a3, new key on 2 other nodes"])
+                         ["Key mismatch: different primary key on a3"])
 
     def test_joins_with_the_accepted_key(self):
         old, new = new_key(), new_key()
