@@ -84,10 +84,12 @@ private:
             return add(Kind::MemberViews, State::Pending,
                        phrase("{0}; polling again to confirm an observation", text));
         }
+        const bool hasSample =
+            m_store.cadence.hasCompletedRound() && !m_store.cadence.isCoveringSkipped();
         add(Kind::MemberViews,
-            views == total                        ? State::Checked
-            : m_store.cadence.hasCompletedRound() ? State::Partial
-                                                  : State::Pending,
+            views == total ? State::Checked
+            : hasSample    ? State::Partial
+                           : State::Pending,
             text);
     }
 

@@ -22,6 +22,8 @@ public:
         const bool repeats = progress.done || progress.interval == base::Duration{};
         m_interval = repeats ? progress.interval : std::max(m_interval, progress.interval);
         m_currentRoundTime = progress.done ? base::Duration{} : progress.elapsed;
+        m_isCoveringSkipped =
+            !progress.done && progress.skipped == 0 && (m_isCoveringSkipped || m_skippedCount > 0);
         // The count varies during a round, so only the start and the end of skipping apply at once.
         if (progress.done || progress.skipped == 0 || m_skippedCount == 0) {
             m_skippedCount = progress.skipped;
@@ -42,6 +44,8 @@ public:
     bool hasCompletedRound() const { return m_hasCompletedRound; }
     /// See poller::PollProgress::skipped.
     std::size_t skippedCount() const { return m_skippedCount; }
+    /// Returns true during the first round that includes the nodes that were skipped before.
+    bool isCoveringSkipped() const { return m_isCoveringSkipped; }
     /// Returns true if polling is not periodic.
     bool isOneShot() const { return m_interval == base::Duration{}; }
     /// Returns the age at which a response is stale, which allows for two missed polls. Returns
@@ -57,6 +61,7 @@ private:
     static constexpr base::Duration kSlack = std::chrono::seconds(5);
 
     bool m_hasCompletedRound = false;
+    bool m_isCoveringSkipped = false;
     std::size_t m_skippedCount = 0;
     base::Duration m_interval{};
     base::Duration m_lastRoundTime{};

@@ -93,6 +93,7 @@ TEST_F(Coverage, SkippedNodesPreventAHealthyHeadline) {
     unfinished.interval = std::chrono::seconds(5);
     m_scenario.feed(unfinished);
     EXPECT_EQ(describe(Check::Kind::SkippedNodes), "");
+    EXPECT_FALSE(headline().healthy) << "the included nodes are not polled yet";
     m_scenario.pollRound(m_nodes);
     EXPECT_TRUE(headline().healthy);
 }
