@@ -89,6 +89,8 @@ private Q_SLOTS:
     void detectsAgentFailureAndFirstReporter() {
         connectThroughDialog();
         QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Alive), 3, kTimeoutMs);
+        // The suspicion lasts only a few seconds, which is less than the default poll interval.
+        m_fixture->action("pollIntervalMenu1000").trigger();
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().metrics().observerCount(), 3,
                                   kTimeoutMs);
         QCOMPARE(m_fixture->find<QLabel>("stripMode").text(), QStringLiteral("OBSERVE (TCP ONLY)"));

@@ -165,7 +165,6 @@ class TextClippingTest : public QObject {
             {diagnosis::CauseCode::Hung, base::verbatim("a TCP ping")}};
         status->findings[0].occurrences = 12;
         status->pools = {{"Consul", "LAN", {"eu-west-1"}, 240, 3, 3, nodeName(1), 2}};
-        status->skippedNodeCount = 2750;
         events.add(events::PollingState{false, std::chrono::seconds(5), 256'000});
         status->headline.severity = diagnosis::Severity::Warning;
         status->headline.text = base::phrase(
