@@ -117,8 +117,12 @@ void reportStaleFailedEntry(const RuleContext& context, std::string_view node, b
 void reportForcedLeave(const ClusterSnapshot& snapshot, const NodeEvidence& node,
                        const ObserversByState& sides, Reporter& out) {
     const std::vector<std::string> reporters = snapshot.responderNames(sides.dead);
-    out.add(node.name())
-        .severity(Severity::Info)
+    FindingBuilder& finding = out.add(node.name());
+    for (const std::size_t peer : sides.dead) {
+        finding.evidence(
+            formatReport(snapshot.responderName(peer), *snapshot.row(node.member, peer)));
+    }
+    finding.severity(Severity::Info)
         .culprit(node.name())
         .nodes(reporters)
         .text(plural(reporters.size(),
