@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -46,9 +48,15 @@ void reportLostServer(const Pool& pool, const ServerSet& set, FindingBuilder& fi
 
 void reportLostServers(const RuleContext& context, Reporter& out) {
     using enum ServerSet::Quorum;
+    // Until the peers mark a stopped server, it is open whether the quorum is lost too.
+    const auto hasStopped = [&context](const std::string& name) {
+        const auto& absence = findStatus(context.snapshot, name)->history()->currentAbsence;
+        return absence && absence->refused;
+    };
     for (const Pool& pool : context.evidence.pools) {
         for (const ServerSet& set : pool.serverSets) {
             if (set.alive.size() < set.expectedCount &&
+                std::ranges::none_of(set.alive, hasStopped) &&
                 (set.quorum == Present || set.quorum == Uncertain)) {
                 reportLostServer(pool, set, out.add(set.key));
             }
