@@ -92,5 +92,5 @@ class ClassroomTest(Case):
         lab.wait_node("student", reportedState="alive")
         lab.execute("partition student")
         # The node's poller has separate sockets. A response there would show a node as alive.
-        student.wait_event("finding", cause="hung", subject="n-0001")
+        student.wait_event("finding", cause="unresponsive", subject="n-0001")
         lab.wait_node("student", reportedState="dead")
