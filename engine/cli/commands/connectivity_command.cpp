@@ -1,7 +1,6 @@
 #include <algorithm>
 
 #include "engine/cli/commands/poll_command.h"
-#include "engine/cli/commands/time_limit.h"
 
 namespace swimscope::cli {
 
@@ -45,17 +44,6 @@ private:
         if (m_refused) {
             printError(m_stdio.errors, result.text.phrase().english());
         }
-        awaitCause();
-    }
-
-    /// Ends the round. A one-shot run first waits for the probes that test a symptom's candidates.
-    void awaitCause() {
-        const auto& status = m_printer.results().status;
-        const auto hasCandidates = [](const auto& finding) { return !finding.candidates.empty(); };
-        if (!m_options.interval && status && m_loop.now() < m_startedAt + kDiagnosisTimeLimit &&
-            std::ranges::any_of(status->findings, hasCandidates)) {
-            return after(std::chrono::seconds(1), [this] { awaitCause(); });
-        }
         finishRound([this] { measure(); });
     }
 
@@ -63,7 +51,6 @@ private:
         return std::max(PollCommand::exitCode(), m_refused ? kExitFindings : 0);
     }
 
-    base::Instant m_startedAt = m_loop.now();
     std::optional<swim::CommandId> m_measurementId;
     std::size_t m_pairs = 0;
     std::size_t m_probed = 0;
