@@ -73,16 +73,21 @@ TEST(PathActivity, PaddedPingsFindNoLimitInRandomLoss) {
     }
 }
 
-TEST(PathActivity, RejectsDuplicatesAndHostsOutsideTheSubnets) {
-    PollerOptions options;
-    options.maxOutsideHosts = 0;
-    test::PolledCluster polled(test::convergedCluster(3), options);
-    polled.run(PollCluster{{polled.addressOf(1)}});
+TEST(PathActivity, RejectsDuplicates) {
+    ProbedCluster polled;
     const SendPingSeries series{"n-0002", polled.cluster.host(2).address()};
     const PollerCommandId first = polled.command(series);
     EXPECT_FALSE(polled.run(series)->ok);
     EXPECT_TRUE(polled.await(first)->ok);
-    EXPECT_FALSE(polled.run(SendPingSeries{"x", {base::IpAddress::v4(198, 51, 100, 1), 7946}})->ok);
+}
+
+TEST(PathActivity, ObeysTheSubnetLimit) {
+    PollerOptions options;
+    options.maxOutsideHosts = 0;
+    test::PolledCluster polled(test::convergedCluster(3), options);
+    polled.run(PollCluster{{"198.51.100.1"}});
+    polled.run(FetchMembers{polled.addressOf(1)});
+    EXPECT_FALSE(polled.run(SendPingSeries{"n-0002", polled.cluster.host(2).address()})->ok);
 }
 
 TEST(PathActivity, SamplingCorrectsATimeoutWhenTheAckArrives) {
