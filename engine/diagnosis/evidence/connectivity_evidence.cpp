@@ -78,7 +78,8 @@ private:
     bool isSuspected(const std::string& name) {
         const NodeEvidence& suspect = node(name);
         const std::vector<base::Instant>& refutations = suspect.status.history()->refutations;
-        return suspect.facts.hasAny({Fact::ReportedSuspect, Fact::ReportedDead}) ||
+        return suspect.facts.hasAny({Fact::ReportedSuspect, Fact::ReportedDead, Fact::Missing}) ||
+               suspect.status.history()->disputedSince ||
                (!refutations.empty() &&
                 refutations.back() >
                     std::max(m_out.links.since, m_snapshot.now() - kSeparationEcho));

@@ -420,7 +420,9 @@ SuspicionTracker::TargetsBySuspecter SuspicionTracker::findFalseSuspicions(
             disproved.push_back(*entry.first);
         }
         for (const FirstSuspicion& suspicion : disproved) {
-            if (suspicion.at > from && !wasDown(snapshot.status(*member), suspicion.at) &&
+            // A member list does not show whether its node raised a suspicion or adopted it.
+            if (suspicion.fromGossip && suspicion.at > from &&
+                !wasDown(snapshot.status(*member), suspicion.at) &&
                 !wasIsolated(snapshot, suspicion.suspecter, suspicion.at)) {
                 found[suspicion.suspecter].insert(target);
             }
