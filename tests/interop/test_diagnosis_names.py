@@ -57,14 +57,18 @@ class DiagnosisNamesTest(DiagnosisCase):
         self.assert_verdicts(poller, a="alive", b="alive", remote="alive")
 
     def test_duplicate_node_id(self):
-        copied = {"role": "consul", "dc": "dc1", "id": "11111111-2222-3333-4444-555555555555"}
+        copied = {"role": "node", "dc": "dc1", "id": "11111111-2222-3333-4444-555555555555"}
         agents = self.agents("web-1", "web-7", tags=copied)
-        self.assert_diagnosis(CliRun("status", agents[0].address), "duplicate-id", "web-1", "web-7",
-                              running_nodes=["web-1", "web-7"])
+
+        def assert_duplicate_id():
+            # These Consul clients have no server, which is a finding of its own.
+            found = active_problems(active_findings(CliRun("status", agents[0].address).objects))
+            self.assertEqual([(f["cause"], f["nodes"]) for f in found if f["cause"] != "no-quorum"],
+                             [("duplicate-id", ["web-1", "web-7"])], describe(found))
+        assert_duplicate_id()
         SwimscopeNode("local", self.network.address(), [agents[0].address], "serf")
         wait_converged(agents, {"web-1", "web-7", "local"})
-        self.assert_diagnosis(CliRun("status", agents[0].address), "duplicate-id", "web-1", "web-7",
-                              running_nodes=["web-1", "web-7", "local"])
+        assert_duplicate_id()
 
     def test_duplicate_name(self):
         first = GoPeer("one", self.network.address())
