@@ -76,17 +76,17 @@
     <context>
         <name>ConnectionBanner</name>
         <message numerus="yes">
-            <source>%n node(s) responding · data age %1</source>
-            <translation>
-                <numerusform>%n node responding · data age %1</numerusform>
-                <numerusform>%n nodes responding · data age %1</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>Measuring connectivity: pinging %n node(s) directly and indirectly. Not a cluster member.</source>
             <translation>
                 <numerusform>Measuring connectivity: pinging %n node directly and indirectly. Not a cluster member.</numerusform>
                 <numerusform>Measuring connectivity: pinging %n nodes directly and indirectly. Not a cluster member.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n member view(s) · last poll %1 ago</source>
+            <translation>
+                <numerusform>%n member view · last poll %1 ago</numerusform>
+                <numerusform>%n member views · last poll %1 ago</numerusform>
             </translation>
         </message>
     </context>
@@ -428,6 +428,13 @@
                 <numerusform>%n findings</numerusform>
             </translation>
         </message>
+        <message numerus="yes">
+            <source>%n failed</source>
+            <translation>
+                <numerusform>%n failed</numerusform>
+                <numerusform>%n failed</numerusform>
+            </translation>
+        </message>
     </context>
     <context>
         <name>RowMenu</name>
@@ -516,6 +523,26 @@
             <translation>
                 <numerusform>%n suspicion</numerusform>
                 <numerusform>%n suspicions</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>FindingCard</name>
+        <message numerus="yes">
+            <source>%1 · %n occurrence(s)</source>
+            <translation>
+                <numerusform>%1 · %n occurrence</numerusform>
+                <numerusform>%1 · %n occurrences</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>PollingBanner</name>
+        <message numerus="yes">
+            <source>Swimscope skips %Ln node(s) outside the seeds&apos; networks, because a member list can contain arbitrary addresses.</source>
+            <translation>
+                <numerusform>Swimscope skips %Ln node outside the seeds&apos; networks, because a member list can contain arbitrary addresses.</numerusform>
+                <numerusform>Swimscope skips %Ln nodes outside the seeds&apos; networks, because a member list can contain arbitrary addresses.</numerusform>
             </translation>
         </message>
     </context>

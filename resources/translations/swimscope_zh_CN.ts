@@ -308,10 +308,6 @@
             <translation>请使用 {0} 的 Gossip 端口（默认：{1}）。</translation>
         </message>
         <message>
-            <source>Use the gossip port (defaults: Serf 7946, Consul 8301 and 8302, Nomad 4648, Alertmanager 9094).</source>
-            <translation>请使用 Gossip 端口（默认：Serf 7946，Consul 8301 和 8302，Nomad 4648，Alertmanager 9094）。</translation>
-        </message>
-        <message>
             <source>Cannot resolve host name {0}.</source>
             <translation>无法解析主机名 {0}。</translation>
         </message>
@@ -384,14 +380,6 @@
             <translation>请检查该节点打开的文件及其上限（ls /proc/PID/fd、ulimit -n），并找出占用连接的客户端。</translation>
         </message>
         <message>
-            <source>Gossip is stalled on the node at {0}. The node responds to TCP pings, but push/pull times out.</source>
-            <translation>{0} 上节点的 Gossip 已停滞。该节点响应 TCP ping，但推拉同步超时。</translation>
-        </message>
-        <message>
-            <source>Check whether an event handler or the application is blocked. Restart the node if it stays blocked.</source>
-            <translation>请检查事件处理函数或应用是否被阻塞。如果持续阻塞，请重启该节点。</translation>
-        </message>
-        <message>
             <source>{0} appears to be the {1} RPC port, not the gossip port.</source>
             <translation>{0} 似乎是 {1} 的 RPC 端口，而非 Gossip 端口。</translation>
         </message>
@@ -410,10 +398,6 @@
         <message>
             <source>A TLS server is listening at {0}.</source>
             <translation>{0} 上监听的是 TLS 服务器。</translation>
-        </message>
-        <message>
-            <source>Use the gossip port. Swimscope cannot observe Alertmanager or Loki clusters that use TLS for gossip.</source>
-            <translation>请使用 Gossip 端口。Swimscope 无法观察通过 TLS 传输 Gossip 的 Alertmanager 或 Loki 集群。</translation>
         </message>
         <message>
             <source>The cluster at {0} uses the dskit TCP transport (Loki, Mimir, Tempo, Cortex).</source>
@@ -444,40 +428,20 @@
             <translation>{0} 上的节点不使用标签（label），但当前配置了标签 {1}。</translation>
         </message>
         <message>
-            <source>Connect without a label.</source>
-            <translation>请不带标签（label）连接。</translation>
-        </message>
-        <message>
             <source>The node at {0} requires a label, but none is configured.</source>
             <translation>{0} 上的节点要求标签（label），但当前未配置。</translation>
-        </message>
-        <message>
-            <source>Set the label that the cluster&apos;s nodes were started with.</source>
-            <translation>请设置集群节点启动时使用的标签（label）。</translation>
         </message>
         <message>
             <source>The label {1} does not match the one used by the node at {0}.</source>
             <translation>标签（label）{1} 与 {0} 上节点的标签不一致。</translation>
         </message>
         <message>
-            <source>Check the label. It must match exactly.</source>
-            <translation>请检查标签（label），它必须完全一致。</translation>
-        </message>
-        <message>
             <source>The cluster at {0} requires encryption, but no gossip key is configured. The node returned a plaintext error: {1}.</source>
             <translation>{0} 上的集群要求加密，但当前未配置 Gossip 密钥。节点以明文返回错误：{1}。</translation>
         </message>
         <message>
-            <source>Enter the cluster&apos;s gossip key. The cluster is partway through enabling encryption.</source>
-            <translation>请输入集群的 Gossip 密钥。该集群尚未完全启用加密。</translation>
-        </message>
-        <message>
             <source>The cluster at {0} is encrypted (encryption version {1}), but no gossip key is configured.</source>
             <translation>{0} 上的集群已加密（加密版本 {1}），但当前未配置 Gossip 密钥。</translation>
-        </message>
-        <message>
-            <source>Enter the cluster&apos;s gossip key. In Consul and Serf, this is the &apos;encrypt&apos; setting, generated with a command such as &apos;serf keygen&apos;.</source>
-            <translation>请输入集群的 Gossip 密钥。在 Consul 和 Serf 中即“encrypt”配置项，由“serf keygen”等命令生成。</translation>
         </message>
         <message>
             <source>{0} accepts only the second of the {1} configured keys, but Swimscope encrypts with the first.</source>
@@ -500,10 +464,6 @@
             <translation>已配置的 Gossip 密钥与 {0} 上的集群不匹配。</translation>
         </message>
         <message>
-            <source>Enter the current gossip key. To list the keys, run &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; on a node. A wrong label also causes decryption to fail.</source>
-            <translation>请输入当前使用的 Gossip 密钥。可在节点上运行“serf keys -list”或“consul keyring -list”列出密钥。标签（label）错误同样会导致解密失败。</translation>
-        </message>
-        <message>
             <source>The cluster at {0} is not encrypted, but a gossip key is configured. The node returned an error: {1}.</source>
             <translation>{0} 上的集群未加密，但当前配置了 Gossip 密钥。节点返回错误：{1}。</translation>
         </message>
@@ -514,10 +474,6 @@
         <message>
             <source>The node at {0} accepts the gossip key but responds in plaintext. Encryption is only partly enabled.</source>
             <translation>{0} 上的节点接受该 Gossip 密钥，但以明文响应。加密仅部分启用。</translation>
-        </message>
-        <message>
-            <source>Finish enabling encryption on the cluster, or connect without the key until then.</source>
-            <translation>请在集群上完成加密的启用，或在此之前不带密钥连接。</translation>
         </message>
         <message>
             <source>The response from {0} was truncated after {1} bytes.</source>
@@ -596,10 +552,6 @@
             <translation>请比较成员表中的协议版本。在版本兼容之前，加入和推拉同步都会失败。</translation>
         </message>
         <message>
-            <source>Upgrade or restart the incompatible node. Until then, all joins and push/pull syncs fail.</source>
-            <translation>请升级或重启不兼容的节点。在此之前，所有加入和推拉同步都会失败。</translation>
-        </message>
-        <message>
             <source>Cannot join the cluster at {0}: the local node {1}.</source>
             <translation>无法加入 {0} 上的集群：本地节点{1}。</translation>
         </message>
@@ -626,10 +578,6 @@
         <message>
             <source>{0} at {1} responds over TCP and UDP and lists {2}.</source>
             <translation>{1} 上的 {0} 可通过 TCP 和 UDP 响应，并列出了 {2}。</translation>
-        </message>
-        <message>
-            <source>No action is needed.</source>
-            <translation>无需处理。</translation>
         </message>
         <message numerus="yes">
             <source>Incompatible protocol versions: each of {0} {1}.</source>
@@ -870,52 +818,12 @@
             </translation>
         </message>
         <message>
-            <source>{0} advertises {1} but responds at {2}</source>
-            <translation>{0} 通告的地址是 {1}，却在 {2} 响应</translation>
-        </message>
-        <message>
             <source>Swapped advertise addresses: {0} and {1}</source>
             <translation>通告地址互换：{0} 与 {1}</translation>
         </message>
         <message>
-            <source>{0} responds at {1}, which is advertised by {2}</source>
-            <translation>{0} 在 {1} 响应，而该地址由 {2} 通告</translation>
-        </message>
-        <message>
             <source>Set each node&apos;s advertise address to the address of its own host.</source>
             <translation>请将每个节点的通告地址设为其所在主机的地址。</translation>
-        </message>
-        <message>
-            <source>Duplicate address: {2} is used by {0} hosts ({1})</source>
-            <translation>地址重复：{2} 被 {0} 台主机使用（{1}）</translation>
-        </message>
-        <message>
-            <source>Assign a unique address to each host. Do not remove the nodes, because they are still running.</source>
-            <translation>请为每台主机分配唯一的地址。这些节点仍在运行，请勿移除。</translation>
-        </message>
-        <message>
-            <source>Node down: {0} (connection refused at {1})</source>
-            <translation>节点宕机：{0}（{1} 拒绝连接）</translation>
-        </message>
-        <message>
-            <source>Node down: {0} (or unreachable from its peers and this host)</source>
-            <translation>节点宕机：{0}（或其他节点与本机均无法访问它）</translation>
-        </message>
-        <message>
-            <source>Node down: {0} (reported by peers, address unknown, not verified)</source>
-            <translation>节点宕机：{0}（由其他节点报告，地址未知，未经验证）</translation>
-        </message>
-        <message>
-            <source>Node down: {0} (reported by peers)</source>
-            <translation>节点宕机：{0}（由其他节点报告）</translation>
-        </message>
-        <message>
-            <source>Restart {0} unless it is already starting. Do not remove it yet, because some nodes still list it as alive or suspect.</source>
-            <translation>如果 {0} 尚未开始启动，请将其重启。仍有节点将其列为存活或可疑，暂时不要移除。</translation>
-        </message>
-        <message>
-            <source>Check that the host of {0} is up and reachable. A lack of response does not prove that the node is down.</source>
-            <translation>请检查 {0} 所在主机是否正在运行且可访问。仅凭没有响应不能证明节点已宕机。</translation>
         </message>
         <message>
             <source>Restart {0}. If it is permanently gone, no action is needed because the cluster reaps it automatically.</source>
@@ -946,56 +854,8 @@
             <translation>以下节点能响应 Swimscope，却反复被其他节点怀疑：{0}</translation>
         </message>
         <message>
-            <source>Measure connectivity to find the broken links. Do not remove any nodes.</source>
-            <translation>请测量连通性以找出中断的链路。请勿移除任何节点。</translation>
-        </message>
-        <message>
-            <source>False suspicions: {0} has suspected {1}</source>
-            <translation>误判：{0} 已怀疑 {1}</translation>
-        </message>
-        <message>
-            <source>False suspicion: {0} suspects {1} (still responding)</source>
-            <translation>误判：{0} 怀疑仍有响应的 {1}</translation>
-        </message>
-        <message>
-            <source>This node raised {0} of {1}</source>
-            <translation>{1}中有 {0} 次由该节点发起</translation>
-        </message>
-        <message>
             <source>Suspected nodes: {0}</source>
             <translation>被怀疑的节点：{0}</translation>
-        </message>
-        <message>
-            <source>Check {0} for CPU overload, a full receive buffer or network problems. Any of these can make it suspect healthy peers.</source>
-            <translation>请检查 {0} 是否存在 CPU 过载、接收缓冲区已满或网络问题。这些情况都可能使它怀疑健康的节点。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} live nodes</source>
-            <translation>
-                <numerusform>{0} 个存活节点</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} false suspicions</source>
-            <translation>
-                <numerusform>{0} 次错误怀疑</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Responses from this address alternate between these nodes</source>
-            <translation>这些节点在同一地址交替响应</translation>
-        </message>
-        <message>
-            <source>Load balancer: {0} routes to {1}</source>
-            <translation>负载均衡器：{0} 转发至 {1}</translation>
-        </message>
-        <message>
-            <source>Connect to each node directly. The given address is a load balancer or a DNS name for several hosts, so the responding node varies.</source>
-            <translation>请直接连接各个节点。给定的地址是负载均衡器或对应多台主机的 DNS 名称，因此响应的节点并不固定。</translation>
-        </message>
-        <message>
-            <source>Duplicate node name: {0} at {1}</source>
-            <translation>节点名称重复：{0} 位于 {1}</translation>
         </message>
         <message>
             <source>Each address has a separate process that uses this name and advertises that address</source>
@@ -1014,52 +874,12 @@
             <translation>{0} 在 {1} 响应，但通告的地址是 {2}</translation>
         </message>
         <message>
-            <source>Connect to each node at its own address to be sure which node responds.</source>
-            <translation>请通过各节点自身的地址连接，以确定响应的是哪个节点。</translation>
-        </message>
-        <message>
             <source>Crash loop: process at {0} (new name on each restart)</source>
             <translation>崩溃循环：{0} 上的进程（每次重启都使用新名称）</translation>
         </message>
         <message>
-            <source>Earlier names at this address that no longer respond: {0}</source>
-            <translation>此地址上已不再响应的旧名称：{0}</translation>
-        </message>
-        <message>
             <source>Check the logs of the process at {0}, and set a stable node name.</source>
             <translation>请检查 {0} 上该进程的日志，并设置固定的节点名称。</translation>
-        </message>
-        <message>
-            <source>Shared address: {0} are listed at {1}</source>
-            <translation>地址相同：{0} 均列在 {1}</translation>
-        </message>
-        <message>
-            <source>Wait for the cluster to reap the name that no longer responds. The node was probably renamed.</source>
-            <translation>请等待集群清除不再响应的名称。该节点很可能已改名。</translation>
-        </message>
-        <message>
-            <source>Node restarted with a new name: {1} (was {0})</source>
-            <translation>节点以新名称重启：{1}（原为 {0}）</translation>
-        </message>
-        <message>
-            <source>{0} now responds at {1}</source>
-            <translation>现在在 {1} 响应的是 {0}</translation>
-        </message>
-        <message>
-            <source>No action is needed. The cluster reaps the old name automatically.</source>
-            <translation>无需处理。集群会自动清除旧名称。</translation>
-        </message>
-        <message>
-            <source>Two clusters merged ({0} + {1} nodes)</source>
-            <translation>两个集群已合并（{0} + {1} 个节点）</translation>
-        </message>
-        <message>
-            <source>Two clusters probably merged ({0} + {1} nodes)</source>
-            <translation>两个集群可能已合并（{0} + {1} 个节点）</translation>
-        </message>
-        <message>
-            <source>Existing nodes: {0}</source>
-            <translation>原有节点：{0}</translation>
         </message>
         <message>
             <source>New nodes: {0}</source>
@@ -1080,18 +900,6 @@
         <message>
             <source>The node responds to Swimscope and reports its own state as left</source>
             <translation>该节点能响应 Swimscope，并报告自身状态为已离开</translation>
-        </message>
-        <message>
-            <source>Rejoin {0} to the cluster, or stop its process.</source>
-            <translation>请让 {0} 重新加入集群，或停止其进程。</translation>
-        </message>
-        <message>
-            <source>{0} nodes joined at once (scale-up or cluster merge)</source>
-            <translation>{0} 个节点同时加入（扩容或集群合并）</translation>
-        </message>
-        <message>
-            <source>Check whether these joins were intended. If not, set a separate label or gossip key for each cluster.</source>
-            <translation>请确认这些加入是否符合预期。如果不是，请为每个集群设置各自的标签（label）或 Gossip 密钥。</translation>
         </message>
         <message>
             <source>Similar node names: {0}</source>
@@ -1130,14 +938,6 @@
             <translation>请在本机防火墙中放行发往 Gossip 端口的出站 TCP 和 UDP 流量。这不是集群的问题。</translation>
         </message>
         <message>
-            <source>Wrong gossip key: cannot decrypt responses from the cluster</source>
-            <translation>Gossip 密钥错误：无法解密集群的响应</translation>
-        </message>
-        <message>
-            <source>Enter the cluster&apos;s new gossip key. The data shown is from the last response that could be decrypted.</source>
-            <translation>集群的密钥已更换，请输入当前的 Gossip 密钥。显示的数据来自最后一次成功解密的响应。</translation>
-        </message>
-        <message>
             <source>Connection lost: this host has no network</source>
             <translation>连接中断：本机没有网络</translation>
         </message>
@@ -1161,16 +961,6 @@
             <source>Allow UDP on the gossip port between this host and the cluster, in both directions.</source>
             <translation>请在本机与集群之间双向放行 Gossip 端口的 UDP。</translation>
         </message>
-        <message>
-            <source>UDP pings to {0} get no response</source>
-            <translation>发往 {0} 的 UDP ping 均无响应</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} nodes respond with an unknown gossip key</source>
-            <translation>
-                <numerusform>{0} 个节点使用未知密钥响应</numerusform>
-            </translation>
-        </message>
         <message numerus="yes">
             <source>No response from {0} polled nodes</source>
             <translation>
@@ -1182,108 +972,16 @@
             <translation>未列出</translation>
         </message>
         <message>
-            <source>still alive</source>
-            <translation>仍存活</translation>
-        </message>
-        <message>
-            <source>Check the network between the groups. If they belong in one cluster but do not merge once the network is fixed, join one node from each group to another group. Do not merge clusters that are meant to be separate, such as Consul&apos;s LAN and WAN pools.</source>
-            <translation>请检查各组之间的网络。如果它们属于同一个集群且修复后仍未合并，请让每组的一个节点加入另一组。不要合并本应独立的集群，例如 Consul 的 LAN 池与 WAN 池。</translation>
-        </message>
-        <message>
             <source>Separate clusters: {0} groups with no nodes in common</source>
             <translation>相互独立的集群：{0} 个集群没有共同节点</translation>
-        </message>
-        <message>
-            <source>Connect to each cluster separately.</source>
-            <translation>请分别连接每个集群。</translation>
-        </message>
-        <message>
-            <source>Node isolated: {0} (cut off from {1})</source>
-            <translation>节点被隔离：{0}（与{1}断开）</translation>
         </message>
         <message>
             <source>{0} and its peers all respond to Swimscope but do not report each other as alive</source>
             <translation>{0} 与其他节点都能响应 Swimscope，但互不报告对方存活</translation>
         </message>
         <message>
-            <source>Node isolated: {0} (not reported as alive by {1} of {2} nodes)</source>
-            <translation>节点被隔离：{0}（{2} 个节点中有 {1} 个未报告其存活）</translation>
-        </message>
-        <message>
-            <source>{0} is running and responds to Swimscope</source>
-            <translation>{0} 正在运行，并能响应 Swimscope</translation>
-        </message>
-        <message>
-            <source>Check the network between {0} and its peers, starting with UDP. Do not remove the node, because it is still running.</source>
-            <translation>请检查 {0} 与其他节点之间的网络，先从 UDP 查起。该节点仍在运行，请勿移除。</translation>
-        </message>
-        <message>
-            <source>Network partition forming: most nodes suspect {0}</source>
-            <translation>网络分区正在形成：多数节点怀疑 {0}</translation>
-        </message>
-        <message>
-            <source>The suspected nodes still respond to Swimscope</source>
-            <translation>被怀疑的节点仍能响应 Swimscope</translation>
-        </message>
-        <message>
-            <source>Partition or outage: {0} became unreachable at the same time</source>
-            <translation>网络分区或宕机：{0} 同时变得不可达</translation>
-        </message>
-        <message>
-            <source>Partition or outage: {0} were marked dead at the same time</source>
-            <translation>网络分区或宕机：{0} 同时被标记为失效</translation>
-        </message>
-        <message>
-            <source>These nodes are unreachable from their peers and from this host, and none of their hosts refused the connection</source>
-            <translation>其他节点和本机都无法访问这些节点，且它们的主机均未拒绝连接</translation>
-        </message>
-        <message>
-            <source>These nodes have not been polled directly (poll the cluster to check them)</source>
-            <translation>尚未直接轮询这些节点（可轮询集群进行确认）</translation>
-        </message>
-        <message>
-            <source>These nodes were not polled because their addresses are unknown (agents may still have their last known addresses)</source>
-            <translation>这些节点的地址未知，因此未被轮询（agent 可能仍保存着其最后的地址）</translation>
-        </message>
-        <message>
-            <source>Check whether these nodes are running. If not, restart them. If they are, check routing and firewalls between them and the rest of the cluster.</source>
-            <translation>请检查这些节点是否正在运行。如果没有，请将其重启；如果正在运行，请检查它们与集群其余节点之间的路由和防火墙。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} report the nodes outside their group as {1}</source>
-            <translation>
-                <numerusform>{0} 报告的组外节点状态：{1}</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} other nodes</source>
-            <translation>
-                <numerusform>其他 {0} 个节点</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Check the node&apos;s host and logs now, unless this is a planned restart. The node will be reported as dead if it does not return within seconds.</source>
-            <translation>如果这不是计划内的重启，请立即检查该节点的主机和日志。若数秒内未恢复，该节点将被报告为失效。</translation>
-        </message>
-        <message>
-            <source>Check the host and logs for {0}, unless this is a planned restart. Swimscope reports a node as dead once it has been down twice as long as the earlier restarts took.</source>
-            <translation>如果这不是计划内的重启，请检查 {0} 的主机和日志。节点停机时间达到先前重启耗时的两倍时，将被报告为失效。</translation>
-        </message>
-        <message>
-            <source>{0} stopped responding (crash or restart)</source>
-            <translation>{0} 停止响应（崩溃或重启）</translation>
-        </message>
-        <message>
-            <source>Rolling restart: {0} restarted so far, waiting for {1}</source>
-            <translation>滚动重启：已重启 {0} 个节点，正在等待 {1}</translation>
-        </message>
-        <message>
             <source>Crash loop: {0}</source>
             <translation>崩溃循环：{0}</translation>
-        </message>
-        <message>
-            <source>The node&apos;s port closed and reopened {0} times in 10 minutes</source>
-            <translation>该节点的端口在 10 分钟内关闭并重新打开了 {0} 次</translation>
         </message>
         <message>
             <source>Check the logs of {0} for errors that preceded each exit.</source>
@@ -1294,54 +992,12 @@
             <translation>节点状态抖动：{0}（反复被怀疑，每次都予以反驳）</translation>
         </message>
         <message>
-            <source>Measure connectivity for {0}. The node is losing packets or is too overloaded to respond in time.</source>
-            <translation>请测量 {0} 的连通性。该节点存在丢包，或因过载而无法及时响应。</translation>
-        </message>
-        <message>
-            <source>Most recently suspected by {0}</source>
-            <translation>最近被 {0} 怀疑</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} nodes restarted: {1}</source>
-            <translation>
-                <numerusform>{0} 个节点已重启：{1}</numerusform>
-            </translation>
-        </message>
-        <message>
             <source>{0} is marked dead by {1} of {2}</source>
             <translation>{0} 被 {2}中的 {1} 个标记为失效</translation>
         </message>
         <message>
-            <source>{0} is marked as left by {1} of {2}</source>
-            <translation>{0} 被 {2}中的 {1} 个标记为已离开</translation>
-        </message>
-        <message>
-            <source>{0} is no longer listed by {1} of {2}</source>
-            <translation>{2}中有 {1} 个已不再列出 {0}</translation>
-        </message>
-        <message>
-            <source>The next push/pull with {0} will revive the entry, because no other node still has a record of the failure</source>
-            <translation>与 {0} 的下一次推拉同步会使该条目复活，因为其他节点均已没有其失效记录</translation>
-        </message>
-        <message>
-            <source>The next push/pull with {0} will revive the entry, because incarnation {1} is higher than {2}</source>
-            <translation>与 {0} 的下一次推拉同步会使该条目复活，因为 incarnation {1} 高于 {2}</translation>
-        </message>
-        <message>
-            <source>{0} can revive the entry only after the other nodes reap their dead entry (incarnation {1})</source>
-            <translation>只有在其他节点清除其失效条目（incarnation {1}）之后，{0} 才能使该条目复活</translation>
-        </message>
-        <message>
             <source>Stale entry: {0} is still listed as alive by {1}</source>
             <translation>过期条目：{0} 仍被 {1} 列为存活</translation>
-        </message>
-        <message>
-            <source>Check why {0} is not receiving gossip. Removing {1} on other nodes has no lasting effect while any node lists it as alive.</source>
-            <translation>请检查 {0} 为何收不到 Gossip。只要还有节点将 {1} 列为存活，在其他节点上移除它就不会持久生效。</translation>
-        </message>
-        <message>
-            <source>Stale entry: {0} was reaped by {1} of {2} but not by {3}</source>
-            <translation>过期条目：{2}中有 {1} 个已清除 {0}，但 {3} 尚未清除</translation>
         </message>
         <message>
             <source>Peers never add a node that is already dead to their member lists, so this entry cannot spread</source>
@@ -1350,10 +1006,6 @@
         <message>
             <source>No action is needed. Reaping may be delayed by a probe round that never completes.</source>
             <translation>无需处理。可能是某轮探测一直未完成，导致清除被推迟。</translation>
-        </message>
-        <message>
-            <source>Stale incarnation: {0} is running but is marked dead by {1}</source>
-            <translation>incarnation 过期：{0} 正在运行，却被 {1} 标记为失效</translation>
         </message>
         <message>
             <source>The node is marked dead at incarnation {0} but is still at incarnation {1}, so it never received the suspicion</source>
@@ -1370,10 +1022,6 @@
         <message>
             <source>Name conflict: {0} is rejected at its new address {1}</source>
             <translation>名称冲突：{0} 的新地址 {1} 被拒绝</translation>
-        </message>
-        <message>
-            <source>A dead node with this name at {0} is still listed by {1}</source>
-            <translation>仍有 {1}将该名称列在 {0}，状态为失效</translation>
         </message>
         <message>
             <source>Wait about a minute for the peers to reap the old entry.</source>
@@ -1396,26 +1044,6 @@
             <translation>无法轮询 {0}：{1}</translation>
         </message>
         <message>
-            <source>Check the network between the node and the peers that suspect it, starting with UDP. The node is running and responds to Swimscope.</source>
-            <translation>请检查该节点与怀疑它的节点之间的网络，先从 UDP 查起。该节点正在运行，并能响应 Swimscope。</translation>
-        </message>
-        <message>
-            <source>Check that {0} is running and not overloaded. It will be declared dead within seconds unless it refutes the suspicion.</source>
-            <translation>请检查 {0} 是否正在运行且未过载。如果它不反驳怀疑，数秒内就会被判定失效。</translation>
-        </message>
-        <message>
-            <source>Wait for a push/pull with a node that lists {0}. If the entry is still missing, check for failing push/pull syncs or an allowlist that rejects its address.</source>
-            <translation>请等待与列出 {0} 的节点进行推拉同步。如果该条目仍然缺失，请检查推拉同步是否失败，或允许列表是否拒绝了其地址。</translation>
-        </message>
-        <message>
-            <source>Check the network between this host and {0}, starting with UDP.</source>
-            <translation>请检查本机与 {0} 之间的网络，先从 UDP 查起。</translation>
-        </message>
-        <message>
-            <source>Check that {0} is running, and poll the cluster again to see how each node lists it.</source>
-            <translation>请检查 {0} 是否正在运行，并重新轮询集群，查看各节点报告的该节点状态。</translation>
-        </message>
-        <message>
             <source>Incomplete member list: {0} does not list {1}</source>
             <translation>成员表不完整：{0} 未列出 {1}</translation>
         </message>
@@ -1428,10 +1056,6 @@
             <translation>TCP 无响应：{0} 的文件描述符可能已耗尽</translation>
         </message>
         <message>
-            <source>The node responds to UDP pings but sends no data on TCP connections</source>
-            <translation>该节点响应 UDP ping，但在 TCP 连接上不发送任何数据</translation>
-        </message>
-        <message>
             <source>Compare the open file count of {0} with its limit (ls /proc/PID/fd, /proc/PID/limits). If the limit is reached, look for a leak or raise the limit.</source>
             <translation>请检查 {0} 打开的文件及其上限（ls /proc/PID/fd、/proc/PID/limits）。如果已达上限，请排查泄漏或提高上限。</translation>
         </message>
@@ -1440,24 +1064,8 @@
             <translation>TCP 被阻断：{0}（{1}）</translation>
         </message>
         <message>
-            <source>The node responds to UDP pings, but TCP connections to it fail</source>
-            <translation>该节点响应 UDP ping，但无法与其建立 TCP 连接</translation>
-        </message>
-        <message>
-            <source>Allow TCP on the gossip port of {0}. Without TCP, peers cannot push/pull with the node, so missed gossip is never repaired.</source>
-            <translation>请放行 {0} 的 Gossip 端口的 TCP。否则其他节点无法与其推拉同步，遗漏的 Gossip 永远无法补齐。</translation>
-        </message>
-        <message>
             <source>High UDP packet loss: {0}</source>
             <translation>UDP 丢包率偏高：{0}</translation>
-        </message>
-        <message>
-            <source>Check the network interface, link and load on {0}. Packet loss causes peers to suspect the node intermittently.</source>
-            <translation>请检查 {0} 的网卡、链路和负载。丢包会导致其他节点间歇性地怀疑该节点。</translation>
-        </message>
-        <message>
-            <source>Node unresponsive: {0} (accepts TCP connections, no response)</source>
-            <translation>节点无响应：{0}（接受 TCP 连接，但不响应）</translation>
         </message>
         <message>
             <source>The node responds to neither TCP requests nor UDP pings</source>
@@ -1476,18 +1084,8 @@
             <translation>Gossip 停滞：{0}（推拉同步无法完成）</translation>
         </message>
         <message>
-            <source>The node responds to TCP pings but not to other TCP requests</source>
-            <translation>该节点响应 TCP ping，但不响应其他 TCP 请求</translation>
-        </message>
-        <message>
             <source>Check the logs and a thread dump of {0} for a blocked event handler or delegate. A restart is needed only if the handler stays blocked.</source>
             <translation>请检查 {0} 的日志和线程转储，确认是否有事件处理函数或委托被阻塞。只有在其持续阻塞时才需要重启。</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} recent pings from this host were lost</source>
-            <translation>
-                <numerusform>本机最近发出的 ping 丢失了 {0} 个</numerusform>
-            </translation>
         </message>
         <message>
             <source>Address conflict: {0} is listed at {1} and {2}</source>
@@ -1500,10 +1098,6 @@
         <message>
             <source>NAT or wrong advertise address: {0}</source>
             <translation>存在 NAT 或通告地址错误：{0}</translation>
-        </message>
-        <message>
-            <source>Check the advertise address of {0} and any NAT in front of the node. New peers will try to reach the node at {1}.</source>
-            <translation>请检查 {0} 的通告地址及其前方的 NAT。新的节点会尝试通过 {1} 访问它。</translation>
         </message>
         <message>
             <source>Loopback advertise address: {0} ({1})</source>
@@ -1522,36 +1116,12 @@
             <translation>请将 {0} 的通告地址设为其他节点可以访问的地址。</translation>
         </message>
         <message>
-            <source>Unexpected node: {1} responds at the address of {0}</source>
-            <translation>节点不符：在 {0} 的地址上响应的是 {1}</translation>
-        </message>
-        <message>
-            <source>A ping from {0} had the sender name {1}</source>
-            <translation>来自 {0} 的 ping 的发送方名称为 {1}</translation>
-        </message>
-        <message>
             <source>Check the advertise addresses of both nodes. The address was reassigned or is advertised by mistake.</source>
             <translation>请检查这两个节点的通告地址。该地址已被重新分配，或被错误通告。</translation>
         </message>
         <message>
-            <source>{0} consecutive pings came from {1}, but the node advertises {2}</source>
-            <translation>连续 {0} 个 ping 来自 {1}，但该节点通告的地址是 {2}</translation>
-        </message>
-        <message>
-            <source>Check the node&apos;s advertise address and any NAT in front of it. Peers send their responses to the advertised address.</source>
-            <translation>请检查该节点的通告地址及其前方的 NAT。其他节点会将响应发往通告的地址。</translation>
-        </message>
-        <message>
-            <source>member lists</source>
-            <translation>成员表</translation>
-        </message>
-        <message>
             <source>gossip from {0}</source>
             <translation>{0} 的 gossip</translation>
-        </message>
-        <message>
-            <source>The Lamport time that these agents have recorded for {0} is later than the node&apos;s own</source>
-            <translation>这些 agent 记录的 {0} 的 Lamport 时间晚于该节点自身的记录</translation>
         </message>
         <message>
             <source>Rejoin the cluster by running this command on {0}: {1}</source>
@@ -1564,56 +1134,8 @@
             </translation>
         </message>
         <message>
-            <source>All pairs were probed, and every ping between the groups failed</source>
-            <translation>已探测所有节点对，组间的 ping 全部失败</translation>
-        </message>
-        <message>
-            <source>A node that can reach several groups relays gossip between them, which causes repeated mutual suspicions</source>
-            <translation>能访问多个组的节点会在组间转发 Gossip，导致各组反复互相怀疑</translation>
-        </message>
-        <message>
-            <source>Check routing and firewalls between the groups.</source>
-            <translation>请检查各组之间的路由和防火墙。</translation>
-        </message>
-        <message>
             <source>Group {0}: {1}</source>
             <translation>第 {0} 组：{1}</translation>
-        </message>
-        <message>
-            <source>Pings between this node and {0} peers fail, but its other links work</source>
-            <translation>该节点与 {0} 个节点之间的 ping 失败，其余链路正常</translation>
-        </message>
-        <message>
-            <source>Pings from {0} do not reach {1}</source>
-            <translation>{0}发出的 ping 均无法到达 {1}</translation>
-        </message>
-        <message>
-            <source>Node isolated: {0} (unreachable from {1})</source>
-            <translation>节点被隔离：{0}（{1}无法访问它）</translation>
-        </message>
-        <message>
-            <source>Node isolated: {0} (no connectivity to or from {1})</source>
-            <translation>节点被隔离：{0}（与 {1}双向均无连通性）</translation>
-        </message>
-        <message>
-            <source>Every indirect probe between this node and its peers failed</source>
-            <translation>该节点与其他节点之间的间接探测全部失败</translation>
-        </message>
-        <message>
-            <source>Check the network connection of {0}, starting with UDP.</source>
-            <translation>请检查 {0} 的网络，先从 UDP 查起。</translation>
-        </message>
-        <message>
-            <source>{0} (this link worked earlier)</source>
-            <translation>{0}（此链路此前正常）</translation>
-        </message>
-        <message>
-            <source>Indirect probe from {0} to {1} failed in {2} consecutive rounds</source>
-            <translation>从 {0} 到 {1} 的间接探测连续 {2} 轮失败</translation>
-        </message>
-        <message>
-            <source>Indirect probe from {0} to {1} failed</source>
-            <translation>从 {0} 到 {1} 的间接探测失败</translation>
         </message>
         <message>
             <source>One-way link: packets from {0} to {1} are dropped</source>
@@ -1622,10 +1144,6 @@
         <message>
             <source>One-way tests show that the reverse direction works, but pings fail from both ends because an ack needs both directions</source>
             <translation>单向测试表明反方向畅通，但应答需要双向连通，因此两端发起的 ping 都会失败</translation>
-        </message>
-        <message>
-            <source>Check firewalls and routing from {0} to {1}. Nodes with a one-way link repeatedly suspect each other.</source>
-            <translation>请检查从 {0} 到 {1} 的防火墙和路由。链路单向不通的节点会反复互相怀疑。</translation>
         </message>
         <message>
             <source>Asymmetric link: {0} cannot reach {1}, but {1} can reach {0}</source>
@@ -1648,10 +1166,6 @@
             <translation>链路中断：{0} 无法访问 {1}（反方向尚未测量）</translation>
         </message>
         <message>
-            <source>Check firewalls and routing between {0} and {1}. Other nodes relay their gossip, but every probe between them has to be indirect.</source>
-            <translation>请检查 {0} 与 {1} 之间的防火墙和路由。其他节点会转发它们的 Gossip，但两者之间的每次探测都只能间接进行。</translation>
-        </message>
-        <message>
             <source>no metadata</source>
             <translation>无元数据</translation>
         </message>
@@ -1662,22 +1176,6 @@
         <message>
             <source>Change a tag on {0} or restart it. The new incarnation replaces the conflicting metadata.</source>
             <translation>请修改 {0} 的任一标签或将其重启。新的 incarnation 会取代相互冲突的元数据。</translation>
-        </message>
-        <message>
-            <source>Check whether an address was reused. If these nodes belong in separate clusters, set a separate label or gossip key for each cluster.</source>
-            <translation>请检查是否有地址被重复使用。如果这些节点应属于不同的集群，请为每个集群设置各自的标签（label）或 Gossip 密钥。</translation>
-        </message>
-        <message numerus="yes">
-            <source>Two clusters merged: {0} run {1} in a cluster of {2}</source>
-            <translation>
-                <numerusform>两个集群已合并：运行 {1} 的 {0} 出现在 {2}之中</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} {1} nodes</source>
-            <translation>
-                <numerusform>{0} 个 {1} 节点</numerusform>
-            </translation>
         </message>
         <message>
             <source>silence {0} ({1})</source>
@@ -1720,20 +1218,8 @@
             <translation>Alertmanager 副本之间不共享状态（组织不同）</translation>
         </message>
         <message>
-            <source>The replicas gossip with each other, but their silences and notifications belong to different organizations</source>
-            <translation>这些副本互相传播 Gossip，但其静默规则和通知属于不同的组织</translation>
-        </message>
-        <message>
-            <source>Configure the same organizations on replicas that should work together. Run Grafana and Prometheus Alertmanagers in separate clusters, because they never share state. Until then, each group sends its own copy of every notification.</source>
-            <translation>请为需要协同工作的副本配置相同的组织。Grafana 与 Prometheus 的 Alertmanager 从不共享状态，请将它们放在不同的集群中。在此之前，每组副本都会各自发送全部通知。</translation>
-        </message>
-        <message>
             <source>missing</source>
             <translation>缺失</translation>
-        </message>
-        <message>
-            <source>present, ends at {0}</source>
-            <translation>存在，结束于 {0}</translation>
         </message>
         <message>
             <source>present</source>
@@ -1752,56 +1238,12 @@
             <translation>副本状态不一致：{0}</translation>
         </message>
         <message>
-            <source>Slow link between {0} and {1}: RTT {2}, expected {3}</source>
-            <translation>{0} 与 {1} 之间链路缓慢：RTT 为 {2}，预期为 {3}</translation>
-        </message>
-        <message>
-            <source>Check the path between these nodes for suboptimal routing, a saturated link or a faulty cable.</source>
-            <translation>请检查这两个节点之间的路径是否存在绕路、链路饱和或线缆故障。</translation>
-        </message>
-        <message>
-            <source>RTT estimated from Serf coordinates: {0}</source>
-            <translation>根据 Serf 坐标估算的 RTT：{0}</translation>
-        </message>
-        <message>
-            <source>Inaccurate Serf coordinates: {0} to {1} (RTT {2}, estimated {3})</source>
-            <translation>Serf 坐标不准确：{0} 到 {1}（RTT 为 {2}，估算为 {3}）</translation>
-        </message>
-        <message>
             <source>Do not rely on the estimated RTT between these nodes. Sorting by network distance gives wrong results for them.</source>
             <translation>请勿依赖这两个节点之间的 RTT 估算值。按网络距离排序时会得到错误的结果。</translation>
         </message>
         <message>
-            <source>High latency: {0} (RTT {1}, cluster median {2})</source>
-            <translation>延迟偏高：{0}（RTT 为 {1}，集群中位数为 {2}）</translation>
-        </message>
-        <message>
-            <source>RTT is the median over the node&apos;s links, using the minimum of several measurements per link</source>
-            <translation>RTT 取该节点各链路的中位数，每条链路取多次测量的最小值</translation>
-        </message>
-        <message>
             <source>Check the node&apos;s load, and compare its probe timeout with this RTT. The node is either distant or overloaded.</source>
             <translation>请检查该节点的负载，并将其探测超时与此 RTT 比较。该节点距离较远或已过载。</translation>
-        </message>
-        <message>
-            <source>High latency from this host: {0} (RTT {1}, cluster median {2})</source>
-            <translation>本机到 {0} 的延迟偏高（RTT 为 {1}，集群中位数为 {2}）</translation>
-        </message>
-        <message>
-            <source>Measure connectivity to check whether peers also see high latency. The node is either distant or overloaded.</source>
-            <translation>请测量连通性，确认其他节点到它的延迟是否也偏高。该节点距离较远或已过载。</translation>
-        </message>
-        <message numerus="yes">
-            <source>RTT is the minimum of the last {0} measurements</source>
-            <translation>
-                <numerusform>RTT 取最近 {0} 次测量的最小值</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>RTT is the minimum of the last {0} pings</source>
-            <translation>
-                <numerusform>RTT 取最近 {0} 次 ping 的最小值</numerusform>
-            </translation>
         </message>
         <message>
             <source>Missed joins and leaves: {0} (member clock is {1} behind {2})</source>
@@ -1851,23 +1293,9 @@
                 <numerusform>过期条目：{0} 已离开，但 {1} 仍将其列为故障</numerusform>
             </translation>
         </message>
-        <message numerus="yes">
-            <source>{0} keep trying to reconnect to the node and would readmit it</source>
-            <translation>
-                <numerusform>{0} 仍在尝试重连该节点，并会重新接纳它</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>No protocol versions advertised</source>
-            <translation>未通告协议版本</translation>
-        </message>
         <message>
             <source>Protocol {0} (supports {1} to {2}), delegate protocol {3} (supports {4} to {5})</source>
             <translation>协议版本 {0}（支持 {1} 到 {2}），delegate 协议版本 {3}（支持 {4} 到 {5}）</translation>
-        </message>
-        <message>
-            <source>Timing mismatch: {0} uses {1} timing, {2} use {3}</source>
-            <translation>时间参数不一致：{0} 使用 {1} 预设，{2}使用 {3} 预设</translation>
         </message>
         <message>
             <source>Probe timeout of {0}: {1}</source>
@@ -1876,14 +1304,6 @@
         <message>
             <source>Set the same timing preset on all nodes. Mixed timing causes flapping.</source>
             <translation>请为所有节点设置相同的时间参数预设。混用会导致状态抖动。</translation>
-        </message>
-        <message>
-            <source>Low probe rate: {0} probes every {1} (cluster median {2})</source>
-            <translation>探测频率偏低：{0} 每 {1}探测一次（集群中位数为 {2}）</translation>
-        </message>
-        <message>
-            <source>Estimated from the sequence numbers of the node&apos;s pings</source>
-            <translation>根据该节点 ping 的序号估算</translation>
         </message>
         <message>
             <source>Check the node&apos;s load and timing settings. Either its probe interval differs, or a poor health score is slowing its probes.</source>
@@ -1898,28 +1318,8 @@
             <translation>已加密</translation>
         </message>
         <message>
-            <source>Install the gossip key on all nodes, then enable gossip verification.</source>
-            <translation>请先在所有节点上安装 Gossip 密钥，再启用 Gossip 校验。</translation>
-        </message>
-        <message>
-            <source>Key order mismatch: key #1 is used by {0}, key #{2} by {1}</source>
-            <translation>密钥顺序不一致：{0} 使用第 1 个密钥，{1}使用第 {2} 个</translation>
-        </message>
-        <message>
             <source>Move the cluster&apos;s primary key to the top of Swimscope&apos;s key list before the other nodes remove the key that is now first.</source>
             <translation>请在其他节点移除当前的第 1 个密钥之前，将集群的主密钥移到 Swimscope 密钥列表的首位。</translation>
-        </message>
-        <message>
-            <source>Key rotation incomplete: old key on {0}, new key on {1}</source>
-            <translation>密钥轮换未完成：{0} 使用旧密钥，{1}使用新密钥</translation>
-        </message>
-        <message>
-            <source>Complete the key rotation if one is in progress.</source>
-            <translation>如果正在轮换密钥，请完成轮换。</translation>
-        </message>
-        <message>
-            <source>Install the cluster&apos;s primary key on {0}. Do not remove the node, because it is still running.</source>
-            <translation>请在 {0} 上安装集群的主密钥。该节点仍在运行，请勿移除。</translation>
         </message>
         <message>
             <source>Configured key #{0} decrypts responses from {1}</source>
@@ -1930,78 +1330,14 @@
             <translation>如果正在升级，请完成升级。</translation>
         </message>
         <message numerus="yes">
-            <source>Estimated from {0} indirect probe nacks</source>
-            <translation>
-                <numerusform>根据 {0} 次间接探测的否定应答估算</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Encryption partly enabled: {0} respond in plaintext</source>
-            <translation>
-                <numerusform>加密仅部分启用：{0} 以明文响应</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Key mismatch: {0} use a different primary key than {1}</source>
-            <translation>
-                <numerusform>密钥不一致：{0} 的主密钥与{1}不同</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>Key mismatch: {0} cannot decrypt messages from their peers</source>
             <translation>
                 <numerusform>密钥不一致：{0} 无法解密其他节点的消息</numerusform>
             </translation>
         </message>
-        <message numerus="yes">
-            <source>Protocol version mismatch: {0} differ from {1}</source>
-            <translation>
-                <numerusform>协议版本不一致：{0} 与{1}不同</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>No protocol version is supported by all nodes</source>
-            <translation>没有所有节点都支持的协议版本</translation>
-        </message>
-        <message>
-            <source>Only protocol versions {0} to {1} are supported by all nodes</source>
-            <translation>所有节点都支持的协议版本只有 {0} 到 {1}</translation>
-        </message>
-        <message>
-            <source>No delegate protocol version is supported by all nodes</source>
-            <translation>没有所有节点都支持的 delegate 协议版本</translation>
-        </message>
-        <message>
-            <source>Only delegate protocol versions {0} to {1} are supported by all nodes</source>
-            <translation>所有节点都支持的 delegate 协议版本只有 {0} 到 {1}</translation>
-        </message>
-        <message>
-            <source>{0} advertises no versions, which counts as version 0</source>
-            <translation>{0} 未通告版本，按版本 0 处理</translation>
-        </message>
-        <message>
-            <source>{0} uses version {1} and supports {2} to {3}</source>
-            <translation>{0} 使用版本 {1}，支持 {2} 到 {3}</translation>
-        </message>
         <message>
             <source>Push/pull rejected: incompatible protocol version on {0}</source>
             <translation>推拉同步被拒绝：{0} 的协议版本不兼容</translation>
-        </message>
-        <message>
-            <source>{0} (not alive, but still included in the version check)</source>
-            <translation>{0}（未存活，但仍参与版本检查）</translation>
-        </message>
-        <message>
-            <source>Upgrade or reconfigure {0}. An incompatible dead node blocks push/pull until it is reaped.</source>
-            <translation>请升级或重新配置 {0}。不兼容的失效节点在被清除之前会一直阻碍推拉同步。</translation>
-        </message>
-        <message>
-            <source>Recently cleared: {0}</source>
-            <translation>刚刚消除：{0}</translation>
-        </message>
-        <message>
-            <source>Wait briefly. This finding resolves automatically unless the problem recurs.</source>
-            <translation>请稍候。如果问题不再出现，此诊断会自动解决。</translation>
         </message>
         <message>
             <source>Resolved: {0}</source>
@@ -2454,10 +1790,6 @@
             <translation>已配置的 Gossip 密钥均无法解密响应</translation>
         </message>
         <message>
-            <source>the response is not encrypted, but a gossip key is configured</source>
-            <translation>响应未加密，但已配置 Gossip 密钥</translation>
-        </message>
-        <message>
             <source>the response is encrypted, but no gossip key is configured</source>
             <translation>响应已加密，但未配置 Gossip 密钥</translation>
         </message>
@@ -2600,10 +1932,6 @@
         <message>
             <source>Usage: acknowledge [--undo] NODE</source>
             <translation>用法：acknowledge [--undo] NODE</translation>
-        </message>
-        <message>
-            <source>Usage: locate</source>
-            <translation>用法：locate</translation>
         </message>
         <message>
             <source>Usage: connectivity [--yes]</source>
@@ -2992,20 +2320,6 @@
         <message>
             <source>This cluster uses only TCP, like Loki, Mimir, Tempo and Cortex. Pings and connectivity measurements are unavailable.</source>
             <translation>该集群与 Loki、Mimir、Tempo 和 Cortex 一样仅使用 TCP，无法进行 ping 和连通性测量。</translation>
-        </message>
-        <message>
-            <source>Skipped {0} nodes outside the seeds&apos; subnets, because a member list can contain arbitrary addresses. To poll them, run &quot;poll --any-subnet&quot; in the console or &quot;swimscope-node status --any-subnet&quot;.</source>
-            <translation>已跳过种子节点所在子网之外的 {0} 个节点，因为成员表可能包含任意地址。如需轮询这些节点，请在控制台运行“poll --any-subnet”，或运行“swimscope-node status --any-subnet”。</translation>
-        </message>
-        <message>
-            <source>Nothing to look up: no failed node has an unknown address</source>
-            <translation>无需查找：没有地址未知的失效节点</translation>
-        </message>
-        <message numerus="yes">
-            <source>Querying agents for the addresses of {0} nodes</source>
-            <translation>
-                <numerusform>正在向 agent 查询 {0} 个节点的地址</numerusform>
-            </translation>
         </message>
         <message>
             <source>{0} {1}</source>
@@ -4925,6 +4239,1484 @@
                 <numerusform>{0} 字节</numerusform>
             </translation>
         </message>
+        <message>
+            <source>Member views: none is current</source>
+            <translation>成员视图：均已过时</translation>
+        </message>
+        <message>
+            <source>Member views: {0} of {1}, up to {2} old</source>
+            <translation>成员视图：已获取 {1}中的 {0} 个，最旧的为 {2}前</translation>
+        </message>
+        <message>
+            <source>{0}; polling again to confirm an observation</source>
+            <translation>{0}；正在重新轮询以确认观察结果</translation>
+        </message>
+        <message>
+            <source>Links not tested: indirect probes need UDP, which the cluster does not use</source>
+            <translation>未测试链路：间接探测需要 UDP，而该集群不使用 UDP</translation>
+        </message>
+        <message>
+            <source>UDP not tested: TCP only</source>
+            <translation>未测试 UDP：仅 TCP</translation>
+        </message>
+        <message>
+            <source>Links not tested: TCP only</source>
+            <translation>未测试链路：仅 TCP</translation>
+        </message>
+        <message>
+            <source>UDP: {0} of {1} acked pings</source>
+            <translation>UDP：{1}中有 {0} 个应答了 ping</translation>
+        </message>
+        <message>
+            <source>Links: {0} of {1} tested with indirect probes</source>
+            <translation>链路：已通过间接探测测试 {0} 条，共 {1} 条</translation>
+        </message>
+        <message>
+            <source>Servers: {0} alive, {1} expected</source>
+            <translation>服务器：{0} 台存活，预期 {1} 台</translation>
+        </message>
+        <message>
+            <source>Raft not checked: gossip does not show the state of Raft</source>
+            <translation>未检查 Raft：Gossip 不反映 Raft 的状态</translation>
+        </message>
+        <message>
+            <source>Ring: instance states and heartbeats</source>
+            <translation>哈希环：实例状态和心跳</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} nodes not polled: outside the seeds&apos; networks</source>
+            <translation>
+                <numerusform>{0} 个节点未轮询：位于种子节点所在网络之外</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>protocol</source>
+            <translation>协议</translation>
+        </message>
+        <message>
+            <source>encryption</source>
+            <translation>加密</translation>
+        </message>
+        <message>
+            <source>label</source>
+            <translation>标签（label）</translation>
+        </message>
+        <message>
+            <source>protocol versions</source>
+            <translation>协议版本</translation>
+        </message>
+        <message>
+            <source>RTT</source>
+            <translation>RTT</translation>
+        </message>
+        <message>
+            <source>large packets to the node</source>
+            <translation>发往该节点的大数据包</translation>
+        </message>
+        <message>
+            <source>advertised address</source>
+            <translation>通告地址</translation>
+        </message>
+        <message>
+            <source>No action is needed. Checked: {0}. The other nodes and the links between nodes were not checked.</source>
+            <translation>无需处理。已检查：{0}。未检查其他节点及节点之间的链路。</translation>
+        </message>
+        <message>
+            <source>push/pull over the dskit transport without a label</source>
+            <translation>通过 dskit 传输的不带标签（label）的推拉同步</translation>
+        </message>
+        <message>
+            <source>label sent in two parts over the dskit transport</source>
+            <translation>通过 dskit 传输分两段发送标签（label）</translation>
+        </message>
+        <message>
+            <source>Padded UDP pings: 1,500 bytes are acked</source>
+            <translation>带填充的 UDP ping：1,500 字节可获得应答</translation>
+        </message>
+        <message>
+            <source>Padded UDP pings: lost above {0} bytes (IP packet size)</source>
+            <translation>带填充的 UDP ping：超过 {0} 字节（IP 包大小）即丢失</translation>
+        </message>
+        <message>
+            <source>Padded UDP pings: inconclusive</source>
+            <translation>带填充的 UDP ping：无法得出结论</translation>
+        </message>
+        <message>
+            <source>UDP ping series: {0} of {1} lost, RTT {2}, stalls: {3}</source>
+            <translation>连续 UDP ping：{1} 个中丢失 {0} 个，RTT 为 {2}，停顿 {3} 次</translation>
+        </message>
+        <message>
+            <source>Check the address, and which process or proxy listens on port {0} there (ss -ltnp).</source>
+            <translation>请检查地址，并确认该主机上监听端口 {0} 的是哪个进程或代理（ss -ltnp）。</translation>
+        </message>
+        <message>
+            <source>Check that {0} is the gossip port (defaults: Serf 7946, Consul 8301 and 8302, Nomad 4648, Alertmanager 9094).</source>
+            <translation>请检查 {0} 是否为 Gossip 端口（默认：Serf 7946，Consul 8301 和 8302，Nomad 4648，Alertmanager 9094）。</translation>
+        </message>
+        <message>
+            <source>Indirect probes between {0} and {1} fail</source>
+            <translation>{0} 与 {1} 之间的间接探测失败</translation>
+        </message>
+        <message>
+            <source>Indirect probes between {0} and its peers fail</source>
+            <translation>{0} 与其他节点之间的间接探测失败</translation>
+        </message>
+        <message>
+            <source>Indirect probes between {0} and its peers fail intermittently</source>
+            <translation>{0} 与其他节点之间的间接探测间歇性失败</translation>
+        </message>
+        <message>
+            <source>Indirect probes between {0} and several peers fail</source>
+            <translation>{0} 与多个节点之间的间接探测失败</translation>
+        </message>
+        <message>
+            <source>{0} responds at {1}, the address of {2}</source>
+            <translation>{0} 在 {1} 响应，而该地址属于 {2}</translation>
+        </message>
+        <message>
+            <source>The port of {0} closed and reopened {1} times</source>
+            <translation>{0} 的端口关闭并重新打开了 {1} 次</translation>
+        </message>
+        <message>
+            <source>{0} exited, and a new name appeared at {1}</source>
+            <translation>{0} 已退出，{1} 上出现了新的节点名称</translation>
+        </message>
+        <message>
+            <source>Acks from {0} arrive late</source>
+            <translation>来自 {0} 的应答延迟到达</translation>
+        </message>
+        <message>
+            <source>Servers alive: {0} of {1} expected</source>
+            <translation>存活的服务器：{0} 台，预期 {1} 台</translation>
+        </message>
+        <message>
+            <source>Servers that failed or left</source>
+            <translation>故障或已离开的服务器</translation>
+        </message>
+        <message>
+            <source>Failed or left, role unknown</source>
+            <translation>故障或已离开的节点（角色未知）</translation>
+        </message>
+        <message>
+            <source>Last announced leader: {0}</source>
+            <translation>最近通告的 leader：{0}</translation>
+        </message>
+        <message>
+            <source>Plain memberlist</source>
+            <translation>原生 memberlist</translation>
+        </message>
+        <message>
+            <source>{0} {1} pool</source>
+            <translation>{0} {1} 池</translation>
+        </message>
+        <message>
+            <source>{0} (deciding check: {1})</source>
+            <translation>{0}（判别依据：{1}）</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0}, regions {1}</source>
+            <translation>
+                <numerusform>{0}，区域 {1}</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0}, datacenters {1}</source>
+            <translation>
+                <numerusform>{0}，数据中心 {1}</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0}, {1} of {2} servers alive</source>
+            <translation>
+                <numerusform>{0}，{2} 台服务器中有 {1} 台存活</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0}, last announced leader {1}, {2} elections</source>
+            <translation>
+                <numerusform>{0}，最近通告的 leader 为 {1}，已选举 {2} 次</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Partly checked: {0} of {1} not polled, no issues found in the rest</source>
+            <translation>已部分检查：{1}中有 {0} 个未轮询，其余节点未发现问题</translation>
+        </message>
+        <message>
+            <source>Checks in progress: {0} alive, no issues found so far</source>
+            <translation>正在检查：{0}存活，目前未发现问题</translation>
+        </message>
+        <message>
+            <source>Healthy: all {0} nodes alive, {1} sampled</source>
+            <translation>健康：{0} 个节点全部存活，已抽查 {1}</translation>
+        </message>
+        <message>
+            <source>Polling paused, showing earlier data</source>
+            <translation>轮询已暂停，显示的是此前的数据</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} member views</source>
+            <translation>
+                <numerusform>{0} 个成员视图</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Bootstrap mismatch: several servers in {0} bootstrap alone</source>
+            <translation>引导配置不一致：{0} 中有多台服务器各自独立引导</translation>
+        </message>
+        <message>
+            <source>In bootstrap mode</source>
+            <translation>处于 bootstrap 模式</translation>
+        </message>
+        <message>
+            <source>Each of these servers can lead a separate Raft cluster</source>
+            <translation>这些服务器可能各自成为一个独立 Raft 集群的 leader</translation>
+        </message>
+        <message>
+            <source>Set bootstrap_expect to the number of servers instead of bootstrap mode. Separate Raft clusters do not merge, so compare the output of this command on each server: {0}</source>
+            <translation>请将 bootstrap_expect 设为服务器数量，不要使用 bootstrap 模式。独立的 Raft 集群不会合并，因此请在每台服务器上运行以下命令并比较输出：{0}</translation>
+        </message>
+        <message>
+            <source>{0}: bootstrap_expect is {1}</source>
+            <translation>{0}：bootstrap_expect 为 {1}</translation>
+        </message>
+        <message>
+            <source>No leader has been announced</source>
+            <translation>尚未通告任何 leader</translation>
+        </message>
+        <message>
+            <source>Bootstrap mismatch: bootstrap_expect differs in {0}</source>
+            <translation>引导配置不一致：{0} 中的 bootstrap_expect 取值不同</translation>
+        </message>
+        <message>
+            <source>Set the same bootstrap_expect on all servers. A new cluster elects no leader while the values differ.</source>
+            <translation>请在所有服务器上设置相同的 bootstrap_expect。取值不一致时，新集群不会选举 leader。</translation>
+        </message>
+        <message>
+            <source>Clock skew: {0} is ahead of its peers</source>
+            <translation>时钟偏差：{0} 的时钟比其他节点快</translation>
+        </message>
+        <message>
+            <source>Clock skew: {0} is behind its peers</source>
+            <translation>时钟偏差：{0} 的时钟比其他节点慢</translation>
+        </message>
+        <message>
+            <source>The heartbeats in {0} advance, but differ by about {1} from those of the other instances</source>
+            <translation>{0} 中的心跳仍在更新，但与其他实例的心跳相差约 {1}</translation>
+        </message>
+        <message>
+            <source>Check time synchronization (NTP) on the host of {0}. An offset beyond the heartbeat timeout makes running instances appear unhealthy.</source>
+            <translation>请检查 {0} 所在主机的时间同步（NTP）。偏差超过心跳超时时间后，正在运行的实例会被视为不健康。</translation>
+        </message>
+        <message>
+            <source>Region mismatch: {0} is in {1}, not {2}</source>
+            <translation>区域不一致：{0} 位于 {1}，而非 {2}</translation>
+        </message>
+        <message>
+            <source>The two regions have the expected number of servers only together</source>
+            <translation>两个区域的服务器合计才达到预期数量</translation>
+        </message>
+        <message>
+            <source>Set the region of {0} to {1}.</source>
+            <translation>请将 {0} 的区域设为 {1}。</translation>
+        </message>
+        <message>
+            <source>Datacenter mismatch: {0} is in {1}, not {2}</source>
+            <translation>数据中心不一致：{0} 位于 {1}，而非 {2}</translation>
+        </message>
+        <message>
+            <source>Consul agents reject a LAN peer whose dc tag differs from their own</source>
+            <translation>Consul agent 会拒绝 dc 标签与自身不同的 LAN 节点</translation>
+        </message>
+        <message>
+            <source>Set the datacenter of {0} to {1}. If {2} is intended, join the agent to the servers of that datacenter.</source>
+            <translation>请将 {0} 的数据中心设为 {1}。如果确实应为 {2}，请让该 agent 加入该数据中心的服务器。</translation>
+        </message>
+        <message>
+            <source>The quorum is inferred from gossip; Raft was not checked</source>
+            <translation>法定人数的状态根据 Gossip 推断，未检查 Raft</translation>
+        </message>
+        <message>
+            <source>{0} To confirm, run: {1}</source>
+            <translation>{0}如需确认，请运行：{1}</translation>
+        </message>
+        <message>
+            <source>No quorum in {0}: Consul has never elected a leader</source>
+            <translation>{0} 未达到法定人数：Consul 从未选出 leader</translation>
+        </message>
+        <message>
+            <source>Servers alive</source>
+            <translation>存活的服务器</translation>
+        </message>
+        <message>
+            <source>Servers expected: {0}</source>
+            <translation>预期的服务器数量：{0}</translation>
+        </message>
+        <message>
+            <source>No server has bootstrap_expect set</source>
+            <translation>所有服务器均未设置 bootstrap_expect</translation>
+        </message>
+        <message>
+            <source>Check that all expected servers have joined, have the same bootstrap_expect and can reach each other&apos;s RPC port.</source>
+            <translation>请检查所有预期的服务器是否均已加入、bootstrap_expect 是否相同，以及能否访问彼此的 RPC 端口。</translation>
+        </message>
+        <message>
+            <source>No quorum in {0}: no {1} server is alive</source>
+            <translation>{0} 未达到法定人数：没有存活的 {1} 服务器</translation>
+        </message>
+        <message>
+            <source>No quorum in {0}: too few {1} servers are alive</source>
+            <translation>{0} 未达到法定人数：存活的 {1} 服务器过少</translation>
+        </message>
+        <message>
+            <source>Check that the missing servers are running, have their data directories and can reach their peers. Do not run force-leave, because only a leader can remove a server from Raft.</source>
+            <translation>请检查缺失的服务器是否正在运行、数据目录是否还在，以及能否访问其他节点。请勿运行 force-leave，因为只有 leader 才能从 Raft 中移除服务器。</translation>
+        </message>
+        <message>
+            <source>No quorum in {0}: no group has a majority of the servers</source>
+            <translation>{0} 未达到法定人数：没有任何一组拥有过半数的服务器</translation>
+        </message>
+        <message>
+            <source>No quorum in part of {0}: the majority is {1}</source>
+            <translation>{0} 的部分节点未达到法定人数：多数派为 {1}</translation>
+        </message>
+        <message>
+            <source>The group of {0} has the majority: {1} of {2} servers</source>
+            <translation>{0} 所在的组为多数派：拥有 {2} 台服务器中的 {1} 台</translation>
+        </message>
+        <message>
+            <source>The group of {0} has no quorum: {1} of {2} servers</source>
+            <translation>{0} 所在的组未达到法定人数：拥有 {2} 台服务器中的 {1} 台</translation>
+        </message>
+        <message>
+            <source>Check the network between the groups. Do not run force-leave, because the servers are running.</source>
+            <translation>请检查各组之间的网络。这些服务器仍在运行，请勿运行 force-leave。</translation>
+        </message>
+        <message>
+            <source>Node ID changed: {0}</source>
+            <translation>节点 ID 已变更：{0}</translation>
+        </message>
+        <message>
+            <source>The ID was {0} and is now {1}</source>
+            <translation>ID 原为 {0}，现为 {1}</translation>
+        </message>
+        <message>
+            <source>The ID is the server&apos;s Raft identity, so it is now a new server</source>
+            <translation>该 ID 是服务器在 Raft 中的身份标识，因此该节点现在被视为一台新服务器</translation>
+        </message>
+        <message>
+            <source>The catalog may reject the name while it belongs to the old ID</source>
+            <translation>该名称仍属于旧 ID 时，服务目录（catalog）可能会拒绝该名称</translation>
+        </message>
+        <message>
+            <source>Check that the data directory of {0} is persistent and that no other host uses this node name.</source>
+            <translation>请检查 {0} 的数据目录是否已持久化，并确认没有其他主机使用此节点名称。</translation>
+        </message>
+        <message>
+            <source>Local ring address: {0} ({1})</source>
+            <translation>哈希环地址仅本地有效：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>Shared ring address: {0} ({1})</source>
+            <translation>哈希环地址重复：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>Requests for these instances in {0} are sent to {1}, which does not identify their hosts</source>
+            <translation>对 {0} 中这些实例的请求会发往 {1}，而该地址无法标识它们所在的主机</translation>
+        </message>
+        <message>
+            <source>Set instance_addr or instance_interface_names so that each instance registers a unique address that its peers can reach.</source>
+            <translation>请设置 instance_addr 或 instance_interface_names，使每个实例注册唯一且其他实例可访问的地址。</translation>
+        </message>
+        <message>
+            <source>Unhealthy ring instance: {0} (heartbeat stopped)</source>
+            <translation>哈希环实例不健康：{0}（心跳已停止）</translation>
+        </message>
+        <message>
+            <source>Last heartbeat: {0}</source>
+            <translation>最近一次心跳：{0}</translation>
+        </message>
+        <message>
+            <source>The node is alive in gossip, and other heartbeats advance</source>
+            <translation>该节点在 Gossip 中为存活状态，且其他实例的心跳仍在更新</translation>
+        </message>
+        <message>
+            <source>Check the log and the clock of {0}. Requests for its tokens can fail.</source>
+            <translation>请检查 {0} 的日志和时钟。落在其 token 上的请求可能失败。</translation>
+        </message>
+        <message>
+            <source>Gossip does not list the node as alive</source>
+            <translation>Gossip 未将该节点列为存活</translation>
+        </message>
+        <message>
+            <source>Check whether {0} is still running. If it is permanently gone, select Forget on the ring page. Until then, requests for its tokens can fail.</source>
+            <translation>请检查 {0} 是否仍在运行。如果它已永久下线，请在哈希环（ring）页面上选择“Forget”。在此之前，落在其 token 上的请求可能失败。</translation>
+        </message>
+        <message>
+            <source>Unhealthy ring instance: {0} (stuck in {1})</source>
+            <translation>哈希环实例不健康：{0}（卡在 {1} 状态）</translation>
+        </message>
+        <message>
+            <source>Ring instance not active: {0} ({1})</source>
+            <translation>哈希环实例未处于活动状态：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>The instance is {0} in {1} and receives no writes</source>
+            <translation>该实例在 {1} 中处于 {0} 状态，不接收写入</translation>
+        </message>
+        <message>
+            <source>Check the log of {0} for a startup or shutdown that does not finish.</source>
+            <translation>请检查 {0} 的日志，确认启动或关闭过程是否一直未完成。</translation>
+        </message>
+        <message numerus="yes">
+            <source>The instance is {0} in {1} and owns {2} tokens</source>
+            <translation>
+                <numerusform>该实例在 {1} 中处于 {0} 状态，拥有 {2} 个 token</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Fewer {0} servers than expected in {1}</source>
+            <translation>{1} 中的 {0} 服务器少于预期</translation>
+        </message>
+        <message>
+            <source>The servers may still be running behind a failed link</source>
+            <translation>这些服务器可能仍在运行，只是链路已中断</translation>
+        </message>
+        <message>
+            <source>There is no quorum unless the servers left gracefully or were removed one at a time</source>
+            <translation>除非这些服务器是正常离开或被逐台移除的，否则已达不到法定人数</translation>
+        </message>
+        <message>
+            <source>The quorum survives no further server failure</source>
+            <translation>再有任何一台服务器故障，就会失去法定人数</translation>
+        </message>
+        <message>
+            <source>A new cluster elects no leader until all servers have joined</source>
+            <translation>在所有服务器加入之前，新集群不会选举 leader</translation>
+        </message>
+        <message>
+            <source>Check why the servers are missing, and restore or replace them. To list the voters, run: {0}</source>
+            <translation>请检查这些服务器缺失的原因，并将其恢复或替换。如需列出有投票权的服务器，请运行：{0}</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} servers lost in {1}: {2}</source>
+            <translation>
+                <numerusform>{1} 中的 {0} 服务器失联：{2}</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>The quorum survives {0} more server failures</source>
+            <translation>
+                <numerusform>即使再有 {0} 台服务器故障，仍可维持法定人数</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>These agents have a leave intent that {0} never received and therefore never refuted</source>
+            <translation>这些 agent 存有一条离开意图，而 {0} 从未收到，因此也从未反驳</translation>
+        </message>
+        <message>
+            <source>Key mismatch: different primary key on {0}</source>
+            <translation>密钥不一致：{0} 使用不同的主密钥</translation>
+        </message>
+        <message>
+            <source>Complete the key rotation if one is in progress. Do not remove a key while a node uses it.</source>
+            <translation>如果正在轮换密钥，请完成轮换。请勿移除仍有节点在使用的密钥。</translation>
+        </message>
+        <message>
+            <source>Install the same keys on {0} and the other nodes. Do not remove a node that is still running.</source>
+            <translation>请在 {0} 和其他节点上安装相同的密钥。请勿移除仍在运行的节点。</translation>
+        </message>
+        <message>
+            <source>The node at {0} is running, but it encrypts with a key that is not configured. The configured keys work for other nodes.</source>
+            <translation>{0} 上的节点正在运行，但其加密所用的密钥未在 Swimscope 中配置。已配置的密钥可用于其他节点。</translation>
+        </message>
+        <message>
+            <source>Check the node&apos;s keyring, and install the cluster&apos;s key if it is missing. During a key rotation, also add the new key to Swimscope.</source>
+            <translation>请检查该节点的密钥环，如果缺少集群的密钥，请安装。轮换密钥期间，还需将新密钥添加到 Swimscope。</translation>
+        </message>
+        <message>
+            <source>Key mismatch: unknown gossip key on {0}</source>
+            <translation>密钥不一致：{0} 使用未知的 Gossip 密钥</translation>
+        </message>
+        <message>
+            <source>Key order mismatch: {0} uses key #1, the cluster key #{1}</source>
+            <translation>密钥顺序不一致：{0} 使用第 1 个密钥，集群使用第 {1} 个</translation>
+        </message>
+        <message>
+            <source>Remove --label if the cluster uses none. Otherwise set the cluster&apos;s label on this node.</source>
+            <translation>如果集群不使用标签（label），请去掉 --label；否则请在该节点上设置集群的标签。</translation>
+        </message>
+        <message>
+            <source>Set --label to the node&apos;s -memberlist.cluster-label. All nodes of a cluster need the same label.</source>
+            <translation>请将 --label 设为该节点的 -memberlist.cluster-label 值。集群中所有节点的标签（label）必须相同。</translation>
+        </message>
+        <message>
+            <source>Set --label to the label that the node was started with. All nodes of a cluster need the same label.</source>
+            <translation>请将 --label 设为该节点启动时使用的标签（label）。集群中所有节点的标签必须相同。</translation>
+        </message>
+        <message>
+            <source>Label mismatch: cannot poll {0}</source>
+            <translation>标签（label）不一致：无法轮询 {0}</translation>
+        </message>
+        <message>
+            <source>Set --key or --key-file to the cluster&apos;s gossip key. The cluster is partway through enabling encryption.</source>
+            <translation>请通过 --key 或 --key-file 指定集群的 Gossip 密钥。该集群尚未完全启用加密。</translation>
+        </message>
+        <message>
+            <source>Set --key or --key-file to the cluster&apos;s gossip key. In Consul, Nomad and Serf, this is the &apos;encrypt&apos; setting.</source>
+            <translation>请通过 --key 或 --key-file 指定集群的 Gossip 密钥。在 Consul、Nomad 和 Serf 中即“encrypt”配置项。</translation>
+        </message>
+        <message>
+            <source>No gossip key configured: cannot poll {0}</source>
+            <translation>未配置 Gossip 密钥：无法轮询 {0}</translation>
+        </message>
+        <message>
+            <source>Cluster not encrypted although a gossip key is configured</source>
+            <translation>已配置 Gossip 密钥，但集群未加密</translation>
+        </message>
+        <message>
+            <source>Check that this is the intended cluster. Enable encryption on its nodes, or connect without a gossip key.</source>
+            <translation>请检查所连接的是否为目标集群。请在其节点上启用加密，或不带 Gossip 密钥连接。</translation>
+        </message>
+        <message>
+            <source>Encryption partly enabled: only on {0}</source>
+            <translation>加密仅部分启用：只有 {0} 已启用</translation>
+        </message>
+        <message>
+            <source>Encryption partly enabled: plaintext from {0}</source>
+            <translation>加密仅部分启用：{0} 发送明文</translation>
+        </message>
+        <message>
+            <source>Install the gossip key on all nodes, then enable outgoing and finally incoming verification.</source>
+            <translation>请先在所有节点上安装 Gossip 密钥，再启用出站校验，最后启用入站校验。</translation>
+        </message>
+        <message>
+            <source>Install the gossip key on all nodes or on none. Set --key to poll the encrypted nodes.</source>
+            <translation>请在所有节点上都安装 Gossip 密钥，或都不安装。如需轮询已加密的节点，请设置 --key。</translation>
+        </message>
+        <message>
+            <source>Finish enabling encryption on the cluster. Observe mode can poll the node meanwhile.</source>
+            <translation>请在集群上完成加密的启用。在此期间，可使用观察模式轮询该节点。</translation>
+        </message>
+        <message>
+            <source>Timing mismatch: {0} uses {1} timing, most nodes use {2}</source>
+            <translation>时间参数不一致：{0} 使用 {1} 预设，多数节点使用 {2} 预设</translation>
+        </message>
+        <message>
+            <source>Low probe rate: {0}</source>
+            <translation>探测频率偏低：{0}</translation>
+        </message>
+        <message>
+            <source>Probes in {0}: {1} (cluster median: {2})</source>
+            <translation>{0}内的探测次数：{1}（集群中位数为 {2}）</translation>
+        </message>
+        <message>
+            <source>Different protocol version on {0}</source>
+            <translation>{0} 使用不同的协议版本</translation>
+        </message>
+        <message>
+            <source>Upgrade or reconfigure the incompatible node. All joins and push/pull syncs fail until then, or until a dead node is reaped.</source>
+            <translation>请升级或重新配置不兼容的节点。在此之前，所有加入和推拉同步都会失败；如果该节点已失效，则失败会持续到它被清除为止。</translation>
+        </message>
+        <message>
+            <source>Push/pull rejected: incompatible protocol versions</source>
+            <translation>推拉同步被拒绝：协议版本不兼容</translation>
+        </message>
+        <message>
+            <source>Set --key to the current gossip key, which &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows. If the key is right, set --label: a node that has a label and skips the inbound label check fails in the same way.</source>
+            <translation>请将 --key 设为当前的 Gossip 密钥，可通过“serf keys -list”或“consul keyring -list”查看。如果密钥正确，请设置 --label：节点设有标签（label）且跳过入站标签检查时，也会出现同样的错误。</translation>
+        </message>
+        <message>
+            <source>Set --key to the current gossip key, which &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows.</source>
+            <translation>请将 --key 设为当前的 Gossip 密钥，可通过“serf keys -list”或“consul keyring -list”查看。</translation>
+        </message>
+        <message>
+            <source>Wrong gossip key: cannot poll {0}</source>
+            <translation>Gossip 密钥错误：无法轮询 {0}</translation>
+        </message>
+        <message>
+            <source>HTTP server at the gossip address of {0}</source>
+            <translation>{0} 的 Gossip 地址上运行的是 HTTP 服务器</translation>
+        </message>
+        <message>
+            <source>Unknown protocol at the gossip address of {0}</source>
+            <translation>{0} 的 Gossip 地址上使用的是未知协议</translation>
+        </message>
+        <message>
+            <source>{0} Swimscope cannot observe nodes that use TLS for gossip, and neither can peers without TLS.</source>
+            <translation>{0}Swimscope 无法观察通过 TLS 传输 Gossip 的节点，未启用 TLS 的节点也无法与其通信。</translation>
+        </message>
+        <message>
+            <source>TLS server at the gossip address of {0}</source>
+            <translation>{0} 的 Gossip 地址上运行的是 TLS 服务器</translation>
+        </message>
+        <message>
+            <source>Mixed IP versions: peers cannot reach {0} over IPv{1}</source>
+            <translation>IP 版本混用：其他节点无法通过 IPv{1} 访问 {0}</translation>
+        </message>
+        <message>
+            <source>Set advertise addresses of one IP version on all nodes, or check that every host has IPv{0} connectivity.</source>
+            <translation>请为所有节点设置同一 IP 版本的通告地址，或确认每台主机都具备 IPv{0} 连通性。</translation>
+        </message>
+        <message>
+            <source>No IPv{0} route from this host to {1}</source>
+            <translation>本机没有到 {1} 的 IPv{0} 路由</translation>
+        </message>
+        <message>
+            <source>Check the IPv{0} connectivity of this host and of the other nodes. If they lack it, set advertise addresses of one IP version on all nodes. A peer that cannot send a probe may keep listing a node as alive.</source>
+            <translation>请检查本机及其他节点的 IPv{0} 连通性。如果不通，请为所有节点设置同一 IP 版本的通告地址。无法发出探测的节点可能会一直将目标节点列为存活。</translation>
+        </message>
+        <message>
+            <source>{0} advertises {1}</source>
+            <translation>{0} 通告的地址是 {1}</translation>
+        </message>
+        <message>
+            <source>Host-local advertise address: {0} ({1})</source>
+            <translation>通告地址仅在主机内有效：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>Many hosts have this address, for example on a container bridge, so traffic to it does not leave the sender&apos;s host</source>
+            <translation>许多主机都有此地址（例如在容器网桥上），因此发往该地址的流量不会离开发送方主机</translation>
+        </message>
+        <message>
+            <source>Unreachable advertise address: {0} ({1})</source>
+            <translation>通告地址不可达：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>The node at {0} advertises {1}, but does not respond there.</source>
+            <translation>{0} 上的节点通告的地址是 {1}，但在该地址上没有响应。</translation>
+        </message>
+        <message>
+            <source>Check the node&apos;s advertise address. Peers send all traffic to that address, so they must be able to reach it.</source>
+            <translation>请检查该节点的通告地址。其他节点会将所有流量发往该地址，因此该地址必须对它们可达。</translation>
+        </message>
+        <message>
+            <source>A comparison of the advertise address with the addresses of the node&apos;s host</source>
+            <translation>对比通告地址与节点所在主机的地址</translation>
+        </message>
+        <message>
+            <source>Consecutive pings came from {0}, but the node advertises {1}</source>
+            <translation>连续多个 ping 来自 {0}，但该节点通告的地址是 {1}</translation>
+        </message>
+        <message>
+            <source>Check the advertise address of {0} and any NAT in front of the node. Peers send their responses to the advertised address.</source>
+            <translation>请检查 {0} 的通告地址及该节点前方的 NAT。其他节点会将响应发往通告的地址。</translation>
+        </message>
+        <message>
+            <source>The node at {0} advertises {1}, but this host cannot reach the cluster&apos;s advertised addresses.</source>
+            <translation>{0} 上的节点通告的地址是 {1}，但本机无法访问集群的通告地址。</translation>
+        </message>
+        <message>
+            <source>Check the advertise addresses, unless you connect through NAT or a port forward. To examine the other nodes, run Swimscope in the cluster&apos;s network.</source>
+            <translation>如果不是通过 NAT 或端口转发连接，请检查通告地址。如需检查其他节点，请在集群所在的网络中运行 Swimscope。</translation>
+        </message>
+        <message>
+            <source>Duplicate address: {0} is used by {1}</source>
+            <translation>地址重复：{0} 被 {1} 共用</translation>
+        </message>
+        <message>
+            <source>These nodes are running at the same time and advertise the same address</source>
+            <translation>这些节点同时运行，且通告了相同的地址</translation>
+        </message>
+        <message>
+            <source>Set a unique address and advertise address on each host. Do not remove the nodes, because they are still running.</source>
+            <translation>请为每台主机设置唯一的地址和通告地址。这些节点仍在运行，请勿移除。</translation>
+        </message>
+        <message>
+            <source>The names that respond at the address in further polls</source>
+            <translation>后续轮询中在该地址响应的节点名称</translation>
+        </message>
+        <message>
+            <source>Duplicate node name: {0} at {1} and {2}</source>
+            <translation>节点名称重复：{0} 同时位于 {1} 和 {2}</translation>
+        </message>
+        <message>
+            <source>{0}: gossip from {1}</source>
+            <translation>{0}：来自 {1} 的 Gossip</translation>
+        </message>
+        <message>
+            <source>Peers still list a dead node with this name at another address</source>
+            <translation>其他节点仍列有一个位于另一地址的同名失效节点</translation>
+        </message>
+        <message>
+            <source>Load balancer: {0}</source>
+            <translation>负载均衡器：{0}</translation>
+        </message>
+        <message>
+            <source>Nodes that respond at this address but advertise another: {0}</source>
+            <translation>在此地址响应但通告其他地址的节点：{0}</translation>
+        </message>
+        <message>
+            <source>Use this address only as a seed. Connect to each node at its own address to be sure which node responds.</source>
+            <translation>请仅将此地址用作种子。请通过各节点自身的地址连接，以确定响应的是哪个节点。</translation>
+        </message>
+        <message>
+            <source>Two clusters merged: {0} nodes in a {1} cluster</source>
+            <translation>两个集群已合并：{1} 集群中出现 {0} 节点</translation>
+        </message>
+        <message>
+            <source>Set the same organizations on replicas that should work together. Run Grafana and Prometheus Alertmanagers in separate clusters, because they never share state. Until then, each group sends its own copy of every notification.</source>
+            <translation>请为需要协同工作的副本配置相同的组织。Grafana 与 Prometheus 的 Alertmanager 从不共享状态，请将它们放在不同的集群中。在此之前，每组副本都会各自发送全部通知。</translation>
+        </message>
+        <message>
+            <source>Two clusters merged</source>
+            <translation>两个集群已合并</translation>
+        </message>
+        <message>
+            <source>Possible cluster merge at a reused address</source>
+            <translation>地址被重复使用，集群可能已合并</translation>
+        </message>
+        <message>
+            <source>The sequence numbers of their pings show that they had peers before they joined</source>
+            <translation>新节点的 ping 序号表明，它们在加入之前已与别的节点组成集群</translation>
+        </message>
+        <message>
+            <source>The logs of the node</source>
+            <translation>该节点的日志</translation>
+        </message>
+        <message>
+            <source>host down or unreachable</source>
+            <translation>主机宕机或不可达</translation>
+        </message>
+        <message>
+            <source>Node failed: {0} ({1})</source>
+            <translation>节点故障：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>Node down: {0} ({1})</source>
+            <translation>节点宕机：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>Check that the host of {0} is up and reachable. A host failure and a lost network connection cannot be told apart from here.</source>
+            <translation>请检查 {0} 所在主机是否正在运行且可访问。从本机无法区分主机故障与网络中断。</translation>
+        </message>
+        <message>
+            <source>Restart {0} unless it is already starting. Do not remove it yet, because some nodes may still list it as alive or suspect.</source>
+            <translation>如果 {0} 尚未开始启动，请将其重启。可能仍有节点将其列为存活或可疑，暂时不要移除。</translation>
+        </message>
+        <message>
+            <source>Restart {0} with its data directory. Do not remove it while the servers have no quorum.</source>
+            <translation>请使用原有的数据目录重启 {0}。服务器未达到法定人数时，请勿移除该节点。</translation>
+        </message>
+        <message>
+            <source>A connection to the node, and the reports of its peers</source>
+            <translation>连接该节点的结果，以及其他节点的报告</translation>
+        </message>
+        <message>
+            <source>False suspicions: {0} suspects healthy peers</source>
+            <translation>误判：{0} 怀疑健康的节点</translation>
+        </message>
+        <message>
+            <source>This node raised most of the false suspicions in the cluster</source>
+            <translation>集群中的大部分错误怀疑由该节点发起</translation>
+        </message>
+        <message>
+            <source>Check {0} for CPU overload, a full receive buffer, packet loss or a short probe timeout. Any of these can make it suspect healthy peers.</source>
+            <translation>请检查 {0} 是否存在 CPU 过载、接收缓冲区已满、丢包或探测超时过短的问题。这些情况都可能使它怀疑健康的节点。</translation>
+        </message>
+        <message>
+            <source>Origin of further suspicions</source>
+            <translation>后续怀疑的发起方</translation>
+        </message>
+        <message>
+            <source>The node acks small and large UDP pings but sends no data on TCP connections</source>
+            <translation>该节点对大小 UDP ping 均有应答，但在 TCP 连接上不发送任何数据</translation>
+        </message>
+        <message>
+            <source>Ping series and padded pings to the node</source>
+            <translation>向该节点发送连续 ping 和带填充的 ping</translation>
+        </message>
+        <message>
+            <source>The node acks TCP pings but neither returns its member list nor acks UDP pings</source>
+            <translation>该节点应答 TCP ping，但既不返回成员表，也不应答 UDP ping</translation>
+        </message>
+        <message>
+            <source>Thread dump of the process</source>
+            <translation>该进程的线程转储</translation>
+        </message>
+        <message>
+            <source>Node hung: {0} (accepts TCP connections, no response)</source>
+            <translation>节点挂起：{0}（接受 TCP 连接，但不响应）</translation>
+        </message>
+        <message>
+            <source>Ping series to the node, and its state on its peers</source>
+            <translation>向该节点发送连续 ping，并查看其他节点记录的该节点状态</translation>
+        </message>
+        <message>
+            <source>Restart {0} to rejoin the cluster, or stop its process.</source>
+            <translation>请重启 {0} 使其重新加入集群，或停止其进程。</translation>
+        </message>
+        <message>
+            <source>Check that autoscaling or a rollout replaced these nodes. The cluster reaps the old names automatically. To avoid failed entries, stop nodes with a graceful leave.</source>
+            <translation>请检查这些节点是否因自动扩缩容或发布而被替换。集群会自动清除旧名称。为避免留下故障条目，停止节点时请让其正常离开。</translation>
+        </message>
+        <message>
+            <source>{0} has taken the address of {1}</source>
+            <translation>{0} 已接管 {1} 的地址</translation>
+        </message>
+        <message>
+            <source>{0} joined at about the time when {1} went down</source>
+            <translation>{0} 大约在 {1} 宕机时加入</translation>
+        </message>
+        <message numerus="yes">
+            <source>Nodes replaced: {0}</source>
+            <translation>
+                <numerusform>节点已被替换：{0}</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Restarted</source>
+            <translation>已重启</translation>
+        </message>
+        <message>
+            <source>Check the logs of the restarted nodes unless the restart was planned.</source>
+            <translation>如果这不是计划内的重启，请检查已重启节点的日志。</translation>
+        </message>
+        <message>
+            <source>Rolling restart: waiting for {0}</source>
+            <translation>滚动重启：正在等待 {0}</translation>
+        </message>
+        <message>
+            <source>Check the host and logs of {0} unless the restart is planned. A node is reported as dead once it has been down twice as long as the earlier restarts took.</source>
+            <translation>如果这不是计划内的重启，请检查 {0} 的主机和日志。节点停机时间达到先前重启耗时的两倍时，将被报告为失效。</translation>
+        </message>
+        <message>
+            <source>The return of the node</source>
+            <translation>该节点是否恢复</translation>
+        </message>
+        <message numerus="yes">
+            <source>Nodes restarted: {0}</source>
+            <translation>
+                <numerusform>节点已重启：{0}</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Stale incarnation: {0} is running but is marked dead</source>
+            <translation>incarnation 过期：{0} 正在运行，却被标记为失效</translation>
+        </message>
+        <message>
+            <source>Other member views: {0} dead, {1} left, {2} not listed</source>
+            <translation>其他成员视图：{0} 个列为失效，{1} 个列为已离开，{2} 个未列出</translation>
+        </message>
+        <message>
+            <source>A push/pull can revive the entry on nodes that have reaped it</source>
+            <translation>推拉同步可能使该条目在已将其清除的节点上复活</translation>
+        </message>
+        <message>
+            <source>Check why gossip does not reach {0}. Removing {1} on other nodes has no lasting effect while any node lists it as alive.</source>
+            <translation>请检查 {0} 为何收不到 Gossip。只要还有节点将 {1} 列为存活，在其他节点上移除它就不会持久生效。</translation>
+        </message>
+        <message>
+            <source>Stale entry: {0} was not reaped by {1}</source>
+            <translation>过期条目：{1} 尚未清除 {0}</translation>
+        </message>
+        <message>
+            <source>Agents keep trying to reconnect to a failed node and would readmit it</source>
+            <translation>agent 会不断尝试重连故障节点，并会重新接纳它</translation>
+        </message>
+        <message>
+            <source>The agents retry failed nodes and merge by themselves once the network works.</source>
+            <translation>agent 会重试连接故障节点，网络恢复后将自动合并。</translation>
+        </message>
+        <message>
+            <source>memberlist does not retry dead nodes. Unless the application rejoins periodically, join the nodes again once the network works.</source>
+            <translation>memberlist 不会重试连接失效节点。如果应用不会定期重新加入，请在网络恢复后让这些节点重新加入。</translation>
+        </message>
+        <message>
+            <source>Node isolated: {0} (running, but cut off from its peers)</source>
+            <translation>节点被隔离：{0}（正在运行，但与其他节点断开）</translation>
+        </message>
+        <message>
+            <source>{0} responds to Swimscope, but its peers suspect it</source>
+            <translation>{0} 能响应 Swimscope，但被其他节点怀疑</translation>
+        </message>
+        <message>
+            <source>Check the join addresses of {0} and the network between the node and its peers. Do not remove the node. {1}</source>
+            <translation>请检查 {0} 的加入地址，以及该节点与其他节点之间的网络。请勿移除该节点。{1}</translation>
+        </message>
+        <message>
+            <source>Check the network between {0} and its peers, for both TCP and UDP. Do not remove the node. {1}</source>
+            <translation>请检查 {0} 与其他节点之间的网络，TCP 和 UDP 均需检查。请勿移除该节点。{1}</translation>
+        </message>
+        <message>
+            <source>The node at {0} lists no other node as alive.</source>
+            <translation>{0} 上的节点未将任何其他节点列为存活。</translation>
+        </message>
+        <message>
+            <source>Check whether its peers are running and whether the node can reach them.</source>
+            <translation>请检查其他节点是否正在运行，以及该节点能否访问它们。</translation>
+        </message>
+        <message>
+            <source>The node at {0} lists only itself.</source>
+            <translation>{0} 上的节点只列出了自身。</translation>
+        </message>
+        <message>
+            <source>Check the node&apos;s join addresses and its log, unless it is meant to run alone.</source>
+            <translation>如果该节点并非有意单独运行，请检查其加入地址和日志。</translation>
+        </message>
+        <message>
+            <source>Indirect probes to and from the node</source>
+            <translation>该节点的双向间接探测</translation>
+        </message>
+        <message>
+            <source>The links were not tested, because indirect probes need UDP</source>
+            <translation>间接探测需要 UDP，因此未测试这些链路</translation>
+        </message>
+        <message>
+            <source>Check routing, firewalls and packet loss between these nodes. Do not remove any node.</source>
+            <translation>请检查这些节点之间的路由、防火墙和丢包情况。请勿移除任何节点。</translation>
+        </message>
+        <message>
+            <source>Links down: {0} cannot reach some of its peers</source>
+            <translation>链路中断：{0} 无法访问部分节点</translation>
+        </message>
+        <message>
+            <source>Unreachable peers: {0}</source>
+            <translation>不可达的节点：{0}</translation>
+        </message>
+        <message>
+            <source>Check the firewall and routes of {0} for these peers.</source>
+            <translation>请检查 {0} 上针对这些节点的防火墙规则和路由。</translation>
+        </message>
+        <message>
+            <source>Check firewalls and routing between {0} and {1}, starting with UDP. Other nodes relay their gossip and probes.</source>
+            <translation>请检查 {0} 与 {1} 之间的防火墙和路由，先从 UDP 查起。其他节点会转发它们的 Gossip 和探测。</translation>
+        </message>
+        <message>
+            <source>Check firewalls and routing from {0} to {1}.</source>
+            <translation>请检查从 {0} 到 {1} 的防火墙和路由。</translation>
+        </message>
+        <message>
+            <source>One-way tests of the link</source>
+            <translation>该链路的单向测试</translation>
+        </message>
+        <message>
+            <source>Packet loss between this host and the cluster</source>
+            <translation>本机与集群之间存在丢包</translation>
+        </message>
+        <message>
+            <source>{0} of {1} pings from this host to several nodes were lost</source>
+            <translation>本机发往多个节点的 {1} 个 ping 中丢失了 {0} 个</translation>
+        </message>
+        <message>
+            <source>{0} of {1} pings between nodes were lost</source>
+            <translation>节点之间的 {1} 个 ping 中丢失了 {0} 个</translation>
+        </message>
+        <message>
+            <source>Check this host&apos;s network, VPN and rate limits, or run Swimscope on a cluster host. The loss does not affect the traffic between the nodes.</source>
+            <translation>请检查本机的网络、VPN 和速率限制，或在集群内的主机上运行 Swimscope。此丢包不影响节点之间的流量。</translation>
+        </message>
+        <message>
+            <source>Ping series to several nodes, compared with the loss between nodes</source>
+            <translation>向多个节点发送连续 ping，并与节点之间的丢包情况对比</translation>
+        </message>
+        <message>
+            <source>MTU black hole: large packets to {0} are dropped</source>
+            <translation>MTU 黑洞：发往 {0} 的大数据包被丢弃</translation>
+        </message>
+        <message>
+            <source>Pings of up to {0} bytes (IP packet size) are acked, and larger pings are lost</source>
+            <translation>不超过 {0} 字节（IP 包大小）的 ping 有应答，更大的 ping 则会丢失</translation>
+        </message>
+        <message>
+            <source>Pings of 1,500 bytes reach other nodes</source>
+            <translation>1,500 字节的 ping 可以到达其他节点</translation>
+        </message>
+        <message>
+            <source>Check the MTU of the interfaces and tunnels on the path to {0}, and allow ICMP for path MTU discovery. Small probes still pass, so peers may list the node as alive.</source>
+            <translation>请检查通往 {0} 的路径上各接口和隧道的 MTU，并放行路径 MTU 发现所需的 ICMP。较小的探测包仍能通过，因此其他节点可能将该节点列为存活。</translation>
+        </message>
+        <message>
+            <source>MTU black hole between this host and the cluster</source>
+            <translation>本机与集群之间存在 MTU 黑洞</translation>
+        </message>
+        <message>
+            <source>Check the MTU of this host&apos;s interface and VPN, and allow ICMP for path MTU discovery. Packet sizes between the nodes were not tested.</source>
+            <translation>请检查本机网络接口和 VPN 的 MTU，并放行路径 MTU 发现所需的 ICMP。未测试节点之间可通过的数据包大小。</translation>
+        </message>
+        <message>
+            <source>Pings to {0} are lost above {1} bytes (IP packet size)</source>
+            <translation>发往 {0} 的 ping 超过 {1} 字节（IP 包大小）即丢失</translation>
+        </message>
+        <message>
+            <source>Packets above {1} bytes from this host to {0} are dropped.</source>
+            <translation>本机发往 {0} 的数据包超过 {1} 字节即被丢弃。</translation>
+        </message>
+        <message>
+            <source>Check the MTU of the interfaces, VPNs and tunnels at both ends, and allow ICMP for path MTU discovery.</source>
+            <translation>请检查两端的接口、VPN 和隧道的 MTU，并放行路径 MTU 发现所需的 ICMP。</translation>
+        </message>
+        <message>
+            <source>Large pings in both directions</source>
+            <translation>双向发送大包 ping</translation>
+        </message>
+        <message>
+            <source>Packet loss throughout the cluster network</source>
+            <translation>整个集群网络存在丢包</translation>
+        </message>
+        <message>
+            <source>Check the switches, overlay network and rate limits that all nodes share. No single node is at fault.</source>
+            <translation>请检查所有节点共用的交换机、Overlay 网络和速率限制。问题不在任何单个节点。</translation>
+        </message>
+        <message>
+            <source>{0} of {1} pings from this host were lost, compared with {2} of {3} to other nodes</source>
+            <translation>本机发出的 {1} 个 ping 中丢失了 {0} 个，而发往其他节点的 {3} 个中丢失了 {2} 个</translation>
+        </message>
+        <message>
+            <source>Check the network interface, link, load and rate limits of {0}. Packet loss causes peers to suspect the node intermittently.</source>
+            <translation>请检查 {0} 的网卡、链路、负载和速率限制。丢包会导致其他节点间歇性地怀疑该节点。</translation>
+        </message>
+        <message>
+            <source>{0} of {1} pings from the node to its peers were lost</source>
+            <translation>该节点发往其他节点的 {1} 个 ping 中丢失了 {0} 个</translation>
+        </message>
+        <message>
+            <source>UDP packets between this host and {0} are lost intermittently.</source>
+            <translation>本机与 {0} 之间的 UDP 数据包间歇性丢失。</translation>
+        </message>
+        <message>
+            <source>Check the links and rate limits at both ends. Run &apos;status&apos; to compare the node with other nodes, because the loss may be on this host&apos;s link.</source>
+            <translation>请检查两端的链路和速率限制。丢包也可能发生在本机的链路上，请运行“status”将该节点与其他节点对比。</translation>
+        </message>
+        <message>
+            <source>High UDP packet loss: {0} (between the node and its peers)</source>
+            <translation>UDP 丢包率偏高：{0}（该节点与其他节点之间）</translation>
+        </message>
+        <message>
+            <source>Check the network and rate limits between {0} and its peers.</source>
+            <translation>请检查 {0} 与其他节点之间的网络和速率限制。</translation>
+        </message>
+        <message>
+            <source>Loss in a ping series, compared with other nodes</source>
+            <translation>连续 ping 的丢包情况与其他节点的对比</translation>
+        </message>
+        <message>
+            <source>{0} groups</source>
+            <translation>{0} 组</translation>
+        </message>
+        <message>
+            <source>Partial partition: {0}, bridged by the local node</source>
+            <translation>部分网络分区：{0}，由本地节点桥接</translation>
+        </message>
+        <message>
+            <source>Partial partition: {0}, bridged by {1}</source>
+            <translation>部分网络分区：{0}，由 {1} 桥接</translation>
+        </message>
+        <message>
+            <source>Check routing and firewalls between the groups. Do not remove any node.</source>
+            <translation>请检查各组之间的路由和防火墙。请勿移除任何节点。</translation>
+        </message>
+        <message>
+            <source>Nodes that reach several groups: {0}</source>
+            <translation>能访问多个组的节点：{0}</translation>
+        </message>
+        <message>
+            <source>Only the local node reaches several groups. They will separate when it leaves.</source>
+            <translation>只有本地节点能访问多个组。本地节点离开后，各组将彼此断开。</translation>
+        </message>
+        <message>
+            <source>The local node also reaches several groups</source>
+            <translation>本地节点也能访问多个组</translation>
+        </message>
+        <message>
+            <source>Indirect probes succeed within the groups and fail between them</source>
+            <translation>间接探测在组内成功，在组间失败</translation>
+        </message>
+        <message>
+            <source>A bridge relays suspicions and refutations, so nodes can flap</source>
+            <translation>桥接节点会转发怀疑和反驳消息，因此节点状态可能抖动</translation>
+        </message>
+        <message>
+            <source>Indirect probes between all groups</source>
+            <translation>所有组之间的间接探测</translation>
+        </message>
+        <message>
+            <source>Check the join addresses of these nodes. If the groups belong to one cluster, join a node of each group to another group. Otherwise connect to each cluster separately.</source>
+            <translation>请检查这些节点的加入地址。如果各组属于同一个集群，请让每组的一个节点加入另一组；否则请分别连接每个集群。</translation>
+        </message>
+        <message>
+            <source>Check the join addresses of these nodes. If the groups belong to one cluster, run &quot;{0}&quot; on a node outside group 1. Otherwise connect to each cluster separately.</source>
+            <translation>请检查这些节点的加入地址。如果各组属于同一个集群，请在第 1 组以外的节点上运行“{0}”；否则请分别连接每个集群。</translation>
+        </message>
+        <message>
+            <source>Disjoint member lists: {0} groups ({1} nodes)</source>
+            <translation>成员表互不相交：{0} 组（{1} 个节点）</translation>
+        </message>
+        <message>
+            <source>The groups never joined each other, or were separated before monitoring began</source>
+            <translation>各组从未相互加入，或在监控开始前就已分离</translation>
+        </message>
+        <message>
+            <source>Network partition: {0} ({1} nodes)</source>
+            <translation>网络分区：{0}（{1} 个节点）</translation>
+        </message>
+        <message>
+            <source>Check routing and firewalls between the groups. {0}</source>
+            <translation>请检查各组之间的路由和防火墙。{0}</translation>
+        </message>
+        <message>
+            <source>All groups respond to Swimscope, but each group reports the other groups as suspect or dead, or has reaped them</source>
+            <translation>各组均能响应 Swimscope，但每组都将其他组报告为可疑或失效，或已将其清除</translation>
+        </message>
+        <message>
+            <source>Member lists and indirect probes from both sides</source>
+            <translation>两侧的成员表和间接探测</translation>
+        </message>
+        <message>
+            <source>Slow link between {0} and {1}</source>
+            <translation>{0} 与 {1} 之间链路缓慢</translation>
+        </message>
+        <message>
+            <source>Lowest recent RTT: {0}</source>
+            <translation>近期最低 RTT：{0}</translation>
+        </message>
+        <message>
+            <source>The detour is much faster through {0}</source>
+            <translation>经 {0} 绕行要快得多</translation>
+        </message>
+        <message>
+            <source>Check the path between these nodes for suboptimal routing or a saturated link.</source>
+            <translation>请检查这两个节点之间的路径是否存在绕路或链路饱和。</translation>
+        </message>
+        <message>
+            <source>Inaccurate Serf coordinates: {0} and {1}</source>
+            <translation>Serf 坐标不准确：{0} 与 {1}</translation>
+        </message>
+        <message>
+            <source>RTT {0}, estimated {1}</source>
+            <translation>RTT 为 {0}，估算为 {1}</translation>
+        </message>
+        <message>
+            <source>High latency: {0} (to all of its peers)</source>
+            <translation>延迟偏高：{0}（到所有其他节点）</translation>
+        </message>
+        <message>
+            <source>RTT to the nearest peer: {0}, typically {1}</source>
+            <translation>到最近节点的 RTT 为 {0}，集群中位数为 {1}</translation>
+        </message>
+        <message>
+            <source>Slow node: RTT to {0} exceeds the probe timeout</source>
+            <translation>节点响应缓慢：到 {0} 的 RTT 超过探测超时时间</translation>
+        </message>
+        <message>
+            <source>RTT from this host is {0}, compared with {1} to other nodes</source>
+            <translation>本机到该节点的 RTT 为 {0}，而到其他节点为 {1}</translation>
+        </message>
+        <message>
+            <source>The probe timeout is about {0}</source>
+            <translation>探测超时时间约为 {0}</translation>
+        </message>
+        <message>
+            <source>Check the network path to {0} and its load. If the node is in a distant site, use a WAN pool or a longer probe timeout.</source>
+            <translation>请检查通往 {0} 的网络路径及该节点的负载。如果该节点位于较远的站点，请使用 WAN 池或延长探测超时时间。</translation>
+        </message>
+        <message>
+            <source>The node at {0} responds after {1}, which exceeds the default LAN probe timeout of {2}.</source>
+            <translation>{0} 上的节点响应耗时 {1}，超过了默认的 LAN 探测超时时间（{2}）。</translation>
+        </message>
+        <message>
+            <source>Check the node&apos;s load and the network path to it. Run &apos;status&apos; to compare it with other nodes, because the delay may be on this host&apos;s link.</source>
+            <translation>请检查该节点的负载及通往它的网络路径。延迟也可能来自本机的链路，请运行“status”将该节点与其他节点对比。</translation>
+        </message>
+        <message>
+            <source>RTT of a ping series, compared with other nodes</source>
+            <translation>连续 ping 的 RTT 与其他节点的对比</translation>
+        </message>
+        <message>
+            <source>Node stalls: {0} pauses repeatedly</source>
+            <translation>节点停顿：{0} 反复暂停</translation>
+        </message>
+        <message>
+            <source>Acks were delayed by up to {0} and then arrived in a burst</source>
+            <translation>应答最多延迟了 {0}，随后集中到达</translation>
+        </message>
+        <message>
+            <source>RTT between the stalls is {0}</source>
+            <translation>未停顿时的 RTT 为 {0}</translation>
+        </message>
+        <message>
+            <source>Check {0} for CPU throttling, swapping, garbage collection pauses and CPU steal. Peers suspect a node that stalls for longer than a probe interval.</source>
+            <translation>请检查 {0} 是否存在 CPU 限流、内存交换、垃圾回收停顿或 CPU 窃取（steal）。节点停顿超过一个探测间隔，就会被其他节点怀疑。</translation>
+        </message>
+        <message>
+            <source>The node at {0} pauses repeatedly and then acks pings in a burst.</source>
+            <translation>{0} 上的节点反复停顿，随后集中应答 ping。</translation>
+        </message>
+        <message>
+            <source>Check the node for CPU throttling, swapping, garbage collection pauses and CPU steal.</source>
+            <translation>请检查该节点是否存在 CPU 限流、内存交换、垃圾回收停顿或 CPU 窃取（steal）。</translation>
+        </message>
+        <message>
+            <source>Timing of the acks in a ping series</source>
+            <translation>连续 ping 中各应答的时序（Timing）</translation>
+        </message>
+        <message>
+            <source>The node acks UDP pings without loss, but TCP connections to it fail</source>
+            <translation>该节点应答 UDP ping 且无丢包，但无法与其建立 TCP 连接</translation>
+        </message>
+        <message>
+            <source>Allow TCP on the gossip port of {0}, and check for connection limits. Without push/pull over TCP, missed gossip is never repaired.</source>
+            <translation>请放行 {0} 的 Gossip 端口的 TCP，并检查是否有连接数限制。无法通过 TCP 推拉同步时，遗漏的 Gossip 永远无法补齐。</translation>
+        </message>
+        <message>
+            <source>Ping series to the node</source>
+            <translation>向该节点发送连续 ping</translation>
+        </message>
+        <message>
+            <source>The node returns its member list but acked no ping of a series</source>
+            <translation>该节点能返回成员表，但对连续发送的 ping 均未应答</translation>
+        </message>
+        <message>
+            <source>UDP between the nodes cannot be tested and may be blocked too</source>
+            <translation>无法测试节点之间的 UDP，它可能同样被阻断</translation>
+        </message>
+        <message>
+            <source>No suspicion follows, so the TCP fallback pings succeed</source>
+            <translation>随后并未出现怀疑，说明 TCP 后备 ping 是成功的</translation>
+        </message>
+        <message>
+            <source>UDP blocked between {0} and its peers</source>
+            <translation>{0} 与其他节点之间的 UDP 被阻断</translation>
+        </message>
+        <message>
+            <source>Check the firewall rules and connection tracking entries for UDP on the gossip port of {0}. Without UDP, gossip reaches the node only through push/pull.</source>
+            <translation>请检查 {0} 的 Gossip 端口上与 UDP 相关的防火墙规则和连接跟踪条目。UDP 不通时，该节点只能通过推拉同步获得 Gossip。</translation>
+        </message>
+        <message>
+            <source>UDP blocked between all nodes</source>
+            <translation>所有节点之间的 UDP 均被阻断</translation>
+        </message>
+        <message>
+            <source>UDP blocked between {0} groups of nodes</source>
+            <translation>{0} 组节点之间的 UDP 被阻断</translation>
+        </message>
+        <message>
+            <source>UDP blocked between groups of nodes: {0}</source>
+            <translation>各组节点之间的 UDP 被阻断：{0}</translation>
+        </message>
+        <message>
+            <source>Allow UDP on the gossip port between these nodes, in both directions. Without UDP, gossip spreads only through push/pull.</source>
+            <translation>请在这些节点之间双向放行 Gossip 端口的 UDP。UDP 不通时，Gossip 只能通过推拉同步传播。</translation>
+        </message>
+        <message>
+            <source>Ping series, and member lists after a failed probe</source>
+            <translation>连续 ping，以及探测失败后的成员表</translation>
+        </message>
+        <message>
+            <source>Several nodes flapping (repeatedly suspected, refute each time)</source>
+            <translation>多个节点状态抖动（反复被怀疑，每次都予以反驳）</translation>
+        </message>
+        <message>
+            <source>Check the load on {0} and UDP between that node and its peers. Probes are lost or answered too late.</source>
+            <translation>请检查 {0} 的负载，以及该节点与其他节点之间的 UDP 通信。探测包丢失或应答过晚。</translation>
+        </message>
+        <message>
+            <source>Node reported failed: {0} (not verified)</source>
+            <translation>节点被报告为故障：{0}（未经验证）</translation>
+        </message>
+        <message>
+            <source>Node reported dead: {0} (not verified)</source>
+            <translation>节点被报告为失效：{0}（未经验证）</translation>
+        </message>
+        <message>
+            <source>Check whether {0} is running. Swimscope has not reached its host, so the node may be down or cut off from its peers.</source>
+            <translation>请检查 {0} 是否正在运行。Swimscope 尚未访问到其主机，因此该节点可能已宕机，也可能与其他节点断开。</translation>
+        </message>
+        <message>
+            <source>Node keeps restarting: {0}</source>
+            <translation>节点反复重启：{0}</translation>
+        </message>
+        <message>
+            <source>Node stopped: {0} (crash, restart or leave)</source>
+            <translation>节点已停止：{0}（崩溃、重启或离开）</translation>
+        </message>
+        <message>
+            <source>Check the logs of {0} unless the exit was planned.</source>
+            <translation>如果这不是计划内的退出，请检查 {0} 的日志。</translation>
+        </message>
+        <message>
+            <source>Another node responds at the address of {0}</source>
+            <translation>在 {0} 的地址上响应的是另一个节点</translation>
+        </message>
+        <message>
+            <source>Node missing from member lists: {0}</source>
+            <translation>成员表中缺少节点：{0}</translation>
+        </message>
+        <message>
+            <source>Check for failing push/pull syncs, or an allowlist that rejects the address of {0}.</source>
+            <translation>请检查推拉同步是否失败，或允许列表是否拒绝了 {0} 的地址。</translation>
+        </message>
+        <message>
+            <source>Missing responses from {0}</source>
+            <translation>未收到 {0} 的部分响应</translation>
+        </message>
+        <message>
+            <source>Check the network between this host and {0}.</source>
+            <translation>请检查本机与 {0} 之间的网络。</translation>
+        </message>
+        <message>
+            <source>Probes between {0} and its peers fail</source>
+            <translation>{0} 与其他节点之间的探测失败</translation>
+        </message>
+        <message>
+            <source>Node marked down by some peers: {0}</source>
+            <translation>节点被部分节点标记为宕机：{0}</translation>
+        </message>
+        <message>
+            <source>Node suspected: {0}</source>
+            <translation>节点被怀疑：{0}</translation>
+        </message>
+        <message>
+            <source>Check the network between {0} and its peers, starting with UDP. The node is running and responds to Swimscope.</source>
+            <translation>请检查 {0} 与其他节点之间的网络，先从 UDP 查起。该节点正在运行，并能响应 Swimscope。</translation>
+        </message>
+        <message>
+            <source>Check that {0} is running and not overloaded.</source>
+            <translation>请检查 {0} 是否正在运行且未过载。</translation>
+        </message>
+        <message>
+            <source>Several running nodes are suspected by {0}</source>
+            <translation>多个运行中的节点被 {0} 怀疑</translation>
+        </message>
+        <message>
+            <source>Check the load on {0} and its connection to its peers.</source>
+            <translation>请检查 {0} 的负载及其与其他节点的连接。</translation>
+        </message>
+        <message>
+            <source>Outage or partition: several nodes failed together</source>
+            <translation>宕机或网络分区：多个节点同时故障</translation>
+        </message>
+        <message>
+            <source>Affected nodes: {0}</source>
+            <translation>受影响的节点：{0}</translation>
+        </message>
+        <message>
+            <source>Swimscope has not reached their hosts, so they may still be running</source>
+            <translation>Swimscope 尚未访问到这些节点的主机，因此它们可能仍在运行</translation>
+        </message>
+        <message>
+            <source>Check whether these hosts are up. If they are, check routing and firewalls between them and the rest of the cluster.</source>
+            <translation>请检查这些主机是否正在运行。如果是，请检查它们与集群其余节点之间的路由和防火墙。</translation>
+        </message>
+        <message>
+            <source>The node at {0} stops responding to pings at times.</source>
+            <translation>{0} 上的节点有时不响应 ping。</translation>
+        </message>
+        <message>
+            <source>{0} accepts TCP connections but does not return a member list.</source>
+            <translation>{0} 接受 TCP 连接，但不返回成员表。</translation>
+        </message>
+        <message>
+            <source>Check the log and load of the process and the network path to it. The cause is not confirmed.</source>
+            <translation>请检查该进程的日志、负载及通往它的网络路径。原因尚未确认。</translation>
+        </message>
+        <message>
+            <source>{0} responds over TCP but does not ack UDP pings</source>
+            <translation>{0} 通过 TCP 响应，但不应答 UDP ping</translation>
+        </message>
+        <message>
+            <source>{0} acks pings but does not return its member list</source>
+            <translation>{0} 应答 ping，但不返回成员表</translation>
+        </message>
+        <message>
+            <source>{0} accepts connections but does not return its member list</source>
+            <translation>{0} 接受连接，但不返回成员表</translation>
+        </message>
+        <message>
+            <source>Several nodes respond only partly</source>
+            <translation>多个节点仅响应部分请求</translation>
+        </message>
+        <message>
+            <source>Check the network between this host and the cluster. The cause is not confirmed.</source>
+            <translation>请检查本机与集群之间的网络。原因尚未确认。</translation>
+        </message>
+        <message>
+            <source>Check the log and load of {0} and the network path to it. The cause is not confirmed.</source>
+            <translation>请检查 {0} 的日志、负载及通往它的网络路径。原因尚未确认。</translation>
+        </message>
+        <message>
+            <source>The address is already being checked</source>
+            <translation>该地址已在检查中</translation>
+        </message>
+        <message>
+            <source>Polls queued</source>
+            <translation>轮询已排队</translation>
+        </message>
+        <message>
+            <source>Cannot ping {0}: the node is TCP-only or outside the seeds&apos; subnets</source>
+            <translation>无法 ping {0}：该节点仅使用 TCP，或位于种子节点所在子网之外</translation>
+        </message>
+        <message>
+            <source>Cannot ping {0}: earlier probes are still pending</source>
+            <translation>无法 ping {0}：先前的探测尚未完成</translation>
+        </message>
+        <message>
+            <source>Probe canceled</source>
+            <translation>探测已取消</translation>
+        </message>
+        <message>
+            <source>Probe completed</source>
+            <translation>探测已完成</translation>
+        </message>
+        <message>
+            <source>Probing the links of {0}</source>
+            <translation>正在探测 {0} 的链路</translation>
+        </message>
+        <message>
+            <source>Link sampling started</source>
+            <translation>链路采样已开始</translation>
+        </message>
+        <message>
+            <source>Link sampling stopped</source>
+            <translation>链路采样已停止</translation>
+        </message>
+        <message>
+            <source>Usage: pause</source>
+            <translation>用法：pause</translation>
+        </message>
+        <message>
+            <source>Usage: resume</source>
+            <translation>用法：resume</translation>
+        </message>
+        <message>
+            <source>Usage: refresh</source>
+            <translation>用法：refresh</translation>
+        </message>
+        <message>
+            <source>Usage: interval TIME, such as 500ms, 5s or 1m</source>
+            <translation>用法：interval TIME，例如 500ms、5s 或 1m</translation>
+        </message>
+        <message>
+            <source>Usage: rate-limit RATE, such as 64k or 2M</source>
+            <translation>用法：rate-limit RATE，例如 64k 或 2M</translation>
+        </message>
+        <message>
+            <source>Invalid poll interval: expected a positive time</source>
+            <translation>轮询间隔无效：应为大于 0 的时长</translation>
+        </message>
+        <message>
+            <source>Polling is paused</source>
+            <translation>轮询已暂停</translation>
+        </message>
+        <message>
+            <source>Polling every {0}, limited to {1} kB/s</source>
+            <translation>每 {0}轮询一次，速率限制为 {1} kB/s</translation>
+        </message>
+        <message>
+            <source>Polling every node</source>
+            <translation>正在轮询所有节点</translation>
+        </message>
+        <message>
+            <source>Invalid rate limit: expected at least 1 kB/s</source>
+            <translation>速率限制无效：应至少为 1 kB/s</translation>
+        </message>
+        <message>
+            <source>a number of bytes</source>
+            <translation>字节数</translation>
+        </message>
+        <message>
+            <source>a number of bytes per second</source>
+            <translation>每秒字节数</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -6010,12 +6802,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>尚无响应</translation>
         </message>
         <message numerus="yes">
-            <source>%n node(s) responding · data age %1</source>
-            <translation>
-                <numerusform>%n 个节点有响应 · 最旧数据：%1前</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>Measuring connectivity: pinging %n node(s) directly and indirectly. Not a cluster member.</source>
             <translation>
                 <numerusform>正在测量连通性：直接和间接 ping %n 个节点。未加入集群。</numerusform>
@@ -6070,10 +6856,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>健康分：%1</translation>
         </message>
         <message>
-            <source>Number of responding nodes and time since the stalest member list was updated</source>
-            <translation>有响应的节点数，以及最久未更新的成员表距今的时间</translation>
-        </message>
-        <message>
             <source>Health score of the local node (0 is healthy). Higher values mean that its probes were acknowledged late or not at all.</source>
             <translation>本地节点的健康分。0 表示健康，数值越高表示其探测的应答越迟或没有应答。</translation>
         </message>
@@ -6108,6 +6890,16 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>No node responds over UDP. Switched to TCP only; retrying UDP.</source>
             <translation>没有节点通过 UDP 响应，已切换为仅 TCP，正在重试 UDP。</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n member view(s) · last poll %1 ago</source>
+            <translation>
+                <numerusform>%n 个成员视图 · 上次轮询：%1前</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Number of nodes whose member list is current, and time since the latest poll</source>
+            <translation>成员表未过时的节点数，以及最近一次轮询距今的时间</translation>
         </message>
     </context>
     <context>
@@ -6261,10 +7053,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>普通 memberlist</translation>
         </message>
         <message>
-            <source>no label</source>
-            <translation>无 label</translation>
-        </message>
-        <message>
             <source>label “%1”</source>
             <translation>label 为“%1”</translation>
         </message>
@@ -6305,6 +7093,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Status</source>
             <translation>状态</translation>
+        </message>
+        <message>
+            <source>Polling paused</source>
+            <translation>轮询已暂停</translation>
+        </message>
+        <message>
+            <source>All TCP and UDP traffic of Swimscope. Polls and probes are limited to %1/s.</source>
+            <translation>Swimscope 的全部 TCP 和 UDP 流量。轮询和探测的速率限制为 %1/s。</translation>
         </message>
     </context>
     <context>
@@ -6399,6 +7195,11 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>, </source>
             <translation>、</translation>
+        </message>
+        <message>
+            <source>failed</source>
+            <comment>node state</comment>
+            <translation>故障</translation>
         </message>
     </context>
     <context>
@@ -6851,6 +7652,22 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Copy &amp;diagnostics</source>
             <translation>复制诊断信息(&amp;D)</translation>
         </message>
+        <message>
+            <source>Re&amp;fresh now</source>
+            <translation>立即刷新(&amp;F)</translation>
+        </message>
+        <message>
+            <source>Pa&amp;use polling</source>
+            <translation>暂停轮询(&amp;U)</translation>
+        </message>
+        <message>
+            <source>Poll inter&amp;val</source>
+            <translation>轮询间隔(&amp;V)</translation>
+        </message>
+        <message>
+            <source>Rate &amp;limit</source>
+            <translation>速率限制(&amp;L)</translation>
+        </message>
     </context>
     <context>
         <name>MemberViewsText</name>
@@ -6931,6 +7748,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>%1h</source>
             <translation>%1时</translation>
+        </message>
+        <message>
+            <source>This member view is from %1 and does not count toward the verdict.</source>
+            <translation>此成员视图获取于 %1，不计入判定。</translation>
         </message>
     </context>
     <context>
@@ -7206,6 +8027,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Findings, most severe first</source>
             <translation>诊断（按严重程度排序）</translation>
+        </message>
+        <message>
+            <source>Checks</source>
+            <translation>检查项</translation>
+        </message>
+        <message>
+            <source>No issues detected so far.</source>
+            <translation>目前未发现问题。</translation>
         </message>
     </context>
     <context>
@@ -8171,6 +9000,34 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Reordering</source>
             <translation>乱序</translation>
+        </message>
+        <message>
+            <source>Pause for 2 s of every 3 s</source>
+            <translation>每 3 秒暂停 2 秒</translation>
+        </message>
+        <message>
+            <source>MTU limit (all links)</source>
+            <translation>MTU 限制（所有链路）</translation>
+        </message>
+        <message>
+            <source>MTU limit</source>
+            <translation>MTU 限制</translation>
+        </message>
+        <message>
+            <source>%1 bytes</source>
+            <translation>%1 字节</translation>
+        </message>
+        <message>
+            <source>Rate limit (all links)</source>
+            <translation>速率限制（所有链路）</translation>
+        </message>
+        <message>
+            <source>Rate limit</source>
+            <translation>速率限制</translation>
+        </message>
+        <message>
+            <source>%1 B/s</source>
+            <translation>%1 B/s</translation>
         </message>
     </context>
     <context>
@@ -10160,6 +11017,30 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>to %1: %2</source>
             <translation>到 %1：%2</translation>
         </message>
+        <message>
+            <source>MTU %1 bytes</source>
+            <translation>MTU %1 字节</translation>
+        </message>
+        <message>
+            <source>no MTU limit</source>
+            <translation>无 MTU 限制</translation>
+        </message>
+        <message>
+            <source>rate limit %1 B/s</source>
+            <translation>速率限制 %1 B/s</translation>
+        </message>
+        <message>
+            <source>no rate limit</source>
+            <translation>无速率限制</translation>
+        </message>
+        <message>
+            <source>periodic pauses started on %1</source>
+            <translation>%1 开始周期性暂停</translation>
+        </message>
+        <message>
+            <source>periodic pauses stopped on %1</source>
+            <translation>%1 停止周期性暂停</translation>
+        </message>
     </context>
     <context>
         <name>LabMenu</name>
@@ -10291,6 +11172,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
                 <numerusform>%n 项诊断</numerusform>
             </translation>
         </message>
+        <message numerus="yes">
+            <source>%n failed</source>
+            <translation>
+                <numerusform>%n 个节点故障</numerusform>
+            </translation>
+        </message>
     </context>
     <context>
         <name>DesktopAlerts</name>
@@ -10362,14 +11249,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>重新检查</translation>
         </message>
         <message>
-            <source>Look up last address</source>
-            <translation>查询最后已知地址</translation>
-        </message>
-        <message>
-            <source>Query Serf agents for the last known addresses of these nodes. This sends one message per node, even in Observe (TCP only) mode, which is otherwise read-only.</source>
-            <translation>向 Serf agent 查询这些节点的最后已知地址。此操作会为每个节点发送一条消息；除此之外，观察（仅 TCP）模式是只读的。</translation>
-        </message>
-        <message>
             <source>Copy report</source>
             <translation>复制报告</translation>
         </message>
@@ -10384,6 +11263,16 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Mute desktop notifications for this finding, even if it recurs</source>
             <translation>关闭此诊断的桌面通知，再次出现时也不通知</translation>
+        </message>
+        <message>
+            <source>Possible causes</source>
+            <translation>可能的原因</translation>
+        </message>
+        <message numerus="yes">
+            <source>%1 · %n occurrence(s)</source>
+            <translation>
+                <numerusform>%1 · 出现 %n 次</numerusform>
+            </translation>
         </message>
     </context>
     <context>
@@ -10416,6 +11305,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Open the %1 page</source>
             <translation>打开“%1”页面</translation>
+        </message>
+        <message>
+            <source>Checks</source>
+            <translation>检查项</translation>
         </message>
     </context>
     <context>
@@ -11513,6 +12406,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Reaped from all member lists as of %1, but the agents still report the node as %2.</source>
             <translation>已从所有成员表中清除（时间：%1），但 agent 仍将该节点报告为 %2。</translation>
         </message>
+        <message>
+            <source>Failed since %1.</source>
+            <translation>故障时间：%1。</translation>
+        </message>
     </context>
     <context>
         <name>RoundTripSection</name>
@@ -11796,6 +12693,93 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Cancel the jump to the selected time</source>
             <translation>取消跳转到所选时间</translation>
+        </message>
+    </context>
+    <context>
+        <name>ChecksPanel</name>
+        <message>
+            <source>Checked</source>
+            <translation>已检查</translation>
+        </message>
+        <message>
+            <source>Partial</source>
+            <translation>部分检查</translation>
+        </message>
+        <message>
+            <source>Pending</source>
+            <translation>待完成</translation>
+        </message>
+        <message>
+            <source>Not checked</source>
+            <translation>未检查</translation>
+        </message>
+        <message>
+            <source>Checks</source>
+            <translation>检查项</translation>
+        </message>
+        <message>
+            <source>Gossip pools</source>
+            <translation>Gossip 池</translation>
+        </message>
+    </context>
+    <context>
+        <name>PollingBanner</name>
+        <message>
+            <source>Polling is paused.</source>
+            <translation>轮询已暂停。</translation>
+        </message>
+        <message>
+            <source>Polling is paused. The data is from %1 (%2 ago).</source>
+            <translation>轮询已暂停。数据获取于 %1（%2前）。</translation>
+        </message>
+        <message>
+            <source>Polling notice</source>
+            <translation>轮询提示</translation>
+        </message>
+        <message numerus="yes">
+            <source>Swimscope skips %Ln node(s) outside the seeds&apos; networks, because a member list can contain arbitrary addresses.</source>
+            <translation>
+                <numerusform>Swimscope 会跳过种子节点所在网络之外的 %Ln 个节点，因为成员表可能包含任意地址。</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Resume polling</source>
+            <translation>继续轮询</translation>
+        </message>
+        <message>
+            <source>Include these nodes</source>
+            <translation>包含这些节点</translation>
+        </message>
+    </context>
+    <context>
+        <name>PollingController</name>
+        <message>
+            <source>%1 s</source>
+            <translation>%1 秒</translation>
+        </message>
+        <message>
+            <source>%1/s</source>
+            <translation>%1/s</translation>
+        </message>
+        <message>
+            <source>Available only while connected to a real cluster</source>
+            <translation>仅在连接到真实集群时可用</translation>
+        </message>
+        <message>
+            <source>Paused</source>
+            <translation>已暂停</translation>
+        </message>
+        <message>
+            <source>Pause</source>
+            <translation>暂停</translation>
+        </message>
+        <message>
+            <source>Refresh</source>
+            <translation>刷新</translation>
+        </message>
+        <message>
+            <source>Refresh: %1</source>
+            <translation>刷新：%1</translation>
         </message>
     </context>
 </TS>
