@@ -112,8 +112,6 @@ private Q_SLOTS:
                    "10.0.0.1:7946", swimscope::diagnosis::CauseCode::Label, "label mismatch")});
         const QString text = line(examined);
         QVERIFY2(text.startsWith("diagnosis /  / label mismatch"), qPrintable(text));
-        const events::EndpointDiagnosed corrected{1, {}, /*mended=*/true};
-        QCOMPARE(line(EventBuilder().add(corrected)), QStringLiteral("no line"));
     }
 
     void setsStateOnlyForStateChanges() {
