@@ -15,8 +15,8 @@ void reportSkewedClocks(const RuleContext& context, Reporter& out) {
                 std::chrono::round<std::chrono::duration<std::int64_t, std::ratio<30>>>(
                     std::chrono::abs(instance.skew)));
             const bool isAhead = instance.skew > base::Duration{};
-            out.add(instance.node)
-                .culprit(instance.node)
+            FindingBuilder& finding = out.add(instance.node);
+            finding.culprit(instance.node)
                 .text(isAhead ? phrase("Clock skew: {0} is ahead of its peers", instance.node)
                               : phrase("Clock skew: {0} is behind its peers", instance.node))
                 .evidence(
@@ -27,6 +27,12 @@ void reportSkewedClocks(const RuleContext& context, Reporter& out) {
                     phrase("Check time synchronization (NTP) on the host of {0}. An offset beyond "
                            "the heartbeat timeout makes running instances appear unhealthy.",
                            instance.node));
+            if (instance.skew <= -kRingHeartbeatTimeout) {
+                finding.evidence(
+                    phrase("With the default heartbeat timeout, peers treat {0} as unhealthy "
+                           "although it is running",
+                           instance.node));
+            }
         }
     }
 }

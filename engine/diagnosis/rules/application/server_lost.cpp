@@ -31,14 +31,14 @@ void reportLostServer(const Pool& pool, const ServerSet& set, FindingBuilder& fi
                           ? phrase("The servers may still be running behind a failed link")
                           : phrase("There is no quorum unless the servers left gracefully or were "
                                    "removed one at a time"));
+    } else if (names.empty() && set.untagged.empty()) {
+        // No server is known to have failed, so the missing servers may never have joined.
+        finding.evidence(phrase("A new cluster elects no leader until all servers have joined"));
     } else if (const std::size_t tolerance = set.alive.size() - set.majority(); tolerance > 0) {
         finding.evidence(counted(tolerance, "The quorum survives {0} more server failure",
                                  "The quorum survives {0} more server failures"));
     } else {
         finding.evidence(phrase("The quorum survives no further server failure"));
-    }
-    if (pool.hasOnlyServers && names.empty()) {
-        finding.evidence(phrase("A new cluster elects no leader until all servers have joined"));
     }
     finding.advice(
         phrase("Check why the servers are missing, and restore or replace them. To list the "

@@ -94,9 +94,9 @@ Phrase formatRecordState(const ReplicaRecord* record, std::optional<apps::WallTi
 
 Phrase formatReplicaAdvice(bool isSilence) {
     return isSilence ? phrase(
-                           "Re-create the affected silences on a replica that has the correct "
-                           "data. Replicas with missing records are probably not receiving gossip, "
-                           "or they dropped a large message.")
+                           "Check that the replicas receive gossip over UDP and that their "
+                           "push/pull syncs "
+                           "succeed. The next successful sync repairs the silences.")
                      : phrase(
                            "Check that the replica is receiving gossip. Expect duplicate "
                            "notifications until it does.");

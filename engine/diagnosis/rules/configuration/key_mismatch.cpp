@@ -63,7 +63,8 @@ EndpointMessage describeUnknownKey(const poller::EndpointCheckResult& check) {
     return {phrase("The node at {0} is running, but it encrypts with a key that is not configured. "
                    "The configured keys work for other nodes.",
                    check.address.toString()),
-            phrase("Check the node's keyring, and install the cluster's key if it is missing. "
+            phrase("Check which key the node uses as its primary key, and that all other nodes "
+                   "have that key. "
                    "During a key rotation, also add the new key to Swimscope."),
             &check.first()};
 }

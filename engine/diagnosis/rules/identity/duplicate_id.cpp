@@ -7,6 +7,23 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+/// A new ID is advised only for clients that are known to run at the same time.
+Phrase formatDuplicateIdAdvice(const RuleContext& context, const std::vector<std::string>& names) {
+    const bool areRunningClients = std::ranges::all_of(names, [&context](const std::string& name) {
+        return context.factsOf(name).has(Fact::MemberList) &&
+               findStatus(context.snapshot, name)->role()->role == "client";
+    });
+    return areRunningClients
+               ? phrase(
+                     "Set a new node ID on the agent that was started from a copied image or "
+                     "data directory: stop the agent, delete the file node-id in its data "
+                     "directory, and start it again.")
+               : phrase(
+                     "Check whether these are separate agents that were started from a "
+                     "copied image or data directory. A renamed agent also keeps its ID. "
+                     "Do not delete the ID of a server: it is the server's Raft identity.");
+}
+
 void reportDuplicateIds(const RuleContext& context, Reporter& out) {
     std::map<std::string_view, std::vector<const MemberStatus*>> byId;
     for (const std::size_t member : context.snapshot.memberIndex().ambiguousIdentities) {
@@ -33,9 +50,7 @@ void reportDuplicateIds(const RuleContext& context, Reporter& out) {
         FindingBuilder& finding = out.add(id);
         finding.text(phrase("Duplicate node ID: {0}", formatList(names)))
             .evidence(phrase("Node ID: {0}", base::truncateText(id, 80)))
-            .advice(phrase("Check whether these are separate agents that were started from a "
-                           "copied image or data directory. A renamed agent also keeps its ID. "
-                           "Do not delete the ID of a server: it is the server's Raft identity."));
+            .advice(formatDuplicateIdAdvice(context, names));
         for (const std::string& name : names) {
             finding.culprit(name);
         }

@@ -60,11 +60,10 @@ void describeSymptom(const Symptom& symptom, bool isRunning, FindingBuilder& fin
                       : symptom.kind == Fact::ReportedDead
                           ? phrase("Node marked down by some peers: {0}", name)
                           : phrase("Node suspected: {0}", name))
-                .advice(isRunning
-                            ? phrase("Check the network between {0} and its peers, starting with "
-                                     "UDP. The node is running and responds to Swimscope.",
-                                     name)
-                            : phrase("Check that {0} is running and not overloaded.", name));
+                .advice(isRunning ? phrase("Check the load on {0} and the UDP path to its peers. "
+                                           "The node is running and responds to Swimscope.",
+                                           name)
+                                  : phrase("Check that {0} is running and not overloaded.", name));
     }
 }
 
