@@ -264,7 +264,8 @@ void runAllActivities(const sim::ClusterOptions& clusterOptions, base::Duration 
     const auto minutes = static_cast<std::uint64_t>(length / 1min);
     EXPECT_GT(validator.pushPulls, 50 * minutes);
     EXPECT_GT(validator.pings, 200 * minutes);
-    EXPECT_GT(validator.indirectPings, 200 * minutes);
+    // Link sampling sends one indirect probe per second, and the reverse probes add as many.
+    EXPECT_GT(validator.indirectPings, 100 * minutes);
     EXPECT_EQ(validator.pings + validator.indirectPings, validator.datagrams);
     EXPECT_EQ(validator.datagrams, polled.poller().counters().datagramsSent);
     EXPECT_EQ(memberLists(polled.cluster), memberLists(baseline));
