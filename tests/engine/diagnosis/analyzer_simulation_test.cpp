@@ -230,11 +230,12 @@ TEST(AnalyzerSimulation, ReportsMemberWithDifferentTiming) {
 }
 
 TEST(AnalyzerSimulation, FindsDeadNodesAmongThousandMembers) {
-    auto options = convergedCluster(1000, 7);
-    AnalyzedCluster analysis(std::move(options), 20s);
+    AnalyzedCluster analysis(
+        convergedCluster(1000, 7),
+        [](sim::Cluster&, session::LiveSettings& settings) { settings.allowAnySubnet = true; });
     analysis.run(30s);
     EXPECT_TRUE(analysis.history.empty()) << analysis.dump();
-    EXPECT_EQ(analysis.status().matrix.observers().size(), 1000u);
+    EXPECT_TRUE(analysis.status().headline.healthy) << analysis.status().headline.text.english();
     EXPECT_EQ(analysis.status().matrix.members().size(), 1000u);
     ASSERT_TRUE(analysis.polled.cluster.apply(sim::Kill{500}));
     ASSERT_TRUE(analysis.polled.cluster.apply(sim::Kill{501}));

@@ -23,6 +23,7 @@ struct SampledCluster : test::AnalyzedCluster {
         : AnalyzedCluster(makeOptions(nodes), [=](sim::Cluster&, LiveSettings& settings) {
               settings.mode = mode;
               settings.rateLimit = rateLimit;
+              settings.allowAnySubnet = true;
           }) {
         polled.host.onRecord = [this, next = polled.host.onRecord](const auto& record) {
             if (const auto* metrics = std::get_if<events::PollerMetrics>(&record.event)) {
@@ -91,6 +92,16 @@ TEST_P(PollingGoals, HealthyClusterIsCheapAndCrashIsFound) {
         return session.find(CauseCode::Dead, "n-0007") &&
                session.status().find("n-0007")->verdict() == Verdict::Dead;
     })) << session.dump();
+}
+
+TEST_P(PollingGoals, ChecksFinishWithinLimitOfOneShotStatus) {
+    test::AnalyzedCluster session(
+        SampledCluster::makeOptions(GetParam().nodes),
+        [](sim::Cluster&, LiveSettings& settings) { settings.allowAnySubnet = true; });
+    EXPECT_FALSE(session.run(15s, [&] {
+        const diagnosis::ClusterStatus& status = session.status();
+        return status.headline.healthy && !status.hasPendingCheck() && status.probeRequests.empty();
+    })) << session.status().headline.text.english();
 }
 
 INSTANTIATE_TEST_SUITE_P(Sizes, PollingGoals,
