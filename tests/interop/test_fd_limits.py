@@ -30,5 +30,7 @@ class FdLimitsTest(Case):
 
     def test_a_poll_succeeds_or_reports_the_limit(self):
         peer = GoPeer("a", self.network.address())
+        # `doctor` reports a node without peers as isolated.
+        GoPeer("b", self.network.address(), join=peer.address)
         for command in ("members", "status", "doctor"):
             self.check_every_limit(command, peer.address, "--bind", "127.0.0.1")

@@ -5,7 +5,7 @@ namespace that has only loopback. The language of a code block determines its us
 
   sh       Shell commands. A command that ends with "&" runs until the end of the section.
   console  Console commands, typed into the preceding command after it has joined the cluster.
-  text     Sample output of the preceding command. Round-trip times and spacing may differ.
+  text     Sample output of the preceding command. Durations and spacing may differ.
 """
 import contextlib
 import ctypes
@@ -91,7 +91,7 @@ def enter_private_network():
 
 
 def normalize(text):
-    return " ".join(re.sub(r"\d+\.\d+ ms", "RTT", text).split())
+    return " ".join(re.sub(r"[\d.]+ m?s\b", "TIME", text).split())
 
 
 class CoverageTest(unittest.TestCase):
