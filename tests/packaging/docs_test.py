@@ -31,10 +31,16 @@ def row_names(text):
 
 
 class FindingsTest(unittest.TestCase):
-    def test_every_code_has_exactly_one_heading(self):
-        table = re.search(r"kNames\{(.*?)\};", read("engine/diagnosis/cause_code.cpp"), re.DOTALL)
+    def test_headings_match_the_rule_registry(self):
+        registered = re.findall(r"^SWIMSCOPE_RULE\((\w+)\)", read("engine/diagnosis/rule_list.inc"),
+                                re.MULTILINE)
+        sources = "\n".join(map(read, (ROOT / "engine/diagnosis/rules").rglob("*.cpp")))
+        codes = dict(re.findall(r'^Rule make(\w+)Rule\(\).*?\.code = "(.*?)"', sources,
+                                re.MULTILINE | re.DOTALL))
+        self.assertTrue(registered)
+        self.assertCountEqual(codes, registered)
         headings = re.findall(r"^### (.*)", read("docs/findings.md"), re.MULTILINE)
-        self.assertCountEqual(headings, re.findall(r'"(.*?)"', table[1]))
+        self.assertCountEqual(headings, codes.values())
 
 
 class CliTest(unittest.TestCase):
@@ -51,7 +57,7 @@ class CliTest(unittest.TestCase):
 
     def test_console_commands_match_the_help(self):
         # Each command is followed by an indented description. Event lines start with a time.
-        printed = set(re.findall(r"^([a-z]+).*\n    ", self.console_help, re.MULTILINE))
+        printed = set(re.findall(r"^([a-z-]+).*\n    ", self.console_help, re.MULTILINE))
         self.assertEqual(row_names(section(self.page, "Console commands")), printed)
 
     def test_options_match_the_help(self):

@@ -67,8 +67,9 @@ class ManualTest(unittest.TestCase):
 
     def test_bash_completes_subcommands_options_and_values(self):
         self.assertEqual(self.bash("swimscope-node", "do"), ["doctor"])
-        self.assertEqual(self.bash("swimscope-node", "status", "--ra"), ["--rate"])
-        self.assertEqual(self.bash("swimscope-node", "--ra"), [])
+        self.assertCountEqual(self.bash("swimscope-node", "status", "--ra"),
+                              ["--rate", "--rate-limit"])
+        self.assertEqual(self.bash("swimscope-node", "--ra"), ["--rate-limit"])
         self.assertEqual(self.bash("swimscope-node", "study", "l"), ["lifeguard"])
         self.assertEqual(self.bash("swimscope", "--timing", "l"), ["lan", "local"])
 
@@ -80,7 +81,7 @@ class ManualTest(unittest.TestCase):
 
     def test_fish_completes_subcommands_options_and_values(self):
         self.assertEqual(self.fish("swimscope-node do"), ["doctor"])
-        self.assertEqual(self.fish("swimscope-node status --ra"), ["--rate"])
+        self.assertEqual(self.fish("swimscope-node status --ra"), ["--rate", "--rate-limit"])
         # fish 4 also offers options that contain the typed letters as a subsequence.
         self.assertNotIn("--rate", self.fish("swimscope-node --ra"))
         self.assertEqual(self.fish("swimscope-node study l"), ["lifeguard"])
