@@ -40,8 +40,9 @@ void FaultMenu::populate() {
     addRestoreMenu();
     addPartitionAction();
     addJoinAction();
-    addLinkMenus();
-    addLimitMenus();
+    QMenu& quality = addSubmenu(m_menu, "faultQuality", tr("Link quality"));
+    addLinkMenus(quality);
+    addLimitMenus(quality);
     addFirewallMenu();
     m_menu.addSeparator();
     addFaultAction(m_menu, QStringLiteral("faultHeal"), tr("Heal all"), {sim::Heal{}}, {});
@@ -49,8 +50,9 @@ void FaultMenu::populate() {
         ->setIcon(icon(QStringLiteral("plus")));
 }
 
-QMenu& FaultMenu::addSubmenu(const char* name, const QString& text, const QString& iconName) {
-    QMenu& menu = *m_menu.addMenu(text);
+QMenu& FaultMenu::addSubmenu(QMenu& parent, const char* name, const QString& text,
+                             const QString& iconName) {
+    QMenu& menu = *parent.addMenu(text);
     menu.setObjectName(QLatin1String(name));
     menu.setToolTipsVisible(true);
     if (!iconName.isEmpty()) {
@@ -142,7 +144,7 @@ void FaultMenu::addProcessFaults() {
 }
 
 void FaultMenu::addSlowdownMenu() {
-    QMenu& menu = addSubmenu("faultSlow", tr("Slow down"));
+    QMenu& menu = addSubmenu(m_menu, "faultSlow", tr("Slow down"));
     const std::array steps{std::pair(500, tr("Delay by 500 ms")),
                            std::pair(1000, tr("Delay by 1 s")),
                            std::pair(3000, tr("Delay by 3 s"))};
@@ -158,7 +160,7 @@ void FaultMenu::addSlowdownMenu() {
 /// Adds faults that break part of a process while the rest keeps running.
 void FaultMenu::addPartialFailureMenu() {
     using Part = sim::Disable::Subsystem;
-    QMenu& menu = addSubmenu("faultParts", tr("Partial failure"));
+    QMenu& menu = addSubmenu(m_menu, "faultParts", tr("Partial failure"));
     const auto offerEach = [&](const char* name, const QString& text,
                                const std::function<Faults(sim::HostId)>& make) {
         addPerNodeFaultAction(menu, ProcessFault::Pause, QLatin1String(name), text, make);
@@ -199,8 +201,9 @@ void FaultMenu::addJoinAction() {
 
 void FaultMenu::addFirewallMenu() {
     using sim::Transport;
-    QMenu& menu = addSubmenu(
-        "faultBlock", m_model.selection().isEmpty() ? tr("Firewall (all links)") : tr("Firewall"));
+    QMenu& menu =
+        addSubmenu(m_menu, "faultBlock",
+                   m_model.selection().isEmpty() ? tr("Firewall (all links)") : tr("Firewall"));
     const auto block = [this](Transport transport, bool on) {
         return makeLinkFaults([transport, on](sim::LinkSelector where) -> sim::Fault {
             return sim::Block{where, transport, on, /*own=*/false};
@@ -243,7 +246,7 @@ QString FaultMenu::viewpointError() const {
 }
 
 void FaultMenu::addCutLinkMenu() {
-    QMenu& menu = addSubmenu("faultCut", tr("Cut link"), QStringLiteral("cut-link"));
+    QMenu& menu = addSubmenu(m_menu, "faultCut", tr("Cut link"), QStringLiteral("cut-link"));
     const auto cut = [](bool in, bool oneWay) {
         return [in, oneWay](sim::HostId viewpoint, sim::HostId host) -> sim::Fault {
             return in ? sim::Cut{viewpoint, host, oneWay} : sim::Cut{host, viewpoint, oneWay};
@@ -273,7 +276,7 @@ void FaultMenu::addCutLinkMenu() {
 }
 
 void FaultMenu::addRestoreMenu() {
-    QMenu& menu = addSubmenu("faultRestore", tr("Restore link"));
+    QMenu& menu = addSubmenu(m_menu, "faultRestore", tr("Restore link"));
     addFaultAction(menu, QStringLiteral("faultRestoreViewpoint"), tr("To and from the viewpoint"),
                    makeViewpointFaults([](sim::HostId viewpoint, sim::HostId host) -> sim::Fault {
                        return sim::RestoreLink{viewpoint, host};
@@ -347,16 +350,17 @@ void FaultMenu::addPercentActions(
     }
 }
 
-void FaultMenu::addLinkMenus() {
+void FaultMenu::addLinkMenus(QMenu& parent) {
     const bool all = m_model.selection().isEmpty();
     addPercentActions(
-        addSubmenu("faultLoss", all ? tr("Packet loss (all links)") : tr("Packet loss")),
+        addSubmenu(parent, "faultLoss", all ? tr("Packet loss (all links)") : tr("Packet loss")),
         QStringLiteral("faultLoss"), {0, 5, 10, 20, 50}, &sim::Link::loss,
         [](sim::LinkSelector where, double fraction) -> sim::Fault {
             return sim::SetLoss{where, fraction};
         });
     const std::optional<sim::Link> link = currentLink();
-    QMenu& latency = addSubmenu("faultLatency", all ? tr("Latency (all links)") : tr("Latency"));
+    QMenu& latency =
+        addSubmenu(parent, "faultLatency", all ? tr("Latency (all links)") : tr("Latency"));
     for (const int delayMs : {0, 50, 200, 1000}) {
         const QString text = delayMs == 0 ? tr("None") : tr("%1 ms").arg(delayMs);
         const auto constant = sim::Latency::constant(milliseconds(delayMs));
@@ -368,24 +372,25 @@ void FaultMenu::addLinkMenus() {
                            {});
         setChecked(*action, link && link->latency == constant);
     }
+    addPercentActions(addSubmenu(parent, "faultDuplicate",
+                                 all ? tr("Duplication (all links)") : tr("Duplication")),
+                      QStringLiteral("faultDuplicate"), {0, 10, 50}, &sim::Link::duplicate,
+                      [](sim::LinkSelector where, double fraction) -> sim::Fault {
+                          return sim::SetDuplicate{where, fraction};
+                      });
     addPercentActions(
-        addSubmenu("faultDuplicate", all ? tr("Duplication (all links)") : tr("Duplication")),
-        QStringLiteral("faultDuplicate"), {0, 10, 50}, &sim::Link::duplicate,
-        [](sim::LinkSelector where, double fraction) -> sim::Fault {
-            return sim::SetDuplicate{where, fraction};
-        });
-    addPercentActions(
-        addSubmenu("faultReorder", all ? tr("Reordering (all links)") : tr("Reordering")),
+        addSubmenu(parent, "faultReorder", all ? tr("Reordering (all links)") : tr("Reordering")),
         QStringLiteral("faultReorder"), {0, 10, 50}, &sim::Link::reorder,
         [](sim::LinkSelector where, double fraction) -> sim::Fault {
             return sim::SetReorder{where, fraction, milliseconds(20)};
         });
 }
 
-void FaultMenu::addLimitMenus() {
+void FaultMenu::addLimitMenus(QMenu& parent) {
     const bool all = m_model.selection().isEmpty();
     const std::optional<sim::Link> link = currentLink();
-    QMenu& mtu = addSubmenu("faultMtu", all ? tr("MTU limit (all links)") : tr("MTU limit"));
+    QMenu& mtu =
+        addSubmenu(parent, "faultMtu", all ? tr("MTU limit (all links)") : tr("MTU limit"));
     for (const std::uint64_t bytes : {0, 1200, 576, 200}) {
         QAction* action = addFaultAction(mtu, QStringLiteral("faultMtu%1").arg(bytes),
                                          bytes == 0 ? tr("None") : tr("%1 bytes").arg(bytes),
@@ -395,7 +400,8 @@ void FaultMenu::addLimitMenus() {
                                          {});
         setChecked(*action, link && link->mtu == bytes);
     }
-    QMenu& rate = addSubmenu("faultRate", all ? tr("Rate limit (all links)") : tr("Rate limit"));
+    QMenu& rate =
+        addSubmenu(parent, "faultRate", all ? tr("Rate limit (all links)") : tr("Rate limit"));
     for (const std::uint64_t limit : {0, 10'000, 1000, 200}) {
         QAction* action = addFaultAction(rate, QStringLiteral("faultRate%1").arg(limit),
                                          limit == 0 ? tr("None") : tr("%1 B/s").arg(limit),

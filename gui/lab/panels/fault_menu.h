@@ -34,7 +34,8 @@ private:
     using Faults = std::vector<sim::Fault>;
     using LinkFaultFactory = std::function<sim::Fault(sim::LinkSelector)>;
 
-    QMenu& addSubmenu(const char* name, const QString& text, const QString& iconName = {});
+    static QMenu& addSubmenu(QMenu& parent, const char* name, const QString& text,
+                             const QString& iconName = {});
     QAction* addFaultAction(QMenu& menu, const QString& name, const QString& text, Faults faults,
                             QString disabledReason);
     /// Adds a menu item that injects the faults that `make` returns for each selected node. `like`
@@ -54,8 +55,8 @@ private:
     void addPartitionAction();
     void addJoinAction();
     void addFirewallMenu();
-    void addLinkMenus();
-    void addLimitMenus();
+    void addLinkMenus(QMenu& parent);
+    void addLimitMenus(QMenu& parent);
     void addPercentActions(QMenu& menu, const QString& name, const QList<int>& percents,
                            double sim::Link::*field,
                            const std::function<sim::Fault(sim::LinkSelector, double)>& make);
