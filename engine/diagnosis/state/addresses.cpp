@@ -1,5 +1,7 @@
 #include "engine/diagnosis/state/addresses.h"
 
+#include <algorithm>
+
 namespace swimscope::diagnosis {
 
 base::Endpoint ownAddress(const ClusterSnapshot& snapshot, std::size_t member) {
@@ -15,14 +17,14 @@ bool hasSharedAddress(const ClusterSnapshot& snapshot, const AddressHistory& nam
         return true;
     }
     const base::Endpoint address = ownAddress(snapshot, member);
-    for (std::size_t other = 0; other < snapshot.memberCount(); ++other) {
+    const auto sharesAddress = [&](std::size_t other) {
         const Verdict verdict = snapshot.verdict(other);
-        if (other != member && verdict != Verdict::Dead && verdict != Verdict::Left &&
-            ownAddress(snapshot, other) == address) {
-            return true;
-        }
-    }
-    return false;
+        return other != member && verdict != Verdict::Dead && verdict != Verdict::Left &&
+               ownAddress(snapshot, other) == address;
+    };
+    // The index covers the listed addresses. Only a polled node can report another one.
+    return std::ranges::any_of(snapshot.memberIndex().addressCollisions, sharesAddress) ||
+           std::ranges::any_of(snapshot.nontrivialRows(), sharesAddress);
 }
 
 }  // namespace swimscope::diagnosis

@@ -47,9 +47,7 @@ void LiveEngine::drain(base::Instant now) {
     do {
         ClusterMonitor::Output output = m_monitor.drain(now);
         if (LocalNode* node = m_modes.localNode()) {
-            for (const poller::GossipMessage& message : output.gossip) {
-                node->injectGossip(now, message);
-            }
+            node->injectGossip(now, output.gossip);
             for (join::Input& input : output.inputs) {
                 node->apply(now, std::move(input));
             }

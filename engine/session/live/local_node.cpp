@@ -163,16 +163,26 @@ void LocalNode::submit(base::Instant now, swim::CommandId id, swim::Command comm
     m_transport->flush();
 }
 
-void LocalNode::injectGossip(base::Instant now, const poller::GossipMessage& message) {
-    const swim::MemberTable& table = node().table();
-    const bool isLive = std::ranges::any_of(table.probeOrder(), [&](swim::Slot row) {
-        return (table.state(row) == swim::State::Alive ||
-                table.state(row) == swim::State::Suspect) &&
-               table.identity(row).address().isSameAddress(message.from);
-    });
-    if (isLive) {
-        m_node->injectGossip(now, message.from, message.type, message.body);
-        m_transport->flush();
+void LocalNode::injectGossip(base::Instant now, std::span<const poller::GossipMessage> messages) {
+    const auto isLive = [&table = node().table()](const base::Endpoint& address) {
+        return std::ranges::any_of(table.probeOrder(), [&](swim::Slot row) {
+            return (table.state(row) == swim::State::Alive ||
+                    table.state(row) == swim::State::Suspect) &&
+                   table.identity(row).address().isSameAddress(address);
+        });
+    };
+    // The search is linear in the cluster size, so it runs once for the messages of one packet.
+    const base::Endpoint* sender = nullptr;
+    bool isAccepted = false;
+    for (const poller::GossipMessage& message : messages) {
+        if (!sender || *sender != message.from) {
+            sender = &message.from;
+            isAccepted = isLive(message.from);
+        }
+        if (isAccepted) {
+            m_node->injectGossip(now, message.from, message.type, message.body);
+            m_transport->flush();
+        }
     }
 }
 

@@ -34,7 +34,7 @@ public:
     void submit(base::Instant now, swim::CommandId id, swim::Command command);
     /// Passes gossip that the poller received to the node, unless the sender is dead or unknown.
     /// The poller contacts such nodes too, and their gossip could merge two clusters by accident.
-    void injectGossip(base::Instant now, const poller::GossipMessage& message);
+    void injectGossip(base::Instant now, std::span<const poller::GossipMessage> messages);
     /// Handles the node's events and the machine's actions until none remain. While `isIdle`,
     /// routine events are deferred. Returns true if any event was not routine.
     bool drain(base::Instant now, bool isIdle);
