@@ -3,6 +3,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <span>
 
 #include "engine/apps/app_node.h"
 #include "engine/session/live/join/join_machine.h"
