@@ -143,7 +143,7 @@ struct ClusterStatus {
     std::vector<PoolSummary> pools;
     /// What was and was not examined. Empty in a lab and while no member is known.
     std::vector<Check> checks;
-    /// Number of nodes that are not polled because they are outside the seeds' networks. See
+    /// Number of nodes that are not polled because they are outside the seeds' subnets. See
     /// poller::PollCluster::anySubnet.
     std::size_t skippedNodeCount = 0;
     /// Number of alive members whose last poll failed.

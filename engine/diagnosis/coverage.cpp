@@ -35,8 +35,8 @@ public:
         addMemberViews();
         if (const std::size_t skipped = m_status.skippedNodeCount; skipped > 0) {
             add(Kind::SkippedNodes, State::NotChecked,
-                counted(skipped, "{0} node not polled: outside the seeds' networks",
-                        "{0} nodes not polled: outside the seeds' networks"));
+                counted(skipped, "{0} node not polled: outside the seeds' subnets",
+                        "{0} nodes not polled: outside the seeds' subnets"));
         }
         addUdpChecks(links);
         addServerChecks();

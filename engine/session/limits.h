@@ -71,7 +71,7 @@ inline constexpr base::Duration kSteadyReverseProbeSpacing = std::chrono::second
 /// searched for one name.
 inline constexpr std::size_t kMaxLookups = 1024;
 inline constexpr std::size_t kMaxLookupAgents = 8;
-/// Maximum number of hosts outside the seeds' networks that are polled without explicit permission
+/// Maximum number of hosts outside the seeds' subnets that are polled without explicit permission
 /// (the size of a /24).
 inline constexpr std::size_t kMaxOutOfSubnetHosts = 256;
 /// Initial retry delay for an unresponsive seed. It doubles up to kSeedBackoffMax.

@@ -77,7 +77,7 @@ struct LiveSettings {
     /// nodes to collect their piggybacked gossip. If false, the session only executes commands.
     bool autoStart = true;
     /// If true, all listed members are polled. Otherwise only a limited number of hosts outside the
-    /// seeds' networks is polled. The local node contacts all members regardless of this setting.
+    /// seeds' subnets is polled. The local node contacts all members regardless of this setting.
     bool allowAnySubnet = false;
     /// Optional callback that overrides the poller's options.
     std::function<void(poller::PollerOptions&)> tunePoller;

@@ -74,7 +74,7 @@ public:
     /// Polls all nodes once, even while polling is paused.
     void pollNow();
     void setPolling(const session::SetPollingCommand& command);
-    /// Polls the nodes outside the seeds' networks too, for the rest of the session.
+    /// Polls the nodes outside the seeds' subnets too, for the rest of the session.
     void includeSkippedNodes();
     /// Changes the access mode of the running session. In Join mode, this contacts the seeds again.
     void setAccessMode(AccessMode mode);

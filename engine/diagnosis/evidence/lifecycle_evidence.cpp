@@ -49,7 +49,7 @@ bool isExitConfirmed(const ClusterSnapshot& snapshot, const NodeEvidence& node) 
 }
 
 /// Replaces the failed poll of a node that has just exited with Fact::PortClosed. Until the peers
-/// react, a crash cannot be told apart from a restart or a leave.
+/// react, a crash is indistinguishable from a restart or a leave.
 void markClosedPorts(const ClusterSnapshot& snapshot, Evidence& evidence) {
     for (Symptom& symptom : evidence.symptoms) {
         const auto member = snapshot.matrix().findMember(symptom.node);

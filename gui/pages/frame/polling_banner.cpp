@@ -44,7 +44,7 @@ void PollingBanner::refresh() {
     setAccessibleName(tr("Polling notice"));
     m_text->setText(m_status.metrics().isPaused()
                         ? pausedText()
-                        : tr("Swimscope skips %Ln node(s) outside the seeds' networks, because a "
+                        : tr("Swimscope skips %Ln node(s) outside the seeds' subnets, because a "
                              "member list can contain arbitrary addresses.",
                              nullptr, skipped));
     m_action->setText(m_status.metrics().isPaused() ? tr("Resume polling")

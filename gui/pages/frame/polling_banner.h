@@ -20,7 +20,7 @@ public:
 
 Q_SIGNALS:
     void resumeRequested();
-    /// Emitted to poll the nodes outside the seeds' networks too.
+    /// Emitted to poll the nodes outside the seeds' subnets too.
     void includeSkippedRequested();
 
 private:

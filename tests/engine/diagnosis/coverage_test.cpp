@@ -86,7 +86,7 @@ TEST_F(Coverage, SkippedNodesPreventAHealthyHeadline) {
     pollFirstNode();
     finishRound(2);
     EXPECT_EQ(describe(Check::Kind::SkippedNodes),
-              "not-checked: 2 nodes not polled: outside the seeds' networks");
+              "not-checked: 2 nodes not polled: outside the seeds' subnets");
     EXPECT_FALSE(headline().healthy);
     EXPECT_TRUE(headline().text.english().starts_with("Partly checked: 2 of 3 nodes"));
     poller::PollProgress unfinished;

@@ -185,7 +185,7 @@ TEST(IdentityRules, ReportsMembersOfDifferentProduct) {
         view.alive("us").tags({{"swimscope", "0.1.0"}});
     });
     EXPECT_EQ(scenario.text(CauseCode::Merged),
-              "Two clusters merged: Nomad nodes in a Consul cluster");
+              "Two clusters merged: Nomad agents joined the Consul pool");
     EXPECT_EQ(scenario.find(CauseCode::Merged)->nodes, std::vector<std::string>{"c-03"});
 }
 

@@ -110,7 +110,7 @@ TEST(RingRules, ReportsSharedAndLoopbackAddresses) {
     pollRing(scenario, 10, [](auto& ring, auto now) {
         ring.instance("c", "127.0.0.1:9095", kRingActive, "", now);
     });
-    EXPECT_EQ(scenario.text(CauseCode::RingAddress), "Local ring address: c (127.0.0.1:9095)");
+    EXPECT_EQ(scenario.text(CauseCode::RingAddress), "Unroutable ring address: c (127.0.0.1:9095)");
 }
 
 }  // namespace

@@ -11,8 +11,8 @@ void reportForeignAgents(const RuleContext& context, Reporter& out) {
             finding
                 .text(phrase("Region mismatch: {0} is in {1}, not {2}", agent.node, agent.site,
                              agent.expectedSite))
-                .evidence(
-                    phrase("The two regions have the expected number of servers only together"))
+                .evidence(phrase(
+                    "Each region has too few servers, and their total equals bootstrap_expect"))
                 .advice(phrase("Set the region of {0} to {1}.", agent.node, agent.expectedSite));
         } else {
             finding

@@ -33,8 +33,9 @@ void reportRingAddresses(const std::string& key, const RingTracker::Ring& ring, 
             finding.culprit(node);
         }
         finding
-            .text(isLocal ? phrase("Local ring address: {0} ({1})", formatList(nodes, 3), address)
-                          : phrase("Shared ring address: {0} ({1})", formatList(nodes, 3), address))
+            .text(isLocal
+                      ? phrase("Unroutable ring address: {0} ({1})", formatList(nodes, 3), address)
+                      : phrase("Shared ring address: {0} ({1})", formatList(nodes, 3), address))
             .evidence(phrase("Requests for these instances in {0} are sent to {1}, which does not "
                              "identify their hosts",
                              key, address))

@@ -38,7 +38,7 @@ void reportLostServer(const Pool& pool, const ServerSet& set, FindingBuilder& fi
         finding.evidence(counted(tolerance, "The quorum survives {0} more server failure",
                                  "The quorum survives {0} more server failures"));
     } else {
-        finding.evidence(phrase("The quorum survives no further server failure"));
+        finding.evidence(phrase("One more server failure will cause a loss of quorum"));
     }
     finding.advice(
         phrase("Check why the servers are missing, and restore or replace them. To list the "

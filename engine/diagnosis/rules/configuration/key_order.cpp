@@ -17,7 +17,7 @@ void reportLocalKeyOrder(const RuleContext& context, Reporter& out) {
             snapshot.view(responder).key() == 0u) {
             out.add(name)
                 .severity(Severity::Info)
-                .text(phrase("Key order mismatch: {0} uses key #1, the cluster key #{1}", name,
+                .text(phrase("Key order mismatch: {0} uses key #1, its peers use key #{1}", name,
                              *byKey.begin()->first + 1))
                 .advice(phrase("Move the cluster's primary key to the top of Swimscope's key list "
                                "before the other nodes remove the key that is now first."))

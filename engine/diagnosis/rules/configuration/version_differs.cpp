@@ -70,11 +70,13 @@ EndpointMessage describeClash(const poller::VersionConflict& clash) {
                 phrase("Compare the protocol versions in the member list. Joins and push/pull "
                        "syncs fail until the versions are compatible.")};
     }
-    return {plural(clash.incompatibleCount, "Incompatible protocol version: {0} {1}.",
-                   "Incompatible protocol versions: each of {0} {1}.",
-                   formatIncompatibleNodes(clash), clash.description),
-            phrase("Upgrade or reconfigure the incompatible node. All joins and push/pull syncs "
-                   "fail until then, or until a dead node is reaped.")};
+    return {
+        plural(clash.incompatibleCount, "Incompatible protocol version: {0} {1}.",
+               "Incompatible protocol versions: each of {0} {1}.", formatIncompatibleNodes(clash),
+               clash.description),
+        phrase(
+            "Upgrade or reconfigure the incompatible node. All joins and push/pull syncs "
+            "fail while that node is listed. If the node is dead, they resume once it is reaped.")};
 }
 
 void reportVersions(const RuleContext& context, Reporter& out) {

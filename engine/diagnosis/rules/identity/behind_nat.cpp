@@ -48,7 +48,7 @@ EndpointMessage describeForwardedNode(const poller::EndpointCheckResult& check) 
                    "advertised addresses.",
                    check.address.toString(),
                    check.find(poller::CheckKind::AdvertisedPing)->address.toString()),
-            phrase("Check the advertise addresses, unless you connect through NAT or a port "
+            phrase("Check the advertise addresses. This result is expected behind NAT or a port "
                    "forward. To examine the other nodes, run Swimscope in the cluster's network."),
             &check.first()};
 }

@@ -28,7 +28,7 @@ void reportMixedProducts(const ClusterSnapshot& snapshot, Reporter& out) {
     for (const auto& [product, names] : byProduct) {
         if (product != usual->first) {
             addMerge(out, product, names)
-                .text(phrase("Two clusters merged: {0} nodes in a {1} cluster", product,
+                .text(phrase("Two clusters merged: {0} agents joined the {1} pool", product,
                              usual->first))
                 .evidence(formatLabeledNames(base::verbatim(product), names))
                 .evidence(formatLabeledNames(base::verbatim(usual->first), usual->second));
@@ -121,8 +121,8 @@ void reportJointJoin(const RuleContext& context, const std::vector<const MemberS
                        : phrase("Possible cluster merge at a reused address"))
         .evidence(phrase("New nodes: {0}", formatList(names, 12)));
     if (isProven) {
-        finding.evidence(phrase(
-            "The sequence numbers of their pings show that they had peers before they joined"));
+        finding.evidence(
+            phrase("Ping sequence numbers show that the new nodes were already in a cluster"));
     }
     if (former) {
         finding.evidence(phrase("The address {0} belonged to {1} and is now used by {2}",

@@ -13,8 +13,8 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
     const bool hasExited = node.facts.has(Fact::ProcessExited);
     const Phrase reason =
         hasExited ? phrase("connection refused") : phrase("host down or unreachable");
-    finding.text(product == "Consul" ? phrase("Node failed: {0} ({1})", name, reason)
-                                     : phrase("Node down: {0} ({1})", name, reason));
+    finding.text(usesFailedStatus(product) ? phrase("Node failed: {0} ({1})", name, reason)
+                                           : phrase("Node down: {0} ({1})", name, reason));
     if (node.facts.has(Fact::VerdictDead)) {
         finding.since(status.verdictSince(), status.isStartTimeEstimated());
     }
@@ -25,8 +25,8 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
     const std::string command = apps::forceLeaveCommand(product, name, status.role()->datacenter);
     if (!hasExited) {
         finding.advice(
-            phrase("Check that the host of {0} is up and reachable. A host failure and "
-                   "a lost network connection cannot be told apart from here.",
+            phrase("Check that the host of {0} is up and reachable. Swimscope cannot "
+                   "distinguish a host failure from a lost network connection.",
                    name));
     } else if (tally.liveCount() > 0 || !node.facts.has(Fact::VerdictDead)) {
         finding.advice(

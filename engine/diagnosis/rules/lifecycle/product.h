@@ -1,6 +1,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "engine/diagnosis/state/cluster_snapshot.h"
 
@@ -17,6 +18,11 @@ inline std::string findNodeProduct(const ClusterSnapshot& snapshot, const Member
         source = findStatus(snapshot, snapshot.responderName(peer));
     }
     return isKnown() ? source->role()->product : std::string();
+}
+
+/// Returns true if the CLI of the product shows a dead node as "failed".
+inline bool usesFailedStatus(std::string_view product) {
+    return product == "Consul" || product == "Nomad";
 }
 
 }  // namespace swimscope::diagnosis

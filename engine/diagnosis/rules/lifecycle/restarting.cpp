@@ -57,7 +57,8 @@ Rule makeRestartingRule() {
         .kind = RuleKind::IndependentCause,
         .explains = kNoContactSymptoms,
         .cluster = {.report = reportRestarts},
-        .candidate = {.requiresAny = {PortClosed}, .check = phrase("The return of the node")},
+        .candidate = {.requiresAny = {PortClosed},
+                      .check = phrase("Further polls, to detect a restart")},
     };
 }
 

@@ -76,8 +76,8 @@ void reportDistantNodes(const RttRows& rows, const std::set<std::string_view>& r
         if (rtt > kSlowLinkFactor * typical + kDistantNodeExcess && remeasured.contains(name)) {
             out.add(name)
                 .text(phrase("High latency: {0} (to all of its peers)", name))
-                .evidence(phrase("RTT to the nearest peer: {0}, typically {1}", formatDuration(rtt),
-                                 formatDuration(typical)))
+                .evidence(phrase("RTT to the nearest peer: {0} (typical for other nodes: {1})",
+                                 formatDuration(rtt), formatDuration(typical)))
                 .advice(phrase("Check the node's load, and compare its probe timeout with this "
                                "RTT. The node is either distant or overloaded."))
                 .node(name);

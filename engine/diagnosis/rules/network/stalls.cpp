@@ -39,7 +39,7 @@ Rule makeStallsRule() {
         .candidate = {.requiresAny = {LateAcks, PingLoss, Unresponsive, ReportedSuspect,
                                       RepeatedRefutes},
                       .excludedBy = {PathLossy, Refused},
-                      .check = phrase("Timing of the acks in a ping series")},
+                      .check = phrase("Arrival times of the acks in a ping series")},
         .probes = {Probe::PingSeries},
         .page = Headline::Page::Nodes,
     };

@@ -37,7 +37,8 @@ void reportLocalUdp(const RuleContext& context, Reporter& out) {
 /// Reports nodes whose indirect probes fail while memberlist's TCP fallback keeps them alive.
 void reportUdpBetweenNodes(const RuleContext& context, Reporter& out) {
     const ConnectivityEvidence& connectivity = context.evidence.connectivity;
-    const Phrase fallback = phrase("No suspicion follows, so the TCP fallback pings succeed");
+    const Phrase fallback =
+        phrase("The nodes are not suspected, which shows that TCP fallback pings succeed");
     for (const std::string& name : connectivity.links.cutOffNodes) {
         if (context.factsOf(name).has(Fact::KeptAliveByTcp)) {
             out.add(name)

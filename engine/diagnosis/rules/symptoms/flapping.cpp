@@ -30,9 +30,9 @@ void reportFlappingNodes(const RuleContext& context, Reporter& out) {
     finding
         .text(standsOut
                   ? phrase("Node flapping: {0} (repeatedly suspected, refutes each time)", worst)
-                  : phrase("Several nodes flapping (repeatedly suspected, refute each time)"))
+                  : phrase("Several nodes flapping (repeated suspicions and refutations)"))
         .advice(phrase("Check the load on {0} and UDP between that node and its peers. Probes are "
-                       "lost or answered too late.",
+                       "lost, or their acks arrive after the probe timeout.",
                        worst));
     for (const auto& [recoveries, name] : byRecoveries) {
         finding.culprit(name);

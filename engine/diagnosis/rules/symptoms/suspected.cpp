@@ -16,7 +16,7 @@ void describeUnverifiedFailure(const ClusterSnapshot& snapshot, const MemberStat
     const std::string_view name = status.name();
     finding.severity(Severity::Critical)
         .since(status.verdictSince(), status.isStartTimeEstimated())
-        .text(findNodeProduct(snapshot, status) == "Consul"
+        .text(usesFailedStatus(findNodeProduct(snapshot, status))
                   ? phrase("Node reported failed: {0} (not verified)", name)
                   : phrase("Node reported dead: {0} (not verified)", name))
         .advice(phrase("Check whether {0} is running. Swimscope has not reached its host, so the "
