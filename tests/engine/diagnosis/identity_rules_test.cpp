@@ -283,5 +283,25 @@ TEST(IdentityRules, LanAndWanPoolsOfOneServerDoNotConflict) {
     EXPECT_EQ(scenario.count(CauseCode::SettingDiffers), 0u) << scenario.dump();
 }
 
+TEST(IdentityRules, DuplicateIdExplainsThatTheAgentsOmitEachOther) {
+    AnalyzerFixture scenario;
+    for (int round = 0; round < 30; ++round) {
+        scenario.wait(5s);
+        for (const std::string observer : {"a", "b", "x", "y"}) {
+            ViewBuilder view(observer);
+            for (const std::string name : {"a", "b", "x", "y"}) {
+                if (name == observer || name < "x" || observer < "x") {
+                    view.alive(name).tags(
+                        {{"role", "node"}, {"dc", "dc1"}, {"id", name < "x" ? name : "clone"}});
+                }
+            }
+            scenario.feedView(view);
+        }
+        scenario.pollRound({}).status();
+    }
+    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::DuplicateId), "x is not listed"));
+    EXPECT_EQ(scenario.count(CauseCode::Suspected), 0u) << scenario.dump();
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

@@ -149,5 +149,20 @@ TEST(ReplicaState, ReportsMissingSilenceWithinOrganization) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
+TEST(ReplicaState, DisjointMemberListsExplainMissingSilences) {
+    AnalyzerFixture scenario;
+    for (int round = 0; round < 6; ++round) {
+        pollWithUserState(scenario, {"a", "b"}, 1, [](const std::string&) {
+            return AlertmanagerBuilder().silence("id-1", "m", kWall + 1h).build();
+        });
+        pollWithUserState(scenario, {"c"}, 1, [](const std::string&) {
+            return AlertmanagerBuilder().silence("id-2", "m", kWall + 1h).build();
+        });
+        scenario.pollRound({}).status();
+    }
+    EXPECT_EQ(scenario.count(CauseCode::Partition), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

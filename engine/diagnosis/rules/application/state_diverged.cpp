@@ -165,7 +165,7 @@ Rule makeStateDivergedRule() {
     return {
         .code = "state-diverged",
         .severity = Severity::Warning,
-        .cluster = {.report = reportDivergedState},
+        .cluster = {.excludedBy = {Fact::GroupsDisjoint}, .report = reportDivergedState},
         .probes = {Probe::Poll},
         .holdTime = kDivergedStateHoldTime,
     };

@@ -63,6 +63,9 @@ Rule makeDuplicateIdRule() {
     return {
         .code = "duplicate-id",
         .severity = Severity::Warning,
+        .kind = RuleKind::IndependentCause,
+        // Consul agents reject a peer that has their own ID.
+        .explains = {Fact::Missing},
         .cluster = {.report = reportDuplicateIds},
     };
 }
