@@ -307,6 +307,8 @@ inline constexpr base::Duration kRingOrphanTimeout = std::chrono::seconds(30);
 inline constexpr int kMissedHeartbeats = 2;
 /// Time for a heartbeat to spread by gossip and to be polled.
 inline constexpr base::Duration kHeartbeatSlack = std::chrono::seconds(2);
+/// Time for a new ring instance to reach every node: 100 of dskit's gossip intervals of 200 ms.
+inline constexpr base::Duration kRingPropagationTime = std::chrono::seconds(20);
 /// Time for which an old heartbeat is watched for progress. If no instance advances in this time,
 /// heartbeats are disabled or slower than any default.
 inline constexpr base::Duration kHeartbeatWatchTime = std::chrono::seconds(20);

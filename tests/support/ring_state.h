@@ -31,7 +31,8 @@ public:
     explicit RingBuilder(std::string key) : m_key(std::move(key)) {}
 
     RingBuilder& instance(std::string_view id, std::string_view address, std::uint8_t state,
-                          std::string_view zone, std::uint64_t heartbeat = 0) {
+                          std::string_view zone, std::uint64_t heartbeat = 0,
+                          std::uint64_t registered = 0) {
         base::Bytes instance;
         appendProtoField(instance, 1, address);
         instance.push_back(2 << 3);
@@ -39,6 +40,10 @@ public:
         instance.insert(instance.end(), {3 << 3, state});
         appendProtoField(instance, 6, base::Bytes{1, 2, 3});
         appendProtoField(instance, 7, zone);
+        if (registered > 0) {
+            instance.push_back(8 << 3);
+            appendVarint(instance, registered);
+        }
         base::Bytes entry;
         appendProtoField(entry, 1, id);
         appendProtoField(entry, 2, instance);

@@ -30,6 +30,10 @@ std::optional<DskitPair> takePair(base::BytesView& state) {
                      pb.deleted()};
 }
 
+std::uint32_t clampTimestamp(std::int64_t seconds) {
+    return static_cast<std::uint32_t>(std::clamp<std::int64_t>(seconds, 0, UINT32_MAX));
+}
+
 std::string stateName(int state) {
     constexpr std::array<const char*, 5> kStates = {"ACTIVE", "LEAVING", "PENDING", "JOINING",
                                                     "LEFT"};
@@ -71,10 +75,10 @@ std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::
         }
         rest = rest.subspan(*length);
         const dskit::InstancePb& from = pb.instance();
-        const auto heartbeat = std::clamp<std::int64_t>(from.timestamp(), 0, UINT32_MAX);
         instances.push_back({pb.id(), from.address(), stateName(from.state()), from.zone(),
-                             from.read_only(), static_cast<std::uint32_t>(heartbeat),
-                             static_cast<std::size_t>(from.tokens_size())});
+                             from.read_only(), clampTimestamp(from.timestamp()),
+                             static_cast<std::size_t>(from.tokens_size()),
+                             clampTimestamp(from.registered_timestamp())});
     }
     return instances;
 }

@@ -38,6 +38,8 @@ struct RingInstance {
     /// Time of the last heartbeat in Unix seconds, by the instance's own clock. 0 if it is unset.
     std::uint32_t heartbeat = 0;
     std::size_t tokenCount = 0;
+    /// Time of the registration in the ring, in the same form as `heartbeat`.
+    std::uint32_t registered = 0;
 };
 
 /// Decodes a push/pull user state of length-prefixed pairs. Stops at the first malformed pair or

@@ -20,9 +20,11 @@ base::Duration measureClockOffset(const RingTracker::Instance& instance) {
 
 void RingTracker::handleView(const poller::MemberView& view, const apps::RingState& state,
                              std::optional<apps::WallTime> wallTime) {
+    const base::Duration sinceLastResponse =
+        m_rings.empty() ? base::Duration::max() : view.receivedAt - m_updatedAt;
     m_updatedAt = view.receivedAt;
     for (const apps::RingState::Ring& ring : state.rings) {
-        merge(view, ring);
+        merge(view, ring, sinceLastResponse);
     }
     // A node that has just started lacks instances, so one response does not prove a removal.
     for (auto& [key, ring] : m_rings) {
@@ -56,7 +58,8 @@ void RingTracker::handleView(const poller::MemberView& view, const apps::RingSta
     m_forgotten.merge(forgotten);
 }
 
-void RingTracker::merge(const poller::MemberView& view, const apps::RingState::Ring& reported) {
+void RingTracker::merge(const poller::MemberView& view, const apps::RingState::Ring& reported,
+                        base::Duration sinceLastResponse) {
     Ring& ring = m_rings[reported.key];
     const std::vector<const poller::ViewRow*> rows = matchRingInstances(view, reported);
     for (std::size_t i = 0; i < rows.size(); ++i) {
@@ -68,6 +71,11 @@ void RingTracker::merge(const poller::MemberView& view, const apps::RingState::R
         m_instanceCount += isNew ? 1 : 0;
         Instance& instance = ring.instances[entry.id];
         instance.listedAt = m_updatedAt;
+        if (isNew && entry.registered > 0) {
+            // Both timestamps are from the instance's clock, so clock skew has no effect.
+            const std::chrono::seconds age(std::int64_t{entry.heartbeat} - entry.registered);
+            instance.isFromOtherRing = age - kRingPropagationTime > sinceLastResponse;
+        }
         instance.node = rows[i] ? std::string(rows[i]->name()) : isNew ? entry.id : instance.node;
         instance.liveAddress.reset();
         if (rows[i] && wire::isLiveState(rows[i]->state)) {

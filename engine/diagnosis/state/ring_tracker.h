@@ -40,6 +40,8 @@ public:
         base::Instant heartbeatSince{};
         base::Instant listedAt{};
         bool hasAdvanced = false;
+        /// True if the instance had registered long before it appeared, so it was in another ring.
+        bool isFromOtherRing = false;
     };
     struct Ring {
         /// By ID, including the LEFT tombstones.
@@ -64,7 +66,8 @@ public:
     std::set<std::string> takeForgottenNodes() { return std::exchange(m_forgotten, {}); }
 
 private:
-    void merge(const poller::MemberView& view, const apps::RingState::Ring& reported);
+    void merge(const poller::MemberView& view, const apps::RingState::Ring& reported,
+               base::Duration sinceLastResponse);
     std::optional<base::Duration> estimateClockOffset(std::optional<apps::WallTime> wallTime) const;
     Heartbeat classify(const Ring& ring, const Instance& instance) const;
 

@@ -303,5 +303,30 @@ TEST(IdentityRules, DuplicateIdExplainsThatTheAgentsOmitEachOther) {
     EXPECT_EQ(scenario.count(CauseCode::Suspected), 0u) << scenario.dump();
 }
 
+TEST(IdentityRules, RollingRestartWithNewNamesIsNeitherMergeNorStaleEntry) {
+    AnalyzerFixture scenario;
+    // Lists the old nodes b and c, and the nodes x and y that take their addresses.
+    const auto addRow = [](ViewBuilder& view, const std::string& name, wire::NodeState state) {
+        const std::string host = name == "x" ? "b" : name == "y" ? "c" : name;
+        view.row(name, state, 1).address(test::addressForName(host).toString());
+    };
+    scenario.pollRound({"a", "b", "c"}).status();
+    for (int round = 0; round < 25; ++round) {
+        scenario.wait(5s).pollRound({"a", "x", "y"}, [&](ViewBuilder& view) {
+            const std::string observer = view.build()->observer;
+            addRow(view, "x", wire::NodeState::Alive);
+            addRow(view, "y", wire::NodeState::Alive);
+            if (observer == "a") {
+                addRow(view, "b", wire::NodeState::Left);
+                addRow(view, "c", round == 0 ? wire::NodeState::Alive : wire::NodeState::Left);
+            } else {
+                view.polledAddress(test::addressForName(observer == "x" ? "b" : "c").toString());
+            }
+        });
+        ASSERT_EQ(scenario.count(CauseCode::Merged) + scenario.count(CauseCode::StaleMember), 0u)
+            << scenario.dump();
+    }
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

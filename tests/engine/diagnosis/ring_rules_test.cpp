@@ -113,5 +113,30 @@ TEST(RingRules, ReportsSharedAndLoopbackAddresses) {
     EXPECT_EQ(scenario.text(CauseCode::RingAddress), "Unroutable ring address: c (127.0.0.1:9095)");
 }
 
+TEST(RingRules, JointJoinIsMergeOnlyIfInstancesRegisteredInAnotherRing) {
+    const auto countMerges = [](std::uint64_t age, base::Duration pollGap, bool wasInRing) {
+        test::AnalyzerFixture scenario;
+        const auto addInstances = [age](test::RingBuilder& ring, std::uint64_t now) {
+            ring.instance("x", "10.0.0.8:9095", kRingActive, "", now, now - age)
+                .instance("y", "10.0.0.9:9095", kRingActive, "", now, now - age);
+        };
+        pollRing(scenario, 2, [&](auto& ring, auto now) {
+            if (wasInRing) {
+                addInstances(ring, now);
+            }
+        });
+        test::RingBuilder ring("collectors/ring");
+        addInstances(ring, kRingStart + 115);
+        const base::Bytes state = ring.build();
+        scenario.wait(pollGap).pollRound({"a", "b", "c", "x", "y"},
+                                         [&](auto& view) { view.state(state); });
+        return scenario.count(CauseCode::Merged);
+    };
+    EXPECT_EQ(countMerges(60, 5s, false), 1u);
+    EXPECT_EQ(countMerges(5, 5s, false), 0u) << "scale-up";
+    EXPECT_EQ(countMerges(60, 90s, false), 0u) << "scale-up while polling was paused";
+    EXPECT_EQ(countMerges(60, 5s, true), 0u) << "a restart keeps the registration";
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

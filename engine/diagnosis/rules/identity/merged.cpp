@@ -88,13 +88,27 @@ bool hadPeersBeforeJoin(const AddressHistory& history, const MemberStatus& statu
                    kMaxPingsPerSecond * base::toSeconds(pings->second.firstAt - *status.joinedAt());
 }
 
+/// Returns the nodes that brought an instance from another hash ring.
+std::set<std::string_view> findNodesFromOtherRings(const RingTracker& tracker) {
+    std::set<std::string_view> nodes;
+    for (const auto& [key, ring] : tracker.rings()) {
+        for (const auto& [id, instance] : ring.instances) {
+            if (instance.isFromOtherRing) {
+                nodes.insert(instance.node);
+            }
+        }
+    }
+    return nodes;
+}
+
 /// Reports nodes that joined together if they had peers before. A reused address is weaker
 /// evidence: peers that retry the address can reach a node of another cluster, but a scale-up looks
 /// the same.
 void reportJointJoin(const RuleContext& context, const std::vector<const MemberStatus*>& joined,
-                     Reporter& out) {
-    const auto established = std::ranges::count_if(joined, [&context](const MemberStatus* status) {
-        return hadPeersBeforeJoin(context.store.names, *status);
+                     const std::set<std::string_view>& fromOtherRings, Reporter& out) {
+    const auto established = std::ranges::count_if(joined, [&](const MemberStatus* status) {
+        return hadPeersBeforeJoin(context.store.names, *status) ||
+               fromOtherRings.contains(status->name());
     });
     std::vector<std::string> names;
     for (const MemberStatus* status : joined) {
@@ -110,6 +124,13 @@ void reportJointJoin(const RuleContext& context, const std::vector<const MemberS
             former = isReused && !node->status.joinedAt() ? node : former;
         }
     }
+    // A node that left gracefully has no successor, but a rolling restart reuses its address too.
+    for (const auto& [member, node] : context.evidence.nodes) {
+        if (node.status.verdict() == Verdict::Left &&
+            std::ranges::count(joined, node.status.address(), &MemberStatus::address) > 0) {
+            ++replacements;
+        }
+    }
     const bool isProven = established > 1 || (former && established > 0);
     if (!isProven && !(former && replacements == 1 && names.size() > 1)) {
         return;
@@ -122,7 +143,9 @@ void reportJointJoin(const RuleContext& context, const std::vector<const MemberS
         .evidence(phrase("New nodes: {0}", formatList(names, 12)));
     if (isProven) {
         finding.evidence(
-            phrase("Ping sequence numbers show that the new nodes were already in a cluster"));
+            fromOtherRings.empty()
+                ? phrase("Ping sequence numbers show that the new nodes were already in a cluster")
+                : phrase("The new nodes had registered in another hash ring before they joined"));
     }
     if (former) {
         finding.evidence(phrase("The address {0} belonged to {1} and is now used by {2}",
@@ -137,9 +160,12 @@ void reportMerges(const RuleContext& context, Reporter& out) {
         reportMixedProducts(snapshot, out);
     }
     reportDisjointReplicas(context, out);
-    if (!snapshot.memberIndex().hasNewMembers ||
-        (context.store.names.reverseProbes().empty() &&
-         context.evidence.nodesWith({Fact::HasSuccessor}).empty())) {
+    if (!snapshot.memberIndex().hasNewMembers) {
+        return;
+    }
+    const auto fromOtherRings = findNodesFromOtherRings(context.store.appStates.ringHealth());
+    if (fromOtherRings.empty() && context.store.names.reverseProbes().empty() &&
+        context.evidence.nodesWith({Fact::HasSuccessor}).empty()) {
         return;
     }
     std::map<base::Instant, std::vector<const MemberStatus*>> batches;
@@ -153,7 +179,7 @@ void reportMerges(const RuleContext& context, Reporter& out) {
         }
     }
     for (const auto& [at, joined] : batches) {
-        reportJointJoin(context, joined, out);
+        reportJointJoin(context, joined, fromOtherRings, out);
     }
 }
 

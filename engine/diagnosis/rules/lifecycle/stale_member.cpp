@@ -62,8 +62,17 @@ void reportUnreapedEntry(const ClusterSnapshot& snapshot, const NodeEvidence& no
     Responders stale = concatenate(sides.dead, sides.left);
     const base::Duration timeout =
         kDeadEntryRetention + kReapTimePerMember * static_cast<int>(snapshot.memberCount());
-    if (FindingBuilder* finding =
-            addStaleEntry(snapshot, node, stale, sides.absent, timeout, out)) {
+    // A peer that joined after the leave never had the entry.
+    base::Instant leftAt = snapshot.now();
+    for (const std::size_t peer : stale) {
+        leftAt = std::min(leftAt, snapshot.reportStartTime(node.member, peer));
+    }
+    Responders reaped = sides.absent;
+    std::erase_if(reaped, [&](std::size_t peer) {
+        const MemberStatus* status = findStatus(snapshot, snapshot.responderName(peer));
+        return status && status->joinedAt() > leftAt - kJointJoinWindow;
+    });
+    if (FindingBuilder* finding = addStaleEntry(snapshot, node, stale, reaped, timeout, out)) {
         finding->severity(Severity::Info)
             .text(phrase("Stale entry: {0} was not reaped by {1}", node.name(),
                          formatList(snapshot.responderNames(stale))))
