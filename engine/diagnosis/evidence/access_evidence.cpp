@@ -52,16 +52,21 @@ void addUdpFacts(const Observations& observed, Evidence& evidence) {
     const auto losing = std::ranges::count_if(nodes, [lastAck](const auto* node) {
         return node->second.lastLossAt > lastAck + kLostPingDelay;
     });
+    // The nodes get their NoAck symptoms one after another. The first one must not be singled out.
+    bool isConfirmed = false;
     for (const auto& [member, node] : evidence.nodes) {
-        if (node.facts.has(Fact::NoAck)) {
+        isConfirmed = isConfirmed || node.facts.has(Fact::NoAck);
+        if (node.facts.has(Fact::NoAck) ||
+            (losing > 1 && node.reach && node.reach->lastLossAt > lastAck + kLostPingDelay &&
+             node.reach->fetchedAt > node.reach->lostSince && !node.reach->isFetchFailing())) {
             evidence.paths.tcpOnlyNodes.emplace_back(node.name());
         }
     }
     const bool isSilent = losing > 1;
     evidence.cluster.add(Fact::NoNodeAcks, isSilent);
-    evidence.cluster.add(
-        Fact::UdpUnavailable,
-        observed.store.inboundUdpBlocked || (isSilent && evidence.paths.tcpOnlyNodes.size() > 1));
+    evidence.cluster.add(Fact::UdpUnavailable,
+                         observed.store.inboundUdpBlocked ||
+                             (isSilent && isConfirmed && evidence.paths.tcpOnlyNodes.size() > 1));
 }
 
 }  // namespace

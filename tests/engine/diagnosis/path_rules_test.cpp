@@ -156,5 +156,15 @@ TEST(PathEvidence, LateAckIsNotLoss) {
     EXPECT_EQ(scenario.status().find("c")->lossRate(), 0.0);
 }
 
+TEST(PathEvidence, ClusterWideUdpBlockSinglesOutNeitherNodeNorThisHost) {
+    AnalyzedCluster analysis(test::convergedCluster(4), [](sim::Cluster& cluster, auto&) {
+        ASSERT_TRUE(cluster.apply(sim::Block{{}, sim::Transport::Datagram}));
+    });
+    analysis.run(30s);
+    ASSERT_EQ(analysis.history.size(), 1u) << analysis.dump();
+    EXPECT_EQ(analysis.history[0].finding.text.english(),
+              "UDP blocked: on the path to this host or in the whole cluster");
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

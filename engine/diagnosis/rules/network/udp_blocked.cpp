@@ -25,12 +25,13 @@ void reportNodeUdp(const RuleContext&, const NodeEvidence& node, FindingBuilder&
 
 void reportLocalUdp(const RuleContext& context, Reporter& out) {
     out.add("")
-        .text(phrase("UDP blocked between this host and the cluster"))
+        .text(phrase("UDP blocked: on the path to this host or in the whole cluster"))
         .evidence(
             phrase("Nodes respond over TCP, but UDP pings between them and this host are lost"))
         .evidence(phrase("UDP between the nodes cannot be tested and may be blocked too"))
-        .advice(phrase(
-            "Allow UDP on the gossip port between this host and the cluster, in both directions."))
+        .advice(phrase("Check that the firewalls of the nodes and of this host allow UDP on the "
+                       "gossip port. To locate the block, run Swimscope on a cluster host. If "
+                       "pings are lost there too, the cluster is affected."))
         .nodes(context.evidence.paths.tcpOnlyNodes);
 }
 
