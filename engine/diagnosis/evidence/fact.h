@@ -135,6 +135,7 @@ enum class Fact : std::uint8_t {
     Answers,           ///< The node recently accepted a connection or sent a response of any kind.
     ProcessExited,     ///< The node's own host refuses connections, and the node sends no acks.
     HostSilent,        ///< The node's host does not respond, and FailedTogether is absent.
+    ProcessSilent,     ///< The host accepts connections, but the process responds to nothing.
     FailureConfirmed,  ///< Peers report the node down, or no peer is left to report on it.
     Returned,          ///< The node is running again after its process exited.
     Rejoining,         ///< The node returned so recently that member views may still show it down.
@@ -211,5 +212,10 @@ private:
 inline constexpr Facts kNoContactSymptoms{Fact::ReportedDead, Fact::ReportedSuspect, Fact::Missing,
                                           Fact::Reaped,       Fact::FetchFailed,     Fact::NoAck,
                                           Fact::LinkDown,     Fact::PortClosed};
+
+/// The facts that rule out Fact::ProcessSilent: a response, or a path that loses responses.
+inline constexpr Facts kSilenceExclusions{
+    Fact::UdpAck,    Fact::TcpAck,   Fact::RespondsOtherwise, Fact::ProtocolUntested,
+    Fact::PathLossy, Fact::PathSlow, Fact::AcksInBursts,      Fact::LargePingsLost};
 
 }  // namespace swimscope::diagnosis

@@ -29,6 +29,14 @@ void addContactFacts(const ClusterSnapshot& snapshot, NodeEvidence& node) {
                                          !node.facts.has(Fact::FailedTogether));
 }
 
+/// A bad path from this host also silences TCP, so UDP or the peers must confirm the silence.
+bool isProcessSilent(const Facts& facts) {
+    using enum Fact;
+    return facts.hasAll({PollsKeepFailing, Unresponsive, NoRecentAck}) &&
+           facts.hasAny({PathSilent, ReportedSuspect, ReportedDead, Reaped, VerdictDead}) &&
+           !facts.hasAny(kSilenceExclusions);
+}
+
 /// Returns true if the peers confirm that a node whose port has closed is down. Without that, a
 /// firewall may be rejecting only this host.
 bool isExitConfirmed(const ClusterSnapshot& snapshot, const NodeEvidence& node) {
@@ -208,6 +216,7 @@ void collectLifecycleEvidence(const Observations& observed, Evidence& evidence) 
         node.facts.add(Fact::VerdictDead, verdict == Verdict::Dead);
         node.facts.add(Fact::IsSwimscope, node.status.isSwimscopeNode());
         addContactFacts(snapshot, node);
+        node.facts.add(Fact::ProcessSilent, isProcessSilent(node.facts));
         node.facts.add(
             Fact::FailureConfirmed,
             hasBaseline && (verdict == Verdict::Dead ||

@@ -133,7 +133,8 @@ std::set<std::string_view> readElections(const Observations& observed, Pool& poo
 }
 
 void readBootstrapTags(const MemberList& servers, ServerSet& set) {
-    const bool isAnyRunning = !set.alive.empty();
+    const bool isAnyRunning =
+        std::ranges::any_of(servers, [](const auto* server) { return isRunningServer(*server); });
     std::map<std::size_t, std::size_t> counts;
     for (const MemberStatus* server : servers) {
         const std::string& text = server->role()->expect;
@@ -172,11 +173,15 @@ std::size_t countUnremovedVoters(MemberList failed, std::size_t aliveCount) {
 
 /// Sorts the servers into `alive` and `lost`, and counts the voters. `untagged` contains the failed
 /// and left nodes whose role is unknown.
-void countServers(const MemberList& servers, const MemberList& untagged, ServerSet& set) {
+void countServers(const MemberList& servers, const MemberList& untagged,
+                  const std::vector<std::string>& hungNodes, ServerSet& set) {
+    const auto isRunning = [&hungNodes](const MemberStatus& server) {
+        return isRunningServer(server) && std::ranges::count(hungNodes, server.name()) == 0;
+    };
     std::set<std::string_view> runningIds;
     std::multiset<base::Instant> joinTimes;
     for (const MemberStatus* server : servers) {
-        if (isRunningServer(*server)) {
+        if (isRunning(*server)) {
             set.alive.emplace_back(server->name());
             runningIds.insert(server->role()->nodeId);
             joinTimes.insert(server->joinedAt().value_or(base::Instant::min()));
@@ -188,7 +193,7 @@ void countServers(const MemberList& servers, const MemberList& untagged, ServerS
     for (const MemberStatus* server : servers) {
         const std::string& id = server->role()->nodeId;
         const auto& failedAt = server->history()->failedAt;
-        if (isRunningServer(*server) || (!id.empty() && runningIds.contains(id))) {
+        if (isRunning(*server) || (!id.empty() && runningIds.contains(id))) {
             continue;
         }
         if (server->verdict() == Verdict::Left && !failedAt) {
@@ -308,13 +313,14 @@ std::map<std::string, MemberList> collectServers(const Observations& observed, P
     return sites;
 }
 
-void addServerSets(const Observations& observed, Pool& pool, bool isOnlyPool) {
+void addServerSets(const Observations& observed, Pool& pool, bool isOnlyPool,
+                   const std::vector<std::string>& hungNodes) {
     const ClusterSnapshot& snapshot = observed.snapshot;
     MemberList untagged;
     for (const auto& [site, servers] : collectServers(observed, pool, isOnlyPool, untagged)) {
         ServerSet set;
         set.site = set.key = site;
-        countServers(servers, untagged, set);
+        countServers(servers, untagged, hungNodes, set);
         if (pool.hasOnlyServers && set.alive.empty() && set.voterCount == 0) {
             continue;  // The site was decommissioned.
         }
@@ -357,7 +363,8 @@ void removeDuplicateServerSets(std::vector<Pool>& pools) {
 
 }  // namespace
 
-std::vector<Pool> findPools(const Observations& observed) {
+std::vector<Pool> findPools(const Observations& observed,
+                            const std::vector<std::string>& hungNodes) {
     std::vector<Pool> pools = groupResponders(observed);
     const std::size_t memberCount = observed.snapshot.memberCount();
     for (Pool& pool : pools) {
@@ -366,7 +373,7 @@ std::vector<Pool> findPools(const Observations& observed) {
             pool.summary.nodeCount += isListedInPool(observed, pool, member) ? 1 : 0;
         }
         if (pool.summary.application == "Consul" || pool.summary.application == "Nomad") {
-            addServerSets(observed, pool, pools.size() == 1);
+            addServerSets(observed, pool, pools.size() == 1, hungNodes);
         }
     }
     std::stable_sort(pools.begin(), pools.end(), [](const Pool& a, const Pool& b) {

@@ -63,8 +63,10 @@ struct Pool {
     std::vector<ServerSet> serverSets;
 };
 
-/// Returns the pools of the responding nodes, largest first.
-std::vector<Pool> findPools(const Observations& observed);
+/// Returns the pools of the responding nodes, largest first. The servers among `hungNodes`
+/// count as lost even while their peers list them as alive.
+std::vector<Pool> findPools(const Observations& observed,
+                            const std::vector<std::string>& hungNodes);
 
 /// Returns the evidence lines about the servers and the announced leader.
 std::vector<base::Phrase> describeServers(const Pool& pool, const ServerSet& set);

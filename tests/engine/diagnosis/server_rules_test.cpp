@@ -4,6 +4,7 @@
 
 #include "engine/apps/serf/serf_state_codec.h"
 #include "tests/support/analyzer_fixture.h"
+#include "tests/support/path_probes.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -206,6 +207,30 @@ TEST(ServerRules, ReportsChangedNodeId) {
     pollConsul(scenario, {pool});
     EXPECT_TRUE(
         test::hasEvidence(scenario.find(CauseCode::NodeIdChanged), "The ID was s2 and is now new"));
+}
+
+TEST(ServerRules, HungNomadServerCountsAgainstTheQuorum) {
+    test::AnalyzerFixture scenario;
+    const auto poll = [&](const std::vector<std::string>& observers, wire::NodeState second) {
+        scenario.wait(5s).pollRound(observers, [second](test::ViewBuilder& view) {
+            for (const std::string name : {"s1.eu", "s2.eu", "s3.eu"}) {
+                view.row(name, name == "s2.eu" ? second : wire::NodeState::Alive, 1)
+                    .tags({{"role", "nomad"}, {"region", "eu"}, {"expect", "3"}, {"id", name}});
+            }
+        });
+        scenario.status();
+    };
+    poll({"s1.eu", "s2.eu", "s3.eu"}, wire::NodeState::Alive);
+    for (int round = 0; round < 3; ++round) {
+        scenario.feedNoResponse("s2.eu", poller::FetchError::Refused);
+        scenario.feedNoResponse("s3.eu", poller::FetchError::Unresponsive);
+        poll({"s1.eu"}, wire::NodeState::Dead);
+    }
+    EXPECT_EQ(scenario.text(CauseCode::Dead), "Node failed: s2.eu (connection refused)");
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+    scenario.feed(test::makeSilentSeries(scenario.now(), "s3.eu"));
+    EXPECT_EQ(scenario.count(CauseCode::Hung), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
 }
 
 }  // namespace

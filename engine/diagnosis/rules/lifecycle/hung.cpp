@@ -33,11 +33,8 @@ Rule makeHungRule() {
         .severity = Severity::Critical,
         .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, FetchFailed, NoAck, PingLoss,
                      LinkDown},
-        // A bad path from this host also silences TCP, so UDP or the peers must confirm the hang.
-        .node = {.requiresAll = {PollsKeepFailing, Unresponsive, NoRecentAck},
-                 .requiresAny = {PathSilent, ReportedSuspect, ReportedDead, Reaped, VerdictDead},
-                 .excludedBy = {UdpAck, TcpAck, RespondsOtherwise, ProtocolUntested, PathLossy,
-                                PathSlow, AcksInBursts, LargePingsLost},
+        .node = {.requiresAll = {ProcessSilent},
+                 .excludedBy = kSilenceExclusions,
                  .report = reportHungNode},
         .endpoint = {.requiresAll = {Unresponsive},
                      .excludedBy = {UdpAck, TcpAck, Forbidden, Http, Tls, Dskit, ConnectsFail},
