@@ -111,5 +111,21 @@ TEST_F(LifecycleRules, HeldFindingKeepsItsProbeRequests) {
     EXPECT_EQ(std::ranges::count(status().probeRequests, poll), 1);
 }
 
+TEST_F(LifecycleRules, JointFailureNamesTheTagOfTheFailedNodes) {
+    for (int round = 0; round < 4; ++round) {
+        wait(5s)
+            .feedNoResponse("e", FetchError::TimedOut)
+            .feedNoResponse("f", FetchError::TimedOut);
+        pollRound({"a", "b", "c", "d"}, [this](ViewBuilder& view) {
+            for (const std::string& name : m_nodes) {
+                view.row(name, name < "e" ? NodeState::Alive : NodeState::Dead, 2)
+                    .tags({{"app", "web"}, {"zone", name < "e" ? name : "west"}});
+            }
+        });
+        status();
+    }
+    EXPECT_EQ(text(CauseCode::Suspected), "Outage or partition: all nodes with zone=west");
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

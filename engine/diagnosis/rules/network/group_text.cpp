@@ -75,6 +75,26 @@ std::string findGroupTags(const RuleContext& context) {
     return best;
 }
 
+std::string findExclusiveTag(const ClusterSnapshot& snapshot,
+                             const std::vector<std::string>& names) {
+    const std::set<std::string_view> group(names.begin(), names.end());
+    std::vector<std::string> peers;
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        if (isLivePeer(snapshot.status(member)) && !group.contains(snapshot.memberName(member))) {
+            peers.emplace_back(snapshot.memberName(member));
+        }
+    }
+    auto peerValues = collectTagValues(snapshot, peers);
+    for (const auto& [key, values] : collectTagValues(snapshot, names)) {
+        std::string tag = key + "=" + *values.begin();
+        if (values.size() == 1 && tag.size() <= kMaxGroupTagsLength &&
+            !peerValues[key].contains(*values.begin())) {
+            return tag;
+        }
+    }
+    return {};
+}
+
 std::string formatGroupSizes(const NodeGroups& groups) {
     std::string sizes = std::to_string(groups[0].size());
     for (std::size_t i = 1; i < groups.size() && i < kMaxGroupsInTitle; ++i) {

@@ -2,6 +2,7 @@
 #include <map>
 
 #include "engine/diagnosis/rules/lifecycle/product.h"
+#include "engine/diagnosis/rules/network/group_text.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -128,7 +129,10 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
         return;
     }
     FindingBuilder& finding = out.add("").severity(Severity::Critical);
-    finding.text(phrase("Outage or partition: several nodes failed together"))
+    const std::string tag = findExclusiveTag(context.snapshot, listNames(nodes));
+    finding
+        .text(tag.empty() ? phrase("Outage or partition: several nodes failed together")
+                          : phrase("Outage or partition: all nodes with {0}", tag))
         .evidence(phrase("Affected nodes: {0}", formatList(listNames(nodes), 12)))
         .evidence(phrase("Swimscope has not reached their hosts, so they may still be running"))
         .advice(phrase("Check whether these hosts are up. If they are, check routing and firewalls "
