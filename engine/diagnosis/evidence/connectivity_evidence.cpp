@@ -36,6 +36,7 @@ public:
                                      m_snapshot.isOneShot() ? base::Instant::min() : validFrom,
                                      [this](const std::string& name) { return isEvaluated(name); });
         addLinkFacts();
+        addReachedByPeersFacts();
         addBlockFacts();
         if (m_observed.partitions.isPartitioned() && !hasClusterFact(Fact::GroupsBridged) &&
             (m_snapshot.isOneShot() || m_snapshot.hasCompletedRound())) {
@@ -130,6 +131,26 @@ private:
             facts.add(Fact::KeptAliveByTcp, !isCutOff && hasLateView(name));
             m_out.isSeparated |= isCutOff;
             addSymptom(name, phrase("Indirect probes between {0} and its peers fail", name));
+        }
+    }
+
+    void addReachedByPeersFacts() {
+        std::map<std::string_view, const NodeEvidence*> unpolled;
+        for (const NodeEvidence* entry : m_evidence.nodesWith(
+                 {Fact::FetchFailed}, {Fact::ReportedSuspect, Fact::ReportedDead, Fact::Reaped})) {
+            unpolled.emplace(entry->name(), entry);
+        }
+        if (unpolled.empty()) {
+            return;
+        }
+        for (const auto& [names, link] : m_observed.store.links.all()) {
+            for (const std::string* name : {&names.first, &names.second}) {
+                const auto entry = unpolled.find(*name);
+                if (entry != unpolled.end() && link.failures() == 0 &&
+                    link.lastSuccess() > entry->second->reach->failedSince) {
+                    node(*name).facts.add(Fact::ReachedByPeers);
+                }
+            }
         }
     }
 

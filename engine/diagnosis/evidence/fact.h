@@ -103,7 +103,9 @@ enum class Fact : std::uint8_t {
     SomePathsUnlimited,  ///< Cluster: padded pings are lost to some nodes and acked by others.
 
     // Connectivity between nodes (evidence/connectivity_evidence.cpp).
-    PeerLinksWork,   ///< Indirect probes to and from the node succeed.
+    PeerLinksWork,  ///< Indirect probes to and from the node succeed.
+    /// An indirect probe reached the node after its polls began to fail, and no peer suspects it.
+    ReachedByPeers,
     PeerLinksFail,   ///< Indirect probes between the node and all probed peers fail.
     GroupsDiverged,  ///< Cluster: member views or indirect probes separate the nodes into groups.
     /// Cluster: groups diverged or a node was isolated so recently that suspicions, refutations and

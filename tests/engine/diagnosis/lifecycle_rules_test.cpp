@@ -127,5 +127,22 @@ TEST_F(LifecycleRules, JointFailureNamesTheTagOfTheFailedNodes) {
     EXPECT_EQ(text(CauseCode::Suspected), "Outage or partition: all nodes with zone=west");
 }
 
+TEST_F(LifecycleRules, NodeThatPeersReachIsNoCandidateForDead) {
+    const auto countDeadCandidates = [this] {
+        return std::ranges::count(findings().at(0).candidates, CauseCode::Dead, &Candidate::cause);
+    };
+    feed(test::makeLinkResult("a", "f", /*reaches=*/true));
+    for (int round = 0; round < 3; ++round) {
+        runRound({"f"}, NodeState::Alive, FetchError::TimedOut);
+    }
+    EXPECT_EQ(text(CauseCode::Unreachable), "Cannot poll 1 node: f");
+    EXPECT_EQ(countDeadCandidates(), 1);
+    EXPECT_EQ(
+        std::ranges::count(status().probeRequests, Probe::IndirectProbes, &ProbeRequest::probe), 1);
+    feed(test::makeLinkResult("a", "f", /*reaches=*/true));
+    EXPECT_EQ(text(CauseCode::Unreachable), "Unreachable from this host but not from peers: f");
+    EXPECT_EQ(countDeadCandidates(), 0);
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

@@ -64,6 +64,7 @@ Rule makeDeadRule() {
                  .report = reportDeadNode},
         .candidate = {.requiresAny = {ReportedDead, ReportedSuspect, Reaped, PortClosed, Refused,
                                       NoRoute},
+                      .excludedBy = {ReachedByPeers},
                       .check = phrase("A connection to the node, and the reports of its peers")},
         .probes = {Probe::Poll, Probe::AddressLookup},
         .page = Headline::Page::Nodes,

@@ -38,6 +38,9 @@ Rule makeLocalFirewallRule() {
         .explains = {ReportedDead, ReportedSuspect, FetchFailed, NoAck, PingLoss},
         .cluster = {.requiresAll = {SendsForbidden}, .report = reportLocalFirewall},
         .endpoint = {.requiresAll = {Forbidden}, .report = describeLocalFirewall},
+        .candidate = {.requiresAny = {ReachedByPeers},
+                      .excludedBy = {UdpAck, TcpAck, Answers},
+                      .check = phrase("Firewall rules and routes of this host")},
     };
 }
 

@@ -57,12 +57,30 @@ void reportUnreachableNodes(const RuleContext& context, Reporter& out) {
         names.push_back(symptom.node);
     }
     FindingBuilder& finding = out.add("");
-    finding.text(phrase("Cannot poll {0}: {1}", counted(names.size(), "{0} node", "{0} nodes"),
-                        formatList(names)));
-    for (const Symptom& symptom : symptoms) {
-        finding.culprit(symptom.node);
+    std::vector<std::string> reached;
+    for (const std::string& name : names) {
+        finding.culprit(name);
+        const Facts facts = context.factsOf(name);
+        if (facts.has(Fact::ReachedByPeers) && !facts.has(Fact::Answers)) {
+            reached.push_back(name);
+        }
     }
-    finding.advice(formatUnreachableAdvice(context.snapshot, symptoms));
+    if (!reached.empty()) {
+        finding.evidence(
+            phrase("Indirect probes show that peers reach {0}", formatList(reached, 12)));
+    }
+    if (reached.size() == names.size()) {
+        finding
+            .text(phrase("Unreachable from this host but not from peers: {0}", formatList(names)))
+            .advice(
+                phrase("Check the routes, VPN and firewalls between this host and these nodes. The "
+                       "nodes are running, but the results do not include their member views."));
+    } else {
+        finding
+            .text(phrase("Cannot poll {0}: {1}", counted(names.size(), "{0} node", "{0} nodes"),
+                         formatList(names)))
+            .advice(formatUnreachableAdvice(context.snapshot, symptoms));
+    }
 }
 
 }  // namespace
@@ -75,6 +93,7 @@ Rule makeUnreachableRule() {
         .kind = RuleKind::Symptom,
         .explains = {FetchFailed, NoAck},
         .cluster = {.report = reportUnreachableNodes},
+        .probes = {Probe::IndirectProbes},
     };
 }
 
