@@ -52,6 +52,7 @@ public:
                     !m_observed.store.suspicions.mutuallySuspectedNodes().empty());
         addPeerLossFacts();
         addSuspecterFacts();
+        attributeSuspicionsToLossyNode();
     }
 
 private:
@@ -189,6 +190,29 @@ private:
             if (symptom.kind == Fact::ReportedSuspect && findStatus(m_snapshot, symptom.other) &&
                 !suspecters.insert(symptom.other).second) {
                 node(symptom.other).facts.add(Fact::SuspectsPeers);
+            }
+        }
+    }
+
+    /// A lossy node suspects healthy peers and drops the refutations that it should relay. Member
+    /// lists then show only which node adopted a suspicion, so they cannot identify its origin.
+    void attributeSuspicionsToLossyNode() {
+        const auto lossy = m_evidence.nodesWith({Fact::PathLossy});
+        if (lossy.empty()) {
+            return;
+        }
+        for (Symptom& symptom : m_evidence.symptoms) {
+            const auto member = m_snapshot.matrix().findMember(symptom.node);
+            if (!Facts{Fact::ReportedSuspect, Fact::ReportedDead}.has(symptom.kind) || !member ||
+                !m_snapshot.isResponding(*member) || !isEvaluated(symptom.node)) {
+                continue;
+            }
+            const Tally tally = m_snapshot.matrix().tally(*member);
+            const auto first = m_observed.store.suspicions.firstSuspicion(symptom.node);
+            if (first && first->fromGossip) {
+                symptom.other = first->suspecter;
+            } else if (2 * tally.alive > tally.total()) {
+                symptom.other = lossy.front()->name();
             }
         }
     }

@@ -166,5 +166,25 @@ TEST(PathEvidence, ClusterWideUdpBlockSinglesOutNeitherNodeNorThisHost) {
               "UDP blocked: on the path to this host or in the whole cluster");
 }
 
+TEST(PathEvidence, LossyNodeExplainsMissedRefutation) {
+    test::AnalyzerFixture scenario;
+    const std::vector<std::string> nodes{"a", "b", "c", "d", "e"};
+    for (int round = 0; round < 4; ++round) {
+        scenario.wait(5s).pollRound(nodes, [](test::ViewBuilder& view) {
+            const bool isStale = view.build()->observer == "a";
+            view.row("b", isStale ? wire::NodeState::Suspect : wire::NodeState::Alive,
+                     isStale ? 1 : 2);
+        });
+        scenario.status();
+    }
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].severity, Severity::Info) << scenario.dump();
+    for (const std::string& node : nodes) {
+        scenario.feed(test::makeAckedSeries(scenario.now(), node, node == "e" ? 3 : 0));
+    }
+    EXPECT_EQ(scenario.text(CauseCode::PacketLoss), "High UDP packet loss: e");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

@@ -146,6 +146,25 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
     }
 }
 
+/// Returns true if the symptom is a suspicion that a few peers keep because they missed the
+/// refutation. The next push/pull corrects their entries.
+bool isRefutedSuspicion(const ClusterSnapshot& snapshot, const Symptom& symptom) {
+    const auto member = snapshot.matrix().findMember(symptom.node);
+    if (symptom.kind != Fact::ReportedSuspect || !member || !snapshot.isResponding(*member)) {
+        return false;
+    }
+    const ObserversByState sides = snapshot.observersByState(*member);
+    const auto findNewest = [&](const std::vector<std::size_t>& peers) {
+        std::uint32_t newest = 0;
+        for (const std::size_t peer : peers) {
+            newest = std::max(newest, snapshot.row(*member, peer)->incarnation);
+        }
+        return newest;
+    };
+    return !sides.suspect.empty() && sides.suspect.size() < sides.alive.size() &&
+           findNewest(sides.suspect) < findNewest(sides.alive);
+}
+
 /// Reports every remaining symptom. It is the last rule, so no symptom is left without a finding.
 void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
@@ -182,7 +201,9 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
             finding);
         // The node may still refute the suspicion or complete a restart.
         if (!snapshot.isOneShot() && !facts.has(Fact::VerdictDead) &&
-            snapshot.now() < since + (facts.has(Fact::PortClosed) ? kExitGraceTime : kRefuteTime)) {
+            (snapshot.now() <
+                 since + (facts.has(Fact::PortClosed) ? kExitGraceTime : kRefuteTime) ||
+             (symptoms.size() == 1 && isRefutedSuspicion(snapshot, *main)))) {
             finding.severity(Severity::Info);
         }
     }
