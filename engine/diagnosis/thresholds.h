@@ -251,8 +251,11 @@ inline constexpr double kSettingMajority = 2.0 / 3;
 /// ms, 500 ms and 3 s (protocol.md 5.1), and a measurement includes the nack's transit time.
 inline constexpr base::Duration kMaxLocalProbeTimeout = std::chrono::milliseconds(400);
 inline constexpr base::Duration kMaxLanProbeTimeout = std::chrono::milliseconds(1800);
-/// Nacks needed to estimate a probe timeout. A single nack may have been delayed.
-inline constexpr std::size_t kMinTimeoutSamples = 2;
+/// A probe timeout is the shortest of the recent nack delays that another delay confirms within
+/// this factor. Scheduling delays on a busy host can make a single measurement too long or too
+/// short.
+inline constexpr double kMaxTimeoutSpread = 1.25;
+inline constexpr std::size_t kMaxTimeoutSamples = 8;
 /// Fewest and most probe counts that estimate a probe rate. One count is unreliable, because a node
 /// also sends pings for its peers (protocol.md 5.3).
 inline constexpr std::size_t kMinRateSamples = 3;

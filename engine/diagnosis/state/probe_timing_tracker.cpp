@@ -1,6 +1,7 @@
 #include "engine/diagnosis/state/probe_timing_tracker.h"
 
 #include <algorithm>
+#include <vector>
 
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/thresholds.h"
@@ -8,7 +9,11 @@
 namespace swimscope::diagnosis {
 
 std::optional<base::Duration> ProbeTiming::probeTimeout() const {
-    return nacks < kMinTimeoutSamples ? std::nullopt : std::optional(shortestNack);
+    std::vector<base::Duration> sorted(nackDelays.begin(), nackDelays.end());
+    std::ranges::sort(sorted);
+    const auto confirmed = std::ranges::adjacent_find(
+        sorted, [](auto shorter, auto longer) { return longer <= shorter * kMaxTimeoutSpread; });
+    return confirmed == sorted.end() ? std::nullopt : std::optional(*confirmed);
 }
 
 std::optional<poller::ProbeCount> ProbeTiming::total() const {
@@ -28,8 +33,10 @@ ProbeTiming* ProbeTimingTracker::recordNack(const std::string& node,
     }
     ProbeTiming& timing = m_timings[node];
     if (delay) {
-        timing.shortestNack = std::min(timing.shortestNack, *delay);
-        ++timing.nacks;
+        timing.nackDelays.push_back(*delay);
+        if (timing.nackDelays.size() > kMaxTimeoutSamples) {
+            timing.nackDelays.pop_front();
+        }
     }
     return &timing;
 }

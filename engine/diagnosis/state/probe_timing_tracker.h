@@ -11,9 +11,8 @@ namespace swimscope::diagnosis {
 
 /// The measurements of one node's failure detector.
 struct ProbeTiming {
-    /// The shortest delay between an indirect probe request and its nack.
-    base::Duration shortestNack = base::Duration::max();
-    std::size_t nacks = 0;
+    /// The recent delays between an indirect probe request and its nack, oldest first.
+    std::deque<base::Duration> nackDelays;
     /// Number of probes that the node sent in each recent period, oldest first.
     std::deque<poller::ProbeCount> probeCounts;
 

@@ -42,6 +42,18 @@ TEST(ConfigurationRules, ReportsMemberWithDifferentProfile) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
+TEST(ConfigurationRules, IgnoresOneNackThatSeemsEarly) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 4);
+    scenario.pollAll(all);
+    scenario.feed(makeNack("a-03", 150ms));
+    for (const std::string& name : all) {
+        scenario.feed(makeNack(name, 502ms));
+        scenario.feed(makeNack(name, 510ms));
+    }
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
 TEST(ConfigurationRules, IgnoresSingleNack) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);

@@ -66,7 +66,8 @@ void reportProbeRates(const RuleContext& context, const Pool& pool, Reporter& ou
     const double median = counts[counts.size() / 2].first.perSecond();
     for (const auto& [count, name] : counts) {
         const double expected = median * base::toSeconds(count.period);
-        if (median <= kMaxProbeRate && expected >= kMinExpectedProbes &&
+        // A node without peers sends no probes, regardless of its settings.
+        if (median <= kMaxProbeRate && expected >= kMinExpectedProbes && count.probes >= 1 &&
             count.probes < kLowProbeRateRatio * expected) {
             out.add("rate|" + std::string(name))
                 .text(phrase("Low probe rate: {0}", name))
