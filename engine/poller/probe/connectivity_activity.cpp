@@ -73,18 +73,15 @@ base::Phrase ConnectivityActivity::formatSummary() {
         m_round->counts[HelperUnresponsive]);
     return m_round->skipped == 0
                ? text
-               : base::phrase("{0}, {1} skipped (node no longer alive)", text, m_round->skipped);
+               : base::phrase("{0}, {1} skipped (no member list has both nodes alive)", text,
+                              m_round->skipped);
 }
 
 void ConnectivityActivity::queueProbes() {
     const std::vector<LinkNode>& nodes = m_round->nodes;
-    const auto isLive = [&](std::size_t index) {
-        const KnownMember* member = context().knownMembers.find(nodes[index].name);
-        return member != nullptr && member->isLive();
-    };
     while (m_round->position < countLinks(nodes.size()) && m_prober.queuedCount() < kQueuedProbes) {
         const auto [from, to] = selectLink(nodes.size(), m_round->position++);
-        if (isLive(from) && isLive(to)) {
+        if (context().knownMembers.areLiveInOneView(nodes[from].name, nodes[to].name)) {
             m_prober.addProbe(nodes[from], nodes[to]);
         } else {
             ++m_round->skipped;

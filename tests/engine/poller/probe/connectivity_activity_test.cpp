@@ -78,6 +78,22 @@ TEST(ConnectivityActivity, ProbesOnlySelectedNodes) {
     EXPECT_TRUE(cells.contains({hostName(4), hostName(2)}));
 }
 
+TEST(ConnectivityActivity, NeverPairsNodesOfSeparateClusters) {
+    PolledCluster polled(convergedCluster(4), reachableOptions());
+    for (const sim::HostId left : {1u, 2u}) {
+        for (const sim::HostId right : {3u, 4u}) {
+            ASSERT_TRUE(polled.cluster.apply(sim::Cut{left, right}));
+        }
+    }
+    polled.cluster.runFor(120s);
+    polled.run(PollCluster{{polled.addressOf(1), polled.addressOf(3)}});
+    const auto result = polled.run(MeasureConnectivity{});
+    ASSERT_TRUE(result);
+    EXPECT_EQ(result->text,
+              "Node pairs: 4 reachable, 0 unreachable, 0 unknown (no response from the source "
+              "node), 8 skipped (no member list has both nodes alive)");
+}
+
 TEST(ConnectivityActivity, EstimatesRttBetweenPeers) {
     sim::ClusterOptions cluster = convergedCluster(3);
     PolledCluster polled(cluster);
