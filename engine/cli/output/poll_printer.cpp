@@ -113,7 +113,13 @@ bool PollPrinter::isRepeatedResult(const poller::PollerEvent& event) const {
     }
     if (const auto* fetched = std::get_if<poller::FetchSucceeded>(&event)) {
         const auto known = m_results.views.find(fetched->view->address);
-        return known != m_results.views.end() && known->second->observer == fetched->view->observer;
+        if (known == m_results.views.end()) {
+            return false;
+        }
+        // Identifying the sender of a long member list can take several polls.
+        const std::string& before = known->second->observer;
+        const std::string& observer = fetched->view->observer;
+        return before == observer || before.empty() || observer.empty();
     }
     const auto* failure = std::get_if<poller::FetchFailed>(&event);
     const auto known =
