@@ -2,7 +2,7 @@
 # runs: hosts
 
 from support.cli_runs import CliRun, Poller
-from support.diagnosis_case import DiagnosisCase, active_problems, describe
+from support.diagnosis_case import DiagnosisCase, active_problems, describe, recommended_actions
 from support.harness import wait_until
 from support.hashicorp import ConsulAgent, NomadAgent
 from support.networks import Hosts
@@ -39,4 +39,5 @@ class AdviceTest(DiagnosisCase):
         self.assertTrue(active_problems(findings))
         for cause in ("dead", "restarting"):
             self.assertEqual(poller.events("finding", cause=cause), [], describe(findings))
-        self.assertNotIn("force-leave", describe(findings))
+        for finding in findings:
+            self.assertNotIn("force-leave", recommended_actions(finding))

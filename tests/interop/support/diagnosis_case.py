@@ -9,6 +9,12 @@ from support.peers import SerfAgent, wait_converged
 
 # Advice that removes a node. It must never name a running node.
 _REMOVAL = r"(?:force-leave(?: -prune)?|remove-peer|[Rr]emove|[Rr]eap|[Ee]vict) '?{}\b"
+_PROHIBITION = re.compile(r"(?i)(do not|never) [^.;]*")
+
+
+def recommended_actions(finding):
+    """Returns the advice without prohibitions such as "Do not run force-leave"."""
+    return _PROHIBITION.sub("", finding["advice"])
 
 
 def active_problems(findings):

@@ -3,14 +3,13 @@
 import re
 
 from support.cli_runs import Poller
-from support.diagnosis_case import DiagnosisCase, active_findings, describe
+from support.diagnosis_case import DiagnosisCase, active_findings, describe, recommended_actions
 from support.harness import assert_stays, wait_until
 
 # Covers memberlist's suspicion timeout and the 30 s after which it reaps a dead node.
 INCIDENT_TIMEOUT = 180
 
 _SYMPTOMS = {"unreachable", "unresponsive", "suspected", "flapping"}
-_NEGATED = re.compile(r"(?i)(do not|never) [^.;]*")
 _RESTART = re.compile(r"\b[Rr]estart (it|them|the|\w+\d)")
 
 
@@ -68,7 +67,7 @@ class IncidentCase(DiagnosisCase):
                  finding["cause"] not in {*causes, *_SYMPTOMS}]
         self.assertFalse(wrong, describe(wrong))
         for finding in findings:
-            advice = _NEGATED.sub("", finding["advice"])
+            advice = recommended_actions(finding)
             if not may_restart:
                 self.assertNotRegex(advice, _RESTART)
             if not may_force_leave:
