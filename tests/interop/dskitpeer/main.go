@@ -1,5 +1,5 @@
 // A dskit node for the interop tests, as used by Loki, Mimir, Tempo and Cortex. Runs dskit's
-// memberlist client over its TCP transport and registers an instance in the hash ring.
+// memberlist client over its TCP transport and keeps an instance alive in the hash ring.
 // Writes a "started" event to standard output and leaves when standard input is closed.
 package main
 
@@ -21,6 +21,9 @@ import (
 	"github.com/grafana/dskit/services"
 )
 
+// heartbeatPeriod is the default of dskit's lifecycler.
+const heartbeatPeriod = 5 * time.Second
+
 // staticResolver is a dskit DNS provider that returns the given addresses unchanged.
 type staticResolver struct{ addresses []string }
 
@@ -33,6 +36,25 @@ func (a *staticResolver) Addresses() []string { return a.addresses }
 func fail(err error) {
 	fmt.Fprintln(os.Stderr, err)
 	os.Exit(1)
+}
+
+// sendHeartbeats renews the instance's timestamp in the ring, as dskit's lifecycler does.
+func sendHeartbeats(ctx context.Context, client *memberlist.Client, key, name string) {
+	for range time.Tick(heartbeatPeriod) {
+		err := client.CAS(ctx, key, func(in interface{}) (interface{}, bool, error) {
+			desc := ring.GetOrCreateRingDesc(in)
+			instance, found := desc.Ingesters[name]
+			if !found {
+				return nil, false, nil
+			}
+			instance.Timestamp = time.Now().Unix()
+			desc.Ingesters[name] = instance
+			return desc, true, nil
+		})
+		if err != nil {
+			fmt.Fprintln(os.Stderr, err)
+		}
+	}
 }
 
 func main() {
@@ -66,6 +88,7 @@ func main() {
 	if err != nil {
 		fail(err)
 	}
+	go sendHeartbeats(ctx, client, *key, config.NodeName)
 	json.NewEncoder(os.Stdout).Encode(map[string]string{
 		"event": "started", "node": config.NodeName, "address": address})
 	io.Copy(io.Discard, os.Stdin)
