@@ -80,6 +80,11 @@ const MemberStatus* ClusterStatus::find(std::string_view name) const {
     return low < members.size() && members[low].name() == name ? &members[low] : nullptr;
 }
 
+bool ClusterStatus::hasUndecidedCause() const {
+    return std::ranges::any_of(findings,
+                               [](const Finding& finding) { return !finding.candidates.empty(); });
+}
+
 bool ClusterStatus::hasPendingCheck() const {
     return std::ranges::find(checks, Check::State::Pending, &Check::state) != checks.end();
 }

@@ -157,6 +157,8 @@ struct ClusterStatus {
 
     const MemberStatus* find(std::string_view name) const;
     bool hasPendingCheck() const;
+    /// Returns true if a finding reports a symptom and lists candidates for its cause.
+    bool hasUndecidedCause() const;
     /// Returns true if the cluster's product calls a dead node "failed", as Consul and Nomad do.
     bool callsDeadNodesFailed() const;
     /// Returns true if the finding is active and the user has acknowledged every node that it

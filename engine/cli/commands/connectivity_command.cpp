@@ -1,10 +1,14 @@
 #include <algorithm>
 
 #include "engine/cli/commands/poll_command.h"
+#include "engine/cli/commands/time_limit.h"
 
 namespace swimscope::cli {
 
 namespace {
+
+/// Interval at which a one-shot run tests whether the cause of a fault is known.
+constexpr base::Duration kCauseCheckInterval = std::chrono::milliseconds(250);
 
 void addConnectivityOptions(CLI::App& app, PollProgramOptions& options) {
     app.add_option("--rate", options.perSecond,
@@ -31,7 +35,8 @@ private:
     }
 
     void onPollerEvent(const poller::PollerEvent& event) override {
-        if (std::holds_alternative<poller::LinkProbed>(event) && m_probed < m_pairs &&
+        const auto* link = std::get_if<poller::LinkProbed>(&event);
+        if (link != nullptr && !link->isAutomatic && m_probed < m_pairs &&
             !m_printer.hasReported()) {
             ++m_probed;
             m_progress.show(double(m_probed) / double(m_pairs),
@@ -44,13 +49,35 @@ private:
         if (m_refused) {
             printError(m_stdio.errors, result.text.phrase().english());
         }
-        finishRound([this] { measure(); });
+        awaitCause();
+    }
+
+    /// Ends the round. A one-shot run first waits for the probes that determine the cause of a
+    /// symptom or of a failed link.
+    void awaitCause() {
+        const PollResults& results = m_printer.results();
+        const bool isFindingDue =
+            std::ranges::any_of(results.links,
+                                [](const auto& entry) {
+                                    return entry.second.verdict !=
+                                           poller::LinkProbed::Verdict::Reachable;
+                                }) &&
+            results.status->headline.healthy;
+        const base::Duration elapsed = m_loop.now() - m_start;
+        if (m_options.interval || m_refused || elapsed >= kDiagnosisTimeLimit ||
+            !(isFindingDue || results.status->hasUndecidedCause())) {
+            return finishRound([this] { measure(); });
+        }
+        m_progress.show(base::toSeconds(elapsed) / base::toSeconds(kDiagnosisTimeLimit),
+                        "Testing possible causes");
+        after(kCauseCheckInterval, [this] { awaitCause(); });
     }
 
     int exitCode() const override {
         return std::max(PollCommand::exitCode(), m_refused ? kExitFindings : 0);
     }
 
+    base::Instant m_start = m_loop.now();
     std::optional<swim::CommandId> m_measurementId;
     std::size_t m_pairs = 0;
     std::size_t m_probed = 0;

@@ -1,12 +1,9 @@
 #include "engine/cli/commands/time_limit.h"
 
-#include <algorithm>
-
 namespace swimscope::cli {
 
 base::Duration oneShotTimeLimit(const diagnosis::ClusterStatus& status) {
-    const auto hasCandidates = [](const auto& finding) { return !finding.candidates.empty(); };
-    if (std::ranges::any_of(status.findings, hasCandidates) || status.undecidedUntil) {
+    if (status.hasUndecidedCause() || status.undecidedUntil) {
         return kDiagnosisTimeLimit;
     }
     // Failed polls, suspicions and probe requests precede the finding that reports them.

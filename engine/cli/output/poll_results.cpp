@@ -16,7 +16,8 @@ void PollResults::add(const events::SessionEvent& event) {
         diagnosed.erase(fetched->view->address);
     } else if (const auto* failure = std::get_if<poller::FetchFailed>(polled)) {
         failures[failure->address] = *failure;
-    } else if (const auto* link = std::get_if<poller::LinkProbed>(polled)) {
+    } else if (const auto* link = std::get_if<poller::LinkProbed>(polled);
+               link != nullptr && !link->isAutomatic) {
         links[{link->from, link->to}] = *link;
     } else if (const auto* ping = std::get_if<poller::PingCompleted>(polled);
                ping != nullptr && !ping->viaTcp) {

@@ -17,7 +17,7 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
       m_poller(m_config, environment),
       m_polls(m_config.settings, m_poller, outbox),
       m_probes(m_config.settings, m_poller, m_analyzer, outbox),
-      m_dispatcher(m_config.settings, m_poller, environment.drawSeed()),
+      m_dispatcher(m_poller, environment.drawSeed()),
       m_seedChecker(m_config, m_poller) {}
 
 void ClusterMonitor::start(base::Instant now) {
@@ -42,7 +42,7 @@ void ClusterMonitor::tick(base::Instant now) {
     updateUdpProbing(now);
     updateAddresses(now);
     m_probes.tick(now);
-    m_dispatcher.tick(now, status());
+    m_dispatcher.tick(now, status(), m_probes.canSendUdpProbes());
 }
 
 void ClusterMonitor::close(base::Instant now) {

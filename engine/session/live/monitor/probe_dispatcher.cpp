@@ -54,12 +54,13 @@ std::string pingName(const diagnosis::ProbeRequest& request) {
 
 }  // namespace
 
-void ProbeDispatcher::tick(base::Instant now, const diagnosis::ClusterStatus& status) {
+void ProbeDispatcher::tick(base::Instant now, const diagnosis::ClusterStatus& status,
+                           bool canSendUdp) {
     std::map<Probe, int> started;
     for (const diagnosis::ProbeRequest& request : status.probeRequests) {
         const ProbePolicy policy = findProbePolicy(request.probe);
         const bool needsLookup = request.address == base::Endpoint{};
-        if ((policy.needsUdp && m_settings.mode == AccessMode::ObserveTcp) ||
+        if ((policy.needsUdp && !canSendUdp) ||
             (request.probe != Probe::StatusLookup &&
              needsLookup != (request.probe == Probe::AddressLookup))) {
             continue;

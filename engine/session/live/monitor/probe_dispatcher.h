@@ -16,11 +16,11 @@ namespace swimscope::session {
 class ProbeDispatcher {
 public:
     /// `seed` determines the IDs of address queries.
-    ProbeDispatcher(const LiveSettings& settings, PollerHost& poller, std::uint64_t seed)
-        : m_settings(settings), m_poller(poller), m_addressLookup(seed) {}
+    ProbeDispatcher(PollerHost& poller, std::uint64_t seed)
+        : m_poller(poller), m_addressLookup(seed) {}
 
-    /// Submits the requested probes that are due.
-    void tick(base::Instant now, const diagnosis::ClusterStatus& status);
+    /// Submits the requested probes that are due. Omits UDP probes unless `canSendUdp` is set.
+    void tick(base::Instant now, const diagnosis::ClusterStatus& status, bool canSendUdp);
     /// Polls a failed node whose address a Serf agent has returned.
     void handleAddress(const apps::SerfMemberAddress& member);
 
@@ -33,7 +33,6 @@ private:
 
     void send(const diagnosis::ProbeRequest& request, const diagnosis::ClusterStatus& status);
 
-    const LiveSettings& m_settings;
     PollerHost& m_poller;
     AddressLookup m_addressLookup;
     /// By probe and node name.

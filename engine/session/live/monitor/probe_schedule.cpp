@@ -14,6 +14,8 @@ constexpr double kMinUdpRetryRate = 0.2;
 /// Time in which every node is pinged once during the TCP fallback. The analyzer keeps ping results
 /// for much longer than this, so the udp-blocked finding stays active.
 constexpr double kUdpRetryCycleSeconds = 200;
+/// Duration of a follow-up after the last faulty result. Covers a ping series and its repetition.
+constexpr base::Duration kFollowUpTime = std::chrono::seconds(35);
 
 }  // namespace
 
@@ -34,6 +36,7 @@ void ProbeSchedule::handleCommand(poller::PollerCommandId id,
     } else if (std::holds_alternative<poller::StopPolling>(command)) {
         m_measurement.failedLinkNodes.clear();
         m_sampling = Off{};
+        m_followUpEnd.reset();
         m_isSamplingLinks = false;
         m_pendingStop = id;
     } else if (const auto* sample = std::get_if<poller::SampleGossip>(&command)) {
@@ -57,9 +60,8 @@ void ProbeSchedule::handleEvent(base::Instant now, const poller::PollerEvent& ev
     } else if (progress && progress->answered > 0 && m_pendingStop == 0) {
         // Links are sampled for as long as poll rounds run.
         updateLinkSampling();
-    } else if (link && !link->isAutomatic &&
-               link->verdict == poller::LinkProbed::Verdict::Unreachable) {
-        m_measurement.failedLinkNodes.insert({link->from, link->to});
+    } else if (link && !link->isAutomatic && m_pendingStop == 0) {
+        handleMeasuredLink(now, *link);
     } else if (ping && ping->rtt && !ping->viaTcp &&
                std::holds_alternative<TcpFallback>(m_sampling)) {
         startSampling();
@@ -68,6 +70,23 @@ void ProbeSchedule::handleEvent(base::Instant now, const poller::PollerEvent& ev
             base::phrase("Nodes respond over UDP again, so Swimscope resumed measuring RTT."));
         reportNewState(now);
     }
+}
+
+void ProbeSchedule::handleMeasuredLink(base::Instant now, const poller::LinkProbed& link) {
+    using enum poller::LinkProbed::Verdict;
+    if (link.verdict == Unreachable) {
+        m_measurement.failedLinkNodes.insert({link.from, link.to});
+    }
+    if (m_settings.mode == AccessMode::ObserveTcp &&
+        (link.verdict != Reachable || m_analyzer.status().hasUndecidedCause()) &&
+        !std::exchange(m_followUpEnd, now + kFollowUpTime) &&
+        std::holds_alternative<Off>(m_sampling)) {
+        m_poller.submitInternal(poller::SampleGossip{});
+    }
+}
+
+bool ProbeSchedule::canSendUdpProbes() const {
+    return m_settings.mode != AccessMode::ObserveTcp || m_followUpEnd;
 }
 
 void ProbeSchedule::handleMeasurementResult(const poller::PollerResult& result) {
@@ -86,6 +105,12 @@ void ProbeSchedule::measure(poller::MeasureConnectivity command) {
 }
 
 void ProbeSchedule::tick(base::Instant now) {
+    if (m_followUpEnd && now >= *m_followUpEnd) {
+        m_followUpEnd.reset();
+        if (std::holds_alternative<Off>(m_sampling)) {
+            m_poller.submitInternal(poller::SampleGossip{-1});
+        }
+    }
     if (const auto* on = std::get_if<On>(&m_sampling); on && m_analyzer.isUdpUnavailable()) {
         fallBackToTcp(now, on->rate);
     }

@@ -20,6 +20,9 @@ namespace swimscope::session {
 /// | On          | no node acks UDP pings               | TcpFallback |
 /// | TcpFallback | any UDP ack, startSampling()         | On          |
 /// | any         | StopPolling, negative SampleGossip   | Off         |
+///
+/// In TCP only mode, a connectivity measurement that encounters a fault starts a follow-up, during
+/// which the pings and probes that determine the cause are sent.
 class ProbeSchedule {
 public:
     ProbeSchedule(const LiveSettings& settings, PollerHost& poller, const LiveAnalyzer& analyzer,
@@ -34,6 +37,8 @@ public:
     void tick(base::Instant now);
     /// Reports the connection state as having begun at `now`. Does nothing in Join mode.
     void reportNewState(base::Instant now);
+    /// Returns true if the analyzer's UDP probes may be sent.
+    bool canSendUdpProbes() const;
     /// Returns the number of members that are alive or suspect.
     std::size_t liveCount() const;
 
@@ -55,6 +60,7 @@ private:
     void fallBackToTcp(base::Instant now, poller::SampleGossip requestedRate);
     void updateLinkSampling();
     void measure(poller::MeasureConnectivity command);
+    void handleMeasuredLink(base::Instant now, const poller::LinkProbed& link);
     void handleMeasurementResult(const poller::PollerResult& result);
     void reportState();
 
@@ -65,6 +71,8 @@ private:
     std::variant<Off, On, TcpFallback> m_sampling;
     base::Instant m_stateSince{};
     Measurement m_measurement;
+    /// End of the follow-up, while one is running.
+    std::optional<base::Instant> m_followUpEnd;
     bool m_isMeasuring = false;
     bool m_isSamplingLinks = false;
     /// ID of a StopPolling command without a result yet, or 0. Earlier events are still arriving.
