@@ -175,6 +175,11 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
     reportIncompleteMemberLists(byNode, out);
     reportLoneSuspecters(snapshot, byNode, out);
     reportJointFailure(context, byNode, out);
+    const bool isRecovering = context.evidence.cluster.has(Fact::RecentlyDiverged) &&
+                              !context.evidence.connectivity.isSeparated;
+    const auto isSuspicion = [](const Symptom* symptom) {
+        return symptom->kind == Fact::ReportedSuspect;
+    };
     for (const auto& [name, symptoms] : byNode) {
         FindingBuilder& finding = out.add(name).culprit(name);
         const Facts facts = context.factsOf(name);
@@ -204,6 +209,11 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
             (snapshot.now() <
                  since + (facts.has(Fact::PortClosed) ? kExitGraceTime : kRefuteTime) ||
              (symptoms.size() == 1 && isRefutedSuspicion(snapshot, *main)))) {
+            finding.severity(Severity::Info);
+        }
+        // Suspicions from a partition continue to spread after it has ended.
+        if (isRecovering && facts.has(Fact::Answers) &&
+            std::ranges::all_of(symptoms, isSuspicion)) {
             finding.severity(Severity::Info);
         }
     }
