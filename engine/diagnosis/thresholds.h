@@ -66,13 +66,19 @@ inline constexpr base::Duration kPaddedPingsLifetime = std::chrono::seconds(70);
 inline constexpr base::Duration kSeriesStartSkew = std::chrono::seconds(4);
 /// This many consecutive lost pings in a series, 2 seconds, are an outage instead of packet loss.
 inline constexpr std::size_t kOutageRunLength = 6;
-/// The loss that a series is tested against, and the highest loss of a clean path: one ping in a
-/// series.
-inline constexpr double kBackgroundLoss = 0.02;
-inline constexpr double kMaxCleanLoss = 0.05;
+/// A series is tested against the loss of the reference nodes, but at least against this loss and
+/// at most against kNormalLoss.
+inline constexpr double kMinBackgroundLoss = 0.01;
+/// A path with more than one lost ping per series is tested further. It counts as clean with up to
+/// three, unless that loss is significant.
+inline constexpr double kMaxUntestedLoss = 0.05;
+inline constexpr double kMaxCleanLoss = 0.1;
+/// Natural logarithm of the likelihood ratio for a significant loss (p < 0.00001). A network with
+/// normal loss causes about 100 series per node and hour.
+inline constexpr double kLossLogLikelihood = 9;
 /// Minimum number of separate runs of lost pings. Fewer runs are single events, such as restarts.
 inline constexpr std::size_t kMinLossRuns = 3;
-/// Standard deviations for a significant loss or difference in loss (one-sided p < 0.001), and for
+/// Standard deviations for a significant difference in loss (one-sided p < 0.001), and for
 /// significantly less loss between peers than from this host (p < 0.01).
 inline constexpr double kLossZScore = 3.2;
 inline constexpr double kPeerLossZScore = 2.4;

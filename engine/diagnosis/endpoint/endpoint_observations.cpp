@@ -157,7 +157,7 @@ void addPathObservations(const EndpointCheckResult& check, Facts& signs) {
     const bool isSlow = *series.rtt > kDefaultProbeTimeout;
     signs.add(Fact::PathSlow, isSlow && path.stalls.empty());
     signs.add(Fact::AcksInBursts, path.stalls.size() >= kMinStalls);
-    signs.add(Fact::PathLossy, series.loss.isSignificant());
+    signs.add(Fact::PathLossy, series.loss.isSignificant(kMinBackgroundLoss));
     signs.add(Fact::LateAcks, !path.stalls.empty());
     signs.add(Fact::PingLoss, series.hasOutage);
     signs.add(Fact::PathClean, !isSlow && path.stalls.empty() && !series.hasOutage &&

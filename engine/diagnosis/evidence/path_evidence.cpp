@@ -161,7 +161,7 @@ private:
         for (const LossCount& count : lossy) {
             rest += count;
         }
-        if (!rest.isSignificant()) {
+        if (!rest.isSignificant(kNormalLoss)) {
             return;
         }
         m_needsReferences = true;
@@ -170,9 +170,10 @@ private:
         m_evidence.cluster.add(Fact::AllPathsLossy);
         const bool isSimilar = peerLoss.rate() >= kSimilarLossShare * loss.rate();
         const double expected = loss.rate() * static_cast<double>(peerLoss.sent);
-        m_evidence.cluster.add(Fact::PeerPathsLossy, isSimilar && peerLoss.isSignificant());
+        m_evidence.cluster.add(Fact::PeerPathsLossy,
+                               isSimilar && peerLoss.isSignificant(kNormalLoss));
         m_evidence.cluster.add(Fact::PeerPathsClean,
-                               !isSimilar && expected - static_cast<double>(peerLoss.lost) >=
+                               !isSimilar && expected - static_cast<double>(peerLoss.lost) >
                                                  kPeerLossZScore * std::sqrt(expected));
     }
 
@@ -279,6 +280,18 @@ private:
         return recent;
     }
 
+    /// Returns an upper estimate of the loss on the paths to nodes other than `name`.
+    double estimateBackgroundLoss(std::string_view name) const {
+        // By the rule of three, a sample without losses is consistent with three expected losses.
+        LossCount loss{3, 3};
+        for (const ReachabilityTracker::Entry* reference : m_references) {
+            if (reference->first != name) {
+                loss += sumLoss(findSeries(reference->first, base::Instant::min(), m_now));
+            }
+        }
+        return std::clamp(loss.rate(), kMinBackgroundLoss, kNormalLoss);
+    }
+
     /// Adds the facts and symptoms from the node's series. Returns true if they show loss or delay.
     bool addSeriesFacts(NodeEvidence& node, const PathRecord& record, const SeriesList& series) {
         const std::string name(node.name());
@@ -319,21 +332,22 @@ private:
         const bool isSlow = isCompared && m_store.paths.isLate(path.rtt) &&
                             path.rtt > kOutlierFactor * path.referenceRtt && path.stallCount == 0;
         const bool isStalling = path.stallCount >= kMinStalls;
-        const bool isAbnormal = path.loss.rate() > kMaxCleanLoss || path.stallCount > 0 ||
-                                m_store.paths.isLate(path.rtt);
+        const bool isDelayed = path.stallCount > 0 || m_store.paths.isLate(path.rtt);
+        const bool isLossy = path.loss.isSignificant(estimateBackgroundLoss(name));
         // If every path loses packets, one series of some node is often an outlier by chance.
         const bool isOutlier = !m_evidence.cluster.has(Fact::AllPathsLossy) ||
                                (series.size() > 1 && path.loss.exceeds(m_evidence.paths.loss));
-        node.facts.add(Fact::PathLossy, isCompared && isOutlier && path.loss.isSignificant() &&
-                                            path.loss.exceeds(path.referenceLoss));
+        node.facts.add(Fact::PathLossy,
+                       isCompared && isOutlier && isLossy && path.loss.exceeds(path.referenceLoss));
         node.facts.add(Fact::PathSlow, isSlow);
         // Bursts from most nodes are due to this host or its link.
         node.facts.add(Fact::AcksInBursts, isStalling && 2 * stalling <= others);
         node.facts.add(Fact::PathClean,
-                       !isAbnormal && !latest.hasOutage && record.series.back().rtt &&
+                       !isDelayed && !isLossy && path.loss.rate() <= kMaxCleanLoss &&
+                           !latest.hasOutage && record.series.back().rtt &&
                            node.reach->isAckingPings() && node.reach->failedSince <= latest.until);
 
-        if (path.loss.isSignificant()) {
+        if (isLossy) {
             addSymptom(node, Fact::PingLoss, phrase("Pings to {0} are lost intermittently", name),
                        series.front()->from);
         }
@@ -341,7 +355,7 @@ private:
             addSymptom(node, Fact::LateAcks, phrase("Acks from {0} arrive late", name),
                        series.front()->from);
         }
-        return isAbnormal;
+        return isDelayed || path.loss.rate() > kMaxUntestedLoss;
     }
 
     void addSymptom(NodeEvidence& node, Fact kind, Phrase text, base::Instant since) {

@@ -84,10 +84,16 @@ double LossCount::rate() const {
     return sent == 0 ? 0 : static_cast<double>(lost) / static_cast<double>(sent);
 }
 
-bool LossCount::isSignificant() const {
-    const double expected = kBackgroundLoss * static_cast<double>(sent);
-    return runs >= kMinLossRuns &&
-           static_cast<double>(lost) >= expected + 1 + kLossZScore * std::sqrt(expected);
+bool LossCount::isSignificant(double background) const {
+    // The normal approximation underestimates the tail if few losses are expected.
+    const auto logRatio = [this](std::size_t count, double probability) {
+        const auto observed = static_cast<double>(count);
+        return count == 0
+                   ? 0
+                   : observed * std::log(observed / (probability * static_cast<double>(sent)));
+    };
+    return runs >= kMinLossRuns && rate() > background &&
+           logRatio(lost, background) + logRatio(sent - lost, 1 - background) >= kLossLogLikelihood;
 }
 
 bool LossCount::exceeds(const LossCount& other) const {

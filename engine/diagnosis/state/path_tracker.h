@@ -22,8 +22,9 @@ struct LossCount {
 
     /// Returns the fraction that was lost, or 0 for an empty sample.
     double rate() const;
-    /// Returns true if the loss is significantly above kBackgroundLoss and not one short outage.
-    bool isSignificant() const;
+    /// Returns true if the loss is significantly above the fraction `background`, which must be
+    /// between 0 and 1 exclusive, and is not one short outage.
+    bool isSignificant(double background) const;
     /// Returns true if the rate is significantly higher than in `other` (two-proportion z-test).
     bool exceeds(const LossCount& other) const;
     LossCount& operator+=(const LossCount& other);
