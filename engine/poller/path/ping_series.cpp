@@ -82,7 +82,7 @@ std::optional<PollerEvent> PingSeries::advance(base::Instant now) {
 
 void PingSeries::requestIndirectProbe(base::Instant now) {
     const auto members = m_context.knownMembers.all();
-    if (members.empty() || m_context.probeLimiter.readyAt(now, m_result.address) > now) {
+    if (members.empty() || now < m_nextPeerProbe) {
         return;
     }
     const KnownMember& peer = members[m_context.random.nextBelow(members.size())];
@@ -91,7 +91,9 @@ void PingSeries::requestIndirectProbe(base::Instant now) {
     }
     const std::uint32_t seqNo = m_context.sender.nextSeqNo();
     m_pendingPeers.emplace(seqNo, peer.name());
-    m_context.probeLimiter.recordRequest(now, m_result.address);
+    // Packet loss causes link scans that exhaust the shared limit, so the series has its own.
+    m_nextPeerProbe = now + intervalForRate(m_context.options.linksPerHelper);
+    m_context.probeLimiter.recordRequest(now, m_result.address, base::Duration{});
     ++m_context.indirectProbes;
     m_context.sender.sendIndirectPing(m_result.address, seqNo, peer.address(), peer.name());
 }

@@ -26,6 +26,7 @@ private:
     base::Instant m_startedAt;
     base::Instant m_next;
     base::Instant m_lastAckAt;
+    base::Instant m_nextPeerProbe = base::Instant::min();
     /// True once a ping at the planned end of the series has been acked.
     bool m_isComplete = false;
     /// By sequence number: the index of each pending ping, and the target of each indirect probe.

@@ -41,7 +41,7 @@ void IndirectProbeLimiter::recordRequest(base::Instant now, const base::Endpoint
     }
     m_ready = now + m_globalInterval;
     Helper& entry = m_helpers[helper];
-    entry.ready = now + interval.value_or(m_helperInterval);
+    entry.ready = std::max(entry.ready, now + interval.value_or(m_helperInterval));
     ++entry.requests;
 }
 
