@@ -163,6 +163,8 @@ struct LinkProbed {
     bool isInconclusive = false;
     /// True if the probe belongs to SampleLinks or ScanLinks, and not to MeasureConnectivity.
     bool isAutomatic = false;
+    /// True if the poller is still going to determine `oneWayDelivered` for this failure.
+    bool isOneWayTestPending = false;
 
     /// Returns true if both nodes were responsive and the probe still failed.
     bool isLinkFailure() const { return verdict == Verdict::Unreachable && !isInconclusive; }

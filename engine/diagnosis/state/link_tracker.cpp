@@ -40,15 +40,19 @@ void LinkTracker::handleLinkProbe(base::Instant now, const poller::LinkProbed& p
         results.lastSuccess = now;
         results.oneWayDelivered.reset();
         if (probe.rtt) {
-            if (link.rttCount > 0 && isMuchSlower(*probe.rtt, link.rtt())) {
+            if (link.rttCount == 0 || isMuchSlower(*probe.rtt, link.rtt()) ||
+                isMuchSlower(link.rtt(), *probe.rtt)) {
                 link.rttCount = 0;
+                link.firstRttAt = now;
             }
+            link.lastRttAt = now;
             link.rtts[link.rttCount++ % kRttSamples] = *probe.rtt;
         }
         return;
     }
     results.firstFailure = results.failures == 0 ? now : results.firstFailure;
     results.lastFailure = now;
+    results.isOneWayTestPending = probe.isOneWayTestPending;
     if (probe.oneWayDelivered) {
         // A one-way test repeats the result of the failed probe, which must not count twice.
         results.oneWayDelivered = probe.oneWayDelivered;

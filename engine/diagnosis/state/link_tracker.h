@@ -31,6 +31,8 @@ struct LinkResults {
     base::Instant lastSuccess = base::Instant::min();
     /// Whether packets arrive in this direction. Set only while the probes fail.
     std::optional<bool> oneWayDelivered;
+    /// See poller::LinkProbed::isOneWayTestPending.
+    bool isOneWayTestPending = false;
 
     base::Instant lastResult() const { return std::max(lastFailure, lastSuccess); }
 };
@@ -43,10 +45,13 @@ struct PeerLink {
     /// When a probe last succeeded after several failures, and after a single failure.
     base::Instant repairedAt = base::Instant::min();
     base::Instant briefLossAt = base::Instant::min();
-    /// The last kRttSamples round-trip times from either end, as a ring buffer. A much higher RTT
-    /// replaces all earlier ones.
+    /// The last kRttSamples round-trip times from either end, as a ring buffer. A much higher or
+    /// lower RTT replaces all earlier ones.
     std::array<base::Duration, kRttSamples> rtts{};
     std::size_t rttCount = 0;
+    /// When the first and the last of the `rttCount` samples were taken.
+    base::Instant firstRttAt{};
+    base::Instant lastRttAt{};
 
     /// Returns the minimum of the stored RTTs, which ignores load spikes. Requires `rttCount` > 0.
     base::Duration rtt() const;

@@ -25,7 +25,9 @@ constexpr base::Duration kMinRetestGap = 100ms;
 /// The directions of a failed link are tested only while at most this many links fail, and again
 /// after this many failures.
 constexpr std::size_t kMaxFailuresForOneWayTests = 16;
-constexpr std::size_t kOneWayTestPeriod = 8;
+constexpr std::size_t kOneWayTestPeriod = 4;
+/// Number of failures of a link after which further one-way tests are unlikely to have a result.
+constexpr std::size_t kOneWayTestFailures = 6;
 /// An RTT is unusual if it exceeds three times the upper quartile of the recent RTTs by this much.
 constexpr base::Duration kUnusualRttExcess = 20ms;
 constexpr std::size_t kRecentRtts = 16;
@@ -147,7 +149,7 @@ void LinkSampler::scan(base::Instant now, const std::string& node) {
     }
 }
 
-void LinkSampler::handleFailure(base::Instant now, const LinkProbed& probed) {
+void LinkSampler::handleFailure(base::Instant now, LinkProbed& probed) {
     const Link link{probed.from, probed.to};
     const Link reverse{probed.to, probed.from};
     const auto ends = resolve(link);
@@ -169,8 +171,10 @@ void LinkSampler::handleFailure(base::Instant now, const LinkProbed& probed) {
             m_prober.addProbe(ends->second, ends->first);
         }
     }
+    const bool canTest = context().options.self && m_failures.size() <= kMaxFailuresForOneWayTests;
+    probed.isOneWayTestPending = canTest && failure.count < kOneWayTestFailures;
     const auto back = m_failures.find(reverse);
-    if (back != m_failures.end() && m_failures.size() <= kMaxFailuresForOneWayTests &&
+    if (canTest && back != m_failures.end() &&
         (failure.count + back->second.count) % kOneWayTestPeriod == 2) {
         m_prober.addOneWayTest(ends->first, ends->second, probed);
         m_prober.addOneWayTest(ends->second, ends->first, back->second.probed);
@@ -203,7 +207,7 @@ void LinkSampler::checkRtt(base::Instant now, const LinkProbed& probed) {
     }
     m_nextRttCheck = now + kRttCheckInterval;
     std::vector<Link> links(2, Link{probed.from, probed.to});
-    for (std::size_t i = 0; i < m_nodes.size() && links.size() < 6; ++i) {
+    for (std::size_t i = 0; i < m_nodes.size() && links.size() < 8; ++i) {
         if (m_nodes[i] != probed.from && m_nodes[i] != probed.to) {
             links.insert(links.end(), {{probed.from, m_nodes[i]}, {probed.to, m_nodes[i]}});
         }

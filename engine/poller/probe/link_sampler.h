@@ -54,9 +54,9 @@ private:
     void sampleNextLink(base::Instant now);
     void retestNextFailure(base::Instant now);
     void scan(base::Instant now, const std::string& node);
-    void handleFailure(base::Instant now, const LinkProbed& probed);
+    void handleFailure(base::Instant now, LinkProbed& probed);
     void handleSuccess(base::Instant now, const LinkProbed& probed);
-    /// Measures a link again if its RTT is unusual, along with two detours through other nodes.
+    /// Measures a link again if its RTT is unusual, along with three detours through other nodes.
     void checkRtt(base::Instant now, const LinkProbed& probed);
 
     LinkProber m_prober{context(), context().options.scanLinksPerHelper};

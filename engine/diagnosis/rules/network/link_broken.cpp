@@ -34,12 +34,18 @@ void reportUntestedLinks(const RuleContext& context, Reporter& out) {
     addAffectedNodes(context, finding);
 }
 
+bool isDirectionUntested(const LinkResults& results) {
+    return results.failures > 0 && results.isOneWayTestPending && !results.oneWayDelivered;
+}
+
 void reportBrokenLinks(const RuleContext& context, Reporter& out) {
     reportUntestedLinks(context, out);
     std::vector<const LinkTracker::Links::value_type*> broken;
     std::map<std::string, std::vector<std::string>> peers;
     for (const auto* entry : context.evidence.connectivity.links.failedLinks) {
-        if (!entry->second.findOnlyFailedDirection()) {
+        const PeerLink& link = entry->second;
+        if (!link.findOnlyFailedDirection() && !isDirectionUntested(link.forward) &&
+            !isDirectionUntested(link.back)) {
             broken.push_back(entry);
             peers[entry->first.first].push_back(entry->first.second);
             peers[entry->first.second].push_back(entry->first.first);

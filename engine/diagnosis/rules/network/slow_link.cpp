@@ -1,6 +1,7 @@
 #include <algorithm>
+#include <functional>
+#include <iterator>
 #include <map>
-#include <set>
 
 #include "engine/diagnosis/rules/rule.h"
 
@@ -8,18 +9,26 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// The RTTs from each node to its peers.
-using RttRows = std::map<std::string_view, std::map<std::string_view, base::Duration>>;
+/// The links from one node to its peers that have an RTT.
+using RttRow = std::map<std::string_view, const PeerLink*>;
+using RttRows = std::map<std::string_view, RttRow>;
 
 /// Reports a link that is much slower than detours through other nodes. Distance cannot cause this,
 /// so the links between two sites are not reported.
 void compareWithDetours(const RttRows& rows, const std::string& a, const std::string& b,
                         Reporter& out) {
-    const base::Duration rtt = rows.at(a).at(b);
+    const PeerLink& link = *rows.at(a).at(b);
+    const base::Duration rtt = link.rtt();
+    // If a whole node becomes slow or recovers, measurements from before resemble a fast detour.
+    const auto isConcurrent = [&link](const PeerLink* leg) {
+        return leg->lastRttAt >= link.firstRttAt &&
+               leg->firstRttAt <= link.lastRttAt + kLinkScanTime;
+    };
     std::vector<std::string> relays;
     for (const auto& [relay, first] : rows.at(a)) {
         const auto second = rows.at(b).find(relay);
-        if (second != rows.at(b).end() && isMuchSlower(rtt, first + second->second)) {
+        if (second != rows.at(b).end() && isConcurrent(first) && isConcurrent(second->second) &&
+            isMuchSlower(rtt, first->rtt() + second->second->rtt())) {
             relays.emplace_back(relay);
         }
     }
@@ -57,30 +66,43 @@ void compareWithCoordinates(const LinkTracker& links, const std::string& a, cons
     }
 }
 
-/// Reports the nodes that are far from all of their peers, while most nodes have a peer nearby.
-/// `remeasured` contains the nodes that have a link with enough samples to rule out a load spike.
-void reportDistantNodes(const RttRows& rows, const std::set<std::string_view>& remeasured,
+/// Reports the nodes whose latest links are all much slower than the `typical` link.
+void reportDistantNodes(const RttRows& rows, base::Duration typical, std::size_t nodeCount,
                         Reporter& out) {
-    std::vector<std::pair<base::Duration, std::string_view>> nearest;
-    for (const auto& [name, row] : rows) {
-        // A node that was compared with only some of its peers may belong to a remote site.
-        if (row.size() + 1 == rows.size() && row.size() >= kMinRowLinks) {
-            const auto peer =
-                std::ranges::min_element(row, {}, [](const auto& e) { return e.second; });
-            nearest.emplace_back(peer->second, name);
+    const auto isSlow = [typical](const PeerLink* link) {
+        return link->rtt() > kSlowLinkFactor * typical + kDistantNodeExcess;
+    };
+    const auto countSlow = [&isSlow](const RttRow& row) {
+        return static_cast<std::size_t>(
+            std::ranges::count_if(row, isSlow, &RttRow::value_type::second));
+    };
+    const auto isRemote = [&countSlow](const RttRows::value_type& entry) {
+        return countSlow(entry.second) > std::max<std::size_t>(1, entry.second.size() / 2);
+    };
+    const auto remoteCount = std::ranges::count_if(rows, isRemote);
+    for (const auto& entry : rows) {
+        const auto& [name, row] = entry;
+        if (countSlow(row) < kMinRowLinks) {
+            continue;
         }
-    }
-    std::sort(nearest.begin(), nearest.end());
-    for (const auto& [rtt, name] : nearest) {
-        const base::Duration typical = nearest[(nearest.size() - 1) / 2].first;
-        if (rtt > kSlowLinkFactor * typical + kDistantNodeExcess && remeasured.contains(name)) {
+        std::vector<const PeerLink*> links;
+        std::ranges::transform(row, std::back_inserter(links), &RttRow::value_type::second);
+        std::ranges::stable_sort(links, std::greater(), &PeerLink::lastRttAt);
+        links.erase(std::ranges::find_if_not(links, isSlow), links.end());
+        // Several remote nodes may form a site, which only a complete row rules out.
+        const bool isAlone = rows.size() >= nodeCount && remoteCount == (isRemote(entry) ? 1 : 0);
+        const bool isRemeasured = std::ranges::any_of(
+            links, [](const PeerLink* link) { return link->rttCount >= kRttSamples; });
+        if (links.size() >= kMinRowLinks && isRemeasured &&
+            (isAlone || links.size() + 1 == rows.size())) {
+            const base::Duration rtt = std::ranges::min(links, {}, &PeerLink::rtt)->rtt();
             out.add(name)
                 .text(phrase("High latency: {0} (to all of its peers)", name))
                 .evidence(phrase("RTT to the nearest peer: {0} (typical for other nodes: {1})",
                                  formatDuration(rtt), formatDuration(typical)))
                 .advice(phrase("Check the node's load, and compare its probe timeout with this "
                                "RTT. The node is either distant or overloaded."))
-                .node(name);
+                .culprit(name);
         }
     }
 }
@@ -90,27 +112,33 @@ void reportSlowLinks(const RuleContext& context, Reporter& out) {
     const auto isMeasurable = [&context](const std::string& name) {
         const MemberStatus* status = findStatus(context.snapshot, name);
         return status && status->verdict() == Verdict::Alive && !status->isSwimscopeNode() &&
-               !context.factsOf(name).hasAny({Fact::PathSlow, Fact::AcksInBursts});
+               !context.factsOf(name).hasAny({Fact::PathSlow, Fact::AcksInBursts, Fact::LateAcks});
     };
     RttRows rows;
+    std::vector<base::Duration> rtts;
     for (const auto& [names, link] : links.all()) {
         if (link.rttCount > 0 && isMeasurable(names.first) && isMeasurable(names.second)) {
-            rows[names.first][names.second] = rows[names.second][names.first] = link.rtt();
+            rows[names.first][names.second] = rows[names.second][names.first] = &link;
+            // Jitter between this host and the helper can reduce the lowest sample to zero.
+            rtts.push_back(link.rtts[(link.rttCount - 1) % kRttSamples]);
         }
     }
-    std::set<std::string_view> remeasured;
+    if (rtts.empty()) {
+        return;
+    }
+    const auto median = rtts.begin() + (std::ssize(rtts) - 1) / 2;
+    std::ranges::nth_element(rtts, median);
     for (const auto& [names, link] : links.all()) {
         if (link.rttCount >= kRttSamples && rows.contains(names.first) &&
             rows.contains(names.second)) {
-            const base::Duration rtt = link.rtt();
-            remeasured.insert({names.first, names.second});
-            if (rtt > kSlowLinkExcess) {
+            if (isMuchSlower(link.rtt(), *median)) {
                 compareWithDetours(rows, names.first, names.second, out);
             }
-            compareWithCoordinates(links, names.first, names.second, rtt, out);
+            compareWithCoordinates(links, names.first, names.second, link.rtt(), out);
         }
     }
-    reportDistantNodes(rows, remeasured, out);
+    // Swimscope's own nodes and nodes without UDP have no row, so most nodes must suffice.
+    reportDistantNodes(rows, *median, context.snapshot.memberIndex().counts.alive * 3 / 4, out);
 }
 
 }  // namespace
@@ -120,6 +148,7 @@ Rule makeSlowLinkRule() {
         .code = "slow-link",
         .severity = Severity::Warning,
         .cluster = {.report = reportSlowLinks},
+        .probes = {Probe::IndirectProbes},
         .holdTime = kIntermittentHoldTime,
         .page = Headline::Page::Connectivity,
     };
