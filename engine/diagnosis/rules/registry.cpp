@@ -113,11 +113,13 @@ private:
                              [&](std::size_t i) { return rule.explains.has(m_symptoms[i].kind); });
             }
         };
-        const bool isCause = rule.kind != RuleKind::Symptom;
-        for (std::size_t i = 0; i < (isCause ? finding.nodes.size() : finding.culpritCount); ++i) {
+        // The last rule has one finding per node, and each lists the suspecting nodes too.
+        const bool explainsPeers = finding.cause != CauseCode::Suspected;
+        const std::size_t count = explainsPeers ? finding.nodes.size() : finding.culpritCount;
+        for (std::size_t i = 0; i < count; ++i) {
             add(m_byNode, finding.nodes[i]);
             // A faulty node suspects healthy peers.
-            if (isCause && i < finding.culpritCount) {
+            if (explainsPeers && i < finding.culpritCount) {
                 add(m_bySuspecter, finding.nodes[i]);
             }
         }

@@ -12,20 +12,22 @@ namespace {
 /// Reports one finding for all flapping nodes. A node that is cut off at times suspects its peers,
 /// so they refute too. The node that recovers most often is listed first.
 void reportFlappingNodes(const RuleContext& context, Reporter& out) {
-    std::multimap<std::int64_t, std::string, std::greater<>> byRecoveries;
+    std::multimap<std::int64_t, const Symptom*, std::greater<>> byRecoveries;
     for (const Symptom* symptom : context.unexplained) {
         if (symptom->kind == Fact::RepeatedRefutes) {
             byRecoveries.emplace(countRecoveries(*findStatus(context.snapshot, symptom->node),
                                                  context.snapshot.now()),
-                                 symptom->node);
+                                 symptom);
         }
     }
     if (byRecoveries.empty()) {
         return;
     }
-    const auto& [most, worst] = *byRecoveries.begin();
-    const bool standsOut =
-        byRecoveries.size() == 1 || most >= 2 * std::next(byRecoveries.begin())->first;
+    const std::int64_t most = byRecoveries.begin()->first;
+    const std::string& worst = byRecoveries.begin()->second->node;
+    const bool standsOut = std::all_of(
+        std::next(byRecoveries.begin()), byRecoveries.end(),
+        [&](const auto& entry) { return most >= 2 * entry.first || entry.second->other == worst; });
     FindingBuilder& finding = out.add("");
     finding
         .text(standsOut
@@ -34,8 +36,12 @@ void reportFlappingNodes(const RuleContext& context, Reporter& out) {
         .advice(phrase("Check the load on {0} and UDP between that node and its peers. Probes are "
                        "lost, or their acks arrive after the probe timeout.",
                        worst));
-    for (const auto& [recoveries, name] : byRecoveries) {
-        finding.culprit(name);
+    for (const auto& [recoveries, symptom] : byRecoveries) {
+        if (standsOut && symptom->node != worst) {
+            finding.node(symptom->node);
+        } else {
+            finding.culprit(symptom->node);
+        }
     }
 }
 
