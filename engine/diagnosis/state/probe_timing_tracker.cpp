@@ -66,7 +66,12 @@ void ProbeTimingTracker::handleFault(base::Instant now) {
     // No count is stored before m_recoveredAt.
     if (now >= m_recoveredAt) {
         for (auto& [name, timing] : m_timings) {
-            timing.probeCounts.clear();
+            // The fault began before it was noticed, so the latest counts may already reflect it.
+            for (base::Duration dropped{};
+                 dropped < kLifeguardRecoveryTime && !timing.probeCounts.empty();
+                 timing.probeCounts.pop_back()) {
+                dropped += timing.probeCounts.back().period;
+            }
         }
     }
     m_recoveredAt = now + kLifeguardRecoveryTime;
