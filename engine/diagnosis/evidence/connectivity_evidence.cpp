@@ -12,10 +12,11 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Faults of a node that make its links fail without a fault of the network between the nodes.
+/// Faults that make a node's links fail although the links are not cut.
 constexpr Facts kFaultsThatFailLinks{
-    Fact::PathLossy, Fact::PathSlow,     Fact::AcksInBursts, Fact::LargePingsLost,  Fact::PingLoss,
-    Fact::NoAck,     Fact::Unresponsive, Fact::MinorityKey,  Fact::AddressContested};
+    Fact::PathLossy,        Fact::PathSlow,     Fact::AcksInBursts, Fact::LargePingsLost,
+    Fact::PingLoss,         Fact::NoAck,        Fact::Unresponsive, Fact::MinorityKey,
+    Fact::AddressContested, Fact::AllPathsLossy};
 
 class ConnectivityCollector {
 public:
@@ -77,14 +78,14 @@ private:
 
     /// Returns true if the node is suspected, or was recently. memberlist falls back to a TCP ping,
     /// so blocked UDP alone causes no suspicion.
-    bool isSuspected(const std::string& name) {
+    bool isSuspected(const std::string& name, base::Instant since) {
         const NodeEvidence& suspect = node(name);
         const std::vector<base::Instant>& refutations = suspect.status.history()->refutations;
         return suspect.facts.hasAny({Fact::ReportedSuspect, Fact::ReportedDead, Fact::Missing}) ||
                suspect.status.history()->disputedSince ||
+               m_snapshot.matrix().tally(suspect.member).listedCount() == 0 ||
                (!refutations.empty() &&
-                refutations.back() >
-                    std::max(m_out.links.since, m_snapshot.now() - kSeparationEcho));
+                refutations.back() > std::max(since, m_snapshot.now() - kSeparationEcho));
     }
 
     /// Returns true if the node's member list was fetched late enough to show the suspicions that a
@@ -125,7 +126,7 @@ private:
             addSymptom(a, phrase("Indirect probes between {0} and {1} fail", a, b), b);
         }
         for (const std::string& name : m_out.links.cutOffNodes) {
-            const bool isCutOff = isSuspected(name);
+            const bool isCutOff = isSuspected(name, m_out.links.since);
             Facts& facts = node(name).facts;
             facts = facts | Facts{Fact::PeerLinksFail, Fact::PeerLinkBroken};
             facts.add(Fact::CutOffFromPeers, isCutOff);
@@ -173,7 +174,8 @@ private:
             if (times.size() >= kMinRowLinks && times.size() + 1 >= total &&
                 last > first + kLinkRetestTime && !hasClusterFact(Fact::RecentlyDiverged) &&
                 isEvaluated(name) && !node(name).facts.has(Fact::PeerLinksFail)) {
-                node(name).facts.add(Fact::PeerLinksLossy);
+                // Suspicions mean that TCP pings fail too, as they do in repeated short outages.
+                node(name).facts.add(Fact::PeerLinksLossy, !isSuspected(name, from));
                 m_evidence.symptoms.push_back(
                     {Fact::LinkDown,
                      name,
@@ -229,7 +231,7 @@ private:
             bool reachesLocalNode = false;
             for (const std::string& name : group) {
                 node(name).facts.add(Fact::PeerLinkBroken);
-                suspected += isSuspected(name) ? 1 : 0;
+                suspected += isSuspected(name, m_out.links.since) ? 1 : 0;
                 hasView = hasView || hasLateView(name);
                 const PeerLink* link = m_observed.store.links.find(name, m_observed.store.self);
                 reachesLocalNode |=
@@ -308,6 +310,16 @@ private:
         if (groups[1].size() > 1 || groups.front().size() < groups.size()) {
             m_evidence.cluster.add(Fact::GroupsCutOff);
             m_out.isSeparated = true;
+            // After the groups have reaped each other, their nodes may have no other symptom.
+            const std::string& name = groups.back().front();
+            if (!m_evidence.factsOf(m_snapshot, name).hasAny(kNoContactSymptoms)) {
+                m_evidence.symptoms.push_back(
+                    {Fact::Missing,
+                     name,
+                     {},
+                     phrase("{0} and some of its peers do not list each other as alive", name),
+                     m_snapshot.now()});
+            }
             m_out.groups = std::move(groups);
             return;
         }

@@ -10,7 +10,7 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-void addContactFacts(const ClusterSnapshot& snapshot, NodeEvidence& node) {
+void addContactFacts(const ClusterSnapshot& snapshot, const Facts& cluster, NodeEvidence& node) {
     const Reachability* reach = node.reach;
     if (!reach || !reach->isFetchFailing()) {
         return node.facts.add(Fact::Answers, snapshot.isResponding(node.member));
@@ -25,7 +25,10 @@ void addContactFacts(const ClusterSnapshot& snapshot, NodeEvidence& node) {
                            (reach->respondsAsAdvertised && reach->address == node.status.address());
     node.facts.add(Fact::Answers, answers);
     node.facts.add(Fact::ProcessExited, !answers && isRefused && isOwnHost);
-    node.facts.add(Fact::HostSilent, !answers && node.facts.has(Fact::NoRoute) &&
+    // Heavy packet loss also makes connections time out.
+    const bool isLossy = (node.facts.has(Fact::PathLossy) || cluster.has(Fact::AllPathsLossy)) &&
+                         !node.facts.has(Fact::PathSilent);
+    node.facts.add(Fact::HostSilent, !answers && !isLossy && node.facts.has(Fact::NoRoute) &&
                                          !node.facts.has(Fact::FailedTogether));
 }
 
@@ -215,7 +218,7 @@ void collectLifecycleEvidence(const Observations& observed, Evidence& evidence) 
         const Verdict verdict = node.status.verdict();
         node.facts.add(Fact::VerdictDead, verdict == Verdict::Dead);
         node.facts.add(Fact::IsSwimscope, node.status.isSwimscopeNode());
-        addContactFacts(snapshot, node);
+        addContactFacts(snapshot, evidence.cluster, node);
         node.facts.add(Fact::ProcessSilent, isProcessSilent(node.facts));
         node.facts.add(
             Fact::FailureConfirmed,

@@ -55,7 +55,8 @@ NodeGroups readWholeMatrix(const LinkRows& rows) {
 }
 
 /// Removes and returns the nodes whose links all fail although their peers have working links.
-std::vector<std::string> takeCutOffNodes(LinkRows& rows) {
+std::vector<std::string> takeCutOffNodes(const std::vector<const LinkEntry*>& failing,
+                                         LinkRows& rows) {
     const auto hasWorkingLink = [&rows](const std::string& peer) {
         return !rows.at(peer).working.empty();
     };
@@ -64,6 +65,14 @@ std::vector<std::string> takeCutOffNodes(LinkRows& rows) {
         if (row.working.empty() && std::ranges::count_if(row.failed, hasWorkingLink) > 1) {
             names.push_back(name);
         }
+    }
+    // If many other links fail too, these nodes may belong to a group that is not fully probed yet.
+    const auto elsewhere = std::ranges::count_if(failing, [&names](const LinkEntry* entry) {
+        return !std::ranges::binary_search(names, entry->first.first) &&
+               !std::ranges::binary_search(names, entry->first.second);
+    });
+    if (static_cast<std::size_t>(elsewhere) >= kMinBlockLinks) {
+        return {};
     }
     for (const std::string& name : names) {
         for (const std::string& peer : rows.at(name).failed) {
@@ -208,7 +217,7 @@ LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& l
     }
     pattern.groups = readWholeMatrix(rows);
     if (pattern.groups.empty()) {
-        pattern.cutOffNodes = takeCutOffNodes(rows);
+        pattern.cutOffNodes = takeCutOffNodes(failing, rows);
         readBlocks(snapshot.now(), rows, pattern);
     }
     if (pattern.groups.empty()) {

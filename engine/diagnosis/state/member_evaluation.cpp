@@ -268,7 +268,11 @@ void updateDisagreement(const EvaluationInputs& inputs, const Tally& tally, cons
     const bool isNew =
         isRecentJoin(inputs, update) ||
         (!history.absences.empty() && inputs.now < history.absences.back().until + propagationTime);
-    const std::uint32_t against = tally.dead + tally.suspect + (isNew ? 0 : tally.absent);
+    // A node that peers have reaped has not returned, even if Swimscope has only just reached it.
+    const bool isReaped =
+        tally.listedCount() == 0 && (history.disputedSince || now.serfStatus == "failed");
+    const std::uint32_t against =
+        tally.dead + tally.suspect + (isNew && !isReaped ? 0 : tally.absent);
     const bool answers = now.verdict() == Verdict::Alive && !now.nodeVerdict.indirect;
     if (answers && against > 0 && 2 * against >= tally.total()) {
         history.disputedSince = history.disputedSince.value_or(inputs.now);
