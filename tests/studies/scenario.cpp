@@ -434,6 +434,9 @@ double drawModerateLoss(IncidentEnvironment& env) {
 void addLocalPacketLoss(IncidentEnvironment& env) {
     env.applyObserverFault(SetLoss{{}, drawModerateLoss(env)});
     env.beginCondition(CauseCode::LocalPacketLoss, {});
+    // Pings and polls from this host do fail, so these symptoms are true of any node.
+    env.beginSideEffect(CauseCode::Unresponsive, {});
+    env.beginSideEffect(CauseCode::Unreachable, {});
 }
 void addNetworkPacketLoss(IncidentEnvironment& env) {
     for (const HostId host : env.runningHosts()) {
