@@ -239,6 +239,12 @@ private:
         }
         const SeriesSummary* latest = record->series.empty() ? nullptr : &record->series.back();
         if (latest && !latest->rtt && reach.udpAckAt < latest->from) {
+            // A congested path, which recently delayed or lost acks, can lose a whole series.
+            const SeriesList earlier = findCurrentSeries(node.name());
+            if (!earlier.empty() && (m_store.paths.isLate(*earlier.back()->rtt) ||
+                                     sumLoss(earlier).isSignificant(kNormalLoss))) {
+                return;
+            }
             node.facts.add(Fact::NoRecentAck);
             return node.facts.add(Fact::PathSilent, !m_evidence.cluster.has(Fact::NoNodeAcks));
         }
