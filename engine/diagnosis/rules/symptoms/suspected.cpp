@@ -205,7 +205,7 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
             facts.has(Fact::Answers) && findStatus(snapshot, name)->lastResponseTime() > since,
             finding);
         // The node may still refute the suspicion or complete a restart.
-        if (!snapshot.isOneShot() && !facts.has(Fact::VerdictDead) &&
+        if (!snapshot.isOneShot() && !facts.hasAny({Fact::VerdictDead, Fact::GroupsCutOff}) &&
             (snapshot.now() <
                  since + (facts.has(Fact::PortClosed) ? kExitGraceTime : kRefuteTime) ||
              (symptoms.size() == 1 && isRefutedSuspicion(snapshot, *main)))) {
