@@ -26,7 +26,12 @@ void ProbeSchedule::startSampling() {
         m_sampling = On{};
     }
     m_poller.submitInternal(std::get<On>(m_sampling).rate);
+    startReverseProbes();
+}
+
+void ProbeSchedule::startReverseProbes() {
     m_poller.submitInternal(poller::RunReverseProbes{.spacing = kSteadyReverseProbeSpacing});
+    m_isReverseProbing = true;
 }
 
 void ProbeSchedule::handleCommand(poller::PollerCommandId id,
@@ -38,7 +43,10 @@ void ProbeSchedule::handleCommand(poller::PollerCommandId id,
         m_sampling = Off{};
         m_followUpEnd.reset();
         m_isSamplingLinks = false;
+        m_isReverseProbing = false;
         m_pendingStop = id;
+    } else if (const auto* reverse = std::get_if<poller::RunReverseProbes>(&command)) {
+        m_isReverseProbing = reverse->interval >= base::Duration::zero();
     } else if (const auto* sample = std::get_if<poller::SampleGossip>(&command)) {
         if (sample->perSecond < 0) {
             m_sampling = Off{};
@@ -60,6 +68,10 @@ void ProbeSchedule::handleEvent(base::Instant now, const poller::PollerEvent& ev
     } else if (progress && progress->answered > 0 && m_pendingStop == 0) {
         // Links are sampled for as long as poll rounds run.
         updateLinkSampling();
+        // The local node pings its peers itself, but only reverse probes reveal their settings.
+        if (m_settings.mode == AccessMode::Join && m_isSamplingLinks && !m_isReverseProbing) {
+            startReverseProbes();
+        }
     } else if (link && !link->isAutomatic && m_pendingStop == 0) {
         handleMeasuredLink(now, *link);
     } else if (ping && ping->rtt && !ping->viaTcp &&

@@ -58,6 +58,7 @@ private:
     };
 
     void fallBackToTcp(base::Instant now, poller::SampleGossip requestedRate);
+    void startReverseProbes();
     void updateLinkSampling();
     void measure(poller::MeasureConnectivity command);
     void handleMeasuredLink(base::Instant now, const poller::LinkProbed& link);
@@ -75,6 +76,7 @@ private:
     std::optional<base::Instant> m_followUpEnd;
     bool m_isMeasuring = false;
     bool m_isSamplingLinks = false;
+    bool m_isReverseProbing = false;
     /// ID of a StopPolling command without a result yet, or 0. Earlier events are still arriving.
     poller::PollerCommandId m_pendingStop = 0;
 };
