@@ -196,6 +196,9 @@ struct ReverseProbeReceived {
     /// The member's probe timeout. The poller requests an indirect ping of this host, withholds the
     /// ack, and measures the time until the member sends a nack.
     std::optional<base::Duration> probeTimeout;
+    /// Number of pings that the poller has requested from the member's address. Each one advanced
+    /// `seqNo`.
+    std::uint64_t requestCount = 0;
 };
 
 /// An endpoint check has finished. engine/diagnosis interprets the result.

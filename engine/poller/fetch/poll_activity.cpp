@@ -458,7 +458,14 @@ void PollActivity::onFetchFailed(base::Instant now, const FetchScheduler::Reques
     ++context().failed;
     m_sampler.recordFailure(now, request.target.address);
     context().knownMembers.removeView(request.target.name);
-    context().emitEvent(FetchFailed{request.target.address, request.target.name, failure.reason,
+    // A seed has no name, and its pending fetch prevents a second one for a former member there.
+    const auto former = std::ranges::find_if(m_former.all(), [&request](const auto& entry) {
+        return request.target.name.empty() && entry.second.address == request.target.address;
+    });
+    const bool isFormer =
+        former != m_former.all().end() && nameAtAddress(request.target.address).empty();
+    context().emitEvent(FetchFailed{request.target.address,
+                                    isFormer ? former->first : request.target.name, failure.reason,
                                     failure.kind, request.presumedDown});
     if (m_poll && failure.kind != FetchError::TimedOut &&
         failure.kind != FetchError::Unresponsive) {

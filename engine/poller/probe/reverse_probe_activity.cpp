@@ -76,6 +76,7 @@ void ReverseProbeActivity::sendNextProbe(base::Instant now) {
     const std::uint32_t seqNo = context().sender.nextSeqNo();
     PendingProbe pending;
     pending.name = helper->name();
+    pending.address = helper->address();
     pending.token = kReverseProbeToken + std::to_string(seqNo);
     context().probeLimiter.recordRequest(now, helper->address());
     pending.requests = context().probeLimiter.requestCount(helper->address());
@@ -110,7 +111,11 @@ bool ReverseProbeActivity::handlePing(base::Instant now, const base::Endpoint& f
         ping.sourcePort};
     result.source = from;
     result.seqNo = ping.seqNo;
-    compareWithPreviousProbe(now, number, *pending);
+    result.requestCount = pending->requests;
+    // Another node may have taken the member's address. Old versions omit the source name.
+    if (ping.sourceNode.empty() || ping.sourceNode == pending->name) {
+        compareWithPreviousProbe(now, number, *pending);
+    }
     return true;
 }
 
@@ -120,7 +125,8 @@ void ReverseProbeActivity::compareWithPreviousProbe(base::Instant now, std::uint
                                                     PendingProbe& pending) {
     ReverseProbeReceived& result = pending.result;
     const auto found = m_last.find(pending.name);
-    if (found != m_last.end()) {
+    // Two processes with one name have unrelated sequence numbers.
+    if (found != m_last.end() && found->second.address == pending.address) {
         const PreviousProbe& last = found->second;
         // Ignore a reordered ping. After a network outage, the ping for an older request may arrive
         // late.
@@ -144,7 +150,7 @@ void ReverseProbeActivity::compareWithPreviousProbe(base::Instant now, std::uint
     } else if (m_last.size() >= kMaxHosts) {
         m_last.clear();
     }
-    m_last[pending.name] = {result.seqNo, pending.requests, now, number};
+    m_last[pending.name] = {result.seqNo, pending.requests, now, number, pending.address};
 }
 
 bool ReverseProbeActivity::handleNack(base::Instant now, const base::Endpoint&,

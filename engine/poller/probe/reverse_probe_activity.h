@@ -29,6 +29,7 @@ public:
 private:
     struct PendingProbe {
         std::string name;
+        base::Endpoint address;
         std::string token;
         /// Number of requests sent to the member, including this one.
         std::uint64_t requests = 0;
@@ -42,6 +43,7 @@ private:
         base::Instant time{};
         /// Sequence number of the poller's request.
         std::uint32_t requestSeqNo = 0;
+        base::Endpoint address;
     };
 
     void sendNextProbe(base::Instant now);
