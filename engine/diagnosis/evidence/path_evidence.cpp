@@ -246,6 +246,10 @@ private:
                 return;
             }
             node.facts.add(Fact::NoRecentAck);
+            if (reach.tcpOnlySince && !reach.isFetchFailing() && !reach.isTcpOnly()) {
+                m_evidence.probeRequests.push_back(
+                    {Probe::PingSeries, std::string(node.name()), node.status.address()});
+            }
             return node.facts.add(Fact::PathSilent, !m_evidence.cluster.has(Fact::NoNodeAcks));
         }
         const bool isLimited = m_evidence.paths.maxPacketSizes.contains(node.name());

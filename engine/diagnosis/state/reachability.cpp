@@ -396,10 +396,22 @@ void ReachabilityTracker::handlePing(base::Instant now, const poller::PingComple
 
 void ReachabilityTracker::handleSeries(const poller::PingSeriesCompleted& series) {
     const auto known = m_byName.find(series.node);
-    if (known == m_byName.end() || series.pings.empty() || !series.pings.back().rtt) {
+    if (known == m_byName.end() || series.pings.empty()) {
         return;
     }
     Reachability& reach = *known->second;
+    if (!series.pings.back().rtt) {
+        // The local node pings each peer too rarely to reveal blocked UDP in time.
+        const base::Instant from = series.pings.front().sentAt;
+        if (reach.consecutiveLosses > 0 && reach.udpAckAt < from &&
+            std::ranges::none_of(series.pings,
+                                 [](const auto& ping) { return ping.rtt.has_value(); })) {
+            reach.consecutiveLosses = std::max(reach.consecutiveLosses, kSilentPings);
+            reach.lossesSinceTcpOnly +=
+                reach.tcpOnlySince && from > *reach.tcpOnlySince ? kSilentPings : 0;
+        }
+        return;
+    }
     const base::Instant ackAt = series.pings.back().sentAt + *series.pings.back().rtt;
     reach.udpAckAt = std::max(reach.udpAckAt, std::optional(ackAt));
     reach.returnedAt = reach.consecutiveLosses >= kSilentPings ? ackAt : reach.returnedAt;

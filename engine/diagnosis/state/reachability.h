@@ -133,8 +133,9 @@ public:
     void handleView(const poller::MemberView& view);
     void handleFetchFailure(base::Instant now, const poller::FetchFailed& failure);
     void handlePing(base::Instant now, const poller::PingCompleted& ping);
-    /// Records the latest ack of a series as a response. The series does not enter the ping
-    /// statistics, because its high rate would turn packet loss into apparent downtime.
+    /// Records the latest ack of a series as a response, and a series without acks as a run of
+    /// lost pings. The individual pings do not enter the ping statistics, because their high rate
+    /// would turn packet loss into apparent downtime.
     void handleSeries(const poller::PingSeriesCompleted& series);
     /// Records a lost direct ping that was followed by an indirect ack, which shows that the node's
     /// UDP port is open.
