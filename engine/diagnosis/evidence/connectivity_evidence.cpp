@@ -296,6 +296,23 @@ private:
         });
     }
 
+    /// Returns an address that no node advertises and at which every group has recently responded.
+    std::optional<base::Endpoint> findCommonAddress(const NodeGroups& groups) const {
+        for (const auto& entry : m_observed.store.names.periods()) {
+            const auto responds = [&](const std::vector<std::string>& group) {
+                return std::ranges::any_of(entry.second, [&](const AddressHistory::Period& period) {
+                    return period.otherAddress && std::ranges::count(group, period.name) > 0 &&
+                           m_snapshot.now() < period.last + kAddressEvidenceTime;
+                });
+            };
+            if (entry.second.size() >= groups.size() && std::ranges::all_of(groups, responds) &&
+                std::ranges::none_of(entry.second, &AddressHistory::Period::isAdvertised)) {
+                return entry.first;
+            }
+        }
+        return std::nullopt;
+    }
+
     void addViewFacts() {
         NodeGroups groups = findViewGroups();
         if (groups.size() < 2) {
@@ -304,6 +321,8 @@ private:
         if (!haveCommonPast(groups) &&
             m_observed.store.separation.separatedAt <= m_snapshot.now() - kSeparationEcho) {
             m_evidence.cluster.add(Fact::GroupsDisjoint);
+            m_out.commonAddress = findCommonAddress(groups);
+            m_evidence.cluster.add(Fact::GroupsShareAddress, m_out.commonAddress.has_value());
             m_out.groups = std::move(groups);
             return;
         }

@@ -69,6 +69,8 @@ struct ConnectivityEvidence {
     /// The groups that GroupsCutOff, GroupsBridged, GroupsKeptAliveByTcp or GroupsDisjoint refers
     /// to.
     NodeGroups groups;
+    /// The address that leads to all of `groups`. Set with GroupsShareAddress.
+    std::optional<base::Endpoint> commonAddress;
     /// True if the local node has working links to several of `groups`.
     bool isLocalNodeBridge = false;
     /// True if nodes of one cluster are cut off from each other.

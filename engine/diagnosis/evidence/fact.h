@@ -25,6 +25,8 @@ enum class Fact : std::uint8_t {
     Restarted,        ///< The process at the node's address keeps exiting and restarting.
     PortClosed,       ///< The node's port has closed, and no peer has confirmed a failure yet.
     Renamed,          ///< A different name responds at the node's address.
+    /// The node advertises an unusable address, or not the one at which peers list and reach it.
+    AddressMismatch,
 
     // Responses to polls and to endpoint checks. A healthy endpoint has none of the first group.
     NameUnknown,     ///< The host name does not resolve.
@@ -124,7 +126,8 @@ enum class Fact : std::uint8_t {
     GroupsBridged,   ///< Cluster: groups cannot reach each other, but some nodes reach several.
     /// Cluster: indirect probes between groups fail, but the nodes do not suspect each other.
     GroupsKeptAliveByTcp,
-    GroupsDisjoint,  ///< Cluster: groups have never been seen to list each other's nodes.
+    GroupsDisjoint,      ///< Cluster: groups have never been seen to list each other's nodes.
+    GroupsShareAddress,  ///< Cluster: with GroupsDisjoint, one address leads to every group.
     /// The node is reported failed and has never been contacted, because its address is unknown.
     AddressUnknown,
     /// The node and at least one other were marked down at about the same time, and their hosts do

@@ -108,7 +108,10 @@ void addResponderFacts(const Observations& observed, NodeEvidence& node, Evidenc
                                           !last->isAdvertised);
         // A responder that has left no longer uses the address.
         if (!other || snapshot.verdict(*other) != Verdict::Left) {
-            contest(last->name, last->from);
+            // Two hosts with one address take turns, so the latest period is always recent.
+            contest(last->name, std::ranges::find(names.periods().at(address), last->name,
+                                                  &AddressHistory::Period::name)
+                                    ->from);
         }
     } else if (pings != names.reverseProbes().end() &&
                pings->second.repeats >= kMinSourceMismatches) {
@@ -117,6 +120,40 @@ void addResponderFacts(const Observations& observed, NodeEvidence& node, Evidenc
             contest(sender, pings->second.firstAt);
         }
     }
+}
+
+/// Returns true if a peer lists the node at an address where the node responds but that it does not
+/// advertise. Peers keep the old address of a node that restarts with a new advertise address.
+bool isListedAtUnadvertisedAddress(const ClusterSnapshot& snapshot, const NodeEvidence& node) {
+    if (!node.reach || !node.reach->unadvertisedAddress ||
+        !snapshot.matrix().hasAddressConflict(node.member) ||
+        ownAddress(snapshot, node.member) == node.reach->unadvertisedAddress) {
+        return false;
+    }
+    for (std::size_t peer = 0; peer < snapshot.responderCount(); ++peer) {
+        const poller::ViewRow* row = snapshot.row(node.member, peer);
+        if (row && row->identity->address() == node.reach->unadvertisedAddress) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void addAddressMismatch(const ClusterSnapshot& snapshot, NodeEvidence& node, Evidence& evidence) {
+    const bool isListedElsewhere = isListedAtUnadvertisedAddress(snapshot, node);
+    if (!isListedElsewhere && !node.facts.has(Fact::AddressInvalid)) {
+        return;
+    }
+    node.facts.add(Fact::AddressMismatch);
+    const std::string advertised = ownAddress(snapshot, node.member).toString();
+    evidence.symptoms.push_back(
+        {Fact::AddressMismatch,
+         std::string(node.name()),
+         {},
+         isListedElsewhere ? phrase("{0} responds at {1} but advertises {2}", node.name(),
+                                    node.reach->unadvertisedAddress->toString(), advertised)
+                           : phrase("{0} advertises {1}", node.name(), advertised),
+         snapshot.now()});
 }
 
 void addReachabilityFacts(const ClusterSnapshot& snapshot,
@@ -147,6 +184,15 @@ void addReachabilityFacts(const ClusterSnapshot& snapshot,
     }
 }
 
+/// Returns true if `mover` has changed its advertise address and `other` has not been polled since,
+/// so `other` may have changed its address too.
+bool mayHaveMovedToo(const ClusterSnapshot& snapshot, const NodeEvidence& mover,
+                     const NodeEvidence& other) {
+    return !snapshot.isOneShot() && mover.facts.has(Fact::AddressMismatch) && mover.reach &&
+           other.reach && snapshot.findResponder(other.name()) &&
+           other.reach->fetchedAt < mover.reach->fetchedAt;
+}
+
 /// Decides for members that are listed at one address whether they run at the same time or the
 /// newest has replaced the others.
 void compareAddressUsers(const Observations& observed, std::vector<NodeEvidence*>& users) {
@@ -162,7 +208,8 @@ void compareAddressUsers(const Observations& observed, std::vector<NodeEvidence*
     const base::Instant arrival = joinedAt.value_or(newest.status.verdictSince());
     for (NodeEvidence* node : users) {
         const bool isDead = node->status.verdict() == Verdict::Dead;
-        if (node == &newest) {
+        if (node == &newest || (!alternates && (mayHaveMovedToo(snapshot, *node, newest) ||
+                                                mayHaveMovedToo(snapshot, newest, *node)))) {
             continue;
         }
         const bool runsToo = wasRunningAfter(node->status, arrival + kRejoinTime) &&
@@ -173,6 +220,9 @@ void compareAddressUsers(const Observations& observed, std::vector<NodeEvidence*
             node->facts.add(Fact::SharedAddress);
             newest.facts.add(Fact::SharedAddress);
             node->facts.add(Fact::AddressContested);
+            newest.facts.add(Fact::AddressContested);
+        } else if (newest.facts.has(Fact::AddressMismatch)) {
+            // The node runs elsewhere, so it has not taken over the address.
             newest.facts.add(Fact::AddressContested);
         } else if (isDead ? joinedAt || (isUp && snapshot.matrix().tally(newest.member).alive > 0)
                           : joinedAt > node->status.joinedAt() &&
@@ -250,6 +300,7 @@ void collectIdentityEvidence(const Observations& observed, Evidence& evidence) {
     for (auto& [member, node] : evidence.nodes) {
         if (isComparable(node.status)) {
             addResponderFacts(observed, node, evidence);
+            addAddressMismatch(observed.snapshot, node, evidence);
             addReachabilityFacts(observed.snapshot, verified, node);
         }
     }

@@ -1,5 +1,6 @@
 #include "engine/diagnosis/state/address_history.h"
 
+#include <algorithm>
 #include <set>
 
 #include "engine/diagnosis/limits.h"
@@ -34,6 +35,9 @@ void AddressHistory::recordName(const poller::MemberView& view, const std::strin
     periods.back().last = view.receivedAt;
     const poller::ViewRow* selfRow = view.find(name);
     periods.back().isAdvertised = selfRow && selfRow->identity->address() == view.address;
+    periods.back().otherAddress = selfRow && !periods.back().isAdvertised
+                                      ? std::optional(selfRow->identity->address())
+                                      : std::nullopt;
 }
 
 void AddressHistory::handleGossip(base::Instant now, const poller::GossipReceived& gossip) {
@@ -48,8 +52,10 @@ void AddressHistory::handleReverseProbe(base::Instant now,
     if (m_reverseProbes.size() >= kMaxTracked && !m_reverseProbes.contains(probe.node)) {
         return;
     }
+    const std::uint64_t earlierPings =
+        probe.seqNo - std::min<std::uint64_t>(probe.seqNo, probe.requestCount);
     ReverseProbes& known =
-        m_reverseProbes.try_emplace(probe.node, ReverseProbes{probe, 0, probe.seqNo, now})
+        m_reverseProbes.try_emplace(probe.node, ReverseProbes{probe, 0, earlierPings, now})
             .first->second;
     const bool isRepeat = known.last.advertisedName == probe.advertisedName &&
                           known.last.advertisedAddress == probe.advertisedAddress &&

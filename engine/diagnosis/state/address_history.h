@@ -1,6 +1,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -23,6 +24,9 @@ public:
         base::Instant last{};
         /// True if the node advertises this address.
         bool isAdvertised = false;
+        /// The address that the node advertises instead. Nullopt if it advertises this address, or
+        /// if it has left and no longer lists itself.
+        std::optional<base::Endpoint> otherAddress = {};
     };
     /// Oldest first, at most kMaxAddressPeriods and never empty.
     using Periods = std::vector<Period>;
@@ -39,8 +43,9 @@ public:
         /// Number of consecutive pings with the same sender name, source IP address and advertised
         /// address.
         std::size_t repeats = 0;
-        /// The sequence number of the first ping, which counts the pings that the process had sent.
-        std::uint32_t firstSeqNo = 0;
+        /// Number of pings that the process had sent by `firstAt`, without those that Swimscope
+        /// requested. Derived from the sequence number.
+        std::uint64_t earlierPings = 0;
         base::Instant firstAt{};
     };
     template <typename Value>

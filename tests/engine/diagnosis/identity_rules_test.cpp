@@ -243,6 +243,20 @@ TEST(IdentityRules, JointJoinIsMergeOnlyIfNodesHadPeersBefore) {
     }
 }
 
+TEST(IdentityRules, RequestedPingsAreNoEvidenceOfMerge) {
+    AnalyzerFixture scenario;
+    scenario.pollRound({"a", "b"}).status();
+    scenario.wait(5s).pollRound({"a", "b", "x", "y"}).status();
+    for (const char* name : {"x", "y"}) {
+        poller::ReverseProbeReceived probe;
+        probe.node = name;
+        probe.seqNo = 43;
+        probe.requestCount = 40;
+        scenario.feed(probe);
+    }
+    EXPECT_EQ(scenario.count(CauseCode::Merged), 0u) << scenario.dump();
+}
+
 TEST(IdentityRules, LoadBalancerAddressIsNotCountedAsNode) {
     AnalyzerFixture scenario;
     scenario.pollRound({"a", "b"});
@@ -250,14 +264,43 @@ TEST(IdentityRules, LoadBalancerAddressIsNotCountedAsNode) {
     EXPECT_EQ(scenario.status().matrix.observers(), (std::vector<std::string>{"a", "b"}));
 }
 
-TEST(IdentityRules, UnrelatedNodesBehindLoadBalancerAreNotCritical) {
+TEST(IdentityRules, UnrelatedNodesBehindLoadBalancerAreNotPartition) {
     AnalyzerFixture scenario;
     for (const char* name : {"a", "b", "c", "a", "b", "c"}) {
         scenario.wait(2s).feedView(ViewBuilder(name).polledAddress("192.0.2.50:7946").alive(name));
         scenario.pollRound({name}).status();
     }
-    EXPECT_EQ(scenario.text(CauseCode::LoadBalancer), "Load balancer: 192.0.2.50:7946");
-    EXPECT_NE(scenario.status().headline.severity, Severity::Critical) << scenario.dump();
+    EXPECT_EQ(scenario.text(CauseCode::LoadBalancer),
+              "Load balancer for unrelated nodes: 192.0.2.50:7946");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.status().headline.severity, Severity::Warning);
+}
+
+TEST(IdentityRules, NodeThatNoLongerListsItselfIsNotBehindLoadBalancer) {
+    AnalyzerFixture scenario;
+    scenario.pollRound({"a", "b", "c"}).status();
+    for (int i = 0; i < 4; ++i) {
+        scenario.wait(5s).pollRound({"a", "b"}, [](ViewBuilder& view) { view.left("c"); });
+        scenario.feedView(ViewBuilder("c").alive("a").alive("b")).status();
+    }
+    EXPECT_EQ(scenario.count(CauseCode::LoadBalancer), 0u) << scenario.dump();
+}
+
+TEST(IdentityRules, ChangedAdvertiseAddressIsNotDuplicateName) {
+    AnalyzerFixture scenario;
+    const auto round = [&scenario] {
+        scenario.wait(5s).pollRound({"a", "b"}, [](ViewBuilder& view) { view.alive("c"); });
+        scenario.feedView(
+            ViewBuilder("c").alive("a").alive("b").alive("c").address("198.51.100.7:7946"));
+    };
+    scenario.pollRound({"a", "b", "c"}).status();
+    round();
+    EXPECT_EQ(scenario.text(CauseCode::BehindNat), "NAT or wrong advertise address: c");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    scenario.feed(RuleDisabled{CauseCode::BehindNat});
+    round();
+    EXPECT_EQ(scenario.text(CauseCode::Suspected), "Unexpected advertise address: c");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
 TEST(IdentityRules, LanAndWanPoolsOfOneServerDoNotConflict) {

@@ -7,7 +7,8 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Returns true if the node and its peers no longer list each other as alive.
+/// Returns true if the node and its peers no longer list each other as alive, or if the node keeps
+/// refuting suspicions because only a peer with both keys can reach it.
 bool hasLostPeers(const RuleContext& context, std::size_t responder) {
     const auto& rows = context.snapshot.view(responder).rows;
     const auto alive = std::count_if(rows.begin(), rows.end(), [](const poller::ViewRow& row) {
@@ -15,7 +16,7 @@ bool hasLostPeers(const RuleContext& context, std::size_t responder) {
     });
     return 2 * static_cast<std::size_t>(alive) <= rows.size() ||
            context.factsOf(context.snapshot.responderName(responder))
-               .hasAny({Fact::ReportedDead, Fact::Missing});
+               .hasAny({Fact::ReportedDead, Fact::Missing, Fact::RepeatedRefutes});
 }
 
 /// Compares the primary keys. The responses do not show which key is newer.
@@ -77,7 +78,7 @@ Rule makeKeyMismatchRule() {
         .code = "key-mismatch",
         .severity = Severity::Warning,
         .kind = RuleKind::IndependentCause,
-        .explains = kNoContactSymptoms,
+        .explains = kNoContactSymptoms | Facts{RepeatedRefutes},
         .cluster = {.report = reportPrimaryKeys},
         .endpoint = {.requiresAll = {WrongKey, PeersReadable},
                      .excludedBy = {LabelNotExpected},

@@ -58,7 +58,7 @@ Rule makeBadAdvertiseAddressRule() {
         .code = "bad-advertise-address",
         .severity = Severity::Warning,
         .kind = RuleKind::IndependentCause,
-        .explains = kNoContactSymptoms | Facts{Renamed, RepeatedRefutes, PingLoss},
+        .explains = kNoContactSymptoms | Facts{Renamed, AddressMismatch, RepeatedRefutes, PingLoss},
         .cluster = {.report = reportBadAdvertiseAddresses},
         .endpoint = {.requiresAll = {AdvertisedUnreachable},
                      .excludedBy = {Forwarded, UnexpectedName},

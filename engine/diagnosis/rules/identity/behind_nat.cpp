@@ -5,24 +5,22 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Returns the evidence that the node's traffic uses an address that the node does not advertise,
-/// or an empty phrase.
+/// Returns the evidence that the node's pings come from an address that it does not advertise, or
+/// an empty phrase.
 Phrase findTranslatedAddress(const RuleContext& context, const NodeEvidence& node) {
     const auto& probes = context.store.names.reverseProbes();
     if (const auto pings = probes.find(node.name());
         pings != probes.end() && pings->second.repeats >= kMinSourceMismatches) {
         const poller::ReverseProbeReceived& ping = pings->second.last;
-        if (!ping.advertisedAddress.ip.empty() &&
+        // No NAT leads to a loopback address.
+        const bool isLocalOnly =
+            ping.advertisedAddress.ip.isLoopback() && !ping.source.ip.unmapped().isLoopback();
+        if (!ping.advertisedAddress.ip.empty() && !isLocalOnly &&
+            !context.store.names.isShared(ping.advertisedAddress) &&
             ping.source.ip.unmapped() != ping.advertisedAddress.ip) {
             return phrase("Consecutive pings came from {0}, but the node advertises {1}",
                           ping.source.toString(), ping.advertisedAddress.toString());
         }
-    }
-    if (node.reach && node.reach->unadvertisedAddress &&
-        context.snapshot.matrix().hasAddressConflict(node.member)) {
-        return phrase("{0} responds at {1} but advertises {2}", node.name(),
-                      node.reach->unadvertisedAddress->toString(),
-                      ownAddress(context.snapshot, node.member).toString());
     }
     return {};
 }
@@ -31,14 +29,18 @@ void reportNodesBehindNat(const RuleContext& context, Reporter& out) {
     using enum Fact;
     for (const NodeEvidence* node : context.evidence.nodesWith(
              {Answers}, {IsSwimscope, AddressContested, AddressInvalid, AddressHostLocal})) {
-        if (const Phrase evidence = findTranslatedAddress(context, *node); !evidence.empty()) {
-            out.add(node->name())
-                .culprit(node->name())
-                .text(phrase("NAT or wrong advertise address: {0}", node->name()))
-                .evidence(evidence)
-                .advice(phrase("Check the advertise address of {0} and any NAT in front of the "
-                               "node. Peers send their responses to the advertised address.",
-                               node->name()));
+        const Phrase evidence = findTranslatedAddress(context, *node);
+        if ((evidence.empty() && !node->facts.has(AddressMismatch)) ||
+            hasSharedAddress(context.snapshot, context.store.names, node->member)) {
+            continue;
+        }
+        FindingBuilder& finding = out.add(node->name()).culprit(node->name());
+        finding.text(phrase("NAT or wrong advertise address: {0}", node->name()))
+            .advice(phrase("Check the advertise address of {0} and any NAT in front of the "
+                           "node. Peers send their responses to the advertised address.",
+                           node->name()));
+        if (!evidence.empty()) {
+            finding.evidence(evidence);
         }
     }
 }
@@ -60,7 +62,8 @@ Rule makeBehindNatRule() {
     return {
         .code = "behind-nat",
         .severity = Severity::Warning,
-        .explains = {ReportedDead, ReportedSuspect, Missing, NoAck, LinkDown, RepeatedRefutes},
+        .explains = {ReportedDead, ReportedSuspect, Missing, NoAck, LinkDown, RepeatedRefutes,
+                     AddressMismatch},
         .cluster = {.report = reportNodesBehindNat},
         .endpoint = {.requiresAll = {AdvertisedUnreachable, Forwarded},
                      .excludedBy = {NoAck, UnexpectedName},

@@ -44,7 +44,7 @@ Rule makeDuplicateAddressRule() {
         .code = "duplicate-address",
         .severity = Severity::Critical,
         .kind = RuleKind::IndependentCause,
-        .explains = kNoContactSymptoms | Facts{Renamed, RepeatedRefutes, PingLoss},
+        .explains = kNoContactSymptoms | Facts{Renamed, AddressMismatch, RepeatedRefutes, PingLoss},
         .cluster = {.report = reportDuplicateAddresses},
         .endpoint = {.requiresAll = {NameVaries, SharedAddress},
                      .report = describeDuplicateAddress},

@@ -2,6 +2,7 @@
 #include <map>
 
 #include "engine/diagnosis/rules/rule.h"
+#include "engine/diagnosis/state/addresses.h"
 
 namespace swimscope::diagnosis {
 
@@ -108,11 +109,12 @@ void reportDuplicateNames(const RuleContext& context, Reporter& out) {
             .advice(phrase("Join with a different node name."));
     }
     reportDuplicateProcesses(context, out);
-    const Facts excluded{IsSwimscope, VerdictDead, AddressContested, AddressInvalid,
+    const Facts excluded{IsSwimscope, VerdictDead, AddressContested, AddressMismatch,
                          RespondsElsewhere};
     for (const std::size_t member : snapshot.matrix().conflictingMembers()) {
         if (snapshot.matrix().hasAddressConflict(member) &&
-            !context.factsOf(snapshot.memberName(member)).hasAny(excluded)) {
+            !context.factsOf(snapshot.memberName(member)).hasAny(excluded) &&
+            !hasSharedAddress(snapshot, context.store.names, member)) {
             reportListedAddresses(snapshot, member, out);
         }
     }

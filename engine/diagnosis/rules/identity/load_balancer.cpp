@@ -1,38 +1,55 @@
 #include <algorithm>
 #include <set>
 
-#include "engine/diagnosis/rules/rule.h"
+#include "engine/diagnosis/rules/network/group_text.h"
+#include "engine/diagnosis/state/addresses.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
+
+/// Returns true if the node of `period` is the only one that responds at its advertised address.
+bool ownsAdvertisedAddress(const RuleContext& context, const AddressHistory::Period& period) {
+    return context.store.names.lastResponderName(*period.otherAddress) == period.name &&
+           !hasSharedAddress(context.snapshot, context.store.names,
+                             *context.snapshot.matrix().findMember(period.name));
+}
 
 /// Reports each address that leads to nodes which advertise other addresses.
 void reportLoadBalancers(const RuleContext& context, Reporter& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     for (const auto& [endpoint, periods] : context.store.names.periods()) {
         std::set<std::string> names;
+        const AddressHistory::Period* latest = nullptr;
         for (const AddressHistory::Period& period : periods) {
-            if (!period.isAdvertised && snapshot.now() < period.last + kAddressEvidenceTime) {
+            if (period.otherAddress && snapshot.now() < period.last + kAddressEvidenceTime &&
+                findStatus(snapshot, period.name)) {
                 names.insert(period.name);
+                latest = &period;
             }
         }
         // A single node that responds only here may have a wrong advertise address instead.
-        const Reachability* only =
-            names.size() == 1 ? snapshot.reachability().find(*names.begin()) : nullptr;
-        if ((names.size() < 2 && !(only && only->respondsAsAdvertised)) ||
+        if (!latest || (names.size() == 1 && !ownsAdvertisedAddress(context, *latest)) ||
             !context.store.tracker.findUniqueMemberByAddress(endpoint).empty() ||
             std::ranges::any_of(periods, &AddressHistory::Period::isAdvertised)) {
             continue;
         }
         const std::string address = endpoint.toString();
-        const std::vector<std::string> backends(names.begin(), names.end());
-        out.add(address)
-            .nodes(backends)
-            .text(only ? phrase("Port forward or load balancer: {0}", address)
-                       : phrase("Load balancer: {0}", address))
-            .evidence(phrase("Nodes that respond at this address but advertise another: {0}",
-                             formatList(backends, 12)))
+        FindingBuilder& finding = out.add(address);
+        finding.evidence(phrase("Nodes that respond at this address but advertise another: {0}",
+                                formatList({names.begin(), names.end()}, 12)));
+        if (context.evidence.connectivity.commonAddress == endpoint) {
+            finding.severity(Severity::Warning)
+                .text(phrase("Load balancer for unrelated nodes: {0}", address))
+                .advice(phrase("Check whether these nodes belong to one cluster. If they do, check "
+                               "their join addresses, because the groups do not list each other. "
+                               "Otherwise connect to each cluster separately."));
+            addGroups(context, finding);
+            continue;
+        }
+        finding
+            .text(names.size() == 1 ? phrase("Port forward or load balancer: {0}", address)
+                                    : phrase("Load balancer: {0}", address))
             .advice(phrase("Use this address only as a seed. Connect to each node at its own "
                            "address to be sure which node responds."));
     }
@@ -53,6 +70,7 @@ Rule makeLoadBalancerRule() {
     return {
         .code = "load-balancer",
         .severity = Severity::Info,
+        .explains = {Missing},
         .cluster = {.report = reportLoadBalancers},
         .endpoint = {.requiresAll = {NameVaries},
                      .excludedBy = {SharedAddress},

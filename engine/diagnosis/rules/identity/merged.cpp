@@ -83,7 +83,7 @@ void reportDisjointReplicas(const RuleContext& context, Reporter& out) {
 bool hadPeersBeforeJoin(const AddressHistory& history, const MemberStatus& status) {
     const auto pings = history.reverseProbes().find(status.name());
     return pings != history.reverseProbes().end() &&
-           pings->second.firstSeqNo >
+           static_cast<double>(pings->second.earlierPings) >
                kNewProcessPings +
                    kMaxPingsPerSecond * base::toSeconds(pings->second.firstAt - *status.joinedAt());
 }

@@ -38,7 +38,7 @@ Rule makeSwappedAddressesRule() {
         .code = "swapped-addresses",
         .severity = Severity::Critical,
         .kind = RuleKind::IndependentCause,
-        .explains = kNoContactSymptoms | Facts{Renamed, RepeatedRefutes, PingLoss},
+        .explains = kNoContactSymptoms | Facts{Renamed, AddressMismatch, RepeatedRefutes, PingLoss},
         .cluster = {.report = reportSwappedAddresses},
         .endpoint = {.requiresAll = {UnexpectedName, Swapped},
                      .excludedBy = {NameVaries},

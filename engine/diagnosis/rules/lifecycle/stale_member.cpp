@@ -34,10 +34,16 @@ FindingBuilder* addStaleEntry(const ClusterSnapshot& snapshot, const NodeEvidenc
 }
 
 /// Reports a node that a minority still lists as alive although it is gone for the majority.
-void reportStaleAliveEntry(const ClusterSnapshot& snapshot, const NodeEvidence& node,
+void reportStaleAliveEntry(const RuleContext& context, const NodeEvidence& node,
                            const ObserversByState& sides, Reporter& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
     const Responders down = concatenate(sides.dead, sides.left);
     Responders stale = concatenate(sides.alive, sides.suspect);
+    // Peers do not gossip to a node that is dead or reaped, so its member list is out of date.
+    std::erase_if(stale, [&](std::size_t peer) {
+        return context.factsOf(snapshot.responderName(peer))
+            .hasAny({Fact::ReportedDead, Fact::Missing});
+    });
     const base::Duration timeout = sides.absent.size() > down.size()
                                        ? estimateAntiEntropyTime(snapshot.memberCount())
                                        : snapshot.gossipPropagationTime();
@@ -158,7 +164,7 @@ void reportStaleMembers(const RuleContext& context, Reporter& out) {
         }
         const ObserversByState sides = snapshot.observersByState(node->member);
         if (tally.liveCount() > 0) {
-            reportStaleAliveEntry(snapshot, *node, sides, out);
+            reportStaleAliveEntry(context, *node, sides, out);
         } else if (tally.dead > 0 && node->status.serfStatus() == "left") {
             reportForcedLeave(snapshot, *node, sides, out);
         } else if (node->status.verdict() == Verdict::Left) {

@@ -1,5 +1,3 @@
-#include <algorithm>
-
 #include "engine/diagnosis/rules/network/group_text.h"
 
 namespace swimscope::diagnosis {
@@ -21,15 +19,6 @@ void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
                      "cluster, run \"{0}\" on a node outside group 1. Otherwise connect to each "
                      "cluster separately.",
                      command));
-    // A load balancer can lead to unrelated clusters, so its backends do not prove an outage.
-    if (std::ranges::all_of(groups, [&context](const std::vector<std::string>& group) {
-            return std::ranges::any_of(group, [&context](const std::string& name) {
-                const Reachability* reach = context.snapshot.reachability().find(name);
-                return reach && reach->unadvertisedAddress;
-            });
-        })) {
-        finding.severity(Severity::Warning);
-    }
     // Only Serf lists failed nodes for long enough to rule out an old partition.
     if (!context.partitions.areSeparateClusters()) {
         finding
@@ -80,7 +69,9 @@ Rule makePartitionRule() {
         .severity = Severity::Critical,
         .kind = RuleKind::IndependentCause,
         .explains = {ReportedDead, ReportedSuspect, Missing, Reaped, LinkDown, RepeatedRefutes},
-        .cluster = {.requiresAny = {GroupsCutOff, GroupsDisjoint}, .report = reportPartition},
+        .cluster = {.requiresAny = {GroupsCutOff, GroupsDisjoint},
+                    .excludedBy = {GroupsShareAddress},
+                    .report = reportPartition},
         .candidate = {.requiresAny = {FailedTogether, AddressUnknown, ReportedSuspect, LinkDown},
                       .excludedBy = {PeerLinksWork, Refused, Unresponsive, RespondsOtherwise},
                       .check = phrase("Member lists and indirect probes from both sides")},

@@ -41,6 +41,10 @@ void describeSymptom(const Symptom& symptom, bool isRunning, FindingBuilder& fin
                 .advice(phrase("Check the advertise addresses of both nodes. The address was "
                                "reassigned or is advertised by mistake."));
             break;
+        case Fact::AddressMismatch:
+            finding.text(phrase("Unexpected advertise address: {0}", name))
+                .advice(phrase("Check the advertise address of {0}.", name));
+            break;
         case Fact::Missing:
             finding.text(phrase("Node missing from member lists: {0}", name))
                 .advice(phrase("Check for failing push/pull syncs, or an allowlist that rejects "
@@ -192,9 +196,11 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
         base::Instant since = main->since;
         for (const Symptom* symptom : symptoms) {
             since = std::min(since, symptom->since);
-            main = Facts{Fact::PortClosed, Fact::Restarted, Fact::Renamed}.has(symptom->kind)
-                       ? symptom
-                       : main;
+            main =
+                Facts{Fact::PortClosed, Fact::Restarted, Fact::Renamed, Fact::AddressMismatch}.has(
+                    symptom->kind)
+                    ? symptom
+                    : main;
             if (!symptom->other.empty()) {
                 finding.node(symptom->other);
             }
@@ -205,7 +211,8 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
             facts.has(Fact::Answers) && findStatus(snapshot, name)->lastResponseTime() > since,
             finding);
         // The node may still refute the suspicion or complete a restart.
-        if (!snapshot.isOneShot() && !facts.hasAny({Fact::VerdictDead, Fact::GroupsCutOff}) &&
+        if (!snapshot.isOneShot() &&
+            !facts.hasAny({Fact::VerdictDead, Fact::GroupsCutOff, Fact::AddressMismatch}) &&
             (snapshot.now() <
                  since + (facts.has(Fact::PortClosed) ? kExitGraceTime : kRefuteTime) ||
              (symptoms.size() == 1 && isRefutedSuspicion(snapshot, *main)))) {
@@ -227,8 +234,8 @@ Rule makeSuspectedRule() {
         .code = "suspected",
         .severity = Severity::Warning,
         .kind = RuleKind::Symptom,
-        .explains =
-            kNoContactSymptoms | Facts{PingLoss, LateAcks, RepeatedRefutes, Restarted, Renamed},
+        .explains = kNoContactSymptoms |
+                    Facts{PingLoss, LateAcks, RepeatedRefutes, Restarted, Renamed, AddressMismatch},
         .cluster = {.report = reportSuspectedNodes},
         .probes = {Probe::Poll},
         .holdTime = kPollRoundHoldTime,
