@@ -171,7 +171,7 @@ TEST(Scenario, EachRunsAtMinimumClusterSize) {
         }
         env.cluster().runFor(20s);
         scenario.inject(env);
-        env.cluster().runFor(30s);
+        env.cluster().runFor(150s);
         ASSERT_FALSE(env.conditions().empty()) << scenario.name;
         const CauseCode injected = env.conditions().front().cause;
         EXPECT_EQ(diagnosis::parseCauseCode(scenario.name).value_or(injected), injected);

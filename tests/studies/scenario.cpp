@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "engine/apps/tags.h"
+#include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::sim {
 
@@ -269,21 +270,27 @@ void stallGossip(IncidentEnvironment& env) {
     disableSubsystem(env, Disable::Subsystem::Gossip, CauseCode::GossipStalled);
 }
 
-/// Restarts the process every few seconds, each time under a new name.
-void crashRepeatedly(IncidentEnvironment& env, HostId target, int time) {
+/// Restarts the process every few seconds, each time under a new name. The side effect `replaced`
+/// ends once the session has observed kCrashLoopExits restarts.
+void crashRepeatedly(IncidentEnvironment& env, HostId target, int time, std::size_t observed,
+                     std::size_t replaced) {
+    if (env.observer().isStarted() && ++observed == diagnosis::kCrashLoopExits) {
+        env.endCondition(replaced);
+    }
     Restart restart{target};
     restart.nodeName = env.name(target) + "-" + std::to_string(time);
     env.applyFault(restart);
     env.schedule(Latency::uniform(8s, 15s).draw(env.random()),
-                 [&env, target, time] { crashRepeatedly(env, target, time + 1); });
+                 [=, &env] { crashRepeatedly(env, target, time + 1, observed, replaced); });
 }
 void startCrashLoop(IncidentEnvironment& env) {
     const HostId target = env.pickHost();
     env.markAffected(target);
-    crashRepeatedly(env, target, 1);
     // Accept a crash loop finding about any node name (empty list), because the node gets a new
     // name with every restart.
     env.beginCondition(CauseCode::CrashLoop, {});
+    // The first restarts cannot be distinguished from replacements.
+    crashRepeatedly(env, target, 1, 0, env.beginSideEffect(CauseCode::Replaced, {}));
 }
 
 void restartWithAdvertiseAddress(IncidentEnvironment& env, HostId host,
@@ -351,17 +358,31 @@ void advertiseLoopback(IncidentEnvironment& env) {
     env.beginCondition(CauseCode::BadAdvertiseAddress, {target});
 }
 
-/// Gives two agents the same node ID, as if their disks were cloned from one image.
+constexpr HostId kConsulServer = 1;
+
+/// Gives two Consul clients the same node ID, as if their disks were cloned from one image.
 void assignDuplicateId(ClusterOptions& options, base::Random&) {
     options.meta = [](HostId host) {
         const HostId image = host == kPreparedHost + 1 ? kPreparedHost : host;
         char id[40];
         std::snprintf(id, sizeof id, "6ba7b810-9dad-11d1-80b4-%012u", image);
-        return apps::encodeTagMap(
-            {{"role", "node"}, {"dc", "dc1"}, {"vsn", "2"}, {"build", "1.17.0:abc"}, {"id", id}});
+        apps::Tags tags{
+            {"role", "node"}, {"dc", "dc1"}, {"vsn", "2"}, {"build", "1.17.0:abc"}, {"id", id}};
+        if (host == kConsulServer) {
+            tags["role"] = "consul";
+            tags["bootstrap"] = "1";
+        }
+        return apps::encodeTagMap(tags);
     };
 }
 void injectDuplicateId(IncidentEnvironment& env) {
+    env.reserveHost(kConsulServer);
+    // The announcement of the leader is a user event.
+    for (const HostId host : env.runningHosts()) {
+        if (auto& agent = env.cluster().host(host).application().agent) {
+            agent->addUserEvents(1);
+        }
+    }
     env.markAffected(kPreparedHost);
     env.markAffected(kPreparedHost + 1);
     env.beginCondition(CauseCode::DuplicateId, {kPreparedHost, kPreparedHost + 1});
@@ -399,10 +420,14 @@ void formTwoClusters(IncidentEnvironment& env) {
         env.schedule(1s, [&env, host, last = second.back()] { joinWithRetry(env, host, last); });
     }
 }
+/// The clusters first run for a while, because a merge of new processes looks like a scale-up.
+constexpr int kProbesBeforeMerge = 120;
 void mergeClusters(IncidentEnvironment& env) {
-    env.separate({});
-    joinWithRetry(env, 1, static_cast<HostId>(env.cluster().options().nodes));
-    env.beginCondition(CauseCode::Merged, {});
+    env.schedule(kProbesBeforeMerge * env.cluster().options().node.probeInterval, [&env] {
+        env.separate({});
+        joinWithRetry(env, 1, static_cast<HostId>(env.cluster().options().nodes));
+        env.beginCondition(CauseCode::Merged, {});
+    });
 }
 
 void leaveAndKeepRunning(IncidentEnvironment& env) {
@@ -669,16 +694,20 @@ const std::vector<Scenario>& scenarios() {
          .minNodes = 6,
          .configure = configureUnjoinedNodes,
          .setUp = formTwoClusters,
-         .arrival = Arrival::Early},
+         .arrival = Arrival::Early,
+         .extraDelay = kProbesBeforeMerge * 1s},
         {.name = "stale-member",
          .inject = dropLeaveMessage,
          .minNodes = 6,
          .configure = enableSerf,
          .extraDelay = 10s},
+        // The intent causes no gossip, so only the rotation of the polls finds it, at 5 s per node.
         {.name = "stale-leave-intent",
          .inject = addStaleLeaveIntent,
          .minNodes = 6,
-         .configure = enableSerf},
+         .maxNodes = 12,
+         .configure = enableSerf,
+         .extraDelay = 60s},
         {.name = "left-but-running", .inject = leaveAndKeepRunning, .extraDelay = 10s},
         {.name = "partly-encrypted",
          .inject = sendPlaintext,

@@ -54,6 +54,7 @@ public:
     void finish() {
         run([this] { m_engine->finish(now()); });
     }
+    bool isStarted() const { return m_engine != nullptr; }
     bool hasEnded() const { return m_engine->hasEnded(); }
     /// Passes an input to the session's analyzer.
     void apply(const diagnosis::Input& input) {
