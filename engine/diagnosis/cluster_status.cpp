@@ -59,6 +59,8 @@ const char* changeName(Change::Kind kind) {
             return "finding-active";
         case Change::Kind::FindingEnded:
             return "finding-resolved";
+        case Change::Kind::FindingSuperseded:
+            return "finding-superseded";
         case Change::Kind::ConnectionLost:
             return "connection-lost";
         case Change::Kind::ConnectionRestored:

@@ -70,7 +70,8 @@ struct Change {
         Restarted,
         FindingBegan,
         FindingEnded,
-        ConnectionLost,  ///< No node responds any longer.
+        FindingSuperseded,  ///< See Finding::supersededBy.
+        ConnectionLost,     ///< No node responds any longer.
         ConnectionRestored,
     };
     Kind kind = Kind::Joined;

@@ -56,6 +56,9 @@ struct Finding {
     bool isStartTimeEstimated = false;
     /// When the finding was resolved. Empty while it is active.
     std::optional<base::Instant> until;
+    /// Set if the finding ended because a finding with this cause took its place, so the condition
+    /// has not necessarily cleared.
+    std::optional<CauseCode> supersededBy;
 
     bool operator==(const Finding&) const = default;
 };

@@ -366,6 +366,8 @@ EventDescription describeChangeKind(diagnosis::Change::Kind kind) {
             return finding(phrase("finding"));
         case Kind::FindingEnded:
             return finding(phrase("resolved"));
+        case Kind::FindingSuperseded:
+            return finding(phrase("superseded"));
         case Kind::ConnectionLost:
             return finding(phrase("offline"));
         case Kind::ConnectionRestored:

@@ -21,12 +21,11 @@ const diagnosis::Finding* findMatchingFinding(const std::vector<diagnosis::Findi
 }
 
 /// Compares findings without their evidence, which is recomputed on every poll. Text output shows
-/// only the title and the candidates of an update, so it also ignores the advice and the nodes.
+/// only the title, the candidates and the advice of an update, so it also ignores the nodes.
 bool hasSameContent(const diagnosis::Finding& a, const diagnosis::Finding& b, bool json) {
     return a.severity == b.severity && a.text == b.text && a.candidates == b.candidates &&
-           a.occurrences == b.occurrences &&
-           (!json ||
-            (a.advice == b.advice && a.nodes == b.nodes && a.culpritCount == b.culpritCount));
+           a.occurrences == b.occurrences && a.advice == b.advice &&
+           (!json || (a.nodes == b.nodes && a.culpritCount == b.culpritCount));
 }
 
 /// Returns the resolved form of a finding, taken from the status history if it is there.
@@ -38,13 +37,20 @@ diagnosis::Finding asResolved(const diagnosis::Finding& finding,
     return resolved;
 }
 
-std::string formatFinding(const diagnosis::Finding& finding, bool isUpdate, const WallAnchor& at,
-                          const TextStyle& style) {
+/// `old` is the previous form of an active finding, or null.
+std::string formatFinding(const diagnosis::Finding& finding, const diagnosis::Finding* old,
+                          const WallAnchor& at, const TextStyle& style) {
     const std::string title = ": " + printable(finding.text.english()) + "\n";
-    return timeOfDay(at.wall) + " " +
-           (finding.until ? style.colored("resolved", Color::Green) + title
-            : isUpdate    ? "updated" + title + candidatesText(finding.candidates)
-                          : findingsText(std::span(&finding, 1), at, style));
+    if (finding.supersededBy) {
+        return std::string("superseded by ") + diagnosis::causeName(*finding.supersededBy) + title;
+    }
+    if (finding.until) {
+        return style.colored("resolved", Color::Green) + title;
+    }
+    if (old == nullptr || old->severity != finding.severity || old->advice != finding.advice) {
+        return findingsText(std::span(&finding, 1), at, style);
+    }
+    return "updated" + title + candidatesText(finding.candidates);
 }
 
 }  // namespace
@@ -53,18 +59,19 @@ std::string formatFindingChanges(const diagnosis::ClusterStatus& before,
                                  const diagnosis::ClusterStatus& now, const WallAnchor& at,
                                  bool json, const TextStyle& style) {
     std::string text;
-    const auto print = [&](const diagnosis::Finding& finding, bool isUpdate) {
-        text += json ? findingJson(finding, at) : formatFinding(finding, isUpdate, at, style);
+    const auto print = [&](const diagnosis::Finding& finding, const diagnosis::Finding* old) {
+        text += json ? findingJson(finding, at)
+                     : timeOfDay(at.wall) + " " + formatFinding(finding, old, at, style);
     };
     for (const diagnosis::Finding& finding : now.findings) {
         const diagnosis::Finding* old = findMatchingFinding(before.findings, finding);
         if (old == nullptr || !hasSameContent(*old, finding, json)) {
-            print(finding, old != nullptr && old->severity == finding.severity);
+            print(finding, old);
         }
     }
     for (const diagnosis::Finding& finding : before.findings) {
         if (findMatchingFinding(now.findings, finding) == nullptr) {
-            print(asResolved(finding, now), /*isUpdate=*/false);
+            print(asResolved(finding, now), /*old=*/nullptr);
         }
     }
     return text;

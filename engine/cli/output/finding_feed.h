@@ -11,7 +11,7 @@ namespace swimscope::cli {
 
 /// Formats the findings that appeared, changed or were resolved between two statuses, as JSON lines
 /// or as timestamped text. Each finding shows the evidence that it had when the change occurred.
-/// As text, a finding that only changed has no evidence and advice.
+/// As text, a changed finding is repeated in full only if its severity or advice has changed.
 std::string formatFindingChanges(const diagnosis::ClusterStatus& before,
                                  const diagnosis::ClusterStatus& now, const WallAnchor& at,
                                  bool json, const TextStyle& style = {});

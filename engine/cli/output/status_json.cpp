@@ -86,13 +86,18 @@ std::string findingJson(const diagnosis::Finding& finding, const WallAnchor& now
         return json.finish();
     }
     const std::string until = isoTime(now.toWallTime(*finding.until));
-    return json.add("until", until).finish() + beginLine("findingResolved", now.wall)
-                                                   .add("cause", cause)
-                                                   .add("kind", cause)
-                                                   .add("subject", finding.subject)
-                                                   .add("text", finding.text.english())
-                                                   .add("until", until)
-                                                   .finish();
+    JsonLine resolved = beginLine("findingResolved", now.wall);
+    resolved.add("cause", cause)
+        .add("kind", cause)
+        .add("subject", finding.subject)
+        .add("text", finding.text.english());
+    for (JsonLine* line : {&json, &resolved}) {
+        line->add("until", until);
+        if (finding.supersededBy) {
+            line->add("supersededBy", diagnosis::causeName(*finding.supersededBy));
+        }
+    }
+    return json.finish() + resolved.finish();
 }
 
 std::string statusJson(const diagnosis::ClusterStatus& status, const WallAnchor& now) {

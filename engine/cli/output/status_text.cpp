@@ -172,7 +172,8 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
 std::string changeText(const diagnosis::Change& change, const WallAnchor& now,
                        const TextStyle& style) {
     using Kind = diagnosis::Change::Kind;
-    if (change.kind == Kind::FindingBegan || change.kind == Kind::FindingEnded) {
+    if (change.kind == Kind::FindingBegan || change.kind == Kind::FindingEnded ||
+        change.kind == Kind::FindingSuperseded) {
         return {};
     }
     const std::string text = change.newcomers.empty()

@@ -51,6 +51,16 @@ bool isReversal(const Finding& detected, const Finding& current,
            includesCulprit(culpritsOf(detected), current);
 }
 
+/// Returns true if `active` takes the place of `ended`: it explains that symptom, or it began in
+/// the same update, names the same node and is at least as severe.
+bool isSuccessor(const Finding& active, bool isNew, const Finding& ended) {
+    if (!isNew) {
+        return isSymptom(ended.cause) && supersedes(active, ended);
+    }
+    return supersedes(active, ended) ||
+           (active.severity >= ended.severity && includesCulprit(active.nodes, ended));
+}
+
 bool hasHigherPriority(const Finding& a, const Finding& b) {
     const bool isSymptomA = isSymptom(a.cause);
     const bool isSymptomB = isSymptom(b.cause);
@@ -106,6 +116,13 @@ void FindingTracker::update(base::Instant now, std::vector<Finding> findings) {
         m_findings.push_back(std::move(finding));
     }
     for (Finding& finding : ended) {
+        const auto successor = std::ranges::find_if(m_findings, [&](const Finding& active) {
+            return isSuccessor(active, !continued.contains({active.cause, active.subject}),
+                               finding);
+        });
+        if (successor != m_findings.end()) {
+            finding.supersededBy = successor->cause;
+        }
         resolve(now, std::move(finding));
     }
     m_histories = std::move(histories);
@@ -157,12 +174,16 @@ void FindingTracker::begin(base::Instant now, Finding& finding) {
 }
 
 void FindingTracker::resolve(base::Instant at, Finding finding) {
-    m_changes.push_back({Change::Kind::FindingEnded,
-                         at,
-                         {},
-                         Severity::Info,
-                         base::phrase("Resolved: {0}", finding.text),
-                         listCulprits(finding)});
+    m_changes.push_back(
+        {finding.supersededBy ? Change::Kind::FindingSuperseded : Change::Kind::FindingEnded,
+         at,
+         {},
+         Severity::Info,
+         finding.supersededBy
+             ? base::phrase("Superseded by {0}: {1}", std::string(causeName(*finding.supersededBy)),
+                            finding.text)
+             : base::phrase("Resolved: {0}", finding.text),
+         listCulprits(finding)});
     finding.until = at;
     m_resolvedFindings.insert(m_resolvedFindings.begin(), std::move(finding));
     if (m_resolvedFindings.size() > kMaxResolvedFindings) {

@@ -80,7 +80,9 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
                        : TextFormat::startTime(m_clock.toWallTime(finding.since),
                                                finding.isStartTimeEstimated);
         case Qt::AccessibleTextRole:
-            return (finding.until ? tr("%1 (resolved): %2") : tr("%1: %2", "severity, finding"))
+            return (finding.supersededBy ? tr("%1 (superseded): %2")
+                    : finding.until      ? tr("%1 (resolved): %2")
+                                         : tr("%1: %2", "severity, finding"))
                 .arg(severityLabel(finding.severity), translateCapitalized(finding.text));
         case SeverityRole:
             return static_cast<int>(finding.severity);
@@ -90,6 +92,9 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
             return finding.isStartTimeEstimated;
         case UntilRole:
             return finding.until ? m_clock.toWallTime(*finding.until) : qint64(0);
+        case SupersededByRole:
+            return finding.supersededBy ? QString::fromLatin1(causeName(*finding.supersededBy))
+                                        : QString();
         case EvidenceRole:
             return translatePhrase(finding.evidence);
         case AdviceRole:
@@ -200,6 +205,10 @@ QString FindingsModel::toPlainText(int row) const {
     if (item.until) {
         text += QStringLiteral("until %1\n").arg(isoTime(m_clock.toWallTime(*item.until)));
     }
+    if (item.supersededBy) {
+        text +=
+            QStringLiteral("superseded by %1\n").arg(QLatin1String(causeName(*item.supersededBy)));
+    }
     if (item.occurrences > 1) {
         text += QStringLiteral("%1 occurrences\n").arg(item.occurrences);
     }
@@ -235,6 +244,11 @@ ExportTable FindingsModel::exportRows(const QList<int>& rows) const {
         {"candidates",
          [](const Finding& f) { return englishText(formatCandidates(f.candidates)); }},
         {"occurrences", [](const Finding& f) { return static_cast<int>(f.occurrences); }},
+        {"supersededBy",
+         [](const Finding& f) {
+             return f.supersededBy ? QVariant(QString::fromLatin1(causeName(*f.supersededBy)))
+                                   : QVariant();
+         }},
     };
     return makeExportTable(QStringLiteral("findings"), fields, std::move(findings));
 }

@@ -23,6 +23,8 @@ public:
         SinceRole,
         StartTimeEstimatedRole,
         UntilRole,
+        /// QString: the code in Finding::supersededBy, or an empty string.
+        SupersededByRole,
         EvidenceRole,
         AdviceRole,
         NodesRole,

@@ -113,7 +113,11 @@ void FindingCard::showFinding(const QModelIndex& finding, qint64 now) {
     m_glyph->setGlyph(severityGlyph(severity));
     m_title->setText(finding.data().toString());
     const QString severityText = FindingsModel::severityLabel(severity);
-    m_since->setText(until == 0
+    const QString successor = finding.data(FindingsModel::SupersededByRole).toString();
+    m_since->setText(!successor.isEmpty()
+                         ? tr("%1 · Superseded by %2 at %3 · Started %4")
+                               .arg(severityText, successor, TextFormat::shortTime(until), start)
+                     : until == 0
                          ? tr("%1 · Active since %2 (%3)")
                                .arg(severityText, start, TextFormat::age(now - since, before))
                          : tr("%1 · Resolved · Started %2, ended %3 (%4)")

@@ -54,7 +54,9 @@ public:
             static_cast<diagnosis::Severity>(index.data(FindingsModel::SeverityRole).toInt());
         paintGlyph(*painter,
                    QRectF(row.left() + 14, row.top() + 11, kFindingGlyphSize, kFindingGlyphSize),
-                   resolved ? Glyph::Ok : severityGlyph(severity));
+                   isSuperseded(index) ? Glyph::Left
+                   : resolved          ? Glyph::Ok
+                                       : severityGlyph(severity));
         const QRect text = row.adjusted(kTextLeft, 10, -14, -10);
         painter->setFont(fontForRole(selected ? FontRole::BodyStrong : FontRole::Body));
         painter->setPen(resolved ? theme().text2 : theme().text);
@@ -81,6 +83,9 @@ private:
     static bool isResolved(const QModelIndex& index) {
         return index.data(FindingsModel::UntilRole).toLongLong() != 0;
     }
+    static bool isSuperseded(const QModelIndex& index) {
+        return !index.data(FindingsModel::SupersededByRole).toString().isEmpty();
+    }
     int dividerHeight(const QModelIndex& index) const {
         return index.row() == m_model.activeCount() && isResolved(index) ? scaled(kDividerHeight)
                                                                          : 0;
@@ -94,6 +99,10 @@ private:
             index.siblingAtColumn(FindingsModel::Severity).data().toString();
         if (index.data(FindingsModel::AcknowledgedRole).toBool()) {
             return FindingsPage::tr("%1, since %2, acknowledged").arg(severityText, since);
+        }
+        if (isSuperseded(index)) {
+            return FindingsPage::tr("%1, superseded at %2")
+                .arg(severityText, TextFormat::shortTime(until));
         }
         return until == 0 ? FindingsPage::tr("%1, since %2").arg(severityText, since)
                           : FindingsPage::tr("%1, from %2 to %3")

@@ -185,5 +185,17 @@ TEST(FindingBuilder, LimitsEvidenceAndDeduplicatesNodes) {
     EXPECT_EQ(finding.nodes.size(), 31u);
 }
 
+TEST(FindingTracker, DistinguishesSupersededFromResolved) {
+    FindingTracker tracker;
+    tracker.update(kStart, {blameNode(CauseCode::Suspected)});
+    tracker.update(kStart + 1s, {blameNode(CauseCode::Dead, Severity::Critical)});
+    EXPECT_EQ(tracker.resolvedFindings().at(0).supersededBy, CauseCode::Dead);
+    EXPECT_EQ(tracker.takeChanges().back().kind, Change::Kind::FindingSuperseded);
+    tracker.update(kStart + 1h,
+                   {FindingBuilder(CauseCode::Dead, Severity::Critical, "b").culprit("b").build()});
+    EXPECT_EQ(tracker.resolvedFindings().at(0).supersededBy, std::nullopt);
+    EXPECT_EQ(tracker.takeChanges().back().kind, Change::Kind::FindingEnded);
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

@@ -262,5 +262,29 @@ TEST(PollPrinter, ListsUnresponsiveNodes) {
     EXPECT_NE(text.find("b: refused"), std::string::npos);
 }
 
+TEST(FindingChanges, RepeatsAFindingWhoseAdviceOrSeverityChanged) {
+    diagnosis::ClusterStatus before;
+    before.findings = {makeFinding()};
+    diagnosis::ClusterStatus now = before;
+    now.findings[0].advice = base::verbatim("Do not remove it.");
+    EXPECT_TRUE(formatFindingChanges(before, now, {}, false).ends_with("-> Do not remove it.\n"));
+    before = now;
+    now.findings[0].severity = diagnosis::Severity::Info;
+    EXPECT_NE(formatFindingChanges(before, now, {}, false).find(" info "), std::string::npos);
+}
+
+TEST(FindingChanges, NamesTheSuccessorOfASupersededFinding) {
+    diagnosis::ClusterStatus before;
+    before.findings = {makeFinding()};
+    diagnosis::ClusterStatus now;
+    now.resolvedFindings = before.findings;
+    now.resolvedFindings[0].supersededBy = diagnosis::CauseCode::NoQuorum;
+    EXPECT_NE(formatFindingChanges(before, now, {}, false).find(" superseded by no-quorum: "),
+              std::string::npos);
+    const std::string json = formatFindingChanges(before, now, {}, true);
+    EXPECT_NE(json.find(R"("supersededBy":"no-quorum")"), std::string::npos);
+    EXPECT_NE(json.find(R"("until":)"), std::string::npos);
+}
+
 }  // namespace
 }  // namespace swimscope::cli

@@ -67,6 +67,20 @@ private Q_SLOTS:
         QVERIFY(model.toPlainText(1).contains("until 2026-01-02"));
     }
 
+    void namesTheSuccessorOfASupersededFinding() {
+        FindingsModel model;
+        EventBuilder events;
+        auto status = std::make_shared<diagnosis::ClusterStatus>();
+        diagnosis::Finding& finding = status->resolvedFindings.emplace_back();
+        finding.until = events.instant();
+        finding.supersededBy = diagnosis::CauseCode::NoQuorum;
+        model.apply(events.add(events::StatusUpdated{status}).take());
+        const QModelIndex row = model.index(0, FindingsModel::Text);
+        QCOMPARE(row.data(FindingsModel::SupersededByRole).toString(), QStringLiteral("no-quorum"));
+        QVERIFY(row.data(Qt::AccessibleTextRole).toString().contains("(superseded)"));
+        QCOMPARE(exported(model, 0)["supersededBy"].toString(), QStringLiteral("no-quorum"));
+    }
+
     void resetsOnlyWhenRowsChange() {
         FindingsModel model;
         EventBuilder events;
