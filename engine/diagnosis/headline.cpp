@@ -62,9 +62,9 @@ Headline summarizeFindings(const std::vector<Finding>& findings, std::size_t tot
     }
     Headline headline;
     std::size_t covered = 1;
-    // Summarize the dead nodes instead of the top finding, unless that finding has another cause
-    // and affects at least as many nodes.
-    if (dead > 1 && worst.severity == Severity::Critical &&
+    // Summarize the dead nodes instead of the top finding, unless that finding is a lost quorum,
+    // or has another cause and affects at least as many nodes.
+    if (dead > 1 && worst.cause != CauseCode::NoQuorum && worst.severity == Severity::Critical &&
         (worst.cause == CauseCode::Dead || dead > worst.nodes.size())) {
         headline = summarizeDeadNodes(findings);
         covered = dead;

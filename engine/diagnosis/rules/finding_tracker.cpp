@@ -64,8 +64,11 @@ bool isSuccessor(const Finding& active, bool isNew, const Finding& ended) {
 bool hasHigherPriority(const Finding& a, const Finding& b) {
     const bool isSymptomA = isSymptom(a.cause);
     const bool isSymptomB = isSymptom(b.cause);
-    return std::tie(b.severity, isSymptomA, a.since, a.cause, a.subject) <
-           std::tie(a.severity, isSymptomB, b.since, b.cause, b.subject);
+    // A lost quorum is an outage of the application, so it precedes the failures that caused it.
+    const bool isOutageA = a.cause == CauseCode::NoQuorum;
+    const bool isOutageB = b.cause == CauseCode::NoQuorum;
+    return std::tie(b.severity, isOutageB, isSymptomA, a.since, a.cause, a.subject) <
+           std::tie(a.severity, isOutageA, isSymptomB, b.since, b.cause, b.subject);
 }
 
 }  // namespace

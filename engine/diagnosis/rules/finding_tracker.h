@@ -25,8 +25,8 @@ public:
     /// Replaces the active findings. If two have the same cause and subject, the first wins. An
     /// existing finding keeps its `since`, and a new one without `since` starts at `now`.
     void update(base::Instant now, std::vector<Finding> findings);
-    /// Returns the active findings, sorted by severity, then explained before unexplained, then
-    /// oldest first.
+    /// Returns the active findings, sorted by severity, then a lost quorum first, then explained
+    /// before unexplained, then oldest first.
     const std::vector<Finding>& findings() const { return m_findings; }
     /// Returns the active findings that the last update did not detect.
     const std::vector<Finding>& heldFindings() const { return m_held; }

@@ -233,5 +233,57 @@ TEST(ServerRules, HungNomadServerCountsAgainstTheQuorum) {
     EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
 }
 
+/// Polls three servers, of which `dead` are marked dead and refuse connections.
+void pollWithDeadServers(test::AnalyzerFixture& scenario, const std::vector<std::string>& dead,
+                         const std::string& suspect = {}) {
+    const ConsulPool pool = makeConsulServers(3);
+    std::vector<std::string> observers{"s1", "s2", "s3"};
+    std::erase_if(observers, [&](const std::string& name) {
+        return name == suspect || std::ranges::count(dead, name) > 0;
+    });
+    for (int round = 0; round < 8; ++round) {
+        scenario.wait(5s);
+        for (const std::string& name : dead) {
+            scenario.feedNoResponse(name, poller::FetchError::Refused);
+        }
+        scenario
+            .pollRound(observers,
+                       [&](test::ViewBuilder& view) {
+                           for (const auto& [name, tags] : pool.running) {
+                               (name == suspect                      ? view.suspect(name)
+                                : std::ranges::count(dead, name) > 0 ? view.dead(name)
+                                                                     : view.alive(name))
+                                   .tags(tags);
+                           }
+                       })
+            .status();
+    }
+}
+
+TEST(ServerRules, DoesNotAdviseForceLeaveWhileAnotherServerIsSuspect) {
+    test::AnalyzerFixture scenario;
+    pollWithDeadServers(scenario, {});
+    pollWithDeadServers(scenario, {"s3"});
+    ASSERT_TRUE(scenario.find(CauseCode::Dead)) << scenario.dump();
+    EXPECT_TRUE(scenario.find(CauseCode::Dead)->advisesRemoval);
+    pollWithDeadServers(scenario, {"s3"}, "s2");
+    ASSERT_TRUE(scenario.find(CauseCode::Dead)) << scenario.dump();
+    EXPECT_FALSE(scenario.find(CauseCode::Dead)->advisesRemoval);
+}
+
+TEST(ServerRules, LostQuorumLeadsAndSupersedesTheLostServer) {
+    test::AnalyzerFixture scenario;
+    pollWithDeadServers(scenario, {});
+    pollWithDeadServers(scenario, {"s3"});
+    pollWithDeadServers(scenario, {"s2", "s3"});
+    const ClusterStatus& status = scenario.status();
+    EXPECT_EQ(status.findings.at(0).cause, CauseCode::NoQuorum);
+    EXPECT_TRUE(status.headline.text.english().starts_with("No quorum"));
+    const auto lost =
+        std::ranges::find(status.resolvedFindings, CauseCode::ServerLost, &Finding::cause);
+    ASSERT_NE(lost, status.resolvedFindings.end());
+    EXPECT_EQ(lost->supersededBy, CauseCode::NoQuorum);
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "engine/apps/member_role.h"
 #include "engine/diagnosis/rules/lifecycle/product.h"
 #include "engine/diagnosis/rules/rule.h"
@@ -5,6 +7,25 @@
 namespace swimscope::diagnosis {
 
 namespace {
+
+/// Returns true if `name` may be a server, and another server of its site is suspect or does not
+/// respond. The quorum may then be lost already.
+bool hasFailingPeerServer(const RuleContext& context, std::string_view name) {
+    using enum Fact;
+    const auto isFailing = [&context](const std::string& server) {
+        return context.factsOf(server).hasAny(
+            {ReportedSuspect, ReportedDead, Refused, NoRoute, Unresponsive});
+    };
+    for (const Pool& pool : context.evidence.pools) {
+        for (const ServerSet& set : pool.serverSets) {
+            if (std::ranges::count(set.lost, name) + std::ranges::count(set.untagged, name) > 0 &&
+                std::ranges::any_of(set.alive, isFailing)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
 
 void reportDeadNode(const RuleContext& context, const NodeEvidence& node, FindingBuilder& finding) {
     const MemberStatus& status = node.status;
@@ -37,6 +58,11 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
         finding.advice(
             phrase("Restart {0} with its data directory. Do not remove it while the servers have "
                    "no quorum.",
+                   name));
+    } else if (hasFailingPeerServer(context, name)) {
+        finding.advice(
+            phrase("Restart {0} with its data directory. Do not remove it while another server is "
+                   "suspect or unresponsive.",
                    name));
     } else if (command.empty()) {
         finding.advice(
