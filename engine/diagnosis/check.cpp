@@ -12,6 +12,8 @@ const char* checkName(Check::Kind kind) {
             return "udp";
         case Check::Kind::Links:
             return "links";
+        case Check::Kind::SerfStatuses:
+            return "serf-statuses";
         case Check::Kind::Servers:
             return "servers";
         case Check::Kind::Ring:

@@ -9,7 +9,16 @@ namespace swimscope::diagnosis {
 /// States how much of one aspect of the cluster the diagnosis has examined. The problems that the
 /// examination revealed are findings.
 struct Check {
-    enum class Kind : std::uint8_t { MemberViews, SkippedNodes, Udp, Links, Servers, Ring, Raft };
+    enum class Kind : std::uint8_t {
+        MemberViews,
+        SkippedNodes,
+        Udp,
+        Links,
+        SerfStatuses,
+        Servers,
+        Ring,
+        Raft
+    };
     enum class State : std::uint8_t {
         Checked,
         Partial,  ///< Covers only some of the nodes or links.

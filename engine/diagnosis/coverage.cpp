@@ -29,7 +29,8 @@ public:
     CheckLister(const ClusterStatus& status, const ObservationStore& store)
         : m_status(status),
           m_store(store),
-          m_liveCount(status.counts.alive + status.counts.suspect + status.counts.disputed) {}
+          m_liveCount(status.counts.alive + status.counts.suspect + status.counts.disputed +
+                      status.counts.unknown) {}
 
     std::vector<Check> list(const LinkCoverage& links) {
         addMemberViews();
@@ -106,6 +107,11 @@ private:
         }
         if (!m_store.probingSince) {
             add(Kind::Udp, State::NotChecked, phrase("UDP not tested: TCP only"));
+            if (m_store.appStates.serf().hasData()) {
+                add(Kind::SerfStatuses, State::NotChecked,
+                    phrase("Serf statuses not looked up: TCP only, so a node stuck in leaving can "
+                           "be missed"));
+            }
             return add(Kind::Links, State::NotChecked, phrase("Links not tested: TCP only"));
         }
         const std::size_t acking = countAliveNodes(

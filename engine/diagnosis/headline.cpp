@@ -147,8 +147,9 @@ Headline summarizeNormalState(const ClusterStatus& status) {
         headline.text = phrase("Partly checked: {0} of {1} not polled, no issues found in the rest",
                                status.skippedNodeCount, counted(expected, "{0} node", "{0} nodes"));
     } else if (responding < expected && !isComplete) {
-        headline.text = phrase("{0} of {1} polled, no issues found so far", responding,
-                               counted(expected, "{0} node", "{0} nodes"));
+        headline.text =
+            phrase("{0} of {1} polled, no issues found so far", status.matrix.responderCount(),
+                   counted(expected, "{0} node", "{0} nodes"));
     } else if (!status.unreachableAddresses.empty()) {
         std::vector<std::string> addresses;
         for (const base::Endpoint& address : status.unreachableAddresses) {
@@ -168,12 +169,13 @@ Headline summarizeNormalState(const ClusterStatus& status) {
         const std::size_t views = status.matrix.responderCount();
         headline.healthy = true;
         headline.page = Headline::Page::Checks;
-        headline.text = expected == 1 ? phrase("Healthy: 1 node alive")
-                        : views < expected
-                            ? phrase("Healthy: all {0} nodes alive, {1} sampled", expected,
-                                     counted(views, "{0} member view", "{0} member views"))
-                        : agree ? phrase("Healthy: all {0} nodes alive, views consistent", expected)
-                                : phrase("Healthy: all {0} nodes alive", expected);
+        headline.text =
+            status.members.size() == 1 ? phrase("Healthy: 1 node alive, which lists no other node")
+            : expected == 1            ? phrase("Healthy: 1 node alive")
+            : views < expected ? phrase("Healthy: all {0} nodes alive, {1} sampled", expected,
+                                        counted(views, "{0} member view", "{0} member views"))
+            : agree            ? phrase("Healthy: all {0} nodes alive, views consistent", expected)
+                               : phrase("Healthy: all {0} nodes alive", expected);
         if (!departed.empty()) {
             headline.text =
                 plural(departed.size(), "{0} (Swimscope node {1} exited without leaving)",

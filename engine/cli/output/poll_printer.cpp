@@ -164,6 +164,11 @@ std::string PollPrinter::reportText() const {
          {summary, tableText(m_results), findingsText(status.findings, m_now, m_style)}) {
         text += (text.empty() || part.empty() ? "" : "\n") + part;
     }
+    if (isStatus && !m_options.interval && status.hasPendingCheck()) {
+        text +=
+            "\nThe run ended with pending checks, so the result is incomplete. Use --watch to "
+            "complete them.\n";
+    }
     return text;
 }
 

@@ -98,5 +98,22 @@ TEST_F(Coverage, SkippedNodesPreventAHealthyHeadline) {
     EXPECT_TRUE(headline().healthy);
 }
 
+TEST_F(Coverage, HeadlineAndCheckCountTheSamePolledNodes) {
+    m_scenario.feed(UdpProbingChanged{true});
+    poller::PollProgress unfinished;
+    unfinished.interval = std::chrono::seconds(5);
+    m_scenario.feed(unfinished);
+    pollFirstNode();
+    ack("b");
+    EXPECT_EQ(headline().text.english(), "1 of 3 nodes polled, no issues found so far");
+    EXPECT_EQ(describe(Check::Kind::MemberViews),
+              "pending: Member views: 1 of 3 nodes, up to 1 s old");
+}
+
+TEST_F(Coverage, HeadlineStatesThatASingleNodeListsNoOtherNode) {
+    m_scenario.pollRound({"a"});
+    EXPECT_EQ(headline().text.english(), "Healthy: 1 node alive, which lists no other node");
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

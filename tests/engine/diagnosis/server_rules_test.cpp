@@ -285,5 +285,17 @@ TEST(ServerRules, LostQuorumLeadsAndSupersedesTheLostServer) {
     EXPECT_EQ(lost->supersededBy, CauseCode::NoQuorum);
 }
 
+TEST(ServerRules, TcpOnlySessionListsSerfStatusesAsNotChecked) {
+    test::AnalyzerFixture scenario;
+    const auto countChecks = [&scenario] {
+        return std::ranges::count(scenario.status().checks, Check::Kind::SerfStatuses,
+                                  &Check::kind);
+    };
+    pollConsul(scenario, {makeConsulServers(3)});
+    EXPECT_EQ(countChecks(), 1);
+    scenario.feed(UdpProbingChanged{true});
+    EXPECT_EQ(countChecks(), 0);
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

@@ -286,5 +286,17 @@ TEST(FindingChanges, NamesTheSuccessorOfASupersededFinding) {
     EXPECT_NE(json.find(R"("until":)"), std::string::npos);
 }
 
+TEST(PollPrinter, OneShotStatusReportsThatChecksWerePending) {
+    for (const auto state : {diagnosis::Check::State::Pending, diagnosis::Check::State::Partial}) {
+        PollPrinter printer(printerOptions(PollSubcommand::Status, false, false));
+        auto status = std::make_shared<diagnosis::ClusterStatus>();
+        status->checks.push_back({diagnosis::Check::Kind::Udp, state, base::verbatim("UDP")});
+        printer.handle(recordAt(1s, events::StatusUpdated{status}));
+        EXPECT_EQ(printer.finish().find("ended with pending checks") != std::string::npos,
+                  state == diagnosis::Check::State::Pending);
+        EXPECT_TRUE(printer.isHealthy());
+    }
+}
+
 }  // namespace
 }  // namespace swimscope::cli
