@@ -196,5 +196,16 @@ TEST(ConfigurationRules, IgnoresNodeThatAcceptsAllVersions) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
+TEST(ConfigurationRules, PartialEncryptionExplainsTheSymptomsOfBothGroups) {
+    AnalyzerFixture scenario;
+    for (int round = 0; round < 8; ++round) {
+        scenario.wait(std::chrono::seconds(5));
+        scenario.pollAll({"a", "b"}, [](ViewBuilder& view) { view.dead("c").dead("d"); });
+        scenario.pollRound({"c", "d"}, [](ViewBuilder& view) { view.encrypted(0); }).status();
+    }
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::PartlyEncrypted);
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

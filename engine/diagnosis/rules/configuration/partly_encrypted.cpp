@@ -1,9 +1,27 @@
+#include <algorithm>
+
 #include "engine/diagnosis/rules/configuration/node_groups.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
 
 namespace {
+
+/// Returns true if `name` is missing or not alive in a member list of `minority`, but in no other.
+bool isDownOnlyForMinority(const ClusterSnapshot& snapshot, const std::string& name,
+                           const std::vector<std::string>& minority) {
+    const auto member = snapshot.matrix().findMember(name);
+    bool isDown = false;
+    for (std::size_t responder = 0; member && responder < snapshot.responderCount(); ++responder) {
+        if (snapshot.reportedState(*member, responder) != wire::NodeState::Alive) {
+            if (std::ranges::count(minority, snapshot.responderName(responder)) == 0) {
+                return false;
+            }
+            isDown = true;
+        }
+    }
+    return isDown;
+}
 
 void reportMixedEncryption(const RuleContext& context, Reporter& out) {
     std::vector<std::string> plaintext;
@@ -42,6 +60,11 @@ void reportMixedEncryption(const RuleContext& context, Reporter& out) {
         }
     }
     finding.nodes(unreadable);
+    for (const std::string& name : isMostlyPlaintext ? plaintext : encrypted) {
+        if (isDownOnlyForMinority(context.snapshot, name, minority)) {
+            finding.node(name);
+        }
+    }
 }
 
 EndpointMessage describePartlyEncrypted(const poller::EndpointCheckResult& check) {
