@@ -45,6 +45,8 @@ struct Analyzer::Impl {
     ClusterStatusRef status;
     std::vector<ProbeRequest> probeRequests;
     std::vector<PoolSummary> pools;
+    /// Number of directed links between the live nodes of each pool.
+    std::size_t linkCount = 0;
     std::vector<Change> changes;
 
     void updateCoverageGap(base::Instant now);
@@ -77,8 +79,10 @@ std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snap
         store.timings.handleFault(snapshot.now());
     }
     pools.clear();
+    linkCount = 0;
     for (const Pool& pool : evidence.pools) {
         pools.push_back(pool.summary);
+        linkCount += pool.liveCount < 2 ? 0 : pool.liveCount * (pool.liveCount - 1);
     }
 
     RuleResults results = applyRules(observed, evidence, store.disabledRules);
@@ -185,7 +189,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     next->matrix = store.matrix;
     next->skippedNodeCount = store.cadence.skippedCount();
     next->failedPollCount = countFailedPolls(*next, store);
-    next->checks = listChecks(*next, store, store.links.coverage(snapshot));
+    next->checks = listChecks(*next, store, store.links.coverage(linkCount));
     next->headline = makeHeadline(*next);
     collectChanges(now, *next);
     status = std::move(next);

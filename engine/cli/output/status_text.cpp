@@ -107,7 +107,8 @@ TableRow makeRow(const diagnosis::MemberStatus& member, const WallAnchor* now,
 
 /// Returns text such as "c: suspect according to a, b; alive according to d", or an empty string if
 /// the member lists of all responding nodes agree about the member.
-std::string disagreementText(const diagnosis::ViewMatrix& views, std::size_t member) {
+std::string disagreementText(const diagnosis::ClusterStatus& status, std::size_t member) {
+    const diagnosis::ViewMatrix& views = status.matrix;
     std::map<std::string, std::vector<std::string>> sides;
     for (std::size_t i = 0; i < views.observers().size(); ++i) {
         if (views.isResponding(i)) {
@@ -115,6 +116,11 @@ std::string disagreementText(const diagnosis::ViewMatrix& views, std::size_t mem
             sides[row == nullptr ? "not listed" : wire::stateName(row->state)].push_back(
                 views.observers()[i]);
         }
+    }
+    // The member's count of observers excludes the nodes of other pools.
+    if (status.pools.size() > 1 &&
+        status.members[member].observerCount() < views.responderCount()) {
+        sides.erase("not listed");
     }
     if (sides.size() < 2) {
         return {};
@@ -141,7 +147,7 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     std::size_t more = 0;
     for (std::size_t i = 0; i < status.members.size(); ++i) {
         members.push_back(&status.members[i]);
-        const std::string line = disagreementText(status.matrix, i);
+        const std::string line = disagreementText(status, i);
         if (!line.empty() && more++ < kMaxListed) {
             disagreements += line;
         }

@@ -367,10 +367,16 @@ std::vector<Pool> findPools(const Observations& observed,
                             const std::vector<std::string>& hungNodes) {
     std::vector<Pool> pools = groupResponders(observed);
     const std::size_t memberCount = observed.snapshot.memberCount();
+    const VerdictCounts& counts = observed.snapshot.memberIndex().counts;
     for (Pool& pool : pools) {
         pool.summary.nodeCount = pools.size() == 1 ? memberCount : 0;
+        pool.liveCount = pools.size() == 1 ? counts.total() - counts.dead - counts.left : 0;
         for (std::size_t member = 0; pools.size() > 1 && member < memberCount; ++member) {
-            pool.summary.nodeCount += isListedInPool(observed, pool, member) ? 1 : 0;
+            if (isListedInPool(observed, pool, member)) {
+                const Verdict verdict = observed.snapshot.verdict(member);
+                ++pool.summary.nodeCount;
+                pool.liveCount += verdict == Verdict::Dead || verdict == Verdict::Left ? 0 : 1;
+            }
         }
         if (pool.summary.application == "Consul" || pool.summary.application == "Nomad") {
             addServerSets(observed, pool, pools.size() == 1, hungNodes);

@@ -54,6 +54,8 @@ struct Pool {
     PoolSummary summary;
     /// Indexes of the responders in the ClusterSnapshot.
     std::vector<std::size_t> responders;
+    /// Number of nodes that are not known to be dead or to have left.
+    std::size_t liveCount = 0;
     /// True for Consul's WAN pool and for Nomad, where a name is a server name and its site.
     bool hasOnlyServers = false;
     /// True if the event clocks show that no Consul leader has ever announced itself.

@@ -89,10 +89,7 @@ const apps::Coordinate* LinkTracker::findCoordinate(const std::string& node) con
     return known == m_coordinates.end() ? nullptr : &known->second;
 }
 
-LinkCoverage LinkTracker::coverage(const ClusterSnapshot& snapshot) const {
-    const VerdictCounts& counts = snapshot.memberIndex().counts;
-    const std::size_t live = counts.alive + counts.suspect + counts.disputed;
-    const std::size_t possible = live < 2 ? 0 : live * (live - 1);
+LinkCoverage LinkTracker::coverage(std::size_t possible) const {
     std::size_t tested = 0;
     for (const auto& [names, link] : m_links) {
         tested += link.forward.lastResult() > base::Instant::min() ? 1 : 0;

@@ -98,7 +98,8 @@ public:
     const PeerLink* find(const std::string& a, const std::string& b) const;
     /// Returns the node's Serf coordinate, or null if it is unknown.
     const apps::Coordinate* findCoordinate(const std::string& node) const;
-    LinkCoverage coverage(const ClusterSnapshot& snapshot) const;
+    /// Returns the coverage of a cluster that has `possible` directed links.
+    LinkCoverage coverage(std::size_t possible) const;
 
 private:
     Links m_links;

@@ -149,9 +149,13 @@ void countAgreeingObservers(const EvaluationInputs& inputs, const VerdictInputs&
                             RowUpdate& update) {
     const std::size_t row = update.row;
     NodeEvaluation& now = update.evaluation;
-    const Tally& tally = votes.tally;
+    Tally tally = votes.tally;
     const auto column = inputs.matrix.selfColumn(row);
     const std::uint32_t selfVote = column && inputs.matrix.isResponding(*column) ? 1 : 0;
+    // The nodes of another pool are not expected to list the member.
+    if (inputs.topology == Topology::SeparateClusters && tally.listedCount() + selfVote > 0) {
+        tally.absent = 0;
+    }
     now.observerCount = tally.total() + selfVote;
     switch (now.verdict()) {
         case Verdict::Alive:

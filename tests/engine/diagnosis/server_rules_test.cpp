@@ -297,5 +297,19 @@ TEST(ServerRules, TcpOnlySessionListsSerfStatusesAsNotChecked) {
     EXPECT_EQ(countChecks(), 0);
 }
 
+TEST(ServerRules, CountsAgreementAndLinksWithinEachPool) {
+    test::AnalyzerFixture scenario;
+    scenario.feed(UdpProbingChanged{true});
+    pollConsul(scenario, {makeConsulServers(4), makeConsulServers(3, ".dc1")});
+    const ClusterStatus& status = scenario.status();
+    for (const auto& [name, count] : {std::pair("s1", 4u), std::pair("s1.dc1", 3u)}) {
+        EXPECT_EQ(status.find(name)->agreeingObserverCount(), count);
+        EXPECT_EQ(status.find(name)->observerCount(), count);
+    }
+    const auto links = std::ranges::find(status.checks, Check::Kind::Links, &Check::kind);
+    ASSERT_NE(links, status.checks.end());
+    EXPECT_EQ(links->text.english(), "Links: 0 of 18 tested with indirect probes");
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
