@@ -139,7 +139,8 @@ void addPingObservations(const EndpointCheckResult& check, Facts& signs) {
     const auto& failed = check.unnamedPing.sendError;
     const bool forbidden = failed && failed->kind == io::Failure::Forbidden;
     signs.add(Fact::UdpAck, check.hasUdpAck());
-    signs.add(Fact::Forbidden, forbidden && !check.hasUdpAck());
+    // A broadcast address has no route for TCP, and the socket rejects UDP packets to it.
+    signs.add(Fact::Forbidden, forbidden && !check.hasUdpAck() && !signs.has(Fact::NoNetwork));
     signs.add(Fact::NoAck, check.unnamedPing.sent > 0 && !check.hasUdpAck());
 }
 

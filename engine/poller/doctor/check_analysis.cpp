@@ -77,8 +77,9 @@ std::string parsePlaintextError(base::BytesView head) {
 
 CheckReply classifyMessage(const wire::StreamMessage& message, bool encrypted,
                            std::string& detail) {
-    if (std::holds_alternative<wire::PushPull>(message)) {
-        return CheckReply::MemberList;
+    if (const auto* state = std::get_if<wire::PushPull>(&message)) {
+        // A node always lists itself. An empty list is the request, returned by an echo server.
+        return state->nodes.size() == 0 ? CheckReply::Garbage : CheckReply::MemberList;
     }
     if (std::holds_alternative<wire::Ack>(message)) {
         return CheckReply::Ack;

@@ -751,5 +751,19 @@ TEST(EndpointDiagnosis, DiagnosesSimulatedHosts) {
               CauseCode::Hung);
 }
 
+TEST(EndpointDiagnosis, EchoServerIsNotAMemberlistNode) {
+    ScriptedPeer peer;
+    peer.stream = [](const base::Bytes& request) { return StreamResponse{request, true, {}}; };
+    expectComplete(diagnoseAt(peer), CauseCode::NotMemberlist);
+}
+
+TEST(EndpointDiagnosis, DoesNotBlameTheLocalFirewallForABroadcastAddress) {
+    ScriptedPeer peer;
+    peer.dial = [](const auto&) { return "Network is unreachable"; };
+    peer.dialFailure = io::Failure::NoNetwork;
+    peer.datagramError = {io::Failure::Forbidden, base::verbatim("Permission denied")};
+    expectComplete(diagnoseAt(peer), CauseCode::NoRoute);
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

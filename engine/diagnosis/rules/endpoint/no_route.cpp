@@ -10,7 +10,9 @@ EndpointMessage describeNoRoute(const poller::EndpointCheckResult& check) {
         first.failure == io::Failure::AddressUnavailable) {
         return {
             phrase("No route from this host to {0}: {1}.", check.address.toString(), first.detail),
-            phrase("Check this host's network connection, VPN and routes."), &first};
+            phrase("Check this host's network connection, VPN and routes, and that the address is "
+                   "not a broadcast address."),
+            &first};
     }
     return {phrase("Cannot connect to {0}: {1}.", check.address.toString(), first.detail),
             phrase("Check the address, routing and firewalls. A closed port would have refused the "
