@@ -80,10 +80,14 @@ void addClusterOptions(CLI::App& app, session::LiveSettings& settings,
                    "Set the address at which nodes can reach this host (default: auto-detect)")
         ->type_name("IP:PORT");
     const auto storeRateLimit = [&settings](const std::string& text) {
-        settings.rateLimit = session::parseByteRate(text).value_or(0);
-        if (settings.rateLimit < session::kMinRateLimit) {
-            rejectValue("--rate-limit", text, "at least 1k bytes per second, such as 64k or 2M");
+        const auto rate = session::parseByteRate(text);
+        if (!rate) {
+            rejectValue("--rate-limit", text, "bytes per second, such as 64k or 1.5M");
         }
+        if (!session::checkRateLimit(*rate)) {
+            rejectValue("--rate-limit", text, "1k to 100G bytes per second");
+        }
+        settings.rateLimit = *rate;
     };
     app.add_option_function<std::string>(
            "--rate-limit", storeRateLimit,

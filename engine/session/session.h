@@ -30,6 +30,7 @@ public:
 
 /// Lowest value of LiveSettings::rateLimit in bytes per second.
 inline constexpr std::uint64_t kMinRateLimit = 1'000;
+inline constexpr std::uint64_t kMaxRateLimit = 100'000'000'000;
 
 /// Settings of a live session with a real cluster, from the connection dialog, a profile or the
 /// command line.

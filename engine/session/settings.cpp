@@ -273,18 +273,37 @@ std::optional<std::uint64_t> parseByteRate(std::string_view text) {
     for (const std::string_view unit : {"/s", "B"}) {
         text.remove_suffix(text.ends_with(unit) ? unit.size() : 0);
     }
-    const std::uint64_t factor = text.ends_with('k') ? 1'000 : text.ends_with('M') ? 1'000'000 : 1;
-    text.remove_suffix(factor > 1 ? 1 : 0);
-    std::uint32_t number = 0;
-    const char* end = text.data() + text.size();
-    const auto parsed = std::from_chars(text.data(), end, number);
-    return parsed.ec == std::errc() && parsed.ptr == end ? std::optional(number * factor)
-                                                         : std::nullopt;
+    const std::size_t prefix =
+        text.empty() ? text.npos : std::string_view("kKmMgG").find(text.back());
+    text.remove_suffix(prefix == text.npos ? 0 : 1);
+    // Parse the digits here, because strtod depends on the locale.
+    double number = 0;
+    double divisor = 0;
+    for (const char c : text) {
+        if (c == '.' && divisor == 0) {
+            divisor = 1;
+        } else if (c >= '0' && c <= '9') {
+            number = 10 * number + (c - '0');
+            divisor *= 10;
+        } else {
+            return std::nullopt;
+        }
+    }
+    if (text.empty() || text.ends_with('.')) {
+        return std::nullopt;
+    }
+    constexpr double kFactors[] = {1e3, 1e6, 1e9};
+    const double rate =
+        number * (prefix == text.npos ? 1 : kFactors[prefix / 2]) / std::max(divisor, 1.0);
+    return rate <= double(kMaxRateLimit) ? static_cast<std::uint64_t>(rate) : kMaxRateLimit + 1;
 }
 
 base::Status checkRateLimit(std::uint64_t bytesPerSecond) {
     if (bytesPerSecond < kMinRateLimit) {
         return base::Error{base::phrase("Invalid rate limit: expected at least 1 kB/s")};
+    }
+    if (bytesPerSecond > kMaxRateLimit) {
+        return base::Error{base::phrase("Invalid rate limit: expected at most 100 GB/s")};
     }
     return {};
 }

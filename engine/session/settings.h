@@ -41,9 +41,11 @@ std::string defaultNodeName();
 /// Returns "lan", "wan" or "local".
 const char* timingName(swim::Timing timing);
 
-/// Parses bytes per second with an optional decimal prefix and unit: "8000", "64k" or "2MB/s".
+/// Parses bytes per second with an optional decimal prefix and unit: "8000", "64k" or "1.5MB/s".
+/// The prefixes k, M and G may have either case. A rate above kMaxRateLimit yields that limit
+/// plus 1.
 std::optional<std::uint64_t> parseByteRate(std::string_view text);
-/// Fails if the rate limit is below kMinRateLimit.
+/// Fails if the rate limit is below kMinRateLimit or above kMaxRateLimit.
 base::Status checkRateLimit(std::uint64_t bytesPerSecond);
 
 /// Validates the settings as far as possible without network access.

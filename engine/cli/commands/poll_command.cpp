@@ -99,6 +99,7 @@ void PollCommand::handle(const events::EventRecord& record) {
         if (m_options.json) {
             m_loop.print(eventJson(record, {}));
         }
+        ++m_diagnosedSeeds;
         onDiagnosis(*diagnosed);
     } else if (const auto* notice = std::get_if<events::SessionNotice>(&record.event)) {
         m_progress.finish();
@@ -145,7 +146,6 @@ void PollCommand::reportSkippedNodes(std::size_t count) {
 void PollCommand::onDiagnosis(const events::EndpointDiagnosed& diagnosed) {
     m_progress.finish();
     writeText(m_stdio.errors, diagnosisText(*diagnosed.finding));
-    ++m_diagnosedSeeds;
     finishIfUnreachable();
 }
 
@@ -192,6 +192,10 @@ void PollCommand::printFinalOutput() {
     m_progress.finish();
     m_loop.printSuppressed();
     m_loop.print(m_printer.finish());
+    if (exitCode() == kExitUnreachable && m_diagnosedSeeds == 0) {
+        printError(m_stdio.errors,
+                   "Cannot reach the cluster: the run ended before a node responded");
+    }
     m_loop.stop();
 }
 

@@ -271,5 +271,27 @@ TEST(PollProgram, DiagnosesMissingLabel) {
     EXPECT_NE(result.errors.find("label"), std::string::npos) << result.errors;
 }
 
+TEST(PollProgram, ExplainsARunThatEndsBeforeAnyResponse) {
+    const PollOutput result = run(parseStatus(test::closedAddress(2), {"--for", "1ms"}));
+    EXPECT_EQ(result.code, 3);
+    EXPECT_NE(result.errors, "");
+}
+
+TEST(PollProgram, ParsesTheRateLimit) {
+    const auto parse = [](const char* rate) {
+        return parseStatus("10.0.0.1", {"--rate-limit", rate}).settings.rateLimit;
+    };
+    EXPECT_EQ(parse("1.5M"), 1'500'000u);
+    EXPECT_EQ(parse("64K"), 64'000u);
+    EXPECT_EQ(parse("2g"), 2'000'000'000u);
+    for (const auto& [rate, expected] :
+         {std::pair("9999999G", "expected 1k to 100G"), std::pair("0.5k", "expected 1k to 100G"),
+          std::pair("1.2.3", "expected bytes per second")}) {
+        const auto parsed = parsePollOptions(PollSubcommand::Status,
+                                             {"10.0.0.1", "--rate-limit", rate}, std::nullopt);
+        EXPECT_NE(parsed.error.find(expected), std::string::npos) << parsed.error;
+    }
+}
+
 }  // namespace
 }  // namespace swimscope::cli
