@@ -56,6 +56,9 @@ private:
                     ? phrase(
                           "{0} is marked dead by {1} of {2} (maximum incarnation, cannot refute)",
                           status.name(), tally.dead, formatObserverCount(tally.total()))
+                : isDeadStateCalledFailed(status)
+                    ? phrase("{0} is marked failed by {1} of {2}", status.name(), tally.dead,
+                             formatObserverCount(tally.total()))
                     : phrase("{0} is marked dead by {1} of {2}", status.name(), tally.dead,
                              formatObserverCount(tally.total())),
                 ensureFirstReportTimes()[m_member].dead, by);

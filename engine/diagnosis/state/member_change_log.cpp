@@ -109,8 +109,11 @@ void MemberChangeLog::addVerdictChange(Verdict before, const MemberStatus& now) 
             break;
         case Verdict::Dead:
             add(Change::Kind::Died, Severity::Critical, now.verdictSince(), now.name(),
-                phrase("{0} was marked dead by {1} of {2} nodes", now.name(),
-                       now.agreeingObserverCount(), now.observerCount()));
+                isDeadStateCalledFailed(now)
+                    ? phrase("{0} was marked failed by {1} of {2} nodes", now.name(),
+                             now.agreeingObserverCount(), now.observerCount())
+                    : phrase("{0} was marked dead by {1} of {2} nodes", now.name(),
+                             now.agreeingObserverCount(), now.observerCount()));
             break;
         case Verdict::Left:
             add(Change::Kind::Left, Severity::Info, now.verdictSince(), now.name(),

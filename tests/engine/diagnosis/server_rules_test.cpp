@@ -311,5 +311,12 @@ TEST(ServerRules, CountsAgreementAndLinksWithinEachPool) {
     EXPECT_EQ(links->text.english(), "Links: 0 of 18 tested with indirect probes");
 }
 
+TEST(ServerRules, EvidenceCallsADeadConsulAgentFailed) {
+    test::AnalyzerFixture scenario;
+    pollWithDeadServers(scenario, {"s3"});
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::Dead), "s3 is marked failed by 2 of 2 nodes"));
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
