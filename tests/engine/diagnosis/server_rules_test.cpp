@@ -275,6 +275,8 @@ TEST(ServerRules, LostQuorumLeadsAndSupersedesTheLostServer) {
     test::AnalyzerFixture scenario;
     pollWithDeadServers(scenario, {});
     pollWithDeadServers(scenario, {"s3"});
+    scenario.wait(1s).feedNoResponse("s2", poller::FetchError::Refused);
+    EXPECT_EQ(scenario.count(CauseCode::ServerLost), 1u) << scenario.dump();
     pollWithDeadServers(scenario, {"s2", "s3"});
     const ClusterStatus& status = scenario.status();
     EXPECT_EQ(status.findings.at(0).cause, CauseCode::NoQuorum);

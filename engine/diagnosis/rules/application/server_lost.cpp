@@ -46,17 +46,27 @@ void reportLostServer(const Pool& pool, const ServerSet& set, FindingBuilder& fi
                apps::raftPeersCommand(application)));
 }
 
+/// Returns true if a server has stopped that the peers have not marked yet, so the quorum may be
+/// lost too. Ignores a server that stopped after an earlier failure, whose finding must stay
+/// active.
+bool isQuorumUndecided(const ClusterSnapshot& snapshot, const ServerSet& set) {
+    base::Instant firstFailure = base::Instant::max();
+    for (const std::string& name : set.lost) {
+        const MemberStatus& status = *findStatus(snapshot, name);
+        firstFailure =
+            std::min(firstFailure, status.history()->failedAt.value_or(status.verdictSince()));
+    }
+    return std::ranges::any_of(set.alive, [&](const std::string& name) {
+        const auto& absence = findStatus(snapshot, name)->history()->currentAbsence;
+        return absence && absence->refused && absence->from <= firstFailure;
+    });
+}
+
 void reportLostServers(const RuleContext& context, Reporter& out) {
     using enum ServerSet::Quorum;
-    // Until the peers mark a stopped server, it is open whether the quorum is lost too.
-    const auto hasStopped = [&context](const std::string& name) {
-        const auto& absence = findStatus(context.snapshot, name)->history()->currentAbsence;
-        return absence && absence->refused;
-    };
     for (const Pool& pool : context.evidence.pools) {
         for (const ServerSet& set : pool.serverSets) {
-            if (set.alive.size() < set.expectedCount &&
-                std::ranges::none_of(set.alive, hasStopped) &&
+            if (set.alive.size() < set.expectedCount && !isQuorumUndecided(context.snapshot, set) &&
                 (set.quorum == Present || set.quorum == Uncertain)) {
                 reportLostServer(pool, set, out.add(set.key));
             }
