@@ -539,10 +539,10 @@
     <context>
         <name>PollingBanner</name>
         <message numerus="yes">
-            <source>Swimscope skips %Ln node(s) outside the seeds&apos; networks, because a member list can contain arbitrary addresses.</source>
+            <source>Swimscope skips %Ln node(s) outside the seeds&apos; subnets, because a member list can contain arbitrary addresses.</source>
             <translation>
-                <numerusform>Swimscope skips %Ln node outside the seeds&apos; networks, because a member list can contain arbitrary addresses.</numerusform>
-                <numerusform>Swimscope skips %Ln nodes outside the seeds&apos; networks, because a member list can contain arbitrary addresses.</numerusform>
+                <numerusform>Swimscope skips %Ln node outside the seeds&apos; subnets, because a member list can contain arbitrary addresses.</numerusform>
+                <numerusform>Swimscope skips %Ln nodes outside the seeds&apos; subnets, because a member list can contain arbitrary addresses.</numerusform>
             </translation>
         </message>
     </context>

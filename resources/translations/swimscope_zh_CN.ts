@@ -360,10 +360,6 @@
             <translation>本机没有到 {0} 的路由：{1}。</translation>
         </message>
         <message>
-            <source>Check this host&apos;s network connection, VPN and routes.</source>
-            <translation>请检查本机的网络连接、VPN 和路由。</translation>
-        </message>
-        <message>
             <source>Cannot connect to {0}: {1}.</source>
             <translation>无法连接到 {0}：{1}。</translation>
         </message>
@@ -950,16 +946,8 @@
             <translation>请先检查本机的网络、VPN 和防火墙。显示的数据来自最后一次响应。</translation>
         </message>
         <message>
-            <source>UDP blocked between this host and the cluster</source>
-            <translation>本机与集群之间的 UDP 被阻断</translation>
-        </message>
-        <message>
             <source>Nodes respond over TCP, but UDP pings between them and this host are lost</source>
             <translation>节点可通过 TCP 响应，但它们与本机之间的 UDP ping 均丢失</translation>
-        </message>
-        <message>
-            <source>Allow UDP on the gossip port between this host and the cluster, in both directions.</source>
-            <translation>请在本机与集群之间双向放行 Gossip 端口的 UDP。</translation>
         </message>
         <message numerus="yes">
             <source>No response from {0} polled nodes</source>
@@ -1200,10 +1188,6 @@
         <message>
             <source>Replica state diverged: {0} silences missing on {1}</source>
             <translation>副本状态不一致：{1} 缺少 {0} 条静默规则</translation>
-        </message>
-        <message>
-            <source>Re-create the affected silences on a replica that has the correct data. Replicas with missing records are probably not receiving gossip, or they dropped a large message.</source>
-            <translation>请在数据正确的副本上重新创建受影响的静默规则。缺少记录的副本可能收不到 Gossip，或丢弃了过大的消息。</translation>
         </message>
         <message>
             <source>Replica state diverged: {0} notifications missing on {1}</source>
@@ -1860,10 +1844,6 @@
         <message>
             <source>Node pairs: {0} reachable, {1} unreachable, {2} unknown (no response from the source node)</source>
             <translation>节点对：{0} 个可达，{1} 个不可达，{2} 个未知（源节点无响应）</translation>
-        </message>
-        <message>
-            <source>{0}, {1} skipped (node no longer alive)</source>
-            <translation>{0}，{1} 个已跳过（节点不再存活）</translation>
         </message>
         <message>
             <source>Cannot measure connectivity: no node responds to pings. UDP is blocked between this host and the cluster.</source>
@@ -4283,12 +4263,6 @@
             <source>Ring: instance states and heartbeats</source>
             <translation>哈希环：实例状态和心跳</translation>
         </message>
-        <message numerus="yes">
-            <source>{0} nodes not polled: outside the seeds&apos; networks</source>
-            <translation>
-                <numerusform>{0} 个节点未轮询：位于种子节点所在网络之外</numerusform>
-            </translation>
-        </message>
         <message>
             <source>protocol</source>
             <translation>协议</translation>
@@ -4512,10 +4486,6 @@
             <translation>区域不一致：{0} 位于 {1}，而非 {2}</translation>
         </message>
         <message>
-            <source>The two regions have the expected number of servers only together</source>
-            <translation>两个区域的服务器合计才达到预期数量</translation>
-        </message>
-        <message>
             <source>Set the region of {0} to {1}.</source>
             <translation>请将 {0} 的区域设为 {1}。</translation>
         </message>
@@ -4612,10 +4582,6 @@
             <translation>请检查 {0} 的数据目录是否已持久化，并确认没有其他主机使用此节点名称。</translation>
         </message>
         <message>
-            <source>Local ring address: {0} ({1})</source>
-            <translation>哈希环地址仅本地有效：{0}（{1}）</translation>
-        </message>
-        <message>
             <source>Shared ring address: {0} ({1})</source>
             <translation>哈希环地址重复：{0}（{1}）</translation>
         </message>
@@ -4686,10 +4652,6 @@
             <translation>除非这些服务器是正常离开或被逐台移除的，否则已达不到法定人数</translation>
         </message>
         <message>
-            <source>The quorum survives no further server failure</source>
-            <translation>再有任何一台服务器故障，就会失去法定人数</translation>
-        </message>
-        <message>
             <source>A new cluster elects no leader until all servers have joined</source>
             <translation>在所有服务器加入之前，新集群不会选举 leader</translation>
         </message>
@@ -4730,16 +4692,8 @@
             <translation>{0} 上的节点正在运行，但其加密所用的密钥未在 Swimscope 中配置。已配置的密钥可用于其他节点。</translation>
         </message>
         <message>
-            <source>Check the node&apos;s keyring, and install the cluster&apos;s key if it is missing. During a key rotation, also add the new key to Swimscope.</source>
-            <translation>请检查该节点的密钥环，如果缺少集群的密钥，请安装。轮换密钥期间，还需将新密钥添加到 Swimscope。</translation>
-        </message>
-        <message>
             <source>Key mismatch: unknown gossip key on {0}</source>
             <translation>密钥不一致：{0} 使用未知的 Gossip 密钥</translation>
-        </message>
-        <message>
-            <source>Key order mismatch: {0} uses key #1, the cluster key #{1}</source>
-            <translation>密钥顺序不一致：{0} 使用第 1 个密钥，集群使用第 {1} 个</translation>
         </message>
         <message>
             <source>Remove --label if the cluster uses none. Otherwise set the cluster&apos;s label on this node.</source>
@@ -4812,10 +4766,6 @@
         <message>
             <source>Different protocol version on {0}</source>
             <translation>{0} 使用不同的协议版本</translation>
-        </message>
-        <message>
-            <source>Upgrade or reconfigure the incompatible node. All joins and push/pull syncs fail until then, or until a dead node is reaped.</source>
-            <translation>请升级或重新配置不兼容的节点。在此之前，所有加入和推拉同步都会失败；如果该节点已失效，则失败会持续到它被清除为止。</translation>
         </message>
         <message>
             <source>Push/pull rejected: incompatible protocol versions</source>
@@ -4906,10 +4856,6 @@
             <translation>{0} 上的节点通告的地址是 {1}，但本机无法访问集群的通告地址。</translation>
         </message>
         <message>
-            <source>Check the advertise addresses, unless you connect through NAT or a port forward. To examine the other nodes, run Swimscope in the cluster&apos;s network.</source>
-            <translation>如果不是通过 NAT 或端口转发连接，请检查通告地址。如需检查其他节点，请在集群所在的网络中运行 Swimscope。</translation>
-        </message>
-        <message>
             <source>Duplicate address: {0} is used by {1}</source>
             <translation>地址重复：{0} 被 {1} 共用</translation>
         </message>
@@ -4950,10 +4896,6 @@
             <translation>请仅将此地址用作种子。请通过各节点自身的地址连接，以确定响应的是哪个节点。</translation>
         </message>
         <message>
-            <source>Two clusters merged: {0} nodes in a {1} cluster</source>
-            <translation>两个集群已合并：{1} 集群中出现 {0} 节点</translation>
-        </message>
-        <message>
             <source>Set the same organizations on replicas that should work together. Run Grafana and Prometheus Alertmanagers in separate clusters, because they never share state. Until then, each group sends its own copy of every notification.</source>
             <translation>请为需要协同工作的副本配置相同的组织。Grafana 与 Prometheus 的 Alertmanager 从不共享状态，请将它们放在不同的集群中。在此之前，每组副本都会各自发送全部通知。</translation>
         </message>
@@ -4964,10 +4906,6 @@
         <message>
             <source>Possible cluster merge at a reused address</source>
             <translation>地址被重复使用，集群可能已合并</translation>
-        </message>
-        <message>
-            <source>The sequence numbers of their pings show that they had peers before they joined</source>
-            <translation>新节点的 ping 序号表明，它们在加入之前已与别的节点组成集群</translation>
         </message>
         <message>
             <source>The logs of the node</source>
@@ -4984,10 +4922,6 @@
         <message>
             <source>Node down: {0} ({1})</source>
             <translation>节点宕机：{0}（{1}）</translation>
-        </message>
-        <message>
-            <source>Check that the host of {0} is up and reachable. A host failure and a lost network connection cannot be told apart from here.</source>
-            <translation>请检查 {0} 所在主机是否正在运行且可访问。从本机无法区分主机故障与网络中断。</translation>
         </message>
         <message>
             <source>Restart {0} unless it is already starting. Do not remove it yet, because some nodes may still list it as alive or suspect.</source>
@@ -5078,10 +5012,6 @@
         <message>
             <source>Check the host and logs of {0} unless the restart is planned. A node is reported as dead once it has been down twice as long as the earlier restarts took.</source>
             <translation>如果这不是计划内的重启，请检查 {0} 的主机和日志。节点停机时间达到先前重启耗时的两倍时，将被报告为失效。</translation>
-        </message>
-        <message>
-            <source>The return of the node</source>
-            <translation>该节点是否恢复</translation>
         </message>
         <message numerus="yes">
             <source>Nodes restarted: {0}</source>
@@ -5390,10 +5320,6 @@
             <translation>延迟偏高：{0}（到所有其他节点）</translation>
         </message>
         <message>
-            <source>RTT to the nearest peer: {0}, typically {1}</source>
-            <translation>到最近节点的 RTT 为 {0}，集群中位数为 {1}</translation>
-        </message>
-        <message>
             <source>Slow node: RTT to {0} exceeds the probe timeout</source>
             <translation>节点响应缓慢：到 {0} 的 RTT 超过探测超时时间</translation>
         </message>
@@ -5446,10 +5372,6 @@
             <translation>请检查该节点是否存在 CPU 限流、内存交换、垃圾回收停顿或 CPU 窃取（steal）。</translation>
         </message>
         <message>
-            <source>Timing of the acks in a ping series</source>
-            <translation>连续 ping 中各应答的时序（Timing）</translation>
-        </message>
-        <message>
             <source>The node acks UDP pings without loss, but TCP connections to it fail</source>
             <translation>该节点应答 UDP ping 且无丢包，但无法与其建立 TCP 连接</translation>
         </message>
@@ -5468,10 +5390,6 @@
         <message>
             <source>UDP between the nodes cannot be tested and may be blocked too</source>
             <translation>无法测试节点之间的 UDP，它可能同样被阻断</translation>
-        </message>
-        <message>
-            <source>No suspicion follows, so the TCP fallback pings succeed</source>
-            <translation>随后并未出现怀疑，说明 TCP 后备 ping 是成功的</translation>
         </message>
         <message>
             <source>UDP blocked between {0} and its peers</source>
@@ -5500,14 +5418,6 @@
         <message>
             <source>Ping series, and member lists after a failed probe</source>
             <translation>连续 ping，以及探测失败后的成员表</translation>
-        </message>
-        <message>
-            <source>Several nodes flapping (repeatedly suspected, refute each time)</source>
-            <translation>多个节点状态抖动（反复被怀疑，每次都予以反驳）</translation>
-        </message>
-        <message>
-            <source>Check the load on {0} and UDP between that node and its peers. Probes are lost or answered too late.</source>
-            <translation>请检查 {0} 的负载，以及该节点与其他节点之间的 UDP 通信。探测包丢失或应答过晚。</translation>
         </message>
         <message>
             <source>Node reported failed: {0} (not verified)</source>
@@ -5564,10 +5474,6 @@
         <message>
             <source>Node suspected: {0}</source>
             <translation>节点被怀疑：{0}</translation>
-        </message>
-        <message>
-            <source>Check the network between {0} and its peers, starting with UDP. The node is running and responds to Swimscope.</source>
-            <translation>请检查 {0} 与其他节点之间的网络，先从 UDP 查起。该节点正在运行，并能响应 Swimscope。</translation>
         </message>
         <message>
             <source>Check that {0} is running and not overloaded.</source>
@@ -5716,6 +5622,184 @@
         <message>
             <source>a number of bytes per second</source>
             <translation>每秒字节数</translation>
+        </message>
+        <message>
+            <source>Serf statuses not looked up: TCP only, so a node stuck in leaving can be missed</source>
+            <translation>未查询 Serf 状态：仅使用 TCP，可能漏掉卡在“正在离开”状态的节点</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} nodes not polled: outside the seeds&apos; subnets</source>
+            <translation>
+                <numerusform>{0} 个节点未轮询：位于种子节点所在子网之外</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>{0} and some of its peers do not list each other as alive</source>
+            <translation>{0} 与部分节点未将彼此列为存活</translation>
+        </message>
+        <message>
+            <source>{0} is marked failed by {1} of {2}</source>
+            <translation>{0} 被 {2}中的 {1} 个标记为故障</translation>
+        </message>
+        <message>
+            <source>Healthy: 1 node alive, which lists no other node</source>
+            <translation>健康：1 个节点存活，其成员表中没有其他节点</translation>
+        </message>
+        <message>
+            <source>With the default heartbeat timeout, peers treat {0} as unhealthy although it is running</source>
+            <translation>按默认的心跳超时，即使 {0} 正在运行，其他节点也会将其视为不健康</translation>
+        </message>
+        <message>
+            <source>Each region has too few servers, and their total equals bootstrap_expect</source>
+            <translation>每个区域的服务器数量都不足，而合计数量等于 bootstrap_expect</translation>
+        </message>
+        <message>
+            <source>Unroutable ring address: {0} ({1})</source>
+            <translation>哈希环地址不可路由：{0}（{1}）</translation>
+        </message>
+        <message>
+            <source>One more server failure will cause a loss of quorum</source>
+            <translation>再有一台服务器故障，就会失去法定人数</translation>
+        </message>
+        <message>
+            <source>Check that the replicas receive gossip over UDP and that their push/pull syncs succeed. The next successful sync repairs the silences.</source>
+            <translation>请检查各副本能否通过 UDP 收到 Gossip，以及推拉同步是否成功。下一次成功的同步会修复静默规则。</translation>
+        </message>
+        <message>
+            <source>Check which key the node uses as its primary key, and that all other nodes have that key. During a key rotation, also add the new key to Swimscope.</source>
+            <translation>请检查该节点使用哪个密钥作为主密钥，并确认其他所有节点都有该密钥。轮换密钥期间，还需将新密钥添加到 Swimscope。</translation>
+        </message>
+        <message>
+            <source>Key order mismatch: {0} uses key #1, its peers use key #{1}</source>
+            <translation>密钥顺序不一致：{0} 使用第 1 个密钥，其他节点使用第 {1} 个</translation>
+        </message>
+        <message>
+            <source>Upgrade or reconfigure the incompatible node. All joins and push/pull syncs fail while that node is listed. If the node is dead, they resume once it is reaped.</source>
+            <translation>请升级或重新配置不兼容的节点。只要该节点仍在成员表中，所有加入和推拉同步都会失败。如果该节点已失效，这些操作会在它被清除后恢复。</translation>
+        </message>
+        <message>
+            <source>Check this host&apos;s network connection, VPN and routes, and that the address is not a broadcast address.</source>
+            <translation>请检查本机的网络连接、VPN 和路由，并确认该地址不是广播地址。</translation>
+        </message>
+        <message>
+            <source>Superseded by {0}: {1}</source>
+            <translation>已被 {0} 取代：{1}</translation>
+        </message>
+        <message>
+            <source>Check the advertise addresses. This result is expected behind NAT or a port forward. To examine the other nodes, run Swimscope in the cluster&apos;s network.</source>
+            <translation>请检查通告地址。通过 NAT 或端口转发连接时，此结果属于正常现象。如需检查其他节点，请在集群所在的网络中运行 Swimscope。</translation>
+        </message>
+        <message>
+            <source>Set a new node ID on the agent that was started from a copied image or data directory: stop the agent, delete the file node-id in its data directory, and start it again.</source>
+            <translation>请为从复制的镜像或数据目录启动的 agent 设置新的节点 ID：停止该 agent，删除其数据目录中的 node-id 文件，然后重新启动。</translation>
+        </message>
+        <message>
+            <source>Load balancer for unrelated nodes: {0}</source>
+            <translation>负载均衡器后的节点互不相关：{0}</translation>
+        </message>
+        <message>
+            <source>Check whether these nodes belong to one cluster. If they do, check their join addresses, because the groups do not list each other. Otherwise connect to each cluster separately.</source>
+            <translation>请检查这些节点是否属于同一集群。如果是，请检查它们的加入地址，因为各组的成员表中都没有对方。否则，请分别连接各个集群。</translation>
+        </message>
+        <message>
+            <source>Two clusters merged: {0} agents joined the {1} pool</source>
+            <translation>两个集群已合并：{0} agent 加入了 {1} 池</translation>
+        </message>
+        <message>
+            <source>Ping sequence numbers show that the new nodes were already in a cluster</source>
+            <translation>ping 序号表明，新节点此前已属于某个集群</translation>
+        </message>
+        <message>
+            <source>The new nodes had registered in another hash ring before they joined</source>
+            <translation>新节点在加入之前已在另一个哈希环中注册</translation>
+        </message>
+        <message>
+            <source>Check that the host of {0} is up and reachable. Swimscope cannot distinguish a host failure from a lost network connection.</source>
+            <translation>请检查 {0} 所在主机是否正在运行且可访问。Swimscope 无法区分主机故障与网络中断。</translation>
+        </message>
+        <message>
+            <source>Restart {0} with its data directory. Do not remove it while another server is suspect or unresponsive.</source>
+            <translation>请使用原有数据目录重启 {0}。当另有服务器可疑或无响应时，请勿移除该节点。</translation>
+        </message>
+        <message>
+            <source>Further polls, to detect a restart</source>
+            <translation>后续轮询，用于检测重启</translation>
+        </message>
+        <message>
+            <source>Firewall rules and routes of this host</source>
+            <translation>本机的防火墙规则和路由</translation>
+        </message>
+        <message>
+            <source>RTT to the nearest peer: {0} (typical for other nodes: {1})</source>
+            <translation>到最近节点的 RTT：{0}（其他节点的典型值：{1}）</translation>
+        </message>
+        <message>
+            <source>Arrival times of the acks in a ping series</source>
+            <translation>连续 ping 中各应答的到达时间</translation>
+        </message>
+        <message>
+            <source>UDP blocked: on the path to this host or in the whole cluster</source>
+            <translation>UDP 被阻断：发生在通往本机的路径上或整个集群中</translation>
+        </message>
+        <message>
+            <source>Check that the firewalls of the nodes and of this host allow UDP on the gossip port. To locate the block, run Swimscope on a cluster host. If pings are lost there too, the cluster is affected.</source>
+            <translation>请检查各节点和本机的防火墙是否放行 Gossip 端口的 UDP。如需定位阻断位置，请在集群中的主机上运行 Swimscope。如果在那里 ping 也丢失，则说明集群受到影响。</translation>
+        </message>
+        <message>
+            <source>The nodes are not suspected, which shows that TCP fallback pings succeed</source>
+            <translation>这些节点未被怀疑，说明 TCP 后备 ping 是成功的</translation>
+        </message>
+        <message>
+            <source>Several nodes flapping (repeated suspicions and refutations)</source>
+            <translation>多个节点状态抖动（反复出现怀疑与反驳）</translation>
+        </message>
+        <message>
+            <source>Check the load on {0} and UDP between that node and its peers. Probes are lost, or their acks arrive after the probe timeout.</source>
+            <translation>请检查 {0} 的负载，以及该节点与其他节点之间的 UDP 通信。探测包丢失，或其应答在探测超时后才到达。</translation>
+        </message>
+        <message>
+            <source>Unexpected advertise address: {0}</source>
+            <translation>通告地址与预期不符：{0}</translation>
+        </message>
+        <message>
+            <source>Check the advertise address of {0}.</source>
+            <translation>请检查 {0} 的通告地址。</translation>
+        </message>
+        <message>
+            <source>Check the load on {0} and the UDP path to its peers. The node is running and responds to Swimscope.</source>
+            <translation>请检查 {0} 的负载，以及它到其他节点的 UDP 路径。该节点正在运行，并能响应 Swimscope。</translation>
+        </message>
+        <message>
+            <source>Outage or partition: all nodes with {0}</source>
+            <translation>宕机或网络分区：所有带有 {0} 的节点</translation>
+        </message>
+        <message>
+            <source>Indirect probes show that peers reach {0}</source>
+            <translation>间接探测表明，其他节点可以访问 {0}</translation>
+        </message>
+        <message>
+            <source>Unreachable from this host but not from peers: {0}</source>
+            <translation>本机不可达，但其他节点可达：{0}</translation>
+        </message>
+        <message>
+            <source>Check the routes, VPN and firewalls between this host and these nodes. The nodes are running, but the results do not include their member views.</source>
+            <translation>请检查本机与这些节点之间的路由、VPN 和防火墙。这些节点正在运行，但结果中不包含它们的成员视图。</translation>
+        </message>
+        <message>
+            <source>{0} was marked failed by {1} of {2} nodes</source>
+            <translation>{0} 被 {2} 个节点中的 {1} 个标记为故障</translation>
+        </message>
+        <message>
+            <source>superseded</source>
+            <translation>已被取代</translation>
+        </message>
+        <message>
+            <source>{0}, {1} skipped (no member list has both nodes alive)</source>
+            <translation>{0}，{1} 个已跳过（没有任何成员表将两个节点同时列为存活）</translation>
+        </message>
+        <message>
+            <source>Invalid rate limit: expected at most 100 GB/s</source>
+            <translation>速率限制无效：应不超过 100 GB/s</translation>
         </message>
     </context>
     <context>
@@ -7973,6 +8057,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Since</source>
             <translation>始于</translation>
         </message>
+        <message>
+            <source>%1 (superseded): %2</source>
+            <translation>%1（已被取代）：%2</translation>
+        </message>
     </context>
     <context>
         <name>FindingsPage</name>
@@ -8035,6 +8123,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>No issues detected so far.</source>
             <translation>目前未发现问题。</translation>
+        </message>
+        <message>
+            <source>%1, superseded at %2</source>
+            <translation>%1，已于 %2 被取代</translation>
         </message>
     </context>
     <context>
@@ -9028,6 +9120,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>%1 B/s</source>
             <translation>%1 B/s</translation>
+        </message>
+        <message>
+            <source>Link quality</source>
+            <translation>链路质量</translation>
         </message>
     </context>
     <context>
@@ -11274,6 +11370,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
                 <numerusform>%1 · 出现 %n 次</numerusform>
             </translation>
         </message>
+        <message>
+            <source>%1 · Superseded by %2 at %3 · Started %4</source>
+            <translation>%1 · 已于 %3 被 %2 取代 · 开始时间：%4</translation>
+        </message>
     </context>
     <context>
         <name>HeadlineBar</name>
@@ -12736,12 +12836,6 @@ Samples: %4 (latest %5 ago)</source>
             <source>Polling notice</source>
             <translation>轮询提示</translation>
         </message>
-        <message numerus="yes">
-            <source>Swimscope skips %Ln node(s) outside the seeds&apos; networks, because a member list can contain arbitrary addresses.</source>
-            <translation>
-                <numerusform>Swimscope 会跳过种子节点所在网络之外的 %Ln 个节点，因为成员表可能包含任意地址。</numerusform>
-            </translation>
-        </message>
         <message>
             <source>Resume polling</source>
             <translation>继续轮询</translation>
@@ -12749,6 +12843,12 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Include these nodes</source>
             <translation>包含这些节点</translation>
+        </message>
+        <message numerus="yes">
+            <source>Swimscope skips %Ln node(s) outside the seeds&apos; subnets, because a member list can contain arbitrary addresses.</source>
+            <translation>
+                <numerusform>Swimscope 会跳过种子节点所在子网之外的 %Ln 个节点，因为成员表可能包含任意地址。</numerusform>
+            </translation>
         </message>
     </context>
     <context>
