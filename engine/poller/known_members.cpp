@@ -283,6 +283,13 @@ const KnownMember* KnownMembers::nextPingable(std::string_view name) const {
 }
 
 bool KnownMembers::areLiveInOneView(std::string_view a, std::string_view b) const {
+    // Older member lists may still include a node that has restarted without joining.
+    for (const std::string_view name : {a, b}) {
+        if (const MemberViewRef own = findView(name);
+            own && !own->partial && own->rows.size() < 2) {
+            return false;
+        }
+    }
     return std::any_of(m_views.begin(), m_views.end(), [&](const auto& entry) {
         const auto isListedLive = [&entry](std::string_view name) {
             const ViewRow* row = entry.second.view->find(name);

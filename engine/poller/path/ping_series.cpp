@@ -86,7 +86,8 @@ void PingSeries::requestIndirectProbe(base::Instant now) {
         return;
     }
     const KnownMember& peer = members[m_context.random.nextBelow(members.size())];
-    if (peer.address() == m_result.address || !m_context.knownMembers.canPing(peer)) {
+    if (peer.address() == m_result.address || !m_context.knownMembers.canPing(peer) ||
+        !m_context.knownMembers.areLiveInOneView(m_result.node, peer.name())) {
         return;
     }
     const std::uint32_t seqNo = m_context.sender.nextSeqNo();

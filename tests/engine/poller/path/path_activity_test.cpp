@@ -40,6 +40,17 @@ TEST(PathActivity, SeriesCountsLateAcks) {
     EXPECT_TRUE(std::ranges::all_of(series.peers, &PeerProbe::isAcked));
 }
 
+TEST(PathActivity, SeriesNeverPairsNodesOfSeparateClusters) {
+    ProbedCluster polled;
+    polled.inject(sim::Cut{2, 1});
+    polled.inject(sim::Cut{2, 3});
+    polled.cluster.runFor(120s);
+    polled.run(PollCluster{{polled.addressOf(1), polled.addressOf(2)}});
+    const std::uint64_t before = polled.poller().counters().indirectProbes;
+    EXPECT_FALSE(polled.runSeries().pings.empty());
+    EXPECT_EQ(polled.poller().counters().indirectProbes, before);
+}
+
 TEST(PathActivity, SeriesSlowsDownWithoutAcks) {
     ProbedCluster polled;
     polled.inject(sim::Pause{2});
