@@ -4700,12 +4700,12 @@
             <translation>如果集群不使用标签（label），请去掉 --label；否则请在该节点上设置集群的标签。</translation>
         </message>
         <message>
-            <source>Set --label to the node&apos;s -memberlist.cluster-label. All nodes of a cluster need the same label.</source>
-            <translation>请将 --label 设为该节点的 -memberlist.cluster-label 值。集群中所有节点的标签（label）必须相同。</translation>
+            <source>Check the node&apos;s -memberlist.cluster-label. If its peers have another label, correct the node. Otherwise set --label to that label.</source>
+            <translation>请检查该节点的 -memberlist.cluster-label。如果其对等节点使用其他标签（label），请更正该节点；否则请将 --label 设为该标签。</translation>
         </message>
         <message>
-            <source>Set --label to the label that the node was started with. All nodes of a cluster need the same label.</source>
-            <translation>请将 --label 设为该节点启动时使用的标签（label）。集群中所有节点的标签必须相同。</translation>
+            <source>Check the node&apos;s label. If its peers have another label, correct the node. Otherwise set --label to that label.</source>
+            <translation>请检查该节点的标签（label）。如果其对等节点使用其他标签，请更正该节点；否则请将 --label 设为该标签。</translation>
         </message>
         <message>
             <source>Label mismatch: cannot poll {0}</source>

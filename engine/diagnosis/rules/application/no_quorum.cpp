@@ -98,10 +98,29 @@ void reportSplitServers(const RuleContext& context, const Pool& pool, const Serv
                     finding.nodes(set.alive));
 }
 
+/// Returns true while a server that was down at startup has not been contacted yet. The seed may be
+/// the only node that is cut off from the servers.
+bool awaitServerContact(const ClusterSnapshot& snapshot, const ServerSet& set) {
+    bool isPending = false;
+    for (const auto* names : {&set.lost, &set.untagged}) {
+        for (const std::string& name : *names) {
+            const MemberStatus* status = findStatus(snapshot, name);
+            if (status && status->isStartTimeEstimated() && !snapshot.isOneShot() &&
+                !snapshot.reachability().find(name) &&
+                snapshot.now() < status->verdictSince() + kStatusLookupTime) {
+                snapshot.requestRecheck(status->verdictSince() + kStatusLookupTime);
+                isPending = true;
+            }
+        }
+    }
+    return isPending;
+}
+
 void reportQuorumLoss(const RuleContext& context, Reporter& out) {
     for (const Pool& pool : context.evidence.pools) {
         for (const ServerSet& set : pool.serverSets) {
-            if (set.quorum == ServerSet::Quorum::Lost ||
+            if ((set.quorum == ServerSet::Quorum::Lost &&
+                 !awaitServerContact(context.snapshot, set)) ||
                 (set.quorum == ServerSet::Quorum::NeverElected && !set.hasBootstrapConflict)) {
                 reportMissingQuorum(pool, set, out.add(set.key));
             } else if (context.evidence.cluster.has(Fact::PoolPartitioned)) {

@@ -19,10 +19,10 @@ EndpointMessage describeLabelMismatch(const poller::EndpointCheckResult& check) 
                 : phrase("The label {1} does not match the one used by the node at {0}.", address,
                          quoteUntrusted(check.label)),
             poller::usesDskit(last.request.kind)
-                ? phrase("Set --label to the node's -memberlist.cluster-label. All nodes of a "
-                         "cluster need the same label.")
-                : phrase("Set --label to the label that the node was started with. All nodes of a "
-                         "cluster need the same label."),
+                ? phrase("Check the node's -memberlist.cluster-label. If its peers have another "
+                         "label, correct the node. Otherwise set --label to that label.")
+                : phrase("Check the node's label. If its peers have another label, correct the "
+                         "node. Otherwise set --label to that label."),
             &check.first()};
 }
 

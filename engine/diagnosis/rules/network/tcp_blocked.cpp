@@ -44,7 +44,9 @@ Rule makeTcpBlockedRule() {
                      .requiresAny = {Refused, NoRoute, NoNetwork, Closed},
                      .excludedBy = {TcpAck, Forbidden, Http, Tls},
                      .report = describeTcpBlocked},
-        .candidate = {.requiresAny = {NoRoute}, .check = phrase("Ping series to the node")},
+        .candidate = {.requiresAny = {NoRoute, Refused},
+                      .excludedBy = {ProcessExited},
+                      .check = phrase("Ping series to the node")},
         .probes = {Probe::Poll, Probe::PingSeries},
         .page = Headline::Page::Nodes,
     };
