@@ -281,9 +281,9 @@ TEST(FindingChanges, NamesTheSuccessorOfASupersededFinding) {
     now.resolvedFindings[0].supersededBy = diagnosis::CauseCode::NoQuorum;
     EXPECT_NE(formatFindingChanges(before, now, {}, false).find(" superseded by no-quorum: "),
               std::string::npos);
-    const std::string json = formatFindingChanges(before, now, {}, true);
-    EXPECT_NE(json.find(R"("supersededBy":"no-quorum")"), std::string::npos);
-    EXPECT_NE(json.find(R"("until":)"), std::string::npos);
+    const std::string jsonLine = formatFindingChanges(before, now, {}, true);
+    EXPECT_NE(jsonLine.find(R"("supersededBy":"no-quorum")"), std::string::npos);
+    EXPECT_NE(jsonLine.find(R"("until":)"), std::string::npos);
 }
 
 TEST(PollPrinter, OneShotStatusReportsThatChecksWerePending) {
