@@ -201,7 +201,10 @@ void IncidentRunner::scheduleFault() {
         m_scoringStart = m_endAt;
         return;
     }
-    const base::Duration extraDelay = m_scenario->extraDelay * (m_options.node.probeInterval / 1s);
+    const base::Duration rotationTime =
+        session::LiveSettings().pollInterval * static_cast<int>(m_options.nodes);
+    const base::Duration extraDelay = m_scenario->extraDelay * (m_options.node.probeInterval / 1s) +
+                                      (m_scenario->needsPoll ? rotationTime : base::Duration());
     m_scoringStart =
         std::max(m_injectAt + m_detection, m_pollStart) + extraDelay + 2 * kPollRoundTime;
     m_endAt = m_scoringStart + kScoringTime;

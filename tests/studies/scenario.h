@@ -50,6 +50,9 @@ struct Scenario {
     /// Extra time that the cause needs to become visible, beyond normal failure detection. It
     /// assumes a 1 s probe interval and is scaled for longer ones.
     base::Duration extraDelay{};
+    /// True if only a poll of the affected node reveals the fault. A healthy cluster is sampled, so
+    /// scoring starts one rotation over all nodes later.
+    bool needsPoll = false;
     /// True if the cause produces one of the four symptoms, which includes it in the ablation.
     bool producesSymptom = false;
 };
