@@ -100,6 +100,17 @@ TEST_P(PathRules, ReportsASymptomIfTheRuleIsDisabled) {
 INSTANTIATE_TEST_SUITE_P(Faults, PathRules, ::testing::ValuesIn(kPathFaults),
                          [](const auto& fault) { return fault.param.name; });
 
+TEST(PathEvidence, TcpBlockedAtThisHostIsNotAFaultOfTheNodes) {
+    AnalyzedCluster analysis(test::convergedCluster(6));
+    analysis.run(15s);
+    analysis.polled.host.addLinkFault(sim::Block{{}, sim::Transport::Stream});
+    analysis.run(90s);
+    EXPECT_FALSE(analysis.status().findings.empty());
+    for (const auto& [when, finding] : analysis.history) {
+        EXPECT_TRUE(isSymptom(finding.cause)) << analysis.dump();
+    }
+}
+
 TEST(PathEvidence, DistantClusterIsHealthy) {
     AnalyzedCluster analysis(test::convergedCluster(6));
     analysis.run(15s);

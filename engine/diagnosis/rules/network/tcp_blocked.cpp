@@ -36,7 +36,8 @@ Rule makeTcpBlockedRule() {
         .code = "tcp-blocked",
         .severity = Severity::Warning,
         .explains = {FetchFailed, Missing},
-        .node = {.requiresAll = {PollsKeepFailing, UdpAck, PathClean},
+        // If no node can be polled, this host's own firewall or route is not excluded.
+        .node = {.requiresAll = {PollsKeepFailing, UdpAck, PathClean, PeersReadable},
                  .requiresAny = {NoRoute, Refused},
                  .excludedBy = {TcpPingsAcked, PathLossy, PathSilent, AllPathsLossy},
                  .report = reportTcpBlocked},
