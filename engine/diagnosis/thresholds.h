@@ -31,10 +31,11 @@ inline constexpr base::Duration kAddressMoveTime = std::chrono::seconds(60);
 
 /// Time from a ping until the poller reports its loss, including one retry.
 inline constexpr base::Duration kLostPingDelay = std::chrono::seconds(2);
-/// Numbers of consecutive lost routine pings after which the node is polled, counts as silent, and
-/// counts as down instead of lossy. At 30% loss, their probabilities are 9%, 3% and 0.01%.
+/// Consecutive lost pings that trigger a poll. At 30% loss, such a run has a probability of 9%.
 inline constexpr std::uint32_t kLossesBeforePoll = 2;
+/// Consecutive lost pings after which the node counts as silent (3% at 30% loss).
 inline constexpr std::uint32_t kSilentPings = 3;
+/// Consecutive lost pings that count as downtime instead of packet loss (0.01% at 30% loss).
 inline constexpr std::uint32_t kAbsenceRunLength = 8;
 /// The highest fraction of routine round trips that a healthy network is expected to lose.
 inline constexpr double kNormalLoss = 0.04;

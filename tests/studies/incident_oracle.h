@@ -30,8 +30,8 @@ public:
     bool isFindingAccurate(const diagnosis::Finding& finding) const;
     /// Returns true if the findings report every required condition, of which there must be one.
     bool reportsAllConditions(std::span<const diagnosis::Finding> findings) const;
-    /// Returns true if the finding blames a node that the incident affects. If the incident affects
-    /// no particular node, every finding does.
+    /// Returns true if the finding blames a node that the incident affects. Always returns true
+    /// for an incident that affects no particular node.
     bool blamesAffectedNode(const diagnosis::Finding& finding) const;
     /// Returns true if the finding advises removing a running node, or advises a restart, a
     /// force-leave or deleting an ID for a healthy node or without a confirmed cause.

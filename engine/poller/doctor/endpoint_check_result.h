@@ -183,7 +183,7 @@ struct EndpointCheckResult {
     const CheckResponse* find(CheckKind kind) const;
     /// Returns the response to the initial push/pull. The host name must have been resolved.
     const CheckResponse& first() const { return *find(CheckKind::AsConfigured); }
-    /// Returns the first response that is one of `replies`, or else first().
+    /// Returns the first response that is one of `replies`, or the initial response if none is.
     const CheckResponse& findReply(std::initializer_list<CheckReply> replies) const;
     /// Counts the TCP pings for `name` at the checked address. UDP pings are excluded because a
     /// missing ack may be packet loss, whereas a closed connection is a definite rejection.
