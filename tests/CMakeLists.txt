@@ -16,7 +16,7 @@ add_custom_target(unit_tests)
 
 # One test program per engine layer, from every *_test.cpp below tests/engine/<layer>.
 foreach(layer platform base wire io swim poller apps diagnosis events net cluster sim logging
-        session cli)
+        recording session cli)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/engine/${layer}/*_test.cpp)
   if(sources AND TARGET swimscope_${layer})
     add_executable(${layer}_test ${sources})
@@ -37,6 +37,7 @@ endforeach()
 # The poller and diagnosis tests run against simulated clusters.
 target_link_libraries(poller_test PRIVATE swimscope_sim)
 target_link_libraries(diagnosis_test PRIVATE swimscope_session)
+target_link_libraries(recording_test PRIVATE swimscope_session)
 
 add_dependencies(unit_tests swimscope-node)
 

@@ -3,6 +3,8 @@
 #include <memory>
 #include <vector>
 
+#include "engine/base/bytes.h"
+#include "engine/base/result.h"
 #include "engine/base/time.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/input.h"
@@ -44,6 +46,14 @@ public:
     std::vector<SavedMember> saveMembers() const;
     /// Returns true if nodes respond over TCP but none acks this host's UDP pings.
     bool isUdpUnavailable() const;
+
+    /// Serializes the complete state. It contains no keys or message payloads. The format is
+    /// specific to this version of the analyzer.
+    base::Bytes saveState() const;
+    /// Replaces the state with the result of saveState(). The same later calls then produce the
+    /// same results as in the analyzer that saved it. `state` is untrusted. Fails and leaves the
+    /// analyzer unchanged if the state is malformed or comes from another version.
+    base::Status loadState(base::BytesView state);
 
 private:
     struct Impl;

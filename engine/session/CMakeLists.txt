@@ -1,5 +1,5 @@
 swimscope_add_layer(session LINKS swimscope_net swimscope_events swimscope_apps swimscope_poller
-                swimscope_sim swimscope_logging)
+                swimscope_recording swimscope_sim swimscope_logging)
 swimscope_use_light_optimization(swimscope_session)
 target_compile_definitions(swimscope_session PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
 

@@ -18,11 +18,12 @@ LAYERS = {
     "apps": {"base", "wire", "io", "swim"},
     "diagnosis": {"base", "wire", "io", "swim", "poller", "apps"},
     "events": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis"},
+    "recording": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis", "events"},
     "net": {"base", "io"},
     "sim": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis", "events"},
     "logging": {"base"},
     "session": {"base", "wire", "io", "swim", "poller", "apps", "diagnosis",
-                "events", "net", "sim", "logging"},
+                "events", "recording", "net", "sim", "logging"},
 }
 LAYERS["command_line"] = LAYERS["session"] | {"session"}
 LAYERS["cli"] = LAYERS["command_line"] | {"command_line"}
@@ -37,6 +38,7 @@ LAYERS["examples"] = set()
 VALUE_LAYERS = {"base", "diagnosis", "events", "apps"}
 VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/counters.h",
                "engine/poller/member_view.h", "engine/poller/event.h",
+               "engine/recording/summary.h", "engine/recording/comparison.h",
                "engine/sim/timeline/lab_command.h", "engine/sim/frame/lab_frame.h",
                "engine/sim/cluster/needs_simulation.h"}
 STATEFUL_HEADERS = {"engine/events/event_queue.h", "engine/diagnosis/analyzer.h",
@@ -58,7 +60,8 @@ LIBRARIES = {
     r"snappy\.h": {"wire"},
     r"openssl/": {"base", "wire", "session"},
     r"(zlib|zconf)\.h": {"wire"},
-    r"google/protobuf/|.*\.pb\.h$": {"apps"},
+    r"google/protobuf/|.*\.pb\.h$": {"apps", "recording"},
+    r"(sqlite3|zstd)\.h": {"recording"},
     r"CLI/": {"command_line", "cli"},
     r"(spdlog|fmt)/": {"logging"},
     r"cxxabi\.h": {"session"},

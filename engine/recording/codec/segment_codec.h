@@ -1,0 +1,46 @@
+#pragma once
+
+#include <memory>
+#include <optional>
+
+#include "engine/base/bytes.h"
+#include "engine/base/result.h"
+#include "engine/recording/entry.h"
+
+namespace swimscope::recording {
+
+/// Encodes the entries of one segment as length-delimited protobuf messages. Later entries refer to
+/// the names, identities and member lists of earlier ones. Not thread-safe.
+///
+/// An allow-list decides what is written. Encryption keys are never written. Session events that a
+/// replay derives from the inputs are omitted.
+class SegmentEncoder {
+public:
+    /// If `includePayloads` is false, messages and user events keep only their size.
+    explicit SegmentEncoder(bool includePayloads);
+    ~SegmentEncoder();
+
+    /// Appends the encoding of `entry` to `out`, or nothing if the entry is not on the allow-list.
+    void encode(const Entry& entry, base::Bytes& out);
+
+private:
+    struct Impl;
+    std::unique_ptr<Impl> m_impl;
+};
+
+/// Decodes the output of one SegmentEncoder. The input is untrusted. Not thread-safe.
+class SegmentDecoder {
+public:
+    SegmentDecoder();
+    ~SegmentDecoder();
+
+    /// Decodes the next entry and removes its bytes from the front of `bytes`. Skips entries of
+    /// unknown types. Returns nullopt once `bytes` is empty, and an error for malformed input.
+    base::Result<std::optional<Entry>> decode(base::BytesView& bytes);
+
+private:
+    struct Impl;
+    std::unique_ptr<Impl> m_impl;
+};
+
+}  // namespace swimscope::recording

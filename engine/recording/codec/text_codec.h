@@ -1,0 +1,16 @@
+#pragma once
+
+#include "engine/base/bytes.h"
+#include "engine/base/result.h"
+#include "engine/diagnosis/finding.h"
+
+/// Self-contained encodings for the summary tables. Text stays translatable, because it is stored
+/// as a template and its arguments. The decoders accept untrusted input.
+namespace swimscope::recording {
+
+base::Bytes encodePhrase(const base::Phrase& phrase);
+base::Result<base::Phrase> decodePhrase(base::BytesView bytes);
+base::Bytes encodeFinding(const diagnosis::Finding& finding);
+base::Result<diagnosis::Finding> decodeFinding(base::BytesView bytes);
+
+}  // namespace swimscope::recording

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <chrono>
+#include <variant>
+#include <vector>
+
+#include "engine/base/bytes.h"
+#include "engine/diagnosis/input.h"
+#include "engine/events/event_record.h"
+
+namespace swimscope::recording {
+
+/// A call to diagnosis::Analyzer::evaluate().
+struct Evaluation {};
+
+/// The first entry of a segment. Replay can start here.
+struct Keyframe {
+    /// The result of diagnosis::Analyzer::saveState(). Empty at the start of a session.
+    base::Bytes analyzerState;
+    /// The known members. They replace `analyzerState` in a version that cannot load that state.
+    std::vector<diagnosis::SavedMember> members;
+    /// Earlier events that still apply, such as the connection state. See events::EventDigest.
+    std::vector<events::EventRecord> context;
+};
+
+/// One step of a session. A segment is a Keyframe and the entries up to the next one.
+struct Entry {
+    /// The session's monotonic time. For inputs and evaluations, this is the analyzer's time.
+    base::Instant at{};
+    /// Stored with millisecond resolution.
+    std::chrono::system_clock::time_point wallTime;
+    std::variant<diagnosis::Input, Evaluation, events::SessionEvent, Keyframe> content;
+};
+
+}  // namespace swimscope::recording

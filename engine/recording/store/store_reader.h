@@ -1,0 +1,57 @@
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/base/bytes.h"
+#include "engine/base/result.h"
+#include "engine/recording/summary.h"
+
+namespace swimscope::recording {
+
+struct SegmentInfo {
+    std::int64_t id = 0;
+    TimeRange time;
+    /// True if the segment is the first one of a session.
+    bool startsSession = false;
+};
+
+/// Reads a history database or an exported recording, also while a StoreWriter appends to it. The
+/// file is untrusted and is never modified. All methods block on I/O. Not thread-safe.
+class StoreReader {
+public:
+    /// Fails if the file is missing, is not a recording or has a newer format.
+    static base::Result<std::unique_ptr<StoreReader>> open(const std::string& location);
+    ~StoreReader();
+
+    base::Result<RecordingInfo> readInfo();
+    base::Result<Summary> readSummary(TimeRange range);
+    /// Like readSummary(), but fills only `range`, `observed` and `findings`.
+    base::Result<Summary> readOutline(TimeRange range);
+    /// Returns the last `limit` events in `range`, oldest first.
+    base::Result<std::vector<SummaryEvent>> readEvents(TimeRange range, std::size_t limit);
+    /// Returns the time of the first event after `time`, or of the last one before it.
+    base::Result<std::optional<WallTime>> findAdjacentEvent(WallTime time, bool forward);
+    /// Returns the RTTs of one node in at most 720 buckets.
+    base::Result<std::vector<RttRollup>> readNodeRtt(const std::string& node, TimeRange range);
+
+    /// Returns all segments, oldest first.
+    base::Result<std::vector<SegmentInfo>> listSegments();
+    /// Returns the input for a SegmentDecoder. The result for the current segment grows with each
+    /// commit, and earlier results are a prefix of it.
+    base::Result<base::Bytes> readSegment(std::int64_t id);
+
+    /// Writes `range` to one self-contained file with mode 0600, replacing `path` atomically. The
+    /// file contains whole segments, so it can start and end up to 10 minutes outside `range`.
+    base::Status exportRange(TimeRange range, const std::string& path);
+
+private:
+    struct Impl;
+    explicit StoreReader(std::unique_ptr<Impl> impl);
+    std::unique_ptr<Impl> m_impl;
+};
+
+}  // namespace swimscope::recording

@@ -1,0 +1,57 @@
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <memory>
+#include <string>
+
+#include "engine/base/bytes.h"
+#include "engine/base/result.h"
+#include "engine/events/event_record.h"
+#include "engine/recording/summary.h"
+
+namespace swimscope::recording {
+
+/// Limits on a database. The oldest segments are deleted first. Zero disables a limit.
+struct Retention {
+    std::chrono::seconds maxAge = std::chrono::days(7);
+    std::uint64_t maxBytes = 500'000'000;
+};
+
+/// Returns a new location for a database in memory. It exists while a writer or reader has it open.
+std::string makeMemoryLocation();
+
+/// Appends one session to a SQLite database. Nothing is stored until commit(). Not thread-safe.
+class StoreWriter {
+public:
+    /// Opens or creates the database at `location`, which is a file path or the result of
+    /// makeMemoryLocation(). A new file has mode 0600. Fails without changing the file if it is not
+    /// writable, is damaged, is not a recording, has a newer format or already has a writer.
+    static base::Result<std::unique_ptr<StoreWriter>> open(const std::string& location,
+                                                           const std::string& clusterName,
+                                                           bool hasPayloads);
+    ~StoreWriter();
+
+    /// Starts a segment, and compacts the previous one.
+    void beginSegment(WallTime at);
+    /// Appends the output of a SegmentEncoder to the current segment.
+    void append(base::BytesView entries);
+    /// Updates the summary tables from an event of the session, in the order of emission.
+    void summarize(const events::EventRecord& record);
+    /// Ends the observed period at `at`, for example because polling is paused or this host was
+    /// suspended. The next cluster status that is not paused starts a new period.
+    void beginGap(WallTime at);
+    /// Stores everything in one transaction and extends the recording to `now`. After a failure,
+    /// such as a full disk, earlier commits stay valid and the writer must not be used again.
+    base::Status commit(WallTime now);
+    /// Deletes old segments and their summary rows. The current segment is always kept.
+    base::Status applyRetention(WallTime now, const Retention& retention);
+    std::uint64_t sizeBytes() const;
+
+private:
+    struct Impl;
+    explicit StoreWriter(std::unique_ptr<Impl> impl);
+    std::unique_ptr<Impl> m_impl;
+};
+
+}  // namespace swimscope::recording

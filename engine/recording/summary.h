@@ -1,0 +1,116 @@
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/apps/event.h"
+#include "engine/diagnosis/cluster_status.h"
+
+/// The contents of a recording's summary tables. They describe a cluster over time without a
+/// replay.
+namespace swimscope::recording {
+
+/// Wall-clock time with millisecond resolution. It never decreases within a recording.
+using WallTime = std::chrono::sys_time<std::chrono::milliseconds>;
+
+/// A closed interval of wall-clock time.
+struct TimeRange {
+    WallTime from{};
+    WallTime until{};
+
+    std::chrono::milliseconds length() const { return until - from; }
+    bool contains(WallTime time) const { return from <= time && time <= until; }
+    bool operator==(const TimeRange&) const = default;
+};
+
+/// The state of a node in the timeline. Partitioned means that the node responds but is outside the
+/// largest group of a partition. The nodes of the largest group stay Alive.
+enum class LaneState : std::uint8_t { Alive, Suspect, Dead, Left, Partitioned, Disputed, Unknown };
+
+struct StateInterval {
+    TimeRange time;
+    LaneState state = LaneState::Alive;
+
+    bool operator==(const StateInterval&) const = default;
+};
+
+/// The history of one node. The address and tags are the last ones recorded.
+struct NodeLane {
+    std::string name;
+    std::string address;
+    apps::Tags tags;
+    /// Sorted and not overlapping. No interval covers time that was not observed.
+    std::vector<StateInterval> intervals;
+};
+
+/// One period in which a finding was active.
+struct FindingSpan {
+    TimeRange time;
+    /// False if the finding was still active when observation ended at `time.until`.
+    bool isResolved = false;
+    /// The last version of the finding, with the highest severity that it reached. Its `since` and
+    /// `until` are not meaningful.
+    diagnosis::Finding finding;
+};
+
+/// A change in the cluster; see diagnosis::Change.
+struct SummaryEvent {
+    WallTime at{};
+    diagnosis::Change::Kind kind = diagnosis::Change::Kind::Joined;
+    diagnosis::Severity severity = diagnosis::Severity::Info;
+    std::string node;
+    base::Phrase text;
+};
+
+/// A suspicion of `node`. Most are refuted too quickly to change the node's state.
+struct SummarySuspicion {
+    WallTime at{};
+    std::string node;
+    /// Empty if unknown.
+    std::string suspectedBy;
+};
+
+/// Ping statistics for one time bucket. The RTTs cover answered pings only.
+struct RttRollup {
+    TimeRange time;
+    std::uint32_t answered = 0;
+    std::uint32_t lost = 0;
+    base::Duration p50{};
+    base::Duration p99{};
+    /// The node with the highest RTT in the bucket.
+    std::string slowestNode;
+};
+
+/// Everything recorded about a time range. All lists are sorted by time, except `nodes`, which is
+/// sorted by name. Intervals and findings that overlap `range` are included without clipping.
+struct Summary {
+    TimeRange range;
+    /// The periods in which the cluster was observed. The rest of `range` is a gap.
+    std::vector<TimeRange> observed;
+    std::vector<NodeLane> nodes;
+    std::vector<FindingSpan> findings;
+    std::vector<SummaryEvent> events;
+    std::vector<SummarySuspicion> suspicions;
+    /// Cluster-wide RTTs in at most 720 buckets.
+    std::vector<RttRollup> rtt;
+    /// True if a list was cut to its size limit. The most recent entries are kept.
+    bool isTruncated = false;
+};
+
+/// General properties of a recording.
+struct RecordingInfo {
+    /// The profile name, or else the label or first seed.
+    std::string clusterName;
+    /// The Swimscope version that wrote to the recording last.
+    std::string writerVersion;
+    /// From the first to the last recorded instant. Unset if nothing has been recorded.
+    std::optional<TimeRange> extent;
+    std::uint64_t sizeBytes = 0;
+    /// True if any session stored message payloads.
+    bool hasPayloads = false;
+};
+
+}  // namespace swimscope::recording
