@@ -62,7 +62,8 @@ Payload findPayload(EventRecord& record) {
     return user == nullptr ? Payload{} : Payload{&user->payload, &user->omitted};
 }
 
-/// Estimates the heap memory used by an event. Ignores small fields such as names.
+}  // namespace
+
 std::size_t estimateSize(const EventRecord& record) {
     if (const auto* listing = std::get_if<MemberListing>(&record.event)) {
         return listing->members.size() * sizeof(swim::Member);
@@ -88,8 +89,6 @@ std::size_t estimateSize(const EventRecord& record) {
     const Payload payload = findPayload(const_cast<EventRecord&>(record));
     return payload.bytes == nullptr ? 0 : payload.bytes->size();
 }
-
-}  // namespace
 
 EventQueue::EventQueue(std::size_t capacity, std::size_t maxBytes, Snapshot snapshot,
                        std::function<void()> onWake)

@@ -11,6 +11,9 @@
 
 namespace swimscope::events {
 
+/// Estimates the heap memory used by an event, in bytes. Ignores small fields such as names.
+std::size_t estimateSize(const EventRecord& record);
+
 /// Bounded, thread-safe queue that carries events from the engine thread to the consumer. Both the
 /// number of events and their total size are limited. As the queue fills, it keeps only the latest
 /// RTT sample per node, truncates payloads to kTruncatedPayloadSize, and drops nonessential events

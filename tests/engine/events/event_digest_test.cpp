@@ -1,0 +1,59 @@
+#include "engine/events/event_digest.h"
+
+#include <gtest/gtest.h>
+
+namespace swimscope::events {
+namespace {
+
+EventRecord recordOf(SessionEvent event) {
+    return {0, {}, {}, std::move(event)};
+}
+
+TEST(EventDigest, KeepsTheLatestStateInItsOriginalPosition) {
+    EventDigest digest(10, 1000);
+    digest.add(recordOf(PollingState{.isPaused = true}));
+    digest.add(recordOf(diagnosis::Change{}));
+    digest.add(recordOf(PollingState{.isPaused = false}));
+
+    const std::vector<EventRecord> records = digest.records();
+    ASSERT_EQ(records.size(), 2u);
+    EXPECT_TRUE(std::holds_alternative<diagnosis::Change>(records[0].event));
+    EXPECT_FALSE(std::get<PollingState>(records[1].event).isPaused);
+}
+
+TEST(EventDigest, PingsDoNotDisplaceChanges) {
+    EventDigest digest(3, 1000);
+    digest.add(recordOf(diagnosis::Change{}));
+    for (int ping = 0; ping < 10; ++ping) {
+        digest.add(recordOf(poller::PollerEvent(poller::PingCompleted{})));
+    }
+
+    const std::vector<EventRecord> records = digest.records();
+    ASSERT_EQ(records.size(), 4u);
+    EXPECT_TRUE(std::holds_alternative<diagnosis::Change>(records[0].event));
+}
+
+TEST(EventDigest, DropsTheOldestMessagesBeyondTheByteLimit) {
+    EventDigest digest(10, 1000);
+    for (const std::size_t size : {600u, 300u, 400u}) {
+        apps::AppMessage message;
+        message.bytes.resize(size);
+        digest.add(recordOf(apps::AppEvent(message)));
+    }
+
+    EXPECT_EQ(digest.records().size(), 2u);
+}
+
+TEST(EventDigest, OmitsSuspicionsThatHaveEnded) {
+    EventDigest digest(10, 1000);
+    digest.add(recordOf(diagnosis::SuspectedNode{"n1", {diagnosis::SuspicionRecord{}}}));
+    digest.add(recordOf(diagnosis::SuspectedNode{"n2", {diagnosis::SuspicionRecord{}}}));
+    digest.add(recordOf(diagnosis::SuspectedNode{"n1", {}}));
+
+    const std::vector<EventRecord> records = digest.records();
+    ASSERT_EQ(records.size(), 1u);
+    EXPECT_EQ(std::get<diagnosis::SuspectedNode>(records[0].event).node, "n2");
+}
+
+}  // namespace
+}  // namespace swimscope::events
