@@ -9,6 +9,7 @@
 #include "engine/base/result.h"
 #include "engine/events/event_batch.h"
 #include "engine/poller/options.h"
+#include "engine/recording/recording_settings.h"
 #include "engine/session/command.h"
 #include "engine/swim/options.h"
 
@@ -26,6 +27,14 @@ public:
     virtual swim::CommandId submit(SessionCommand command) = 0;
     /// Moves the events reported since the last call into `batch`. Returns false if there are none.
     virtual bool takeEvents(events::EventBatch& batch) = 0;
+
+    /// Returns where the session is recorded. The location is empty without
+    /// LiveSettings::recording.
+    virtual recording::RecordingState recordingState() const { return {}; }
+    /// Continues the recording with other settings, asynchronously. If `clear` is set, the current
+    /// database is deleted first. Does nothing without LiveSettings::recording.
+    virtual void configureRecording(const recording::RecordingSettings& /*settings*/,
+                                    bool /*clear*/) {}
 };
 
 /// Lowest value of LiveSettings::rateLimit in bytes per second.
@@ -62,6 +71,9 @@ struct LiveSettings {
     /// File that stores the members' names, addresses and last verdicts across restarts. It never
     /// contains keys or payloads and is created if missing. Empty disables it.
     std::string stateFile;
+    /// If set, the session is recorded. After a storage error, the session emits a warning and
+    /// continues to record in memory.
+    std::optional<recording::RecordingSettings> recording;
 
     /// Interval between poll rounds, which are sampled; see poller::PollSampler. Zero runs a single
     /// round.

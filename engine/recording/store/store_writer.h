@@ -8,15 +8,10 @@
 #include "engine/base/bytes.h"
 #include "engine/base/result.h"
 #include "engine/events/event_record.h"
+#include "engine/recording/recording_settings.h"
 #include "engine/recording/summary.h"
 
 namespace swimscope::recording {
-
-/// Limits on a database. The oldest segments are deleted first. Zero disables a limit.
-struct Retention {
-    std::chrono::seconds maxAge = std::chrono::days(7);
-    std::uint64_t maxBytes = 500'000'000;
-};
 
 /// Returns a new location for a database in memory. It exists while a writer or reader has it open.
 std::string makeMemoryLocation();

@@ -1,0 +1,48 @@
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <string>
+
+#include "engine/base/phrase.h"
+
+namespace swimscope::recording {
+
+/// Limits on a database. The oldest segments are deleted first. Zero disables a limit.
+struct Retention {
+    std::chrono::seconds maxAge = std::chrono::days(7);
+    std::uint64_t maxBytes = 500'000'000;
+
+    bool operator==(const Retention&) const = default;
+};
+
+/// Where and how a session is recorded. Without `file` and `folder`, the recording stays in memory.
+struct RecordingSettings {
+    /// Database to create or continue. It takes precedence over `folder`.
+    std::string file{};
+    /// Folder with one database per cluster; see locateHistory().
+    std::string folder{};
+    /// See ClusterIdentity.
+    std::string profileId{};
+    std::string label{};
+    std::string clusterName{};
+    Retention retention{};
+    /// Stores the payloads of messages and user events instead of only their size.
+    bool includePayloads = false;
+
+    bool operator==(const RecordingSettings&) const = default;
+};
+
+/// The current destination of a session's recording.
+struct RecordingState {
+    /// The argument for StoreReader::open(). Empty until the first commit. It changes when the
+    /// cluster is identified, after a storage error and after a change of settings.
+    std::string location{};
+    /// False if the database is in memory.
+    bool isPersistent = false;
+    std::uint64_t sizeBytes = 0;
+    /// Why the recording is in memory although the settings name a file or folder. Otherwise empty.
+    base::Phrase error{};
+};
+
+}  // namespace swimscope::recording

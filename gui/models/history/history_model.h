@@ -1,0 +1,79 @@
+#pragma once
+
+#include <QObject>
+#include <QString>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "engine/recording/summary.h"
+
+namespace swimscope::gui {
+
+/// The recorded history of the current cluster, and the time range and cursor that all pages share.
+/// Views move the cursor and the range, and the bridge supplies the data. GUI thread only.
+class HistoryModel final : public QObject {
+    Q_OBJECT
+
+public:
+    using SummaryRef = std::shared_ptr<const recording::Summary>;
+
+    using QObject::QObject;
+
+    /// Returns true once anything has been recorded.
+    bool isAvailable() const { return m_info.extent.has_value(); }
+    const recording::RecordingInfo& info() const { return m_info; }
+    /// Returns the instant that the pages show, or nullopt if they show the live session.
+    std::optional<recording::WallTime> cursor() const { return m_cursor; }
+    /// Returns the visible time range. It follows the end of the recording until the user moves it.
+    recording::TimeRange range() const;
+    /// Returns the selected length of the range, or zero if it fits the recording.
+    std::chrono::milliseconds rangeLength() const { return m_rangeLength; }
+    /// Returns the summary of a recent range(). Never null. It is loaded asynchronously.
+    const SummaryRef& summary() const { return m_summary; }
+    /// Returns the observed periods and findings of the whole recording. Never null.
+    const SummaryRef& outline() const { return m_outline; }
+    /// Returns the node whose RTTs are loaded, as its wire name, and its RTTs in a recent range().
+    const std::string& focusedNode() const { return m_focusedNode; }
+    const std::vector<recording::RttRollup>& focusedNodeRtt() const { return m_focusedNodeRtt; }
+
+    /// Moves all pages to `time`, clamped to the recording, and scrolls the range to include it.
+    void seek(recording::WallTime time);
+    /// Returns to the live session and makes the range follow it.
+    void goLive();
+    /// Sets the length of the range, keeping the cursor visible. Zero fits the recording.
+    void setRangeLength(std::chrono::milliseconds length);
+    /// Zooms or scrolls to `range`. A range that reaches the end of the recording follows it.
+    void setRange(recording::TimeRange range);
+    void setFocusedNode(const std::string& node);
+
+    void setInfo(recording::RecordingInfo info, SummaryRef outline);
+    void setSummary(SummaryRef summary, std::vector<recording::RttRollup> focusedNodeRtt);
+    /// Removes all data and the cursor. The range length stays.
+    void clear();
+
+Q_SIGNALS:
+    void cursorChanged();
+    /// Emitted when the user changes range() or focusedNode(), so that the summary must be loaded.
+    void selectionChanged();
+    /// Emitted when info() and outline() were loaded.
+    void infoChanged();
+    /// Emitted when summary() and focusedNodeRtt() were loaded.
+    void summaryChanged();
+
+private:
+    /// Centers the range on the cursor if the cursor is outside it. Returns true if it moved.
+    bool revealCursor();
+
+    recording::RecordingInfo m_info;
+    SummaryRef m_summary = std::make_shared<const recording::Summary>();
+    SummaryRef m_outline = m_summary;
+    std::optional<recording::WallTime> m_cursor;
+    std::chrono::milliseconds m_rangeLength{};
+    /// Unset while the range follows the end of the recording.
+    std::optional<recording::WallTime> m_rangeEnd;
+    std::string m_focusedNode;
+    std::vector<recording::RttRollup> m_focusedNodeRtt;
+};
+
+}  // namespace swimscope::gui
