@@ -4,6 +4,7 @@
 #include <cmath>
 #include <cstdio>
 #include <cstring>
+#include <memory>
 
 #include "engine/base/bytes.h"
 
@@ -23,6 +24,41 @@ std::string formatRounded(double value) {
     char text[48];
     std::snprintf(text, sizeof(text), whole ? "%.0f" : "%.1f", tenths);
     return text;
+}
+
+/// Returns whether `text` is printable and contains exactly the first `count` placeholders.
+bool isValidTemplate(std::string text, std::size_t count) {
+    unsigned found = 0;
+    for (std::size_t at = text.find('{'); at != std::string::npos; at = text.find('{', at + 1)) {
+        if (at + 2 >= text.size() || text[at + 1] < '0' || text[at + 1] > '9' ||
+            text[at + 2] != '}') {
+            return false;
+        }
+        found |= 1U << (text[at + 1] - '0');
+    }
+    std::erase(text, '\n');
+    return count <= 10 && found == (1U << count) - 1 && printable(text) == text;
+}
+
+/// Adds the expanded size of `phrase` to `bytes`. Returns false as soon as a limit is exceeded.
+bool isWithinLimits(const Phrase& phrase, std::size_t depth, std::size_t& bytes) {
+    if (phrase.empty()) {
+        return true;
+    }
+    bytes += std::strlen(phrase.key()) + std::strlen(phrase.singular());
+    if (depth > kMaxRestoredPhraseDepth) {
+        return false;
+    }
+    for (const char* at = phrase.englishTemplate(); *at != '\0'; ++at) {
+        if (*at == '{') {
+            const Argument& argument = phrase.arguments()[static_cast<std::size_t>(at[1] - '0')];
+            bytes += argument.text.size();
+            if (!isWithinLimits(argument.nested, depth + 1, bytes)) {
+                return false;
+            }
+        }
+    }
+    return bytes <= kMaxRestoredPhraseBytes;
 }
 
 }  // namespace
@@ -53,6 +89,8 @@ struct Phrase::Data {
     const char* pluralForm = nullptr;
     std::uint64_t count = 0;
     std::vector<Argument> arguments;
+    /// Storage of the singular and plural templates of a restored phrase.
+    std::shared_ptr<const std::pair<std::string, std::string>> templates = nullptr;
 };
 
 Phrase::Phrase(const char* singular, const char* pluralForm, std::uint64_t count,
@@ -75,6 +113,24 @@ Phrase::Phrase(const char* singular, const char* pluralForm, std::uint64_t count
     }
 }
 
+std::optional<Phrase> Phrase::restore(std::string singular, std::string key, std::uint64_t count,
+                                      std::vector<Argument> arguments) {
+    const auto isPrintable = [](const Argument& each) { return printable(each.text) == each.text; };
+    if (!isValidTemplate(key, arguments.size()) ||
+        (!singular.empty() && !isValidTemplate(singular, arguments.size())) ||
+        !std::all_of(arguments.begin(), arguments.end(), isPrintable)) {
+        return std::nullopt;
+    }
+    const auto owned = std::make_shared<const std::pair<std::string, std::string>>(
+        std::move(singular), std::move(key));
+    const char* pluralForm = owned->second.c_str();
+    Phrase result;
+    result.m_data = Ref<Data>::make(Data{owned->first.empty() ? pluralForm : owned->first.c_str(),
+                                         pluralForm, count, std::move(arguments), owned});
+    std::size_t bytes = 0;
+    return isWithinLimits(result, 1, bytes) ? std::optional(result) : std::nullopt;
+}
+
 Phrase::Phrase() noexcept = default;
 Phrase::Phrase(const Phrase&) noexcept = default;
 Phrase::Phrase(Phrase&&) noexcept = default;
@@ -89,6 +145,10 @@ const Phrase::Data& Phrase::data() const {
 
 const char* Phrase::key() const {
     return data().pluralForm;
+}
+
+const char* Phrase::singular() const {
+    return isPlural() ? data().singular : "";
 }
 
 const char* Phrase::englishTemplate() const {

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -21,6 +22,10 @@ namespace swimscope::base {
 
 /// Longer arguments are truncated, so that text from a peer cannot flood a message.
 constexpr std::size_t kMaxArgumentBytes = 4096;
+/// Limits of Phrase::restore(): levels of nesting, and bytes of templates and arguments when all
+/// placeholders are expanded. A list nests one level for each item.
+constexpr std::size_t kMaxRestoredPhraseDepth = 64;
+constexpr std::size_t kMaxRestoredPhraseBytes = std::size_t{256} * 1024;
 
 struct Argument;
 class ArgumentView;
@@ -73,11 +78,20 @@ public:
     Phrase& operator=(Phrase&&) noexcept;
     ~Phrase();
 
+    /// Recreates a stored phrase from untrusted values of singular(), key(), count() and
+    /// arguments(). An empty `singular` selects a phrase without plural forms. The phrase owns its
+    /// templates. Returns nothing if the placeholders do not match the arguments, a text is not
+    /// printable, or the phrase exceeds kMaxRestoredPhraseDepth or kMaxRestoredPhraseBytes.
+    static std::optional<Phrase> restore(std::string singular, std::string key, std::uint64_t count,
+                                         std::vector<Argument> arguments);
+
     bool empty() const { return !m_data; }
     std::string english() const;
 
     /// Returns the translation key: the plural template if there is one, otherwise the singular.
     const char* key() const;
+    /// Returns the English template for a count of 1, or "" unless isPlural().
+    const char* singular() const;
     /// Returns the English template that matches count().
     const char* englishTemplate() const;
     bool isPlural() const;

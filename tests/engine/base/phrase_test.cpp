@@ -95,5 +95,43 @@ TEST(Phrase, PartialListCountsRemainder) {
               "a, b and 98 more");
 }
 
+Argument textArgument(std::string text) {
+    return {std::move(text), false, {}};
+}
+
+TEST(Phrase, RestoredPhraseEqualsOriginal) {
+    for (const Phrase& original :
+         {counted(1, "{0} node", "{0} nodes"), counted(2, "{0} node", "{0} nodes"), phrase("up"),
+          phrase("{0} for {1}", std::string(), formatDuration(2s)), verbatim("a\x1b\t\xff ")}) {
+        const auto restored = Phrase::restore(original.singular(), original.key(), original.count(),
+                                              original.arguments());
+        ASSERT_TRUE(restored) << original.english();
+        EXPECT_EQ(*restored, original);
+        EXPECT_EQ(restored->isPlural(), original.isPlural());
+        EXPECT_EQ(restored->english(), original.english());
+    }
+}
+
+TEST(Phrase, RestoreRejectsInvalidTemplatesAndArguments) {
+    for (const char* text : {"none", "{1}", "{0} {1}", "{0", "{0} {", "{x}", "{0}\x1b[2J"}) {
+        EXPECT_FALSE(Phrase::restore("", text, 0, {textArgument("a")})) << text;
+        EXPECT_FALSE(Phrase::restore(text, "{0}", 0, {textArgument("a")})) << text;
+    }
+    EXPECT_FALSE(Phrase::restore("", "{0}", 0, {textArgument("\x1b[2J")}));
+}
+
+TEST(Phrase, RestoreLimitsDepthAndExpansion) {
+    const auto countLevels = [](const char* text) {
+        std::optional<Phrase> nested = phrase("leaf");
+        std::size_t levels = 0;
+        for (; nested && levels < 1000; ++levels) {
+            nested = Phrase::restore("", text, 0, {Argument{"", false, *nested}});
+        }
+        return levels;
+    };
+    EXPECT_EQ(countLevels("{0}"), kMaxRestoredPhraseDepth);
+    EXPECT_LT(countLevels("{0}{0}"), 20U);
+}
+
 }  // namespace
 }  // namespace swimscope::base
