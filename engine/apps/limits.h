@@ -23,6 +23,9 @@ inline constexpr std::size_t kMaxRebroadcastBytes = 65507;
 /// responses. A message of this size fits in one packet, even with a label and encryption.
 inline constexpr std::size_t kMaxSerfRebroadcastBytes = 1024;
 
+/// Maximum size of a payload that is decoded for display.
+inline constexpr std::size_t kMaxDecodedBytes = 1u << 20;
+
 inline constexpr std::size_t kMaxTags = 256;
 /// memberlist's limit for node metadata.
 inline constexpr std::size_t kMaxMetaBytes = 512;

@@ -1,0 +1,20 @@
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "engine/base/bytes.h"
+
+namespace swimscope::apps {
+
+/// Converts a msgpack map or array to compact JSON for display, keeping the order of the keys.
+/// Binary data and extension values become strings such as "0x7f000001", map keys become strings,
+/// and infinite numbers and NaN become null. The result is at most eight times as long as the
+/// input.
+///
+/// Returns nullopt if `bytes` is malformed, has trailing bytes, is longer than kMaxDecodedBytes, is
+/// nested deeper than wire::kMaxMsgpackDepth or has a container as a map key. A top-level scalar is
+/// rejected too, because almost any single byte is one. Callable from any thread.
+std::optional<std::string> msgpackToJson(base::BytesView bytes);
+
+}  // namespace swimscope::apps
