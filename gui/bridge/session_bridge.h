@@ -18,6 +18,7 @@
 #include "gui/models/connection/connection_settings.h"
 #include "gui/models/connection/outgoing_message.h"
 #include "gui/models/connectivity/connectivity_model.h"
+#include "gui/models/history/history_model.h"
 #include "gui/models/lab/lab_model.h"
 #include "gui/models/logs/console_model.h"
 #include "gui/models/logs/event_log_model.h"
@@ -52,6 +53,7 @@ public:
     MemberViewsModel& memberViews() { return m_memberViews; }
     FindingsModel& findings() { return m_findings; }
     ConnectivityModel& connectivity() { return m_connectivity; }
+    HistoryModel& history() { return m_history; }
     LabModel& lab() { return m_lab; }
     LabBridge& labBridge() { return m_labBridge; }
 
@@ -125,6 +127,7 @@ private:
     MemberViewsModel m_memberViews;
     FindingsModel m_findings;
     ConnectivityModel m_connectivity;
+    HistoryModel m_history;
     LabModel m_lab;
     LabBridge m_labBridge{m_lab};
     /// Declared after the models, so it is destroyed before them.

@@ -101,9 +101,10 @@ bool WindowLayout::shouldShowDetails() const {
 /// Shows the one-line summary of the selected node unless the page already shows that information.
 void WindowLayout::updateSelectionSummary() {
     const int view = m_widgets.pages->currentIndex();
+    const bool pageHasSummary =
+        view == SideBar::Nodes || view == SideBar::Events || view == SideBar::Messages;
     m_widgets.pages->selectionSummary().setDetailsOpen(
-        m_zoomBeforeProjector || m_widgets.detailsDock->isVisible() || view == SideBar::Lab ||
-        (view >= SideBar::MemberViews && view <= SideBar::Findings));
+        m_zoomBeforeProjector || m_widgets.detailsDock->isVisible() || !pageHasSummary);
 }
 
 void WindowLayout::fitToWidth() {

@@ -127,6 +127,7 @@ void WindowMenus::makeViewMenu() {
         const QByteArray key = "Ctrl+" + QByteArray::number(views.size() + 1);
         views << createAction(menu, name, text, key, iconName);
     };
+    addPage(QT_TR_NOOP("Overvie&w"), "overview");
     addPage(QT_TR_NOOP("&Nodes"), "nodes");
     addPage(QT_TR_NOOP("Member &views"), "member-views");
     addPage(QT_TR_NOOP("Connectivit&y"), "connectivity");

@@ -82,7 +82,7 @@ void WindowWidgets::makeCentralWidget(QMainWindow& window, SessionBridge& bridge
     welcome = new WelcomePage(centralStack);
     pages = new SessionPages(
         {bridge.nodes(), bridge.memberViews(), bridge.connectivity(), bridge.findings(),
-         bridge.events(), bridge.messages(), bridge.status(), bridge.lab()},
+         bridge.events(), bridge.messages(), bridge.status(), bridge.lab(), bridge.history()},
         centralStack);
     const auto makeLab = [this, &bridge] {
         lab = new LabPage(bridge.lab(), &pages->pageStack());

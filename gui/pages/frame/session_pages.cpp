@@ -25,6 +25,7 @@
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_page.h"
 #include "gui/pages/nodes/selection_summary.h"
+#include "gui/pages/overview/overview_page.h"
 #include "gui/pages/row_menu.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/matrix_view.h"
@@ -71,6 +72,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
     connect(polling, &PollingBanner::includeSkippedRequested, this,
             &SessionPages::includeSkippedRequested);
     m_selectionSummary = new SelectionSummary(models.nodes, this);
+    m_stack->addWidget(new OverviewPage(models.history, models.findings, m_stack));
     m_stack->addWidget(m_nodes);
     m_stack->addWidget(m_memberViews);
     m_stack->addWidget(m_connectivity);
@@ -100,6 +102,10 @@ QWidget* SessionPages::makeConsoleBar() {
     connect(m_consoleButton, &QPushButton::clicked, this, &SessionPages::consoleRequested);
     connect(m_consoleChevron, &QPushButton::clicked, this, &SessionPages::consoleRequested);
     return m_consoleBar;
+}
+
+OverviewPage& SessionPages::overview() {
+    return *static_cast<OverviewPage*>(m_stack->widget(SideBar::Overview));
 }
 
 void SessionPages::addPage(QWidget* view) {

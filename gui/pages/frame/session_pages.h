@@ -15,12 +15,14 @@ class EventsPage;
 class FailureBanner;
 class FindingsModel;
 class FindingsPage;
+class HistoryModel;
 class ConnectivityModel;
 class ConnectivityPage;
 class MessageLogModel;
 class MessagesPage;
 class NodesPage;
 class NodeTableModel;
+class OverviewPage;
 class RowMenu;
 class SelectionSummary;
 class SessionStatus;
@@ -36,6 +38,7 @@ struct PageModels {
     MessageLogModel& messages;
     const SessionStatus& status;
     const LabModel& lab;
+    HistoryModel& history;
 };
 
 /// Central area of the window during a session: the banners, the current page, the summary of the
@@ -46,6 +49,7 @@ class SessionPages final : public QWidget {
 public:
     explicit SessionPages(const PageModels& models, QWidget* parent = nullptr);
 
+    OverviewPage& overview();
     NodesPage& nodes() { return *m_nodes; }
     MemberViewsPage& memberViews() { return *m_memberViews; }
     ConnectivityPage& connectivity() { return *m_connectivity; }

@@ -119,7 +119,8 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
         title->setMinimumHeight(scaled(kSectionTitleHeight));
         title->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     }
-    m_items << new SideBarItem(QStringLiteral("sideBarNodes"), QStringLiteral("nodes"), this)
+    m_items << new SideBarItem(QStringLiteral("sideBarOverview"), QStringLiteral("overview"), this)
+            << new SideBarItem(QStringLiteral("sideBarNodes"), QStringLiteral("nodes"), this)
             << new SideBarItem(QStringLiteral("sideBarMemberViews"), QStringLiteral("member-views"),
                                this)
             << new SideBarItem(QStringLiteral("sideBarConnectivity"),
@@ -128,16 +129,17 @@ SideBar::SideBar(QWidget* parent) : QFrame(parent) {
             << new SideBarItem(QStringLiteral("sideBarEvents"), QStringLiteral("events"), this)
             << new SideBarItem(QStringLiteral("sideBarMessages"), QStringLiteral("messages"), this)
             << new SideBarItem(QStringLiteral("sideBarLab"), QStringLiteral("lab"), this);
-    makeColumnLayout(this,
-                     {m_clusterTitle, m_items[Nodes], m_items[MemberViews], m_items[Connectivity],
-                      m_items[Findings], Spacing{8}, m_activityTitle, m_items[Events],
-                      m_items[Messages], Spacing{8}, m_learnTitle, m_items[Lab], Stretch{}},
-                     {.margins = {0, 8, 0, 8}, .spacing = 1});
+    makeColumnLayout(
+        this,
+        {m_clusterTitle, m_items[Overview], m_items[Nodes], m_items[MemberViews],
+         m_items[Connectivity], m_items[Findings], Spacing{8}, m_activityTitle, m_items[Events],
+         m_items[Messages], Spacing{8}, m_learnTitle, m_items[Lab], Stretch{}},
+        {.margins = {0, 8, 0, 8}, .spacing = 1});
     connect(&Zoom::instance(), &Zoom::changed, this, [this] { setCompact(m_compact); });
     for (int i = 0; i < m_items.size(); ++i) {
         connect(m_items[i], &QAbstractButton::clicked, this, [this, i] { Q_EMIT viewSelected(i); });
     }
-    setView(Nodes);
+    setView(Overview);
     setCompact(false);
     setAvailablePages(/*hasLab=*/false, /*isPolling=*/true);
     onLanguageChange(*this, [this] { retranslate(); });
@@ -153,7 +155,8 @@ void SideBar::setAvailablePages(bool hasLab, bool isPolling) {
 }
 
 bool SideBar::isAvailable(int view) const {
-    return view == Lab ? m_hasLab : m_isPolling || (view != Connectivity && view != Findings);
+    const bool needsPolling = view == Overview || view == Connectivity || view == Findings;
+    return view == Lab ? m_hasLab : m_isPolling || !needsPolling;
 }
 
 void SideBar::setView(int view) {
@@ -166,7 +169,7 @@ int SideBar::view() const {
             return i;
         }
     }
-    return Nodes;
+    return Overview;
 }
 
 void SideBar::setBadge(int view, int count, std::optional<Glyph> mark) {
@@ -189,8 +192,8 @@ void SideBar::retranslate() {
     m_clusterTitle->setText(tr("Cluster"));
     m_activityTitle->setText(tr("Activity"));
     m_learnTitle->setText(tr("Learn"));
-    const QStringList names{tr("Nodes"),  tr("Member views"), tr("Connectivity"), tr("Findings"),
-                            tr("Events"), tr("Messages"),     tr("Lab")};
+    const QStringList names{tr("Overview"), tr("Nodes"),  tr("Member views"), tr("Connectivity"),
+                            tr("Findings"), tr("Events"), tr("Messages"),     tr("Lab")};
     for (int i = 0; i < m_items.size(); ++i) {
         m_items[i]->setText(names[i]);
         m_items[i]->setAccessibleName(names[i]);

@@ -42,14 +42,24 @@ class SideBar final : public QFrame {
     Q_OBJECT
 
 public:
-    enum View { Nodes, MemberViews, Connectivity, Findings, Events, Messages, Lab, ViewCount };
+    enum View {
+        Overview,
+        Nodes,
+        MemberViews,
+        Connectivity,
+        Findings,
+        Events,
+        Messages,
+        Lab,
+        ViewCount
+    };
 
     explicit SideBar(QWidget* parent = nullptr);
     void setView(int view);
     int view() const;
     void setBadge(int view, int count, std::optional<Glyph> mark = {});
-    /// Shows the Lab page if `hasLab` is set. Shows the Connectivity and Findings pages if
-    /// `isPolling` is set, because their data comes from polls.
+    /// Shows the Lab page if `hasLab` is set. Shows the Overview, Connectivity and Findings pages
+    /// if `isPolling` is set, because their data comes from polls.
     void setAvailablePages(bool hasLab, bool isPolling);
     bool isAvailable(int view) const;
     void setCompact(bool compact);

@@ -10,6 +10,7 @@
 #include <QTimer>
 
 #include "gui/models/connectivity/connectivity_model.h"
+#include "gui/models/history/history_model.h"
 #include "gui/models/lab/lab_model.h"
 #include "gui/models/logs/event_log_model.h"
 #include "gui/models/logs/message_log_model.h"
@@ -47,7 +48,9 @@ class RowMenuTest : public QObject {
         MessageLogModel messages;
         SessionStatus status;
         LabModel lab;
-        SessionPages pages{{nodes, memberViews, links, findings, events, messages, status, lab}};
+        HistoryModel history;
+        SessionPages pages{
+            {nodes, memberViews, links, findings, events, messages, status, lab, history}};
     };
     std::unique_ptr<Window> m_window;
     EventBuilder m_builder;
@@ -115,6 +118,7 @@ private Q_SLOTS:
         m_builder = EventBuilder();
         m_window->status.apply(m_builder.started("me").take());
         m_window->pages.resize(1100, 500);
+        m_window->pages.setCurrentIndex(SideBar::Nodes);
         m_window->pages.show();
         m_window->pages.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&m_window->pages));

@@ -77,14 +77,16 @@ private Q_SLOTS:
 
     void switchesViewsByKey() {
         QCOMPARE(m_fixture->startDemo(1), QString());
-        press(Qt::Key_2, Qt::ControlModifier);
+        press(Qt::Key_3, Qt::ControlModifier);
         QCOMPARE(view(), int(SideBar::MemberViews));
-        press(Qt::Key_5, Qt::ControlModifier);
-        QCOMPARE(view(), int(SideBar::Events));
         press(Qt::Key_6, Qt::ControlModifier);
+        QCOMPARE(view(), int(SideBar::Events));
+        press(Qt::Key_7, Qt::ControlModifier);
         QCOMPARE(view(), int(SideBar::Messages));
         QCOMPARE(m_fixture->find<SideBar>("sideBar").view(), int(SideBar::Messages));
         press(Qt::Key_1, Qt::ControlModifier);
+        QCOMPARE(view(), int(SideBar::Overview));
+        press(Qt::Key_2, Qt::ControlModifier);
         QCOMPARE(view(), int(SideBar::Nodes));
     }
 

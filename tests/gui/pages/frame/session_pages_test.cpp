@@ -4,6 +4,7 @@
 #include <QSignalSpy>
 
 #include "gui/models/connectivity/connectivity_model.h"
+#include "gui/models/history/history_model.h"
 #include "gui/models/lab/lab_model.h"
 #include "gui/models/logs/event_log_model.h"
 #include "gui/models/logs/message_log_model.h"
@@ -18,6 +19,7 @@
 #include "gui/pages/member_views/member_views_page.h"
 #include "gui/pages/messages/messages_page.h"
 #include "gui/pages/nodes/nodes_page.h"
+#include "gui/pages/overview/overview_page.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
 
@@ -35,12 +37,15 @@ class SessionPagesTest : public QObject {
     MessageLogModel m_messages;
     SessionStatus m_status;
     LabModel m_lab;
+    HistoryModel m_history;
 
 private Q_SLOTS:
     void showsSelectedPage() {
-        SessionPages pages(
-            {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status, m_lab});
+        SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages,
+                            m_status, m_lab, m_history});
         pages.show();
+        QVERIFY(pages.overview().isVisible());
+        pages.setCurrentIndex(SideBar::Nodes);
         QVERIFY(pages.nodes().isVisible());
         pages.setCurrentIndex(SideBar::Events);
         QVERIFY(pages.events().isVisible());
@@ -57,8 +62,8 @@ private Q_SLOTS:
     }
 
     void offersTheConsoleWhileItIsClosed() {
-        SessionPages pages(
-            {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status, m_lab});
+        SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages,
+                            m_status, m_lab, m_history});
         QSignalSpy requested(&pages, &SessionPages::consoleRequested);
         pages.findChild<QPushButton*>("openConsole")->click();
         QCOMPARE(requested.count(), 1);
@@ -70,8 +75,8 @@ private Q_SLOTS:
     }
 
     void hasAccessibleNames() {
-        SessionPages pages(
-            {m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages, m_status, m_lab});
+        SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages,
+                            m_status, m_lab, m_history});
         QCOMPARE(findUnnamedWidgets(pages).join('\n'), QString());
     }
 };
