@@ -1,6 +1,7 @@
 #include "engine/apps/user_state.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "engine/apps/consul/consul_event.h"
@@ -93,6 +94,44 @@ std::optional<RingState> readRings(base::BytesView bytes) {
     return state;
 }
 
+base::Bytes encodeAlertmanagerState(const AlertmanagerState& state) {
+    std::map<std::string, std::pair<base::Bytes, base::Bytes>> byOrganization;
+    for (const AlertmanagerSilence& silence : state.silences) {
+        appendRecord(silence, byOrganization[silence.organization].first);
+    }
+    for (const AlertmanagerNotification& notification : state.notifications) {
+        appendRecord(notification, byOrganization[notification.organization].second);
+    }
+    auto& [silences, notifications] = byOrganization[""];
+    std::vector<AlertmanagerPart> parts{{"sil", std::move(silences)},
+                                        {"nfl", std::move(notifications)}};
+    for (const std::string& organization : state.organizations) {
+        auto& data = byOrganization[organization];
+        parts.push_back({"silences:" + organization, std::move(data.first)});
+        parts.push_back({"notificationlog:" + organization, std::move(data.second)});
+    }
+    for (const UndecodedPart& part : state.undecoded) {
+        // This filler is an unterminated record length, so the part remains undecodable.
+        parts.push_back({part.name, base::Bytes(part.size, 0xff)});
+    }
+    return encodeParts(parts);
+}
+
+base::Bytes encodeRings(const RingState& state) {
+    base::Bytes out;
+    for (const RingState::Ring& ring : state.rings) {
+        appendDskitPair({ring.key, encodeRing(ring.instances), kRingCodec}, out);
+    }
+    for (const UndecodedPart& part : state.undecoded) {
+        appendDskitPair({part.name, base::Bytes(part.size), "unknown"}, out);
+    }
+    if (out.empty()) {
+        // A state is recognized only if it has a pair.
+        appendDskitPair({"ring", {}, kRingCodec, /*deleted=*/true}, out);
+    }
+    return out;
+}
+
 }  // namespace
 
 UserState decodeUserState(base::BytesView state, std::string_view protocol) {
@@ -114,6 +153,17 @@ UserState decodeUserState(base::BytesView state, std::string_view protocol) {
         }
     }
     return {};
+}
+
+base::Bytes encodeUserState(const UserState& state) {
+    if (const auto* serf = std::get_if<SerfPushPull>(&state)) {
+        return encode(*serf);
+    }
+    if (const auto* alertmanager = std::get_if<AlertmanagerState>(&state)) {
+        return encodeAlertmanagerState(*alertmanager);
+    }
+    const auto* rings = std::get_if<RingState>(&state);
+    return rings ? encodeRings(*rings) : base::Bytes();
 }
 
 std::string_view userStateName(const UserState& state) {

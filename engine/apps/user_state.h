@@ -51,6 +51,9 @@ using UserState = std::variant<std::monostate, SerfPushPull, AlertmanagerState, 
 /// Decodes a user state. `protocol` is "serf", "alertmanager", or "auto" or empty for detection.
 /// Any other value disables decoding.
 UserState decodeUserState(base::BytesView state, std::string_view protocol = "auto");
+/// Returns bytes for which decodeUserState() returns `state`, except for the order of records.
+/// Data that `state` only counts, such as ring tokens and undecoded parts, is replaced with filler.
+base::Bytes encodeUserState(const UserState& state);
 /// Returns "serf", "alertmanager", "dskit" or an empty string.
 std::string_view userStateName(const UserState& state);
 

@@ -314,7 +314,7 @@ EventDescription describeGossipContent(const poller::GossipReceived& event) {
             break;
     }
     return {.kind = phrase("message"),
-            .summary = formatSize(event.bytes.size()),
+            .summary = formatSize(event.bytes.size() + event.omitted),
             .payload = event.bytes};
 }
 

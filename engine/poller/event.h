@@ -111,7 +111,9 @@ struct GossipReceived {
     /// True on the first receipt of this exact message. `senderCount` is the number of distinct
     /// senders so far.
     bool isFirst = true;
-    std::size_t senderCount = 1;
+    std::uint32_t senderCount = 1;
+    /// Number of payload bytes that a recording has omitted from `bytes`.
+    std::uint32_t omitted = 0;
 };
 /// A raw gossip message as received, without its type byte.
 struct GossipMessage {

@@ -1,5 +1,15 @@
 find_package(SQLite3 3.36 REQUIRED)
 pkg_check_modules(SWIMSCOPE_ZSTD REQUIRED IMPORTED_TARGET libzstd)
 
+# The generated code is a separate library, which exempts it from the project's warning flags.
+find_package(Protobuf REQUIRED)
+add_library(swimscope_recording_protobuf STATIC proto/recording.proto)
+target_link_libraries(swimscope_recording_protobuf PUBLIC protobuf::libprotobuf-lite)
+target_include_directories(swimscope_recording_protobuf SYSTEM PUBLIC
+  ${CMAKE_CURRENT_BINARY_DIR} ${CMAKE_CURRENT_BINARY_DIR}/proto)
+protobuf_generate(TARGET swimscope_recording_protobuf LANGUAGE cpp
+  IMPORT_DIRS ${CMAKE_CURRENT_SOURCE_DIR})
+
 swimscope_add_layer(recording LINKS swimscope_events)
-target_link_libraries(swimscope_recording PRIVATE SQLite::SQLite3 PkgConfig::SWIMSCOPE_ZSTD)
+target_link_libraries(swimscope_recording PRIVATE SQLite::SQLite3 PkgConfig::SWIMSCOPE_ZSTD
+  swimscope_recording_protobuf)

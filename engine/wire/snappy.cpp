@@ -20,4 +20,11 @@ std::optional<base::Bytes> snappyDecompress(base::BytesView block, std::size_t m
     return out;
 }
 
+base::Bytes snappyCompress(base::BytesView bytes) {
+    const std::string_view input = base::asText(bytes);
+    std::string block;
+    snappy::Compress(input.data(), input.size(), &block);
+    return base::toBytes(block);
+}
+
 }  // namespace swimscope::wire

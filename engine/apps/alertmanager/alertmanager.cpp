@@ -22,6 +22,12 @@ std::optional<WallTime> toWallTime(bool present, const alertmanager::TimePb& tim
     return WallTime(std::chrono::duration_cast<WallTime::duration>(since));
 }
 
+void writeTime(WallTime time, alertmanager::TimePb& pb) {
+    const auto seconds = std::chrono::floor<std::chrono::seconds>(time);
+    pb.set_seconds(seconds.time_since_epoch().count());
+    pb.set_nanos(static_cast<std::int32_t>(std::chrono::nanoseconds(time - seconds).count()));
+}
+
 const char* matcherOperator(int kind) {
     constexpr const char* kRelations[] = {"=", "=~", "!=", "!~"};
     return kind >= 0 && kind < 4 ? kRelations[kind] : "?";
@@ -132,6 +138,59 @@ base::Result<std::vector<AlertmanagerSilence>> decodeSilences(base::BytesView da
 base::Result<std::vector<AlertmanagerNotification>> decodeNotifications(base::BytesView data,
                                                                         std::size_t limit) {
     return decodeRecords<alertmanager::MeshEntryPb>(data, limit, toNotification);
+}
+
+base::Bytes encodeParts(const std::vector<AlertmanagerPart>& parts) {
+    alertmanager::FullStatePb pb;
+    for (const AlertmanagerPart& part : parts) {
+        alertmanager::PartPb& to = *pb.add_parts();
+        to.set_key(part.key);
+        to.set_data(std::string(base::asText(part.data)));
+    }
+    return base::toBytes(pb.SerializeAsString());
+}
+
+void appendRecord(const AlertmanagerSilence& silence, base::Bytes& data) {
+    alertmanager::MeshSilencePb pb;
+    alertmanager::SilencePb& to = *pb.mutable_silence();
+    to.set_id(silence.id);
+    for (const AlertmanagerMatcher& matcher : silence.matchers) {
+        alertmanager::MatcherPb& added = *to.add_matchers();
+        added.set_name(matcher.name);
+        added.set_pattern(matcher.pattern);
+        while (added.kind() < 4 && matcher.relation != matcherOperator(added.kind())) {
+            added.set_kind(added.kind() + 1);
+        }
+    }
+    if (silence.startsAt) {
+        writeTime(*silence.startsAt, *to.mutable_starts_at());
+    }
+    if (silence.endsAt) {
+        writeTime(*silence.endsAt, *to.mutable_ends_at());
+    }
+    if (silence.expiresAt) {
+        writeTime(*silence.expiresAt, *pb.mutable_expires_at());
+    }
+    to.set_created_by(silence.createdBy);
+    to.set_comment(silence.comment);
+    appendDelimited(pb, data);
+}
+
+void appendRecord(const AlertmanagerNotification& notification, base::Bytes& data) {
+    alertmanager::MeshEntryPb pb;
+    alertmanager::NotificationPb& to = *pb.mutable_entry();
+    to.set_group_key(notification.groupKey);
+    to.mutable_receiver()->set_group_name(notification.receiver);
+    to.mutable_receiver()->set_integration(notification.integration);
+    if (notification.timestamp) {
+        writeTime(*notification.timestamp, *to.mutable_timestamp());
+    }
+    if (notification.expiresAt) {
+        writeTime(*notification.expiresAt, *pb.mutable_expires_at());
+    }
+    to.mutable_firing()->Resize(static_cast<int>(notification.firing), 0);
+    to.mutable_resolved_alerts()->Resize(static_cast<int>(notification.resolved), 0);
+    appendDelimited(pb, data);
 }
 
 }  // namespace swimscope::apps

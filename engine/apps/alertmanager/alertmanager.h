@@ -78,4 +78,10 @@ base::Result<std::vector<AlertmanagerSilence>> decodeSilences(
 base::Result<std::vector<AlertmanagerNotification>> decodeNotifications(
     base::BytesView data, std::size_t limit = kMaxAlertmanagerRecords);
 
+/// Encodes parts as a push/pull user state.
+base::Bytes encodeParts(const std::vector<AlertmanagerPart>& parts);
+/// Append a record to a part's data. The alerts of a notification are written as zeros.
+void appendRecord(const AlertmanagerSilence& silence, base::Bytes& data);
+void appendRecord(const AlertmanagerNotification& notification, base::Bytes& data);
+
 }  // namespace swimscope::apps

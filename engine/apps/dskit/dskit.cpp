@@ -12,6 +12,11 @@ namespace swimscope::apps {
 
 namespace {
 
+/// Protobuf tag of an entry in the ring's instance map.
+constexpr std::uint8_t kRingEntryTag = 0x0a;
+constexpr std::array<const char*, 5> kRingStates = {"ACTIVE", "LEAVING", "PENDING", "JOINING",
+                                                    "LEFT"};
+
 /// Decodes the first pair in `state` and advances `state` past it.
 std::optional<DskitPair> takePair(base::BytesView& state) {
     constexpr std::size_t kLength = 4;
@@ -35,10 +40,8 @@ std::uint32_t clampTimestamp(std::int64_t seconds) {
 }
 
 std::string stateName(int state) {
-    constexpr std::array<const char*, 5> kStates = {"ACTIVE", "LEAVING", "PENDING", "JOINING",
-                                                    "LEFT"};
-    return state >= 0 && state < static_cast<int>(kStates.size())
-               ? kStates[static_cast<std::size_t>(state)]
+    return state >= 0 && state < static_cast<int>(kRingStates.size())
+               ? kRingStates[static_cast<std::size_t>(state)]
                : "?";
 }
 
@@ -59,14 +62,13 @@ std::vector<DskitPair> decodeDskitState(base::BytesView bytes) {
 /// Parses the ring's map one entry at a time to limit memory use. If the whole message were parsed
 /// at once, each empty two-byte entry would occupy about 100 bytes.
 std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t limit) {
-    constexpr std::uint8_t kEntry = 0x0a;
     const auto inflated = wire::snappyDecompress(value, kMaxProtobuf);
     if (!inflated) {
         return std::nullopt;
     }
     std::vector<RingInstance> instances;
     for (base::BytesView rest = *inflated; !rest.empty() && instances.size() < limit;) {
-        const bool isEntry = rest.front() == kEntry;
+        const bool isEntry = rest.front() == kRingEntryTag;
         rest = rest.subspan(1);
         const auto length = base::takeVarint(rest);
         dskit::EntryPb pb;
@@ -81,6 +83,40 @@ std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::
                              clampTimestamp(from.registered_timestamp())});
     }
     return instances;
+}
+
+void appendDskitPair(const DskitPair& pair, base::Bytes& state) {
+    dskit::PairPb pb;
+    pb.set_key(pair.key);
+    pb.set_value(std::string(base::asText(pair.value)));
+    pb.set_codec(pair.codec);
+    pb.set_deleted(pair.deleted);
+    const std::string bytes = pb.SerializeAsString();
+    for (const int shift : {24, 16, 8, 0}) {
+        state.push_back(static_cast<std::uint8_t>(bytes.size() >> shift));
+    }
+    state.insert(state.end(), bytes.begin(), bytes.end());
+}
+
+base::Bytes encodeRing(const std::vector<RingInstance>& instances) {
+    base::Bytes ring;
+    for (const RingInstance& instance : instances) {
+        dskit::EntryPb pb;
+        pb.set_id(instance.id);
+        dskit::InstancePb& to = *pb.mutable_instance();
+        to.set_address(instance.address);
+        to.set_state(
+            static_cast<int>(std::find(kRingStates.begin(), kRingStates.end(), instance.state) -
+                             kRingStates.begin()));
+        to.set_zone(instance.zone);
+        to.set_read_only(instance.readOnly);
+        to.set_timestamp(instance.heartbeat);
+        to.mutable_tokens()->Resize(static_cast<int>(instance.tokenCount), 0);
+        to.set_registered_timestamp(instance.registered);
+        ring.push_back(kRingEntryTag);
+        appendDelimited(pb, ring);
+    }
+    return wire::snappyCompress(ring);
 }
 
 }  // namespace swimscope::apps

@@ -49,4 +49,9 @@ std::vector<DskitPair> decodeDskitState(base::BytesView bytes);
 /// Decodes the first `limit` instances of a ring. Returns nullopt if the value is malformed.
 std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t limit);
 
+/// Appends a pair to a push/pull user state.
+void appendDskitPair(const DskitPair& pair, base::Bytes& state);
+/// Encodes the value of a ring. The tokens are written as zeros.
+base::Bytes encodeRing(const std::vector<RingInstance>& instances);
+
 }  // namespace swimscope::apps

@@ -21,6 +21,11 @@ constexpr double kGravityRho = 150;
 constexpr double kZero = 1e-6;
 constexpr std::size_t kLatencySamples = 3;
 constexpr base::Duration kMaxRtt = std::chrono::seconds(10);
+constexpr double kErrorSteps = 20;
+constexpr double kStepsPerSecond = 4000;
+constexpr double kMaxSteps = 1e14;
+/// Number of quantized values that precede the vector.
+constexpr std::size_t kScalarCount = 3;
 
 bool isFinite(const Coordinate& coordinate) {
     return std::isfinite(coordinate.error) && std::isfinite(coordinate.adjustment) &&
@@ -50,6 +55,34 @@ base::Duration distance(const Coordinate& a, const Coordinate& b) {
     const double adjusted = raw + a.adjustment + b.adjustment;
     const double seconds = std::clamp(adjusted > 0 ? adjusted : raw, 0.0, kMaxSeconds);
     return base::Duration(static_cast<std::int64_t>(seconds * 1e9));
+}
+
+std::vector<std::int64_t> quantizeCoordinate(const Coordinate& coordinate) {
+    std::vector<std::int64_t> steps;
+    const auto add = [&steps](double value) {
+        steps.push_back(std::llround(std::clamp(value, -kMaxSteps, kMaxSteps)));
+    };
+    add(coordinate.error * kErrorSteps);
+    add(coordinate.adjustment * kStepsPerSecond);
+    add(coordinate.height * kStepsPerSecond);
+    for (const double value : coordinate.vec) {
+        add(value * kStepsPerSecond);
+    }
+    return steps;
+}
+
+std::optional<Coordinate> restoreCoordinate(std::span<const std::int64_t> steps) {
+    const std::vector<double> values(steps.begin(), steps.end());
+    if (values.size() < kScalarCount || values.size() > kScalarCount + kDimensions ||
+        std::ranges::any_of(values, [](double value) { return std::abs(value) > kMaxSteps; })) {
+        return std::nullopt;
+    }
+    Coordinate coordinate{
+        {}, values[0] / kErrorSteps, values[1] / kStepsPerSecond, values[2] / kStepsPerSecond};
+    for (std::size_t i = kScalarCount; i < values.size(); ++i) {
+        coordinate.vec.push_back(values[i] / kStepsPerSecond);
+    }
+    return coordinate;
 }
 
 base::Bytes encodeAckPayload(const Coordinate& coordinate) {

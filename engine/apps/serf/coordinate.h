@@ -1,7 +1,10 @@
 #pragma once
 
+#include <cstdint>
 #include <deque>
 #include <map>
+#include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -22,6 +25,12 @@ struct Coordinate {
 
 /// Returns the estimated round-trip time between two coordinates, truncated to nanoseconds.
 base::Duration distance(const Coordinate& a, const Coordinate& b);
+
+/// Returns the error in steps of 0.05, followed by the adjustment, the height and the vector in
+/// steps of 0.25 ms. The analyzer uses this precision, so a recording does not need to store more.
+std::vector<std::int64_t> quantizeCoordinate(const Coordinate& coordinate);
+/// Reverses quantizeCoordinate(). Returns nullopt for numbers that it cannot have returned.
+std::optional<Coordinate> restoreCoordinate(std::span<const std::int64_t> steps);
 
 /// Encodes the payload of a Serf ack: the ping protocol version followed by the coordinate.
 base::Bytes encodeAckPayload(const Coordinate& coordinate);

@@ -56,7 +56,7 @@ bool readLeaders(Unpacker& reader, SerfStateSummary& state) {
         return reader.readArray([&] {
             std::string_view name;
             const auto readPayload = [&] {
-                if (name != "consul:new-leader") {
+                if (name != kConsulLeaderEvent) {
                     return reader.skip();
                 }
                 return reader.takeNil() || reader.read(state.leaders.emplace_back().second);

@@ -10,6 +10,9 @@
 
 namespace swimscope::apps {
 
+/// Name of the user event with which a Consul server announces that it has become the leader.
+inline constexpr std::string_view kConsulLeaderEvent = "consul:new-leader";
+
 /// Encodes a Serf push/pull user state, including its type byte.
 base::Bytes encode(const SerfPushPull& state);
 /// Decodes a Serf push/pull user state, including its type byte. Memory use is bounded by the input

@@ -68,7 +68,8 @@ void LinkTracker::handlePing(const poller::PingCompleted& ping) {
         return;
     }
     if (const auto coordinate = apps::decodeAckPayload(ping.payload)) {
-        m_coordinates[ping.node] = *coordinate;
+        // A recording stores quantized coordinates, and a replay must give the same findings.
+        m_coordinates[ping.node] = *apps::restoreCoordinate(apps::quantizeCoordinate(*coordinate));
     }
 }
 

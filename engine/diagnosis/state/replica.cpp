@@ -35,7 +35,10 @@ void Replica::update(const poller::MemberView& view, const apps::AlertmanagerSta
         const auto known = previous.find(id);
         const bool isSame = known != previous.end() && known->second.hasSameContent(record);
         record.since = isSame ? known->second.since : view.receivedAt;
-        if (records.size() < kMaxStateRecords) {
+        // Several notifications can have the same description, and their order is random.
+        const auto duplicate = records.find(id);
+        if (duplicate != records.end() ? record.expiresAt > duplicate->second.expiresAt
+                                       : records.size() < kMaxStateRecords) {
             records.insert_or_assign(id, std::move(record));
         }
     };

@@ -69,7 +69,7 @@ void GossipDeduplicator::record(GossipReceived& gossip) {
         senders.push_back(sender);
     }
     gossip.isFirst = isNew;
-    gossip.senderCount = senders.size();
+    gossip.senderCount = static_cast<std::uint32_t>(senders.size());
     if (m_order.size() > kMaxGossip) {
         m_known.erase(m_order.front());
         m_order.pop_front();

@@ -1,0 +1,321 @@
+#include "engine/recording/codec/enum_mapping.h"
+
+namespace swimscope::recording::codec {
+
+std::optional<pb::NodeState> toWire(wire::NodeState value) {
+    switch (value) {
+        case wire::NodeState::Alive:
+            return pb::NODE_STATE_ALIVE;
+        case wire::NodeState::Suspect:
+            return pb::NODE_STATE_SUSPECT;
+        case wire::NodeState::Dead:
+            return pb::NODE_STATE_DEAD;
+        case wire::NodeState::Left:
+            return pb::NODE_STATE_LEFT;
+        case wire::NodeState::Unknown:
+            return pb::NODE_STATE_UNKNOWN;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::Failure> toWire(io::Failure value) {
+    switch (value) {
+        case io::Failure::Refused:
+            return pb::FAILURE_REFUSED;
+        case io::Failure::Unreachable:
+            return pb::FAILURE_UNREACHABLE;
+        case io::Failure::NoNetwork:
+            return pb::FAILURE_NO_NETWORK;
+        case io::Failure::Forbidden:
+            return pb::FAILURE_FORBIDDEN;
+        case io::Failure::TimedOut:
+            return pb::FAILURE_TIMED_OUT;
+        case io::Failure::Reset:
+            return pb::FAILURE_RESET;
+        case io::Failure::AddressUnavailable:
+            return pb::FAILURE_ADDRESS_UNAVAILABLE;
+        case io::Failure::Other:
+            return pb::FAILURE_OTHER;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::FetchError> toWire(poller::FetchError value) {
+    switch (value) {
+        case poller::FetchError::Refused:
+            return pb::FETCH_ERROR_REFUSED;
+        case poller::FetchError::Unreachable:
+            return pb::FETCH_ERROR_UNREACHABLE;
+        case poller::FetchError::NoNetwork:
+            return pb::FETCH_ERROR_NO_NETWORK;
+        case poller::FetchError::Forbidden:
+            return pb::FETCH_ERROR_FORBIDDEN;
+        case poller::FetchError::AddressUnavailable:
+            return pb::FETCH_ERROR_ADDRESS_UNAVAILABLE;
+        case poller::FetchError::TimedOut:
+            return pb::FETCH_ERROR_TIMED_OUT;
+        case poller::FetchError::Unresponsive:
+            return pb::FETCH_ERROR_UNRESPONSIVE;
+        case poller::FetchError::Closed:
+            return pb::FETCH_ERROR_CLOSED;
+        case poller::FetchError::Truncated:
+            return pb::FETCH_ERROR_TRUNCATED;
+        case poller::FetchError::KeyMismatch:
+            return pb::FETCH_ERROR_KEY_MISMATCH;
+        case poller::FetchError::InvalidResponse:
+            return pb::FETCH_ERROR_INVALID_RESPONSE;
+        case poller::FetchError::Skipped:
+            return pb::FETCH_ERROR_SKIPPED;
+        case poller::FetchError::Other:
+            return pb::FETCH_ERROR_OTHER;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::PollScope> toWire(poller::PollScope value) {
+    switch (value) {
+        case poller::PollScope::Full:
+            return pb::POLL_SCOPE_FULL;
+        case poller::PollScope::Wide:
+            return pb::POLL_SCOPE_WIDE;
+        case poller::PollScope::Narrow:
+            return pb::POLL_SCOPE_NARROW;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::GossipKind> toWire(poller::GossipKind value) {
+    switch (value) {
+        case poller::GossipKind::Alive:
+            return pb::GOSSIP_KIND_ALIVE;
+        case poller::GossipKind::Suspect:
+            return pb::GOSSIP_KIND_SUSPECT;
+        case poller::GossipKind::Dead:
+            return pb::GOSSIP_KIND_DEAD;
+        case poller::GossipKind::User:
+            return pb::GOSSIP_KIND_USER;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::LinkVerdict> toWire(poller::LinkProbed::Verdict value) {
+    switch (value) {
+        case poller::LinkProbed::Verdict::Reachable:
+            return pb::LINK_VERDICT_REACHABLE;
+        case poller::LinkProbed::Verdict::Unreachable:
+            return pb::LINK_VERDICT_UNREACHABLE;
+        case poller::LinkProbed::Verdict::HelperUnresponsive:
+            return pb::LINK_VERDICT_HELPER_UNRESPONSIVE;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::PaddingResult> toWire(poller::PaddedPingsCompleted::Result value) {
+    switch (value) {
+        case poller::PaddedPingsCompleted::Result::NoLimit:
+            return pb::PADDING_RESULT_NO_LIMIT;
+        case poller::PaddedPingsCompleted::Result::Limited:
+            return pb::PADDING_RESULT_LIMITED;
+        case poller::PaddedPingsCompleted::Result::Inconclusive:
+            return pb::PADDING_RESULT_INCONCLUSIVE;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::CheckScope> toWire(poller::CheckScope value) {
+    switch (value) {
+        case poller::CheckScope::Protocol:
+            return pb::CHECK_SCOPE_PROTOCOL;
+        case poller::CheckScope::Connection:
+            return pb::CHECK_SCOPE_CONNECTION;
+        case poller::CheckScope::Node:
+            return pb::CHECK_SCOPE_NODE;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::CheckKind> toWire(poller::CheckKind value) {
+    switch (value) {
+        case poller::CheckKind::AsConfigured:
+            return pb::CHECK_KIND_AS_CONFIGURED;
+        case poller::CheckKind::OtherKey:
+            return pb::CHECK_KIND_OTHER_KEY;
+        case poller::CheckKind::Unlabeled:
+            return pb::CHECK_KIND_UNLABELED;
+        case poller::CheckKind::PartialLabel:
+            return pb::CHECK_KIND_PARTIAL_LABEL;
+        case poller::CheckKind::Dskit:
+            return pb::CHECK_KIND_DSKIT;
+        case poller::CheckKind::DskitUnlabeled:
+            return pb::CHECK_KIND_DSKIT_UNLABELED;
+        case poller::CheckKind::DskitPartialLabel:
+            return pb::CHECK_KIND_DSKIT_PARTIAL_LABEL;
+        case poller::CheckKind::TlsHello:
+            return pb::CHECK_KIND_TLS_HELLO;
+        case poller::CheckKind::Ping:
+            return pb::CHECK_KIND_PING;
+        case poller::CheckKind::NamedPing:
+            return pb::CHECK_KIND_NAMED_PING;
+        case poller::CheckKind::AdvertisedPing:
+            return pb::CHECK_KIND_ADVERTISED_PING;
+        case poller::CheckKind::PeerPing:
+            return pb::CHECK_KIND_PEER_PING;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::CheckReply> toWire(poller::CheckReply value) {
+    switch (value) {
+        case poller::CheckReply::NotConnected:
+            return pb::CHECK_REPLY_NOT_CONNECTED;
+        case poller::CheckReply::Unresponsive:
+            return pb::CHECK_REPLY_UNRESPONSIVE;
+        case poller::CheckReply::Closed:
+            return pb::CHECK_REPLY_CLOSED;
+        case poller::CheckReply::LabelRead:
+            return pb::CHECK_REPLY_LABEL_READ;
+        case poller::CheckReply::MemberList:
+            return pb::CHECK_REPLY_MEMBER_LIST;
+        case poller::CheckReply::Ack:
+            return pb::CHECK_REPLY_ACK;
+        case poller::CheckReply::Err:
+            return pb::CHECK_REPLY_ERR;
+        case poller::CheckReply::KeyRefused:
+            return pb::CHECK_REPLY_KEY_REFUSED;
+        case poller::CheckReply::Encrypted:
+            return pb::CHECK_REPLY_ENCRYPTED;
+        case poller::CheckReply::WrongKey:
+            return pb::CHECK_REPLY_WRONG_KEY;
+        case poller::CheckReply::Plaintext:
+            return pb::CHECK_REPLY_PLAINTEXT;
+        case poller::CheckReply::Http:
+            return pb::CHECK_REPLY_HTTP;
+        case poller::CheckReply::Http2:
+            return pb::CHECK_REPLY_HTTP2;
+        case poller::CheckReply::Tls:
+            return pb::CHECK_REPLY_TLS;
+        case poller::CheckReply::Text:
+            return pb::CHECK_REPLY_TEXT;
+        case poller::CheckReply::Garbage:
+            return pb::CHECK_REPLY_GARBAGE;
+        case poller::CheckReply::Truncated:
+            return pb::CHECK_REPLY_TRUNCATED;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::ProbeKind> toWire(swim::ProbeKind value) {
+    switch (value) {
+        case swim::ProbeKind::Direct:
+            return pb::PROBE_KIND_DIRECT;
+        case swim::ProbeKind::Indirect:
+            return pb::PROBE_KIND_INDIRECT;
+        case swim::ProbeKind::Stream:
+            return pb::PROBE_KIND_STREAM;
+        case swim::ProbeKind::Application:
+            return pb::PROBE_KIND_APPLICATION;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::Transport> toWire(swim::MessageTransport value) {
+    switch (value) {
+        case swim::MessageTransport::Packet:
+            return pb::TRANSPORT_PACKET;
+        case swim::MessageTransport::Stream:
+            return pb::TRANSPORT_STREAM;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::Verdict> toWire(diagnosis::Verdict value) {
+    switch (value) {
+        case diagnosis::Verdict::Unknown:
+            return pb::VERDICT_UNKNOWN;
+        case diagnosis::Verdict::Alive:
+            return pb::VERDICT_ALIVE;
+        case diagnosis::Verdict::Suspect:
+            return pb::VERDICT_SUSPECT;
+        case diagnosis::Verdict::Dead:
+            return pb::VERDICT_DEAD;
+        case diagnosis::Verdict::Left:
+            return pb::VERDICT_LEFT;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::Severity> toWire(diagnosis::Severity value) {
+    switch (value) {
+        case diagnosis::Severity::Info:
+            return pb::SEVERITY_INFO;
+        case diagnosis::Severity::Warning:
+            return pb::SEVERITY_WARNING;
+        case diagnosis::Severity::Critical:
+            return pb::SEVERITY_CRITICAL;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::InboundStatus> toWire(diagnosis::InboundStatus value) {
+    switch (value) {
+        case diagnosis::InboundStatus::NotRequested:
+            return pb::INBOUND_STATUS_NOT_REQUESTED;
+        case diagnosis::InboundStatus::NotMeasured:
+            return pb::INBOUND_STATUS_NOT_MEASURED;
+        case diagnosis::InboundStatus::Open:
+            return pb::INBOUND_STATUS_OPEN;
+        case diagnosis::InboundStatus::Closed:
+            return pb::INBOUND_STATUS_CLOSED;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::NoticeSeverity> toWire(events::SessionNotice::Severity value) {
+    switch (value) {
+        case events::SessionNotice::Severity::Info:
+            return pb::NOTICE_SEVERITY_INFO;
+        case events::SessionNotice::Severity::Warning:
+            return pb::NOTICE_SEVERITY_WARNING;
+        case events::SessionNotice::Severity::Error:
+            return pb::NOTICE_SEVERITY_ERROR;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::AccessMode> toWire(events::AccessMode value) {
+    switch (value) {
+        case events::AccessMode::ObserveTcp:
+            return pb::ACCESS_MODE_OBSERVE_TCP;
+        case events::AccessMode::Observe:
+            return pb::ACCESS_MODE_OBSERVE;
+        case events::AccessMode::Join:
+            return pb::ACCESS_MODE_JOIN;
+    }
+    return std::nullopt;
+}
+
+std::optional<pb::ConnectionKind> toWire(events::ConnectionState::Kind value) {
+    switch (value) {
+        case events::ConnectionState::Kind::Observing:
+            return pb::CONNECTION_KIND_OBSERVING;
+        case events::ConnectionState::Kind::Connecting:
+            return pb::CONNECTION_KIND_CONNECTING;
+        case events::ConnectionState::Kind::Joining:
+            return pb::CONNECTION_KIND_JOINING;
+        case events::ConnectionState::Kind::Joined:
+            return pb::CONNECTION_KIND_JOINED;
+        case events::ConnectionState::Kind::Refused:
+            return pb::CONNECTION_KIND_REFUSED;
+        case events::ConnectionState::Kind::Alone:
+            return pb::CONNECTION_KIND_ALONE;
+        case events::ConnectionState::Kind::Offline:
+            return pb::CONNECTION_KIND_OFFLINE;
+        case events::ConnectionState::Kind::Leaving:
+            return pb::CONNECTION_KIND_LEAVING;
+        case events::ConnectionState::Kind::Left:
+            return pb::CONNECTION_KIND_LEFT;
+    }
+    return std::nullopt;
+}
+
+}  // namespace swimscope::recording::codec

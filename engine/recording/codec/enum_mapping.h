@@ -1,0 +1,49 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <type_traits>
+
+#include "engine/events/event_record.h"
+#include "engine/recording/codec/mapper.h"
+
+namespace swimscope::recording::codec {
+
+/// Return the permanent number of an enumerator, or nullopt for a value that is not an enumerator.
+/// The functions have no default case, so a new enumerator is a compile error.
+std::optional<pb::NodeState> toWire(wire::NodeState value);
+std::optional<pb::Failure> toWire(io::Failure value);
+std::optional<pb::FetchError> toWire(poller::FetchError value);
+std::optional<pb::PollScope> toWire(poller::PollScope value);
+std::optional<pb::GossipKind> toWire(poller::GossipKind value);
+std::optional<pb::LinkVerdict> toWire(poller::LinkProbed::Verdict value);
+std::optional<pb::PaddingResult> toWire(poller::PaddedPingsCompleted::Result value);
+std::optional<pb::CheckScope> toWire(poller::CheckScope value);
+std::optional<pb::CheckKind> toWire(poller::CheckKind value);
+std::optional<pb::CheckReply> toWire(poller::CheckReply value);
+std::optional<pb::ProbeKind> toWire(swim::ProbeKind value);
+std::optional<pb::Transport> toWire(swim::MessageTransport value);
+std::optional<pb::Verdict> toWire(diagnosis::Verdict value);
+std::optional<pb::Severity> toWire(diagnosis::Severity value);
+std::optional<pb::InboundStatus> toWire(diagnosis::InboundStatus value);
+std::optional<pb::NoticeSeverity> toWire(events::SessionNotice::Severity value);
+std::optional<pb::AccessMode> toWire(events::AccessMode value);
+std::optional<pb::ConnectionKind> toWire(events::ConnectionState::Kind value);
+
+template <typename Wire, typename Enum>
+requires std::is_enum_v<Wire> Wire convert(Mapper& mapper, Wire stored, Enum& value) {
+    static_assert(sizeof(Enum) == 1);
+    if (mapper.isEncoding()) {
+        return toWire(value).value_or(Wire{});
+    }
+    for (unsigned number = 0; number <= UINT8_MAX; ++number) {
+        if (toWire(static_cast<Enum>(number)) == stored) {
+            value = static_cast<Enum>(number);
+            return stored;
+        }
+    }
+    mapper.require(false);
+    return Wire{};
+}
+
+}  // namespace swimscope::recording::codec

@@ -1,0 +1,275 @@
+#include <algorithm>
+
+#include "engine/recording/codec/mapping.h"
+
+namespace swimscope::recording::codec {
+
+namespace {
+
+/// Replaces each word that has the form of a Base64-encoded key of 16, 24 or 32 bytes.
+std::string maskKeys(std::string text) {
+    constexpr std::string_view kDigits =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    for (std::size_t from = text.find_first_of(kDigits); from != std::string::npos;) {
+        const std::size_t end = std::min(text.find_first_not_of(kDigits, from), text.size());
+        const std::size_t length = end - from;
+        if (length == 32 || ((length == 22 || length == 43) && text[end] == '=')) {
+            text.replace(from, length, length, '*');
+        }
+        from = text.find_first_of(kDigits, end);
+    }
+    return text;
+}
+
+base::Phrase maskKeys(const base::Phrase& phrase) {
+    std::vector<base::Argument> arguments = phrase.arguments();
+    for (base::Argument& argument : arguments) {
+        argument.text = maskKeys(argument.text);
+        argument.nested = maskKeys(argument.nested);
+    }
+    return arguments == phrase.arguments()
+               ? phrase
+               : base::Phrase::restore(phrase.singular(), phrase.key(), phrase.count(), arguments)
+                     .value_or(base::Phrase());
+}
+
+void map(Mapper& mapper, pb::PayloadLimits& pb, swim::PayloadLimits& value) {
+    PB_FIELD(best_effort, bestEffort);
+    PB_FIELD(datagram, datagram);
+    PB_FIELD(broadcast, broadcast);
+    PB_FIELD(reliable, reliable);
+}
+
+void map(Mapper& mapper, pb::PayloadLimitsByKind& pb, events::PayloadLimitsByKind& value) {
+    PB_MESSAGE(raw, raw);
+    PB_MESSAGE(envelope, envelope);
+}
+
+void map(Mapper& mapper, pb::SessionStarted& pb, events::SessionStarted& value) {
+    PB_FIELD(name, name);
+    PB_FIELD(address, address);
+    PB_FIELD(app, app);
+    PB_FIELD(label, label);
+    PB_FIELD(encrypted, encrypted);
+    PB_MESSAGE(payload_limits, payloadLimits);
+}
+
+void map(Mapper& mapper, pb::SessionNotice& pb, events::SessionNotice& value) {
+    PB_FIELD(severity, severity);
+    PB_FIELD(text, text);
+    PB_FIELD(persistent, persistent);
+}
+
+void map(Mapper& mapper, pb::SessionEnded& pb, events::SessionEnded& value) {
+    PB_FIELD(reason, reason);
+}
+
+void map(Mapper& mapper, pb::ConnectionState& pb, events::ConnectionState& value) {
+    PB_FIELD(mode, mode);
+    PB_FIELD(kind, kind);
+    PB_FIELD(since, since);
+    PB_FIELD(listed_by, listedBy);
+    PB_FIELD(observer_count, observerCount);
+    PB_FIELD(measured_nodes, measuredNodes);
+    PB_FIELD(text, text);
+    PB_FIELD(is_tcp_fallback, isTcpFallback);
+}
+
+void map(Mapper& mapper, pb::PollingState& pb, events::PollingState& value) {
+    PB_FIELD(is_paused, isPaused);
+    PB_FIELD(interval, interval);
+    PB_FIELD(rate_limit, rateLimit);
+}
+
+void map(Mapper& mapper, pb::PollerMetrics& pb, events::PollerMetrics& value) {
+    PB_DELTA(fetches, fetches);
+    PB_DELTA(failed, failed);
+    PB_DELTA(pings, pings);
+    PB_DELTA(indirect_probes, indirectProbes);
+    PB_DELTA(gossip, gossip);
+    PB_DELTA(datagrams_sent, datagramsSent);
+    PB_DELTA(bytes_sent, bytesSent);
+    PB_DELTA(bytes_received, bytesReceived);
+    PB_DELTA(rejected, rejected);
+    PB_DELTA(total_bytes_sent, totalBytesSent);
+    PB_DELTA(total_bytes_received, totalBytesReceived);
+}
+
+void map(Mapper& mapper, pb::NodeCounters& pb, swim::Counters& value) {
+    PB_FIELD(rejected, rejected);
+    PB_FIELD(health, health);
+}
+
+void map(Mapper& mapper, pb::NodeMetrics& pb, events::NodeMetrics& value) {
+    PB_FIELD(dropped, dropped);
+    PB_FIELD(encrypted, encrypted);
+    PB_MESSAGE(payload_limits, payloadLimits);
+    value.counters.modify([&](auto& counters) { map(mapper, *pb.mutable_counters(), counters); });
+}
+
+void map(Mapper& mapper, pb::EndpointDiagnosis& pb, diagnosis::EndpointDiagnosis& value) {
+    PB_OPTIONAL(cause, cause);
+    PB_REPEATED_MESSAGE(candidates, candidates);
+    PB_FIELD(responds, responds);
+    PB_FIELD(address, address);
+    PB_FIELD(node, node);
+    PB_FIELD(text, text);
+    PB_REPEATED(evidence, evidence);
+    PB_FIELD(bytes, bytes);
+    PB_FIELD(advice, advice);
+    PB_FIELD(inbound, inbound);
+    PB_FIELD(join_advice, joinAdvice);
+    PB_OPTIONAL(key, key);
+}
+
+void map(Mapper& mapper, pb::EndpointDiagnosed& pb, events::EndpointDiagnosed& value) {
+    PB_FIELD(id, id);
+    value.finding.modify([&](auto& finding) { map(mapper, *pb.mutable_finding(), finding); });
+}
+
+void map(Mapper& mapper, pb::AppMessage& pb, apps::AppMessage& value) {
+    value.omitted += mapper.redact(value.bytes);
+    PB_FIELD(from, from);
+    PB_FIELD(via, via);
+    PB_FIELD(enveloped, hasEnvelope);
+    PB_FIELD(id, id);
+    PB_FIELD(sender, sender);
+    PB_OPTIONAL(sent_at, sentAt);
+    PB_FIELD(content_type, contentType);
+    PB_FIELD(bytes, bytes);
+    PB_FIELD(kind, kind);
+    PB_FIELD(omitted, omitted);
+}
+
+void map(Mapper& mapper, pb::ConsulEventFields& pb, apps::ConsulEventFields& value) {
+    PB_FIELD(id, id);
+    PB_FIELD(node_filter, nodeFilter);
+    PB_FIELD(service_filter, serviceFilter);
+    PB_FIELD(tag_filter, tagFilter);
+}
+
+void map(Mapper& mapper, pb::UserEvent& pb, apps::UserEvent& value) {
+    value.omitted += mapper.redact(value.payload);
+    PB_FIELD(name, name);
+    PB_FIELD(payload, payload);
+    PB_FIELD(lamport, lamport);
+    PB_FIELD(coalesce, coalesce);
+    PB_FIELD(omitted, omitted);
+    PB_FIELD(historical, historical);
+    if (pb.has_consul() || value.consul) {
+        auto consul = copyOrDefault(value.consul);
+        map(mapper, *pb.mutable_consul(), *consul);
+        value.consul = std::move(consul);
+    }
+}
+
+void map(Mapper& mapper, pb::QueryReceived& pb, apps::QueryReceived& value) {
+    // The summary quotes the payload.
+    value.summary = mapper.omitsPayloads() ? "" : maskKeys(value.summary);
+    PB_FIELD(name, name);
+    PB_FIELD(from, from);
+    PB_FIELD(summary, summary);
+    PB_OPTIONAL(conflicts_with, conflictsWith);
+}
+
+void map(Mapper& mapper, pb::StatusChanged& pb, apps::StatusChanged& value) {
+    PB_FIELD(node, node);
+    PB_FIELD(status, status);
+}
+
+void map(Mapper& mapper, pb::BroadcastCoverage& pb, swim::BroadcastCoverage& value) {
+    PB_FIELD(sent_to, sentTo);
+    PB_FIELD(peers, peers);
+}
+
+void map(Mapper& mapper, pb::CommandResult& pb, swim::CommandResult& value) {
+    // The result of a mistyped key command can quote its arguments.
+    value.text = maskKeys(value.text.phrase());
+    PB_FIELD(id, id);
+    PB_FIELD(final, final);
+    PB_FIELD(ok, ok);
+    PB_FIELD(text, text);
+    PB_OPTIONAL(elapsed, elapsed);
+    PB_OPTIONAL_MESSAGE(coverage, coverage);
+}
+
+void map(Mapper& mapper, pb::NodeLeft& pb, swim::NodeLeft& value) {
+    PB_MESSAGE(member, member);
+}
+
+void map(Mapper& mapper, pb::NodeUpdated& pb, swim::NodeUpdated& value) {
+    PB_MESSAGE(member, member);
+    PB_FIELD(before, before);
+}
+
+void map(Mapper& mapper, pb::NodeNameConflict& pb, swim::NodeNameConflict& value) {
+    PB_MESSAGE(existing, existing);
+    PB_FIELD(other, other);
+}
+
+void map(Mapper& mapper, pb::NodeReaped& pb, swim::NodeReaped& value) {
+    PB_FIELD(name, name);
+    PB_FIELD(address, address);
+}
+
+void map(Mapper& mapper, pb::SelfRefuted& pb, swim::SelfRefuted& value) {
+    PB_FIELD(incarnation, incarnation);
+    PB_FIELD(suspected_by, suspectedBy);
+}
+
+void map(Mapper& mapper, pb::UdpBlocked& pb, swim::UdpBlocked& value) {
+    PB_FIELD(node, node);
+}
+
+void map(Mapper& mapper, pb::HealthChanged& pb, swim::HealthChanged& value) {
+    PB_FIELD(score, score);
+}
+
+void map(Mapper& mapper, pb::PushPullDone& pb, swim::PushPullDone& value) {
+    PB_FIELD(peer, peer);
+    PB_FIELD(initiated, initiated);
+    PB_FIELD(join, join);
+    PB_FIELD(nodes, nodes);
+    PB_FIELD(user_state_bytes, userStateBytes);
+}
+
+void map(Mapper& mapper, pb::PeerInputRejected& pb, swim::PeerInputRejected& value) {
+    PB_FIELD(from, from);
+    PB_FIELD(reason, reason);
+}
+
+void map(Mapper& mapper, pb::InputRejected& pb, poller::InputRejected& value) {
+    PB_FIELD(from, from);
+    PB_FIELD(reason, reason);
+}
+
+}  // namespace
+
+bool map(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value) {
+    PB_ALTERNATIVE(session_started, events::SessionStarted);
+    PB_ALTERNATIVE(session_notice, events::SessionNotice);
+    PB_ALTERNATIVE(session_ended, events::SessionEnded);
+    PB_ALTERNATIVE(connection_state, events::ConnectionState);
+    PB_ALTERNATIVE(polling_state, events::PollingState);
+    PB_ALTERNATIVE(poller_metrics, events::PollerMetrics);
+    PB_ALTERNATIVE(node_metrics, events::NodeMetrics);
+    PB_ALTERNATIVE(endpoint_diagnosed, events::EndpointDiagnosed);
+    PB_ALTERNATIVE(app_message, apps::AppMessage);
+    PB_ALTERNATIVE(user_event, apps::UserEvent);
+    PB_ALTERNATIVE(query_received, apps::QueryReceived);
+    PB_ALTERNATIVE(status_changed, apps::StatusChanged);
+    PB_ALTERNATIVE(command_result, swim::CommandResult);
+    PB_ALTERNATIVE(node_left, swim::NodeLeft);
+    PB_ALTERNATIVE(node_updated, swim::NodeUpdated);
+    PB_ALTERNATIVE(node_name_conflict, swim::NodeNameConflict);
+    PB_ALTERNATIVE(node_reaped, swim::NodeReaped);
+    PB_ALTERNATIVE(self_refuted, swim::SelfRefuted);
+    PB_ALTERNATIVE(udp_blocked, swim::UdpBlocked);
+    PB_ALTERNATIVE(health_changed, swim::HealthChanged);
+    PB_ALTERNATIVE(push_pull_done, swim::PushPullDone);
+    PB_ALTERNATIVE(peer_input_rejected, swim::PeerInputRejected);
+    PB_ALTERNATIVE(input_rejected, poller::InputRejected);
+    return false;
+}
+
+}  // namespace swimscope::recording::codec

@@ -1,0 +1,39 @@
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+
+#include "engine/base/time.h"
+
+/// Limits of the segment format. docs/recording.md lists them.
+namespace swimscope::recording::codec {
+
+inline constexpr std::uint32_t kFormatVersion = 1;
+
+/// Maximum size of one protobuf message. Text and bytes are definitions and do not count.
+inline constexpr std::size_t kMaxMessageBytes = std::size_t{4} << 20;
+/// Memory use of the definitions at which the encoder discards them and writes a new header.
+inline constexpr std::size_t kTableResetBytes = std::size_t{64} << 20;
+/// Maximum memory use of the definitions.
+inline constexpr std::size_t kMaxTableBytes = std::size_t{320} << 20;
+/// Maximum number of bytes to which one entry, and all entries of a segment, may expand.
+inline constexpr std::uint64_t kMaxEntryExpansion = std::uint64_t{256} << 20;
+inline constexpr std::uint64_t kMaxSegmentExpansion = std::uint64_t{8} << 30;
+/// Number of earlier lists of each kind that a list can use as its base.
+inline constexpr std::size_t kRecentLists = 8;
+/// Maximum number of recorded reports of rejected input per minute. The metrics count all of them.
+inline constexpr std::size_t kMaxRejectionsPerMinute = 20;
+
+using SystemTime = std::chrono::system_clock::time_point;
+
+/// Ranges of stored times, chosen so that sums and differences cannot overflow. The encoder clamps
+/// times to them. A duration is at most 417 days, an instant is within 36 years of its epoch, and a
+/// wall time is between the years 1933 and 2116.
+inline constexpr base::Duration kMaxDuration{std::int64_t{1} << 55};
+inline constexpr base::Instant kMaxInstant{base::Duration(std::int64_t{1} << 60)};
+inline constexpr base::Instant kMinInstant{-kMaxInstant.time_since_epoch()};
+inline constexpr SystemTime kMinSystemTime{kMinInstant.time_since_epoch()};
+inline constexpr SystemTime kMaxSystemTime{4 * kMaxInstant.time_since_epoch()};
+
+}  // namespace swimscope::recording::codec

@@ -1,0 +1,146 @@
+#include "engine/recording/codec/mapper.h"
+
+#include <algorithm>
+
+#include "engine/apps/message_kind.h"
+
+namespace swimscope::recording::codec {
+
+namespace {
+
+/// Protobuf's wire type for bytes and messages, in the low bits of a tag.
+constexpr std::uint64_t kLengthDelimited = 2;
+constexpr int kWireTypeBits = 3;
+/// Estimated memory use of a definition in addition to its content.
+constexpr std::size_t kDefinitionOverhead = 96;
+
+void appendRecord(int number, std::string_view content, base::Bytes& out) {
+    out.push_back(static_cast<std::uint8_t>(number << kWireTypeBits | kLengthDelimited));
+    std::size_t length = content.size();
+    for (; length >= 0x80; length >>= 7) {
+        out.push_back(static_cast<std::uint8_t>(length | 0x80));
+    }
+    out.push_back(static_cast<std::uint8_t>(length));
+    out.insert(out.end(), content.begin(), content.end());
+}
+
+std::optional<Record> takeRecord(base::BytesView& bytes) {
+    const auto tag = base::takeVarint(bytes);
+    const auto length = tag ? base::takeVarint(bytes) : std::nullopt;
+    if (!length || *length > bytes.size() || *tag > UINT32_MAX ||
+        *tag % (1 << kWireTypeBits) != kLengthDelimited) {
+        return std::nullopt;
+    }
+    const Record record{static_cast<int>(*tag >> kWireTypeBits),
+                        base::asText(bytes.first(*length))};
+    bytes = bytes.subspan(*length);
+    return record;
+}
+
+}  // namespace
+
+bool Mapper::charge(std::uint64_t count, std::size_t size) {
+    if (isDecoding() && require(count <= kMaxEntryExpansion)) {
+        m_expansion += count * size;
+        require(m_expansion - m_entryStart <= kMaxEntryExpansion &&
+                m_expansion <= kMaxSegmentExpansion);
+    }
+    return m_isValid;
+}
+
+std::size_t Mapper::redact(base::Bytes& payload) const {
+    return omitsPayloads() || apps::containsKeys(payload) ? std::exchange(payload, {}).size() : 0;
+}
+
+Reference Mapper::define(std::string_view content) {
+    if (content.empty()) {
+        return 0;
+    }
+    if (const auto known = m_tables.references.find(content); known != m_tables.references.end()) {
+        return known->second;
+    }
+    addDefinition(content);
+    const auto reference = static_cast<Reference>(m_tables.definitions.size());
+    if (m_isValid) {
+        m_tables.references.emplace(m_tables.definitions.back(), reference);
+    }
+    return reference;
+}
+
+std::string_view Mapper::resolve(Reference reference) {
+    if (reference == 0 || !require(reference <= m_tables.definitions.size())) {
+        return {};
+    }
+    const std::string_view content = m_tables.definitions[reference - 1];
+    return charge(content.size()) ? content : std::string_view();
+}
+
+void Mapper::write(int number, const google::protobuf::MessageLite& message, base::Bytes& out) {
+    if (!require(message.ByteSizeLong() <= kMaxMessageBytes)) {
+        reset();
+        return;
+    }
+    if (!std::exchange(m_hasHeader, true)) {
+        pb::Header header;
+        header.set_version(kFormatVersion);
+        appendRecord(pb::Segment::kHeaderFieldNumber, header.SerializeAsString(), out);
+    }
+    for (; m_writtenCount < m_tables.definitions.size(); ++m_writtenCount) {
+        appendRecord(pb::Segment::kDefinitionFieldNumber, m_tables.definitions[m_writtenCount],
+                     out);
+    }
+    appendRecord(number, message.SerializeAsString(), out);
+    if (m_tables.definitionBytes > kTableResetBytes) {
+        reset();
+    }
+}
+
+std::optional<Record> Mapper::read(base::BytesView& bytes) {
+    m_entryStart = m_expansion;
+    while (m_isValid && !bytes.empty()) {
+        const std::optional<Record> record = takeRecord(bytes);
+        if (!require(record &&
+                     (m_hasHeader || record->number == pb::Segment::kHeaderFieldNumber))) {
+            break;
+        }
+        if (record->number == pb::Segment::kHeaderFieldNumber) {
+            reset();
+            pb::Header header;
+            m_isNewerVersion = parse(header, record->content) && header.version() > kFormatVersion;
+            m_hasHeader = require(header.version() == kFormatVersion);
+        } else if (record->number == pb::Segment::kDefinitionFieldNumber) {
+            addDefinition(record->content);
+        } else {
+            return record;
+        }
+    }
+    return std::nullopt;
+}
+
+bool Mapper::parse(google::protobuf::MessageLite& message, std::string_view content) {
+    return require(m_isValid && content.size() <= kMaxMessageBytes &&
+                   message.ParseFromArray(content.data(), static_cast<int>(content.size())));
+}
+
+base::Error Mapper::error() const {
+    return {
+        m_isNewerVersion
+            ? base::phrase("Cannot read the recording: it requires a newer version of Swimscope")
+            : base::phrase("Cannot read the recording: the data is damaged")};
+}
+
+void Mapper::addDefinition(std::string_view content) {
+    m_tables.definitionBytes += content.size() + kDefinitionOverhead;
+    if (require(m_tables.definitionBytes <= kMaxTableBytes)) {
+        m_tables.definitions.emplace_back(content);
+    }
+}
+
+void Mapper::reset() {
+    m_tables = {};
+    m_isValid = true;
+    m_hasHeader = false;
+    m_writtenCount = 0;
+}
+
+}  // namespace swimscope::recording::codec

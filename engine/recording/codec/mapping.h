@@ -1,0 +1,83 @@
+#pragma once
+
+#include <concepts>
+#include <memory>
+
+#include "engine/recording/codec/enum_mapping.h"
+#include "engine/recording/codec/mapper.h"
+#include "engine/recording/entry.h"
+
+/// Mappings between the engine's types and recording.proto. Each one serves both directions; see
+/// Mapper. The encoder passes an empty message and a copy of the value, which a mapping may modify.
+/// The decoder passes a parsed message and a default value.
+namespace swimscope::recording::codec {
+
+/// Convert a scalar field. The encoder returns the number that represents `value`. The decoder
+/// validates `stored`, assigns `value` and returns `stored`.
+template <std::unsigned_integral Wire, std::unsigned_integral Number>
+Wire convert(Mapper& mapper, Wire stored, Number& value) {
+    static_assert(sizeof(Number) <= sizeof(Wire));
+    if (mapper.isDecoding()) {
+        value = static_cast<Number>(stored);
+        mapper.require(value == stored);
+    }
+    return value;
+}
+double convert(Mapper& mapper, double stored, double& value);
+std::int64_t convert(Mapper& mapper, std::int64_t stored, base::Duration& value);
+std::int64_t convert(Mapper& mapper, std::int64_t stored, base::Instant& value);
+std::int64_t convert(Mapper& mapper, std::int64_t stored, SystemTime& value);
+Reference convert(Mapper& mapper, Reference stored, std::string& value);
+Reference convert(Mapper& mapper, Reference stored, base::Bytes& value);
+Reference convert(Mapper& mapper, Reference stored, base::Endpoint& value);
+Reference convert(Mapper& mapper, Reference stored, base::IpAddress& value);
+/// Decoded identities are never null, and equal references yield the same object.
+Reference convert(Mapper& mapper, Reference stored, wire::IdentityRef& value);
+Reference convert(Mapper& mapper, Reference stored, base::Phrase& value);
+Reference convert(Mapper& mapper, Reference stored, base::LocalizedText& value);
+Reference convert(Mapper& mapper, Reference stored, diagnosis::CauseCode& value);
+
+/// Convert a field that is stored as the difference from its previous value.
+std::int64_t convertDelta(Mapper& mapper, FieldId field, std::int64_t stored, std::uint64_t& value);
+std::int64_t convertDelta(Mapper& mapper, FieldId field, std::int64_t stored, base::Instant& value);
+
+void map(Mapper& mapper, pb::Candidate& pb, diagnosis::Candidate& value);
+void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value);
+void map(Mapper& mapper, pb::Member& pb, swim::Member& value);
+void map(Mapper& mapper, pb::SavedMember& pb, diagnosis::SavedMember& value);
+void map(Mapper& mapper, pb::List& pb, poller::ViewRows& value);
+/// Maps a push/pull user state. The decoded bytes are equivalent to the original, not identical.
+void map(Mapper& mapper, pb::UserState& pb, base::Bytes& value);
+/// Return false if the type of the alternative is unknown or not on the allow-list.
+bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value);
+bool map(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value);
+
+/// Returns a modifiable copy of a shared value, or a default value if `shared` is null.
+template <typename Value>
+std::shared_ptr<Value> copyOrDefault(const std::shared_ptr<const Value>& shared) {
+    return shared ? std::make_shared<Value>(*shared) : std::make_shared<Value>();
+}
+
+}  // namespace swimscope::recording::codec
+
+// These macros map the field `field` of the message `pb` to `value.member`, using `mapper`. They
+// are macros because the generated code has separately named accessors for each field.
+#define PB_FIELD(field, member) pb.set_##field(convert(mapper, pb.field(), value.member))
+#define PB_DELTA(field, member) \
+    pb.set_##field(convertDelta(mapper, {typeid(pb), #field}, pb.field(), value.member))
+#define PB_MESSAGE(field, member) map(mapper, *pb.mutable_##field(), value.member)
+#define PB_OPTIONAL(field, member) \
+    (mapper.isPresent(pb.has_##field(), value.member) ? PB_FIELD(field, member.value()) : void())
+#define PB_OPTIONAL_MESSAGE(field, member) \
+    (mapper.isPresent(pb.has_##field(), value.member) ? PB_MESSAGE(field, member.value()) : void())
+#define PB_REPEATED(field, member)                      \
+    mapper.mapEach(*pb.mutable_##field(), value.member, \
+                   [&](auto& stored, auto& each) { stored = convert(mapper, stored, each); })
+#define PB_REPEATED_MESSAGE(field, member)              \
+    mapper.mapEach(*pb.mutable_##field(), value.member, \
+                   [&](auto& stored, auto& each) { map(mapper, stored, each); })
+/// Maps one field of a oneof to one alternative of the variant `value`, and returns true if it is
+/// the active alternative.
+#define PB_ALTERNATIVE(field, Type)                                  \
+    if (auto* active = mapper.select<Type>(pb.has_##field(), value)) \
+    return map(mapper, *pb.mutable_##field(), *active), true

@@ -1,0 +1,186 @@
+#include "engine/recording/codec/segment_codec.h"
+
+#include <algorithm>
+
+#include "engine/recording/codec/mapping.h"
+
+namespace swimscope::recording {
+
+namespace codec {
+
+namespace {
+
+void mapKeyframe(Mapper& mapper, pb::Keyframe& pb, Keyframe& value) {
+    PB_FIELD(analyzer_state, analyzerState);
+    PB_REPEATED_MESSAGE(members, members);
+    const auto mapRecord = [&mapper](pb::EventRecord& stored, events::EventRecord& record) {
+        stored.set_observer(convert(mapper, stored.observer(), record.observer));
+        stored.set_instant(convert(mapper, stored.instant(), record.instant));
+        stored.set_wall_time(convert(mapper, stored.wall_time(), record.wallTime));
+        return map(mapper, *stored.mutable_event(), record.event);
+    };
+    if (mapper.isEncoding()) {
+        for (events::EventRecord& record : value.context) {
+            if (!mapRecord(*pb.add_context(), record)) {
+                pb.mutable_context()->RemoveLast();
+            }
+        }
+        return;
+    }
+    for (pb::EventRecord& stored : *pb.mutable_context()) {
+        events::EventRecord record;
+        if (mapper.charge(sizeof(record)) && mapRecord(stored, record)) {
+            value.context.push_back(std::move(record));
+        }
+    }
+}
+
+/// Returns false if the type of the entry is unknown or not on the allow-list.
+bool mapContent(Mapper& mapper, pb::Entry& pb, decltype(Entry::content)& value) {
+    if (auto* input = mapper.select<diagnosis::Input>(pb.has_input(), value)) {
+        return map(mapper, *pb.mutable_input(), *input);
+    }
+    if (auto* event = mapper.select<events::SessionEvent>(pb.has_event(), value)) {
+        return map(mapper, *pb.mutable_event(), *event);
+    }
+    if (auto* keyframe = mapper.select<Keyframe>(pb.has_keyframe(), value)) {
+        mapKeyframe(mapper, *pb.mutable_keyframe(), *keyframe);
+        return true;
+    }
+    if (mapper.select<Evaluation>(pb.has_evaluation(), value)) {
+        pb.mutable_evaluation();
+        return true;
+    }
+    return false;
+}
+
+SystemTime computeWallTime(const Mapper::Tables& tables) {
+    return std::chrono::floor<std::chrono::milliseconds>(
+        SystemTime(tables.now.time_since_epoch() + tables.wallOffset));
+}
+
+/// Maps the times of an entry and makes them the reference for its content.
+void mapTimes(Mapper& mapper, pb::Entry& pb, Entry& value) {
+    Mapper::Tables& tables = mapper.tables();
+    value.at = std::clamp(value.at, kMinInstant, kMaxInstant);
+    PB_FIELD(time, at);
+    tables.now = value.at;
+    // The offset changes only if the previous offset gives a different millisecond.
+    const SystemTime wallTime = std::clamp(value.wallTime, kMinSystemTime, kMaxSystemTime);
+    if (mapper.isEncoding() &&
+        computeWallTime(tables) != std::chrono::floor<std::chrono::milliseconds>(wallTime)) {
+        pb.set_wall_offset(
+            (wallTime.time_since_epoch() - tables.now.time_since_epoch() - tables.wallOffset)
+                .count());
+    }
+    const base::Duration change(pb.wall_offset());
+    const base::Duration predicted = tables.now.time_since_epoch() + tables.wallOffset;
+    if (mapper.require(change >= kMinSystemTime.time_since_epoch() - predicted &&
+                       change <= kMaxSystemTime.time_since_epoch() - predicted)) {
+        tables.wallOffset += change;
+        value.wallTime = computeWallTime(tables);
+    }
+}
+
+template <typename Event, typename Group>
+const Event* findEvent(const Entry& entry) {
+    return std::get_if<Event>(
+        std::get_if<Group>(std::get_if<events::SessionEvent>(&entry.content)));
+}
+
+bool isRejection(const Entry& entry) {
+    return findEvent<swim::PeerInputRejected, swim::Event>(entry) ||
+           findEvent<poller::InputRejected, poller::PollerEvent>(entry);
+}
+
+/// Returns true for an entry that has an allowed type but no lasting value.
+bool isRoutine(const Entry& entry) {
+    if (const auto* pushPull = findEvent<swim::PushPullDone, swim::Event>(entry)) {
+        return !pushPull->join;
+    }
+    const auto* fetch =
+        std::get_if<poller::FetchSucceeded>(std::get_if<diagnosis::Input>(&entry.content));
+    return fetch && !fetch->view;
+}
+
+}  // namespace
+
+}  // namespace codec
+
+struct SegmentEncoder::Impl {
+    codec::Mapper mapper;
+    /// Start of the current minute of the rate limit, and the number of rejections in it.
+    base::Instant rejectionsSince{};
+    std::size_t rejectionCount = 0;
+
+    bool admitRejection(base::Instant now) {
+        if (rejectionCount == 0 || now >= rejectionsSince + std::chrono::minutes(1)) {
+            rejectionsSince = now;
+            rejectionCount = 0;
+        }
+        return ++rejectionCount <= codec::kMaxRejectionsPerMinute;
+    }
+};
+
+SegmentEncoder::SegmentEncoder(bool includePayloads)
+    : m_impl(std::make_unique<Impl>(
+          Impl{codec::Mapper(includePayloads ? codec::Mapper::Mode::Encode
+                                             : codec::Mapper::Mode::EncodeWithoutPayloads)})) {}
+
+SegmentEncoder::~SegmentEncoder() = default;
+
+void SegmentEncoder::encode(const Entry& entry, base::Bytes& out) {
+    if (codec::isRoutine(entry) ||
+        (codec::isRejection(entry) && !m_impl->admitRejection(entry.at))) {
+        return;
+    }
+    codec::Mapper& mapper = m_impl->mapper;
+    codec::Mapper::Tables& tables = mapper.tables();
+    const std::pair previousTimes(tables.now, tables.wallOffset);
+    Entry copy = entry;
+    pb::Entry message;
+    codec::mapTimes(mapper, message, copy);
+    if (codec::mapContent(mapper, message, copy.content)) {
+        mapper.write(pb::Segment::kEntryFieldNumber, message, out);
+    } else {
+        std::tie(tables.now, tables.wallOffset) = previousTimes;
+    }
+}
+
+struct SegmentDecoder::Impl {
+    codec::Mapper mapper{codec::Mapper::Mode::Decode};
+    /// Time of the last input or evaluation.
+    base::Instant analyzerTime = codec::kMinInstant;
+};
+
+SegmentDecoder::SegmentDecoder() : m_impl(std::make_unique<Impl>()) {}
+
+SegmentDecoder::~SegmentDecoder() = default;
+
+base::Result<std::optional<Entry>> SegmentDecoder::decode(base::BytesView& bytes) {
+    codec::Mapper& mapper = m_impl->mapper;
+    while (const std::optional<codec::Record> record = mapper.read(bytes)) {
+        pb::Entry message;
+        if (record->number != pb::Segment::kEntryFieldNumber ||
+            !mapper.parse(message, record->content)) {
+            continue;
+        }
+        Entry entry;
+        codec::mapTimes(mapper, message, entry);
+        if (!codec::mapContent(mapper, message, entry.content)) {
+            continue;
+        }
+        if (message.has_input() || message.has_evaluation()) {
+            mapper.require(entry.at >= std::exchange(m_impl->analyzerTime, entry.at));
+        }
+        if (mapper.isValid()) {
+            return std::optional(std::move(entry));
+        }
+    }
+    if (!mapper.isValid()) {
+        return mapper.error();
+    }
+    return std::optional<Entry>();
+}
+
+}  // namespace swimscope::recording

@@ -1,0 +1,197 @@
+#include <algorithm>
+
+#include "engine/apps/message_kind.h"
+#include "engine/apps/serf/serf_state_codec.h"
+#include "engine/apps/user_state.h"
+#include "engine/recording/codec/list_mapping.h"
+#include "engine/recording/codec/mapping.h"
+
+namespace swimscope::recording::codec {
+
+namespace {
+
+/// Exceeds the 80 bytes that diagnosis::Replica quotes, so that its truncation does not change.
+constexpr std::size_t kStoredCommentBytes = 96;
+/// Bound in nanoseconds of the times that Alertmanager's decoder returns.
+constexpr std::int64_t kMaxPeerTime = 9'100'000'000'000'000'000;
+
+/// Maps an optional time from Alertmanager's state. A silence can end after kMaxSystemTime.
+#define PB_PEER_TIME(field, member)                       \
+    if (mapper.isPresent(pb.has_##field(), value.member)) \
+    pb.set_##field(convertPeerTime(mapper, pb.field(), *value.member))
+
+std::int64_t convertPeerTime(Mapper& mapper, std::int64_t stored, SystemTime& value) {
+    if (mapper.isDecoding() && mapper.require(stored >= -kMaxPeerTime && stored <= kMaxPeerTime)) {
+        value = SystemTime(base::Duration(stored));
+    }
+    return base::Duration(value.time_since_epoch()).count();
+}
+
+void map(Mapper& mapper, pb::SerfEvent& pb, apps::SerfSlotEvent& value) {
+    PB_FIELD(name, name);
+    if (value.name != apps::kConsulLeaderEvent || apps::containsKeys(value.payload)) {
+        pb.set_omitted(pb.omitted() + mapper.redact(value.payload));
+    }
+    PB_FIELD(payload, payload);
+    if (mapper.isDecoding() && pb.omitted() > 0 && mapper.charge(pb.omitted())) {
+        value.payload.assign(pb.omitted(), 0);
+    }
+}
+
+void map(Mapper& mapper, pb::SerfEventSlot& pb, apps::SerfEventSlot& value) {
+    PB_FIELD(ltime, ltime);
+    PB_REPEATED_MESSAGE(events, events);
+}
+
+void map(Mapper& mapper, pb::UndecodedPart& pb, apps::UndecodedPart& value) {
+    PB_FIELD(name, name);
+    PB_FIELD(size, size);
+    mapper.charge(value.size);
+}
+
+void map(Mapper& mapper, pb::Matcher& pb, apps::AlertmanagerMatcher& value) {
+    PB_FIELD(name, name);
+    PB_FIELD(relation, relation);
+    PB_FIELD(pattern, pattern);
+}
+
+void map(Mapper& mapper, pb::Silence& pb, apps::AlertmanagerSilence& value) {
+    if (mapper.omitsPayloads()) {
+        value.createdBy.clear();
+        // Findings quote the start of the comment.
+        value.comment.resize(std::min(value.comment.size(), kStoredCommentBytes));
+    }
+    PB_FIELD(id, id);
+    PB_REPEATED_MESSAGE(matchers, matchers);
+    PB_PEER_TIME(starts_at, startsAt);
+    PB_PEER_TIME(ends_at, endsAt);
+    PB_PEER_TIME(expires_at, expiresAt);
+    PB_FIELD(created_by, createdBy);
+    PB_FIELD(comment, comment);
+    PB_FIELD(organization, organization);
+}
+
+void map(Mapper& mapper, pb::Notification& pb, apps::AlertmanagerNotification& value) {
+    PB_FIELD(group_key, groupKey);
+    PB_FIELD(receiver, receiver);
+    PB_FIELD(integration, integration);
+    PB_PEER_TIME(timestamp, timestamp);
+    PB_PEER_TIME(expires_at, expiresAt);
+    PB_FIELD(firing, firing);
+    PB_FIELD(resolved, resolved);
+    PB_FIELD(organization, organization);
+    mapper.charge(value.firing, sizeof(std::uint64_t));
+    mapper.charge(value.resolved, sizeof(std::uint64_t));
+}
+
+void map(Mapper& mapper, pb::RingInstance& pb, apps::RingInstance& value) {
+    PB_FIELD(id, id);
+    PB_FIELD(address, address);
+    PB_FIELD(state, state);
+    PB_FIELD(zone, zone);
+    PB_FIELD(read_only, readOnly);
+    PB_FIELD(token_count, tokenCount);
+    PB_FIELD(registered, registered);
+    mapper.charge(value.tokenCount, sizeof(std::uint32_t));
+}
+
+/// Maps records whose order has no meaning. Each record is stored once as a definition.
+template <typename Pb, typename Record>
+void mapRecords(Mapper& mapper, pb::List& pb, ListKind kind, std::vector<Record>& records) {
+    mapList(mapper, pb, kind, records, [&](ListItem& item, Record& record) {
+        item.key = mapper.mapDefinition<Pb>(item.key, record, map);
+    });
+}
+
+void map(Mapper& mapper, pb::SerfState& pb, apps::SerfPushPull& value) {
+    PB_DELTA(ltime, ltime);
+    PB_DELTA(event_ltime, eventLTime);
+    PB_DELTA(query_ltime, queryLTime);
+
+    std::vector<std::pair<std::string, std::uint64_t>> times(value.statusLTimes.begin(),
+                                                             value.statusLTimes.end());
+    mapList(mapper, *pb.mutable_status_ltimes(), ListKind::StatusTimes, times,
+            [&](ListItem& item, auto& entry) {
+                item.key = convert(mapper, item.key, entry.first);
+                item.value = convert(mapper, item.value, entry.second);
+            });
+    mapList(mapper, *pb.mutable_left_members(), ListKind::LeftMembers, value.leftMembers,
+            [&](ListItem& item, std::string& name) { item.key = convert(mapper, item.key, name); });
+
+    std::vector<std::pair<std::uint64_t, apps::SerfEventSlot>> slots;
+    for (std::size_t i = 0; i < value.events.size(); ++i) {
+        if (value.events[i]) {
+            slots.emplace_back(i, *std::move(value.events[i]));
+        }
+    }
+    mapList(mapper, *pb.mutable_events(), ListKind::EventSlots, slots,
+            [&](ListItem& item, auto& slot) {
+                item.key = mapper.mapDefinition<pb::SerfEventSlot>(item.key, slot.second, map);
+                item.value = convert(mapper, item.value, slot.first);
+            });
+
+    if (mapper.isDecoding()) {
+        value.statusLTimes.insert(std::move_iterator(times.begin()),
+                                  std::move_iterator(times.end()));
+        std::ranges::stable_sort(slots, {}, [](const auto& slot) { return slot.first; });
+        for (auto& slot : slots) {
+            value.events.emplace_back(std::move(slot.second));
+        }
+    }
+}
+
+void map(Mapper& mapper, pb::AlertmanagerState& pb, apps::AlertmanagerState& value) {
+    PB_REPEATED(organizations, organizations);
+    mapRecords<pb::Silence>(mapper, *pb.mutable_silences(), ListKind::Silences, value.silences);
+    mapRecords<pb::Notification>(mapper, *pb.mutable_notifications(), ListKind::Notifications,
+                                 value.notifications);
+    PB_REPEATED_MESSAGE(undecoded, undecoded);
+}
+
+void map(Mapper& mapper, pb::Ring& pb, apps::RingState::Ring& value) {
+    PB_FIELD(key, key);
+    mapList(mapper, *pb.mutable_instances(), ListKind::RingInstances, value.instances,
+            [&](ListItem& item, apps::RingInstance& instance) {
+                item.key = mapper.mapDefinition<pb::RingInstance>(item.key, instance, map);
+                item.value = convert(mapper, item.value, instance.heartbeat);
+            });
+}
+
+void map(Mapper& mapper, pb::RingState& pb, apps::RingState& value) {
+    PB_REPEATED_MESSAGE(rings, rings);
+    PB_REPEATED_MESSAGE(undecoded, undecoded);
+}
+
+bool map(Mapper& mapper, pb::UserState& pb, apps::UserState& value) {
+    PB_ALTERNATIVE(serf, apps::SerfPushPull);
+    PB_ALTERNATIVE(alertmanager, apps::AlertmanagerState);
+    PB_ALTERNATIVE(rings, apps::RingState);
+    return false;
+}
+
+}  // namespace
+
+void map(Mapper& mapper, pb::UserState& pb, base::Bytes& value) {
+    apps::UserState state = apps::decodeUserState(value);
+    const bool isRecognized = map(mapper, pb, state);
+    if (mapper.isEncoding()) {
+        if (isRecognized) {
+            return;
+        }
+        if (const std::size_t omitted = mapper.redact(value); omitted > 0) {
+            pb.set_omitted(omitted);
+        } else if (!value.empty()) {
+            pb.set_bytes(convert(mapper, 0, value));
+        }
+    } else if (isRecognized && mapper.isValid()) {
+        value = apps::encodeUserState(state);
+        mapper.charge(value.size());
+    } else if (pb.has_bytes()) {
+        convert(mapper, pb.bytes(), value);
+    } else if (mapper.charge(pb.omitted())) {
+        // No supported application has a state that starts with zeros.
+        value.assign(pb.omitted(), 0);
+    }
+}
+
+}  // namespace swimscope::recording::codec
