@@ -38,6 +38,9 @@ endforeach()
 target_link_libraries(poller_test PRIVATE swimscope_sim)
 target_link_libraries(diagnosis_test PRIVATE swimscope_session)
 target_link_libraries(recording_test PRIVATE swimscope_session)
+# The store tests inspect and damage files with plain SQL.
+find_package(SQLite3 REQUIRED)
+target_link_libraries(recording_test PRIVATE SQLite::SQLite3)
 
 add_dependencies(unit_tests swimscope-node)
 

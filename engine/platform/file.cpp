@@ -8,6 +8,7 @@
 #include <thread>
 
 #include <fcntl.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -79,6 +80,33 @@ std::error_code replacePrivateFile(const std::string& path, std::string_view tex
         ::unlink(temporary.c_str());
     }
     return error;
+}
+
+std::error_code createTemporaryFile(std::string& path) {
+    path += "." + std::string(6, 'X');
+    const Descriptor file(::mkostemp(path.data(), O_CLOEXEC));
+    return file ? std::error_code() : lastError();
+}
+
+FileLock::~FileLock() {
+    if (m_file) {
+        ::unlink(m_path.c_str());
+    }
+}
+
+std::error_code FileLock::acquire(const std::string& path) {
+    Descriptor file(::open(path.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600));
+    struct stat status {};
+    if (!file || ::flock(file.get(), LOCK_EX | LOCK_NB) != 0 || ::fstat(file.get(), &status) != 0) {
+        return lastError();
+    }
+    if (status.st_nlink == 0) {
+        // The previous owner deleted the file after open(), so this lock excludes no other caller.
+        return make_error_code(std::errc::operation_would_block);
+    }
+    m_path = path;
+    m_file.emplace(std::move(file));
+    return {};
 }
 
 }  // namespace swimscope::platform

@@ -1,9 +1,12 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <system_error>
+
+#include "engine/platform/descriptor.h"
 
 namespace swimscope::platform {
 
@@ -16,5 +19,24 @@ std::error_code createPrivateFile(const std::string& path);
 
 /// Atomically replaces the file with one that contains `text` and that only its owner can access.
 std::error_code replacePrivateFile(const std::string& path, std::string_view text);
+
+/// Creates an empty file that only its owner can access, and appends a unique suffix to `path`.
+std::error_code createTemporaryFile(std::string& path);
+
+/// An exclusive advisory lock that the kernel releases when the process ends. The lock file is
+/// created on demand and deleted on destruction.
+class FileLock {
+public:
+    FileLock() = default;
+    ~FileLock();
+
+    /// Returns std::errc::operation_would_block if another FileLock in any process owns `path`.
+    /// Never blocks. Must not be called again after a success.
+    std::error_code acquire(const std::string& path);
+
+private:
+    std::string m_path;
+    std::optional<Descriptor> m_file;
+};
 
 }  // namespace swimscope::platform

@@ -11,5 +11,6 @@ protobuf_generate(TARGET swimscope_recording_protobuf LANGUAGE cpp
   IMPORT_DIRS ${CMAKE_CURRENT_SOURCE_DIR})
 
 swimscope_add_layer(recording LINKS swimscope_events)
+target_compile_definitions(swimscope_recording PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(swimscope_recording PRIVATE SQLite::SQLite3 PkgConfig::SWIMSCOPE_ZSTD
   swimscope_recording_protobuf)

@@ -58,6 +58,7 @@ struct FindingSpan {
 
 /// A change in the cluster; see diagnosis::Change.
 struct SummaryEvent {
+    /// When the change was detected. A replay up to this time includes the change.
     WallTime at{};
     diagnosis::Change::Kind kind = diagnosis::Change::Kind::Joined;
     diagnosis::Severity severity = diagnosis::Severity::Info;
@@ -73,7 +74,8 @@ struct SummarySuspicion {
     std::string suspectedBy;
 };
 
-/// Ping statistics for one time bucket. The RTTs cover answered pings only.
+/// Ping statistics for one time bucket. The RTTs cover answered pings only. If stored buckets are
+/// merged, `p50` is the weighted median of their medians and `p99` is their highest value.
 struct RttRollup {
     TimeRange time;
     std::uint32_t answered = 0;

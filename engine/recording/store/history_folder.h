@@ -25,7 +25,8 @@ struct StoredHistory {
 /// Returns "$XDG_STATE_HOME/swimscope/history", with the XDG default if the variable is not set.
 std::string defaultHistoryFolder();
 /// Returns the path of the cluster's database, which may not exist yet. A cluster is identified by
-/// its profile, or else by its label and overlapping node names. Creates `folder` with mode 0700.
+/// its profile, or else by its label and overlapping node names. A quarter of the smaller set of
+/// names must match. Creates `folder` with mode 0700.
 base::Result<std::string> locateHistory(const std::string& folder, const ClusterIdentity& cluster);
 /// Returns the readable databases in `folder`, most recent first.
 std::vector<StoredHistory> listHistories(const std::string& folder);

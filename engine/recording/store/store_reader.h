@@ -35,8 +35,12 @@ public:
     base::Result<std::vector<SummaryEvent>> readEvents(TimeRange range, std::size_t limit);
     /// Returns the time of the first event after `time`, or of the last one before it.
     base::Result<std::optional<WallTime>> findAdjacentEvent(WallTime time, bool forward);
-    /// Returns the RTTs of one node in at most 720 buckets.
+    /// Returns the RTTs of one node in at most 720 buckets. A stored bucket covers 10 seconds to 5
+    /// minutes, depending on the cluster size, and appears when it has ended.
     base::Result<std::vector<RttRollup>> readNodeRtt(const std::string& node, TimeRange range);
+
+    /// Returns the names of all recorded nodes, sorted.
+    base::Result<std::vector<std::string>> listNodeNames();
 
     /// Returns all segments, oldest first.
     base::Result<std::vector<SegmentInfo>> listSegments();

@@ -16,7 +16,9 @@ namespace swimscope::recording {
 /// Returns a new location for a database in memory. It exists while a writer or reader has it open.
 std::string makeMemoryLocation();
 
-/// Appends one session to a SQLite database. Nothing is stored until commit(). Not thread-safe.
+/// Appends one session to a SQLite database. Nothing is stored until commit() or destruction. A
+/// time before an earlier one, also of an earlier session, is replaced by that time. Not
+/// thread-safe.
 class StoreWriter {
 public:
     /// Opens or creates the database at `location`, which is a file path or the result of
@@ -25,6 +27,7 @@ public:
     static base::Result<std::unique_ptr<StoreWriter>> open(const std::string& location,
                                                            const std::string& clusterName,
                                                            bool hasPayloads);
+    /// Ends the observed period, stores the remaining data and compacts the last segment.
     ~StoreWriter();
 
     /// Starts a segment, and compacts the previous one.
@@ -41,6 +44,7 @@ public:
     base::Status commit(WallTime now);
     /// Deletes old segments and their summary rows. The current segment is always kept.
     base::Status applyRetention(WallTime now, const Retention& retention);
+    /// Returns the size after the last commit, without the write-ahead log.
     std::uint64_t sizeBytes() const;
 
 private:

@@ -1,0 +1,145 @@
+#include "engine/recording/store/export.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "engine/recording/store/files.h"
+#include "engine/recording/store/schema.h"
+#include "engine/recording/store/segments.h"
+
+namespace swimscope::recording::storage {
+
+namespace {
+
+/// Returns the segments that overlap `range`. A segment that only touches it is the last resort.
+std::vector<SegmentInfo> selectSegments(Database& source, TimeRange range) {
+    std::vector<SegmentInfo> overlapping;
+    std::vector<SegmentInfo> touching;
+    for (const SegmentInfo& segment : querySegments(source)) {
+        if (segment.time.until > range.from && segment.time.from < range.until) {
+            overlapping.push_back(segment);
+        } else if (segment.time.until >= range.from && segment.time.from <= range.until) {
+            touching = {segment};
+        }
+    }
+    return overlapping.empty() ? touching : overlapping;
+}
+
+void copyRows(Database& source, Database& target, const std::string& table,
+              const std::string& select, const Values& parameters) {
+    std::string insert;
+    source.run(select, parameters, [&](const Row& row) {
+        const Values values = row.values();
+        if (insert.empty()) {
+            insert = "INSERT INTO " + table + " VALUES (?";
+            for (std::size_t i = 1; i < values.size(); ++i) {
+                insert += ", ?";
+            }
+            insert += ")";
+        }
+        target.run(insert, values);
+    });
+}
+
+void copySegment(Database& source, Database& target, std::int64_t id) {
+    source.run("SELECT * FROM segments WHERE id = ?", {id}, [&](const Row& row) {
+        Values values = row.values();
+        if (row.isNull(5)) {
+            values.back() = compressBlocks(source, id);
+        }
+        target.run("INSERT INTO segments VALUES (?, ?, ?, ?, ?, ?)", values);
+    });
+}
+
+/// Copies the rows that overlap `range`, clipped to it.
+void copySummary(Database& source, Database& target, TimeRange range) {
+    const Values bounds{range.from, range.until};
+    const Values boundsAndEnd{range.from, range.until, queryObservedUntil(source)};
+    const std::string clipped = "max(from_ms, ?1), min(coalesce(until_ms, ?3), ?2)";
+    const std::string overlaps =
+        " WHERE from_ms <= ?2 AND (from_ms >= ?1 OR coalesce(until_ms, ?3) > ?1)";
+    const auto copy = [&](const char* table, const std::string& columns, const std::string& where,
+                          const Values& parameters) {
+        copyRows(source, target, table, "SELECT " + columns + " FROM " + table + where, parameters);
+    };
+    copy("recording", "*", "", {});
+    copy("periods", "id, " + clipped, overlaps, boundsAndEnd);
+    copy("node_states", clipped + ", node, state", overlaps, boundsAndEnd);
+    copy(
+        "findings",
+        "id, " + clipped + ", is_resolved AND until_ms <= ?2, code, subject, severity, title, data",
+        overlaps, boundsAndEnd);
+    copy("events", "*", " WHERE at_ms BETWEEN ? AND ?", bounds);
+    copy("suspicions", "*", " WHERE at_ms BETWEEN ? AND ?", bounds);
+    for (const char* table : {"cluster_rtt", "node_rtt"}) {
+        copy(table, "*", " WHERE from_ms BETWEEN ?1 AND ?2 AND until_ms <= ?2", bounds);
+    }
+    target.run("SELECT DISTINCT node FROM node_states", {}, [&](const Row& row) {
+        copy("nodes", "*", " WHERE name = ?", row.values());
+        copy("node_tags", "*", " WHERE node = ?", row.values());
+    });
+}
+
+void copyRange(Database& source, Database& target, TimeRange range) {
+    const std::vector<SegmentInfo> segments = selectSegments(source, range);
+    if (segments.empty()) {
+        return source.fail(
+            {base::phrase("Cannot export: nothing was recorded in this time range")});
+    }
+    createSchema(target);
+    for (const SegmentInfo& segment : segments) {
+        copySegment(source, target, segment.id);
+    }
+    copySummary(source, target, {segments.front().time.from, segments.back().time.until});
+}
+
+base::Status writeExport(Database& source, Database target, TimeRange range) {
+    std::uint64_t sourceBytes = 0;
+    const base::Status measured = source.transact([&] { sourceBytes = source.querySize(); });
+    // Lets a session that continues the file apply its retention limits.
+    target.run("PRAGMA auto_vacuum = INCREMENTAL");
+    target.run("PRAGMA journal_mode = MEMORY");
+    if (!measured || !target.status()) {
+        return measured ? target.status() : measured;
+    }
+    return target.transact([&] {
+        // The smallest rows count several times their stored size toward the limit.
+        const base::Status copied = source.transact([&] { copyRange(source, target, range); },
+                                                    kMaxReadBytes + 4 * sourceBytes);
+        if (!copied) {
+            target.fail({copied.error()});
+        }
+    });
+}
+
+}  // namespace
+
+base::Status exportDatabase(Database& source, TimeRange range, const std::string& path) {
+    std::error_code error;
+    if (std::filesystem::equivalent(source.displayName(), path, error)) {
+        return base::Error{base::phrase("Cannot export to {0}: it is the open recording", path)};
+    }
+    if (std::filesystem::is_other(path, error)) {
+        return makeNotRecordingError(path);
+    }
+    platform::FileLock lock;
+    if (base::Status locked = lockDatabase(lock, path); !locked) {
+        return locked;
+    }
+    std::string temporary = path;
+    if ((error = platform::createTemporaryFile(temporary))) {
+        return makeWriteError(path, error);
+    }
+    base::Status written =
+        writeExport(source, Database(temporary, Database::Access::Write, path), range);
+    if (written) {
+        // SQLite would apply the log of the replaced database to the new file.
+        deleteJournals(path);
+        std::filesystem::rename(temporary, path, error);
+        written = error ? makeWriteError(path, error) : written;
+    }
+    std::filesystem::remove(temporary, error);
+    return written;
+}
+
+}  // namespace swimscope::recording::storage

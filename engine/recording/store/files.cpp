@@ -1,0 +1,69 @@
+#include "engine/recording/store/files.h"
+
+#include <cerrno>
+#include <filesystem>
+
+namespace swimscope::recording::storage {
+
+namespace {
+
+/// Resolves symbolic links, as SQLite does before it appends a suffix.
+std::string makeSiblingPath(const std::string& path, const char* suffix) {
+    std::error_code error;
+    const std::string resolved = std::filesystem::weakly_canonical(path, error).string();
+    return (error ? path : resolved) + suffix;
+}
+
+}  // namespace
+
+base::Error makeReadError(const std::string& path, std::error_code error) {
+    return {base::phrase("Cannot read {0}: {1}", path, error.message())};
+}
+
+base::Error makeWriteError(const std::string& path, std::error_code error) {
+    switch (error.value()) {
+        case ENOSPC:
+        case EDQUOT:
+        case EFBIG:
+            return {
+                base::phrase("Cannot write {0}: the disk is full or a quota is exceeded", path)};
+        case EACCES:
+        case EPERM:
+        case EROFS:
+            return {base::phrase("Cannot write {0}: the file or its folder is read-only", path)};
+        default:
+            return {base::phrase("Cannot write {0}: {1}", path, error.message())};
+    }
+}
+
+base::Error makeNotRecordingError(const std::string& path) {
+    return {base::phrase("Cannot open {0}: the file is not a Swimscope recording", path)};
+}
+
+base::Status lockDatabase(platform::FileLock& lock, const std::string& path) {
+    // The lock needs its own file, because closing any descriptor of the database would release
+    // the POSIX locks of all SQLite connections in this process.
+    const std::error_code error = lock.acquire(makeSiblingPath(path, "-lock"));
+    if (error == std::errc::operation_would_block) {
+        return base::Error{
+            base::phrase("Cannot write {0}: another Swimscope session is recording to it", path)};
+    }
+    return error ? base::Status(makeWriteError(path, error)) : base::Status();
+}
+
+bool isCheckpointed(const std::string& path) {
+    const auto isEmpty = [&](const char* suffix) {
+        std::error_code error;
+        return std::filesystem::is_empty(makeSiblingPath(path, suffix), error) || error;
+    };
+    return isEmpty("-wal") && isEmpty("-journal");
+}
+
+void deleteJournals(const std::string& path) {
+    for (const char* suffix : {"-wal", "-shm", "-journal"}) {
+        std::error_code ignored;
+        std::filesystem::remove(path + suffix, ignored);
+    }
+}
+
+}  // namespace swimscope::recording::storage

@@ -1,0 +1,23 @@
+#pragma once
+
+#include <string>
+#include <system_error>
+
+#include "engine/base/result.h"
+#include "engine/platform/file.h"
+
+/// The files that belong to a database, and the errors in accessing them.
+namespace swimscope::recording::storage {
+
+base::Error makeReadError(const std::string& path, std::error_code error);
+base::Error makeWriteError(const std::string& path, std::error_code error);
+base::Error makeNotRecordingError(const std::string& path);
+
+/// Acquires the lock that permits writing, replacing or deleting the database at `path`.
+base::Status lockDatabase(platform::FileLock& lock, const std::string& path);
+/// Returns true if the database file is complete without a write-ahead log or a journal.
+bool isCheckpointed(const std::string& path);
+/// Deletes the files that SQLite keeps next to a database. Ignores errors.
+void deleteJournals(const std::string& path);
+
+}  // namespace swimscope::recording::storage

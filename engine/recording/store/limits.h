@@ -1,0 +1,36 @@
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+
+#include "engine/recording/summary.h"
+
+/// Limits on what a peer or a file can make the store allocate or compute.
+namespace swimscope::recording::storage {
+
+/// The start of the year 2200. Later times come close to overflowing a nanosecond clock.
+inline constexpr WallTime kLatestTime{std::chrono::seconds(7'258'118'400)};
+/// Maximum size of a segment before compression.
+inline constexpr std::size_t kMaxSegmentBytes = 256'000'000;
+/// Longer text columns are truncated when they are read.
+inline constexpr std::size_t kMaxTextBytes = 4096;
+
+/// Limits on one read transaction: the bytes returned, and the steps of SQLite's virtual machine.
+inline constexpr std::uint64_t kMaxReadBytes = 320'000'000;
+inline constexpr std::uint64_t kMaxReadSteps = 400'000'000;
+
+/// Maximum lengths of the lists that a reader returns.
+inline constexpr std::size_t kMaxPeriods = 100'000;
+inline constexpr std::size_t kMaxIntervals = 500'000;
+inline constexpr std::size_t kMaxFindingSpans = 10'000;
+inline constexpr std::size_t kMaxEvents = 20'000;
+inline constexpr std::size_t kMaxSuspicions = 50'000;
+inline constexpr std::int64_t kMaxRttBuckets = 720;
+
+/// Further pings in the same bucket are ignored.
+inline constexpr std::size_t kMaxBucketPings = 200'000;
+/// Maximum number of open suspicions that the writer deduplicates.
+inline constexpr std::size_t kMaxOpenSuspicions = 16'384;
+
+}  // namespace swimscope::recording::storage

@@ -1,0 +1,115 @@
+#include "engine/recording/store/node_summarizer.h"
+
+#include <utility>
+
+#include "engine/apps/app_protocol.h"
+#include "engine/recording/store/schema.h"
+
+namespace swimscope::recording::storage {
+
+LaneState NodeSummarizer::Conditions::laneState(const diagnosis::MemberStatus& member) const {
+    if (isConnectionLost) {
+        return LaneState::Unknown;
+    }
+    if (const auto grouped = partitionStates.find(member.name());
+        grouped != partitionStates.end()) {
+        return grouped->second;
+    }
+    if (member.nodeVerdict().disputed) {
+        return LaneState::Disputed;
+    }
+    switch (member.verdict()) {
+        case diagnosis::Verdict::Alive:
+            return LaneState::Alive;
+        case diagnosis::Verdict::Suspect:
+            return LaneState::Suspect;
+        case diagnosis::Verdict::Dead:
+            return LaneState::Dead;
+        case diagnosis::Verdict::Left:
+            return LaneState::Left;
+        case diagnosis::Verdict::Unknown:
+            break;
+    }
+    return LaneState::Unknown;
+}
+
+void NodeSummarizer::update(WallTime now, const diagnosis::ClusterStatus& status) {
+    const bool isConnectionLost = status.connectionLostSince.has_value();
+    if (isConnectionLost == m_conditions.isConnectionLost &&
+        status.partitions == m_conditions.partitions) {
+        return compareMembers(now, status.members, m_conditions);
+    }
+    Conditions conditions{isConnectionLost, status.partitions, {}};
+    for (std::size_t group = 0; group < status.partitions.size(); ++group) {
+        for (const std::string& name : status.partitions[group]) {
+            conditions.partitionStates[name] =
+                group == 0 ? LaneState::Alive : LaneState::Partitioned;
+        }
+    }
+    compareMembers(now, status.members, conditions);
+    m_conditions = std::move(conditions);
+}
+
+void NodeSummarizer::compareMembers(WallTime now, const diagnosis::MemberStatuses& members,
+                                    const Conditions& conditions) {
+    constexpr std::size_t kBlock = diagnosis::MemberStatuses::kBlockSize;
+    const bool hasSameConditions = &conditions == &m_conditions;
+    for (std::size_t old = 0, next = 0; old < m_members.size() || next < members.size();) {
+        const diagnosis::MemberStatus* before = old < m_members.size() ? &m_members[old] : nullptr;
+        const diagnosis::MemberStatus* after = next < members.size() ? &members[next] : nullptr;
+        if (!after || (before && before->name() < after->name())) {
+            closeInterval(now, before->name());
+            ++old;
+        } else if (!before || after->name() < before->name()) {
+            writeIdentity(*after);
+            openInterval(now, after->name(), conditions.laneState(*after));
+            ++next;
+        } else if (hasSameConditions && old == next && old % kBlock == 0 &&
+                   members.sharesBlock(old / kBlock, m_members)) {
+            old = next = old + kBlock;
+        } else {
+            if ((before->identity() != after->identity() &&
+                 *before->identity() != *after->identity()) ||
+                before->ringTags() != after->ringTags()) {
+                writeIdentity(*after);
+            }
+            const LaneState state = conditions.laneState(*after);
+            if (state != m_conditions.laneState(*before)) {
+                closeInterval(now, after->name());
+                openInterval(now, after->name(), state);
+            }
+            ++old;
+            ++next;
+        }
+    }
+    m_members = members;
+}
+
+void NodeSummarizer::writeIdentity(const diagnosis::MemberStatus& member) {
+    const bool hasAddress = !member.identity()->ipBytes().empty();
+    m_batch.push_back(
+        {"INSERT INTO nodes (name, address) VALUES (?1, ?2) "
+         "ON CONFLICT (name) DO UPDATE SET address = ?2 WHERE ?2 != ''",
+         {member.name(), hasAddress ? member.address().toString() : std::string()}});
+    apps::Tags tags = apps::readTags(member.identity()->meta());
+    tags.insert(member.ringTags()->begin(), member.ringTags()->end());
+    // A reaped node that only the application still lists keeps its last recorded tags.
+    if (hasAddress || !tags.empty()) {
+        m_batch.push_back({"DELETE FROM node_tags WHERE node = ?", {member.name()}});
+    }
+    for (const auto& [key, value] : tags) {
+        m_batch.push_back({"INSERT INTO node_tags VALUES (?, ?, ?)", {member.name(), key, value}});
+    }
+}
+
+void NodeSummarizer::openInterval(WallTime now, std::string_view node, LaneState state) {
+    m_batch.push_back(
+        {"INSERT INTO node_states VALUES (?, NULL, ?, ?)", {now, node, stateColumnValue(state)}});
+}
+
+void NodeSummarizer::closeInterval(WallTime now, std::string_view node) {
+    m_batch.push_back(
+        {"UPDATE node_states SET until_ms = ? WHERE until_ms IS NULL AND node = ?", {now, node}});
+}
+
+}  // namespace swimscope::recording::storage

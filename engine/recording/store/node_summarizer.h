@@ -1,0 +1,44 @@
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "engine/diagnosis/cluster_status.h"
+#include "engine/recording/store/database.h"
+
+namespace swimscope::recording::storage {
+
+/// Writes the tables `nodes`, `node_tags` and `node_states` for one observed period, from the
+/// differences between successive statuses. The last interval of each member is left open.
+class NodeSummarizer {
+public:
+    /// `batch` must outlive the summarizer.
+    explicit NodeSummarizer(Batch& batch) : m_batch(batch) {}
+
+    void update(WallTime now, const diagnosis::ClusterStatus& status);
+    std::size_t nodeCount() const { return m_members.size(); }
+
+private:
+    /// The cluster-wide conditions that override a member's verdict.
+    struct Conditions {
+        bool isConnectionLost = false;
+        std::vector<std::vector<std::string>> partitions;
+        std::map<std::string, LaneState, std::less<>> partitionStates;
+
+        LaneState laneState(const diagnosis::MemberStatus& member) const;
+    };
+
+    void compareMembers(WallTime now, const diagnosis::MemberStatuses& members,
+                        const Conditions& conditions);
+    void writeIdentity(const diagnosis::MemberStatus& member);
+    void openInterval(WallTime now, std::string_view node, LaneState state);
+    void closeInterval(WallTime now, std::string_view node);
+
+    Batch& m_batch;
+    diagnosis::MemberStatuses m_members;
+    Conditions m_conditions;
+};
+
+}  // namespace swimscope::recording::storage

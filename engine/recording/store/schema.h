@@ -1,0 +1,24 @@
+#pragma once
+
+#include <optional>
+
+#include "engine/base/bytes.h"
+#include "engine/recording/store/database.h"
+
+/// The tables of a recording, which docs/recording.md describes. Errors are left in the Database.
+namespace swimscope::recording::storage {
+
+/// Creates the tables in an empty database. Requires a transaction.
+void createSchema(Database& database);
+/// Fails unless the database is a recording with a supported format and unmodified tables.
+void checkSchema(Database& database);
+
+/// Returns the first and last recorded instant, or nullopt if nothing has been recorded.
+std::optional<TimeRange> queryExtent(Database& database);
+/// Returns the end of the last observed period, which is also the end of all open rows.
+WallTime queryObservedUntil(Database& database);
+
+/// Returns the values of the columns that store a LaneState.
+const char* stateColumnValue(LaneState state);
+
+}  // namespace swimscope::recording::storage

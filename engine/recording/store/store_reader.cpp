@@ -1,0 +1,152 @@
+#include "engine/recording/store/store_reader.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "engine/recording/store/database.h"
+#include "engine/recording/store/export.h"
+#include "engine/recording/store/files.h"
+#include "engine/recording/store/schema.h"
+#include "engine/recording/store/segments.h"
+#include "engine/recording/store/summary_queries.h"
+
+namespace swimscope::recording {
+
+namespace storage {
+namespace {
+
+/// Callers may pass WallTime::min() and WallTime::max(), which overflow in arithmetic.
+TimeRange clampRange(TimeRange range) {
+    const WallTime earliest(WallTime::duration(-1));
+    return {std::clamp(range.from, earliest, kLatestTime),
+            std::clamp(range.until, earliest, kLatestTime)};
+}
+
+}  // namespace
+}  // namespace storage
+
+struct StoreReader::Impl {
+    base::Status open(const std::string& location, storage::Database::Access access) {
+        database.emplace(location, access, location);
+        return database->status() ? database->transact([this] { storage::checkSchema(*database); })
+                                  : database->status();
+    }
+
+    /// Returns the result of `query`, which reads one consistent snapshot.
+    template <typename Query>
+    auto read(Query query) -> base::Result<decltype(query(std::declval<storage::Database&>()))> {
+        decltype(query(*database)) result{};
+        if (const base::Status status = database->transact([&] { result = query(*database); });
+            !status) {
+            return base::Error{status.error()};
+        }
+        return result;
+    }
+
+    std::optional<storage::Database> database;
+    storage::FindingCache findings;
+};
+
+base::Result<std::unique_ptr<StoreReader>> StoreReader::open(const std::string& location) {
+    const bool isFile = !storage::isMemoryLocation(location);
+    // Opening a pipe would block.
+    if (std::error_code error; isFile && !std::filesystem::is_regular_file(location, error)) {
+        return error ? storage::makeReadError(location, error)
+                     : storage::makeNotRecordingError(location);
+    }
+    auto impl = std::make_unique<Impl>();
+    const base::Status opened = impl->open(location, storage::Database::Access::Read);
+    // In a read-only folder, SQLite cannot create the index of a database in WAL mode.
+    if (!opened && !(isFile && storage::isCheckpointed(location) &&
+                     impl->open(location, storage::Database::Access::ReadImmutable))) {
+        return base::Error{opened.error()};
+    }
+    return std::unique_ptr<StoreReader>(new StoreReader(std::move(impl)));
+}
+
+StoreReader::StoreReader(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
+StoreReader::~StoreReader() = default;
+
+base::Result<RecordingInfo> StoreReader::readInfo() {
+    return m_impl->read([](storage::Database& database) {
+        RecordingInfo info;
+        database.run("SELECT cluster_name, writer_version FROM recording LIMIT 1", {},
+                     [&](const storage::Row& row) {
+                         info.clusterName = row.text(0);
+                         info.writerVersion = row.text(1);
+                     });
+        info.extent = storage::queryExtent(database);
+        info.sizeBytes = database.querySize();
+        info.hasPayloads =
+            database.queryInteger("SELECT 1 FROM segments WHERE has_payloads LIMIT 1") == 1;
+        return info;
+    });
+}
+
+base::Result<Summary> StoreReader::readSummary(TimeRange range) {
+    return m_impl->read([&](storage::Database& database) {
+        Summary summary;
+        summary.range = range;
+        storage::queryOutline(database, storage::clampRange(range), m_impl->findings, summary);
+        storage::queryDetails(database, storage::clampRange(range), summary);
+        return summary;
+    });
+}
+
+base::Result<Summary> StoreReader::readOutline(TimeRange range) {
+    return m_impl->read([&](storage::Database& database) {
+        Summary summary;
+        summary.range = range;
+        storage::queryOutline(database, storage::clampRange(range), m_impl->findings, summary);
+        return summary;
+    });
+}
+
+base::Result<std::vector<SummaryEvent>> StoreReader::readEvents(TimeRange range,
+                                                                std::size_t limit) {
+    return m_impl->read([&](storage::Database& database) {
+        return storage::queryEvents(database, range, std::min(limit, storage::kMaxEvents));
+    });
+}
+
+base::Result<std::optional<WallTime>> StoreReader::findAdjacentEvent(WallTime time, bool forward) {
+    return m_impl->read([&](storage::Database& database) {
+        std::optional<WallTime> found;
+        database.run(forward ? "SELECT at_ms FROM events WHERE at_ms > ? ORDER BY 1 LIMIT 1"
+                             : "SELECT at_ms FROM events WHERE at_ms < ? ORDER BY 1 DESC LIMIT 1",
+                     {time}, [&](const storage::Row& row) { found = row.time(0); });
+        return found;
+    });
+}
+
+base::Result<std::vector<RttRollup>> StoreReader::readNodeRtt(const std::string& node,
+                                                              TimeRange range) {
+    return m_impl->read([&](storage::Database& database) {
+        return storage::queryNodeRtt(database, node, storage::clampRange(range));
+    });
+}
+
+base::Result<std::vector<std::string>> StoreReader::listNodeNames() {
+    return m_impl->read([](storage::Database& database) {
+        std::vector<std::string> names;
+        database.run("SELECT name FROM nodes ORDER BY name", {},
+                     [&](const storage::Row& row) { names.push_back(row.text(0)); });
+        return names;
+    });
+}
+
+base::Result<std::vector<SegmentInfo>> StoreReader::listSegments() {
+    return m_impl->read(storage::querySegments);
+}
+
+base::Result<base::Bytes> StoreReader::readSegment(std::int64_t id) {
+    return m_impl->read(
+        [id](storage::Database& database) { return storage::loadSegment(database, id); });
+}
+
+base::Status StoreReader::exportRange(TimeRange range, const std::string& path) {
+    return storage::exportDatabase(*m_impl->database, range, path);
+}
+
+}  // namespace swimscope::recording

@@ -1,0 +1,285 @@
+#include "engine/recording/store/store_writer.h"
+
+#include <algorithm>
+#include <atomic>
+#include <filesystem>
+#include <optional>
+#include <utility>
+
+#include "engine/platform/file.h"
+#include "engine/recording/store/database.h"
+#include "engine/recording/store/files.h"
+#include "engine/recording/store/schema.h"
+#include "engine/recording/store/segments.h"
+#include "engine/recording/store/summarizer.h"
+
+namespace swimscope::recording {
+
+namespace storage {
+namespace {
+
+/// A session that starts further before the end of the recording is refused. All its data would
+/// be stored at that end, and retention would never delete it.
+constexpr auto kMaxClockSetback = std::chrono::hours(24);
+
+base::Status prepareFile(platform::FileLock& lock, const std::string& path) {
+    std::error_code error;
+    const auto file = std::filesystem::status(path, error);
+    if (exists(file) && !is_regular_file(file)) {
+        return makeNotRecordingError(path);
+    }
+    if (base::Status locked = lockDatabase(lock, path); !locked) {
+        return locked;
+    }
+    const bool isNew = !exists(file) || std::filesystem::is_empty(path, error);
+    error = isNew ? platform::createPrivateFile(path) : std::error_code();
+    return error ? base::Status(makeWriteError(path, error)) : base::Status();
+}
+
+void checkIntegrity(Database& database) {
+    database.run("PRAGMA quick_check(1)", {}, [&](const Row& row) {
+        if (row.text(0) != "ok") {
+            database.failAsDamaged();
+        }
+    });
+}
+
+std::uint64_t queryUsedBytes(Database& database) {
+    return database.querySize() -
+           static_cast<std::uint64_t>(database.queryInteger("PRAGMA freelist_count") *
+                                      database.queryInteger("PRAGMA page_size"));
+}
+
+/// Deletes everything before the segment `first`. Node states and findings that span its start are
+/// not rewritten, because readers clip them to the recording.
+void deleteBefore(Database& database, const SegmentInfo& first) {
+    database.run("DELETE FROM segments WHERE id < ?", {first.id});
+    for (const char* sql :
+         {"DELETE FROM periods WHERE until_ms < ?",
+          "UPDATE periods SET from_ms = ?1 WHERE from_ms < ?1",
+          "DELETE FROM node_states WHERE until_ms <= ?", "DELETE FROM findings WHERE until_ms <= ?",
+          "DELETE FROM events WHERE at_ms < ?", "DELETE FROM suspicions WHERE at_ms < ?",
+          "DELETE FROM cluster_rtt WHERE from_ms < ?", "DELETE FROM node_rtt WHERE from_ms < ?"}) {
+        database.run(sql, {first.time.from});
+    }
+}
+
+/// Returns true if a segment was deleted.
+bool deleteOldSegments(Database& database, WallTime now, const Retention& retention) {
+    const auto isOverLimit = [&](const SegmentInfo& segment) {
+        const auto age = std::chrono::ceil<std::chrono::seconds>(now - segment.time.until);
+        return (retention.maxAge.count() > 0 && age > retention.maxAge) ||
+               (retention.maxBytes > 0 && queryUsedBytes(database) > retention.maxBytes);
+    };
+    const std::vector<SegmentInfo> segments = querySegments(database);
+    std::size_t first = 0;
+    while (first + 1 < segments.size() && isOverLimit(segments[first])) {
+        deleteBefore(database, segments[++first]);
+    }
+    if (first > 0) {
+        database.run("DELETE FROM nodes WHERE name NOT IN (SELECT node FROM node_states)");
+        database.run("DELETE FROM node_tags WHERE node NOT IN (SELECT name FROM nodes)");
+    }
+    return first > 0;
+}
+
+}  // namespace
+}  // namespace storage
+
+std::string makeMemoryLocation() {
+    static std::atomic<std::uint64_t> count = 0;
+    return std::string(storage::kMemoryPrefix) + "history-" + std::to_string(++count);
+}
+
+/// Changes are collected in `batch` instead of an open transaction, which would block the readers
+/// of a database in memory.
+struct StoreWriter::Impl {
+    base::Status open(const std::string& location, const std::string& clusterName);
+    void runBatch();
+    WallTime advance(WallTime time);
+    /// Adds the appended entries and the end time of the current segment to the batch.
+    void flushSegment();
+    /// Does nothing after an earlier failure.
+    base::Status write(const std::function<void()>& work);
+
+    platform::FileLock lock;
+    std::optional<storage::Database> database;
+    storage::Batch batch;
+    storage::Summarizer summarizer{batch};
+    bool hasPayloads = false;
+    /// The latest time in the recording.
+    WallTime latest{};
+    std::int64_t lastSegmentId = 0;
+    /// All segments with a lower ID are compacted.
+    std::int64_t firstUncompactedId = 0;
+    /// The size of the current segment. Unset until the session's first segment.
+    std::optional<std::size_t> segmentBytes;
+    base::Bytes block;
+    std::uint64_t sizeBytes = 0;
+};
+
+base::Status StoreWriter::Impl::open(const std::string& location, const std::string& clusterName) {
+    const bool isInMemory = storage::isMemoryLocation(location);
+    if (base::Status prepared = isInMemory ? base::Status() : storage::prepareFile(lock, location);
+        !prepared) {
+        return prepared;
+    }
+    database.emplace(location, storage::Database::Access::Write, location);
+    const bool isNew = database->queryInteger("PRAGMA schema_version") == 0;
+    if (isNew) {
+        database->run("PRAGMA auto_vacuum = INCREMENTAL");
+    } else {
+        storage::checkSchema(*database);
+        storage::checkIntegrity(*database);
+    }
+    // With NORMAL, a power cut could lose all commits since the last checkpoint.
+    database->run("PRAGMA synchronous = FULL");
+    database->run("PRAGMA secure_delete = FAST");
+    database->run("PRAGMA journal_size_limit = 4194304");
+    database->run(isInMemory ? "PRAGMA journal_mode = MEMORY" : "PRAGMA journal_mode = WAL");
+    return write([&] {
+        if (isNew) {
+            storage::createSchema(*database);
+        }
+        database->run("INSERT OR REPLACE INTO recording VALUES (1, ?, ?)",
+                      {clusterName, SWIMSCOPE_VERSION});
+        latest = storage::queryExtent(*database).value_or(TimeRange{}).until;
+        lastSegmentId = database->queryInteger("SELECT max(id) FROM segments");
+        storage::compactSegments(*database, lastSegmentId + 1);
+        summarizer.resume(*database);
+        runBatch();
+    });
+}
+
+base::Status StoreWriter::Impl::write(const std::function<void()>& work) {
+    if (!database->status()) {
+        return database->status();
+    }
+    if (database->transact(work)) {
+        sizeBytes = database->querySize();
+    }
+    return database->status();
+}
+
+void StoreWriter::Impl::runBatch() {
+    for (const storage::PendingStatement& statement : std::exchange(batch, {})) {
+        database->run(statement.sql, statement.parameters);
+    }
+}
+
+WallTime StoreWriter::Impl::advance(WallTime time) {
+    return latest = std::clamp(time, latest, storage::kLatestTime);
+}
+
+void StoreWriter::Impl::flushSegment() {
+    if (!segmentBytes) {
+        return;
+    }
+    if (!block.empty()) {
+        batch.push_back({"INSERT INTO blocks (segment_id, data) VALUES (?, ?)",
+                         {lastSegmentId, std::exchange(block, {})}});
+    }
+    batch.push_back({"UPDATE segments SET until_ms = ? WHERE id = ?", {latest, lastSegmentId}});
+}
+
+base::Result<std::unique_ptr<StoreWriter>> StoreWriter::open(const std::string& location,
+                                                             const std::string& clusterName,
+                                                             bool hasPayloads) {
+    auto impl = std::make_unique<Impl>();
+    impl->hasPayloads = hasPayloads;
+    if (const base::Status opened = impl->open(location, clusterName); !opened) {
+        return base::Error{opened.error()};
+    }
+    return std::unique_ptr<StoreWriter>(new StoreWriter(std::move(impl)));
+}
+
+StoreWriter::StoreWriter(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
+
+StoreWriter::~StoreWriter() {
+    storage::Database& database = *m_impl->database;
+    beginGap(m_impl->latest);
+    if (commit(m_impl->latest) && m_impl->write([&] {
+            storage::compactSegments(database, m_impl->lastSegmentId + 1);
+            database.run("PRAGMA incremental_vacuum");
+        })) {
+        // Leave a single file that can be copied. A connected reader prevents the change of the
+        // journal mode, but not the checkpoint.
+        database.setWaitsForLocks(false);
+        database.run("PRAGMA wal_checkpoint(TRUNCATE)");
+        database.run("PRAGMA journal_mode = DELETE");
+    }
+}
+
+void StoreWriter::beginSegment(WallTime at) {
+    if (at + storage::kMaxClockSetback < m_impl->latest) {
+        m_impl->database->fail(
+            {base::phrase("Cannot write {0}: the recording ends in the future. Check the system "
+                          "clock.",
+                          m_impl->database->displayName())});
+    }
+    // During a gap, the previous segment does not extend to the new one.
+    if (m_impl->summarizer.isObserving()) {
+        m_impl->advance(at);
+    }
+    m_impl->flushSegment();
+    m_impl->batch.push_back({"INSERT INTO segments VALUES (?1, ?2, ?2, ?3, ?4, NULL)",
+                             {++m_impl->lastSegmentId, m_impl->advance(at), !m_impl->segmentBytes,
+                              m_impl->hasPayloads}});
+    m_impl->segmentBytes = 0;
+}
+
+void StoreWriter::append(base::BytesView entries) {
+    if (!m_impl->segmentBytes) {
+        return;
+    }
+    if ((*m_impl->segmentBytes += entries.size()) > storage::kMaxSegmentBytes) {
+        return m_impl->database->fail(
+            {base::phrase("Cannot write {0}: the recording exceeds the size limits",
+                          m_impl->database->displayName())});
+    }
+    m_impl->block.insert(m_impl->block.end(), entries.begin(), entries.end());
+}
+
+void StoreWriter::summarize(const events::EventRecord& record) {
+    const WallTime now = m_impl->advance(std::chrono::floor<WallTime::duration>(record.wallTime));
+    m_impl->summarizer.add(now, record);
+}
+
+void StoreWriter::beginGap(WallTime at) {
+    m_impl->summarizer.endPeriod(m_impl->advance(at));
+}
+
+base::Status StoreWriter::commit(WallTime now) {
+    m_impl->summarizer.flush(m_impl->advance(now));
+    m_impl->flushSegment();
+    return m_impl->write([&] {
+        m_impl->runBatch();
+        const std::int64_t current = m_impl->lastSegmentId;
+        if (std::exchange(m_impl->firstUncompactedId, current) != current) {
+            storage::compactSegments(*m_impl->database, current);
+        }
+    });
+}
+
+base::Status StoreWriter::applyRetention(WallTime now, const Retention& retention) {
+    storage::Database& database = *m_impl->database;
+    bool hasShrunk = false;
+    const base::Status applied = m_impl->write([&] {
+        const bool hasDeleted = storage::deleteOldSegments(database, now, retention);
+        if (hasDeleted || (retention.maxBytes > 0 && database.querySize() > retention.maxBytes)) {
+            database.run("PRAGMA incremental_vacuum");
+            hasShrunk = true;
+        }
+    });
+    if (applied && hasShrunk) {
+        // Only a checkpoint truncates the file.
+        database.run("PRAGMA wal_checkpoint(PASSIVE)");
+    }
+    return database.status();
+}
+
+std::uint64_t StoreWriter::sizeBytes() const {
+    return m_impl->sizeBytes;
+}
+
+}  // namespace swimscope::recording

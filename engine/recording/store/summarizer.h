@@ -1,0 +1,65 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "engine/events/event_record.h"
+#include "engine/recording/store/database.h"
+#include "engine/recording/store/node_summarizer.h"
+#include "engine/recording/store/rtt_summarizer.h"
+
+namespace swimscope::recording::storage {
+
+/// Turns session events into statements for the summary tables. A current node state or an active
+/// finding has no end time, so that a commit extends all of them by updating only their period.
+/// `now` must never decrease.
+class Summarizer {
+public:
+    /// `batch` must outlive the summarizer.
+    explicit Summarizer(Batch& batch) : m_batch(batch) {}
+
+    /// Continues an existing database, and ends the rows that a killed session has left open.
+    void resume(Database& database);
+    void add(WallTime now, const events::EventRecord& record);
+    /// Extends the current period to `now`, and writes the findings that have changed.
+    void flush(WallTime now);
+    void endPeriod(WallTime now);
+    bool isObserving() const { return m_period.has_value(); }
+
+private:
+    struct ActiveFinding {
+        std::int64_t id = 0;
+        diagnosis::Finding latest{};
+        diagnosis::Severity highestSeverity = diagnosis::Severity::Info;
+        bool hasChanged = true;
+    };
+    using FindingKey = std::pair<diagnosis::CauseCode, std::string>;
+    struct Period {
+        Period(Batch& batch, WallTime now) : start(now), nodes(batch), rtt(batch, now) {}
+
+        WallTime start;
+        NodeSummarizer nodes;
+        RttSummarizer rtt;
+        std::map<FindingKey, ActiveFinding> findings;
+    };
+
+    void addStatus(WallTime now, base::Instant instant, const diagnosis::ClusterStatus& status);
+    void addChange(WallTime now, const diagnosis::Change& change);
+    void addSuspicion(WallTime now, const diagnosis::SuspectedNode& suspected);
+    void updateFindings(WallTime now, base::Instant instant,
+                        const diagnosis::ClusterStatus& status);
+    ActiveFinding beginFinding(WallTime since, const diagnosis::Finding& finding);
+    void writeFinding(ActiveFinding& active);
+    void closeOpenRows(WallTime at);
+
+    Batch& m_batch;
+    std::optional<Period> m_period;
+    std::int64_t m_lastFindingId = 0;
+    /// The incarnation of each open suspicion. Confirmations by other nodes add no row.
+    std::map<std::string, std::uint32_t> m_suspicions;
+};
+
+}  // namespace swimscope::recording::storage

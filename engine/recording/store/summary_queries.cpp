@@ -1,0 +1,263 @@
+#include "engine/recording/store/summary_queries.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/recording/codec/text_codec.h"
+#include "engine/recording/store/rtt_summarizer.h"
+#include "engine/recording/store/schema.h"
+
+namespace swimscope::recording::storage {
+
+namespace {
+
+/// Returns the enumerator up to `last` that has the given name.
+template <typename Enum>
+Enum parseColumn(Database& database, std::string_view name, Enum last,
+                 const char* (*getName)(Enum)) {
+    for (int number = 0; number <= static_cast<int>(last); ++number) {
+        if (name == getName(static_cast<Enum>(number))) {
+            return static_cast<Enum>(number);
+        }
+    }
+    database.failAsDamaged();
+    return last;
+}
+
+template <typename T>
+T takeDecoded(Database& database, base::Result<T> decoded) {
+    if (!decoded) {
+        database.failAsDamaged();
+        return {};
+    }
+    return *std::move(decoded);
+}
+
+/// Removes the oldest entries beyond `limit`.
+template <typename T>
+void keepLast(std::vector<T>& list, std::size_t limit, Summary& summary) {
+    if (list.size() > limit) {
+        list.erase(list.begin(), list.end() - static_cast<std::ptrdiff_t>(limit));
+        summary.isTruncated = true;
+    }
+}
+
+/// Calls `onSpan` for the most recent rows of `table` that overlap `range`. The selected `columns`
+/// start at index 2. Returns false if there are more than `limit` rows.
+bool querySpans(Database& database, const std::string& table, const std::string& columns,
+                TimeRange range, std::size_t limit,
+                const std::function<void(TimeRange, const Row&)>& onSpan) {
+    const WallTime start = queryExtent(database).value_or(TimeRange{}).from;
+    const WallTime end = queryObservedUntil(database);
+    if (range.until < start) {
+        return true;
+    }
+    const std::string select = "SELECT from_ms, coalesce(until_ms, ?3), " + columns + " FROM " +
+                               table + " WHERE from_ms <= ?2 AND ";
+    std::size_t count = 0;
+    // Two queries, because SQLite would scan the whole table for their disjunction.
+    for (const char* condition : {"until_ms IS NULL AND ?3 >= ?1 LIMIT ?4",
+                                  "until_ms >= ?1 ORDER BY until_ms DESC LIMIT ?4"}) {
+        database.run(select + condition, {range.from, range.until, end, limit + 1 - count},
+                     [&](const Row& row) {
+                         const TimeRange time = row.range(0);
+                         if (++count <= limit) {
+                             onSpan({std::clamp(start, time.from, time.until), time.until}, row);
+                         }
+                     });
+    }
+    return count <= limit;
+}
+
+void queryPeriods(Database& database, TimeRange range, Summary& summary) {
+    std::vector<TimeRange>& periods = summary.observed;
+    database.run(
+        "SELECT from_ms, until_ms FROM periods WHERE until_ms >= ? AND from_ms <= ? "
+        "ORDER BY id DESC LIMIT ?",
+        {range.from, range.until, kMaxPeriods + 1}, [&](const Row& row) {
+            const TimeRange time = row.range(0);
+            if (!periods.empty() && time.until > periods.back().from) {
+                database.failAsDamaged();
+            }
+            periods.push_back(time);
+        });
+    std::ranges::reverse(periods);
+    keepLast(periods, kMaxPeriods, summary);
+}
+
+void sortIntervals(Database& database, std::vector<StateInterval>& intervals) {
+    std::ranges::sort(intervals, {}, [](const StateInterval& interval) {
+        return std::pair(interval.time.from, interval.time.until);
+    });
+    const auto overlap = [](const StateInterval& a, const StateInterval& b) {
+        return a.time.until > b.time.from;
+    };
+    if (std::ranges::adjacent_find(intervals, overlap) != intervals.end()) {
+        database.failAsDamaged();
+    }
+}
+
+void queryLanes(Database& database, TimeRange range, Summary& summary) {
+    std::map<std::string, std::vector<StateInterval>> lanes;
+    const auto addInterval = [&](TimeRange time, const Row& row) {
+        // Longer names are truncated, so the intervals of different nodes could overlap.
+        if (row.blob(2).size() <= kMaxTextBytes) {
+            lanes[row.text(2)].push_back(
+                {time, parseColumn(database, row.text(3), LaneState::Unknown, stateColumnValue)});
+        }
+    };
+    summary.isTruncated |=
+        !querySpans(database, "node_states", "node, state", range, kMaxIntervals, addInterval);
+    for (auto& [name, intervals] : lanes) {
+        NodeLane lane{name, {}, {}, std::move(intervals)};
+        sortIntervals(database, lane.intervals);
+        database.run("SELECT address FROM nodes WHERE name = ?", {name},
+                     [&](const Row& row) { lane.address = row.text(0); });
+        database.run("SELECT key, value FROM node_tags WHERE node = ?", {name},
+                     [&](const Row& row) { lane.tags.emplace(row.text(0), row.text(1)); });
+        summary.nodes.push_back(std::move(lane));
+    }
+}
+
+void querySuspicions(Database& database, TimeRange range, Summary& summary) {
+    database.run(
+        "SELECT at_ms, node, suspected_by FROM suspicions WHERE at_ms BETWEEN ? AND ? "
+        "ORDER BY at_ms DESC, rowid DESC LIMIT ?",
+        {range.from, range.until, kMaxSuspicions + 1}, [&](const Row& row) {
+            summary.suspicions.push_back({row.time(0), row.text(1), row.text(2)});
+        });
+    std::ranges::reverse(summary.suspicions);
+    keepLast(summary.suspicions, kMaxSuspicions, summary);
+}
+
+RttRollup parseRollup(const Row& row) {
+    const auto count = [&](int column) {
+        return static_cast<std::uint32_t>(row.integer(column, kMaxBucketPings));
+    };
+    const auto rtt = [&](int column) {
+        return std::chrono::microseconds(
+            row.isNull(column) ? 0 : row.integer(column, kMaxStoredRtt.count()));
+    };
+    return {row.range(0), count(2), count(3), rtt(4), rtt(5), row.text(6)};
+}
+
+/// `parts` must not be empty.
+RttRollup mergeRollups(std::vector<RttRollup> parts) {
+    RttRollup merged = std::ranges::max(parts, {}, &RttRollup::p99);
+    merged.time = {parts.front().time.from, parts.back().time.until};
+    merged.answered = merged.lost = 0;
+    for (const RttRollup& part : parts) {
+        merged.answered += part.answered;
+        merged.lost += part.lost;
+    }
+    std::ranges::sort(parts, {}, &RttRollup::p50);
+    std::uint64_t below = 0;
+    for (auto part = parts.begin(); part != parts.end() && 2 * below < merged.answered; ++part) {
+        merged.p50 = part->p50;
+        below += part->answered;
+    }
+    return merged;
+}
+
+/// Merges the rows of `select` into at most kMaxRttBuckets. Bucket boundaries are multiples of the
+/// bucket length, so that they stay in place while a live range moves.
+std::vector<RttRollup> queryRollups(Database& database, const std::string& select, TimeRange range,
+                                    const Value& node) {
+    const TimeRange extent = queryExtent(database).value_or(TimeRange{});
+    range = {std::max(range.from, extent.from), std::min(range.until, extent.until)};
+    if (range.until < range.from) {
+        return {};
+    }
+    const auto length =
+        kClusterRttBucket * (1 + range.length() / (kClusterRttBucket * (kMaxRttBuckets - 1)));
+    const auto findBucket = [&](const RttRollup& rollup) {
+        return std::max(rollup.time.from, range.from).time_since_epoch() / length;
+    };
+    std::vector<RttRollup> merged;
+    std::vector<RttRollup> parts;
+    database.run(select + " from_ms BETWEEN ?2 AND ?3 AND until_ms > ?4 ORDER BY from_ms",
+                 {node, range.from - kMaxNodeRttBucket, range.until, range.from},
+                 [&](const Row& row) {
+                     RttRollup rollup = parseRollup(row);
+                     if (rollup.time.from > range.until ||
+                         (!parts.empty() && rollup.time.from < parts.back().time.from)) {
+                         database.failAsDamaged();
+                     }
+                     if (!parts.empty() && findBucket(rollup) != findBucket(parts.back())) {
+                         merged.push_back(mergeRollups(std::exchange(parts, {})));
+                     }
+                     parts.push_back(std::move(rollup));
+                 });
+    if (!parts.empty()) {
+        merged.push_back(mergeRollups(std::move(parts)));
+    }
+    return merged;
+}
+
+}  // namespace
+
+void queryOutline(Database& database, TimeRange range, FindingCache& cache, Summary& summary) {
+    queryPeriods(database, range, summary);
+    FindingCache previous = std::exchange(cache, {});
+    const auto addFinding = [&](TimeRange time, const Row& row) {
+        FindingSpan span{time, row.integer(3, 1) == 1, {}};
+        const FindingCache::key_type key{row.integer(2), time.from, time.until};
+        if (auto cached = previous.extract(key)) {
+            span.finding = cached.mapped();
+            cache.insert(std::move(cached));
+        } else {
+            database.run("SELECT data FROM findings WHERE id = ?", {row.integer(2)},
+                         [&](const Row& data) {
+                             span.finding = takeDecoded(database, decodeFinding(data.blob(0)));
+                         });
+            if (span.isResolved && database.status()) {
+                cache.emplace(key, span.finding);
+            }
+        }
+        summary.findings.push_back(std::move(span));
+    };
+    summary.isTruncated |=
+        !querySpans(database, "findings", "id, is_resolved", range, kMaxFindingSpans, addFinding);
+    std::ranges::sort(summary.findings, {}, [](const FindingSpan& span) {
+        return std::tie(span.time.from, span.finding.cause, span.finding.subject, span.time.until);
+    });
+}
+
+void queryDetails(Database& database, TimeRange range, Summary& summary) {
+    queryLanes(database, range, summary);
+    summary.events = queryEvents(database, range, kMaxEvents + 1);
+    keepLast(summary.events, kMaxEvents, summary);
+    querySuspicions(database, range, summary);
+    summary.rtt = queryRollups(database,
+                               "SELECT from_ms, until_ms, answered, lost, p50_us, p99_us, "
+                               "slowest_node FROM cluster_rtt WHERE",
+                               range, {});
+}
+
+std::vector<SummaryEvent> queryEvents(Database& database, TimeRange range, std::size_t limit) {
+    using Kind = diagnosis::Change::Kind;
+    std::vector<SummaryEvent> found;
+    database.run(
+        "SELECT at_ms, kind, severity, node, data FROM events WHERE at_ms BETWEEN ? AND ? "
+        "ORDER BY at_ms DESC, rowid DESC LIMIT ?",
+        {range.from, range.until, limit}, [&](const Row& row) {
+            found.push_back({row.time(0),
+                             parseColumn(database, row.text(1), Kind::ConnectionRestored,
+                                         diagnosis::changeName),
+                             parseColumn(database, row.text(2), diagnosis::Severity::Critical,
+                                         diagnosis::severityName),
+                             row.text(3), takeDecoded(database, decodePhrase(row.blob(4)))});
+        });
+    std::ranges::reverse(found);
+    return found;
+}
+
+std::vector<RttRollup> queryNodeRtt(Database& database, const std::string& node, TimeRange range) {
+    return queryRollups(
+        database,
+        "SELECT from_ms, until_ms, answered, lost, p50_us, p99_us, ?1 FROM node_rtt "
+        "WHERE node_id = (SELECT id FROM nodes WHERE name = ?1) AND",
+        range, node);
+}
+
+}  // namespace swimscope::recording::storage

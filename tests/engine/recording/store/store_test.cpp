@@ -1,0 +1,490 @@
+#include <atomic>
+#include <csignal>
+#include <thread>
+
+#include <linux/capability.h>
+#include <sys/resource.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "engine/recording/store/history_folder.h"
+#include "tests/engine/recording/store/store_fixture.h"
+
+namespace swimscope::recording::store_test {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+/// Makes a folder read-only for the current thread, even if the test runs as root.
+class ReadOnlyFolder {
+public:
+    explicit ReadOnlyFolder(std::string folder) : m_folder(std::move(folder)) {
+        fs::permissions(m_folder, fs::perms::owner_read | fs::perms::owner_exec);
+        syscall(SYS_capget, &m_header, m_capabilities);
+        __user_cap_data_struct reduced[2] = {m_capabilities[0], m_capabilities[1]};
+        reduced[0].effective = 0;
+        syscall(SYS_capset, &m_header, reduced);
+    }
+    ~ReadOnlyFolder() {
+        syscall(SYS_capset, &m_header, m_capabilities);
+        fs::permissions(m_folder, fs::perms::owner_all);
+    }
+
+private:
+    std::string m_folder;
+    __user_cap_header_struct m_header{_LINUX_CAPABILITY_VERSION_3, 0};
+    __user_cap_data_struct m_capabilities[2] = {};
+};
+
+/// Makes writes fail beyond a file size, as on a full disk.
+class FileSizeLimit {
+public:
+    explicit FileSizeLimit(rlim_t bytes) : m_handler(std::signal(SIGXFSZ, SIG_IGN)) {
+        getrlimit(RLIMIT_FSIZE, &m_previous);
+        const rlimit limit{bytes, m_previous.rlim_max};
+        setrlimit(RLIMIT_FSIZE, &limit);
+    }
+    ~FileSizeLimit() {
+        setrlimit(RLIMIT_FSIZE, &m_previous);
+        std::signal(SIGXFSZ, m_handler);
+    }
+
+private:
+    void (*m_handler)(int);
+    rlimit m_previous{};
+};
+
+constexpr fs::perms kOwnerOnly = fs::perms::owner_read | fs::perms::owner_write;
+constexpr const char* kDamaged = "the file is damaged";
+constexpr const char* kNotRecording = "the file is not a Swimscope recording";
+constexpr const char* kHasWriter = "another Swimscope session is recording to it";
+
+}  // namespace
+
+class Store : public StoreFixture {
+protected:
+    /// Expects that neither a reader nor a writer opens or changes the file.
+    void expectRefused(const std::string& reason) {
+        const std::string before = contentsOf(path);
+        EXPECT_EQ(reasonOf(StoreReader::open(path)), reason);
+        EXPECT_EQ(reasonOf(StoreWriter::open(path, "prod", false)), reason);
+        EXPECT_TRUE(contentsOf(path) == before);
+    }
+    /// Records segments of 10 minutes. Each has its own node, finding and event named "only-N".
+    void recordSegments(int count) {
+        startSession();
+        for (int i = 0; i < count; ++i) {
+            const std::string name = "only-" + std::to_string(i);
+            if (i > 0) {
+                writer->beginSegment(kStart + i * 10min);
+            }
+            auto status =
+                makeStatus({makeMember("always"), makeMember(name, Verdict::Dead, "k=v")});
+            status.findings = {makeFinding("always", 0s), makeFinding(name, i * 10min)};
+            emit(i * 10min, status);
+            emit(i * 10min + 1s, makeDeath(name));
+            emit(i * 10min + 1s, makePing(name, 1ms));
+            writer->append(makeNoise(100'000));
+            commit((i + 1) * 10min);
+        }
+    }
+    std::string recordCluster(const ClusterIdentity& cluster, Offset at = 0s) {
+        path = valueOf(locateHistory(folder + "/history", cluster));
+        startSession(at);
+        diagnosis::ClusterStatus status;
+        for (const std::string& name : cluster.nodeNames) {
+            status.members.append(makeMember(name));
+        }
+        emit(at, status);
+        commit(at + 1s);
+        return path;
+    }
+};
+
+TEST_F(Store, SegmentGrowsWithEachCommitAndIsCompacted) {
+    startSession(0s, /*hasPayloads=*/true);
+    const auto reader = openReader();
+    writer->append(base::asBytes("ab"));
+    EXPECT_FALSE(valueOf(reader->readInfo()).extent);
+    commit(2s);
+    writer->append(base::asBytes("cd"));
+    EXPECT_EQ(valueOf(reader->readSegment(1)), base::toBytes("ab"));
+    commit(4s);
+    writer->append(base::asBytes("e"));
+    writer->beginSegment(kStart + 5s);
+    writer->append(base::asBytes("f"));
+    commit(6s);
+    EXPECT_EQ(valueOf(reader->readSegment(1)), base::toBytes("abcde"));
+    EXPECT_EQ(valueOf(reader->readSegment(2)), base::toBytes("f"));
+    EXPECT_FALSE(reader->readSegment(3));
+    EXPECT_EQ(runSql(path, "SELECT segment_id FROM blocks; PRAGMA journal_mode"), "2;wal;");
+    const auto segments = valueOf(reader->listSegments());
+    ASSERT_EQ(segments.size(), 2U);
+    EXPECT_TRUE(segments[0].startsSession && !segments[1].startsSession);
+    EXPECT_EQ(segments[1].time, between(5s, 6s));
+    const RecordingInfo info = valueOf(reader->readInfo());
+    EXPECT_EQ(info.clusterName, "prod");
+    EXPECT_EQ(info.extent, between(0s, 6s));
+    EXPECT_EQ(info.sizeBytes, writer->sizeBytes());
+    EXPECT_TRUE(info.hasPayloads);
+    for (const auto& file : fs::directory_iterator(folder)) {
+        EXPECT_EQ(file.status().permissions(), kOwnerOnly) << file;
+    }
+}
+
+TEST_F(Store, ClosedRecordingIsOneFile) {
+    recordSample();
+    EXPECT_EQ(readAll().nodes.size(), 1U);
+    EXPECT_EQ(countFiles(), 1U);
+}
+
+TEST_F(Store, ReaderFollowsALaterSession) {
+    recordSample();
+    const auto reader = openReader();
+    for (const Offset start : {20s, 40s}) {
+        startSession(start);
+        commit(start + 5s);
+        EXPECT_EQ(valueOf(reader->readInfo()).extent, between(0s, start + 5s));
+    }
+    writer.reset();
+    const std::string copy = folder + "/copy/a.swimscope";
+    fs::create_directory(folder + "/copy");
+    fs::copy_file(path, copy);
+    const ReadOnlyFolder readOnly(folder + "/copy");
+    EXPECT_EQ(valueOf(valueOf(StoreReader::open(copy))->readInfo()).extent, between(0s, 45s));
+}
+
+TEST_F(Store, KilledSessionEndsAtItsLastCommit) {
+    auto status = makeStatus({makeMember("a")});
+    status.findings = {makeFinding("a", 0s)};
+    const auto recordUntilKilled = [&] {
+        startSession();
+        emit(0s, status);
+        writer->append(base::asBytes("kept"));
+        commit(10s);
+        writer->append(base::asBytes("lost"));
+        emit(11s, makeStatus({makeMember("a", Verdict::Dead)}));
+        std::raise(SIGKILL);
+    };
+    EXPECT_EXIT(recordUntilKilled(), testing::KilledBySignal(SIGKILL), "");
+    EXPECT_EQ(readAll().nodes.at(0).intervals, std::vector{StateInterval{between(0s, 10s)}});
+
+    startSession(60s);
+    emit(60s, status);
+    commit(70s);
+    const Summary summary = readAll();
+    EXPECT_EQ(summary.observed, (std::vector{between(0s, 10s), between(60s, 70s)}));
+    EXPECT_EQ(summary.nodes.at(0).intervals,
+              (std::vector<StateInterval>{{between(0s, 10s)}, {between(60s, 70s)}}));
+    EXPECT_EQ(summary.findings.at(0).time, between(0s, 10s));
+    EXPECT_FALSE(summary.findings.at(0).isResolved);
+    EXPECT_EQ(valueOf(openReader()->readSegment(1)), base::toBytes("kept"));
+    EXPECT_EQ(runSql(path, "SELECT count(*) FROM blocks"), "0;");
+}
+
+TEST_F(Store, TimeNeverDecreases) {
+    recordSample();
+    startSession(5s);
+    emit(5s, makeStatus({makeMember("n1")}));
+    commit(20s);
+    EXPECT_EQ(readAll().observed, (std::vector{between(0s, 10s), between(10s, 20s)}));
+    startSession(-48h);
+    EXPECT_EQ(reasonOf(writer->commit(kStart - 48h)),
+              "the recording ends in the future. Check the system clock.");
+}
+
+TEST_F(Store, ReaderOnAnotherThreadSeesWholeCommits) {
+    for (const std::string& location : {makeMemoryLocation(), std::string(path)}) {
+        path = location;
+        startSession();
+        emit(0s, makeHealthyStatus(200));
+        commit(0s);
+        std::atomic<bool> isDone = false;
+        std::thread thread([&, reader = openReader()] {
+            for (int read = 0; read < 1000 && !isDone; ++read) {
+                const auto summary = reader->readSummary(kAllTime);
+                ASSERT_EQ(reasonOf(summary), "");
+                ASSERT_EQ(summary->events.size() * 1s, summary->observed.at(0).length());
+            }
+        });
+        for (Offset at = 1s; at <= 100s; at += 1s) {
+            emit(at, makeDeath("a"));
+            commit(at);
+        }
+        isDone = true;
+        thread.join();
+    }
+}
+
+TEST_F(Store, MemoryDatabaseExistsWhileItIsOpen) {
+    path = makeMemoryLocation();
+    startSession();
+    commit(1s);
+    auto reader = openReader();
+    writer.reset();
+    EXPECT_EQ(valueOf(reader->listSegments()).size(), 1U);
+    EXPECT_EQ(reasonOf(reader->exportRange(kAllTime, folder + "/export.swimscope")), "");
+    reader.reset();
+    EXPECT_FALSE(StoreReader::open(path));
+}
+
+TEST_F(Store, FullDiskKeepsEarlierCommits) {
+    recordSegments(2);
+    {
+        const FileSizeLimit limit(2'000'000);
+        writer->append(makeNoise(3'000'000));
+        EXPECT_EQ(reasonOf(writer->commit(kStart + 21min)),
+                  "the disk is full or a quota is exceeded");
+        writer.reset();
+    }
+    {
+        const auto reader = openReader();
+        const FileSizeLimit limit(100'000);
+        EXPECT_EQ(reasonOf(reader->exportRange(kAllTime, folder + "/export")),
+                  "the disk is full or a quota is exceeded");
+    }
+    startSession(30min);
+    EXPECT_EQ(readAll().observed, std::vector{between(0s, 20min)});
+    writer.reset();
+    EXPECT_EQ(countFiles(), 1U);
+}
+
+TEST_F(Store, ReportsAReadOnlyFolder) {
+    const ReadOnlyFolder readOnly(folder);
+    const std::string reason = "the file or its folder is read-only";
+    EXPECT_EQ(reasonOf(StoreWriter::open(path, "prod", false)), reason);
+    EXPECT_EQ(reasonOf(locateHistory(folder + "/history", {})), reason);
+}
+
+TEST_F(Store, ReportsAReadOnlyFile) {
+    recordSample();
+    fs::permissions(path, fs::perms::owner_read);
+    fs::create_directory(folder + "/other");
+    const ReadOnlyFolder withoutPrivileges(folder + "/other");
+    EXPECT_EQ(reasonOf(StoreWriter::open(path, "prod", false)),
+              "the file or its folder is read-only");
+}
+
+TEST_F(Store, RefusesASecondWriter) {
+    startSession();
+    fs::create_symlink(path, folder + "/link");
+    EXPECT_EQ(reasonOf(StoreWriter::open(path, "prod", false)), kHasWriter);
+    EXPECT_EQ(reasonOf(StoreWriter::open(folder + "/link", "prod", false)), kHasWriter);
+    EXPECT_EQ(reasonOf(deleteHistory(path)), kHasWriter);
+    commit(1s);
+}
+
+TEST_F(Store, RefusesOtherFiles) {
+    EXPECT_EQ(reasonOf(StoreReader::open(path)), "No such file or directory");
+    EXPECT_EQ(reasonOf(StoreReader::open(folder)), kNotRecording);
+    std::ofstream(path) << "some text";
+    expectRefused(kNotRecording);
+    fs::remove(path);
+    runSql(path, "CREATE TABLE notes (text)");
+    expectRefused(kNotRecording);
+}
+
+TEST_F(Store, RefusesANewerFormat) {
+    recordSample();
+    runSql(path, "PRAGMA user_version = 2");
+    expectRefused("the file requires a newer version of Swimscope");
+}
+
+TEST_F(Store, RefusesATruncatedFile) {
+    recordSample();
+    fs::resize_file(path, fs::file_size(path) / 2);
+    expectRefused(kDamaged);
+}
+
+TEST_F(Store, RefusesAViewInPlaceOfATable) {
+    recordSample();
+    runSql(path,
+           "DROP TABLE periods; CREATE VIEW periods (id, from_ms, until_ms) AS WITH RECURSIVE "
+           "n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT i, i, i FROM n");
+    expectRefused(kDamaged);
+}
+
+TEST_F(Store, DoesNotRunTriggers) {
+    recordSample();
+    runSql(path, "CREATE TRIGGER t AFTER INSERT ON segments BEGIN DELETE FROM events; END");
+    startSession(20s);
+    commit(21s);
+    EXPECT_EQ(readAll().events.size(), 1U);
+}
+
+TEST_F(Store, RejectsInvalidValues) {
+    for (const char* sql :
+         {"UPDATE node_states SET state = 'x'", "UPDATE node_states SET from_ms = -1",
+          "UPDATE node_states SET from_ms = until_ms + 1",
+          "INSERT INTO node_states SELECT * FROM node_states",
+          "UPDATE periods SET until_ms = 9223372036854775807", "UPDATE events SET kind = 3",
+          "UPDATE events SET severity = NULL", "UPDATE events SET data = x'ff'",
+          "UPDATE findings SET data = x'ff'", "UPDATE cluster_rtt SET p99_us = 1e300"}) {
+        fs::remove(path);
+        recordSample();
+        runSql(path, sql);
+        EXPECT_EQ(reasonOf(openReader()->readSummary(kAllTime)), kDamaged) << sql;
+    }
+}
+
+TEST_F(Store, RejectsADamagedOrOversizedSegment) {
+    recordSegments(3);
+    writer.reset();
+    // The second frame announces one terabyte.
+    runSql(path,
+           "UPDATE segments SET data = substr(data, 1, 5000) WHERE id = 1;"
+           "UPDATE segments SET data = x'28b52ffde00000000000010000010000' WHERE id = 2");
+    const auto reader = openReader();
+    EXPECT_EQ(reasonOf(reader->readSegment(1)), kDamaged);
+    EXPECT_EQ(reasonOf(reader->readSegment(2)), kDamaged);
+    EXPECT_TRUE(valueOf(reader->readSegment(3)) == makeNoise(100'000));
+}
+
+TEST_F(Store, DamageInAnyPageIsReportedOrHarmless) {
+    recordSample();
+    const std::string original = contentsOf(path);
+    const base::Bytes noise = makeNoise(24);
+    int refusals = 0;
+    for (std::size_t page = 0; page < original.size(); page += 4096) {
+        for (const std::size_t offset : {0U, 8U, 4040U, 4072U}) {
+            std::ofstream(path) << std::string(original).replace(page + offset, noise.size(),
+                                                                 base::asText(noise));
+            if (const auto reader = StoreReader::open(path)) {
+                static_cast<void>((*reader)->readSummary(kAllTime));
+                static_cast<void>((*reader)->readNodeRtt("n1", kAllTime));
+                static_cast<void>((*reader)->readSegment(1));
+                static_cast<void>((*reader)->exportRange(kAllTime, folder + "/export"));
+            }
+            refusals += reasonOf(StoreWriter::open(path, "prod", false)) == kDamaged;
+        }
+    }
+    EXPECT_GE(refusals, static_cast<int>(original.size() / 4096));
+}
+
+TEST_F(Store, RetentionByAgeDeletesSegmentsAndSummaryRows) {
+    recordSegments(6);
+    ASSERT_EQ(reasonOf(writer->applyRetention(kStart + 1h, {0s, 0})), "");
+    EXPECT_EQ(readAll().nodes.size(), 7U);
+    ASSERT_EQ(reasonOf(writer->applyRetention(kStart + 1h, {15min, 0})), "");
+    const Summary summary = readAll();
+    EXPECT_EQ(valueOf(openReader()->readInfo()).extent, between(40min, 1h));
+    EXPECT_EQ(summary.observed, std::vector{between(40min, 1h)});
+    EXPECT_EQ(summary.nodes.at(0).intervals.at(0).time, between(40min, 1h));
+    EXPECT_EQ(summary.findings.size(), 3U);
+    EXPECT_EQ(summary.events.size(), 2U);
+    EXPECT_EQ(summary.rtt.size(), 2U);
+    EXPECT_EQ(runSql(path, "SELECT count(*) FROM nodes; SELECT count(*) FROM node_tags"), "3;2;");
+}
+
+TEST_F(Store, RetentionBySizeShrinksTheFileAndKeepsTheCurrentSegment) {
+    recordSegments(12);
+    ASSERT_EQ(reasonOf(writer->applyRetention(kStart + 2h, {0s, 600'000})), "");
+    EXPECT_LE(fs::file_size(path), 600'000U);
+    EXPECT_GT(fs::file_size(path), 450'000U);
+    EXPECT_EQ(writer->sizeBytes(), fs::file_size(path));
+    ASSERT_EQ(reasonOf(writer->applyRetention(kStart + 2h, {0s, 1})), "");
+    EXPECT_EQ(valueOf(openReader()->listSegments()).at(0).id, 12);
+}
+
+TEST_F(Store, MemoryStaysFlatOverAWeek) {
+    path = makeMemoryLocation();
+    startSession();
+    std::int64_t afterTwoDays = 0;
+    for (int hour = 1; hour <= 168; ++hour) {
+        const std::string name = numberedName(static_cast<std::size_t>(hour));
+        auto status = makeStatus({makeMember(name, Verdict::Dead, "k=v")});
+        status.findings = {makeFinding(name, hour * 1h)};
+        writer->beginSegment(kStart + hour * 1h);
+        writer->append(makeNoise(10'000));
+        emit(hour * 1h, status);
+        emit(hour * 1h, makePing(name, 1ms));
+        commit(hour * 1h);
+        ASSERT_TRUE(writer->applyRetention(kStart + hour * 1h, {24h, 0}));
+        afterTwoDays = hour == 48 ? sqlite3_memory_used() : afterTwoDays;
+    }
+    EXPECT_LE(sqlite3_memory_used(), afterTwoDays + afterTwoDays / 10);
+}
+
+TEST_F(Store, ExportContainsOnlyTheSegmentsOfTheRange) {
+    recordSegments(4);
+    fs::create_directory(folder + "/out");
+    const std::string exported = folder + "/out/export.swimscope";
+    std::ofstream(exported) << "previous contents";
+    ASSERT_EQ(reasonOf(openReader()->exportRange(between(10min, 25min), exported)), "");
+    EXPECT_EQ(fs::status(exported).permissions(), kOwnerOnly);
+    EXPECT_EQ(std::distance(fs::directory_iterator(folder + "/out"), {}), 1);
+    const std::string contents = contentsOf(exported);
+    EXPECT_EQ(contents.find("only-0"), std::string::npos);
+    EXPECT_EQ(runSql(exported, "PRAGMA journal_mode; PRAGMA freelist_count"), "delete;0;");
+    EXPECT_EQ(contents.find("only-3"), std::string::npos);
+
+    const ReadOnlyFolder readOnly(folder + "/out");
+    const auto reader = valueOf(StoreReader::open(exported));
+    EXPECT_EQ(valueOf(reader->readInfo()).extent, between(10min, 30min));
+    const Summary summary = valueOf(reader->readSummary(kAllTime));
+    ASSERT_EQ(summary.nodes.size(), 3U);
+    EXPECT_EQ(summary.nodes[0].intervals.at(0).time, between(10min, 30min));
+    EXPECT_EQ(summary.nodes[1].tags.size(), 1U);
+    EXPECT_EQ(summary.findings.size(), 3U);
+    EXPECT_EQ(valueOf(reader->readNodeRtt("only-2", kAllTime)).size(), 1U);
+    EXPECT_TRUE(valueOf(reader->readSegment(2)) == makeNoise(100'000));
+}
+
+TEST_F(Store, ExportIncludesTheCurrentSegment) {
+    recordSegments(2);
+    ASSERT_EQ(reasonOf(openReader()->exportRange(between(20min, 20min), folder + "/export")), "");
+    const auto reader = valueOf(StoreReader::open(folder + "/export"));
+    EXPECT_TRUE(valueOf(reader->readSegment(2)) == makeNoise(100'000));
+    EXPECT_FALSE(valueOf(reader->readOutline(kAllTime)).findings.at(0).isResolved);
+}
+
+TEST_F(Store, ExportRefusesAnEmptyRangeAndAnOpenDatabase) {
+    recordSample();
+    const auto reader = openReader();
+    const std::string other = folder + "/other";
+    EXPECT_EQ(reasonOf(reader->exportRange(between(1h, 2h), other)),
+              "nothing was recorded in this time range");
+    EXPECT_EQ(reasonOf(reader->exportRange(kAllTime, path)), "it is the open recording");
+    EXPECT_EQ(countFiles(), 1U);
+    writer = valueOf(StoreWriter::open(other, "other", false));
+    EXPECT_EQ(reasonOf(reader->exportRange(kAllTime, other)), kHasWriter);
+}
+
+TEST_F(Store, IdentifiesAClusterByProfileOrByLabelAndNames) {
+    const auto locate = [&](const ClusterIdentity& cluster) {
+        return valueOf(locateHistory(folder + "/history", cluster));
+    };
+    const std::string saved = recordCluster({"../id", "eu", {"a", "b"}});
+    EXPECT_EQ(fs::path(saved).parent_path(), folder + "/history");
+    EXPECT_EQ(fs::status(folder + "/history").permissions(), fs::perms::owner_all);
+    EXPECT_EQ(locate({"../id", "us", {}}), saved);
+    const std::string unsaved = recordCluster({"", "eu", {"a", "b", "c", "d", "e"}});
+    EXPECT_NE(unsaved, saved);
+    EXPECT_EQ(locate({"", "eu", {"d", "e", "f"}}), unsaved);
+    EXPECT_NE(locate({"", "us", {"a", "b", "c", "d", "e"}}), unsaved);
+    EXPECT_NE(locate({"", "eu", {"a", "w", "x", "y", "z"}}), unsaved);
+    writer.reset();
+    fs::resize_file(unsaved, 5000);
+    EXPECT_EQ(locate({"", "eu", {"a", "b", "c", "d", "e"}}), unsaved);
+}
+
+TEST_F(Store, DeletesExpiredHistoriesWithoutAWriter) {
+    const std::string history = folder + "/history";
+    const std::string recent = recordCluster({"recent", "", {"a"}}, 47h);
+    recordCluster({"expired", "", {"a"}}, 1h);
+    const std::string inUse = recordCluster({"in use", "", {"a"}});
+    deleteExpiredHistories(history, kStart + 48h, {0s, 0});
+    EXPECT_EQ(listHistories(history).size(), 3U);
+    deleteExpiredHistories(history, kStart + 48h, {24h, 0});
+    const auto remaining = listHistories(history);
+    ASSERT_EQ(remaining.size(), 2U);
+    EXPECT_EQ(remaining[0].path, recent);
+    EXPECT_EQ(remaining[1].path, inUse);
+    writer.reset();
+    EXPECT_TRUE(deleteHistory(recent));
+    EXPECT_TRUE(deleteHistory(inUse));
+    EXPECT_TRUE(fs::is_empty(history));
+}
+
+}  // namespace swimscope::recording::store_test

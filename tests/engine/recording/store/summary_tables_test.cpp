@@ -1,0 +1,248 @@
+#include "tests/engine/recording/store/store_fixture.h"
+
+namespace swimscope::recording::store_test {
+
+using SummaryTables = StoreFixture;
+using Intervals = std::vector<StateInterval>;
+
+TEST_F(SummaryTables, StoresVerdictsAsIntervals) {
+    startSession();
+    emit(0s, makeStatus({makeMember("b"), makeMember("c")}));
+    emit(10s, makeStatus({makeMember("a"), makeMember("b", Verdict::Suspect), makeMember("c")}));
+    emit(20s, makeStatus({makeMember("a", Verdict::Alive, {}, /*isDisputed=*/true),
+                          makeMember("b", Verdict::Dead)}));
+    commit(30s);
+    const Summary summary = readAll();
+    EXPECT_EQ(summary.observed, std::vector{between(0s, 30s)});
+    ASSERT_EQ(summary.nodes.size(), 3U);
+    EXPECT_EQ(summary.nodes[0].intervals, (Intervals{{between(10s, 20s), LaneState::Alive},
+                                                     {between(20s, 30s), LaneState::Disputed}}));
+    EXPECT_EQ(summary.nodes[1].intervals, (Intervals{{between(0s, 10s), LaneState::Alive},
+                                                     {between(10s, 20s), LaneState::Suspect},
+                                                     {between(20s, 30s), LaneState::Dead}}));
+    EXPECT_EQ(summary.nodes[2].intervals, (Intervals{{between(0s, 20s), LaneState::Alive}}));
+
+    const Summary part = valueOf(openReader()->readSummary(between(25s, 26s)));
+    ASSERT_EQ(part.nodes.size(), 2U);
+    EXPECT_EQ(part.nodes[1].intervals, (Intervals{{between(20s, 30s), LaneState::Dead}}));
+    EXPECT_TRUE(valueOf(openReader()->readSummary(between(31s, 40s))).nodes.empty());
+}
+
+TEST_F(SummaryTables, PartitionsAndConnectionLossOverrideVerdicts) {
+    startSession();
+    auto status = makeStatus({makeMember("a", Verdict::Alive, {}, /*isDisputed=*/true),
+                              makeMember("b"), makeMember("c")});
+    status.partitions = {{"a", "b"}, {"c"}};
+    emit(0s, status);
+    status.partitions.clear();
+    emit(10s, status);
+    status.connectionLostSince = base::Instant(20s);
+    emit(20s, status);
+    commit(30s);
+    const Summary summary = readAll();
+    EXPECT_EQ(summary.nodes.at(0).intervals.at(0).state, LaneState::Alive);
+    EXPECT_EQ(summary.nodes.at(2).intervals, (Intervals{{between(0s, 10s), LaneState::Partitioned},
+                                                        {between(10s, 20s), LaneState::Alive},
+                                                        {between(20s, 30s), LaneState::Unknown}}));
+}
+
+TEST_F(SummaryTables, PauseIsAGap) {
+    startSession();
+    auto status = makeStatus({makeMember("a")});
+    status.findings = {makeFinding("a", 0s)};
+    emit(0s, status);
+    status.isPaused = true;
+    emit(10s, status);
+    commit(20s);
+    status.isPaused = false;
+    emit(30s, status);
+    commit(40s);
+    const Summary summary = readAll();
+    EXPECT_EQ(summary.observed, (std::vector{between(0s, 10s), between(30s, 40s)}));
+    EXPECT_EQ(summary.nodes.at(0).intervals, (Intervals{{between(0s, 10s)}, {between(30s, 40s)}}));
+    ASSERT_EQ(summary.findings.size(), 2U);
+    EXPECT_FALSE(summary.findings[0].isResolved);
+    EXPECT_EQ(summary.findings[1].time, between(30s, 40s));
+}
+
+TEST_F(SummaryTables, KeepsTheLastMetadataAndRingTags) {
+    startSession();
+    emit(0s, makeStatus({makeMember("a", Verdict::Alive, "dc=us old=1")}));
+    const auto member = makeMember("a", Verdict::Alive, "dc=eu");
+    diagnosis::NodeEvaluation evaluation = *member.evaluation();
+    evaluation.ringTags = apps::Tags{{"zone", "z1"}};
+    emit(5s, makeStatus({{member.identity(), evaluation}}));
+    commit(10s);
+    const NodeLane lane = readAll().nodes.at(0);
+    EXPECT_EQ(lane.address, "10.0.0.1:7946");
+    EXPECT_EQ(lane.tags, (apps::Tags{{"dc", "eu"}, {"zone", "z1"}}));
+    EXPECT_EQ(lane.intervals.size(), 1U);
+}
+
+TEST_F(SummaryTables, FindingKeepsItsStartLastTextAndHighestSeverity) {
+    startSession();
+    auto status = makeStatus({makeMember("a")});
+    emit(0s, status);
+    status.findings = {makeFinding("a", 4s, diagnosis::Severity::Critical)};
+    emit(10s, status);
+    commit(11s);
+    const auto reader = openReader();
+    EXPECT_EQ(valueOf(reader->readOutline(kAllTime)).findings.at(0).time, between(4s, 11s));
+    status.findings = {makeFinding("a", 4s)};
+    status.findings[0].advice = base::verbatim("Check a");
+    emit(15s, status);
+    status.findings.clear();
+    emit(20s, status);
+    status.findings = {makeFinding("a", 4s)};
+    emit(25s, status);
+    commit(30s);
+    for (int read = 0; read < 2; ++read) {
+        const Summary outline = valueOf(reader->readOutline(kAllTime));
+        EXPECT_TRUE(outline.nodes.empty());
+        ASSERT_EQ(outline.findings.size(), 2U);
+        EXPECT_EQ(outline.findings[0].time, between(4s, 20s));
+        EXPECT_TRUE(outline.findings[0].isResolved);
+        EXPECT_EQ(outline.findings[0].finding.severity, diagnosis::Severity::Critical);
+        EXPECT_EQ(outline.findings[0].finding.advice.english(), "Check a");
+        EXPECT_EQ(outline.findings[1].time, between(20s, 30s));
+    }
+}
+
+TEST_F(SummaryTables, StoresEventsAndAMassJoinAsOne) {
+    startSession();
+    diagnosis::Change join;
+    join.newcomers.assign(300, makeMember("a").identity());
+    emit(1s, join);
+    emit(2s, makeDeath("a"));
+    emit(3s, makeDeath("b"));
+    commit(4s);
+    const auto reader = openReader();
+    EXPECT_EQ(readAll().events.at(0).text.english(), "300 nodes joined");
+    const auto last = valueOf(reader->readEvents(kAllTime, 2));
+    ASSERT_EQ(last.size(), 2U);
+    EXPECT_EQ(last[0].text, makeDeath("a").text);
+    EXPECT_EQ(last[1].node, "b");
+    EXPECT_EQ(last[1].kind, diagnosis::Change::Kind::Died);
+    EXPECT_EQ(valueOf(reader->findAdjacentEvent(kStart + 2s, true)), kStart + 3s);
+    EXPECT_EQ(valueOf(reader->findAdjacentEvent(kStart + 2s, false)), kStart + 1s);
+    EXPECT_EQ(valueOf(reader->findAdjacentEvent(kStart + 3s, true)), std::nullopt);
+}
+
+TEST_F(SummaryTables, TruncationKeepsTheMostRecentEvents) {
+    recordSample();
+    runSql(path,
+           "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 20000) "
+           "INSERT INTO events SELECT at_ms + 1, kind, severity, 'n2', text, data FROM events, n");
+    const Summary summary = readAll();
+    EXPECT_TRUE(summary.isTruncated);
+    EXPECT_EQ(summary.events.at(0).node, "n2");
+}
+
+TEST_F(SummaryTables, ConfirmationsOfASuspicionAddNoRow) {
+    startSession();
+    const auto by = [](const char* suspecter, std::uint32_t incarnation) {
+        diagnosis::SuspicionRecord record;
+        record.suspecter = suspecter;
+        record.incarnation = incarnation;
+        return record;
+    };
+    emit(1s, diagnosis::SuspectedNode{"a", {by("b", 1)}});
+    emit(2s, diagnosis::SuspectedNode{"a", {by("b", 1), by("c", 1)}});
+    emit(3s, diagnosis::SuspectedNode{"a", {by("c", 2)}});
+    emit(4s, diagnosis::SuspectedNode{"a", {}});
+    commit(5s);
+    const auto suspicions = readAll().suspicions;
+    ASSERT_EQ(suspicions.size(), 2U);
+    EXPECT_EQ(suspicions[0].suspectedBy, "b");
+    EXPECT_EQ(suspicions[1].at, kStart + 3s);
+}
+
+TEST_F(SummaryTables, RollsUpPingsAndProbes) {
+    startSession();
+    emit(0s, makeStatus({makeMember("a"), makeMember("b")}));
+    emit(1s, makePing("a", 1ms));
+    emit(1s, swim::Event(swim::ProbeAnswered{"a", swim::ProbeKind::Direct, 2ms, {}}));
+    emit(2s, swim::Event(swim::ProbeFailed{"a"}));
+    emit(2s, makePing("b", std::nullopt));
+    emit(3s, makePing("b", 1500ms, /*isLate=*/true));
+    emit(6s, makePing("a", 3ms));
+    commit(10s);
+    const auto rtt = readAll().rtt;
+    ASSERT_EQ(rtt.size(), 2U);
+    EXPECT_EQ(rtt[0].time, between(0s, 5s));
+    EXPECT_EQ(rtt[0].answered, 3U);
+    EXPECT_EQ(rtt[0].lost, 1U);
+    EXPECT_EQ(rtt[0].p50, 2ms);
+    EXPECT_EQ(rtt[0].p99, 1500ms);
+    EXPECT_EQ(rtt[0].slowestNode, "b");
+    emit(11s, makePing("a", 9ms));
+    commit(12s);
+    writer.reset();
+    const auto node = valueOf(openReader()->readNodeRtt("a", kAllTime));
+    ASSERT_EQ(node.size(), 2U);
+    EXPECT_EQ(node[0].p99, 3ms);
+    EXPECT_EQ(node[1].time, between(10s, 12s));
+}
+
+TEST_F(SummaryTables, MergedRttBucketsKeepPeaksAndCounts) {
+    startSession();
+    emit(0s, makeStatus({makeMember("a"), makeMember("b")}));
+    for (Offset at = 0s; at < 3h; at += 5s) {
+        emit(at, at == 1h ? makePing("b", 80ms) : makePing("a", 1ms));
+    }
+    commit(3h);
+    const auto rtt = readAll().rtt;
+    EXPECT_LE(rtt.size(), 720U);
+    std::uint32_t answered = 0;
+    for (const RttRollup& bucket : rtt) {
+        answered += bucket.answered;
+        EXPECT_EQ(bucket.p50, 1ms);
+        EXPECT_EQ(bucket.p99, bucket.time.from == kStart + 1h ? 80ms : 1ms);
+    }
+    EXPECT_EQ(answered, 2160U);
+    EXPECT_EQ(valueOf(openReader()->readSummary(between(1h, 1h + 299s))).rtt.size(), 60U);
+}
+
+TEST_F(SummaryTables, AreReadableWithPlainSql) {
+    recordSample();
+    EXPECT_EQ(runSql(path, "SELECT node, state, until_ms - from_ms FROM node_states"),
+              "n1|dead|10000;");
+    EXPECT_EQ(runSql(path, "SELECT code, severity, title FROM findings"),
+              "dead|warning|Node down: n1;");
+    EXPECT_EQ(runSql(path, "SELECT kind, text FROM events"), "died|n1 is dead;");
+}
+
+TEST_F(SummaryTables, CommitOfAnUnchangedClusterWritesOnlyAFewPages) {
+    startSession();
+    auto status = makeHealthyStatus(5000);
+    emit(0s, status);
+    commit(2s);
+    runSql(path, "PRAGMA wal_checkpoint(TRUNCATE)");
+    status.members.edit(4321) =
+        makeMember(numberedName(4321), Verdict::Alive, "dc=eu role=ingester");
+    emit(3s, status);
+    commit(4s);
+    EXPECT_LT(std::filesystem::file_size(path + "-wal"), 4 * 4096U);
+    status.members.edit(4999) = makeMember(numberedName(4999), Verdict::Dead);
+    emit(5s, status);
+    commit(6s);
+    EXPECT_EQ(runSql(path, "SELECT count(*), sum(state = 'dead') FROM node_states"), "5001|1;");
+}
+
+TEST_F(SummaryTables, StayWithinTheDailySizeBudget) {
+    for (const auto& [nodes, budget] : {std::pair(50U, 4'000'000U), {1000U, 25'000'000U}}) {
+        path = makeMemoryLocation();
+        startSession();
+        emit(0s, makeHealthyStatus(nodes));
+        commit(0s);
+        const std::uint64_t initial = writer->sizeBytes();
+        std::size_t count = 0;
+        for (Offset at = 0s; at < 1h; at += 250ms) {
+            emit(at, makePing(numberedName(++count % nodes), 40ms));
+        }
+        commit(1h);
+        EXPECT_LT(24 * (writer->sizeBytes() - initial), budget) << nodes;
+    }
+}
+
+}  // namespace swimscope::recording::store_test
