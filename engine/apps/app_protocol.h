@@ -23,6 +23,15 @@ struct AppOutput {
     std::vector<AppEvent> events;
 };
 
+/// The parameters of a query that the session supplies.
+struct QueryContext {
+    /// Identifies the query in QueryResponse and QueryFinished.
+    swim::CommandId id = 0;
+    /// Advertised address of the local node.
+    base::Endpoint replyTo{};
+    std::vector<std::string> expectedNodes{};
+};
+
 /// Application layer on top of memberlist. It is either Serf or "plain", which works with any
 /// memberlist program and adds only Swimscope's own message wrapper. Implements the node's delegate
 /// and processes its events. The caller supplies the time and the thread.
@@ -55,6 +64,10 @@ public:
     /// quick succession.
     virtual base::Result<swim::Broadcast> wrapEvent(std::string_view name, base::BytesView payload,
                                                     bool coalesce) = 0;
+    /// Encodes a Serf query and starts collecting its acks and responses. Fails if the protocol has
+    /// no queries, checkQuery() fails, no node is expected to reply or the query is too large.
+    virtual base::Result<swim::Broadcast> startQuery(base::Instant now, const UserQuery& query,
+                                                     const QueryContext& context) = 0;
     /// Stores tags in the node metadata; the plain protocol encodes them as "k=v k=v". Fails
     /// without changes if the result would exceed kMaxMetaBytes or overwrite raw metadata.
     virtual base::Status setTags(Tags tags) = 0;

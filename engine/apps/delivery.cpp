@@ -2,22 +2,12 @@
 
 #include "engine/apps/alertmanager/alertmanager.h"
 #include "engine/apps/dskit/dskit.h"
+#include "engine/apps/limits.h"
 #include "engine/apps/serf/serf_message.h"
 
 namespace swimscope::apps {
 
 namespace {
-
-/// Returns true if `payload` is a dskit key-value pair. A dskit user message is encoded like one
-/// pair of the push/pull state, but without the length prefix.
-bool isDskitPair(base::BytesView payload) {
-    base::Bytes state;
-    for (const int shift : {24, 16, 8, 0}) {
-        state.push_back(static_cast<std::uint8_t>(payload.size() >> shift));
-    }
-    state.insert(state.end(), payload.begin(), payload.end());
-    return !apps::decodeDskitState(state).empty();
-}
 
 base::Status errorUnless(bool condition, base::Phrase error) {
     return condition ? base::Status() : base::Status(base::Error{std::move(error)});
@@ -60,7 +50,7 @@ base::Status checkMessage(Application application, base::BytesView payload, bool
                                base::phrase("Cannot send: Alertmanager discards every message "
                                             "that is not an encoded state update."));
         case Application::Dskit:
-            return errorUnless(!envelope && isDskitPair(payload),
+            return errorUnless(!envelope && decodeDskitMessage(payload),
                                base::phrase("Cannot send: dskit discards every message that is "
                                             "not an encoded key-value pair."));
         case Application::SwimscopeOnSerf:
@@ -84,6 +74,20 @@ base::Status checkUserEvent(Application application) {
     return errorUnless(
         application != Application::Nomad && application != Application::ConsulWan,
         base::phrase("Cannot send: Nomad servers and Consul's WAN pool ignore user events."));
+}
+
+base::Status checkQuery(const UserQuery& query) {
+    if (query.name.empty()) {
+        return base::Error{base::phrase("Cannot send: the query has no name.")};
+    }
+    if (query.name.starts_with("_serf_")) {
+        return base::Error{
+            base::phrase("Cannot send: query names that start with _serf_ are reserved for Serf.")};
+    }
+    return errorUnless(
+        query.timeout > base::Duration::zero() && query.timeout <= kMaxQueryTimeout,
+        base::phrase("Invalid query timeout: expected a positive time of at most {0}",
+                     base::formatDuration(kMaxQueryTimeout)));
 }
 
 }  // namespace swimscope::apps

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "engine/apps/event.h"
 #include "engine/apps/member_role.h"
 #include "engine/base/bytes.h"
 #include "engine/base/result.h"
@@ -41,5 +42,9 @@ base::Status checkMessage(Application application, base::BytesView payload, bool
 
 /// Returns an error if `application` ignores Serf user events.
 base::Status checkUserEvent(Application application);
+
+/// Returns an error if the name or the timeout of `query` is invalid. Names that start with
+/// "_serf_" are refused, because they select Serf's internal queries, such as key removal.
+base::Status checkQuery(const UserQuery& query);
 
 }  // namespace swimscope::apps

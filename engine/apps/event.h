@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <variant>
+#include <vector>
 
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
@@ -22,10 +23,12 @@ struct AppMessage {
     base::Endpoint from;
     swim::MessageTransport via = swim::MessageTransport::Packet;
     /// True if the message came in Swimscope's own wrapper format. If false, `bytes` is the
-    /// complete raw message, and the ID, sender, timestamp and content type are empty.
+    /// complete raw message, and the ID, timestamp and content type are empty.
     bool hasEnvelope = false;
     /// Unique message ID, used for deduplication.
     std::string id;
+    /// The name in the envelope. For a raw message, the session sets the name if `from` identifies
+    /// one node.
     std::string sender;
     std::optional<std::chrono::system_clock::time_point> sentAt;
     std::string contentType;
@@ -79,6 +82,42 @@ struct StatusChanged {
     std::string status;
 };
 
-using AppEvent = std::variant<AppMessage, UserEvent, QueryReceived, StatusChanged>;
+/// A Serf query that the user sends. Agents handle it only if they match `nodes` and `tags`.
+struct UserQuery {
+    std::string name;
+    base::Bytes payload{};
+    /// Node names. Empty selects all nodes.
+    std::vector<std::string> nodes{};
+    /// Exact tag values. An empty value selects the nodes without that tag.
+    Tags tags{};
+    /// Time to wait for responses. Positive and at most kMaxQueryTimeout.
+    base::Duration timeout = std::chrono::seconds(5);
+};
+
+/// An ack or a response to the query that the command `id` sent.
+struct QueryResponse {
+    swim::CommandId id = 0;
+    std::string node{};
+    bool isAck = false;
+    /// Time since the query was sent.
+    base::Duration elapsed{};
+    base::Bytes payload{};
+    /// Number of payload bytes that were truncated or withheld.
+    std::size_t omitted = 0;
+};
+
+/// The query that the command `id` sent has timed out, or all expected nodes have responded.
+struct QueryFinished {
+    swim::CommandId id = 0;
+    /// Number of nodes that responded.
+    std::size_t responses = 0;
+    /// Nodes that sent an ack but no response, as agents without a matching handler do. Sorted.
+    std::vector<std::string> ackOnly{};
+    /// Expected nodes that sent neither an ack nor a response. Sorted.
+    std::vector<std::string> noReply{};
+};
+
+using AppEvent =
+    std::variant<AppMessage, UserEvent, QueryReceived, StatusChanged, QueryResponse, QueryFinished>;
 
 }  // namespace swimscope::apps

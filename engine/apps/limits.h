@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 
@@ -25,6 +26,8 @@ inline constexpr std::size_t kMaxSerfRebroadcastBytes = 1024;
 
 /// Maximum size of a payload that is decoded for display.
 inline constexpr std::size_t kMaxDecodedBytes = 1u << 20;
+/// Maximum number of silences, notifications or ring instances that are decoded from one payload.
+inline constexpr std::size_t kMaxDecodedRecords = 1000;
 
 inline constexpr std::size_t kMaxTags = 256;
 /// memberlist's limit for node metadata.
@@ -53,8 +56,15 @@ inline constexpr std::size_t kMaxLeftMembersSent = 4096;
 inline constexpr std::size_t kMaxFilters = 64;
 inline constexpr std::size_t kMaxFilterNames = 10'000;
 
+/// Maximum number of the local node's queries that wait for responses.
+inline constexpr std::size_t kMaxOpenQueries = 64;
+/// Maximum number of nodes per query whose replies are accepted although they were not expected.
+inline constexpr std::size_t kMaxUnexpectedResponders = 256;
+inline constexpr std::chrono::seconds kMaxQueryTimeout{300};
+
 /// Serf's own size limits in bytes (protocol.md 8.2).
 inline constexpr std::size_t kUserEventLimit = 512;
+inline constexpr std::size_t kQueryLimit = 1024;
 inline constexpr std::size_t kQueryResponseLimit = 1024;
 
 }  // namespace swimscope::apps

@@ -1,12 +1,11 @@
 #include "engine/apps/message_kind.h"
 
 #include "engine/apps/alertmanager/alertmanager.h"
+#include "engine/apps/serf/msgpack.h"
 #include "engine/apps/serf/serf_codec.h"
 #include "engine/apps/serf/serf_keys.h"
 
 namespace swimscope::apps {
-
-namespace {
 
 bool looksLikeSerfMessage(base::BytesView bytes) {
     // In every Serf message, a msgpack map follows the type byte.
@@ -34,6 +33,19 @@ bool looksLikeSerfMessage(base::BytesView bytes) {
             return false;
     }
     return false;
+}
+
+namespace {
+
+/// Returns true if the body of a key request or key response has a field for keys.
+bool hasKeyField(base::BytesView body) {
+    Unpacker reader(body);
+    bool found = false;
+    reader.readMap([&](std::string_view field) {
+        found = found || field == "Key" || field == "Keys" || field == "PrimaryKey";
+        return reader.skip();
+    });
+    return found;
 }
 
 std::string describePart(const apps::AlertmanagerKey& key) {
@@ -95,6 +107,9 @@ bool containsKeys(base::BytesView bytes) {
             return relay && hasSerfType(relay->inner, SerfType::QueryResponse) &&
                    containsKeys(relay->inner);
         }
+        case SerfType::KeyRequest:
+        case SerfType::KeyResponse:
+            return hasKeyField(bytes.subspan(1));
         default:
             return false;
     }

@@ -56,6 +56,11 @@ base::Result<swim::Broadcast> PlainProtocol::wrapEvent(std::string_view, base::B
     return base::Error{base::phrase("Cannot send: user events require a Serf or Consul cluster.")};
 }
 
+base::Result<swim::Broadcast> PlainProtocol::startQuery(base::Instant, const UserQuery&,
+                                                        const QueryContext&) {
+    return base::Error{base::phrase("Cannot send: queries require a Serf cluster.")};
+}
+
 base::Status PlainProtocol::setTags(Tags tags) {
     if (!m_meta.empty() && m_tags.configured.empty()) {
         return base::Error{

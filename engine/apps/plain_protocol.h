@@ -26,6 +26,8 @@ public:
                                      std::string_view contentType) const override;
     base::Result<swim::Broadcast> wrapEvent(std::string_view name, base::BytesView payload,
                                             bool coalesce) override;
+    base::Result<swim::Broadcast> startQuery(base::Instant now, const UserQuery& query,
+                                             const QueryContext& context) override;
     base::Status setTags(Tags tags) override;
     Tags tags() const override { return m_tags.configured; }
     base::Status setMeta(base::BytesView meta) override;

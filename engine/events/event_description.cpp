@@ -269,6 +269,19 @@ Description describe(const apps::QueryReceived& event, const Context&) {
     return result;
 }
 
+Description describe(const apps::QueryResponse& event, const Context&) {
+    const Phrase elapsed = base::formatMilliseconds(event.elapsed);
+    EventDescription result = nodeEvent(
+        phrase("query"), Severity::Info, event.node,
+        event.isAck ? phrase("Ack after {0}", elapsed) : phrase("Response after {0}", elapsed),
+        base::verbatim("Serf"));
+    result.category = Category::Messages;
+    if (!event.payload.empty()) {
+        result.payload = event.payload;
+    }
+    return result;
+}
+
 Description describe(const apps::StatusChanged& event, const Context&) {
     EventDescription result =
         nodeEvent(phrase("status"), event.status == "failed" ? Severity::Notice : Severity::Info,

@@ -44,19 +44,25 @@ bool isDroppable(const EventRecord& record) {
                      std::holds_alternative<swim::PeerInputRejected>(*event));
 }
 
-/// Points to an event's peer-supplied payload and to its count of truncated bytes.
+/// Points to an event's payload and to its count of truncated bytes.
 struct Payload {
     base::Bytes* bytes = nullptr;
     std::size_t* omitted = nullptr;
 };
 
 Payload findPayload(EventRecord& record) {
+    if (auto* sent = std::get_if<MessageSent>(&record.event)) {
+        return {&sent->payload, &sent->omitted};
+    }
     auto* event = std::get_if<apps::AppEvent>(&record.event);
     if (event == nullptr) {
         return {};
     }
     if (auto* message = std::get_if<apps::AppMessage>(event)) {
         return {&message->bytes, &message->omitted};
+    }
+    if (auto* response = std::get_if<apps::QueryResponse>(event)) {
+        return {&response->payload, &response->omitted};
     }
     auto* user = std::get_if<apps::UserEvent>(event);
     return user == nullptr ? Payload{} : Payload{&user->payload, &user->omitted};

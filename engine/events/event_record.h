@@ -137,11 +137,33 @@ struct PollerMetrics {
     std::uint64_t totalBytesReceived = 0;
 };
 
+enum class Delivery : std::uint8_t { Reliable, BestEffort, Broadcast, UserEvent, Query };
+/// The session has accepted a command that sends a message. Precedes the command's results, which
+/// report whether the message was sent.
+struct MessageSent {
+    swim::CommandId id = 0;
+    /// ID of the first command of a send to several nodes, which has one command per node.
+    /// Otherwise equal to `id`. Only the first event of a group contains the payload.
+    swim::CommandId group = 0;
+    Delivery delivery = Delivery::Reliable;
+    /// The recipient of a direct message, or the node filter of a query. Empty for all nodes.
+    std::vector<std::string> nodes{};
+    /// The tag filter of a query.
+    base::Shared<apps::Tags> tags{};
+    /// Name of the user event or query.
+    std::string name{};
+    base::Bytes payload{};
+    /// Number of payload bytes that were truncated or withheld.
+    std::size_t omitted = 0;
+    bool envelope = false;
+    bool coalesce = false;
+};
+
 using SessionEvent =
     std::variant<swim::Event, apps::AppEvent, SessionStarted, SessionNotice, NodeMetrics,
                  MemberListing, SessionEnded, poller::PollerEvent, StatusUpdated, diagnosis::Change,
                  diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics, ViewpointChanged,
-                 ConnectionState, PollingState>;
+                 ConnectionState, PollingState, MessageSent>;
 
 /// An event with its timestamp and the ID of the node that it comes from. Thousands may be queued,
 /// so large, rare payloads are stored out of line (base::Shared).

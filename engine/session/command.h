@@ -40,6 +40,9 @@ struct SendCommand {
     /// Wraps the payload in the Swimscope envelope, which adds an ID, the sender, the time and
     /// `contentType`. Otherwise the payload is sent byte for byte.
     bool envelope = false;
+    /// If the message goes to several nodes, the ID of the command for the first node. Zero in that
+    /// first command. See events::MessageSent.
+    swim::CommandId group = 0;
 };
 struct BroadcastCommand {
     base::Bytes payload;
@@ -55,6 +58,11 @@ struct UserEventCommand {
     /// If several events with this name arrive in quick succession, Serf handlers receive only the
     /// last one.
     bool coalesce = false;
+};
+/// Sends a Serf query. The session emits an apps::QueryResponse per ack and response, then
+/// apps::QueryFinished and the result. The result is a failure if an expected node did not reply.
+struct QueryCommand {
+    apps::UserQuery query;
 };
 struct PingCommand {
     std::string node;
@@ -121,9 +129,9 @@ struct RefreshCommand {};
 
 using SessionCommand =
     std::variant<JoinCommand, LeaveCommand, MembersCommand, SendCommand, BroadcastCommand,
-                 UserEventCommand, PingCommand, SetMetaCommand, SetTagsCommand, HealthCommand,
-                 KeysCommand, SetVerificationCommand, SetModeCommand, KillNodeCommand,
-                 RestartNodeCommand, AcknowledgeCommand, ConnectivityCommand, SetPollingCommand,
-                 RefreshCommand, poller::PollerCommand>;
+                 UserEventCommand, QueryCommand, PingCommand, SetMetaCommand, SetTagsCommand,
+                 HealthCommand, KeysCommand, SetVerificationCommand, SetModeCommand,
+                 KillNodeCommand, RestartNodeCommand, AcknowledgeCommand, ConnectivityCommand,
+                 SetPollingCommand, RefreshCommand, poller::PollerCommand>;
 
 }  // namespace swimscope::session

@@ -168,6 +168,43 @@ ParseResult parseEvent(Arguments& arguments) {
     return toConsoleLine(std::move(event));
 }
 
+ParseResult parseQuery(Arguments& arguments) {
+    const base::Error usage{base::phrase(
+        "Usage: query [--node NODE]... [--tag KEY=VALUE]... [--timeout TIME] NAME [PAYLOAD]")};
+    apps::UserQuery query;
+    while (arguments.isNextOption()) {
+        if (arguments.remaining() < 2) {
+            return usage;
+        }
+        if (arguments.takeIf("--node")) {
+            query.nodes.push_back(arguments.takeNext());
+        } else if (arguments.takeIf("--tag")) {
+            const std::string pair = arguments.takeNext();
+            const std::size_t equals = pair.find('=');
+            if (equals == std::string::npos || equals == 0) {
+                return usage;
+            }
+            query.tags[pair.substr(0, equals)] = pair.substr(equals + 1);
+        } else if (arguments.takeIf("--timeout")) {
+            const auto timeout = sim::parseScriptDuration(arguments.takeNext());
+            if (!timeout) {
+                return usage;
+            }
+            query.timeout = *timeout;
+        } else {
+            return makeOptionError(arguments);
+        }
+    }
+    if (arguments.empty()) {
+        return usage;
+    }
+    query.name = arguments.takeNext();
+    if (!arguments.empty()) {
+        query.payload = base::toBytes(std::string_view(arguments.takeRestOfLine()));
+    }
+    return toConsoleLine(QueryCommand{std::move(query)});
+}
+
 ParseResult parsePing(Arguments& arguments) {
     if (arguments.remaining() != 1 && arguments.remaining() != 2) {
         return base::Error{base::phrase("Usage: ping NODE [IP[:PORT]]")};
@@ -370,6 +407,10 @@ constexpr auto kCommandSpecs = std::to_array<CommandSpec>({
      "Send a Serf user event, in Consul's envelope if the cluster runs Consul. With --coalesce, "
      "Serf handlers receive only the last of several events with this name.",
      parseEvent},
+    {"query", "query [--node NODE]... [--tag KEY=VALUE]... [--timeout TIME] NAME [PAYLOAD]",
+     "Send a Serf query to all agents, or to those with these names and tags, and list the acks "
+     "and responses until the timeout (default: 5s).",
+     parseQuery, true},
     {"ping", "ping NODE [IP[:PORT]]",
      "Ping a node and show the round-trip time. Give an address if the node is not listed.",
      parsePing, true},
@@ -435,6 +476,7 @@ std::vector<std::string> commandOptions(std::string_view command) {
         {"send", {"--best-effort", "--envelope", "--hex"}},
         {"broadcast", {"--envelope", "--hex"}},
         {"event", {"--coalesce"}},
+        {"query", {"--node", "--tag", "--timeout"}},
         {"acknowledge", {"--undo"}},
         {"connectivity", {"--yes"}},
         {"verify", {"both", "incoming", "off", "on", "outgoing"}},

@@ -25,14 +25,12 @@ std::optional<DskitPair> takePair(base::BytesView& state) {
     }
     const std::size_t length = std::size_t{state[0]} << 24 | std::size_t{state[1]} << 16 |
                                std::size_t{state[2]} << 8 | std::size_t{state[3]};
-    dskit::PairPb pb;
-    if (length > state.size() - kLength || !parse(pb, state.subspan(kLength, length)) ||
-        pb.key().empty() || pb.codec().empty()) {
+    if (length > state.size() - kLength) {
         return std::nullopt;
     }
+    const base::BytesView pair = state.subspan(kLength, length);
     state = state.subspan(kLength + length);
-    return DskitPair{pb.key(), base::toBytes(std::string_view(pb.value())), pb.codec(),
-                     pb.deleted()};
+    return decodeDskitMessage(pair);
 }
 
 std::uint32_t clampTimestamp(std::int64_t seconds) {
@@ -46,6 +44,15 @@ std::string stateName(int state) {
 }
 
 }  // namespace
+
+std::optional<DskitPair> decodeDskitMessage(base::BytesView bytes) {
+    dskit::PairPb pb;
+    if (!parse(pb, bytes) || pb.key().empty() || pb.codec().empty()) {
+        return std::nullopt;
+    }
+    return DskitPair{pb.key(), base::toBytes(std::string_view(pb.value())), pb.codec(),
+                     pb.deleted()};
+}
 
 std::vector<DskitPair> decodeDskitState(base::BytesView bytes) {
     std::vector<DskitPair> pairs;

@@ -42,6 +42,9 @@ struct RingInstance {
     std::uint32_t registered = 0;
 };
 
+/// Decodes a user message. Returns nullopt if it is malformed or lacks the key or the codec.
+std::optional<DskitPair> decodeDskitMessage(base::BytesView bytes);
+
 /// Decodes a push/pull user state of length-prefixed pairs. Stops at the first malformed pair or
 /// after kMaxDskitPairs.
 std::vector<DskitPair> decodeDskitState(base::BytesView bytes);

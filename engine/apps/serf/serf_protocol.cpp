@@ -57,14 +57,21 @@ void SerfProtocol::handleEvent(base::Instant now, const swim::Event& event, AppO
     m_intents.handleEvent(now, event);
     updateCoordinates(m_coordinates, event);
     const auto* received = std::get_if<swim::MessageReceived>(&event);
-    if (received != nullptr && !handleSerfMessage(received->bytes)) {
+    if (received != nullptr && !handleSerfMessage(now, received->bytes)) {
         handleUserMessage(*received, m_seenMessages, m_deferred);
     }
     flushDeferredOutput(out);
 }
 
+std::optional<base::Instant> SerfProtocol::deadline() const {
+    const auto intents = m_intents.deadline();
+    const auto queries = m_sentQueries.deadline();
+    return intents && queries ? std::min(intents, queries) : intents ? intents : queries;
+}
+
 void SerfProtocol::expire(base::Instant now, AppOutput& out) {
     m_intents.expire(now);
+    m_sentQueries.expire(now, m_deferred);
     flushDeferredOutput(out);
 }
 
@@ -77,7 +84,7 @@ void SerfProtocol::flushDeferredOutput(AppOutput& out) {
     m_deferred.commands.clear();
 }
 
-bool SerfProtocol::handleSerfMessage(base::BytesView bytes) {
+bool SerfProtocol::handleSerfMessage(base::Instant now, base::BytesView bytes) {
     if (bytes.empty()) {
         return false;
     }
@@ -93,13 +100,15 @@ bool SerfProtocol::handleSerfMessage(base::BytesView bytes) {
         case SerfType::Relay:
             return m_queries.handleRelay(bytes);
         case SerfType::QueryResponse:
+            if (auto response = decodeSerfQueryResponse(bytes.subspan(1))) {
+                m_sentQueries.handleResponse(now, *std::move(response), m_deferred);
+            }
+            return true;
         case SerfType::ConflictResponse:
         case SerfType::KeyRequest:
         case SerfType::KeyResponse:
         case SerfType::PushPull:
-            // These are valid Serf types, but they need no handling. The Serf protocol of the local
-            // node sends no queries and so expects no responses. The other types normally occur
-            // only inside a query, a response or a push/pull.
+            // These types normally occur only inside a query, a response or a push/pull.
             return true;
     }
     return false;
@@ -147,6 +156,34 @@ base::Result<swim::Broadcast> SerfProtocol::wrapEvent(std::string_view name,
     }
     // Record the event so that copies gossiped back to the local node are ignored.
     recordUserEvent(event);
+    return swim::Broadcast{std::move(bytes), swim::Broadcast::RelayedBy::All};
+}
+
+base::Result<swim::Broadcast> SerfProtocol::startQuery(base::Instant now, const UserQuery& query,
+                                                       const QueryContext& context) {
+    if (const base::Status status = checkQuery(query); !status) {
+        return base::Error{status.error()};
+    }
+    if (context.expectedNodes.empty()) {
+        return base::Error{base::phrase("Cannot send: no live Serf agent matches the query.")};
+    }
+    SerfQuery message = toSerfQuery(query);
+    message.ltime = m_queries.lamportTime();
+    message.id = static_cast<std::uint32_t>(m_random.next());
+    message.addr = base::toBytes(context.replyTo.ip.bytes());
+    message.port = context.replyTo.port;
+    message.sourceNode = m_nodeName;
+    base::Bytes bytes = encode(message);
+    if (bytes.size() > kQueryLimit) {
+        return base::Error{
+            base::phrase("Cannot send: the query is too large ({0} bytes, Serf's limit is {1}).",
+                         bytes.size(), kQueryLimit)};
+    }
+    if (const base::Status status = m_sentQueries.add(now, message, context); !status) {
+        return base::Error{status.error()};
+    }
+    // Record the query so that copies gossiped back to the local node are ignored.
+    m_queries.recordQuery(message);
     return swim::Broadcast{std::move(bytes), swim::Broadcast::RelayedBy::All};
 }
 

@@ -7,6 +7,7 @@
 #include "engine/apps/serf/seen_ring.h"
 #include "engine/apps/serf/serf_intents.h"
 #include "engine/apps/serf/serf_query.h"
+#include "engine/apps/serf/serf_query_tracker.h"
 #include "engine/apps/tags.h"
 #include "engine/base/random.h"
 
@@ -14,7 +15,7 @@ namespace swimscope::apps {
 
 /// Implements the behavior that Serf, Consul and Nomad agents expect from a member (protocol.md 8):
 /// tags, join and leave intents, Lamport clocks, rebroadcasts, key queries, reachability pings and
-/// network coordinates. User queries are reported but not answered.
+/// network coordinates. User queries of other nodes are reported but not answered.
 class SerfProtocol final : public AppProtocol {
 public:
     explicit SerfProtocol(AppOptions options);
@@ -36,6 +37,8 @@ public:
                                      std::string_view contentType) const override;
     base::Result<swim::Broadcast> wrapEvent(std::string_view name, base::BytesView payload,
                                             bool coalesce) override;
+    base::Result<swim::Broadcast> startQuery(base::Instant now, const UserQuery& query,
+                                             const QueryContext& context) override;
     base::Status setTags(Tags tags) override;
     Tags tags() const override { return m_tags.configured; }
     base::Status setMeta(base::BytesView meta) override;
@@ -44,7 +47,7 @@ public:
         return m_intents.beginLeave(now, hasReachablePeers);
     }
     bool isReadyToLeave() const override { return m_intents.isReadyToLeave(); }
-    std::optional<base::Instant> deadline() const override { return m_intents.deadline(); }
+    std::optional<base::Instant> deadline() const override;
     void expire(base::Instant now, AppOutput& out) override;
 
     base::Bytes nodeMeta(std::size_t limit) override;
@@ -59,7 +62,7 @@ public:
 
 private:
     /// Handles a Serf message. Returns false if the bytes are not a valid Serf message.
-    bool handleSerfMessage(base::BytesView bytes);
+    bool handleSerfMessage(base::Instant now, base::BytesView bytes);
     bool handleUserEvent(base::BytesView bytes);
     /// Records a user event. Returns true if it is new.
     bool recordUserEvent(const SerfUserEvent& event);
@@ -80,6 +83,7 @@ private:
     AppOutput m_deferred;
     SerfIntents m_intents;
     SerfQueries m_queries;
+    SerfQueryTracker m_sentQueries;
     CoordinateClient m_coordinates;
 };
 

@@ -107,14 +107,18 @@ std::string summarizeQuery(const SerfQuery& query) {
     return std::string(base::asText(query.payload));
 }
 
+bool SerfQueries::recordQuery(const SerfQuery& query) {
+    m_clock.witness(query.ltime);
+    const std::string id = std::to_string(query.id);
+    return m_seen.insert(query.ltime, m_clock.now(), base::toBytes(std::string_view(id)));
+}
+
 bool SerfQueries::handleQuery(base::BytesView bytes, const Tags& tags) {
     const auto query = decodeSerfQuery(bytes.subspan(1));
     if (!query) {
         return false;
     }
-    m_clock.witness(query->ltime);
-    const std::string id = std::to_string(query->id);
-    if (!m_seen.insert(query->ltime, m_clock.now(), base::toBytes(std::string_view(id)))) {
+    if (!recordQuery(*query)) {
         return true;
     }
     if ((query->flags & kSerfFlagNoBroadcast) == 0) {

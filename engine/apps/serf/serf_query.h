@@ -31,6 +31,8 @@ public:
     /// Handle a message including its type byte. Return false if it is malformed.
     bool handleQuery(base::BytesView bytes, const Tags& tags);
     bool handleRelay(base::BytesView bytes);
+    /// Advances the Lamport clock past the query. Returns true if the query is new.
+    bool recordQuery(const SerfQuery& query);
 
     std::uint64_t lamportTime() const { return m_clock.now(); }
     void mergeLamportTime(std::uint64_t peerTime) { m_clock.advanceTo(peerTime); }

@@ -13,8 +13,8 @@ bool isAnyOf(const session::SessionCommand* command) {
 
 bool needsPeers(const session::SessionCommand* command) {
     return isAnyOf<session::SendCommand, session::BroadcastCommand, session::UserEventCommand,
-                   session::PingCommand, session::MembersCommand, session::ConnectivityCommand>(
-        command);
+                   session::QueryCommand, session::PingCommand, session::MembersCommand,
+                   session::ConnectivityCommand>(command);
 }
 
 bool startsJoin(const session::SessionCommand* command) {

@@ -167,6 +167,8 @@ public:
         JsonLine line = beginLine("message");
         if (e.hasEnvelope) {
             line.add("from", e.sender).add("id", e.id).add("contentType", e.contentType);
+        } else if (!e.sender.empty()) {
+            line.add("node", e.sender);
         }
         if (e.sentAt) {
             line.add("sentAt", isoTime(*e.sentAt));
@@ -190,6 +192,19 @@ public:
             .add("name", e.name)
             .add("from", e.from)
             .add("text", e.summary)
+            .finish();
+    }
+    std::string operator()(const apps::QueryResponse& e) {
+        JsonLine line = beginLine(e.isAck ? "queryAck" : "queryResponse");
+        line.add("id", e.id).add("node", e.node).add("tookMs", base::toMilliseconds(e.elapsed));
+        return e.isAck ? line.finish() : finishWithPayload(line, e.payload, e.omitted);
+    }
+    std::string operator()(const apps::QueryFinished& e) {
+        return beginLine("queryFinished")
+            .add("id", e.id)
+            .add("responses", std::uint64_t{e.responses})
+            .add("ackOnly", e.ackOnly)
+            .add("noReply", e.noReply)
             .finish();
     }
     std::string operator()(const apps::StatusChanged& e) {
@@ -274,6 +289,9 @@ public:
     std::string operator()(const events::EndpointDiagnosed& e) {
         return diagnosisJson(*e.finding, m_wall);
     }
+
+    // A MessageSent event only repeats a line of the standard input.
+    std::string operator()(const events::MessageSent&) { return {}; }
 
     // The remaining poller and diagnosis events are printed by PollPrinter.
 

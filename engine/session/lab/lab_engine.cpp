@@ -7,6 +7,7 @@
 #include "engine/session/lab/live_run.h"
 #include "engine/session/lab/simulated_run.h"
 #include "engine/session/limits.h"
+#include "engine/session/sent_message.h"
 
 namespace swimscope::session {
 
@@ -99,6 +100,9 @@ void LabEngine::start() {
 }
 
 void LabEngine::execute(swim::CommandId id, const SessionCommand& command) {
+    if (auto sent = describeSentMessage(id, command)) {
+        reportEvent(*std::move(sent));
+    }
     LabCommandHandler(*this, id).execute(command);
     scheduleAdvance();
 }

@@ -9,6 +9,7 @@
 #include "engine/apps/member_role.h"
 #include "engine/base/seed.h"
 #include "engine/diagnosis/formatting.h"
+#include "engine/session/sent_message.h"
 #include "engine/session/settings.h"
 #include "engine/swim/limits.h"
 
@@ -32,15 +33,12 @@ base::Phrase summarizeMembers(const std::vector<swim::Member>& members) {
     return base::plural(members.size(), "{0} node: {1}", "{0} nodes: {1}", members.size(), states);
 }
 
-/// Returns true if the command requires the local node, which exists only in Join mode.
+/// Returns true if a command that sends no message requires the local node of Join mode.
 bool needsLocalNode(const SessionCommand& command) {
     return std::visit(
         [](const auto& alternative) {
             using Alternative = std::decay_t<decltype(alternative)>;
-            return std::is_same_v<Alternative, SendCommand> ||
-                   std::is_same_v<Alternative, BroadcastCommand> ||
-                   std::is_same_v<Alternative, UserEventCommand> ||
-                   std::is_same_v<Alternative, PingCommand> ||
+            return std::is_same_v<Alternative, PingCommand> ||
                    std::is_same_v<Alternative, SetMetaCommand> ||
                    std::is_same_v<Alternative, SetTagsCommand> ||
                    std::is_same_v<Alternative, HealthCommand> ||
@@ -55,13 +53,15 @@ bool needsLocalNode(const SessionCommand& command) {
 void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand command) {
     m_now = now;
     m_id = id;
-    if (!m_modes.localNode() && needsLocalNode(command)) {
+    std::optional<events::MessageSent> sent = describeSentMessage(id, command);
+    const bool sendsMessage = sent.has_value();
+    if (sendsMessage) {
+        m_outbox.report(*std::move(sent));
+    }
+    if (!m_modes.localNode() && (sendsMessage || needsLocalNode(command))) {
         return reply(false,
                      base::phrase("This command requires Join mode. Run \"mode join\" first."));
     }
-    const bool sendsMessage = std::holds_alternative<SendCommand>(command) ||
-                              std::holds_alternative<BroadcastCommand>(command) ||
-                              std::holds_alternative<UserEventCommand>(command);
     if (sendsMessage && localNode().machine().in<join::Left>()) {
         return reply(false, base::phrase("The local node has already left"));
     }
@@ -191,6 +191,16 @@ void CommandRunner::operator()(const UserEventCommand& event) {
         reportProgress(base::phrase("Encoded as a Consul event with ID {0}", consulId));
     }
     sendBroadcast(std::move(wrapped));
+}
+
+void CommandRunner::operator()(const QueryCommand& command) {
+    if (localNode().machine().isUdpBlocked()) {
+        return reply(false, base::phrase("Cannot send: query responses use UDP, which is blocked "
+                                         "between this host and the cluster."));
+    }
+    if (const base::Status status = localNode().sendQuery(m_now, m_id, command.query); !status) {
+        reply(false, status.error());
+    }
 }
 
 void CommandRunner::sendBroadcast(base::Result<swim::Broadcast> broadcast) {

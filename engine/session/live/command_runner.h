@@ -31,6 +31,7 @@ public:
     void operator()(const SendCommand& send);
     void operator()(const BroadcastCommand& broadcast);
     void operator()(const UserEventCommand& event);
+    void operator()(const QueryCommand& command);
     void operator()(const PingCommand& ping);
     void operator()(const SetMetaCommand& set);
     void operator()(const SetTagsCommand& set);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/session/limits.h"
+#include "engine/session/live/message_nodes.h"
 #include "engine/swim/membership/member_table.h"
 
 namespace swimscope::session {
@@ -42,6 +43,19 @@ base::Endpoint findPollAddress(const NodeAddress& address, const Environment& en
 events::PayloadLimitsByKind findPayloadLimits(const apps::AppNode& node) {
     const swim::PayloadLimits limits = node.node().payloadLimits();
     return {limits, node.protocol().payloadLimit(limits, "application/octet-stream")};
+}
+
+base::Phrase formatQueryResult(const apps::QueryFinished& query) {
+    const std::size_t total = query.responses + query.ackOnly.size() + query.noReply.size();
+    base::Phrase text = base::plural(total, "{0} of {1} node responded",
+                                     "{0} of {1} nodes responded", query.responses, total);
+    if (!query.noReply.empty()) {
+        text = base::phrase("{0}; no reply from {1}", text, base::formatList(query.noReply));
+    }
+    if (!query.ackOnly.empty()) {
+        text = base::phrase("{0}; only an ack from {1}", text, base::formatList(query.ackOnly));
+    }
+    return text;
 }
 
 }  // namespace
@@ -163,6 +177,18 @@ void LocalNode::submit(base::Instant now, swim::CommandId id, swim::Command comm
     m_transport->flush();
 }
 
+base::Status LocalNode::sendQuery(base::Instant now, swim::CommandId id,
+                                  const apps::UserQuery& query) {
+    auto broadcast = protocol().startQuery(
+        now, query, {id, node().options().advertise, findQueryRecipients(node(), query)});
+    if (!broadcast) {
+        return base::Error{broadcast.error()};
+    }
+    m_pendingCommands.insert(id);
+    submit(now, kInternalIds, *std::move(broadcast));
+    return {};
+}
+
 void LocalNode::injectGossip(base::Instant now, std::span<const poller::GossipMessage> messages) {
     const auto isLive = [&table = node().table()](const base::Endpoint& address) {
         return std::ranges::any_of(table.probeOrder(), [&](swim::Slot row) {
@@ -235,6 +261,15 @@ void LocalNode::handleAppEvent(base::Instant now, apps::AppEvent event) {
     const auto* query = std::get_if<apps::QueryReceived>(&event);
     if (query != nullptr && query->conflictsWith) {
         apply(now, join::NameClaimed{*query->conflictsWith});
+    }
+    if (auto* message = std::get_if<apps::AppMessage>(&event); message && !message->hasEnvelope) {
+        message->sender = findSenderName(node(), *message);
+    }
+    if (const auto* finished = std::get_if<apps::QueryFinished>(&event)) {
+        m_outbox.report(event);
+        m_pendingCommands.erase(finished->id);
+        return m_outbox.reply(finished->id, finished->noReply.empty(),
+                              formatQueryResult(*finished));
     }
     const auto* userEvent = std::get_if<apps::UserEvent>(&event);
     if (userEvent == nullptr || m_outbox.userEvents().add(*userEvent)) {

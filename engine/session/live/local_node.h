@@ -33,6 +33,8 @@ public:
 
     void apply(base::Instant now, join::Input input);
     void submit(base::Instant now, swim::CommandId id, swim::Command command);
+    /// Gossips a Serf query. On success, the final result of the command `id` follows later.
+    base::Status sendQuery(base::Instant now, swim::CommandId id, const apps::UserQuery& query);
     /// Passes gossip that the poller received to the node, unless the sender is dead or unknown.
     /// The poller contacts such nodes too, and their gossip could merge two clusters by accident.
     void injectGossip(base::Instant now, std::span<const poller::GossipMessage> messages);

@@ -50,6 +50,8 @@ TEST(MessageKind, DetectsMessagesWithKeys) {
     EXPECT_TRUE(containsKeys(encode(SerfRelay{{10, 0, 0, 1}, 1, "", "n", encode(response)})));
     EXPECT_FALSE(containsKeys(base::asBytes("hello")));
     EXPECT_FALSE(containsKeys({}));
+    EXPECT_TRUE(containsKeys(base::Bytes{7, 0x81, 0xa3, 'K', 'e', 'y', 0xa1, 'k'}));
+    EXPECT_FALSE(containsKeys(base::Bytes{7, 0x81, 0xa1, 'a', 0x01}));
 }
 
 }  // namespace

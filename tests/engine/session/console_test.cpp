@@ -45,6 +45,20 @@ TEST(Console, ParsesEveryCommand) {
     EXPECT_TRUE(std::holds_alternative<QuitRequest>(*parseConsoleLine("quit")));
 }
 
+TEST(Console, ParsesQuery) {
+    const apps::UserQuery query =
+        parseAs<QueryCommand>("query --node a --tag role=db --node b --timeout 2s load 1 m").query;
+    EXPECT_EQ(query.name, "load");
+    EXPECT_EQ(text(query.payload), "1 m");
+    EXPECT_EQ(query.nodes, (std::vector<std::string>{"a", "b"}));
+    EXPECT_EQ(query.tags, (apps::Tags{{"role", "db"}}));
+    EXPECT_EQ(query.timeout, std::chrono::seconds(2));
+    for (const char* line : {"query", "query --node", "query --node a", "query --tag x load",
+                             "query --timeout x load", "query --nodes a load"}) {
+        EXPECT_FALSE(parseConsoleLine(line)) << line;
+    }
+}
+
 TEST(Console, SendIsReliableByDefault) {
     const SendCommand send = parseAs<SendCommand>("send n1 hello  world ");
     EXPECT_EQ(send.node, "n1");

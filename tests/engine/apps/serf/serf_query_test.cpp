@@ -2,7 +2,7 @@
 
 #include "engine/apps/serf/serf_codec.h"
 #include "engine/apps/serf/serf_key_codec.h"
-#include "tests/engine/apps/serf/query_filters.h"
+#include "engine/apps/serf/serf_query_tracker.h"
 #include "tests/engine/apps/vectors.h"
 #include "tests/support/serf_messages.h"
 

@@ -117,6 +117,46 @@ TEST_F(SerfCommands, RejectsMessageThatAgentWouldDiscard) {
         << "Swimscope nodes accept direct messages";
 }
 
+TEST_F(SerfCommands, QueryListsNodesWithoutReplyAfterTimeout) {
+    const swim::CommandResult result = session.execute(QueryCommand{
+        {.name = "load", .nodes = {"agent"}, .timeout = std::chrono::milliseconds(50)}});
+    EXPECT_FALSE(result.ok);
+    EXPECT_EQ(result.text, "0 of 1 node responded; no reply from agent");
+    EXPECT_EQ(session.awaitEvent<apps::QueryFinished>()->id, result.id);
+    EXPECT_EQ(agent.awaitEvent<apps::QueryReceived>()->name, "load");
+}
+
+TEST_F(SerfCommands, RawMessageNamesTheOnlyPossibleSender) {
+    EXPECT_TRUE(agent.awaitNode<swim::NodeJoined>("local"));
+    EXPECT_TRUE(agent.execute(SendCommand{"local", base::toBytes("hello")}).ok);
+    EXPECT_EQ(session.awaitEvent<apps::AppMessage>()->sender, "agent");
+
+    LiveSettings settings = agentSettings();
+    settings.name = "neighbor";
+    SessionHarness neighbor(settings);
+    ASSERT_TRUE(session.awaitNode<swim::NodeJoined>("neighbor"));
+    for (const bool reliable : {true, false}) {
+        session.clearEvents();
+        EXPECT_TRUE(agent.execute(SendCommand{"local", base::toBytes("hi"), "", reliable}).ok);
+        EXPECT_EQ(session.awaitEvent<apps::AppMessage>()->sender, reliable ? "" : "agent");
+    }
+}
+
+TEST_F(Commands, EachSendIsAnnouncedWithItsGroup) {
+    const swim::CommandId first = session.execute(SendCommand{"a", base::toBytes("hello")}).id;
+    const events::MessageSent sent = *session.awaitEvent<events::MessageSent>();
+    EXPECT_EQ(sent.group, first);
+    EXPECT_EQ(base::asText(sent.payload), "hello");
+
+    session.clearEvents();
+    session.execute(SendCommand{.node = "b", .payload = base::toBytes("hello"), .group = first});
+    const events::MessageSent next = *session.awaitEvent<events::MessageSent>();
+    EXPECT_NE(next.id, first);
+    EXPECT_EQ(next.group, first);
+    EXPECT_EQ(next.nodes, std::vector<std::string>{"b"});
+    EXPECT_EQ(next.omitted, 5u);
+}
+
 TEST_F(SerfCommands, UserEventReportsRecipientCount) {
     const swim::CommandResult result =
         session.execute(UserEventCommand{"deploy", base::toBytes("v1"), true});

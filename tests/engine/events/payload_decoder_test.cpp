@@ -1,0 +1,52 @@
+#include "engine/events/payload_decoder.h"
+
+#include <gtest/gtest.h>
+
+#include "engine/apps/serf/serf_codec.h"
+#include "tests/support/alertmanager_state.h"
+
+namespace swimscope::events {
+namespace {
+
+std::string decodeToText(base::BytesView bytes) {
+    const auto decoded = decodePayload(bytes);
+    return decoded ? decoded->format + " " + decoded->json : "not decoded";
+}
+
+TEST(PayloadDecoder, DecodesMsgpackAndSerfMessages) {
+    EXPECT_EQ(decodeToText(base::Bytes{0x81, 0xa1, 'a', 1}), R"(msgpack {"a":1})");
+    EXPECT_EQ(decodeToText(apps::encode(apps::SerfJoin{7, "n1"})),
+              R"(Serf join intent {"LTime":7,"Node":"n1"})");
+    EXPECT_EQ(decodeToText(base::asBytes("hello")), "not decoded");
+    EXPECT_EQ(decodeToText({}), "not decoded");
+}
+
+TEST(PayloadDecoder, DecodesAlertmanagerSilence) {
+    base::Bytes silence;
+    test::appendProtoField(silence, 1, "id-1");
+    test::appendProtoField(silence, 9, "maintenance");
+    base::Bytes record;
+    test::appendProtoField(record, 1, silence);
+    record.insert(record.begin(), static_cast<std::uint8_t>(record.size()));
+    EXPECT_EQ(decodeToText(test::encodePart({"sil", record})),
+              R"(Alertmanager silence {"key":"sil","data":[{"id":"id-1","matchers":[],)"
+              R"("startsAt":"","endsAt":"","createdBy":"","comment":"maintenance"}]})");
+}
+
+TEST(PayloadDecoder, ShowsUndecodableDskitValueInHex) {
+    base::Bytes pair;
+    test::appendProtoField(pair, 1, "ring");
+    test::appendProtoField(pair, 2, base::Bytes{0xff});
+    test::appendProtoField(pair, 3, "ringDesc");
+    EXPECT_EQ(decodeToText(pair),
+              R"(dskit {"key":"ring","codec":"ringDesc","deleted":false,"value":"0xff"})");
+}
+
+TEST(PayloadDecoder, RefusesKeyQueries) {
+    apps::SerfQuery query;
+    query.name = "_serf_install-key";
+    EXPECT_EQ(decodeToText(apps::encode(query)), "not decoded");
+}
+
+}  // namespace
+}  // namespace swimscope::events

@@ -1,0 +1,55 @@
+"""Queries from Swimscope to Serf agents: acks, responses, filters and timeouts."""
+# runs: loopback new
+
+import signal
+
+from support.harness import Case
+from support.peers import SerfAgent, SwimscopeNode, wait_converged
+
+
+class SerfQueryTest(Case):
+    def cluster(self):
+        """Starts an agent that echoes queries, an agent without a handler and a Swimscope node."""
+        echo = SerfAgent("echo", self.network.address(), tags={"version": "1.2"},
+                         handler="query:echo=cat")
+        plain = SerfAgent("plain", self.network.address(), [echo.address], tags={"version": "1x2"})
+        local = SwimscopeNode("local", self.network.address(), [echo.address], app="serf")
+        wait_converged([echo, plain, local], {"echo", "plain", "local"})
+        return plain, local
+
+    def query(self, local, arguments):
+        """Returns the result, the nodes that sent an ack, the responses and the summary."""
+        since = local.mark()
+        result = local.try_command(f"query {arguments}")
+        acks = {e["node"] for e in local.events("queryAck", since)}
+        responses = {e["node"]: e["text"].strip() for e in local.events("queryResponse", since)}
+        return result, acks, responses, local.events("queryFinished", since)[0]
+
+    def test_acks_and_responses_are_listed_per_node(self):
+        _, local = self.cluster()
+        result, acks, responses, summary = self.query(local, "echo hello")
+        self.assertTrue(result["ok"], result)
+        self.assertEqual(acks, {"echo", "plain"})
+        self.assertEqual(responses, {"echo": "hello"})
+        self.assertEqual((summary["ackOnly"], summary["noReply"]), (["plain"], []))
+
+    def test_filters_select_agents(self):
+        _, local = self.cluster()
+        for option in ("--node echo", "--tag version=1.2"):
+            result, acks, responses, _ = self.query(local, f"{option} echo hello")
+            self.assertEqual(result["text"], "1 of 1 node responded")
+            self.assertEqual((acks, responses), ({"echo"}, {"echo": "hello"}))
+
+    def test_a_frozen_agent_is_listed_after_the_timeout(self):
+        plain, local = self.cluster()
+        plain.signal(signal.SIGSTOP)
+        result, _, _, summary = self.query(local, "--node plain --timeout 1s echo hello")
+        plain.signal(signal.SIGCONT)
+        self.assertFalse(result["ok"])
+        self.assertEqual(summary["noReply"], ["plain"])
+
+    def test_internal_queries_are_refused(self):
+        _, local = self.cluster()
+        refusal = local.try_command("query _serf_list-keys")
+        self.assertFalse(refusal["ok"])
+        self.assertIn("reserved", refusal["text"])
