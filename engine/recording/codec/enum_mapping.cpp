@@ -282,6 +282,22 @@ std::optional<pb::NoticeSeverity> toWire(events::SessionNotice::Severity value) 
     return std::nullopt;
 }
 
+std::optional<pb::Delivery> toWire(events::Delivery value) {
+    switch (value) {
+        case events::Delivery::Reliable:
+            return pb::DELIVERY_RELIABLE;
+        case events::Delivery::BestEffort:
+            return pb::DELIVERY_BEST_EFFORT;
+        case events::Delivery::Broadcast:
+            return pb::DELIVERY_BROADCAST;
+        case events::Delivery::UserEvent:
+            return pb::DELIVERY_USER_EVENT;
+        case events::Delivery::Query:
+            return pb::DELIVERY_QUERY;
+    }
+    return std::nullopt;
+}
+
 std::optional<pb::AccessMode> toWire(events::AccessMode value) {
     switch (value) {
         case events::AccessMode::ObserveTcp:

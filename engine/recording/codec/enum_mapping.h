@@ -27,6 +27,7 @@ std::optional<pb::Verdict> toWire(diagnosis::Verdict value);
 std::optional<pb::Severity> toWire(diagnosis::Severity value);
 std::optional<pb::InboundStatus> toWire(diagnosis::InboundStatus value);
 std::optional<pb::NoticeSeverity> toWire(events::SessionNotice::Severity value);
+std::optional<pb::Delivery> toWire(events::Delivery value);
 std::optional<pb::AccessMode> toWire(events::AccessMode value);
 std::optional<pb::ConnectionKind> toWire(events::ConnectionState::Kind value);
 

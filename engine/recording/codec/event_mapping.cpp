@@ -172,6 +172,45 @@ void map(Mapper& mapper, pb::QueryReceived& pb, apps::QueryReceived& value) {
     PB_OPTIONAL(conflicts_with, conflictsWith);
 }
 
+void map(Mapper& mapper, pb::TagFilter& pb, std::pair<std::string, std::string>& value) {
+    PB_FIELD(key, first);
+    PB_FIELD(value, second);
+}
+
+void map(Mapper& mapper, pb::MessageSent& pb, events::MessageSent& value) {
+    value.omitted += mapper.redact(value.payload);
+    PB_FIELD(id, id);
+    PB_FIELD(group_id, group);
+    PB_FIELD(delivery, delivery);
+    PB_REPEATED(nodes, nodes);
+    std::vector<std::pair<std::string, std::string>> tags(value.tags->begin(), value.tags->end());
+    mapper.mapEach(*pb.mutable_tags(), tags,
+                   [&](auto& stored, auto& tag) { map(mapper, stored, tag); });
+    value.tags = apps::Tags(tags.begin(), tags.end());
+    PB_FIELD(name, name);
+    PB_FIELD(payload, payload);
+    PB_FIELD(omitted, omitted);
+    PB_FIELD(enveloped, envelope);
+    PB_FIELD(coalesce, coalesce);
+}
+
+void map(Mapper& mapper, pb::QueryResponse& pb, apps::QueryResponse& value) {
+    value.omitted += mapper.redact(value.payload);
+    PB_FIELD(id, id);
+    PB_FIELD(node, node);
+    PB_FIELD(ack, isAck);
+    PB_FIELD(elapsed, elapsed);
+    PB_FIELD(payload, payload);
+    PB_FIELD(omitted, omitted);
+}
+
+void map(Mapper& mapper, pb::QueryFinished& pb, apps::QueryFinished& value) {
+    PB_FIELD(id, id);
+    PB_FIELD(responses, responses);
+    PB_REPEATED(ack_only, ackOnly);
+    PB_REPEATED(no_reply, noReply);
+}
+
 void map(Mapper& mapper, pb::StatusChanged& pb, apps::StatusChanged& value) {
     PB_FIELD(node, node);
     PB_FIELD(status, status);
@@ -269,6 +308,9 @@ bool map(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value) {
     PB_ALTERNATIVE(push_pull_done, swim::PushPullDone);
     PB_ALTERNATIVE(peer_input_rejected, swim::PeerInputRejected);
     PB_ALTERNATIVE(input_rejected, poller::InputRejected);
+    PB_ALTERNATIVE(message_sent, events::MessageSent);
+    PB_ALTERNATIVE(query_response, apps::QueryResponse);
+    PB_ALTERNATIVE(query_finished, apps::QueryFinished);
     return false;
 }
 
