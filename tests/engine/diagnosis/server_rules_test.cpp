@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/apps/serf/serf_state_codec.h"
+#include "engine/diagnosis/thresholds.h"
 #include "tests/support/analyzer_fixture.h"
 #include "tests/support/path_probes.h"
 
@@ -285,6 +286,25 @@ TEST(ServerRules, LostQuorumLeadsAndSupersedesTheLostServer) {
         std::ranges::find(status.resolvedFindings, CauseCode::ServerLost, &Finding::cause);
     ASSERT_NE(lost, status.resolvedFindings.end());
     EXPECT_EQ(lost->supersededBy, CauseCode::NoQuorum);
+}
+
+TEST(ServerRules, ReportsNoQuorumOnlyAfterContactingServersThatFailedBeforeMonitoring) {
+    ConsulPool pool = makeConsulServers(1);
+    pool.failed = {"s2", "s3"};
+    for (const bool isAddressKnown : {true, false}) {
+        test::AnalyzerFixture scenario;
+        pool.feed(scenario);
+        scenario.pollRound({});
+        EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+        scenario.feedNoResponse("s2", poller::FetchError::Refused);
+        EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+        if (isAddressKnown) {
+            scenario.feedNoResponse("s3", poller::FetchError::Refused);
+        } else {
+            scenario.wait(kStatusLookupTime);
+        }
+        EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
+    }
 }
 
 TEST(ServerRules, TcpOnlySessionListsSerfStatusesAsNotChecked) {
