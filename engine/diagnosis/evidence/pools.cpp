@@ -20,12 +20,11 @@ const std::string& getSite(const apps::MemberRole& role) {
     return role.product == "Nomad" ? role.region : role.datacenter;
 }
 
-/// A suspect server counts as running unless its port is closed. Nomad's slow timing would
-/// otherwise report the quorum as intact for half a minute after it was lost.
+/// A suspect server counts as running unless it has also stopped responding to this host. Nomad's
+/// slow timing would otherwise report the quorum as intact for up to a minute after it was lost.
 bool isRunningServer(const MemberStatus& status) {
-    const std::optional<Absence>& absence = status.history()->currentAbsence;
     return status.verdict() == Verdict::Alive ||
-           (status.verdict() == Verdict::Suspect && !(absence && absence->refused));
+           (status.verdict() == Verdict::Suspect && !status.history()->currentAbsence);
 }
 
 /// Returns a member that shows the responder's application: the responder itself, unless it is

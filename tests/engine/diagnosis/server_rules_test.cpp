@@ -1,4 +1,5 @@
 #include <map>
+#include <set>
 
 #include <gtest/gtest.h>
 
@@ -305,6 +306,46 @@ TEST(ServerRules, ReportsNoQuorumOnlyAfterContactingServersThatFailedBeforeMonit
         }
         EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
     }
+}
+
+/// Polls three Nomad servers for `rounds` rounds. Connections to the `silent` servers time out.
+void pollWithSilentServers(test::AnalyzerFixture& scenario, int rounds,
+                           const std::set<std::string>& silent,
+                           const std::set<std::string>& suspect) {
+    const std::set<std::string> all{"s1.eu", "s2.eu", "s3.eu"};
+    std::vector<std::string> observers;
+    std::ranges::set_difference(all, silent, std::back_inserter(observers));
+    for (int round = 0; round < rounds; ++round) {
+        scenario.wait(5s);
+        for (const std::string& name : silent) {
+            scenario.feedNoResponse(name, poller::FetchError::TimedOut);
+        }
+        scenario.pollRound(observers, [&](test::ViewBuilder& view) {
+            for (const std::string& name : all) {
+                (suspect.contains(name) ? view.suspect(name) : view.alive(name))
+                    .tags({{"role", "nomad"}, {"region", "eu"}, {"expect", "3"}, {"id", name}});
+            }
+        });
+        scenario.status();
+    }
+}
+
+TEST(ServerRules, SilentServersCountAgainstTheQuorumOnceSuspect) {
+    test::AnalyzerFixture scenario;
+    pollWithSilentServers(scenario, 1, {}, {});
+    pollWithSilentServers(scenario, 2, {"s2.eu", "s3.eu"}, {"s2.eu"});
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum) + scenario.count(CauseCode::ServerLost), 0u)
+        << scenario.dump();
+    pollWithSilentServers(scenario, 1, {"s2.eu", "s3.eu"}, {"s2.eu", "s3.eu"});
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
+}
+
+TEST(ServerRules, ServerThatOnlyThisHostCannotReachCountsAsAlive) {
+    test::AnalyzerFixture scenario;
+    pollWithSilentServers(scenario, 1, {}, {});
+    pollWithSilentServers(scenario, 14, {"s2.eu", "s3.eu"}, {"s2.eu"});
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Nomad server lost in eu: s2.eu");
 }
 
 TEST(ServerRules, TcpOnlySessionListsSerfStatusesAsNotChecked) {

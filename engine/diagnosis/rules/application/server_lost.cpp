@@ -58,7 +58,12 @@ bool isQuorumUndecided(const ClusterSnapshot& snapshot, const ServerSet& set) {
     }
     return std::ranges::any_of(set.alive, [&](const std::string& name) {
         const auto& absence = findStatus(snapshot, name)->history()->currentAbsence;
-        return absence && absence->refused && absence->from <= firstFailure;
+        if (!absence || absence->from > firstFailure) {
+            return false;
+        }
+        // A silent server that the peers do not suspect in time is unreachable only from this host.
+        return absence->refused ||
+               (!set.lost.empty() && snapshot.now() < absence->from + kJointFailureWindow);
     });
 }
 
