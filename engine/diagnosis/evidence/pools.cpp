@@ -188,7 +188,7 @@ void countServers(const MemberList& servers, const MemberList& untagged,
     }
     readBootstrapTags(servers, set);
     MemberList failed;
-    std::vector<std::string> left;
+    MemberList left;
     for (const MemberStatus* server : servers) {
         const std::string& id = server->role()->nodeId;
         const auto& failedAt = server->history()->failedAt;
@@ -196,7 +196,7 @@ void countServers(const MemberList& servers, const MemberList& untagged,
             continue;
         }
         if (server->verdict() == Verdict::Left && !failedAt) {
-            left.emplace_back(server->name());
+            left.push_back(server);
             continue;
         }
         const auto replacement = joinTimes.upper_bound(failedAt.value_or(server->verdictSince()) -
@@ -211,7 +211,11 @@ void countServers(const MemberList& servers, const MemberList& untagged,
     set.expectedCount = std::max(set.expect, set.alive.size() + failed.size());
     std::size_t missing = set.expectedCount - set.alive.size() - failed.size();
     for (std::size_t i = 0; i < left.size() && missing > 0; ++i, --missing) {
-        set.lost.push_back(left[i]);
+        set.lost.emplace_back(left[i]->name());
+        // A server that had left before monitoring began may have failed and been forced to leave.
+        if (left[i]->wasEverListed() && !left[i]->isStartTimeEstimated()) {
+            set.left.emplace_back(left[i]->name());
+        }
     }
     // Assume that the remaining missing servers are the untagged nodes, the failed ones first.
     // Missing servers beyond those have not joined since the running servers started.
@@ -394,8 +398,15 @@ std::vector<Phrase> describeServers(const Pool& pool, const ServerSet& set) {
         lines.push_back(
             phrase("Servers alive: {0} of {1} expected", set.alive.size(), set.expectedCount));
     }
-    if (!set.lost.empty()) {
-        lines.push_back(formatLabeledNames(phrase("Servers that failed or left"), set.lost));
+    std::vector<std::string> failed = set.lost;
+    std::erase_if(failed,
+                  [&set](const auto& name) { return std::ranges::count(set.left, name) > 0; });
+    if (!failed.empty()) {
+        lines.push_back(formatLabeledNames(phrase("Servers that failed or left"), failed));
+    }
+    if (!set.left.empty()) {
+        lines.push_back(formatLabeledNames(
+            phrase("Left gracefully and no longer in the Raft peer set"), set.left));
     }
     if (!set.untagged.empty()) {
         lines.push_back(formatLabeledNames(phrase("Failed or left, role unknown"), set.untagged));

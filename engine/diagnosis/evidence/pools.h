@@ -31,6 +31,8 @@ struct ServerSet {
     /// Names of the servers that failed and were not replaced, and of those that left gracefully
     /// while they are still needed to meet `expect`.
     std::vector<std::string> lost;
+    /// The entries of `lost` whose graceful leave was observed. Raft no longer counts them.
+    std::vector<std::string> left;
     /// Nodes that may be the remaining missing servers. Serf lists them without tags.
     std::vector<std::string> untagged;
     /// The most common `expect` tag, or 0 if no server has one.

@@ -348,6 +348,22 @@ TEST(ServerRules, ServerThatOnlyThisHostCannotReachCountsAsAlive) {
     EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Nomad server lost in eu: s2.eu");
 }
 
+TEST(ServerRules, ReportsScaleInAsGracefulLeaves) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pollConsul(scenario, {pool});
+    for (const char* name : {"s3", "s2"}) {
+        pool.depart(name, pool.left);
+        pollConsul(scenario, {pool});
+    }
+    EXPECT_EQ(scenario.text(CauseCode::ServerLost),
+              "Consul servers left gracefully in dc1: s2 and s3");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::ServerLost),
+                                  "Left gracefully and no longer in the Raft peer set: s2 and s3"));
+    EXPECT_FALSE(test::evidenceContains(scenario.find(CauseCode::ServerLost), "failed"));
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
 TEST(ServerRules, TcpOnlySessionListsSerfStatusesAsNotChecked) {
     test::AnalyzerFixture scenario;
     const auto countChecks = [&scenario] {

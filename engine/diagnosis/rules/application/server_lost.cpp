@@ -17,9 +17,13 @@ void reportLostServer(const Pool& pool, const ServerSet& set, FindingBuilder& fi
         finding.culprit(name);
     }
     const std::string& application = pool.summary.application;
+    const bool isScaleIn = !names.empty() && names == set.left;
     finding.nodes(set.alive).text(
-        names.empty()
-            ? phrase("Fewer {0} servers than expected in {1}", application, set.site)
+        names.empty() ? phrase("Fewer {0} servers than expected in {1}", application, set.site)
+        : isScaleIn
+            ? plural(names.size(), "{0} server left gracefully in {1}: {2}",
+                     "{0} servers left gracefully in {1}: {2}", application, set.site,
+                     formatList(names, 3))
             : plural(names.size(), "{0} server lost in {1}: {2}", "{0} servers lost in {1}: {2}",
                      application, set.site, formatList(names, 3)));
     for (Phrase& line : describeServers(pool, set)) {
@@ -40,10 +44,15 @@ void reportLostServer(const Pool& pool, const ServerSet& set, FindingBuilder& fi
     } else {
         finding.evidence(phrase("One more server failure will cause a loss of quorum"));
     }
+    const std::string command = apps::raftPeersCommand(application);
     finding.advice(
-        phrase("Check why the servers are missing, and restore or replace them. To list the "
-               "voters, run: {0}",
-               apps::raftPeersCommand(application)));
+        isScaleIn
+            ? phrase("Check whether the scale-in was planned. If so, lower bootstrap_expect. "
+                     "Otherwise, add servers. To list the voters, run: {0}",
+                     command)
+            : phrase("Check why the servers are missing, and restore or replace them. To list the "
+                     "voters, run: {0}",
+                     command));
 }
 
 /// Returns true if a server has stopped that the peers have not marked yet, so the quorum may be
