@@ -337,6 +337,36 @@ void addServerSets(const Observations& observed, Pool& pool, bool isOnlyPool,
     }
 }
 
+/// Returns true if the servers of `part` are among those that `set` still expects.
+bool isUnjoinedPart(const ServerSet& part, const ServerSet& set) {
+    return part.site == set.site && part.expect == set.expect && !part.alive.empty() &&
+           part.lost.empty() && part.untagged.empty() && part.alive.size() <= set.alive.size() &&
+           set.alive.size() + set.unjoined.size() + part.alive.size() <= set.expect;
+}
+
+/// Adds servers that have not joined their site's pool to the set of that pool, so that the site
+/// has one server count.
+void mergeUnjoinedServers(std::vector<Pool>& pools) {
+    for (Pool& pool : pools) {
+        for (Pool& other : pools) {
+            if (&other == &pool || other.summary.application != pool.summary.application ||
+                other.summary.pool != pool.summary.pool) {
+                continue;
+            }
+            for (ServerSet& set : pool.serverSets) {
+                const auto part = std::ranges::find_if(
+                    other.serverSets,
+                    [&set](const ServerSet& candidate) { return isUnjoinedPart(candidate, set); });
+                if (part != other.serverSets.end()) {
+                    std::ranges::copy(part->alive, std::back_inserter(set.unjoined));
+                    std::ranges::copy(part->unjoined, std::back_inserter(set.unjoined));
+                    other.serverSets.erase(part);
+                }
+            }
+        }
+    }
+}
+
 /// Removes the sets that repeat another pool's, and gives unrelated sets of one site distinct keys.
 void removeDuplicateServerSets(std::vector<Pool>& pools) {
     std::map<std::string, std::size_t> lanSites;
@@ -388,6 +418,7 @@ std::vector<Pool> findPools(const Observations& observed,
     std::stable_sort(pools.begin(), pools.end(), [](const Pool& a, const Pool& b) {
         return a.summary.nodeCount > b.summary.nodeCount;
     });
+    mergeUnjoinedServers(pools);
     removeDuplicateServerSets(pools);
     return pools;
 }
@@ -407,6 +438,10 @@ std::vector<Phrase> describeServers(const Pool& pool, const ServerSet& set) {
     if (!set.left.empty()) {
         lines.push_back(formatLabeledNames(
             phrase("Left gracefully and no longer in the Raft peer set"), set.left));
+    }
+    if (!set.unjoined.empty()) {
+        lines.push_back(formatLabeledNames(phrase("Servers that are running but have not joined"),
+                                           set.unjoined));
     }
     if (!set.untagged.empty()) {
         lines.push_back(formatLabeledNames(phrase("Failed or left, role unknown"), set.untagged));

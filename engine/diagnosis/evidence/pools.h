@@ -35,6 +35,8 @@ struct ServerSet {
     std::vector<std::string> left;
     /// Nodes that may be the remaining missing servers. Serf lists them without tags.
     std::vector<std::string> untagged;
+    /// Names of the running servers of this site that have not joined the pool.
+    std::vector<std::string> unjoined;
     /// The most common `expect` tag, or 0 if no server has one.
     std::size_t expect = 0;
     /// `expect`, or the number of servers seen if that is higher.

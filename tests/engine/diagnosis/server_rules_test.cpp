@@ -364,6 +364,16 @@ TEST(ServerRules, ReportsScaleInAsGracefulLeaves) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
+TEST(ServerRules, UnjoinedServerDoesNotGetItsOwnServerCount) {
+    test::AnalyzerFixture scenario;
+    const ConsulPool alone{.running = {{"s3", makeConsulServers(3).running["s3"]}}};
+    pollConsul(scenario, {makeConsulServers(2), alone});
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+    const Finding* finding = scenario.find(CauseCode::ServerLost);
+    EXPECT_TRUE(test::hasEvidence(finding, "Servers alive: 2 of 3 expected"));
+    EXPECT_TRUE(test::hasEvidence(finding, "Servers that are running but have not joined: s3"));
+}
+
 TEST(ServerRules, TcpOnlySessionListsSerfStatusesAsNotChecked) {
     test::AnalyzerFixture scenario;
     const auto countChecks = [&scenario] {

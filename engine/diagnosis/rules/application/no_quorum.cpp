@@ -17,13 +17,17 @@ void reportMissingQuorum(const Pool& pool, const ServerSet& set, FindingBuilder&
     for (const std::string& name : set.lost) {
         finding.culprit(name);
     }
-    finding.nodes(set.untagged).nodes(set.alive);
+    finding.nodes(set.untagged).nodes(set.unjoined).nodes(set.alive);
     const std::string& application = pool.summary.application;
     if (set.quorum == ServerSet::Quorum::NeverElected) {
         finding.text(phrase("No quorum in {0}: Consul has never elected a leader", set.site))
             .evidence(formatLabeledNames(phrase("Servers alive"), set.alive))
             .evidence(set.expect > 0 ? phrase("Servers expected: {0}", set.expect)
                                      : phrase("No server has bootstrap_expect set"));
+        if (!set.unjoined.empty()) {
+            finding.evidence(formatLabeledNames(
+                phrase("Servers that are running but have not joined"), set.unjoined));
+        }
         return addQuorumAdvice(
             pool,
             phrase("Check that all expected servers have joined, have the same bootstrap_expect "
