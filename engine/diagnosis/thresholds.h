@@ -294,8 +294,6 @@ inline constexpr base::Duration kStatusLookupTime = std::chrono::seconds(4);
 inline constexpr base::Duration kGracefulLeaveDuration = std::chrono::seconds(5);
 /// Time for an Alertmanager record to reach all replicas: 25 of its gossip intervals of 200 ms.
 inline constexpr base::Duration kRecordPropagationTime = std::chrono::seconds(5);
-/// Number of records that the same replicas must lack to be reported in one finding.
-inline constexpr std::size_t kMinGroupedRecords = 6;
 /// Time for which diverged state stays reported, which bridges one missed poll.
 inline constexpr base::Duration kDivergedStateHoldTime = std::chrono::milliseconds(1500);
 /// Time in which a complete set of servers elects a leader: twice the longest election timeout at

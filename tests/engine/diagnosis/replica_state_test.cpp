@@ -30,7 +30,9 @@ TEST(ReplicaState, ReportsSilenceMissingOnOneReplica) {
         << "the silence may still be replicating: " << scenario.dump();
     pollWithUserState(scenario, all, 2, state);
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
-              "Replica state diverged: silence 84c3e97f (job=web: maintenance)");
+              "Replica state diverged: silences missing on am-02");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "silence 84c3e97f (job=web: maintenance)"));
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged), "am-02: missing"));
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
                                   "am-01 and am-03: active until 2025-11-24 00:00:00 UTC"));
@@ -90,7 +92,9 @@ TEST(ReplicaState, ReportsNotificationMissingOnOneReplica) {
         return builder.build();
     });
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
-              "Replica state diverged: notification for {}:{job=\"web\"} to team/webhook");
+              "Replica state diverged: notifications missing on am-03");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "notification for {}:{job=\"web\"} to team/webhook"));
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged), "am-03: missing"));
     EXPECT_TRUE(
         test::hasEvidence(scenario.find(CauseCode::StateDiverged), "am-01 and am-02: present"));
@@ -106,8 +110,34 @@ TEST(ReplicaState, LaggingReplicaIsOneFinding) {
         return builder.build();
     });
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
-              "Replica state diverged: 9 silences missing on am-02");
+              "Replica state diverged: silences missing on am-02");
+    EXPECT_TRUE(test::hasEvidence(
+        scenario.find(CauseCode::StateDiverged),
+        "Missing on am-02 at " + test::addressForName("am-02").toString() + ": 9"));
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(ReplicaState, FindingStaysActiveWhileOneOfTwoReplicasCatchesUp) {
+    AnalyzerFixture scenario;
+    const auto poll = [&scenario](int rounds, int received) {
+        pollWithUserState(scenario, memberNames("am", 3), rounds, [&](const std::string& observer) {
+            AlertmanagerBuilder builder;
+            const int known = observer == "am-01" ? 12 : observer == "am-02" ? received : 0;
+            for (int i = 0; i < known; ++i) {
+                builder.silence("id-" + std::to_string(i), "m", kWall + 1h);
+            }
+            return builder.build();
+        });
+    };
+    poll(4, 0);
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged), "Replica state diverged: silences differ");
+    for (const int received : {1, 2, 12, 12}) {
+        poll(1, received);
+        EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    }
+    EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
+              "Replica state diverged: silences missing on am-03");
+    EXPECT_TRUE(scenario.status().resolvedFindings.empty());
 }
 
 /// Encodes the Grafana state of one organization with one silence.
@@ -142,7 +172,9 @@ TEST(ReplicaState, ReportsMissingSilenceWithinOrganization) {
                                    : test::encodeFullState({{"silences:1", {}}});
     });
     EXPECT_EQ(scenario.text(CauseCode::StateDiverged),
-              "Replica state diverged: silence one in organization 1 (job=web: m)");
+              "Replica state diverged: silences missing on gf-02");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
+                                  "silence one in organization 1 (job=web: m)"));
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged), "gf-02: missing"));
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::StateDiverged),
                                   "gf-01: active until 2025-11-24 00:00:00 UTC"));

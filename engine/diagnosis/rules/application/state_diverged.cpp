@@ -47,6 +47,8 @@ void reportLaggingClocks(const RuleContext& context, Reporter& out) {
 struct RecordVersion {
     const ReplicaRecord* record = nullptr;
     std::vector<std::string> replicas;
+    /// When the first replica reported this version, or the last replica without it began to sync.
+    base::Instant since{};
 };
 
 /// Returns the versions of a record if the replicas differ although the newest version has had time
@@ -55,7 +57,6 @@ std::vector<RecordVersion> findDivergedVersions(const RuleContext& context, cons
                                                 const std::string& organization, Reporter& out) {
     std::vector<RecordVersion> versions(1);
     const auto& replicas = context.store.appStates.replicas();
-    base::Instant changedAt{};
     for (const auto& [name, replica] : replicas) {
         if (!replica.organizations.contains(organization) ||
             !isRunningPeer(context.snapshot, name)) {
@@ -63,17 +64,23 @@ std::vector<RecordVersion> findDivergedVersions(const RuleContext& context, cons
         }
         const auto found = replica.records.find(id);
         const ReplicaRecord* record = found == replica.records.end() ? nullptr : &found->second;
-        changedAt = std::max(changedAt, record ? record->since : replica.syncingSince);
         const auto known = std::find_if(versions.begin(), versions.end(), [&](const auto& version) {
             return record && version.record ? record->hasSameContent(*version.record)
                                             : record == version.record;
         });
-        (known == versions.end() ? versions.emplace_back(RecordVersion{record, {}}) : *known)
-            .replicas.push_back(name);
+        RecordVersion& version =
+            known == versions.end()
+                ? versions.emplace_back(RecordVersion{record, {}, record->since})
+                : *known;
+        version.replicas.push_back(name);
+        version.since = record ? std::min(version.since, record->since)
+                               : std::max(version.since, replica.syncingSince);
     }
     if (versions.size() < (versions[0].replicas.empty() ? 3 : 2)) {
         return {};
     }
+    const base::Instant changedAt =
+        std::ranges::max_element(versions, {}, &RecordVersion::since)->since;
     bool isConfirmed = true;
     for (const RecordVersion& version : versions) {
         for (const std::string& name : version.replicas) {
@@ -92,14 +99,52 @@ Phrase formatRecordState(const ReplicaRecord* record, std::optional<apps::WallTi
                                 : phrase("active until {0}", formatUtcTime(*record->endsAt));
 }
 
-Phrase formatReplicaAdvice(bool isSilence) {
-    return isSilence ? phrase(
-                           "Check that the replicas receive gossip over UDP and that their "
-                           "push/pull syncs "
-                           "succeed. The next successful sync repairs the silences.")
-                     : phrase(
-                           "Check that the replica is receiving gossip. Expect duplicate "
-                           "notifications until it does.");
+/// Reports the silences or the notifications that differ. All of them form one finding, which
+/// therefore stays active while individual records replicate.
+void reportDivergedRecords(const RuleContext& context, bool isSilence,
+                           const std::vector<std::vector<RecordVersion>>& diverged, Reporter& out) {
+    std::map<std::string, std::size_t> missingCounts;
+    for (const auto& versions : diverged) {
+        for (const std::string& name : versions[0].replicas) {
+            ++missingCounts[name];
+        }
+    }
+    FindingBuilder& finding = out.add(isSilence ? "silences" : "notifications");
+    if (missingCounts.size() == 1) {
+        const std::string& name = missingCounts.begin()->first;
+        finding.text(isSilence
+                         ? phrase("Replica state diverged: silences missing on {0}", name)
+                         : phrase("Replica state diverged: notifications missing on {0}", name));
+    } else {
+        finding.text(isSilence ? phrase("Replica state diverged: silences differ")
+                               : phrase("Replica state diverged: notifications differ"));
+    }
+    for (const auto& [name, count] : missingCounts) {
+        finding.node(name).evidence(phrase("Missing on {0} at {1}: {2}", name,
+                                           findStatus(context.snapshot, name)->address().toString(),
+                                           count));
+    }
+    const auto now = context.store.findWallTime(context.snapshot.now());
+    for (const auto& versions : diverged) {
+        finding.evidence(versions[1].record->description);
+        // The counts already describe the records that are only missing.
+        if (versions.size() == 2 && diverged.size() > 1) {
+            continue;
+        }
+        for (const RecordVersion& version : versions) {
+            if (!version.replicas.empty()) {
+                finding.nodes(version.replicas)
+                    .evidence(phrase("{0}: {1}", formatList(version.replicas, 16),
+                                     formatRecordState(version.record, now)));
+            }
+        }
+    }
+    finding.advice(isSilence
+                       ? phrase("Check that the replicas can reach each other over both TCP and "
+                                "UDP. Large silences and push/pull syncs use TCP. The next "
+                                "successful sync repairs the silences.")
+                       : phrase("Check that the replica is receiving gossip. Expect duplicate "
+                                "notifications until it does."));
 }
 
 void reportDivergedReplicas(const RuleContext& context, Reporter& out) {
@@ -113,42 +158,15 @@ void reportDivergedReplicas(const RuleContext& context, Reporter& out) {
             }
         }
     }
-    // Group the records by the replicas that lack them, so a lagging replica yields one finding.
-    std::map<std::pair<bool, std::vector<std::string>>,
-             std::map<std::string, std::vector<RecordVersion>>>
-        groups;
+    std::map<bool, std::vector<std::vector<RecordVersion>>> byKind;
     for (const auto& [id, record] : records) {
         if (auto versions = findDivergedVersions(context, id, record->organization, out);
             !versions.empty()) {
-            groups[{record->isSilence, versions[0].replicas}][id] = versions;
+            byKind[record->isSilence].push_back(std::move(versions));
         }
     }
-    for (const auto& [key, diverged] : groups) {
-        const auto& [isSilence, lacking] = key;
-        if (!lacking.empty() && diverged.size() >= kMinGroupedRecords) {
-            FindingBuilder& finding = out.add((isSilence ? "silences at " : "notifications at ") +
-                                              formatList(lacking, 64).english());
-            finding.nodes(lacking)
-                .advice(formatReplicaAdvice(isSilence))
-                .text(isSilence ? phrase("Replica state diverged: {0} silences missing on {1}",
-                                         diverged.size(), formatList(lacking))
-                                : phrase("Replica state diverged: {0} notifications missing on {1}",
-                                         diverged.size(), formatList(lacking)));
-            for (const auto& entry : diverged) {
-                finding.evidence(records[entry.first]->description);
-            }
-            continue;
-        }
-        for (const auto& [id, versions] : diverged) {
-            FindingBuilder& finding = out.add(id).advice(formatReplicaAdvice(isSilence));
-            finding.text(phrase("Replica state diverged: {0}", records[id]->description));
-            for (const auto& [record, replicas] : versions) {
-                if (!replicas.empty()) {
-                    finding.nodes(replicas).evidence(phrase("{0}: {1}", formatList(replicas, 16),
-                                                            formatRecordState(record, now)));
-                }
-            }
-        }
+    for (const auto& [isSilence, diverged] : byKind) {
+        reportDivergedRecords(context, isSilence, diverged, out);
     }
 }
 
