@@ -89,7 +89,7 @@ TEST(IdentityRules, ReportsNameAtTwoAddresses) {
         view.alive("db").address(isOutlier ? "10.9.9.2:7946" : "10.9.9.1:7946");
     });
     EXPECT_EQ(scenario.text(CauseCode::DuplicateName),
-              "Address conflict: db is listed at 10.9.9.1:7946 and 10.9.9.2:7946");
+              "Name conflict: db is listed at 10.9.9.1:7946 and 10.9.9.2:7946");
     EXPECT_TRUE(
         test::hasEvidence(scenario.find(CauseCode::DuplicateName), "10.9.9.1:7946: a-01 and a-03"));
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::DuplicateName), "10.9.9.2:7946: a-02"));
@@ -106,12 +106,34 @@ TEST(IdentityRules, ReportsNameAtTwoPortsOfOneHost) {
         view.polledAddress(self == "a-03" ? third : "127.0.0.1:700" + self.substr(3));
     });
     EXPECT_EQ(scenario.text(CauseCode::DuplicateName),
-              "Address conflict: a-03 is listed at 127.0.0.1:7003 and 127.0.0.1:7004")
+              "Name conflict: a-03 is listed at 127.0.0.1:7003 and 127.0.0.1:7004")
         << scenario.dump();
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::DuplicateName),
                                   "127.0.0.1:7003: a-01 and a-02"));
     EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::DuplicateName), "127.0.0.1:7004: a-03"));
     EXPECT_EQ(scenario.text(CauseCode::BadAdvertiseAddress), "");
+}
+
+TEST(IdentityRules, DuplicateNameStaysConfirmedWhileOnlyOneProcessIsPolled) {
+    AnalyzerFixture scenario;
+    const auto pollProcess = [&scenario](const char* address) {
+        ViewBuilder view("db");
+        view.alive("a-01").alive("a-02").alive("db").address(address);
+        view.polledAddress(address);
+        scenario.feedView(view);
+    };
+    for (int round = 0; round < 8; ++round) {
+        scenario.wait(std::chrono::seconds(5));
+        if (round == 0) {
+            pollProcess("10.9.9.1:7946");
+        }
+        pollProcess("10.9.9.2:7946");
+        scenario.pollRound(memberNames("a", 2),
+                           [](ViewBuilder& view) { view.alive("db").address("10.9.9.1:7946"); });
+        EXPECT_EQ(scenario.text(CauseCode::DuplicateName),
+                  "Duplicate node name: db at 10.9.9.1:7946 and 10.9.9.2:7946")
+            << "round " << round;
+    }
 }
 
 TEST(IdentityRules, TreatsIpv4MappedAddressAsEqual) {
