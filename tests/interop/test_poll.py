@@ -5,6 +5,7 @@ import base64
 import http.server
 import json
 import os
+import signal
 import subprocess
 import threading
 import time
@@ -217,6 +218,15 @@ class PollTest(Case):
         run = CliRun("members", f"{self.network.address()}:7946")
         self.assertEqual(run.status, 3)
         self.assertRegex(run.errors, "(?i)nothing listens|refused")
+
+    def test_watch_exits_with_1_if_all_nodes_stop_responding(self):
+        peer = GoPeer("one", self.network.address(), generation="new")
+        poller = Poller("status", peer.address)
+        poller.wait_event("memberList")
+        peer.kill()
+        poller.wait_finding("dead", "one")
+        poller.signal(signal.SIGTERM)
+        self.assertEqual(poller.wait_exit(), 1)
 
     def test_http_server_is_recognized(self):
         server = http.server.ThreadingHTTPServer((self.network.address(), 0), QuietHandler)

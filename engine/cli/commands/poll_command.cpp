@@ -113,7 +113,9 @@ void PollCommand::handle(const events::EventRecord& record) {
 }
 
 void PollCommand::handlePollerEvent(const poller::PollerEvent& event) {
-    m_isReachable = m_isReachable || std::holds_alternative<poller::FetchSucceeded>(event);
+    if (std::holds_alternative<poller::FetchSucceeded>(event)) {
+        m_isReachable = m_hasResponded = true;
+    }
     const auto* progress = std::get_if<poller::PollProgress>(&event);
     if (progress == nullptr) {
         onPollerEvent(event);
@@ -200,7 +202,10 @@ void PollCommand::printFinalOutput() {
 }
 
 int PollCommand::exitCode() const {
-    return !m_isReachable ? kExitUnreachable : m_printer.isHealthy() ? 0 : kExitFindings;
+    if (!m_hasResponded) {
+        return kExitUnreachable;
+    }
+    return m_isReachable && m_printer.isHealthy() ? 0 : kExitFindings;
 }
 
 ParsedPollOptions parsePollOptions(PollSubcommand subcommand, command_line::Arguments arguments,

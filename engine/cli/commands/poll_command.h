@@ -53,6 +53,8 @@ protected:
     ProgressBar m_progress;
     /// True if a node has responded since the start of the last finished round.
     bool m_isReachable = false;
+    /// True if a node has responded at any time during the run.
+    bool m_hasResponded = false;
 
 private:
     void handle(const events::EventRecord& record);

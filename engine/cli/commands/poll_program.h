@@ -17,8 +17,10 @@ ParsedPollOptions parsePollOptions(PollSubcommand subcommand, command_line::Argu
 /// written to the error stream. Input is not read.
 int runPoll(const PollProgramOptions& options, const Stdio& stdio);
 
-/// A warning or critical finding is active, or a request of `members` or `connectivity` failed.
+/// A warning or critical finding is active, all nodes have stopped responding, or a request of
+/// `members` or `connectivity` failed.
 inline constexpr int kExitFindings = 1;
+/// No node responded at any time during the run.
 inline constexpr int kExitUnreachable = 3;
 
 }  // namespace swimscope::cli
