@@ -1076,10 +1076,6 @@
             <translation>请检查 {0} 的日志和线程转储，确认是否有事件处理函数或委托被阻塞。只有在其持续阻塞时才需要重启。</translation>
         </message>
         <message>
-            <source>Address conflict: {0} is listed at {1} and {2}</source>
-            <translation>地址冲突：{0} 同时列在 {1} 和 {2}</translation>
-        </message>
-        <message>
             <source>Check whether a node is running at both addresses. If so, rename one of them. Otherwise, the node has moved and some peers still list its old address.</source>
             <translation>请检查两个地址上是否都有节点在运行。如果是，请为其中一个改名；否则说明该节点已迁移，而部分节点仍列着其旧地址。</translation>
         </message>
@@ -1186,14 +1182,6 @@
             <translation>{0}：Grafana 组织 {1}</translation>
         </message>
         <message>
-            <source>Replica state diverged: {0} silences missing on {1}</source>
-            <translation>副本状态不一致：{1} 缺少 {0} 条静默规则</translation>
-        </message>
-        <message>
-            <source>Replica state diverged: {0} notifications missing on {1}</source>
-            <translation>副本状态不一致：{1} 缺少 {0} 条通知记录</translation>
-        </message>
-        <message>
             <source>Check that the replica is receiving gossip. Expect duplicate notifications until it does.</source>
             <translation>请检查该副本能否收到 Gossip。在此之前会出现重复通知。</translation>
         </message>
@@ -1216,10 +1204,6 @@
         <message>
             <source>expired at {0}</source>
             <translation>已于 {0} 过期</translation>
-        </message>
-        <message>
-            <source>Replica state diverged: {0}</source>
-            <translation>副本状态不一致：{0}</translation>
         </message>
         <message>
             <source>Do not rely on the estimated RTT between these nodes. Sorting by network distance gives wrong results for them.</source>
@@ -5662,10 +5646,6 @@
             <translation>再有一台服务器故障，就会失去法定人数</translation>
         </message>
         <message>
-            <source>Check that the replicas receive gossip over UDP and that their push/pull syncs succeed. The next successful sync repairs the silences.</source>
-            <translation>请检查各副本能否通过 UDP 收到 Gossip，以及推拉同步是否成功。下一次成功的同步会修复静默规则。</translation>
-        </message>
-        <message>
             <source>Check which key the node uses as its primary key, and that all other nodes have that key. During a key rotation, also add the new key to Swimscope.</source>
             <translation>请检查该节点使用哪个密钥作为主密钥，并确认其他所有节点都有该密钥。轮换密钥期间，还需将新密钥添加到 Swimscope。</translation>
         </message>
@@ -5800,6 +5780,52 @@
         <message>
             <source>Invalid rate limit: expected at most 100 GB/s</source>
             <translation>速率限制无效：应不超过 100 GB/s</translation>
+        </message>
+        <message>
+            <source>Left gracefully and no longer in the Raft peer set</source>
+            <translation>已正常离开，不再属于 Raft 对等节点集</translation>
+        </message>
+        <message>
+            <source>Servers that are running but have not joined</source>
+            <translation>正在运行但尚未加入的服务器</translation>
+        </message>
+        <message>
+            <source>Check whether the scale-in was planned. If so, lower bootstrap_expect. Otherwise, add servers. To list the voters, run: {0}</source>
+            <translation>请检查此次缩容是否在计划之内。如果是，请调低 bootstrap_expect；否则请添加服务器。要列出投票者，请运行：{0}</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} servers left gracefully in {1}: {2}</source>
+            <translation>
+                <numerusform>{1} 中的 {0} 服务器已正常离开：{2}</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Replica state diverged: silences missing on {0}</source>
+            <translation>副本状态不一致：{0} 缺少静默规则</translation>
+        </message>
+        <message>
+            <source>Replica state diverged: notifications missing on {0}</source>
+            <translation>副本状态不一致：{0} 缺少通知记录</translation>
+        </message>
+        <message>
+            <source>Replica state diverged: silences differ</source>
+            <translation>副本状态不一致：静默规则不同</translation>
+        </message>
+        <message>
+            <source>Replica state diverged: notifications differ</source>
+            <translation>副本状态不一致：通知记录不同</translation>
+        </message>
+        <message>
+            <source>Missing on {0} at {1}: {2}</source>
+            <translation>{0}（{1}）缺少的记录数：{2}</translation>
+        </message>
+        <message>
+            <source>Check that the replicas can reach each other over both TCP and UDP. Large silences and push/pull syncs use TCP. The next successful sync repairs the silences.</source>
+            <translation>请检查各副本之间的 TCP 和 UDP 是否都能连通。较大的静默规则和推拉同步使用 TCP。下一次成功的同步会修复静默规则。</translation>
+        </message>
+        <message>
+            <source>Name conflict: {0} is listed at {1} and {2}</source>
+            <translation>名称冲突：{0} 同时列在 {1} 和 {2}</translation>
         </message>
     </context>
     <context>
