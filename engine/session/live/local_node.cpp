@@ -165,11 +165,12 @@ void LocalNode::submit(base::Instant now, swim::CommandId id, swim::Command comm
 
 void LocalNode::injectGossip(base::Instant now, std::span<const poller::GossipMessage> messages) {
     const auto isLive = [&table = node().table()](const base::Endpoint& address) {
-        return std::ranges::any_of(table.probeOrder(), [&](swim::Slot row) {
-            return (table.state(row) == swim::State::Alive ||
-                    table.state(row) == swim::State::Suspect) &&
-                   table.identity(row).address().isSameAddress(address);
+        bool isFound = false;
+        table.forEach([&](swim::Slot row) {
+            isFound = isFound || (wire::isLiveState(table.state(row)) &&
+                                  table.identity(row).address().isSameAddress(address));
         });
+        return isFound;
     };
     // The search is linear in the cluster size, so it runs once for the messages of one packet.
     const base::Endpoint* sender = nullptr;
