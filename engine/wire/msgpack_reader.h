@@ -35,6 +35,8 @@ public:
     bool readBool(bool& out);
     /// Skips one value of any type, nested at most kMaxMsgpackDepth levels deep.
     bool skip();
+    /// If the next value is nil, consumes it and returns true. Any other value is left unread.
+    bool takeNil();
 
     std::size_t remaining() const { return static_cast<std::size_t>(m_end - m_next); }
 
@@ -49,7 +51,6 @@ private:
     bool readStringHeader(std::uint8_t first, std::uint64_t& length);
     bool takeBytes(std::uint64_t length, base::BytesView& out);
     bool readIntArray(std::uint8_t first, base::BytesView& out, Scratch& scratch);
-    bool takeNil();
 
     const std::uint8_t* m_next;
     const std::uint8_t* m_end;

@@ -137,9 +137,4 @@ bool Unpacker::read(double& out) {
     return m_reader.skip();
 }
 
-bool Unpacker::takeNil() {
-    const base::BytesView next = remainingBytes();
-    return !next.empty() && next[0] == 0xc0 && m_reader.skip();
-}
-
 }  // namespace swimscope::apps

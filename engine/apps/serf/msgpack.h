@@ -102,7 +102,7 @@ public:
     bool read(double& out);
     bool skip() { return m_reader.skip(); }
     /// If the next value is nil, consumes it and returns true. Any other value is left unread.
-    bool takeNil();
+    bool takeNil() { return m_reader.takeNil(); }
 
     /// Returns the bytes that have not been read yet.
     base::BytesView remainingBytes() const { return m_all.last(m_reader.remaining()); }

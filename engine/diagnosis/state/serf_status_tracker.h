@@ -115,8 +115,13 @@ private:
         std::optional<base::Instant> failedSince;
         std::optional<base::Instant> leftSince;
     };
-    struct NameHash : std::hash<std::string_view> {
+    struct NameHash {
         using is_transparent = void;
+        /// Not noexcept, because libstdc++ would then recompute the hashes of the stored names in
+        /// every lookup.
+        std::size_t operator()(std::string_view name) const {
+            return std::hash<std::string_view>()(name);
+        }
     };
 
     /// Returns null if the member is new and kMaxTracked is reached.
