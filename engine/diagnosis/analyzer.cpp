@@ -49,7 +49,7 @@ struct Analyzer::Impl {
     std::size_t linkCount = 0;
     std::vector<Change> changes;
 
-    void updateCoverageGap(base::Instant now);
+    void updateCoverageGap(base::Instant now, bool isConnected);
     void updateRingRows();
     std::vector<Finding> collectFindings(const ClusterSnapshot& snapshot,
                                          const Partitions& partitions);
@@ -58,9 +58,9 @@ struct Analyzer::Impl {
     void collectChanges(base::Instant now, const ClusterStatus& next);
 };
 
-void Analyzer::Impl::updateCoverageGap(base::Instant now) {
-    const bool hasCoverage = store.cadence.hasCompletedRound() && !store.cadence.isOneShot() &&
-                             !store.connectionLostSince(now);
+void Analyzer::Impl::updateCoverageGap(base::Instant now, bool isConnected) {
+    const bool hasCoverage =
+        store.cadence.hasCompletedRound() && !store.cadence.isOneShot() && isConnected;
     if (coverageGap.isOpen || !hasCoverage) {
         coverageGap.from = coverageGap.isOpen ? coverageGap.from : now;
         coverageGap.until = now;
@@ -158,7 +158,8 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     const ClusterSnapshot& snapshot = *current;
     const Partitions& partitions = *groups;
     std::vector<Finding> findings = collectFindings(snapshot, partitions);
-    updateCoverageGap(now);
+    const std::optional<base::Instant> connectionLostSince = store.connectionLostSince(now);
+    updateCoverageGap(now, !connectionLostSince);
     for (Finding& finding : findings) {
         finding.since = finding.since == base::Instant{} ? now : finding.since;
         finding.isStartTimeEstimated =
@@ -170,7 +171,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
 
     auto next = std::make_shared<ClusterStatus>();
     next->at = now;
-    next->connectionLostSince = store.connectionLostSince(now);
+    next->connectionLostSince = connectionLostSince;
     next->isPaused = store.isPaused;
     next->members = store.tracker.members();
     next->counts = store.tracker.memberIndex().counts;

@@ -12,6 +12,7 @@
 #include "engine/apps/limits.h"
 #include "engine/apps/serf/msgpack.h"
 #include "engine/apps/serf/serf_message.h"
+#include "engine/apps/tags.h"
 #include "engine/diagnosis/analyzer.h"
 
 namespace {
@@ -89,6 +90,68 @@ void EvaluateAfterOneView(benchmark::State& state) {
     }
 }
 BENCHMARK(EvaluateAfterOneView)->Unit(benchmark::kMillisecond);
+
+/// Returns the identities of Consul agents, of which the first three are servers.
+std::vector<wire::IdentityRef> makeConsulIdentities() {
+    std::vector<wire::IdentityRef> all;
+    for (std::size_t i = 0; i < kMembers; ++i) {
+        const apps::Tags tags{
+            {"role", i < 3 ? "consul" : "node"},
+            {"dc", "dc1"},
+            {"build", "1.20.1:920cc7c6"},
+            {"id", std::to_string(10000000 + i) + "-93d7-4e0a-8c44-6b1f0c52a7e3"}};
+        all.push_back(wire::Identity::create(
+            {memberName(i), memberAddress(i), apps::encodeTagMap(tags), {1, 5, 2, 2, 5, 4}}));
+    }
+    return all;
+}
+
+/// One second in a healthy Consul cluster that has been sampled for 30 minutes: four pings, an
+/// indirect probe, a poll in every fifth second, and an evaluation.
+void EvaluateHealthyConsul(benchmark::State& state) {
+    const auto all = makeConsulIdentities();
+    diagnosis::Analyzer analyzer;
+    base::Instant now{};
+    std::size_t second = 0;
+    std::mt19937 random(1);
+    const auto advance = [&] {
+        now += 1s;
+        if (second % 5 == 0) {
+            auto view = std::make_shared<poller::MemberView>(
+                *makeFetchEvent(all, second / 5 % kMembers, 0).view);
+            view->requestedAt = view->receivedAt = now;
+            analyzer.apply(now, poller::FetchSucceeded{std::move(view)});
+            analyzer.apply(
+                now, poller::PollProgress{.done = true, .interval = 5s, .staleBefore = now - 2min});
+        }
+        for (std::size_t i = 0; i < 4; ++i) {
+            const std::size_t node = (4 * second + i) % kMembers;
+            analyzer.apply(now,
+                           poller::PingCompleted{memberName(node), memberAddress(node), 1ms, {}});
+        }
+        poller::LinkProbed link;
+        link.from = memberName(second % kMembers);
+        link.to = memberName((second + 1 + random() % (kMembers - 1)) % kMembers);
+        link.verdict = poller::LinkProbed::Verdict::Reachable;
+        link.rtt = 1ms;
+        analyzer.apply(now, link);
+        ++second;
+    };
+    analyzer.apply(now, diagnosis::UdpProbingChanged{true});
+    while (second < 1800) {
+        advance();
+    }
+    analyzer.evaluate(now);
+    for (auto _ : state) {
+        advance();
+        benchmark::DoNotOptimize(analyzer.evaluate(now));
+    }
+    const diagnosis::ClusterStatusRef status = analyzer.evaluate(now);
+    if (status->counts.alive != kMembers || !status->findings.empty()) {
+        state.SkipWithError("The cluster is not healthy");
+    }
+}
+BENCHMARK(EvaluateHealthyConsul)->Unit(benchmark::kMillisecond);
 
 /// Ten members are reported dead by all observers.
 void EvaluateWithTenDead(benchmark::State& state) {

@@ -183,10 +183,21 @@ public:
         const auto bit = static_cast<unsigned>(fact);
         m_words[bit / 64] |= std::uint64_t{isPresent} << bit % 64;
     }
-    constexpr bool has(Fact fact) const { return hasAny({fact}); }
+    constexpr bool has(Fact fact) const {
+        const auto bit = static_cast<unsigned>(fact);
+        return (m_words[bit / 64] >> bit % 64 & 1) != 0;
+    }
     constexpr bool hasAny(const Facts& other) const { return !(*this & other).isEmpty(); }
-    constexpr bool hasAll(const Facts& other) const { return (*this & other) == other; }
-    constexpr bool isEmpty() const { return *this == Facts(); }
+    constexpr bool hasAll(const Facts& other) const {
+        std::uint64_t missing = 0;
+        for (std::size_t i = 0; i < m_words.size(); ++i) {
+            missing |= other.m_words[i] & ~m_words[i];
+        }
+        return missing == 0;
+    }
+    constexpr bool isEmpty() const {
+        return (m_words[0] | m_words[1] | m_words[2] | m_words[3]) == 0;
+    }
     constexpr int count() const {
         int total = 0;
         for (const std::uint64_t word : m_words) {

@@ -20,6 +20,9 @@ public:
           m_symptoms(evidence.symptoms),
           m_disabled(disabled),
           m_isExplained(m_symptoms.size()) {
+        for (const auto& [member, node] : evidence.nodes) {
+            m_factsOfAnyNode = m_factsOfAnyNode | node.facts;
+        }
         for (const ProbeRequest& request : evidence.probeRequests) {
             if (m_requested.emplace(request.probe, request.node).second) {
                 m_results.probeRequests.push_back(request);
@@ -44,9 +47,12 @@ public:
         if (rule.cluster.matches(m_context.evidence.cluster)) {
             rule.cluster.report(m_context, reporter);
         }
-        for (const auto& [member, node] : m_context.evidence.nodes) {
-            if (rule.node.matches(node.facts)) {
-                rule.node.report(m_context, node, reporter.add(node.name()).culprit(node.name()));
+        if (rule.node.hasRequiredFacts(m_factsOfAnyNode)) {
+            for (const auto& [member, node] : m_context.evidence.nodes) {
+                if (rule.node.matches(node.facts)) {
+                    rule.node.report(m_context, node,
+                                     reporter.add(node.name()).culprit(node.name()));
+                }
             }
         }
         if (rule.mismatchTitle) {
@@ -174,6 +180,9 @@ private:
     RuleContext m_context;
     const std::vector<Symptom>& m_symptoms;
     const std::set<CauseCode>& m_disabled;
+    /// The union of the nodes' facts. A healthy cluster lacks the facts that most rules require, so
+    /// those rules skip the nodes (EvaluateHealthyConsul in tests/bench/diagnosis_bench.cpp).
+    Facts m_factsOfAnyNode;
     std::vector<bool> m_isExplained;
     SymptomIndex m_byNode;
     SymptomIndex m_bySuspecter;

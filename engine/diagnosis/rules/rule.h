@@ -82,9 +82,13 @@ struct Clause {
     /// Null if the rule has no such clause.
     Report* report = nullptr;
 
-    bool matches(const Facts& facts) const {
-        return report && facts.hasAll(requiresAll) && !facts.hasAny(excludedBy) &&
+    /// Returns true if the clause exists and `facts` include the facts that it requires.
+    bool hasRequiredFacts(const Facts& facts) const {
+        return report && facts.hasAll(requiresAll) &&
                (requiresAny.isEmpty() || facts.hasAny(requiresAny));
+    }
+    bool matches(const Facts& facts) const {
+        return hasRequiredFacts(facts) && !facts.hasAny(excludedBy);
     }
 };
 

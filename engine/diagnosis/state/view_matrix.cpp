@@ -441,14 +441,13 @@ const ViewMatrix::Summary& ViewMatrix::computeSummary(Id id) const {
     summary.selfColumn =
         static_cast<ColumnIndex>(findObserver(m_names->byId[id]->name()).value_or(kNoColumn));
     for (const Column& column : m_columns) {
-        const poller::ViewRow* row = rowById(id, column);
+        // A stale view may describe an earlier process with a higher incarnation.
+        const poller::ViewRow* row = column.responding || !lastLive ? rowById(id, column) : nullptr;
         if (!row) {
             continue;
         }
-        // A stale view may describe an earlier process with a higher incarnation.
         const bool isRunning = column.responding && isLive(*row);
-        if (!newest || (isRunning && !isNewestCurrent) ||
-            (isNewer(*row, *newest) && (column.responding || !lastLive))) {
+        if (!newest || (isRunning && !isNewestCurrent) || isNewer(*row, *newest)) {
             newest = row;
             isNewestCurrent = column.responding;
             summary.newestColumn = static_cast<ColumnIndex>(&column - m_columns.data());

@@ -34,6 +34,9 @@ void reportDuplicateIds(const RuleContext& context, Reporter& out) {
         }
     }
     for (const auto& [id, members] : byId) {
+        if (members.size() < 2) {
+            continue;
+        }
         // A Consul server is NAME in the LAN pool and NAME.DATACENTER in the WAN pool.
         std::set<std::string> wanNames;
         std::vector<std::string> names;

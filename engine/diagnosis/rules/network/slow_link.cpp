@@ -2,6 +2,7 @@
 #include <functional>
 #include <iterator>
 #include <map>
+#include <optional>
 
 #include "engine/diagnosis/rules/rule.h"
 
@@ -44,21 +45,29 @@ void compareWithDetours(const RttRows& rows, const std::string& a, const std::st
     }
 }
 
-void compareWithCoordinates(const LinkTracker& links, const std::string& a, const std::string& b,
-                            base::Duration rtt, Reporter& out) {
+/// Returns the RTT that the Serf coordinates of the nodes predict, if it is far from `rtt`.
+std::optional<base::Duration> findInaccurateEstimate(const LinkTracker& links, const std::string& a,
+                                                     const std::string& b, base::Duration rtt) {
     const apps::Coordinate* from = links.findCoordinate(a);
     const apps::Coordinate* to = links.findCoordinate(b);
     if (!from || !to || from->vec.size() != to->vec.size() ||
         std::max(from->error, to->error) > kMaxCoordinateError) {
-        return;
+        return std::nullopt;
     }
     const base::Duration estimate = apps::distance(*from, *to);
-    if (std::max(rtt, estimate) > kSlowLinkFactor * std::min(rtt, estimate) + kDistantNodeExcess) {
+    return std::max(rtt, estimate) > kSlowLinkFactor * std::min(rtt, estimate) + kDistantNodeExcess
+               ? std::optional(estimate)
+               : std::nullopt;
+}
+
+void compareWithCoordinates(const LinkTracker& links, const std::string& a, const std::string& b,
+                            base::Duration rtt, Reporter& out) {
+    if (const auto estimate = findInaccurateEstimate(links, a, b, rtt)) {
         out.add(a + "|" + b)
             .severity(Severity::Info)
             .text(phrase("Inaccurate Serf coordinates: {0} and {1}", a, b))
             .evidence(
-                phrase("RTT {0}, estimated {1}", formatDuration(rtt), formatDuration(estimate)))
+                phrase("RTT {0}, estimated {1}", formatDuration(rtt), formatDuration(*estimate)))
             .advice(phrase("Do not rely on the estimated RTT between these nodes. Sorting by "
                            "network distance gives wrong results for them."))
             .node(a)
@@ -107,8 +116,23 @@ void reportDistantNodes(const RttRows& rows, base::Duration typical, std::size_t
     }
 }
 
+/// Returns true if any link could result in a finding. Without this check, EvaluateHealthyConsul
+/// takes about twice as long (tests/bench/diagnosis_bench.cpp).
+bool hasUnusualLink(const LinkTracker& links) {
+    static_assert(kSlowLinkExcess <= kDistantNodeExcess);
+    return std::ranges::any_of(links.all(), [&links](const auto& entry) {
+        const auto& [names, link] = entry;
+        return link.rttCount >= kRttSamples &&
+               (link.rtt() > kSlowLinkExcess ||
+                findInaccurateEstimate(links, names.first, names.second, link.rtt()));
+    });
+}
+
 void reportSlowLinks(const RuleContext& context, Reporter& out) {
     const LinkTracker& links = context.store.links;
+    if (!hasUnusualLink(links)) {
+        return;
+    }
     const auto isMeasurable = [&context](const std::string& name) {
         const MemberStatus* status = findStatus(context.snapshot, name);
         return status && status->verdict() == Verdict::Alive && !status->isSwimscopeNode() &&
