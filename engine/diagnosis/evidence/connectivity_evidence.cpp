@@ -355,7 +355,28 @@ private:
         }
     }
 
+    /// Returns the silent periods that the verdicts do not show: those of nodes that are not marked
+    /// down yet, and those of nodes that have returned. An ongoing period ends at Instant::max().
+    std::vector<Absence> listUnmarkedAbsences() const {
+        std::vector<Absence> absences;
+        for (const NodeEvidence* peer :
+             m_evidence.nodesWith({}, {Fact::ReachedByPeers, Fact::AddressContested})) {
+            const MemberHistory& history = *peer->status.history();
+            if (peer->status.verdict() != Verdict::Alive || peer->status.isSwimscopeNode()) {
+                continue;
+            }
+            if (history.currentAbsence && peer->facts.has(Fact::NoRoute) &&
+                m_snapshot.now() < history.currentAbsence->from + kJointFailureWindow) {
+                absences.push_back({history.currentAbsence->from, base::Instant::max()});
+            } else if (!history.absences.empty() && !history.absences.back().refused) {
+                absences.push_back(history.absences.back());
+            }
+        }
+        return absences;
+    }
+
     void addFailedNodeFacts() {
+        const std::vector<Absence> unmarked = listUnmarkedAbsences();
         std::multimap<base::Instant, NodeEvidence*> silent;
         for (auto& [member, failed] : m_evidence.nodes) {
             const Verdict verdict = failed.status.verdict();
@@ -372,6 +393,14 @@ private:
             if (reach ? reach->isUnresponsive() && !reach->isHostReachable()
                       : verdict == Verdict::Dead) {
                 silent.emplace(failed.status.verdictSince(), &failed);
+                // Nodes that share an outage are marked down, and return, one after another.
+                const auto isShared = [reach](const Absence& other) {
+                    return std::chrono::abs(other.from - reach->unresponsiveSince()) <=
+                               kOutageRecoveryTime &&
+                           reach->lastFailureAt - kOutageRecoveryTime <= other.until;
+                };
+                failed.facts.add(Fact::FailedTogether,
+                                 reach && std::ranges::any_of(unmarked, isShared));
             }
         }
         for (auto next = silent.begin(); next != silent.end() && ++next != silent.end();) {

@@ -130,8 +130,8 @@ enum class Fact : std::uint8_t {
     GroupsShareAddress,  ///< Cluster: with GroupsDisjoint, one address leads to every group.
     /// The node is reported failed and has never been contacted, because its address is unknown.
     AddressUnknown,
-    /// The node and at least one other were marked down at about the same time, and their hosts do
-    /// not respond. An outage and a partition both have this effect.
+    /// The node is marked down, and its host and at least one other stopped responding at about the
+    /// same time. An outage and a partition both have this effect.
     FailedTogether,
 
     // Life cycle (evidence/lifecycle_evidence.cpp).

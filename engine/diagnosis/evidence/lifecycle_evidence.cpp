@@ -28,7 +28,10 @@ void addContactFacts(const ClusterSnapshot& snapshot, const Facts& cluster, Node
     // Heavy packet loss also makes connections time out.
     const bool isLossy = (node.facts.has(Fact::PathLossy) || cluster.has(Fact::AllPathsLossy)) &&
                          !node.facts.has(Fact::PathSilent);
-    node.facts.add(Fact::HostSilent, !answers && !isLossy && node.facts.has(Fact::NoRoute) &&
+    const bool isLocalOutage =
+        snapshot.reachability().wasLocalOutage(*reach->failedSince, reach->lastFailureAt);
+    node.facts.add(Fact::HostSilent, !answers && !isLossy && !isLocalOutage &&
+                                         node.facts.has(Fact::NoRoute) &&
                                          !node.facts.has(Fact::FailedTogether));
 }
 

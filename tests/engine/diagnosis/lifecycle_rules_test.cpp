@@ -144,5 +144,47 @@ TEST_F(LifecycleRules, NodeThatPeersReachIsNoCandidateForDead) {
     EXPECT_EQ(countDeadCandidates(), 0);
 }
 
+TEST_F(LifecycleRules, FirstOfSeveralSilentHostsIsNotDead) {
+    for (int round = 0; round < 3; ++round) {
+        wait(5s)
+            .feedNoResponse("e", FetchError::TimedOut)
+            .feedNoResponse("f", FetchError::TimedOut);
+        pollRound({"a", "b", "c", "d"}, [](ViewBuilder& view) { view.alive("e").dead("f"); });
+        EXPECT_EQ(count(CauseCode::Dead), 0u) << dump();
+    }
+    EXPECT_EQ(findings().at(0).text.english(), "Node reported dead: f (not verified)");
+}
+
+TEST_F(LifecycleRules, LastOfSeveralSilentHostsIsDeadOnlyAfterRetest) {
+    runRound({"e", "f"}, NodeState::Dead, FetchError::TimedOut);
+    const auto runRoundWithoutF = [this] {
+        wait(5s).feedNoResponse("f", FetchError::TimedOut);
+        pollRound({"a", "b", "c", "d", "e"},
+                  [](ViewBuilder& view) { view.alive("e", 2).dead("f"); });
+        return count(CauseCode::Dead);
+    };
+    EXPECT_EQ(runRoundWithoutF(), 0u) << dump();
+    runRoundWithoutF();
+    runRoundWithoutF();
+    EXPECT_EQ(runRoundWithoutF(), 1u) << dump();
+}
+
+TEST_F(LifecycleRules, TimeoutDuringOutageOfThisHostDoesNotShowDeath) {
+    for (int round = 0; round < 4; ++round) {
+        wait(5s);
+        for (const std::string& name : m_nodes) {
+            feed(poller::PingCompleted{name, test::addressForName(name), {}, {}});
+            feedNoResponse(name, FetchError::TimedOut);
+        }
+        status();
+    }
+    wait(1s).pollRound({"a", "b", "c", "d", "e"}, [](ViewBuilder& view) { view.dead("f"); });
+    EXPECT_EQ(count(CauseCode::Dead), 0u) << dump();
+    for (int round = 0; round < 3; ++round) {
+        runRound({"f"}, NodeState::Dead, FetchError::TimedOut);
+    }
+    EXPECT_EQ(count(CauseCode::Dead), 1u) << dump();
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
