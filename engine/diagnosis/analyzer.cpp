@@ -71,7 +71,10 @@ void Analyzer::Impl::updateCoverageGap(base::Instant now, bool isConnected) {
 std::vector<Finding> Analyzer::Impl::collectFindings(const ClusterSnapshot& snapshot,
                                                      const Partitions& partitions) {
     store.suspicions.updateMutualSuspicions(snapshot, store.separation.separatedAt + kRefuteTime);
-    const Observations observed{snapshot, partitions, store};
+    const Observations observed{snapshot, partitions, store, [&](std::string_view node) {
+                                    return findingTracker.suspicionsExplainedUntil(snapshot.now(),
+                                                                                   node);
+                                }};
     const Evidence evidence = collectEvidence(observed);
     store.separation.record(snapshot.now(), partitions.isPartitioned(),
                             evidence.connectivity.isSeparated);

@@ -54,6 +54,7 @@ public:
         addPeerLossFacts();
         addSuspecterFacts();
         attributeSuspicionsToLossyNode();
+        attributeSuspicionsToSharedAddress();
     }
 
 private:
@@ -215,6 +216,22 @@ private:
                 symptom.other = first->suspecter;
             } else if (2 * tally.alive > tally.total()) {
                 symptom.other = lossy.front()->name();
+            }
+        }
+    }
+
+    /// A node with a shared address misses the acks that reach the other host, so it keeps
+    /// suspecting healthy peers.
+    void attributeSuspicionsToSharedAddress() {
+        const auto sharing = m_evidence.nodesWith({Fact::SharedAddress});
+        if (sharing.empty()) {
+            return;
+        }
+        for (Symptom& symptom : m_evidence.symptoms) {
+            const auto member = m_snapshot.matrix().findMember(symptom.node);
+            if (Facts{Fact::RepeatedRefutes, Fact::ReportedSuspect}.has(symptom.kind) && member &&
+                m_snapshot.isResponding(*member) && isEvaluated(symptom.node)) {
+                symptom.other = sharing.front()->name();
             }
         }
     }

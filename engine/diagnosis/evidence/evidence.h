@@ -24,6 +24,8 @@ struct Observations {
     const ClusterSnapshot& snapshot;
     const Partitions& partitions;
     const ObservationStore& store;
+    /// Returns the time until which a past fault elsewhere explains the suspicions of a node.
+    std::function<base::Instant(std::string_view)> suspicionsExplainedUntil;
 };
 
 /// An observation that is inconsistent with a healthy cluster.

@@ -134,6 +134,22 @@ void FindingTracker::update(base::Instant now, std::vector<Finding> findings) {
     m_findings.resize(std::min(m_findings.size(), kMaxFindings));
 }
 
+base::Instant FindingTracker::suspicionsExplainedUntil(base::Instant now,
+                                                       std::string_view node) const {
+    const auto affectsNode = [node](const Finding& finding) {
+        const auto affected = std::span(finding.nodes).subspan(culpritsOf(finding).size());
+        return !isSymptom(finding.cause) &&
+               findRule(finding.cause).explains.has(Fact::RepeatedRefutes) &&
+               std::ranges::find(affected, node) != affected.end();
+    };
+    if (std::ranges::any_of(m_findings, affectsNode)) {
+        return now + kSeparationEcho;
+    }
+    const auto latest = std::ranges::find_if(m_resolvedFindings, affectsNode);
+    return latest == m_resolvedFindings.end() ? base::Instant::min()
+                                              : *latest->until + kSeparationEcho;
+}
+
 bool FindingTracker::shouldHold(base::Instant now, const Finding& finding,
                                 const std::vector<Finding>& detected) const {
     const History& history = m_histories.at({finding.cause, finding.subject});

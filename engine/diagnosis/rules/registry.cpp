@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/state/flapping.h"
 
 namespace swimscope::diagnosis {
 
@@ -72,7 +73,7 @@ public:
     std::vector<const Symptom*> listUnexplained() const {
         std::vector<const Symptom*> unexplained;
         for (std::size_t i = 0; i < m_symptoms.size(); ++i) {
-            if (!m_isExplained[i]) {
+            if (!m_isExplained[i] && !isAftereffect(m_symptoms[i])) {
                 unexplained.push_back(&m_symptoms[i]);
             }
         }
@@ -83,6 +84,15 @@ public:
 
 private:
     using SymptomIndex = std::unordered_map<std::string_view, std::vector<std::size_t>>;
+
+    /// Returns true if a node is flapping only because of recoveries that an earlier finding
+    /// explains. Recoveries are counted for longer than their cause may last.
+    bool isAftereffect(const Symptom& symptom) const {
+        const ClusterSnapshot& snapshot = m_context.snapshot;
+        return symptom.kind == Fact::RepeatedRefutes &&
+               countRecoveries(*findStatus(snapshot, symptom.node), snapshot.now(),
+                               m_context.suspicionsExplainedUntil(symptom.node)) < kFlapThreshold;
+    }
 
     /// Applies the rule's endpoint clause to the results of the protocol checks.
     void reportMismatches(CauseCode code, Reporter& out) const {

@@ -6,7 +6,7 @@
 
 namespace swimscope::diagnosis {
 
-std::int64_t countRecoveries(const MemberStatus& status, base::Instant now) {
+std::int64_t countRecoveries(const MemberStatus& status, base::Instant now, base::Instant from) {
     std::vector<base::Instant> times = status.history()->refutations;
     for (const Absence& dispute : status.history()->disputes) {
         times.push_back(dispute.until);
@@ -17,7 +17,7 @@ std::int64_t countRecoveries(const MemberStatus& status, base::Instant now) {
     const auto ended = std::find_if(absences.rbegin(), absences.rend(),
                                     [](const Absence& absence) { return absence.refused; });
     std::erase_if(times, [&](base::Instant time) {
-        return ended != absences.rend() && time <= ended->until;
+        return time < from || (ended != absences.rend() && time <= ended->until);
     });
     std::sort(times.begin(), times.end());
     // Recoveries that are close together are one event, seen by different observers.

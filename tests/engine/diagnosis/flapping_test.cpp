@@ -1,0 +1,62 @@
+// Tests that suspicions of healthy nodes are attributed to the fault that causes them.
+#include <algorithm>
+
+#include <gtest/gtest.h>
+
+#include "tests/support/analyzed_cluster.h"
+#include "tests/support/analyzer_fixture.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+using test::AnalyzedCluster;
+using test::AnalyzerFixture;
+using test::ViewBuilder;
+
+TEST(Flapping, DuplicateAddressExplainsRefutationsOfPeers) {
+    AnalyzerFixture scenario;
+    const auto addSharingNodes = [](ViewBuilder& view) {
+        view.alive("x").address("10.0.0.7:7946").alive("y").address("10.0.0.7:7946");
+    };
+    for (std::uint32_t round = 1; round <= 6; ++round) {
+        scenario.wait(10s).pollRound(
+            {"a", "b", "c"}, [&](ViewBuilder& view) { addSharingNodes(view.alive("a", round)); });
+        for (const char* name : {"x", "y"}) {
+            ViewBuilder view(name);
+            addSharingNodes(
+                view.polledAddress("10.0.0.7:7946").alive("a", round).alive("b").alive("c"));
+            scenario.wait(1s).feedView(view).status();
+        }
+        EXPECT_EQ(scenario.count(CauseCode::Flapping), 0u) << scenario.dump();
+    }
+    ASSERT_EQ(scenario.count(CauseCode::DuplicateAddress), 1u) << scenario.dump();
+    EXPECT_EQ(std::ranges::count(scenario.find(CauseCode::DuplicateAddress)->nodes, "a"), 1);
+}
+
+/// Partitions the nodes a to f and then heals the partition, which raises their incarnations.
+void runPartition(AnalyzerFixture& scenario, std::uint32_t incarnation) {
+    const std::vector<std::string> all{"a", "b", "c", "d", "e", "f"};
+    for (int round = 0; round < 6; ++round) {
+        const bool isPartitioned = round == 2 || round == 3;
+        scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) {
+            const bool isFirstGroup = view.build()->observer < "d";
+            for (const std::string& name : all) {
+                const bool isDead = isPartitioned && (name < "d") != isFirstGroup;
+                view.row(name, isDead ? wire::NodeState::Dead : wire::NodeState::Alive,
+                         incarnation + (round > 3 ? 1 : 0));
+            }
+        });
+        EXPECT_EQ(scenario.count(CauseCode::Flapping), 0u) << scenario.dump();
+    }
+}
+
+TEST(Flapping, RecurringPartitionExplainsRefutations) {
+    AnalyzerFixture scenario;
+    for (std::uint32_t incarnation = 1; incarnation <= 4; ++incarnation) {
+        runPartition(scenario, incarnation);
+    }
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis
