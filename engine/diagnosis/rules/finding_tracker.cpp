@@ -61,6 +61,20 @@ bool isSuccessor(const Finding& active, bool isNew, const Finding& ended) {
            (active.severity >= ended.severity && includesCulprit(active.nodes, ended));
 }
 
+bool isRecurring(const Finding& finding) {
+    return finding.occurrences > 1 && findRule(finding.cause).recurringHoldTime > base::Duration{};
+}
+
+/// Returns true if `finding`, which was last detected at `lastDetectedAt`, has occurred again. A
+/// rule that reports recurrences ignores a gap of one poll round, or one that another cause filled.
+bool isNewOccurrence(base::Instant now, const Finding& finding, base::Instant lastDetectedAt) {
+    if (findRule(finding.cause).recurringHoldTime == base::Duration{}) {
+        return finding.until.has_value();
+    }
+    return now > lastDetectedAt + kPollRoundHoldTime && (finding.until || isRecurring(finding)) &&
+           (!finding.supersededBy || isSymptom(*finding.supersededBy));
+}
+
 bool hasHigherPriority(const Finding& a, const Finding& b) {
     const bool isSymptomA = isSymptom(a.cause);
     const bool isSymptomB = isSymptom(b.cause);
@@ -101,7 +115,9 @@ void FindingTracker::update(base::Instant now, std::vector<Finding> findings) {
         if (const auto known = continued.find(key); known != continued.end()) {
             finding.since = known->second.since;
             finding.isStartTimeEstimated = known->second.isStartTimeEstimated;
-            finding.occurrences = known->second.occurrences;
+            finding.occurrences =
+                known->second.occurrences +
+                (isNewOccurrence(now, known->second, history.lastDetectedAt) ? 1 : 0);
         } else if (isSuppressed(finding)) {
             continue;
         } else {
@@ -113,6 +129,9 @@ void FindingTracker::update(base::Instant now, std::vector<Finding> findings) {
             if (previous != ended.end() && previous->cause != finding.cause) {
                 history.previousCause = previous->cause;
             }
+        }
+        if (isRecurring(finding)) {
+            finding.text = base::phrase("Recurring: {0}", finding.text);
         }
         history.lastDetectedAt = now;
         histories[key] = history;
@@ -159,7 +178,9 @@ bool FindingTracker::shouldHold(base::Instant now, const Finding& finding,
     if (history.previousCause && std::ranges::any_of(detected, reverses)) {
         return now < history.lastDetectedAt + kCauseReversalDelay;
     }
-    return now < history.lastDetectedAt + findRule(finding.cause).holdTime &&
+    const Rule& rule = findRule(finding.cause);
+    return now < history.lastDetectedAt +
+                     (isRecurring(finding) ? rule.recurringHoldTime : rule.holdTime) &&
            std::ranges::none_of(detected,
                                 [&](const Finding& other) { return supersedes(other, finding); });
 }
@@ -181,7 +202,8 @@ void FindingTracker::begin(base::Instant now, Finding& finding) {
         return resolved.cause == finding.cause && resolved.subject == finding.subject;
     });
     if (earlier != m_resolvedFindings.end() && now <= *earlier->until + kRecurrenceWindow) {
-        finding.occurrences = earlier->occurrences + 1;
+        finding.occurrences =
+            earlier->occurrences + (isNewOccurrence(now, *earlier, *earlier->until) ? 1 : 0);
         m_resolvedFindings.erase(earlier);
     }
     m_changes.push_back({Change::Kind::FindingBegan,

@@ -197,5 +197,16 @@ TEST(FindingTracker, DistinguishesSupersededFromResolved) {
     EXPECT_EQ(tracker.takeChanges().back().kind, Change::Kind::FindingEnded);
 }
 
+TEST(FindingTracker, BriefGapDoesNotMakePartitionRecurring) {
+    FindingTracker tracker;
+    const Finding partition = makeFinding(CauseCode::Partition, Severity::Critical, "cluster");
+    tracker.update(kStart, {partition});
+    tracker.update(kStart + 1s, {});
+    tracker.update(kStart + 3s, {partition});
+    EXPECT_EQ(tracker.findings().at(0).text.english(), "x");
+    tracker.update(kStart + 4s, {});
+    EXPECT_TRUE(tracker.findings().empty());
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

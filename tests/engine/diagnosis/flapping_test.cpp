@@ -56,6 +56,19 @@ TEST(Flapping, RecurringPartitionExplainsRefutations) {
     for (std::uint32_t incarnation = 1; incarnation <= 4; ++incarnation) {
         runPartition(scenario, incarnation);
     }
+    ASSERT_EQ(scenario.text(CauseCode::Partition),
+              "Recurring: Network partition: 2 groups (3 + 3 nodes)");
+    EXPECT_EQ(scenario.find(CauseCode::Partition)->occurrences, 4u);
+    for (int round = 0; round < 30; ++round) {
+        const std::vector<std::string> all{"a", "b", "c", "d", "e", "f"};
+        scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) {
+            for (const std::string& name : all) {
+                view.alive(name, 5);
+            }
+        });
+        EXPECT_EQ(scenario.count(CauseCode::Flapping), 0u) << scenario.dump();
+    }
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
 }  // namespace

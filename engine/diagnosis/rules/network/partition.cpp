@@ -76,6 +76,7 @@ Rule makePartitionRule() {
                       .excludedBy = {PeerLinksWork, Refused, Unresponsive, RespondsOtherwise},
                       .check = phrase("Member lists and indirect probes from both sides")},
         .probes = {Probe::Poll, Probe::IndirectProbes},
+        .recurringHoldTime = kSeparationEcho,
         .page = Headline::Page::MemberViews,
     };
 }
