@@ -141,6 +141,9 @@ inline constexpr base::Duration kLinkRecoveryTime = std::chrono::seconds(20);
 /// Brief failures within this window add up to packet loss between a node and its peers. It spans
 /// about 20 samples of each node in a cluster of eight.
 inline constexpr base::Duration kPeerLossWindow = std::chrono::seconds(90);
+/// Upper bound of the probability that random loss fits some division into two groups. Two groups
+/// of three nodes need loss on eight of their nine links.
+inline constexpr double kMaxGroupLossChance = 0.1;
 /// Time after which a node without connectivity suspects a peer: two probe intervals of
 /// memberlist's WAN profile.
 inline constexpr base::Duration kSuspicionDelay = std::chrono::seconds(10);

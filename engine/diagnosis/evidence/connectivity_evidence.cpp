@@ -52,6 +52,7 @@ public:
         cluster.add(Fact::MutualSuspicions,
                     !m_observed.store.suspicions.mutuallySuspectedNodes().empty());
         addPeerLossFacts();
+        addGroupLossFacts();
         addSuspecterFacts();
         attributeSuspicionsToLossyNode();
         attributeSuspicionsToSharedAddress();
@@ -185,6 +186,18 @@ private:
                      first});
             }
         }
+    }
+
+    void addGroupLossFacts() {
+        if (!m_out.groups.empty() || m_out.isSeparated) {
+            return;
+        }
+        const base::Instant from =
+            std::max(m_snapshot.now() - kPeerLossWindow, m_observed.store.separation.separatedAt);
+        m_out.groups =
+            findLossyGroups(m_observed.store.links, from,
+                            [this](const std::string& name) { return isEvaluated(name); });
+        m_evidence.cluster.add(Fact::GroupsLossy, !m_out.groups.empty());
     }
 
     void addSuspecterFacts() {

@@ -68,8 +68,8 @@ struct ProtocolMismatch {
 /// What the member views and indirect probes show about the connectivity between nodes.
 struct ConnectivityEvidence {
     LinkPattern links;
-    /// The groups that GroupsCutOff, GroupsBridged, GroupsKeptAliveByTcp or GroupsDisjoint refers
-    /// to.
+    /// The groups that GroupsCutOff, GroupsBridged, GroupsKeptAliveByTcp, GroupsLossy or
+    /// GroupsDisjoint refers to.
     NodeGroups groups;
     /// The address that leads to all of `groups`. Set with GroupsShareAddress.
     std::optional<base::Endpoint> commonAddress;

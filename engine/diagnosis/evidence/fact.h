@@ -126,7 +126,8 @@ enum class Fact : std::uint8_t {
     GroupsBridged,   ///< Cluster: groups cannot reach each other, but some nodes reach several.
     /// Cluster: indirect probes between groups fail, but the nodes do not suspect each other.
     GroupsKeptAliveByTcp,
-    GroupsDisjoint,      ///< Cluster: groups have never been seen to list each other's nodes.
+    GroupsLossy,     ///< Cluster: indirect probes fail intermittently, and only between two groups.
+    GroupsDisjoint,  ///< Cluster: groups have never been seen to list each other's nodes.
     GroupsShareAddress,  ///< Cluster: with GroupsDisjoint, one address leads to every group.
     /// The node is reported failed and has never been contacted, because its address is unknown.
     AddressUnknown,

@@ -1,6 +1,7 @@
 #include "engine/diagnosis/evidence/link_matrix.h"
 
 #include <algorithm>
+#include <cmath>
 #include <iterator>
 #include <map>
 #include <set>
@@ -166,7 +167,85 @@ bool isPersistentFailure(const ClusterSnapshot& snapshot, const LinkRows& rows,
     return link.failures() >= required && isReliable(names.first) && isReliable(names.second);
 }
 
+/// Returns when the link's latest run of failures began, or Instant::min() if it has never failed.
+base::Instant findLatestOnset(const PeerLink& link) {
+    const auto onset = [](const LinkResults& results) {
+        return std::min(results.firstFailure, results.lastFailure);
+    };
+    return std::max(onset(link.forward), onset(link.back));
+}
+
+/// Assigns the nodes of `links` to two sides so that every link runs between the sides. Returns an
+/// empty map if there is no such assignment, or more than one.
+std::map<std::string, bool> assignSides(const std::vector<const LinkEntry*>& links) {
+    std::map<std::string, std::vector<std::string>> peers;
+    for (const LinkEntry* entry : links) {
+        peers[entry->first.first].push_back(entry->first.second);
+        peers[entry->first.second].push_back(entry->first.first);
+    }
+    std::vector<std::string> queue{peers.begin()->first};
+    std::map<std::string, bool> sides{{queue.front(), false}};
+    for (std::size_t i = 0; i < queue.size(); ++i) {
+        const bool side = sides.at(queue[i]);
+        for (const std::string& peer : peers.at(queue[i])) {
+            const auto [known, isNew] = sides.emplace(peer, !side);
+            if (isNew) {
+                queue.push_back(peer);
+            } else if (known->second == side) {
+                return {};
+            }
+        }
+    }
+    return sides.size() == peers.size() ? sides : std::map<std::string, bool>();
+}
+
 }  // namespace
+
+NodeGroups findLossyGroups(const LinkTracker& links, base::Instant from,
+                           const std::function<bool(const std::string&)>& isEvaluated) {
+    std::vector<const LinkEntry*> lossy;
+    std::vector<base::Instant> recoveries;
+    base::Instant lastOnset = from;
+    for (const LinkEntry& entry : links.all()) {
+        const auto& [names, link] = entry;
+        if (findLatestOnset(link) > from && isEvaluated(names.first) && isEvaluated(names.second)) {
+            lossy.push_back(&entry);
+            lastOnset = std::max(lastOnset, findLatestOnset(link));
+            if (const auto at = std::max(link.briefLossAt, link.repairedAt); at > from) {
+                recoveries.push_back(at);
+            }
+        }
+    }
+    // In a single outage, no link begins to fail after others have recovered.
+    if (recoveries.size() < kMinBlockLinks ||
+        lastOnset < std::ranges::min(recoveries) + kLinkRetestTime) {
+        return {};
+    }
+    const std::map<std::string, bool> sides = assignSides(lossy);
+    double tested = 0;
+    double across = 0;
+    for (const auto& [names, link] : links.all()) {
+        if (std::max(link.lastSuccess(), link.lastFailure()) > from &&
+            sides.contains(names.first) && sides.contains(names.second)) {
+            ++tested;
+            across += sides.at(names.first) != sides.at(names.second) ? 1 : 0;
+        }
+    }
+    NodeGroups groups(2);
+    for (const auto& [name, side] : sides) {
+        groups[side ? 1 : 0].push_back(name);
+    }
+    std::ranges::stable_sort(groups, std::greater(), &std::vector<std::string>::size);
+    if (groups.back().size() < 2) {
+        return {};
+    }
+    // The number of divisions, times the probability that randomly chosen links all cross this one.
+    double logChance = static_cast<double>(sides.size() - 1) * std::log(2.0);
+    for (std::size_t i = 0; i < lossy.size(); ++i) {
+        logChance += std::log(across-- / tested--);
+    }
+    return logChance <= std::log(kMaxGroupLossChance) ? groups : NodeGroups();
+}
 
 LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& links,
                            base::Instant validFrom,

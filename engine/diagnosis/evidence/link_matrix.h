@@ -34,4 +34,9 @@ LinkPattern readLinkMatrix(const ClusterSnapshot& snapshot, const LinkTracker& l
                            base::Instant validFrom,
                            const std::function<bool(const std::string&)>& isEvaluated);
 
+/// Returns two groups of several nodes if the links between them have failed intermittently since
+/// `from`, and no link within a group has. Returns no groups otherwise.
+NodeGroups findLossyGroups(const LinkTracker& links, base::Instant from,
+                           const std::function<bool(const std::string&)>& isEvaluated);
+
 }  // namespace swimscope::diagnosis

@@ -40,6 +40,11 @@ FindingBuilder& FindingBuilder::advice(base::Phrase advice) {
     return *this;
 }
 
+FindingBuilder& FindingBuilder::candidate(Candidate candidate) {
+    m_finding.candidates.push_back(std::move(candidate));
+    return *this;
+}
+
 FindingBuilder& FindingBuilder::culprit(std::string_view name) {
     node(name);
     m_finding.culpritCount = m_finding.nodes.size();

@@ -23,6 +23,8 @@ public:
     FindingBuilder& text(base::Phrase text);
     FindingBuilder& evidence(base::Phrase line);
     FindingBuilder& advice(base::Phrase advice);
+    /// Adds a possible cause that the facts about single nodes do not suggest.
+    FindingBuilder& candidate(Candidate candidate);
     /// Adds a node that causes the problem. Call it before node().
     FindingBuilder& culprit(std::string_view name);
     FindingBuilder& node(std::string_view name);

@@ -5,6 +5,7 @@
 
 #include "tests/support/analyzed_cluster.h"
 #include "tests/support/analyzer_fixture.h"
+#include "tests/support/path_probes.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -69,6 +70,39 @@ TEST(Flapping, RecurringPartitionExplainsRefutations) {
         EXPECT_EQ(scenario.count(CauseCode::Flapping), 0u) << scenario.dump();
     }
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(Flapping, LossBetweenZonesNamesBothGroups) {
+    AnalyzedCluster analysis(test::convergedCluster(6));
+    for (sim::HostId a = 1; a <= 3; ++a) {
+        for (sim::HostId b = 4; b <= 6; ++b) {
+            ASSERT_TRUE(analysis.polled.cluster.apply(sim::SetLoss{{a, b}, 0.35}));
+        }
+    }
+    analysis.run(120s);
+    const Finding* loss = analysis.find(CauseCode::PacketLoss, "cluster");
+    ASSERT_TRUE(loss) << analysis.dump();
+    EXPECT_EQ(loss->text.english(), "Packet loss between 2 groups (3 + 3 nodes)");
+    EXPECT_TRUE(test::hasEvidence(loss, "Group 2: n-0004, n-0005 and n-0006"));
+    EXPECT_EQ(analysis.status().findings.size(), 1u) << analysis.dump();
+}
+
+TEST(Flapping, SeveralNodesWithCleanPathsSuggestLossBetweenThem) {
+    AnalyzerFixture scenario;
+    const std::vector<std::string> all{"a", "b", "c", "d"};
+    for (std::uint32_t round = 1; round <= 5; ++round) {
+        scenario.wait(10s).pollRound(
+            all, [round](ViewBuilder& view) { view.alive("a", round).alive("c", round); });
+        for (const std::string& name : all) {
+            scenario.feed(test::makeAckedSeries(scenario.now(), name));
+        }
+        scenario.status();
+    }
+    const Finding* flapping = scenario.find(CauseCode::Flapping);
+    ASSERT_TRUE(flapping) << scenario.dump();
+    EXPECT_TRUE(flapping->advice.english().starts_with("Check the network between these nodes"));
+    EXPECT_EQ(std::ranges::count(flapping->candidates, CauseCode::PacketLoss, &Candidate::cause),
+              1);
 }
 
 }  // namespace

@@ -282,5 +282,14 @@ TEST(LinkMatrix, IgnoresUnresponsiveHelper) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
+TEST(LinkMatrix, OneOutageBetweenGroupsIsNotPacketLoss) {
+    AnalyzerFixture scenario;
+    const auto all = memberNames("a", 7);
+    scenario.pollRound(all);
+    cutLinks(scenario, all, isAcrossGroups);
+    probeAllLinks(scenario.wait(10s).pollRound(all), all);
+    EXPECT_EQ(scenario.count(CauseCode::PacketLoss), 0u) << scenario.dump();
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

@@ -1,4 +1,4 @@
-#include "engine/diagnosis/rules/rule.h"
+#include "engine/diagnosis/rules/network/group_text.h"
 
 namespace swimscope::diagnosis {
 
@@ -27,6 +27,19 @@ EndpointMessage describeLossyPath(const poller::EndpointCheckResult& check) {
 }
 
 void reportPeerLoss(const RuleContext& context, Reporter& out) {
+    if (context.evidence.cluster.has(Fact::GroupsLossy)) {
+        const std::string tags = findGroupTags(context);
+        const std::string sizes = formatGroupSizes(context.evidence.connectivity.groups);
+        FindingBuilder& finding = out.add("cluster");
+        addGroups(context, finding);
+        finding
+            .text(tags.empty() ? phrase("Packet loss between 2 groups ({0} nodes)", sizes)
+                               : phrase("Packet loss between groups: {0} ({1} nodes)", tags, sizes))
+            .evidence(phrase("Indirect probes succeed within the groups and fail intermittently "
+                             "between them"))
+            .advice(phrase("Check the links and rate limits between the groups. Do not remove any "
+                           "node."));
+    }
     for (const NodeEvidence* node : context.evidence.nodesWith({Fact::PeerLinksLossy})) {
         out.add(node->name())
             .text(

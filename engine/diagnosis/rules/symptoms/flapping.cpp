@@ -25,17 +25,24 @@ void reportFlappingNodes(const RuleContext& context, Reporter& out) {
     }
     const std::int64_t most = byRecoveries.begin()->first;
     const std::string& worst = byRecoveries.begin()->second->node;
-    const bool standsOut = std::all_of(
-        std::next(byRecoveries.begin()), byRecoveries.end(),
-        [&](const auto& entry) { return most >= 2 * entry.first || entry.second->other == worst; });
+    const bool standsOut =
+        !context.evidence.cluster.has(Fact::MutualSuspicions) &&
+        std::all_of(std::next(byRecoveries.begin()), byRecoveries.end(), [&](const auto& entry) {
+            return most >= 2 * entry.first || entry.second->other == worst;
+        });
     FindingBuilder& finding = out.add("");
-    finding
-        .text(standsOut
-                  ? phrase("Node flapping: {0} (repeatedly suspected, refutes each time)", worst)
-                  : phrase("Several nodes flapping (repeated suspicions and refutations)"))
-        .advice(phrase("Check the load on {0} and UDP between that node and its peers. Probes are "
-                       "lost, or their acks arrive after the probe timeout.",
-                       worst));
+    if (standsOut) {
+        finding.text(phrase("Node flapping: {0} (repeatedly suspected, refutes each time)", worst))
+            .advice(phrase("Check the load on {0} and UDP between that node and its peers. Probes "
+                           "are lost, or their acks arrive after the probe timeout.",
+                           worst));
+    } else {
+        // Clean paths from this host do not exclude loss between the nodes.
+        finding.text(phrase("Several nodes flapping (repeated suspicions and refutations)"))
+            .advice(phrase("Check the network between these nodes for packet loss and short "
+                           "outages, and check for load that affects all of them."))
+            .candidate({CauseCode::PacketLoss, phrase("Indirect probes between all groups")});
+    }
     for (const auto& [recoveries, symptom] : byRecoveries) {
         if (standsOut && symptom->node != worst) {
             finding.node(symptom->node);
