@@ -105,5 +105,29 @@ TEST(Flapping, SeveralNodesWithCleanPathsSuggestLossBetweenThem) {
               1);
 }
 
+TEST(Flapping, SuspicionIsInfoForOneMinuteAfterPartition) {
+    AnalyzerFixture scenario;
+    runPartition(scenario, 1);
+    const std::vector<std::string> all{"a", "b", "c", "d", "e", "f"};
+    const auto runRounds = [&](int rounds) {
+        for (int round = 0; round < rounds; ++round) {
+            scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) {
+                for (const std::string& name : all) {
+                    view.alive(name, 2);
+                }
+                if (view.build()->observer == "a") {
+                    view.suspect("f", 2);
+                }
+            });
+            scenario.status();
+        }
+        EXPECT_EQ(scenario.text(CauseCode::Suspected), "Node suspected: f");
+        return scenario.findings().at(0).severity;
+    };
+    // The partition was last observed 10 seconds before the first round.
+    EXPECT_EQ(runRounds(9), Severity::Info) << scenario.dump();
+    EXPECT_EQ(runRounds(2), Severity::Warning) << scenario.dump();
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

@@ -197,5 +197,32 @@ TEST(PathEvidence, LossyNodeExplainsMissedRefutation) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
+TEST(PathEvidence, RefusedTcpIsBlockedOnlyIfOtherNodesCanBePolled) {
+    const std::vector<std::string> all{"a", "b", "c", "d"};
+    const auto countBlocked = [&all](const std::vector<std::string>& refusing) {
+        test::AnalyzerFixture scenario;
+        scenario.pollRound(all).status();
+        std::vector<std::string> polled = all;
+        for (int round = 0; round < 6; ++round) {
+            scenario.wait(5s);
+            for (const std::string& name : refusing) {
+                std::erase(polled, name);
+                scenario.feedNoResponse(name, poller::FetchError::Refused);
+            }
+            scenario.pollRound(
+                polled, [&refusing](test::ViewBuilder& view) { view.alive(refusing.front()); });
+            for (const std::string& name : all) {
+                scenario.feed(poller::PingCompleted{name, test::addressForName(name), 1ms, {}});
+                scenario.feed(test::makeAckedSeries(scenario.now(), name));
+            }
+            scenario.status();
+        }
+        EXPECT_FALSE(scenario.findings().empty());
+        return scenario.count(CauseCode::TcpBlocked);
+    };
+    EXPECT_EQ(countBlocked({"d"}), 1u);
+    EXPECT_EQ(countBlocked(all), 0u);
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
