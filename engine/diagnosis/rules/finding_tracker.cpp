@@ -61,18 +61,24 @@ bool isSuccessor(const Finding& active, bool isNew, const Finding& ended) {
            (active.severity >= ended.severity && includesCulprit(active.nodes, ended));
 }
 
+bool canBeRecurring(const Finding& finding) {
+    return findRule(finding.cause).recurringHoldTime > base::Duration{} &&
+           (finding.nodes.empty() || finding.nodes.front() != finding.subject);
+}
+
 bool isRecurring(const Finding& finding) {
-    return finding.occurrences > 1 && findRule(finding.cause).recurringHoldTime > base::Duration{};
+    return finding.occurrences > 1 && canBeRecurring(finding);
 }
 
 /// Returns true if `finding`, which was last detected at `lastDetectedAt`, has occurred again. A
-/// rule that reports recurrences ignores a gap of one poll round, or one that another cause filled.
+/// recurring finding requires a gap of more than one poll round that no unrelated cause has filled.
 bool isNewOccurrence(base::Instant now, const Finding& finding, base::Instant lastDetectedAt) {
-    if (findRule(finding.cause).recurringHoldTime == base::Duration{}) {
+    if (!canBeRecurring(finding)) {
         return finding.until.has_value();
     }
+    const CauseCode successor = finding.supersededBy.value_or(CauseCode::Partition);
     return now > lastDetectedAt + kPollRoundHoldTime && (finding.until || isRecurring(finding)) &&
-           (!finding.supersededBy || isSymptom(*finding.supersededBy));
+           (successor == CauseCode::Partition || isSymptom(successor));
 }
 
 bool hasHigherPriority(const Finding& a, const Finding& b) {
@@ -156,10 +162,10 @@ void FindingTracker::update(base::Instant now, std::vector<Finding> findings) {
 base::Instant FindingTracker::suspicionsExplainedUntil(base::Instant now,
                                                        std::string_view node) const {
     const auto affectsNode = [node](const Finding& finding) {
-        const auto affected = std::span(finding.nodes).subspan(culpritsOf(finding).size());
-        return !isSymptom(finding.cause) &&
-               findRule(finding.cause).explains.has(Fact::RepeatedRefutes) &&
-               std::ranges::find(affected, node) != affected.end();
+        return isRecurring(finding) ||
+               (!isSymptom(finding.cause) &&
+                findRule(finding.cause).explains.has(Fact::RepeatedRefutes) &&
+                finding.subject != node && std::ranges::count(finding.nodes, node) > 0);
     };
     if (std::ranges::any_of(m_findings, affectsNode)) {
         return now + kSeparationEcho;

@@ -33,8 +33,9 @@ public:
     const std::vector<Finding>& heldFindings() const { return m_held; }
     /// Returns the resolved findings, most recent first.
     const std::vector<Finding>& resolvedFindings() const { return m_resolvedFindings; }
-    /// Returns the time until which an active or resolved cause explains the suspicions of `node`,
-    /// or Instant::min(). Only causes that affected the node without blaming it count.
+    /// Returns the time until which an active or resolved finding explains the suspicions of
+    /// `node`, or Instant::min(). Recurring findings count, and causes that list the node but have
+    /// another subject.
     base::Instant suspicionsExplainedUntil(base::Instant now, std::string_view node) const;
     /// Returns a change for each finding that began or was resolved since the last call.
     std::vector<Change> takeChanges() { return std::exchange(m_changes, {}); }

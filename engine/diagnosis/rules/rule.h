@@ -138,8 +138,8 @@ struct Rule {
     /// Time for which a finding stays active after the rule last matched. Set it if the evidence is
     /// sporadic, such as lost packets.
     base::Duration holdTime = {};
-    /// If set, a finding that has recurred is titled as recurring and has this hold time instead,
-    /// so that it stays active between occurrences.
+    /// If set, a finding about several nodes that has recurred is titled as recurring and has this
+    /// hold time instead, so that it stays active between occurrences.
     base::Duration recurringHoldTime = {};
     /// The GUI page that shows the details.
     Headline::Page page = Headline::Page::Findings;

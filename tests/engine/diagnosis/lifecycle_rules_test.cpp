@@ -186,5 +186,17 @@ TEST_F(LifecycleRules, TimeoutDuringOutageOfThisHostDoesNotShowDeath) {
     EXPECT_EQ(count(CauseCode::Dead), 1u) << dump();
 }
 
+TEST_F(LifecycleRules, RepeatedJointFailureStaysActiveAsRecurring) {
+    for (int outage = 0; outage < 2; ++outage) {
+        runRound({"e", "f"}, NodeState::Dead, FetchError::TimedOut);
+        for (int round = 0; round < 5; ++round) {
+            runRound({});
+        }
+        EXPECT_EQ(findings().empty(), outage == 0) << dump();
+    }
+    EXPECT_EQ(findings().at(0).text.english(),
+              "Recurring: Outage or partition: several nodes failed together");
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

@@ -239,6 +239,7 @@ Rule makeSuspectedRule() {
         .cluster = {.report = reportSuspectedNodes},
         .probes = {Probe::Poll},
         .holdTime = kPollRoundHoldTime,
+        .recurringHoldTime = kSeparationEcho,
         .page = Headline::Page::Nodes,
     };
 }
