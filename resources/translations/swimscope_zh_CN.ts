@@ -5827,6 +5827,30 @@
             <source>Name conflict: {0} is listed at {1} and {2}</source>
             <translation>名称冲突：{0} 同时列在 {1} 和 {2}</translation>
         </message>
+        <message>
+            <source>Recurring: {0}</source>
+            <translation>反复出现：{0}</translation>
+        </message>
+        <message>
+            <source>Packet loss between 2 groups ({0} nodes)</source>
+            <translation>2 组之间丢包（{0} 个节点）</translation>
+        </message>
+        <message>
+            <source>Packet loss between groups: {0} ({1} nodes)</source>
+            <translation>组间丢包：{0}（{1} 个节点）</translation>
+        </message>
+        <message>
+            <source>Indirect probes succeed within the groups and fail intermittently between them</source>
+            <translation>间接探测在组内成功，在组间间歇性失败</translation>
+        </message>
+        <message>
+            <source>Check the links and rate limits between the groups. Do not remove any node.</source>
+            <translation>请检查各组之间的链路和速率限制。请勿移除任何节点。</translation>
+        </message>
+        <message>
+            <source>Check the network between these nodes for packet loss and short outages, and check for load that affects all of them.</source>
+            <translation>请检查这些节点之间的网络是否存在丢包和短暂中断，并检查是否有影响所有这些节点的负载。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
