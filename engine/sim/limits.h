@@ -17,6 +17,8 @@ inline constexpr std::size_t kInterfaceMtu = 1500;
 /// Size of the IPv4 and transport headers of a packet in bytes.
 inline constexpr std::size_t kUdpHeaderBytes = 28;
 inline constexpr std::size_t kTcpHeaderBytes = 40;
+/// Maximum payload of one TCP packet in bytes.
+inline constexpr std::size_t kMss = kInterfaceMtu - kTcpHeaderBytes;
 /// Longest time that a packet waits at a rate-limited link. Further packets are dropped.
 inline constexpr base::Duration kMaxQueueDelay = std::chrono::milliseconds(400);
 /// Initial TCP retransmission timeout. It doubles with each retry.

@@ -85,6 +85,12 @@ bool TcpSimulator::drawSegmentDelivery(HostId from, HostId to) {
            !occursWithProbability(m_network.link(from, to).loss, randomFor(from, to));
 }
 
+std::optional<base::Duration> TcpSimulator::admitPacket(base::Instant now, HostId from, HostId to,
+                                                        std::size_t bytes) {
+    return drawSegmentDelivery(from, to) ? m_network.admit(now, from, to, Transport::Stream, bytes)
+                                         : std::nullopt;
+}
+
 base::Duration TcpSimulator::latency(HostId from, HostId to) {
     return m_network.link(from, to).latency.draw(randomFor(from, to));
 }
@@ -108,8 +114,9 @@ void TcpSimulator::dial(base::Instant now, std::uint32_t index) {
     Connection& connection = m_connections[index];
     const HostId from = connection.ends[0].host;
     const HostId to = m_network.hostAt(connection.to);
-    if (to != kNoHost && drawSegmentDelivery(from, to) && drawSegmentDelivery(to, from)) {
-        return scheduleStep(index, now + latency(from, to), SynArrives);
+    const auto syn = to == kNoHost ? std::nullopt : admitPacket(now, from, to, 0);
+    if (const auto synAck = syn ? admitPacket(now, to, from, 0) : std::nullopt) {
+        return scheduleStep(index, now + *syn + *synAck + latency(from, to), SynArrives);
     }
     const base::Instant next = now + kFirstRedial * (std::int64_t{1} << connection.dialTries++);
     if (next < connection.dialDeadline) {
@@ -227,16 +234,20 @@ void TcpSimulator::reset(base::Instant now, std::uint32_t index, std::uint8_t si
 void TcpSimulator::transmit(base::Instant now, std::uint32_t index, std::uint8_t side) {
     End& end = m_connections[index].ends[side];
     while (end.established && !end.stalled && !end.sendQueue.empty()) {
-        const HostId to = m_connections[index].ends[1u - side].host;
-        const std::size_t bytes = payloadSize(end.sendQueue.front().data);
-        const auto queued = drawSegmentDelivery(end.host, to)
-                                ? m_network.admit(now, end.host, to, Transport::Stream, bytes)
-                                : std::nullopt;
+        const End& peer = m_connections[index].ends[1u - side];
+        PendingSegment& next = end.sendQueue.front();
+        const std::size_t remaining = payloadSize(next.data) - next.admittedBytes;
+        const auto queued = admitPacket(now, end.host, peer.host, std::min(remaining, kMss));
         if (!queued) {
             return stall(now, index, side);
         }
         end.tries = 0;
-        PendingSegment pending = std::move(end.sendQueue.front());
+        // A write passes a rate-limited link packet by packet. A closed peer resets it at once.
+        if (remaining > kMss && *queued > base::Duration::zero() && peer.live) {
+            next.admittedBytes += kMss;
+            continue;
+        }
+        PendingSegment pending = std::move(next);
         end.sendQueue.pop_front();
         sendSegment(now, index, side, std::move(pending), *queued);
     }

@@ -112,6 +112,8 @@ private:
         io::SendOnStream data;
         bool end = false;
         bool reset = false;
+        /// The part of `data` that has already entered a rate-limited link.
+        std::size_t admittedBytes = 0;
     };
     struct End {
         HostId host = kNoHost;
@@ -146,6 +148,10 @@ private:
     void scheduleStep(std::uint32_t index, base::Instant at, Step step);
     base::Random& randomFor(HostId from, HostId to);
     bool drawSegmentDelivery(HostId from, HostId to);
+    /// Returns the time that a packet with `bytes` of payload spends at rate-limited links, or
+    /// nullopt if the packet is lost.
+    std::optional<base::Duration> admitPacket(base::Instant now, HostId from, HostId to,
+                                              std::size_t bytes);
     base::Duration latency(HostId from, HostId to);
     void runStep(base::Instant now, std::uint32_t index, Step step);
     void dial(base::Instant now, std::uint32_t index);

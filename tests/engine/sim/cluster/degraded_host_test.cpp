@@ -75,6 +75,14 @@ TEST_F(DegradedHost, RateLimitSlowsStreams) {
     EXPECT_EQ(countArrivals(600ms), 1u);
 }
 
+TEST_F(DegradedHost, RateLimitDelaysHandshakes) {
+    // The SYN, the SYN-ACK and the data each need at least 400 ms.
+    apply(SetRateLimit{{2}, 100});
+    send(1, 2, 10, /*reliable=*/true);
+    EXPECT_EQ(countArrivals(1200ms), 0u);
+    EXPECT_EQ(countArrivals(2s), 1u);
+}
+
 TEST_F(DegradedHost, StalledProcessHandlesInputInBursts) {
     apply(Stall{2, 2s, 1s});
     for (int cycle = 0; cycle < 2; ++cycle) {
