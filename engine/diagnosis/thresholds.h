@@ -196,6 +196,9 @@ inline constexpr base::Duration kLeaveGraceTime = std::chrono::seconds(10);
 inline constexpr base::Duration kExitGraceTime = std::chrono::seconds(10);
 /// A response shows for this long that the process is running: three poll intervals.
 inline constexpr base::Duration kResponseValidity = std::chrono::seconds(15);
+/// A host that acked a ping while its polls were failing may be behind a saturated link, and counts
+/// as down only after this much silence. It spans about five ping series.
+inline constexpr base::Duration kCongestedSilenceTime = std::chrono::minutes(2);
 /// Time after a restart until all member views show the node alive: three poll intervals.
 inline constexpr base::Duration kRejoinTime = std::chrono::seconds(15);
 /// Restarts within this window belong to one rolling restart or crash loop. Kubernetes resets its

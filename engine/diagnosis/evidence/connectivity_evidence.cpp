@@ -47,8 +47,7 @@ public:
         Facts& cluster = m_evidence.cluster;
         cluster.add(Fact::GroupsDiverged,
                     m_observed.partitions.isPartitioned() || !m_out.links.groups.empty());
-        cluster.add(Fact::RecentlyDiverged,
-                    m_out.isSeparated || history.separatedAt > m_snapshot.now() - kSeparationEcho);
+        cluster.add(Fact::RecentlyDiverged, m_out.isSeparated || wasRecentlySeparated());
         cluster.add(Fact::MutualSuspicions,
                     !m_observed.store.suspicions.mutuallySuspectedNodes().empty());
         addPeerLossFacts();
@@ -88,6 +87,16 @@ private:
                m_snapshot.matrix().tally(suspect.member).listedCount() == 0 ||
                (!refutations.empty() &&
                 refutations.back() > std::max(since, m_snapshot.now() - kSeparationEcho));
+    }
+
+    bool suspectsAnyPeer(const std::string& name) const {
+        return std::ranges::any_of(m_evidence.symptoms, [&name](const Symptom& symptom) {
+            return symptom.kind == Fact::ReportedSuspect && symptom.other == name;
+        });
+    }
+
+    bool wasRecentlySeparated() const {
+        return m_observed.store.separation.separatedAt > m_snapshot.now() - kSeparationEcho;
     }
 
     /// Returns true if the node's member list was fetched late enough to show the suspicions that a
@@ -132,7 +141,8 @@ private:
             Facts& facts = node(name).facts;
             facts = facts | Facts{Fact::PeerLinksFail, Fact::PeerLinkBroken};
             facts.add(Fact::CutOffFromPeers, isCutOff);
-            facts.add(Fact::KeptAliveByTcp, !isCutOff && hasLateView(name));
+            facts.add(Fact::KeptAliveByTcp, !isCutOff && hasLateView(name) &&
+                                                !suspectsAnyPeer(name) && !wasRecentlySeparated());
             m_out.isSeparated |= isCutOff;
             addSymptom(name, phrase("Indirect probes between {0} and its peers fail", name));
         }
@@ -348,8 +358,7 @@ private:
         if (groups.size() < 2) {
             return;
         }
-        if (!haveCommonPast(groups) &&
-            m_observed.store.separation.separatedAt <= m_snapshot.now() - kSeparationEcho) {
+        if (!haveCommonPast(groups) && !wasRecentlySeparated()) {
             m_evidence.cluster.add(Fact::GroupsDisjoint);
             m_out.commonAddress = findCommonAddress(groups);
             m_evidence.cluster.add(Fact::GroupsShareAddress, m_out.commonAddress.has_value());

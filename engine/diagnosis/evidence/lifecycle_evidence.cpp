@@ -25,12 +25,16 @@ void addContactFacts(const ClusterSnapshot& snapshot, const Facts& cluster, Node
                            (reach->respondsAsAdvertised && reach->address == node.status.address());
     node.facts.add(Fact::Answers, answers);
     node.facts.add(Fact::ProcessExited, !answers && isRefused && isOwnHost);
-    // Heavy packet loss also makes connections time out.
-    const bool isLossy = (node.facts.has(Fact::PathLossy) || cluster.has(Fact::AllPathsLossy)) &&
-                         !node.facts.has(Fact::PathSilent);
+    // Heavy packet loss and long queues also make connections time out.
+    const bool isDegraded =
+        (ack >= reach->failedSince && reach->lastFailureAt < *ack + kCongestedSilenceTime) ||
+        ((node.facts | cluster).hasAny({Fact::PingLoss, Fact::LateAcks, Fact::AllPathsLossy}) &&
+         !node.facts.has(Fact::PathSilent));
+    // If UDP was already blocked, lost pings do not confirm a single timeout.
+    const bool isConfirmed = !reach->tcpOnlySince || node.facts.has(Fact::PollsKeepFailing);
     const bool isLocalOutage =
         snapshot.reachability().wasLocalOutage(*reach->failedSince, reach->lastFailureAt);
-    node.facts.add(Fact::HostSilent, !answers && !isLossy && !isLocalOutage &&
+    node.facts.add(Fact::HostSilent, !answers && !isDegraded && !isLocalOutage && isConfirmed &&
                                          node.facts.has(Fact::NoRoute) &&
                                          !node.facts.has(Fact::FailedTogether));
 }

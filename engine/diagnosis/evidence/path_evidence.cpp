@@ -238,13 +238,11 @@ private:
             return;
         }
         const SeriesSummary* latest = record->series.empty() ? nullptr : &record->series.back();
-        if (latest && !latest->rtt && reach.udpAckAt < latest->from) {
-            // A congested path, which recently delayed or lost acks, can lose a whole series.
-            const SeriesList earlier = findCurrentSeries(node.name());
-            if (!earlier.empty() && (m_store.paths.isLate(*earlier.back()->rtt) ||
-                                     sumLoss(earlier).isSignificant(kNormalLoss))) {
-                return;
-            }
+        const SeriesList series = findCurrentSeries(node.name());
+        // A congested path, which recently delayed or lost acks, can lose a whole series.
+        const bool isCongested = !series.empty() && (m_store.paths.isLate(*series.back()->rtt) ||
+                                                     sumLoss(series).isSignificant(kNormalLoss));
+        if (latest && !latest->rtt && reach.udpAckAt < latest->from && !isCongested) {
             node.facts.add(Fact::NoRecentAck);
             if (reach.tcpOnlySince && !reach.isFetchFailing() && !reach.isTcpOnly()) {
                 m_evidence.probeRequests.push_back(
@@ -260,7 +258,6 @@ private:
             return at && m_now < *at + kSeriesRequestTime &&
                    (!latest || *at > latest->until + kLostPingDelay);
         };
-        const SeriesList series = findCurrentSeries(node.name());
         const bool isAbnormal = !series.empty() && addSeriesFacts(node, *record, series);
         // A single lost ping is common, so it does not justify the series to the reference nodes.
         const bool needsComparison =

@@ -50,6 +50,18 @@ SeriesSummary summarizeSeries(const poller::PingSeriesCompleted& series) {
     return summary;
 }
 
+/// Counts each lost ping as a separate event. Ignores the unacked pings that were sent after
+/// `cutoff`, because their acks may arrive after the series has ended.
+LossCount countQueueDrops(std::span<const poller::PingSample> pings, base::Instant cutoff) {
+    LossCount loss;
+    for (const poller::PingSample& ping : pings) {
+        if (ping.rtt || ping.sentAt <= cutoff) {
+            loss += ping.rtt ? LossCount{1, 0, 0} : LossCount{1, 1, 1};
+        }
+    }
+    return loss;
+}
+
 /// Finds the pings whose acks were delayed and then arrived together with the acks of all pings
 /// that were sent in the meantime.
 std::vector<Stall> findStalls(std::span<const poller::PingSample> pings) {
@@ -139,8 +151,12 @@ void PathTracker::handleSeries(const poller::PingSeriesCompleted& series) {
         return;
     }
     pushLatest(record->series, summarizeSeries(series), kSeriesHistory);
-    if (const auto rtt = record->series.back().rtt) {
-        pushLatest(m_rtts, *rtt, kRttHistory);
+    if (SeriesSummary& summary = record->series.back(); summary.rtt) {
+        // Late acks between long runs of lost pings indicate a full queue instead of an outage.
+        if (summary.hasOutage && isLate(*summary.rtt)) {
+            summary.loss = countQueueDrops(series.pings, summary.until - *summary.rtt);
+        }
+        pushLatest(m_rtts, *summary.rtt, kRttHistory);
     }
     for (const Stall& stall : findStalls(series.pings)) {
         pushLatest(record->stalls, stall, kSeriesHistory);

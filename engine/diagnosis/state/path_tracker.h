@@ -35,7 +35,7 @@ struct SeriesSummary {
     /// When the first and the last ping were sent.
     base::Instant from{};
     base::Instant until{};
-    /// Excludes outages, which are long runs of lost pings.
+    /// Excludes outages, which are long runs of lost pings, unless the acks are late.
     LossCount loss = {};
     bool hasOutage = false;
     /// The lower quartile of the RTTs, which stalls do not affect. Empty if no ping was acked.

@@ -400,12 +400,15 @@ void ReachabilityTracker::handleSeries(const poller::PingSeriesCompleted& series
         return;
     }
     Reachability& reach = *known->second;
+    for (const poller::PingSample& ping : series.pings) {
+        if (ping.rtt) {
+            reach.udpAckAt = std::max(reach.udpAckAt, std::optional(ping.sentAt + *ping.rtt));
+        }
+    }
     if (!series.pings.back().rtt) {
         // The local node pings each peer too rarely to reveal blocked UDP in time.
         const base::Instant from = series.pings.front().sentAt;
-        if (reach.consecutiveLosses > 0 && reach.udpAckAt < from &&
-            std::ranges::none_of(series.pings,
-                                 [](const auto& ping) { return ping.rtt.has_value(); })) {
+        if (reach.consecutiveLosses > 0 && reach.udpAckAt < from) {
             reach.consecutiveLosses = std::max(reach.consecutiveLosses, kSilentPings);
             reach.lossesSinceTcpOnly +=
                 reach.tcpOnlySince && from > *reach.tcpOnlySince ? kSilentPings : 0;
@@ -413,7 +416,6 @@ void ReachabilityTracker::handleSeries(const poller::PingSeriesCompleted& series
         return;
     }
     const base::Instant ackAt = series.pings.back().sentAt + *series.pings.back().rtt;
-    reach.udpAckAt = std::max(reach.udpAckAt, std::optional(ackAt));
     reach.returnedAt = reach.consecutiveLosses >= kSilentPings ? ackAt : reach.returnedAt;
     reach.consecutiveLosses = 0;
     reach.lostSince.reset();

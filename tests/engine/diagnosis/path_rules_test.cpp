@@ -125,7 +125,7 @@ TEST(PathEvidence, RateLimitIsNotAFaultOfTheProcess) {
     ASSERT_TRUE(analysis.polled.cluster.apply(sim::SetRateLimit{{4}, 150}));
     analysis.run(90s);
     const std::set<CauseCode> wrong{CauseCode::Hung, CauseCode::GossipStalled,
-                                    CauseCode::FdExhaustion, CauseCode::Mtu};
+                                    CauseCode::FdExhaustion, CauseCode::Mtu, CauseCode::SlowNode};
     for (const auto& [when, finding] : analysis.history) {
         EXPECT_FALSE(wrong.contains(finding.cause)) << analysis.dump();
     }

@@ -15,7 +15,9 @@ Phrase findTranslatedAddress(const RuleContext& context, const NodeEvidence& nod
         // No NAT leads to a loopback address.
         const bool isLocalOnly =
             ping.advertisedAddress.ip.isLoopback() && !ping.source.ip.unmapped().isLoopback();
-        if (!ping.advertisedAddress.ip.empty() && !isLocalOnly &&
+        const auto* user = context.store.names.findLastPeriod(ping.advertisedAddress);
+        const bool isOtherNode = user && user->name != node.name();
+        if (!ping.advertisedAddress.ip.empty() && !isLocalOnly && !isOtherNode &&
             !context.store.names.isShared(ping.advertisedAddress) &&
             ping.source.ip.unmapped() != ping.advertisedAddress.ip) {
             return phrase("Consecutive pings came from {0}, but the node advertises {1}",

@@ -9,9 +9,9 @@ namespace {
 
 /// Faults that make a node suspect its peers, or make its peers suspect the node.
 constexpr Facts kFaultsThatCauseSuspicions{
-    Fact::PeerLinkBroken,   Fact::PeerLinksLossy, Fact::PingLoss,      Fact::NoAck,
-    Fact::PathLossy,        Fact::PathSlow,       Fact::AcksInBursts,  Fact::MinorityKey,
-    Fact::AddressContested, Fact::Unresponsive,   Fact::LargePingsLost};
+    Fact::PeerLinkBroken,   Fact::PeerLinksLossy, Fact::PingLoss,       Fact::NoAck,
+    Fact::PathLossy,        Fact::PathSlow,       Fact::AcksInBursts,   Fact::MinorityKey,
+    Fact::AddressContested, Fact::Unresponsive,   Fact::LargePingsLost, Fact::AddressMismatch};
 
 void reportFalseSuspicions(const RuleContext& context, Reporter& out) {
     const base::Instant from = std::max(context.store.separation.separatedAt + kSeparationEcho,

@@ -9,7 +9,8 @@ namespace {
 void reportRestarts(const RuleContext& context, Reporter& out) {
     const std::vector<const NodeEvidence*> down =
         context.evidence.nodesWith({Fact::ReturnExpected}, {Fact::Restarted});
-    const std::vector<const NodeEvidence*> returned = context.evidence.nodesWith({Fact::Returned});
+    const std::vector<const NodeEvidence*> returned = context.evidence.nodesWith(
+        {Fact::Returned}, {Fact::AddressContested, Fact::AddressMismatch});
     const auto isRecent = [&context](const NodeEvidence* node) {
         return context.snapshot.now() <
                node->status.history()->absences.back().until + kRestartReportTime;

@@ -11,6 +11,11 @@ Responders concatenate(Responders first, const Responders& second) {
     return first;
 }
 
+/// Peers do not gossip to a node that is dead or reaped, so its member list is out of date.
+bool isExcludedFromGossip(const RuleContext& context, std::string_view node) {
+    return context.factsOf(node).hasAny({Fact::ReportedDead, Fact::Missing});
+}
+
 /// Starts the finding with the `stale` responders that persistently disagree with the `majority`.
 /// Returns null if there are none.
 FindingBuilder* addStaleEntry(const ClusterSnapshot& snapshot, const NodeEvidence& node,
@@ -39,10 +44,8 @@ void reportStaleAliveEntry(const RuleContext& context, const NodeEvidence& node,
     const ClusterSnapshot& snapshot = context.snapshot;
     const Responders down = concatenate(sides.dead, sides.left);
     Responders stale = concatenate(sides.alive, sides.suspect);
-    // Peers do not gossip to a node that is dead or reaped, so its member list is out of date.
     std::erase_if(stale, [&](std::size_t peer) {
-        return context.factsOf(snapshot.responderName(peer))
-            .hasAny({Fact::ReportedDead, Fact::Missing});
+        return isExcludedFromGossip(context, snapshot.responderName(peer));
     });
     const base::Duration timeout = sides.absent.size() > down.size()
                                        ? estimateAntiEntropyTime(snapshot.memberCount())
@@ -108,7 +111,8 @@ void reportStaleFailedEntry(const RuleContext& context, std::string_view node, b
     const std::vector<std::string> left = findSerfReporters(context, node, apps::SerfStatus::Left);
     std::vector<std::string> failed = findSerfReporters(context, node, apps::SerfStatus::Failed);
     std::erase_if(failed, [&](const std::string& agent) {
-        return !out.awaitPoll(context.snapshot, agent,
+        return isExcludedFromGossip(context, agent) ||
+               !out.awaitPoll(context.snapshot, agent,
                               context.store.appStates.serf().findAgent(agent)->polledAt,
                               since + context.snapshot.gossipPropagationTime());
     });

@@ -21,19 +21,22 @@ void compareWithDetours(const RttRows& rows, const std::string& a, const std::st
     const PeerLink& link = *rows.at(a).at(b);
     const base::Duration rtt = link.rtt();
     // If a whole node becomes slow or recovers, measurements from before resemble a fast detour.
-    const auto isConcurrent = [&link](const PeerLink* leg) {
-        return leg->lastRttAt >= link.firstRttAt &&
+    // Jitter can reduce one sample to zero, so a detour that no other confirms needs several.
+    const bool isOnlyDetour = rows.size() <= 3;
+    const auto isUsable = [&](const PeerLink* leg) {
+        return (!isOnlyDetour || leg->rttCount >= kRttSamples) &&
+               leg->lastRttAt >= link.firstRttAt &&
                leg->firstRttAt <= link.lastRttAt + kLinkScanTime;
     };
     std::vector<std::string> relays;
     for (const auto& [relay, first] : rows.at(a)) {
         const auto second = rows.at(b).find(relay);
-        if (second != rows.at(b).end() && isConcurrent(first) && isConcurrent(second->second) &&
+        if (second != rows.at(b).end() && isUsable(first) && isUsable(second->second) &&
             isMuchSlower(rtt, first->rtt() + second->second->rtt())) {
             relays.emplace_back(relay);
         }
     }
-    if (relays.size() >= (rows.size() > 3 ? kMinDetours : 1)) {
+    if (relays.size() >= (isOnlyDetour ? 1 : kMinDetours)) {
         out.add(a + "|" + b)
             .text(phrase("Slow link between {0} and {1}", a, b))
             .evidence(phrase("Lowest recent RTT: {0}", formatDuration(rtt)))
