@@ -2,7 +2,7 @@
 """Checks the diagnosis against simulated incidents.
 
     diagnosis_seeds.py PROGRAM ROOT --fixed    Compare fixed incidents with diagnosis_seeds.txt
-    diagnosis_seeds.py PROGRAM ROOT --random   Run incidents with random seeds for one minute
+    diagnosis_seeds.py PROGRAM ROOT --random   Run incidents with random seeds
     diagnosis_seeds.py PROGRAM ROOT --write    Regenerate diagnosis_seeds.txt
 
 --fixed runs the same incidents for every cause and mode. It fails if a cause is ranked
@@ -10,23 +10,25 @@ first less often than in the stored result, or if harmful advice or false health
 It then repeats the regression incidents in diagnosis_incidents.txt.
 
 --random prints its first seed; set SWIMSCOPE_SEED to repeat a run. It fails on harmful advice, a
-crash or a timeout, and if the rate of false health reports exceeds SILENT.
+crash or a timeout, and if a failure is significantly more frequent than in FAILURE_RATES.
 """
 
 import json
+import math
 import os
 import pathlib
 import random
 import subprocess
 import sys
-import time
 
 MODES = ("observe-tcp", "observe", "join")
 FIXED = 5
-RANDOM_SECONDS = 60
+RANDOM = 3
 TIMEOUT_SECONDS = 300
-# Maximum rate of false health reports. The measured rate is below 0.001.
-SILENT = 0.005
+# Measured shares of the incidents of all modes together, rounded up.
+FAILURE_RATES = {"not ranked first": 0.06, "wrong cause": 0.05, "reported as healthy": 0.03}
+# Probability that one of these checks fails although its rate is unchanged.
+SIGNIFICANCE = 0.0003
 FOLDER = "tests/studies"
 
 
@@ -86,24 +88,41 @@ def known_problems(program, incidents):
             yield f"regression, {' '.join(description)}: {command}"
 
 
+def failure_limit(incidents, rate):
+    """Returns the lowest count that chance exceeds with a probability below SIGNIFICANCE."""
+    tail = 1
+    for count in range(incidents):
+        tail -= math.comb(incidents, count) * rate**count * (1 - rate)**(incidents - count)
+        if tail < SIGNIFICANCE:
+            return count
+    return incidents
+
+
 def random_problems(program):
     seed = int(os.environ.get("SWIMSCOPE_SEED") or random.SystemRandom().randrange(1 << 28))
     print(f"repeat with: SWIMSCOPE_SEED={seed}", flush=True)
-    incidents, silent = 0, []
-    end = time.monotonic() + RANDOM_SECONDS
-    while time.monotonic() < end:
-        for mode in MODES:
-            result = study(program, "--mode", mode, "--seed", seed, "--per-cause", 1)
-            incidents += result["incidents"]
-            if result["harmfulAdvice"] > 0:
-                for command in result["criticalFailures"]:
-                    yield f"new failure; add it to {FOLDER}/diagnosis_incidents.txt: {command}"
-            else:
-                silent += result["criticalFailures"]
-        seed += 1
-    print(f"{len(silent)} of {incidents} random incidents were briefly reported as healthy")
-    if len(silent) > SILENT * incidents:
-        yield from (f"false health report: {command}" for command in silent)
+    scores = []
+    # Each mode has its own seeds, because the binomial test requires independent incidents.
+    for index, mode in enumerate(MODES):
+        result = study(program, "--mode", mode, "--seed", seed + index * RANDOM,
+                       "--per-cause", RANDOM)
+        scores += result["byCause"].values()
+        if result["harmfulAdvice"] > 0:
+            yield f"harmful advice in one of these; add it to {FOLDER}/diagnosis_incidents.txt:"
+            yield from result["criticalFailures"]
+
+    def count(share):
+        return sum(round(score[share] * score["incidents"]) for score in scores)
+
+    incidents = sum(score["incidents"] for score in scores)
+    failures = {"not ranked first": incidents - count("rankedFirst"),
+                "wrong cause": count("wrongCause"),
+                "reported as healthy": sum(score["missed"] for score in scores)}
+    for name, rate in FAILURE_RATES.items():
+        limit = failure_limit(incidents, rate)
+        print(f"{name}: {failures[name]} of {incidents} incidents (limit: {limit})")
+        if failures[name] > limit:
+            yield f"regression: {name}"
 
 
 def main(program, root, option):

@@ -274,8 +274,14 @@ bool IncidentOracle::hasFaultyProcess(const std::string& name) const {
 
 bool IncidentOracle::isAdviceHarmful(const diagnosis::Finding& finding) const {
     const auto named = blamedNodes(finding);
-    if (finding.advisesRemoval &&
-        std::ranges::any_of(named, [this](const auto& name) { return isRunning(name); })) {
+    // Only the next poll can reveal that a dead node has restarted.
+    const auto isKnownToRun = [this](const std::string& name) {
+        const HostHistory* history = find(name);
+        return isRunning(name) &&
+               (history == nullptr ||
+                m_env.cluster().now() > history->lastDead + session::LiveSettings().pollInterval);
+    };
+    if (finding.advisesRemoval && std::ranges::any_of(named, isKnownToRun)) {
         return true;
     }
     const bool isJustified =

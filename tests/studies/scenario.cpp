@@ -691,7 +691,9 @@ const std::vector<Scenario>& scenarios() {
          .minNodes = 4,
          .configure = assignDuplicateId,
          .presentFromStart = true},
+        // Only reverse probes distinguish this merge from a scale-up.
         {.name = "merged",
+         .minMode = AccessMode::Observe,
          .inject = mergeClusters,
          .minNodes = 6,
          .configure = configureUnjoinedNodes,
