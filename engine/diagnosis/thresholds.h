@@ -141,6 +141,9 @@ inline constexpr base::Duration kLinkRecoveryTime = std::chrono::seconds(20);
 /// Brief failures within this window add up to packet loss between a node and its peers. It spans
 /// about 20 samples of each node in a cluster of eight.
 inline constexpr base::Duration kPeerLossWindow = std::chrono::seconds(90);
+/// Upper bound of the probability that random loss fits some division into two groups. Two groups
+/// of three nodes need loss on eight of their nine links.
+inline constexpr double kMaxGroupLossChance = 0.1;
 /// Time after which a node without connectivity suspects a peer: two probe intervals of
 /// memberlist's WAN profile.
 inline constexpr base::Duration kSuspicionDelay = std::chrono::seconds(10);
@@ -193,6 +196,9 @@ inline constexpr base::Duration kLeaveGraceTime = std::chrono::seconds(10);
 inline constexpr base::Duration kExitGraceTime = std::chrono::seconds(10);
 /// A response shows for this long that the process is running: three poll intervals.
 inline constexpr base::Duration kResponseValidity = std::chrono::seconds(15);
+/// A host that acked a ping while its polls were failing may be behind a saturated link, and counts
+/// as down only after this much silence. It spans about five ping series.
+inline constexpr base::Duration kCongestedSilenceTime = std::chrono::minutes(2);
 /// Time after a restart until all member views show the node alive: three poll intervals.
 inline constexpr base::Duration kRejoinTime = std::chrono::seconds(15);
 /// Restarts within this window belong to one rolling restart or crash loop. Kubernetes resets its
@@ -294,8 +300,6 @@ inline constexpr base::Duration kStatusLookupTime = std::chrono::seconds(4);
 inline constexpr base::Duration kGracefulLeaveDuration = std::chrono::seconds(5);
 /// Time for an Alertmanager record to reach all replicas: 25 of its gossip intervals of 200 ms.
 inline constexpr base::Duration kRecordPropagationTime = std::chrono::seconds(5);
-/// Number of records that the same replicas must lack to be reported in one finding.
-inline constexpr std::size_t kMinGroupedRecords = 6;
 /// Time for which diverged state stays reported, which bridges one missed poll.
 inline constexpr base::Duration kDivergedStateHoldTime = std::chrono::milliseconds(1500);
 /// Time in which a complete set of servers elects a leader: twice the longest election timeout at

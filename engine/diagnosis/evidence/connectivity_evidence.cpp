@@ -47,13 +47,14 @@ public:
         Facts& cluster = m_evidence.cluster;
         cluster.add(Fact::GroupsDiverged,
                     m_observed.partitions.isPartitioned() || !m_out.links.groups.empty());
-        cluster.add(Fact::RecentlyDiverged,
-                    m_out.isSeparated || history.separatedAt > m_snapshot.now() - kSeparationEcho);
+        cluster.add(Fact::RecentlyDiverged, m_out.isSeparated || wasRecentlySeparated());
         cluster.add(Fact::MutualSuspicions,
                     !m_observed.store.suspicions.mutuallySuspectedNodes().empty());
         addPeerLossFacts();
+        addGroupLossFacts();
         addSuspecterFacts();
         attributeSuspicionsToLossyNode();
+        attributeSuspicionsToSharedAddress();
     }
 
 private:
@@ -86,6 +87,16 @@ private:
                m_snapshot.matrix().tally(suspect.member).listedCount() == 0 ||
                (!refutations.empty() &&
                 refutations.back() > std::max(since, m_snapshot.now() - kSeparationEcho));
+    }
+
+    bool suspectsAnyPeer(const std::string& name) const {
+        return std::ranges::any_of(m_evidence.symptoms, [&name](const Symptom& symptom) {
+            return symptom.kind == Fact::ReportedSuspect && symptom.other == name;
+        });
+    }
+
+    bool wasRecentlySeparated() const {
+        return m_observed.store.separation.separatedAt > m_snapshot.now() - kSeparationEcho;
     }
 
     /// Returns true if the node's member list was fetched late enough to show the suspicions that a
@@ -130,7 +141,8 @@ private:
             Facts& facts = node(name).facts;
             facts = facts | Facts{Fact::PeerLinksFail, Fact::PeerLinkBroken};
             facts.add(Fact::CutOffFromPeers, isCutOff);
-            facts.add(Fact::KeptAliveByTcp, !isCutOff && hasLateView(name));
+            facts.add(Fact::KeptAliveByTcp, !isCutOff && hasLateView(name) &&
+                                                !suspectsAnyPeer(name) && !wasRecentlySeparated());
             m_out.isSeparated |= isCutOff;
             addSymptom(name, phrase("Indirect probes between {0} and its peers fail", name));
         }
@@ -186,6 +198,18 @@ private:
         }
     }
 
+    void addGroupLossFacts() {
+        if (!m_out.groups.empty() || m_out.isSeparated) {
+            return;
+        }
+        const base::Instant from =
+            std::max(m_snapshot.now() - kPeerLossWindow, m_observed.store.separation.separatedAt);
+        m_out.groups =
+            findLossyGroups(m_observed.store.links, from,
+                            [this](const std::string& name) { return isEvaluated(name); });
+        m_evidence.cluster.add(Fact::GroupsLossy, !m_out.groups.empty());
+    }
+
     void addSuspecterFacts() {
         std::set<std::string_view> suspecters;
         for (const Symptom& symptom : m_evidence.symptoms) {
@@ -215,6 +239,22 @@ private:
                 symptom.other = first->suspecter;
             } else if (2 * tally.alive > tally.total()) {
                 symptom.other = lossy.front()->name();
+            }
+        }
+    }
+
+    /// A node with a shared address misses the acks that reach the other host, so it keeps
+    /// suspecting healthy peers.
+    void attributeSuspicionsToSharedAddress() {
+        const auto sharing = m_evidence.nodesWith({Fact::SharedAddress});
+        if (sharing.empty()) {
+            return;
+        }
+        for (Symptom& symptom : m_evidence.symptoms) {
+            const auto member = m_snapshot.matrix().findMember(symptom.node);
+            if (Facts{Fact::RepeatedRefutes, Fact::ReportedSuspect}.has(symptom.kind) && member &&
+                m_snapshot.isResponding(*member) && isEvaluated(symptom.node)) {
+                symptom.other = sharing.front()->name();
             }
         }
     }
@@ -318,8 +358,7 @@ private:
         if (groups.size() < 2) {
             return;
         }
-        if (!haveCommonPast(groups) &&
-            m_observed.store.separation.separatedAt <= m_snapshot.now() - kSeparationEcho) {
+        if (!haveCommonPast(groups) && !wasRecentlySeparated()) {
             m_evidence.cluster.add(Fact::GroupsDisjoint);
             m_out.commonAddress = findCommonAddress(groups);
             m_evidence.cluster.add(Fact::GroupsShareAddress, m_out.commonAddress.has_value());
@@ -355,7 +394,28 @@ private:
         }
     }
 
+    /// Returns the silent periods that the verdicts do not show: those of nodes that are not marked
+    /// down yet, and those of nodes that have returned. An ongoing period ends at Instant::max().
+    std::vector<Absence> listUnmarkedAbsences() const {
+        std::vector<Absence> absences;
+        for (const NodeEvidence* peer :
+             m_evidence.nodesWith({}, {Fact::ReachedByPeers, Fact::AddressContested})) {
+            const MemberHistory& history = *peer->status.history();
+            if (peer->status.verdict() != Verdict::Alive || peer->status.isSwimscopeNode()) {
+                continue;
+            }
+            if (history.currentAbsence && peer->facts.has(Fact::NoRoute) &&
+                m_snapshot.now() < history.currentAbsence->from + kJointFailureWindow) {
+                absences.push_back({history.currentAbsence->from, base::Instant::max()});
+            } else if (!history.absences.empty() && !history.absences.back().refused) {
+                absences.push_back(history.absences.back());
+            }
+        }
+        return absences;
+    }
+
     void addFailedNodeFacts() {
+        const std::vector<Absence> unmarked = listUnmarkedAbsences();
         std::multimap<base::Instant, NodeEvidence*> silent;
         for (auto& [member, failed] : m_evidence.nodes) {
             const Verdict verdict = failed.status.verdict();
@@ -372,6 +432,14 @@ private:
             if (reach ? reach->isUnresponsive() && !reach->isHostReachable()
                       : verdict == Verdict::Dead) {
                 silent.emplace(failed.status.verdictSince(), &failed);
+                // Nodes that share an outage are marked down, and return, one after another.
+                const auto isShared = [reach](const Absence& other) {
+                    return std::chrono::abs(other.from - reach->unresponsiveSince()) <=
+                               kOutageRecoveryTime &&
+                           reach->lastFailureAt - kOutageRecoveryTime <= other.until;
+                };
+                failed.facts.add(Fact::FailedTogether,
+                                 reach && std::ranges::any_of(unmarked, isShared));
             }
         }
         for (auto next = silent.begin(); next != silent.end() && ++next != silent.end();) {

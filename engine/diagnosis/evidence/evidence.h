@@ -24,6 +24,8 @@ struct Observations {
     const ClusterSnapshot& snapshot;
     const Partitions& partitions;
     const ObservationStore& store;
+    /// Returns the time until which a past fault elsewhere explains the suspicions of a node.
+    std::function<base::Instant(std::string_view)> suspicionsExplainedUntil;
 };
 
 /// An observation that is inconsistent with a healthy cluster.
@@ -66,8 +68,8 @@ struct ProtocolMismatch {
 /// What the member views and indirect probes show about the connectivity between nodes.
 struct ConnectivityEvidence {
     LinkPattern links;
-    /// The groups that GroupsCutOff, GroupsBridged, GroupsKeptAliveByTcp or GroupsDisjoint refers
-    /// to.
+    /// The groups that GroupsCutOff, GroupsBridged, GroupsKeptAliveByTcp, GroupsLossy or
+    /// GroupsDisjoint refers to.
     NodeGroups groups;
     /// The address that leads to all of `groups`. Set with GroupsShareAddress.
     std::optional<base::Endpoint> commonAddress;

@@ -126,12 +126,13 @@ enum class Fact : std::uint8_t {
     GroupsBridged,   ///< Cluster: groups cannot reach each other, but some nodes reach several.
     /// Cluster: indirect probes between groups fail, but the nodes do not suspect each other.
     GroupsKeptAliveByTcp,
-    GroupsDisjoint,      ///< Cluster: groups have never been seen to list each other's nodes.
+    GroupsLossy,     ///< Cluster: indirect probes fail intermittently, and only between two groups.
+    GroupsDisjoint,  ///< Cluster: groups have never been seen to list each other's nodes.
     GroupsShareAddress,  ///< Cluster: with GroupsDisjoint, one address leads to every group.
     /// The node is reported failed and has never been contacted, because its address is unknown.
     AddressUnknown,
-    /// The node and at least one other were marked down at about the same time, and their hosts do
-    /// not respond. An outage and a partition both have this effect.
+    /// The node is marked down, and its host and at least one other stopped responding at about the
+    /// same time. An outage and a partition both have this effect.
     FailedTogether,
 
     // Life cycle (evidence/lifecycle_evidence.cpp).
@@ -183,10 +184,21 @@ public:
         const auto bit = static_cast<unsigned>(fact);
         m_words[bit / 64] |= std::uint64_t{isPresent} << bit % 64;
     }
-    constexpr bool has(Fact fact) const { return hasAny({fact}); }
+    constexpr bool has(Fact fact) const {
+        const auto bit = static_cast<unsigned>(fact);
+        return (m_words[bit / 64] >> bit % 64 & 1) != 0;
+    }
     constexpr bool hasAny(const Facts& other) const { return !(*this & other).isEmpty(); }
-    constexpr bool hasAll(const Facts& other) const { return (*this & other) == other; }
-    constexpr bool isEmpty() const { return *this == Facts(); }
+    constexpr bool hasAll(const Facts& other) const {
+        std::uint64_t missing = 0;
+        for (std::size_t i = 0; i < m_words.size(); ++i) {
+            missing |= other.m_words[i] & ~m_words[i];
+        }
+        return missing == 0;
+    }
+    constexpr bool isEmpty() const {
+        return (m_words[0] | m_words[1] | m_words[2] | m_words[3]) == 0;
+    }
     constexpr int count() const {
         int total = 0;
         for (const std::uint64_t word : m_words) {

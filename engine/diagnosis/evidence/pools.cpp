@@ -20,12 +20,11 @@ const std::string& getSite(const apps::MemberRole& role) {
     return role.product == "Nomad" ? role.region : role.datacenter;
 }
 
-/// A suspect server counts as running unless its port is closed. Nomad's slow timing would
-/// otherwise report the quorum as intact for half a minute after it was lost.
+/// A suspect server counts as running unless it has also stopped responding to this host. Nomad's
+/// slow timing would otherwise report the quorum as intact for up to a minute after it was lost.
 bool isRunningServer(const MemberStatus& status) {
-    const std::optional<Absence>& absence = status.history()->currentAbsence;
     return status.verdict() == Verdict::Alive ||
-           (status.verdict() == Verdict::Suspect && !(absence && absence->refused));
+           (status.verdict() == Verdict::Suspect && !status.history()->currentAbsence);
 }
 
 /// Returns a member that shows the responder's application: the responder itself, unless it is
@@ -189,7 +188,7 @@ void countServers(const MemberList& servers, const MemberList& untagged,
     }
     readBootstrapTags(servers, set);
     MemberList failed;
-    std::vector<std::string> left;
+    MemberList left;
     for (const MemberStatus* server : servers) {
         const std::string& id = server->role()->nodeId;
         const auto& failedAt = server->history()->failedAt;
@@ -197,7 +196,7 @@ void countServers(const MemberList& servers, const MemberList& untagged,
             continue;
         }
         if (server->verdict() == Verdict::Left && !failedAt) {
-            left.emplace_back(server->name());
+            left.push_back(server);
             continue;
         }
         const auto replacement = joinTimes.upper_bound(failedAt.value_or(server->verdictSince()) -
@@ -212,7 +211,11 @@ void countServers(const MemberList& servers, const MemberList& untagged,
     set.expectedCount = std::max(set.expect, set.alive.size() + failed.size());
     std::size_t missing = set.expectedCount - set.alive.size() - failed.size();
     for (std::size_t i = 0; i < left.size() && missing > 0; ++i, --missing) {
-        set.lost.push_back(left[i]);
+        set.lost.emplace_back(left[i]->name());
+        // A server that had left before monitoring began may have failed and been forced to leave.
+        if (left[i]->wasEverListed() && !left[i]->isStartTimeEstimated()) {
+            set.left.emplace_back(left[i]->name());
+        }
     }
     // Assume that the remaining missing servers are the untagged nodes, the failed ones first.
     // Missing servers beyond those have not joined since the running servers started.
@@ -334,6 +337,36 @@ void addServerSets(const Observations& observed, Pool& pool, bool isOnlyPool,
     }
 }
 
+/// Returns true if the servers of `part` are among those that `set` still expects.
+bool isUnjoinedPart(const ServerSet& part, const ServerSet& set) {
+    return part.site == set.site && part.expect == set.expect && !part.alive.empty() &&
+           part.lost.empty() && part.untagged.empty() && part.alive.size() <= set.alive.size() &&
+           set.alive.size() + set.unjoined.size() + part.alive.size() <= set.expect;
+}
+
+/// Adds servers that have not joined their site's pool to the set of that pool, so that the site
+/// has one server count.
+void mergeUnjoinedServers(std::vector<Pool>& pools) {
+    for (Pool& pool : pools) {
+        for (Pool& other : pools) {
+            if (&other == &pool || other.summary.application != pool.summary.application ||
+                other.summary.pool != pool.summary.pool) {
+                continue;
+            }
+            for (ServerSet& set : pool.serverSets) {
+                const auto part = std::ranges::find_if(
+                    other.serverSets,
+                    [&set](const ServerSet& candidate) { return isUnjoinedPart(candidate, set); });
+                if (part != other.serverSets.end()) {
+                    std::ranges::copy(part->alive, std::back_inserter(set.unjoined));
+                    std::ranges::copy(part->unjoined, std::back_inserter(set.unjoined));
+                    other.serverSets.erase(part);
+                }
+            }
+        }
+    }
+}
+
 /// Removes the sets that repeat another pool's, and gives unrelated sets of one site distinct keys.
 void removeDuplicateServerSets(std::vector<Pool>& pools) {
     std::map<std::string, std::size_t> lanSites;
@@ -385,6 +418,7 @@ std::vector<Pool> findPools(const Observations& observed,
     std::stable_sort(pools.begin(), pools.end(), [](const Pool& a, const Pool& b) {
         return a.summary.nodeCount > b.summary.nodeCount;
     });
+    mergeUnjoinedServers(pools);
     removeDuplicateServerSets(pools);
     return pools;
 }
@@ -395,8 +429,19 @@ std::vector<Phrase> describeServers(const Pool& pool, const ServerSet& set) {
         lines.push_back(
             phrase("Servers alive: {0} of {1} expected", set.alive.size(), set.expectedCount));
     }
-    if (!set.lost.empty()) {
-        lines.push_back(formatLabeledNames(phrase("Servers that failed or left"), set.lost));
+    std::vector<std::string> failed = set.lost;
+    std::erase_if(failed,
+                  [&set](const auto& name) { return std::ranges::count(set.left, name) > 0; });
+    if (!failed.empty()) {
+        lines.push_back(formatLabeledNames(phrase("Servers that failed or left"), failed));
+    }
+    if (!set.left.empty()) {
+        lines.push_back(formatLabeledNames(
+            phrase("Left gracefully and no longer in the Raft peer set"), set.left));
+    }
+    if (!set.unjoined.empty()) {
+        lines.push_back(formatLabeledNames(phrase("Servers that are running but have not joined"),
+                                           set.unjoined));
     }
     if (!set.untagged.empty()) {
         lines.push_back(formatLabeledNames(phrase("Failed or left, role unknown"), set.untagged));

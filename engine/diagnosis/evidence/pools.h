@@ -31,8 +31,12 @@ struct ServerSet {
     /// Names of the servers that failed and were not replaced, and of those that left gracefully
     /// while they are still needed to meet `expect`.
     std::vector<std::string> lost;
+    /// The entries of `lost` whose graceful leave was observed. Raft no longer counts them.
+    std::vector<std::string> left;
     /// Nodes that may be the remaining missing servers. Serf lists them without tags.
     std::vector<std::string> untagged;
+    /// Names of the running servers of this site that have not joined the pool.
+    std::vector<std::string> unjoined;
     /// The most common `expect` tag, or 0 if no server has one.
     std::size_t expect = 0;
     /// `expect`, or the number of servers seen if that is higher.

@@ -61,6 +61,26 @@ bool isSuccessor(const Finding& active, bool isNew, const Finding& ended) {
            (active.severity >= ended.severity && includesCulprit(active.nodes, ended));
 }
 
+bool canBeRecurring(const Finding& finding) {
+    return findRule(finding.cause).recurringHoldTime > base::Duration{} &&
+           (finding.nodes.empty() || finding.nodes.front() != finding.subject);
+}
+
+bool isRecurring(const Finding& finding) {
+    return finding.occurrences > 1 && canBeRecurring(finding);
+}
+
+/// Returns true if `finding`, which was last detected at `lastDetectedAt`, has occurred again. A
+/// recurring finding requires a gap of more than one poll round that no unrelated cause has filled.
+bool isNewOccurrence(base::Instant now, const Finding& finding, base::Instant lastDetectedAt) {
+    if (!canBeRecurring(finding)) {
+        return finding.until.has_value();
+    }
+    const CauseCode successor = finding.supersededBy.value_or(CauseCode::Partition);
+    return now > lastDetectedAt + kPollRoundHoldTime && (finding.until || isRecurring(finding)) &&
+           (successor == CauseCode::Partition || isSymptom(successor));
+}
+
 bool hasHigherPriority(const Finding& a, const Finding& b) {
     const bool isSymptomA = isSymptom(a.cause);
     const bool isSymptomB = isSymptom(b.cause);
@@ -101,7 +121,9 @@ void FindingTracker::update(base::Instant now, std::vector<Finding> findings) {
         if (const auto known = continued.find(key); known != continued.end()) {
             finding.since = known->second.since;
             finding.isStartTimeEstimated = known->second.isStartTimeEstimated;
-            finding.occurrences = known->second.occurrences;
+            finding.occurrences =
+                known->second.occurrences +
+                (isNewOccurrence(now, known->second, history.lastDetectedAt) ? 1 : 0);
         } else if (isSuppressed(finding)) {
             continue;
         } else {
@@ -113,6 +135,9 @@ void FindingTracker::update(base::Instant now, std::vector<Finding> findings) {
             if (previous != ended.end() && previous->cause != finding.cause) {
                 history.previousCause = previous->cause;
             }
+        }
+        if (isRecurring(finding)) {
+            finding.text = base::phrase("Recurring: {0}", finding.text);
         }
         history.lastDetectedAt = now;
         histories[key] = history;
@@ -134,6 +159,22 @@ void FindingTracker::update(base::Instant now, std::vector<Finding> findings) {
     m_findings.resize(std::min(m_findings.size(), kMaxFindings));
 }
 
+base::Instant FindingTracker::suspicionsExplainedUntil(base::Instant now,
+                                                       std::string_view node) const {
+    const auto affectsNode = [node](const Finding& finding) {
+        return isRecurring(finding) ||
+               (!isSymptom(finding.cause) &&
+                findRule(finding.cause).explains.has(Fact::RepeatedRefutes) &&
+                finding.subject != node && std::ranges::count(finding.nodes, node) > 0);
+    };
+    if (std::ranges::any_of(m_findings, affectsNode)) {
+        return now + kSeparationEcho;
+    }
+    const auto latest = std::ranges::find_if(m_resolvedFindings, affectsNode);
+    return latest == m_resolvedFindings.end() ? base::Instant::min()
+                                              : *latest->until + kSeparationEcho;
+}
+
 bool FindingTracker::shouldHold(base::Instant now, const Finding& finding,
                                 const std::vector<Finding>& detected) const {
     const History& history = m_histories.at({finding.cause, finding.subject});
@@ -143,7 +184,9 @@ bool FindingTracker::shouldHold(base::Instant now, const Finding& finding,
     if (history.previousCause && std::ranges::any_of(detected, reverses)) {
         return now < history.lastDetectedAt + kCauseReversalDelay;
     }
-    return now < history.lastDetectedAt + findRule(finding.cause).holdTime &&
+    const Rule& rule = findRule(finding.cause);
+    return now < history.lastDetectedAt +
+                     (isRecurring(finding) ? rule.recurringHoldTime : rule.holdTime) &&
            std::ranges::none_of(detected,
                                 [&](const Finding& other) { return supersedes(other, finding); });
 }
@@ -165,7 +208,8 @@ void FindingTracker::begin(base::Instant now, Finding& finding) {
         return resolved.cause == finding.cause && resolved.subject == finding.subject;
     });
     if (earlier != m_resolvedFindings.end() && now <= *earlier->until + kRecurrenceWindow) {
-        finding.occurrences = earlier->occurrences + 1;
+        finding.occurrences =
+            earlier->occurrences + (isNewOccurrence(now, *earlier, *earlier->until) ? 1 : 0);
         m_resolvedFindings.erase(earlier);
     }
     m_changes.push_back({Change::Kind::FindingBegan,

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/state/flapping.h"
 
 namespace swimscope::diagnosis {
 
@@ -20,6 +21,9 @@ public:
           m_symptoms(evidence.symptoms),
           m_disabled(disabled),
           m_isExplained(m_symptoms.size()) {
+        for (const auto& [member, node] : evidence.nodes) {
+            m_factsOfAnyNode = m_factsOfAnyNode | node.facts;
+        }
         for (const ProbeRequest& request : evidence.probeRequests) {
             if (m_requested.emplace(request.probe, request.node).second) {
                 m_results.probeRequests.push_back(request);
@@ -44,9 +48,12 @@ public:
         if (rule.cluster.matches(m_context.evidence.cluster)) {
             rule.cluster.report(m_context, reporter);
         }
-        for (const auto& [member, node] : m_context.evidence.nodes) {
-            if (rule.node.matches(node.facts)) {
-                rule.node.report(m_context, node, reporter.add(node.name()).culprit(node.name()));
+        if (rule.node.hasRequiredFacts(m_factsOfAnyNode)) {
+            for (const auto& [member, node] : m_context.evidence.nodes) {
+                if (rule.node.matches(node.facts)) {
+                    rule.node.report(m_context, node,
+                                     reporter.add(node.name()).culprit(node.name()));
+                }
             }
         }
         if (rule.mismatchTitle) {
@@ -66,7 +73,7 @@ public:
     std::vector<const Symptom*> listUnexplained() const {
         std::vector<const Symptom*> unexplained;
         for (std::size_t i = 0; i < m_symptoms.size(); ++i) {
-            if (!m_isExplained[i]) {
+            if (!m_isExplained[i] && !isAftereffect(m_symptoms[i])) {
                 unexplained.push_back(&m_symptoms[i]);
             }
         }
@@ -77,6 +84,15 @@ public:
 
 private:
     using SymptomIndex = std::unordered_map<std::string_view, std::vector<std::size_t>>;
+
+    /// Returns true if a node is flapping only because of recoveries that an earlier finding
+    /// explains. Recoveries are counted for longer than their cause may last.
+    bool isAftereffect(const Symptom& symptom) const {
+        const ClusterSnapshot& snapshot = m_context.snapshot;
+        return symptom.kind == Fact::RepeatedRefutes &&
+               countRecoveries(*findStatus(snapshot, symptom.node), snapshot.now(),
+                               m_context.suspicionsExplainedUntil(symptom.node)) < kFlapThreshold;
+    }
 
     /// Applies the rule's endpoint clause to the results of the protocol checks.
     void reportMismatches(CauseCode code, Reporter& out) const {
@@ -174,6 +190,9 @@ private:
     RuleContext m_context;
     const std::vector<Symptom>& m_symptoms;
     const std::set<CauseCode>& m_disabled;
+    /// The union of the nodes' facts. A healthy cluster lacks the facts that most rules require, so
+    /// those rules skip the nodes (EvaluateHealthyConsul in tests/bench/diagnosis_bench.cpp).
+    Facts m_factsOfAnyNode;
     std::vector<bool> m_isExplained;
     SymptomIndex m_byNode;
     SymptomIndex m_bySuspecter;

@@ -82,9 +82,13 @@ struct Clause {
     /// Null if the rule has no such clause.
     Report* report = nullptr;
 
-    bool matches(const Facts& facts) const {
-        return report && facts.hasAll(requiresAll) && !facts.hasAny(excludedBy) &&
+    /// Returns true if the clause exists and `facts` include the facts that it requires.
+    bool hasRequiredFacts(const Facts& facts) const {
+        return report && facts.hasAll(requiresAll) &&
                (requiresAny.isEmpty() || facts.hasAny(requiresAny));
+    }
+    bool matches(const Facts& facts) const {
+        return hasRequiredFacts(facts) && !facts.hasAny(excludedBy);
     }
 };
 
@@ -134,6 +138,9 @@ struct Rule {
     /// Time for which a finding stays active after the rule last matched. Set it if the evidence is
     /// sporadic, such as lost packets.
     base::Duration holdTime = {};
+    /// If set, a finding about several nodes that has recurred is titled as recurring and has this
+    /// hold time instead, so that it stays active between occurrences.
+    base::Duration recurringHoldTime = {};
     /// The GUI page that shows the details.
     Headline::Page page = Headline::Page::Findings;
 };

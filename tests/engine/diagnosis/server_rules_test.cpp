@@ -1,8 +1,10 @@
 #include <map>
+#include <set>
 
 #include <gtest/gtest.h>
 
 #include "engine/apps/serf/serf_state_codec.h"
+#include "engine/diagnosis/thresholds.h"
 #include "tests/support/analyzer_fixture.h"
 #include "tests/support/path_probes.h"
 
@@ -285,6 +287,91 @@ TEST(ServerRules, LostQuorumLeadsAndSupersedesTheLostServer) {
         std::ranges::find(status.resolvedFindings, CauseCode::ServerLost, &Finding::cause);
     ASSERT_NE(lost, status.resolvedFindings.end());
     EXPECT_EQ(lost->supersededBy, CauseCode::NoQuorum);
+}
+
+TEST(ServerRules, ReportsNoQuorumOnlyAfterContactingServersThatFailedBeforeMonitoring) {
+    ConsulPool pool = makeConsulServers(1);
+    pool.failed = {"s2", "s3"};
+    for (const bool isAddressKnown : {true, false}) {
+        test::AnalyzerFixture scenario;
+        pool.feed(scenario);
+        scenario.pollRound({});
+        EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+        scenario.feedNoResponse("s2", poller::FetchError::Refused);
+        EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+        if (isAddressKnown) {
+            scenario.feedNoResponse("s3", poller::FetchError::Refused);
+        } else {
+            scenario.wait(kStatusLookupTime);
+        }
+        EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
+    }
+}
+
+/// Polls three Nomad servers for `rounds` rounds. Connections to the `silent` servers time out.
+void pollWithSilentServers(test::AnalyzerFixture& scenario, int rounds,
+                           const std::set<std::string>& silent,
+                           const std::set<std::string>& suspect) {
+    const std::set<std::string> all{"s1.eu", "s2.eu", "s3.eu"};
+    std::vector<std::string> observers;
+    std::ranges::set_difference(all, silent, std::back_inserter(observers));
+    for (int round = 0; round < rounds; ++round) {
+        scenario.wait(5s);
+        for (const std::string& name : silent) {
+            scenario.feedNoResponse(name, poller::FetchError::TimedOut);
+        }
+        scenario.pollRound(observers, [&](test::ViewBuilder& view) {
+            for (const std::string& name : all) {
+                (suspect.contains(name) ? view.suspect(name) : view.alive(name))
+                    .tags({{"role", "nomad"}, {"region", "eu"}, {"expect", "3"}, {"id", name}});
+            }
+        });
+        scenario.status();
+    }
+}
+
+TEST(ServerRules, SilentServersCountAgainstTheQuorumOnceSuspect) {
+    test::AnalyzerFixture scenario;
+    pollWithSilentServers(scenario, 1, {}, {});
+    pollWithSilentServers(scenario, 2, {"s2.eu", "s3.eu"}, {"s2.eu"});
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum) + scenario.count(CauseCode::ServerLost), 0u)
+        << scenario.dump();
+    pollWithSilentServers(scenario, 1, {"s2.eu", "s3.eu"}, {"s2.eu", "s3.eu"});
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 1u) << scenario.dump();
+}
+
+TEST(ServerRules, ServerThatOnlyThisHostCannotReachCountsAsAlive) {
+    test::AnalyzerFixture scenario;
+    pollWithSilentServers(scenario, 1, {}, {});
+    pollWithSilentServers(scenario, 14, {"s2.eu", "s3.eu"}, {"s2.eu"});
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+    EXPECT_EQ(scenario.text(CauseCode::ServerLost), "Nomad server lost in eu: s2.eu");
+}
+
+TEST(ServerRules, ReportsScaleInAsGracefulLeaves) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pollConsul(scenario, {pool});
+    for (const char* name : {"s3", "s2"}) {
+        pool.depart(name, pool.left);
+        pollConsul(scenario, {pool});
+    }
+    EXPECT_EQ(scenario.text(CauseCode::ServerLost),
+              "Consul servers left gracefully in dc1: s2 and s3");
+    EXPECT_TRUE(test::hasEvidence(scenario.find(CauseCode::ServerLost),
+                                  "Left gracefully and no longer in the Raft peer set: s2 and s3"));
+    EXPECT_FALSE(test::evidenceContains(scenario.find(CauseCode::ServerLost), "failed"));
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+}
+
+TEST(ServerRules, UnjoinedServerDoesNotGetItsOwnServerCount) {
+    test::AnalyzerFixture scenario;
+    const ConsulPool alone{.running = {{"s3", makeConsulServers(3).running["s3"]}}};
+    pollConsul(scenario, {makeConsulServers(2), alone});
+    EXPECT_EQ(scenario.count(CauseCode::NoQuorum), 0u) << scenario.dump();
+    const Finding* finding = scenario.find(CauseCode::ServerLost);
+    EXPECT_TRUE(test::hasEvidence(finding, "Servers alive: 2 of 3 expected"));
+    EXPECT_TRUE(test::hasEvidence(finding, "Servers that are running but have not joined: s3"));
 }
 
 TEST(ServerRules, TcpOnlySessionListsSerfStatusesAsNotChecked) {

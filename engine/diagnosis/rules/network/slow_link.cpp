@@ -2,6 +2,7 @@
 #include <functional>
 #include <iterator>
 #include <map>
+#include <optional>
 
 #include "engine/diagnosis/rules/rule.h"
 
@@ -20,19 +21,22 @@ void compareWithDetours(const RttRows& rows, const std::string& a, const std::st
     const PeerLink& link = *rows.at(a).at(b);
     const base::Duration rtt = link.rtt();
     // If a whole node becomes slow or recovers, measurements from before resemble a fast detour.
-    const auto isConcurrent = [&link](const PeerLink* leg) {
-        return leg->lastRttAt >= link.firstRttAt &&
+    // Jitter can reduce one sample to zero, so a detour that no other confirms needs several.
+    const bool isOnlyDetour = rows.size() <= 3;
+    const auto isUsable = [&](const PeerLink* leg) {
+        return (!isOnlyDetour || leg->rttCount >= kRttSamples) &&
+               leg->lastRttAt >= link.firstRttAt &&
                leg->firstRttAt <= link.lastRttAt + kLinkScanTime;
     };
     std::vector<std::string> relays;
     for (const auto& [relay, first] : rows.at(a)) {
         const auto second = rows.at(b).find(relay);
-        if (second != rows.at(b).end() && isConcurrent(first) && isConcurrent(second->second) &&
+        if (second != rows.at(b).end() && isUsable(first) && isUsable(second->second) &&
             isMuchSlower(rtt, first->rtt() + second->second->rtt())) {
             relays.emplace_back(relay);
         }
     }
-    if (relays.size() >= (rows.size() > 3 ? kMinDetours : 1)) {
+    if (relays.size() >= (isOnlyDetour ? 1 : kMinDetours)) {
         out.add(a + "|" + b)
             .text(phrase("Slow link between {0} and {1}", a, b))
             .evidence(phrase("Lowest recent RTT: {0}", formatDuration(rtt)))
@@ -44,21 +48,29 @@ void compareWithDetours(const RttRows& rows, const std::string& a, const std::st
     }
 }
 
-void compareWithCoordinates(const LinkTracker& links, const std::string& a, const std::string& b,
-                            base::Duration rtt, Reporter& out) {
+/// Returns the RTT that the Serf coordinates of the nodes predict, if it is far from `rtt`.
+std::optional<base::Duration> findInaccurateEstimate(const LinkTracker& links, const std::string& a,
+                                                     const std::string& b, base::Duration rtt) {
     const apps::Coordinate* from = links.findCoordinate(a);
     const apps::Coordinate* to = links.findCoordinate(b);
     if (!from || !to || from->vec.size() != to->vec.size() ||
         std::max(from->error, to->error) > kMaxCoordinateError) {
-        return;
+        return std::nullopt;
     }
     const base::Duration estimate = apps::distance(*from, *to);
-    if (std::max(rtt, estimate) > kSlowLinkFactor * std::min(rtt, estimate) + kDistantNodeExcess) {
+    return std::max(rtt, estimate) > kSlowLinkFactor * std::min(rtt, estimate) + kDistantNodeExcess
+               ? std::optional(estimate)
+               : std::nullopt;
+}
+
+void compareWithCoordinates(const LinkTracker& links, const std::string& a, const std::string& b,
+                            base::Duration rtt, Reporter& out) {
+    if (const auto estimate = findInaccurateEstimate(links, a, b, rtt)) {
         out.add(a + "|" + b)
             .severity(Severity::Info)
             .text(phrase("Inaccurate Serf coordinates: {0} and {1}", a, b))
             .evidence(
-                phrase("RTT {0}, estimated {1}", formatDuration(rtt), formatDuration(estimate)))
+                phrase("RTT {0}, estimated {1}", formatDuration(rtt), formatDuration(*estimate)))
             .advice(phrase("Do not rely on the estimated RTT between these nodes. Sorting by "
                            "network distance gives wrong results for them."))
             .node(a)
@@ -107,8 +119,23 @@ void reportDistantNodes(const RttRows& rows, base::Duration typical, std::size_t
     }
 }
 
+/// Returns true if any link could result in a finding. Without this check, EvaluateHealthyConsul
+/// takes about twice as long (tests/bench/diagnosis_bench.cpp).
+bool hasUnusualLink(const LinkTracker& links) {
+    static_assert(kSlowLinkExcess <= kDistantNodeExcess);
+    return std::ranges::any_of(links.all(), [&links](const auto& entry) {
+        const auto& [names, link] = entry;
+        return link.rttCount >= kRttSamples &&
+               (link.rtt() > kSlowLinkExcess ||
+                findInaccurateEstimate(links, names.first, names.second, link.rtt()));
+    });
+}
+
 void reportSlowLinks(const RuleContext& context, Reporter& out) {
     const LinkTracker& links = context.store.links;
+    if (!hasUnusualLink(links)) {
+        return;
+    }
     const auto isMeasurable = [&context](const std::string& name) {
         const MemberStatus* status = findStatus(context.snapshot, name);
         return status && status->verdict() == Verdict::Alive && !status->isSwimscopeNode() &&

@@ -1,0 +1,133 @@
+// Tests that suspicions of healthy nodes are attributed to the fault that causes them.
+#include <algorithm>
+
+#include <gtest/gtest.h>
+
+#include "tests/support/analyzed_cluster.h"
+#include "tests/support/analyzer_fixture.h"
+#include "tests/support/path_probes.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+using test::AnalyzedCluster;
+using test::AnalyzerFixture;
+using test::ViewBuilder;
+
+TEST(Flapping, DuplicateAddressExplainsRefutationsOfPeers) {
+    AnalyzerFixture scenario;
+    const auto addSharingNodes = [](ViewBuilder& view) {
+        view.alive("x").address("10.0.0.7:7946").alive("y").address("10.0.0.7:7946");
+    };
+    for (std::uint32_t round = 1; round <= 6; ++round) {
+        scenario.wait(10s).pollRound(
+            {"a", "b", "c"}, [&](ViewBuilder& view) { addSharingNodes(view.alive("a", round)); });
+        for (const char* name : {"x", "y"}) {
+            ViewBuilder view(name);
+            addSharingNodes(
+                view.polledAddress("10.0.0.7:7946").alive("a", round).alive("b").alive("c"));
+            scenario.wait(1s).feedView(view).status();
+        }
+        EXPECT_EQ(scenario.count(CauseCode::Flapping), 0u) << scenario.dump();
+    }
+    ASSERT_EQ(scenario.count(CauseCode::DuplicateAddress), 1u) << scenario.dump();
+    EXPECT_EQ(std::ranges::count(scenario.find(CauseCode::DuplicateAddress)->nodes, "a"), 1);
+}
+
+/// Partitions the nodes a to f and then heals the partition, which raises their incarnations.
+void runPartition(AnalyzerFixture& scenario, std::uint32_t incarnation) {
+    const std::vector<std::string> all{"a", "b", "c", "d", "e", "f"};
+    for (int round = 0; round < 6; ++round) {
+        const bool isPartitioned = round == 2 || round == 3;
+        scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) {
+            const bool isFirstGroup = view.build()->observer < "d";
+            for (const std::string& name : all) {
+                const bool isDead = isPartitioned && (name < "d") != isFirstGroup;
+                view.row(name, isDead ? wire::NodeState::Dead : wire::NodeState::Alive,
+                         incarnation + (round > 3 ? 1 : 0));
+            }
+        });
+        EXPECT_EQ(scenario.count(CauseCode::Flapping), 0u) << scenario.dump();
+    }
+}
+
+TEST(Flapping, RecurringPartitionExplainsRefutations) {
+    AnalyzerFixture scenario;
+    for (std::uint32_t incarnation = 1; incarnation <= 4; ++incarnation) {
+        runPartition(scenario, incarnation);
+    }
+    ASSERT_EQ(scenario.text(CauseCode::Partition),
+              "Recurring: Network partition: 2 groups (3 + 3 nodes)");
+    EXPECT_EQ(scenario.find(CauseCode::Partition)->occurrences, 4u);
+    for (int round = 0; round < 30; ++round) {
+        const std::vector<std::string> all{"a", "b", "c", "d", "e", "f"};
+        scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) {
+            for (const std::string& name : all) {
+                view.alive(name, 5);
+            }
+        });
+        EXPECT_EQ(scenario.count(CauseCode::Flapping), 0u) << scenario.dump();
+    }
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(Flapping, LossBetweenZonesNamesBothGroups) {
+    AnalyzedCluster analysis(test::convergedCluster(6));
+    for (sim::HostId a = 1; a <= 3; ++a) {
+        for (sim::HostId b = 4; b <= 6; ++b) {
+            ASSERT_TRUE(analysis.polled.cluster.apply(sim::SetLoss{{a, b}, 0.35}));
+        }
+    }
+    analysis.run(120s);
+    const Finding* loss = analysis.find(CauseCode::PacketLoss, "cluster");
+    ASSERT_TRUE(loss) << analysis.dump();
+    EXPECT_EQ(loss->text.english(), "Packet loss between 2 groups (3 + 3 nodes)");
+    EXPECT_TRUE(test::hasEvidence(loss, "Group 2: n-0004, n-0005 and n-0006"));
+    EXPECT_EQ(analysis.status().findings.size(), 1u) << analysis.dump();
+}
+
+TEST(Flapping, SeveralNodesWithCleanPathsSuggestLossBetweenThem) {
+    AnalyzerFixture scenario;
+    const std::vector<std::string> all{"a", "b", "c", "d"};
+    for (std::uint32_t round = 1; round <= 5; ++round) {
+        scenario.wait(10s).pollRound(
+            all, [round](ViewBuilder& view) { view.alive("a", round).alive("c", round); });
+        for (const std::string& name : all) {
+            scenario.feed(test::makeAckedSeries(scenario.now(), name));
+        }
+        scenario.status();
+    }
+    const Finding* flapping = scenario.find(CauseCode::Flapping);
+    ASSERT_TRUE(flapping) << scenario.dump();
+    EXPECT_TRUE(flapping->advice.english().starts_with("Check the network between these nodes"));
+    EXPECT_EQ(std::ranges::count(flapping->candidates, CauseCode::PacketLoss, &Candidate::cause),
+              1);
+}
+
+TEST(Flapping, SuspicionIsInfoForOneMinuteAfterPartition) {
+    AnalyzerFixture scenario;
+    runPartition(scenario, 1);
+    const std::vector<std::string> all{"a", "b", "c", "d", "e", "f"};
+    const auto runRounds = [&](int rounds) {
+        for (int round = 0; round < rounds; ++round) {
+            scenario.wait(5s).pollRound(all, [&](ViewBuilder& view) {
+                for (const std::string& name : all) {
+                    view.alive(name, 2);
+                }
+                if (view.build()->observer == "a") {
+                    view.suspect("f", 2);
+                }
+            });
+            scenario.status();
+        }
+        EXPECT_EQ(scenario.text(CauseCode::Suspected), "Node suspected: f");
+        return scenario.findings().at(0).severity;
+    };
+    // The partition was last observed 10 seconds before the first round.
+    EXPECT_EQ(runRounds(9), Severity::Info) << scenario.dump();
+    EXPECT_EQ(runRounds(2), Severity::Warning) << scenario.dump();
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis
