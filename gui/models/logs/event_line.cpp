@@ -4,6 +4,7 @@
 
 #include "engine/events/event_description.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
 
@@ -101,6 +102,8 @@ std::optional<EventLine> makeEventLine(const events::EventRecord& report, const 
     line.group = toLogGroup(event->category);
     line.state = event->state;
     line.isMergeable = event->isRepeatable;
+    const auto* pushPull = eventAs<swim::PushPullDone>(report);
+    line.isRoutine = pushPull != nullptr && !pushPull->join;
     line.text = {.kind = event->kind,
                  .detail = event->text(),
                  .source = event->source,

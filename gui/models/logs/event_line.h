@@ -44,6 +44,8 @@ public:
     /// True for events that peers can trigger at any rate. Such lines are merged if their source
     /// and detail text are equal.
     bool isMergeable = false;
+    /// True for a periodic push/pull that succeeded.
+    bool isRoutine = false;
     int repeatCount = 1;
     /// Time of the last repetition, in milliseconds since the epoch.
     qint64 lastAt = 0;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "gui/models/common/event_access.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
 #include "gui/models/logs/event_line.h"
@@ -74,6 +75,7 @@ EventLogModel::EventLogModel(QObject* parent) : QAbstractTableModel(parent) {
             [this] { endInsertRows(); },
             [this](int first, int last) { beginRemoveRows({}, first, last); },
             [this] { endRemoveRows(); }});
+    reapplyFilter();
 }
 
 EventLogModel::~EventLogModel() = default;
@@ -210,6 +212,10 @@ void EventLogModel::apply(const std::vector<events::EventRecord>& reports) {
 }
 
 bool EventLogModel::isDuplicate(const events::EventRecord& report, const EventLine& line) {
+    // The diagnosis reports the same update with the old and new values. A lab has no diagnosis.
+    if (eventAs<swim::NodeUpdated>(report) != nullptr) {
+        return !m_inLab;
+    }
     if (!line.state) {
         return false;
     }
@@ -294,8 +300,14 @@ void EventLogModel::setGroup(Group group) {
     }
 }
 
+void EventLogModel::setRoutineVisible(bool visible) {
+    if (std::exchange(m_isRoutineVisible, visible) != visible) {
+        reapplyFilter();
+    }
+}
+
 void EventLogModel::reapplyFilter() {
-    const bool all = m_filter.isEmpty() && m_group == All;
+    const bool all = m_filter.isEmpty() && m_group == All && m_isRoutineVisible;
     beginResetModel();
     m_log->setFilter(all ? FilteredLog<EventLine>::Predicate()
                          : [this](const EventLine& line) { return matches(line); });
@@ -327,11 +339,11 @@ bool EventLogModel::matches(const EventLine& line) const {
     const auto has = [&](const QString& text) {
         return text.contains(m_filter, Qt::CaseInsensitive);
     };
-    if (m_group != All && line.group != m_group) {
+    if ((m_group != All && line.group != m_group) || (line.isRoutine && !m_isRoutineVisible)) {
         return false;
     }
-    return has(line.detail) || has(line.node) || has(line.kind) || has(line.source) ||
-           has(formatTime(line));
+    return m_filter.isEmpty() || has(line.detail) || has(line.node) || has(line.kind) ||
+           has(line.source) || has(formatTime(line));
 }
 
 }  // namespace swimscope::gui

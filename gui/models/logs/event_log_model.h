@@ -62,6 +62,8 @@ public:
     /// rows.
     void setFilter(const QString& text);
     void setGroup(Group group);
+    /// Shows or hides successful periodic push/pulls, which are hidden by default.
+    void setRoutineVisible(bool visible);
     /// Rebuilds all text after the UI language has changed.
     void retranslate();
     int totalCount() const;
@@ -83,8 +85,7 @@ private:
 
     bool matches(const EventLine& line) const;
     void reapplyFilter();
-    /// Returns true if `line` repeats a state change that was already logged, in more detail, from
-    /// an event of the local node.
+    /// Returns true if `line` describes a change that another event reports in more detail.
     bool isDuplicate(const events::EventRecord& report, const EventLine& line);
     QString formatTime(const EventLine& line) const;
     /// Tries to merge `line` into an earlier line, either in the log or in `batch`. Returns true on
@@ -102,6 +103,7 @@ private:
     std::set<std::uint64_t> m_updatedLines;
     QString m_filter;
     Group m_group = All;
+    bool m_isRoutineVisible = false;
     /// Time at which the local node last reported each node and state, in milliseconds since the
     /// epoch.
     std::map<std::pair<QString, swim::State>, qint64> m_localStateTimes;

@@ -148,7 +148,6 @@ QString makeRoleFilterTerm(const Node& node, qint64 now) {
 constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
     {.column = Model::StateColumn,
      .title = [] { return NodeColumns::tr("State"); },
-     .width = 100,
      .changeFlag = NodeStore::State,
      .text = [](const Node& node, qint64) { return stateText(node); },
      .toolTip = &accessibleSummary,
@@ -160,19 +159,16 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
          }},
     {.column = Model::Name,
      .title = [] { return NodeColumns::tr("Name"); },
-     .width = 116,
      .text = [](const Node& node, qint64) { return node.name; },
      .filter = [](const Node& node, qint64) { return makeEqualsTerm("name", node.name); }},
     {.column = Model::Address,
      .title = [] { return NodeColumns::tr("Address"); },
-     .width = 150,
      .changeFlag = NodeStore::Address,
      .text = [](const Node& node, qint64) { return node.address; },
      .filter = [](const Node& node, qint64) { return makeEqualsTerm("address", node.address); }},
     {.column = Model::Type,
      .title = [] { return NodeColumns::tr("Type"); },
      .headerToolTip = [] { return NodeColumns::tr("Server or client, based on the node's tags"); },
-     .width = 56,
      .hasData = &isProductNode,
      .exportName = "role",
      .text = &roleText<&apps::MemberRole::role>,
@@ -180,7 +176,6 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
     {.column = Model::Build,
      .title = [] { return NodeColumns::tr("Build"); },
      .headerToolTip = [] { return NodeColumns::tr("Product version"); },
-     .width = 62,
      .hasData = &isProductNode,
      .exportName = "version",
      .text = &roleText<&apps::MemberRole::version>,
@@ -188,14 +183,12 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
     {.column = Model::Datacenter,
      .title = [] { return NodeColumns::tr("DC", "short for datacenter"); },
      .headerToolTip = [] { return NodeColumns::tr("Datacenter"); },
-     .width = 62,
      .hasData = &isProductNode,
      .exportName = "datacenter",
      .text = &roleText<&apps::MemberRole::datacenter>,
      .filter = &makeRoleFilterTerm<&apps::MemberRole::datacenter>},
     {.column = Model::Segment,
      .title = [] { return NodeColumns::tr("Segment"); },
-     .width = 80,
      .hasData = &hasSegment,
      .exportName = "segment",
      .text = &roleText<&apps::MemberRole::segment>,
@@ -203,7 +196,6 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
     {.column = Model::Rtt,
      .title = [] { return NodeColumns::tr("RTT"); },
      .headerToolTip = [] { return NodeColumns::tr("Round-trip time of pings from this host"); },
-     .width = 112,
      .isNumber = true,
      .changeFlag = NodeStore::Rtt,
      .hiddenIn = NodeColumn::ObserveTcp,
@@ -217,7 +209,6 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
          [] {
              return NodeColumns::tr("Percentage of this host's pings that were not acknowledged");
          },
-     .width = 62,
      .isNumber = true,
      .hiddenIn = NodeColumn::Observe | NodeColumn::ObserveTcp,
      .text = &lossText,
@@ -232,7 +223,6 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
              return NodeColumns::tr(
                  "How many of the responding nodes report the state shown in the State column");
          },
-     .width = 88,
      .isNumber = true,
      .changeFlag = NodeStore::Agreement,
      .hiddenIn = NodeColumn::Join,
@@ -253,7 +243,7 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
                  "Nodes that suspect this node or have declared it dead (firsthand reports are "
                  "listed first)");
          },
-     .width = 104,
+     .isFreeText = true,
      .changeFlag = NodeStore::Suspicion,
      .hiddenIn = NodeColumn::Join,
      .text = [](const Node& node, qint64) { return suspectedByText(node); },
@@ -266,7 +256,6 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
     {.column = Model::TimeInState,
      .title = [] { return NodeColumns::tr("Time in state"); },
      .headerToolTip = [] { return NodeColumns::tr("Time since the last state change"); },
-     .width = 114,
      .isNumber = true,
      .isTimeDependent = true,
      .hiddenIn = NodeColumn::Observe,
@@ -284,7 +273,6 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
              return NodeColumns::tr(
                  "Time since the node last responded to a ping, poll or reverse probe");
          },
-     .width = 80,
      .isNumber = true,
      .isTimeDependent = true,
      .hiddenIn = NodeColumn::Join | NodeColumn::Observe | NodeColumn::Product,
@@ -309,7 +297,6 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
                  "Number of times the node has recovered from the suspect or dead state in this "
                  "session");
          },
-     .width = 52,
      .isNumber = true,
      .hiddenIn = NodeColumn::AllModes,
      .text = [](const Node& node, qint64) { return TextFormat::number(flapCount(node)); },
@@ -326,7 +313,6 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
                  "Incarnation number, incremented when the node refutes a suspicion or updates its "
                  "metadata");
          },
-     .width = 48,
      .isNumber = true,
      .changeFlag = NodeStore::Incarnation,
      .hiddenIn = NodeColumn::Observe | NodeColumn::ObserveTcp,
@@ -338,7 +324,7 @@ constexpr std::array<NodeColumn, Model::ColumnCount> kColumns{{
      .title = [] { return NodeColumns::tr("Tags"); },
      .headerToolTip =
          [] { return NodeColumns::tr("Tags, or raw metadata if the node has no tags"); },
-     .width = 80,
+     .isFreeText = true,
      .changeFlag = NodeStore::Metadata,
      .hiddenIn = NodeColumn::Product,
      .text = [](const Node& node, qint64) { return tagsText(node); },

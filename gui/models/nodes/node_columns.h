@@ -19,8 +19,8 @@ struct NodeColumn {
     QString (*title)();
     /// Tool tip of the header. Defaults to the title.
     QString (*headerToolTip)() = nullptr;
-    /// Width in pixels at the default font size. The last column stretches.
-    int width;
+    /// True for a list, which is shortened first if the table is too narrow.
+    bool isFreeText = false;
     /// Numeric columns are right-aligned; others are left-aligned.
     bool isNumber = false;
     /// The NodeStore::Field flag for this column, or 0 for none. A cell is highlighted when that

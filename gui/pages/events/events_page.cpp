@@ -1,6 +1,6 @@
 #include "gui/pages/events/events_page.h"
 
-#include <QHeaderView>
+#include <QCheckBox>
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
@@ -13,6 +13,7 @@
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/tables/cell_paint.h"
+#include "gui/widgets/tables/column_fitter.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "gui/widgets/tables/selection_keeper.h"
 #include "gui/widgets/widget_kit.h"
@@ -44,6 +45,9 @@ class EventDelegate final : public RowDelegate {
 public:
     using RowDelegate::RowDelegate;
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        if (index.column() == EventLogModel::Node) {
+            return textCellSize(index.data().toString(), fontForRole(FontRole::BodyStrong));
+        }
         const int glyph = index.column() == EventLogModel::Kind ? kEventGlyphSize + 6 : 0;
         return RowDelegate::sizeHint(option, index) + QSize(glyph, 0);
     }
@@ -85,12 +89,7 @@ EventsPage::EventsPage(EventLogModel& model, QWidget* parent) : QWidget(parent),
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     new SelectionKeeper(*m_table, EventLogModel::NumberRole,
                         [&model](quint64 number) { return model.findRow(number); });
-    int column = 0;
-    for (const int width : {184, 128, 118, 420, 140}) {
-        m_table->setColumnWidth(column++, width);
-    }
-    m_table->horizontalHeader()->setStretchLastSection(false);
-    m_table->horizontalHeader()->setSectionResizeMode(EventLogModel::Detail, QHeaderView::Stretch);
+    new ColumnFitter(*m_table, [](int column) { return column == EventLogModel::Detail; });
     m_empty = makePlaceholderLabel(*m_table, QStringLiteral("eventsEmpty"));
     m_newEventsButton = makeButton(this, QStringLiteral("newEventsButton"), nullptr,
                                    QStringLiteral("chevron-down"));
@@ -142,6 +141,14 @@ void EventsPage::addCategoryButtons() {
         });
     }
     m_filter->addTrailingWidget(groups);
+    auto* routine = makeWidget<QCheckBox>(m_filter, QStringLiteral("showPushPull"));
+    onLanguageChange(*routine, [routine] {
+        routine->setText(tr("Push/pull"));
+        routine->setToolTip(tr("Show successful periodic push/pulls"));
+        routine->setAccessibleName(routine->toolTip());
+    });
+    connect(routine, &QCheckBox::toggled, &m_model, &EventLogModel::setRoutineVisible);
+    m_filter->addTrailingWidget(routine);
 }
 
 void EventsPage::focusFilter() {

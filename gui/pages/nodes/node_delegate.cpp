@@ -282,11 +282,19 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
 
 QSize NodeDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
     QSize size = RowDelegate::sizeHint(option, index);
-    if (index.column() == NodeTableModel::StateColumn) {
+    if (index.column() == NodeTableModel::Name) {
+        size = textCellSize(index.data().toString(), fontForRole(FontRole::BodyStrong));
+    }
+    const auto* record =
+        static_cast<const NodeRecord*>(index.data(NodeTableModel::RecordRole).value<const void*>());
+    const bool isLocal = record != nullptr && record->isLocal;
+    if (index.column() == NodeTableModel::StateColumn ||
+        (index.column() == NodeTableModel::Name && isLocal)) {
         size.rwidth() += kGlyphSize + kGlyphGap;
     }
     if (index.column() == NodeTableModel::Rtt) {
-        size.setWidth(kSparkWidth + scaled(kNumberWidth) + 2 * kCellPadding);
+        size.setWidth(
+            std::max(size.width(), kSparkWidth + scaled(kNumberWidth) + 2 * kCellPadding + 1));
     }
     return size;
 }

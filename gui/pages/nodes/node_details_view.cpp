@@ -15,6 +15,8 @@ NodeDetailsView::NodeDetailsView(const NodeTableModel& model, QWidget* parent)
     setObjectName(QStringLiteral("nodeDetails"));
     setProperty("panel", QStringLiteral("surface"));
     m_body = new NodeReportView;
+    // The details do not scroll horizontally, so no text may widen them.
+    m_body->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     connect(m_body, &NodeReportView::observerSelected, this, [this](const QString& observer) {
         Q_EMIT memberViewRequested(QString(m_node), observer);
     });
@@ -28,6 +30,11 @@ NodeDetailsView::NodeDetailsView(const NodeTableModel& model, QWidget* parent)
         }
     });
     onLanguageChange(*this, [this] { retranslate(); });
+}
+
+QSize NodeDetailsView::minimumSizeHint() const {
+    constexpr int kMinWidth = 300;
+    return QFrame::minimumSizeHint().expandedTo({kMinWidth, 0});
 }
 
 QWidget* NodeDetailsView::makeFooter() {

@@ -31,6 +31,8 @@ public:
     void setLabNodeRunning(std::optional<bool> isRunning);
     /// Refreshes the view. `now` is in milliseconds since the epoch.
     void tick(qint64 now);
+    /// Leaves room for the full labels of all buttons.
+    QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     void pingRequested(const QString& name);

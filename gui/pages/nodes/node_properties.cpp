@@ -12,6 +12,8 @@ namespace {
 /// Maximum number of suspecting nodes to name in this section. If there are more, they appear only
 /// in the list of observers.
 constexpr int kMaxSuspectersListed = 5;
+/// Width in pixels of the text in the narrowest details dock, with its scroll bar.
+constexpr int kMetadataLineWidth = 260;
 
 QString metadataText(const NodeRecord& record) {
     const QString text = tagsText(record);
@@ -98,14 +100,21 @@ void NodeProperties::showRecord(const NodeRecord& record) {
 }
 
 void NodeProperties::showMetadata(const NodeRecord& record) {
+    QFont bold = m_meta.value->font();
+    bold.setBold(true);
+    const auto toHtml = [&](const QString& text) {
+        return breakLongWords(text, bold, kMetadataLineWidth)
+            .toHtmlEscaped()
+            .replace(QLatin1Char('\n'), QLatin1String("<br>"));
+    };
     QStringList lines;
     for (const auto& [key, value] : record.tags) {
         lines << QStringLiteral("%1 <b>%2</b>")
-                     .arg(TextFormat::escapeForDisplay(key).toHtmlEscaped(),
-                          TextFormat::escapeForDisplay(value).toHtmlEscaped());
+                     .arg(toHtml(TextFormat::escapeForDisplay(key)),
+                          toHtml(TextFormat::escapeForDisplay(value)));
     }
     if (lines.isEmpty()) {
-        lines << metadataText(record).toHtmlEscaped();
+        lines << toHtml(metadataText(record));
     }
     m_meta.value->setText(lines.join(QStringLiteral("<br>")));
     const bool inRings = record.memberStatus && !record.memberStatus->ringTags()->empty();

@@ -1,12 +1,12 @@
 #include "gui/pages/nodes/node_table_view.h"
 
-#include <QGuiApplication>
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QMenu>
 
 #include "gui/models/nodes/node_columns.h"
 #include "gui/pages/nodes/node_delegate.h"
+#include "gui/widgets/tables/column_fitter.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -47,12 +47,6 @@ NodeTableView::NodeTableView(QWidget* parent) : QTableView(parent) {
             [this](const QPoint& pos) { showColumnMenu(horizontalHeader()->mapToGlobal(pos)); });
     connect(this, &QTableView::doubleClicked, this,
             [this] { Q_EMIT detailsRequested(QString(m_selected)); });
-    connect(horizontalHeader(), &QHeaderView::sectionResized, this, [this](int column) {
-        const bool dragged = QGuiApplication::mouseButtons() != Qt::NoButton && !m_fitting;
-        if (dragged && column == NodeTableModel::SuspectedBy) {
-            m_columnStates[m_columnLayoutId.userResizedKey()] = true;
-        }
-    });
     onLanguageChange(*this, [this] {
         retranslate();
         horizontalHeader()->viewport()->update();
@@ -65,6 +59,7 @@ void NodeTableView::setNodeModel(NodeTableModel* model) {
     // order (unhealthy nodes first) before calling it.
     setSortingEnabled(false);
     setModel(model);
+    m_fitter = new ColumnFitter(*this, [](int column) { return nodeColumn(column).isFreeText; });
     horizontalHeader()->setSortIndicator(NodeTableModel::StateColumn, Qt::AscendingOrder);
     setSortingEnabled(true);
     resetColumns();
@@ -79,45 +74,6 @@ void NodeTableView::setNodeModel(NodeTableModel* model) {
     connect(model, &QAbstractItemModel::rowsInserted, this, &NodeTableView::restoreSelection);
 }
 
-int NodeTableView::defaultWidth(int column) const {
-    return qRound(nodeColumn(column).width * qMax(1.0, fontMetrics().height() / 18.0));
-}
-
-void NodeTableView::fitColumns() {
-    constexpr int kSuspectedBy = NodeTableModel::SuspectedBy;
-    const QHeaderView& header = *horizontalHeader();
-    if (m_model == nullptr || header.hiddenSectionCount() == header.count()) {
-        return;
-    }
-    int index = header.count() - 1;
-    while (header.isSectionHidden(header.logicalIndex(index))) {
-        --index;
-    }
-    const int last = header.logicalIndex(index);
-    m_fitting = true;
-    if (!isColumnHidden(kSuspectedBy) &&
-        !m_columnStates.contains(m_columnLayoutId.userResizedKey())) {
-        int spare = viewport()->width();
-        for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
-            const bool fixed = column != kSuspectedBy && column != last;
-            spare -= isColumnHidden(column) ? 0
-                     : fixed                ? columnWidth(column)
-                                            : defaultWidth(column);
-        }
-        setColumnWidth(kSuspectedBy, defaultWidth(kSuspectedBy) + qMax(0, spare) / 2);
-    }
-    // Resize the last column explicitly. Qt stretches it when the table is resized, but not when
-    // another column is resized.
-    const int otherWidth = header.length() - columnWidth(last);
-    setColumnWidth(last, qMax(header.minimumSectionSize(), viewport()->width() - otherWidth));
-    m_fitting = false;
-}
-
-void NodeTableView::resizeEvent(QResizeEvent* event) {
-    QTableView::resizeEvent(event);
-    fitColumns();
-}
-
 void NodeTableView::resetColumns() {
     unsigned layout = layoutForMode(m_columnLayoutId.mode);
     if (m_model->hasColumnData(NodeTableModel::Type)) {
@@ -125,10 +81,8 @@ void NodeTableView::resetColumns() {
     }
     for (const NodeColumn& spec : nodeColumns()) {
         const bool lacksData = spec.hasData != nullptr && !m_model->hasColumnData(spec.column);
-        setColumnWidth(spec.column, defaultWidth(spec.column));
         setColumnHidden(spec.column, (spec.hiddenIn & layout) != 0 || lacksData);
     }
-    fitColumns();
 }
 
 QString NodeTableView::ColumnLayoutId::key() const {
@@ -139,14 +93,14 @@ QString NodeTableView::ColumnLayoutId::key() const {
         .arg(product ? QStringLiteral("-product") : QString());
 }
 
-QString NodeTableView::ColumnLayoutId::userResizedKey() const {
-    return key() + QStringLiteral("-accusers");
+QString NodeTableView::ColumnLayoutId::pinnedKey() const {
+    return key() + QStringLiteral("-pinned");
 }
 
 void NodeTableView::updateAppSpecificColumns() {
     const bool product = m_model->hasColumnData(NodeTableModel::Type);
     if (product != m_columnLayoutId.product) {
-        m_columnStates[m_columnLayoutId.key()] = horizontalHeader()->saveState();
+        m_columnStates = columnStates();
         m_columnLayoutId.product = product;
         restoreColumns();
     }
@@ -156,12 +110,17 @@ void NodeTableView::setAccessMode(AccessMode mode) {
     if (mode == m_columnLayoutId.mode) {
         return;
     }
-    m_columnStates[m_columnLayoutId.key()] = horizontalHeader()->saveState();
+    m_columnStates = columnStates();
     m_columnLayoutId.mode = mode;
     restoreColumns();
 }
 
 void NodeTableView::restoreColumns() {
+    QSet<int> pinned;
+    for (const QVariant& column : m_columnStates.value(m_columnLayoutId.pinnedKey()).toList()) {
+        pinned << column.toInt();
+    }
+    m_fitter->setPinnedColumns(pinned);
     const QByteArray state = m_columnStates.value(m_columnLayoutId.key()).toByteArray();
     const int sorted = horizontalHeader()->sortIndicatorSection();
     const Qt::SortOrder order = horizontalHeader()->sortIndicatorOrder();
@@ -177,6 +136,8 @@ void NodeTableView::restoreColumns() {
 QVariantMap NodeTableView::columnStates() const {
     QVariantMap states = m_columnStates;
     states[m_columnLayoutId.key()] = horizontalHeader()->saveState();
+    const QSet<int> pinned = m_fitter->pinnedColumns();
+    states[m_columnLayoutId.pinnedKey()] = QVariantList(pinned.begin(), pinned.end());
     return states;
 }
 

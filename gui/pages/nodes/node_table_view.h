@@ -8,6 +8,7 @@
 
 namespace swimscope::gui {
 
+class ColumnFitter;
 class NodeTableModel;
 
 /// Table of the cluster's nodes. It tracks the selection by node name, because rows move, and
@@ -45,16 +46,10 @@ protected:
     /// neighboring row.
     void rowsAboutToBeRemoved(const QModelIndex& parent, int first, int last) override;
     void keyPressEvent(QKeyEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
 
 private:
     void setOrderFrozen(bool frozen);
     void resetColumns();
-    int defaultWidth(int column) const;
-    /// Distributes the unused width. The Suspected by column gets half of it unless the user has
-    /// resized that column, because it may contain several long names. The last column gets the
-    /// rest. If space is short, the last column shrinks before the table starts to scroll.
-    void fitColumns();
     /// Switches to or from the extra columns of Consul and Nomad clusters, whose layout is stored
     /// separately.
     void updateAppSpecificColumns();
@@ -63,6 +58,7 @@ private:
     void retranslate();
 
     NodeTableModel* m_model = nullptr;
+    ColumnFitter* m_fitter = nullptr;
     /// Identifies a stored column layout.
     struct ColumnLayoutId {
         AccessMode mode = AccessMode::Join;
@@ -70,9 +66,8 @@ private:
         bool product = false;
 
         QString key() const;
-        /// Returns the settings key of the flag that records whether the user resized the Suspected
-        /// by column.
-        QString userResizedKey() const;
+        /// Returns the settings key of the columns that the user has resized.
+        QString pinnedKey() const;
     };
     ColumnLayoutId m_columnLayoutId;
     QVariantMap m_columnStates;
@@ -80,7 +75,6 @@ private:
     QTimer m_unfreezeTimer;
     QTimer m_highlightTimer;
     bool m_restoring = false;
-    bool m_fitting = false;
 };
 
 }  // namespace swimscope::gui

@@ -3,6 +3,7 @@
 #include <QApplication>
 #include <QFontDatabase>
 #include <QFontMetrics>
+#include <QTextLayout>
 #include <algorithm>
 #include <utility>
 
@@ -147,6 +148,25 @@ QString elideText(const QString& text, const QFont& font, int width) {
     // If the sentence is cut right after an elided name, merge the two adjacent ellipses.
     return metrics.elidedText(tokens.join(QString()), Qt::ElideRight, width)
         .replace(QString(2, QChar(0x2026)), QChar(0x2026));
+}
+
+QString breakLongWords(const QString& text, const QFont& font, int width) {
+    QStringList words = text.split(QLatin1Char(' '));
+    for (QString& word : words) {
+        QTextLayout layout(word, font);
+        QTextOption option;
+        option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+        layout.setTextOption(option);
+        QStringList lines;
+        layout.beginLayout();
+        for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
+            line.setLineWidth(width);
+            lines << word.mid(line.textStart(), line.textLength());
+        }
+        layout.endLayout();
+        word = lines.join(QLatin1Char('\n'));
+    }
+    return words.join(QLatin1Char(' '));
 }
 
 }  // namespace swimscope::gui

@@ -33,4 +33,7 @@ QString elideMiddle(const QString& text, const QFont& font, int width);
 /// single word is treated as a name.
 QString elideText(const QString& text, const QFont& font, int width);
 
+/// Inserts line breaks into the words that are wider than `width` pixels, which QLabel would clip.
+QString breakLongWords(const QString& text, const QFont& font, int width);
+
 }  // namespace swimscope::gui

@@ -161,6 +161,11 @@ QRect cellContentRect(const QRect& cell) {
     return cell.adjusted(kCellPadding, 0, -kCellPadding, -1);
 }
 
+QSize textCellSize(const QString& text, const QFont& font) {
+    return {QFontMetrics(font).horizontalAdvance(text) + kSlack + 2 * kCellPadding,
+            scaled(kRowHeight)};
+}
+
 void setUpTable(QTableView& table, const QString& objectName) {
     table.setObjectName(objectName);
     table.setHorizontalHeader(new TableHeader(&table));
@@ -211,9 +216,8 @@ void RowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     painter->restore();
 }
 
-QSize RowDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
-    const QString text = index.data(Qt::DisplayRole).toString();
-    return {option.fontMetrics.horizontalAdvance(text) + 2 * kCellPadding, scaled(kRowHeight)};
+QSize RowDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const {
+    return textCellSize(index.data(Qt::DisplayRole).toString(), fontForRole(FontRole::Body));
 }
 
 void RowDelegate::paintContent(QPainter& painter, const QRect& content,

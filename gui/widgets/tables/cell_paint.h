@@ -33,6 +33,8 @@ void paintRuns(QPainter& painter, const QRect& rect, const QVector<TextRun>& run
 void paintRunsRightAligned(QPainter& painter, const QRect& rect, const QVector<TextRun>& runs);
 /// Returns the cell's rectangle without its padding.
 QRect cellContentRect(const QRect& cell);
+/// Returns the size of a cell that shows `text` without eliding it.
+QSize textCellSize(const QString& text, const QFont& font);
 /// Applies the common table setup: no grid, no alternating row colors, fixed row height, whole-row
 /// selection and a subdued header.
 void setUpTable(QTableView& table, const QString& objectName);

@@ -1,9 +1,11 @@
 #pragma once
 
+#include <QAbstractButton>
 #include <QAbstractScrollArea>
 #include <QHash>
 #include <QHeaderView>
 #include <QHelpEvent>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPointer>
 #include <QRegularExpression>
@@ -114,7 +116,23 @@ inline bool matchesElided(QString whole, QString text) {
     return !whole.isEmpty();
 }
 
-/// Specifies whether elided text is acceptable when a tooltip shows it in full. Use Allowed if the
+/// Returns true if the text at `at` must never be shortened, even with a tooltip: the label of a
+/// button, unless it contains a long name, and any short label or cell.
+inline bool mustBeComplete(const QWidget& widget, const QPoint& at) {
+    constexpr qsizetype kShortTextLength = 24;
+    static const QRegularExpression longName(QStringLiteral("[!-~]{%1}").arg(kShortTextLength));
+    if (const auto* button = qobject_cast<const QAbstractButton*>(&widget)) {
+        return !button->text().isEmpty() && !button->text().contains(longName);
+    }
+    const auto* label = qobject_cast<const QLabel*>(&widget);
+    const auto* table = qobject_cast<const QTableView*>(widget.parentWidget());
+    const QString text = label != nullptr   ? label->text()
+                         : table != nullptr ? table->indexAt(at).data().toString()
+                                            : QString();
+    return !text.isEmpty() && text.size() <= kShortTextLength;
+}
+
+/// Specifies whether long text may be elided if a tooltip shows it in full. Use Allowed if the
 /// test displays names of arbitrary length. NotAllowed also requires tables to fit without
 /// horizontal scrolling.
 enum class Tooltips { Allowed, NotAllowed };
@@ -172,8 +190,12 @@ inline QStringList findTruncatedText(QWidget& root, Tooltips tooltips = Tooltips
                                 tip.endsWith(line.text.section(QChar(0x2026), -1));
             const bool isUnique = !isName || names.value(line.text, tip) == tip;
             names.insert(line.text, tip);
-            if (tooltips == Tooltips::Allowed ? matchesElided(tip, line.text) && isUnique
-                                              : isInStretchColumn(*widget, line)) {
+            const bool isFreeText = isInStretchColumn(*widget, line);
+            const bool mayBeElided =
+                isFreeText || !mustBeComplete(*widget, visible.center().toPoint());
+            if (tooltips == Tooltips::Allowed
+                    ? mayBeElided && matchesElided(tip, line.text) && isUnique
+                    : isFreeText) {
                 continue;
             }
             found << QStringLiteral("%1 \"%2\" %3, needs %4x%5, has %6x%7")

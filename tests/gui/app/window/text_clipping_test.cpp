@@ -13,6 +13,7 @@
 #include <QTimer>
 #include <functional>
 
+#include "engine/apps/tags.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/lab_controller.h"
 #include "gui/app/window/help_dialogs.h"
@@ -24,6 +25,7 @@
 #include "gui/pages/findings/finding_card.h"
 #include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/side_bar.h"
+#include "gui/pages/nodes/node_details_view.h"
 #include "gui/widgets/style/eliding_proxy_style.h"
 #include "gui/widgets/style/motion_settings.h"
 #include "gui/widgets/style/theme.h"
@@ -428,6 +430,34 @@ private Q_SLOTS:
                 checkWidget(QStringLiteral("finding %1").arg(row), window());
             }
         }
+        verifyNoViolations();
+    }
+
+    /// Covers the columns of Consul and the widest contents of the details.
+    void nodeTableAndDetailsFitWithoutToolTips() {
+        QFETCH_GLOBAL(bool, longer);
+        if (longer) {
+            return;
+        }
+        m_tooltips = Tooltips::NotAllowed;
+        SessionBridge& bridge = *m_fixture->bridge;
+        bridge.status().setStarting(sessionSettings({}, AccessMode::Observe));
+        const base::Bytes tags = apps::encodeTagMap({{"role", "consul"},
+                                                     {"dc", "dc1"},
+                                                     {"build", "1.17.2:4"},
+                                                     {"id", std::string(96, 'f')}});
+        MemberViewBuilder view("web-1");
+        view.add("web-1", wire::NodeState::Alive, 1, {tags.begin(), tags.end()});
+        EventBuilder events;
+        applyEvents(gui::test::addPollRound(events, {view}));
+        Q_EMIT bridge.started();
+        window().showView(SideBar::Nodes);
+        checkWidget(QStringLiteral("Consul columns"), window());
+        auto& details = m_fixture->find<NodeDetailsView>("nodeDetails");
+        details.parentWidget()->show();
+        window().resizeDocks({&m_fixture->find<QDockWidget>("detailsDock")}, {1}, Qt::Horizontal);
+        details.setLabNodeRunning(false);
+        checkWidget(QStringLiteral("narrowest details"), details);
         verifyNoViolations();
     }
 

@@ -215,6 +215,26 @@ private Q_SLOTS:
         QCOMPARE(m_model->rowCount(), 3);
     }
 
+    void hidesRoutinePushPullsByDefault() {
+        EventBuilder events;
+        swim::PushPullDone exchange;
+        exchange.initiated = true;
+        events.addSwimEvent(exchange);
+        exchange.join = true;
+        applyEvents(events.addSwimEvent(exchange));
+        QCOMPARE(m_model->rowCount(), 1);
+        m_model->setRoutineVisible(true);
+        QCOMPARE(m_model->rowCount(), 2);
+    }
+
+    void listsATagChangeOnce() {
+        EventBuilder events;
+        applyEvents(events.updated("a", "x").add(
+            diagnosis::Change{diagnosis::Change::Kind::TagsChanged, events.instant(), "a",
+                              diagnosis::Severity::Info, swimscope::base::phrase("tags updated")}));
+        QCOMPARE(rows(*m_model, {EventLogModel::Detail}), QStringList{"Tags updated"});
+    }
+
     void filtersByGroup() {
         EventBuilder events;
         applyEvents(events.joined("a")

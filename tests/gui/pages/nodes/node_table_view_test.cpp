@@ -71,33 +71,31 @@ private Q_SLOTS:
         QVERIFY(m_view->isColumnHidden(Model::Agreement));
     }
 
-    void shrinksLastColumnBeforeScrolling() {
-        const int last = NodeTableModel::Tags;
-        const int otherWidth = m_view->horizontalHeader()->length() - m_view->columnWidth(last);
-        NodeTableView view;
-        view.setNodeModel(m_model.get());
-        view.setAccessMode(AccessMode::Observe);
-        view.resize(otherWidth + 50, 300);
-        view.show();
-        view.setAccessMode(AccessMode::Join);
-        QCOMPARE(view.columnWidth(last), 50);
-        QTRY_COMPARE(view.horizontalScrollBar()->maximum(), 0);
+    void shortensTagsBeforeNamesAndBeforeScrolling() {
+        const std::string name = "payments-gateway-canary-01";
+        EventBuilder builder;
+        applyEvents(builder.joined(name, 1, std::string(200, 'x')));
+        m_view->resize(1000, 300);
+        const QModelIndex cell =
+            m_model->index(m_model->findRow(name.c_str()), NodeTableModel::Name);
+        QTRY_VERIFY(m_view->columnWidth(NodeTableModel::Name) >=
+                    m_view->sizeHintForIndex(cell).width());
+        QTRY_COMPARE(m_view->horizontalHeader()->length(), m_view->viewport()->width());
     }
 
-    void suspectedByColumnUsesSpareWidth() {
-        m_view->setAccessMode(AccessMode::ObserveTcp);
-        const int narrow = m_view->columnWidth(NodeTableModel::SuspectedBy);
-        m_view->resize(1400, 300);
-        QVERIFY(m_view->columnWidth(NodeTableModel::SuspectedBy) > 2 * narrow);
-        QCOMPARE(m_view->horizontalScrollBar()->maximum(), 0);
-        m_view->resize(900, 300);
-        QCOMPARE(m_view->columnWidth(NodeTableModel::SuspectedBy), narrow);
+    void scrollsInsteadOfElidingShortValues() {
+        m_view->resize(300, 300);
+        QTRY_VERIFY(!m_view->horizontalHeader()->stretchLastSection());
+        const QModelIndex cell = m_model->index(0, NodeTableModel::Address);
+        QVERIFY(m_view->columnWidth(cell.column()) >= m_view->sizeHintForIndex(cell).width());
+        QTRY_VERIFY(m_view->horizontalScrollBar()->maximum() > 0);
     }
 
     void keepsUserColumnWidth() {
         constexpr int kSuspectedBy = NodeTableModel::SuspectedBy;
         m_view->setAccessMode(AccessMode::ObserveTcp);
         const QHeaderView& header = *m_view->horizontalHeader();
+        QTRY_VERIFY(!header.stretchLastSection());
         const auto edge = [&] {
             const int right =
                 header.sectionViewportPosition(kSuspectedBy) + header.sectionSize(kSuspectedBy);
@@ -114,6 +112,7 @@ private Q_SLOTS:
         const int resized = m_view->columnWidth(kSuspectedBy);
         QCOMPARE(resized, given + 60);
         m_view->resize(1400, 300);
+        QTRY_COMPARE(header.length(), m_view->viewport()->width());
         QCOMPARE(m_view->columnWidth(kSuspectedBy), resized);
 
         NodeTableView next;
@@ -122,6 +121,7 @@ private Q_SLOTS:
         next.setAccessMode(AccessMode::ObserveTcp);
         next.resize(1400, 300);
         next.show();
+        QTRY_COMPARE(next.horizontalHeader()->length(), next.viewport()->width());
         QCOMPARE(next.columnWidth(kSuspectedBy), resized);
         next.setColumnHidden(kSuspectedBy, true);
         next.resize(1300, 300);

@@ -1,0 +1,186 @@
+#include "gui/widgets/tables/column_fitter.h"
+
+#include <QHeaderView>
+#include <QMouseEvent>
+#include <QScopedValueRollback>
+#include <QScrollBar>
+#include <QTableView>
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/tables/cell_paint.h"
+
+namespace swimscope::gui {
+namespace {
+
+/// Widths in pixels at normal zoom. They hold about 44 and 26 characters.
+constexpr int kLongValueWidth = 320;
+constexpr int kShortValueWidth = 200;
+/// Space for the sort indicator beyond the padding of a title.
+constexpr int kSortMarkWidth = 4;
+/// Width that each column gains if the table has room.
+constexpr int kColumnSpacing = 20;
+
+struct FittedColumn {
+    int index = 0;
+    bool isFreeText = false;
+    int titleWidth = 0;
+    int width = 0;
+};
+
+int titleWidth(const QHeaderView& header, int column) {
+    const QString title = header.model()->headerData(column, Qt::Horizontal).toString();
+    return std::max(header.minimumSectionSize(),
+                    textCellSize(title, header.font()).width() + kSortMarkWidth);
+}
+
+/// Takes up to `excess` pixels from the widest columns, but makes none narrower than `minimum` or
+/// its title. Returns the remaining excess.
+int shrinkColumns(std::vector<FittedColumn>& columns, int excess, int minimum, bool freeTextOnly) {
+    const auto limit = [freeTextOnly](const FittedColumn& column, int cap) {
+        return freeTextOnly && !column.isFreeText
+                   ? column.width
+                   : std::min(column.width, std::max(cap, column.titleWidth));
+    };
+    const auto savedWidth = [&](int cap) {
+        int saved = 0;
+        for (const FittedColumn& column : columns) {
+            saved += column.width - limit(column, cap);
+        }
+        return saved;
+    };
+    // Find the largest cap that saves enough.
+    int low = minimum;
+    for (int high = QWIDGETSIZE_MAX; low < high;) {
+        const int middle = (low + high + 1) / 2;
+        if (savedWidth(middle) >= excess) {
+            low = middle;
+        } else {
+            high = middle - 1;
+        }
+    }
+    excess -= savedWidth(low);
+    for (FittedColumn& column : columns) {
+        column.width = limit(column, low);
+    }
+    return excess;
+}
+
+void distributeSpareWidth(std::vector<FittedColumn>& columns, int spare) {
+    const int spacing = std::min(scaled(kColumnSpacing), spare / static_cast<int>(columns.size()));
+    FittedColumn* stretched = &columns.back();
+    for (FittedColumn& column : columns) {
+        column.width += spacing;
+        spare -= spacing;
+        stretched = column.isFreeText ? &column : stretched;
+    }
+    stretched->width += spare;
+}
+
+}  // namespace
+
+ColumnFitter::ColumnFitter(QTableView& table, std::function<bool(int)> isFreeText)
+    : QObject(&table), m_table(table), m_isFreeText(std::move(isFreeText)) {
+    QHeaderView* header = table.horizontalHeader();
+    header->viewport()->installEventFilter(this);
+    table.viewport()->installEventFilter(this);
+    m_timer.setSingleShot(true);
+    connect(&m_timer, &QTimer::timeout, this, &ColumnFitter::fit);
+    const auto schedule = [this] { m_timer.start(); };
+    const auto restart = [this] {
+        m_neededWidths.clear();
+        m_timer.start();
+    };
+    const QAbstractItemModel* model = table.model();
+    connect(model, &QAbstractItemModel::dataChanged, this, schedule);
+    connect(model, &QAbstractItemModel::rowsInserted, this, schedule);
+    connect(model, &QAbstractItemModel::rowsRemoved, this, schedule);
+    connect(model, &QAbstractItemModel::layoutChanged, this, schedule);
+    connect(table.verticalScrollBar(), &QScrollBar::valueChanged, this, schedule);
+    connect(model, &QAbstractItemModel::modelReset, this, restart);
+    connect(header, &QHeaderView::sectionCountChanged, this, restart);
+    connect(&Zoom::instance(), &Zoom::changed, this, restart);
+    connect(header, &QHeaderView::sectionResized, this, [this](int column) {
+        if (m_isFitting) {
+            return;
+        }
+        if (m_isHeaderPressed) {
+            m_pinned << column;
+        }
+        m_timer.start();
+    });
+}
+
+void ColumnFitter::setPinnedColumns(const QSet<int>& columns) {
+    m_pinned = columns;
+    m_timer.start();
+}
+
+bool ColumnFitter::eventFilter(QObject* watched, QEvent* event) {
+    switch (event->type()) {
+        case QEvent::MouseButtonPress:
+            m_isHeaderPressed = watched != m_table.viewport() &&
+                                static_cast<QMouseEvent*>(event)->button() == Qt::LeftButton;
+            break;
+        case QEvent::MouseButtonRelease:
+            m_isHeaderPressed = false;
+            break;
+        case QEvent::Show:
+        case QEvent::Resize:
+        case QEvent::LanguageChange:
+            m_timer.start();
+            break;
+        default:
+            break;
+    }
+    return false;
+}
+
+int ColumnFitter::measure(int column) {
+    int& width = m_neededWidths[column];
+    const int bottom = m_table.rowAt(m_table.viewport()->height() - 1);
+    const int last = bottom < 0 ? m_table.model()->rowCount() - 1 : bottom;
+    for (int row = std::max(0, m_table.rowAt(0)); row <= last; ++row) {
+        const QModelIndex cell = m_table.model()->index(row, column);
+        width = std::max(width, m_table.sizeHintForIndex(cell).width());
+    }
+    return width;
+}
+
+void ColumnFitter::fit() {
+    if (!m_table.isVisible()) {
+        return;
+    }
+    const QHeaderView& header = *m_table.horizontalHeader();
+    std::vector<FittedColumn> columns;
+    int excess = -m_table.viewport()->width();
+    for (int position = 0; position < header.count(); ++position) {
+        const int column = header.logicalIndex(position);
+        if (header.isSectionHidden(column) || m_pinned.contains(column)) {
+            excess += header.sectionSize(column);
+            continue;
+        }
+        const int title = titleWidth(header, column);
+        columns.push_back({column, m_isFreeText(column), title, std::max(title, measure(column))});
+        excess += columns.back().width;
+    }
+    excess = shrinkColumns(columns, excess, scaled(kLongValueWidth), /*freeTextOnly=*/false);
+    excess = shrinkColumns(columns, excess, scaled(kShortValueWidth), /*freeTextOnly=*/true);
+    excess = shrinkColumns(columns, excess, scaled(kShortValueWidth), /*freeTextOnly=*/false);
+    excess = shrinkColumns(columns, excess, 0, /*freeTextOnly=*/true);
+    if (excess < 0 && !columns.empty()) {
+        distributeSpareWidth(columns, -excess);
+    }
+    const QScopedValueRollback fitting(m_isFitting, true);
+    // A restored header state may have turned stretching on.
+    m_table.horizontalHeader()->setStretchLastSection(false);
+    for (const FittedColumn& column : columns) {
+        m_table.setColumnWidth(column.index, column.width);
+    }
+}
+
+}  // namespace swimscope::gui
+
+#include "moc_column_fitter.cpp"

@@ -1,0 +1,48 @@
+#pragma once
+
+#include <QHash>
+#include <QObject>
+#include <QSet>
+#include <QTimer>
+#include <functional>
+
+class QTableView;
+
+namespace swimscope::gui {
+
+/// Sizes the columns of a table to their titles and to the cells that have been on screen. The
+/// width that a column needs only grows until the model is reset, so changing values do not move
+/// the columns back and forth. If the table is too narrow, free text and long values are shortened.
+/// Short values never are; the table scrolls instead. A column that the user has resized keeps its
+/// width.
+class ColumnFitter final : public QObject {
+    Q_OBJECT
+
+public:
+    /// `table` must have its model and becomes the parent. `isFreeText` identifies the columns with
+    /// sentences or lists. The last such column, or else the last column, gets the unused width.
+    ColumnFitter(QTableView& table, std::function<bool(int column)> isFreeText);
+
+    /// Returns the columns that the user has resized.
+    QSet<int> pinnedColumns() const { return m_pinned; }
+    void setPinnedColumns(const QSet<int>& columns);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void fit();
+    /// Returns the width that the column needs, in pixels.
+    int measure(int column);
+
+    QTableView& m_table;
+    const std::function<bool(int)> m_isFreeText;
+    QHash<int, int> m_neededWidths;
+    QSet<int> m_pinned;
+    /// Combines all changes of one event loop iteration.
+    QTimer m_timer;
+    bool m_isHeaderPressed = false;
+    bool m_isFitting = false;
+};
+
+}  // namespace swimscope::gui
