@@ -27,6 +27,7 @@ constexpr int kFindingBarHeight = 40;
 constexpr int kFindingGlyphSize = 16;
 constexpr int kTextLeft = 42;
 constexpr int kDividerHeight = 34;
+constexpr double kResolvedGlyphOpacity = 0.7;
 
 /// Paints a finding's glyph and title, with its severity and times below. A section header precedes
 /// the first resolved finding.
@@ -52,11 +53,11 @@ public:
         painter->drawLine(row.bottomLeft(), row.bottomRight());
         const auto severity =
             static_cast<diagnosis::Severity>(index.data(FindingsModel::SeverityRole).toInt());
+        painter->setOpacity(resolved ? kResolvedGlyphOpacity : 1);
         paintGlyph(*painter,
                    QRectF(row.left() + 14, row.top() + 11, kFindingGlyphSize, kFindingGlyphSize),
-                   isSuperseded(index) ? Glyph::Left
-                   : resolved          ? Glyph::Ok
-                                       : severityGlyph(severity));
+                   severityGlyph(severity));
+        painter->setOpacity(1);
         const QRect text = row.adjusted(kTextLeft, 10, -14, -10);
         painter->setFont(fontForRole(selected ? FontRole::BodyStrong : FontRole::Body));
         painter->setPen(resolved ? theme().text2 : theme().text);

@@ -150,6 +150,22 @@ private Q_SLOTS:
         QCOMPARE(requestedName, QStringLiteral("g"));
     }
 
+    void resolvedFindingKeepsItsSeverityGlyph() {
+        const auto glyphOf = [](diagnosis::Severity severity) {
+            FindingsModel model;
+            FindingsPage view(model);
+            view.resize(900, 500);
+            view.show();
+            EventBuilder builder;
+            auto status = std::make_shared<diagnosis::ClusterStatus>(
+                *StatusBuilder().resolved("h", builder.instant(), builder.instant()).build());
+            status->resolvedFindings[0].severity = severity;
+            model.apply(builder.add(events::StatusUpdated{status}).take());
+            return grabImage(find<QListView>(view, "findingsList")).copy(0, 0, 36, 100);
+        };
+        QVERIFY(glyphOf(diagnosis::Severity::Critical) != glyphOf(diagnosis::Severity::Warning));
+    }
+
     void filtersActiveAndResolved() {
         FindingsModel model;
         FindingsPage view(model);
