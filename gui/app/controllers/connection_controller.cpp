@@ -203,11 +203,11 @@ void ConnectionController::retry() {
 ConfirmationContext ConnectionController::confirmationContext() const {
     const NodeTableModel& nodes = m_bridge.nodes();
     const auto isLive = [](const NodeRecord* node) {
-        return node != nullptr &&
-               (node->state() == MemberState::Alive || node->state() == MemberState::Suspect);
+        return node != nullptr && (node->verdict.verdict == diagnosis::Verdict::Alive ||
+                                   node->verdict.verdict == diagnosis::Verdict::Suspect);
     };
     const int liveCount =
-        nodes.countByState(MemberState::Alive) + nodes.countByState(MemberState::Suspect);
+        nodes.countByVerdict(MemberState::Alive) + nodes.countByVerdict(MemberState::Suspect);
     const bool localNodeIsLive = isLive(nodes.record(m_bridge.status().nodeName()));
     ConfirmationContext context(m_cluster, liveCount - (localNodeIsLive ? 1 : 0));
     const events::ConnectionState& state = m_bridge.status().connectionState();

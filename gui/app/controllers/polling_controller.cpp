@@ -82,9 +82,9 @@ void PollingController::refresh() {
             *action, reported ? QString() : tr("Available only while connected to a real cluster"));
     }
     m_menus.pausePolling->setChecked(state.isPaused);
-    m_menus.pausePolling->setIconText(state.isPaused ? tr("Paused") : tr("Pause"));
-    m_menus.refresh->setIconText(!reported || state.isPaused
-                                     ? tr("Refresh")
+    m_menus.refresh->setIconText(!reported ? tr("Refresh")
+                                 : state.isPaused
+                                     ? tr("Refresh: paused")
                                      : tr("Refresh: %1").arg(formatPollInterval(interval)));
     updateValueChoices(*m_menus.pollInterval, interval, formatPollInterval);
     updateValueChoices(*m_menus.rateLimit, limit, formatRateLimit);

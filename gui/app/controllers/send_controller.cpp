@@ -12,9 +12,9 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
-#include "gui/pages/frame/connection_banner.h"
 #include "gui/pages/frame/console_view.h"
 #include "gui/pages/frame/session_pages.h"
+#include "gui/pages/frame/status_line.h"
 #include "gui/pages/messages/message_composer.h"
 #include "gui/pages/messages/messages_page.h"
 
@@ -72,7 +72,7 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
     connect(parts.console, &ConsoleView::lineEntered, this, &SendController::submitLine);
     parts.console->setCompleter(
         [&bridge](const QString& line) { return bridge.completionsForLine(line); });
-    connect(parts.banner, &ConnectionBanner::sendingAllowedChanged, this,
+    connect(parts.status, &StatusLine::sendingAllowedChanged, this,
             &SendController::onSendingAllowedChanged);
     connect(&bridge.nodes(), &NodeTableModel::countsChanged, this,
             &SendController::updateRecipients);
@@ -88,7 +88,7 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
     });
     connect(&bridge, &SessionBridge::started, this, [this] {
         // Sending is unlocked by default only for a lab.
-        m_widgets.banner->setSendingAllowed(m_bridge.status().hasLab());
+        m_widgets.status->setSendingAllowed(m_bridge.status().hasLab());
     });
 }
 
@@ -96,20 +96,20 @@ void SendController::refresh() {
     const SessionStatus& status = m_bridge.status();
     const bool joined = status.phase() == SessionStatus::Phase::Joined;
     const QString noRecipients = noRecipientsReason();
-    if (status.isObserving() && m_widgets.banner->isSendingAllowed()) {
+    if (status.isObserving() && m_widgets.status->isSendingAllowed()) {
         // The session is no longer joined. Revoke the permission to send, so that the user must
         // grant it again after rejoining.
-        m_widgets.banner->setSendingAllowed(false);
+        m_widgets.status->setSendingAllowed(false);
     }
     MessageComposer& composer = m_widgets.pages->messages().composer();
     composer.setPayloadLimits(status.rawPayloadLimits(), status.envelopePayloadLimits());
     composer.setSendingAllowed(
-        joined && noRecipients.isEmpty() && m_widgets.banner->isSendingAllowed(),
+        joined && noRecipients.isEmpty() && m_widgets.status->isSendingAllowed(),
         status.isObserving() ? tr("Join the cluster to send messages.")
         : !joined            ? tr("Connect to a cluster to send messages.")
         : !noRecipients.isEmpty()
             ? noRecipients
-            : tr("Sending is locked. Click “Allow sending” in the banner above."),
+            : tr("Sending is locked. Click “Allow sending” in the status bar."),
         needsJoinToSend()        ? tr("Join…")
         : !joined                ? tr("Connect…")
         : noRecipients.isEmpty() ? tr("Allow sending…")
@@ -160,7 +160,7 @@ void SendController::updateRecipients() {
 void SendController::onSendingAllowedChanged(bool allowed) {
     if (allowed && !m_bridge.status().hasLab() &&
         !confirmAllowSending(m_connections.confirmationContext(), &m_window)) {
-        m_widgets.banner->setSendingAllowed(false);
+        m_widgets.status->setSendingAllowed(false);
     }
     refresh();
 }
@@ -169,7 +169,7 @@ void SendController::promptToEnableSending() {
     if (needsJoinToSend()) {
         m_connections.setAccessMode(AccessMode::Join);
     } else if (m_bridge.status().phase() == SessionStatus::Phase::Joined) {
-        m_widgets.banner->setSendingAllowed(true);
+        m_widgets.status->setSendingAllowed(true);
     } else {
         m_connections.editCurrentConnection();
     }
@@ -213,8 +213,8 @@ void SendController::submitLine(const QString& line) {
     const Recipients recipients = classifyRecipients(command);
     const QString blockedReason =
         recipients == Recipients::None || !m_bridge.isRunning() ? QString()
-        : !m_widgets.banner->isSendingAllowed()
-            ? tr("Sending is locked. Click “Allow sending” in the banner above.")
+        : !m_widgets.status->isSendingAllowed()
+            ? tr("Sending is locked. Click “Allow sending” in the status bar.")
             : noRecipientsReason();
     if (!blockedReason.isEmpty()) {
         m_bridge.console().add(ConsoleModel::Input, line);

@@ -13,7 +13,7 @@ class SessionBridge;
 class WindowWidgets;
 
 /// Handles messages from the composer and commands from the console. Blocks sending until the user
-/// has allowed it in the connection banner, and asks for confirmation before a broadcast.
+/// has allowed it in the status bar, and asks for confirmation before a broadcast.
 class SendController final : public QObject {
     Q_OBJECT
 
@@ -30,7 +30,7 @@ public:
 private:
     void send(const OutgoingMessage& message);
     /// Starts whichever step is still required before the user can send: joining the cluster,
-    /// allowing sending in the banner, or opening the connection dialog.
+    /// allowing sending in the status bar, or opening the connection dialog.
     void promptToEnableSending();
     bool needsJoinToSend() const;
     QString noRecipientsReason() const;

@@ -11,16 +11,20 @@
 #include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
+#include "gui/models/common/text_format.h"
 #include "gui/pages/frame/connection_banner.h"
 #include "gui/pages/frame/side_bar.h"
 #include "gui/widgets/style/cluster_color.h"
 #include "gui/widgets/style/severity_glyph.h"
 #include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
 
 namespace swimscope::gui {
 namespace {
 
 constexpr int kButtonSwatch = 10;
+constexpr int kMaxClusterNameWidth = 200;
 
 struct Badge {
     int count = 0;
@@ -75,7 +79,7 @@ void ClusterTitle::refresh() {
     const SessionStatus& status = m_bridge.status();
     const ClusterProfile& cluster = m_connections.clusterProfile();
     const bool production = cluster.production && !status.hasLab();
-    m_widgets.banner->setClusterStyle(status.hasLab() ? QString() : cluster.color, production);
+    m_widgets.toolBar->setProduction(production);
     const QString title = production ? tr("%1 (production)").arg(name()) : name();
     const QString brief = m_bridge.findings().headline().shortText();
     const QString fullTitle =
@@ -91,13 +95,14 @@ void ClusterTitle::refreshButton() {
     const QColor color =
         status.hasLab() ? theme().s3 : clusterColor(m_connections.clusterProfile().color);
     QPushButton& button = m_widgets.toolBar->clusterButton();
-    button.setText(name());
+    // The title of a lab is also the caption of exported images, so it is never elided.
+    button.setText(status.isLabView()
+                       ? name()
+                       : elideText(name(), button.font(), scaled(kMaxClusterNameWidth)));
     button.setIcon(QIcon(clusterSwatch(color, kButtonSwatch)));
     button.setAccessibleName(tr("Cluster: %1").arg(name()));
-    button.setToolTip(status.isLabView() ? tr("Connect to a cluster")
-                      : status.isMember()
-                          ? tr("Edit this connection (join address: %1)").arg(status.address())
-                          : tr("Edit this connection"));
+    button.setToolTip(
+        TextFormat::toolTip(name() + QLatin1Char('\n') + tr("Switch or edit the connection")));
 }
 
 void ClusterTitle::refreshLabSummary() {

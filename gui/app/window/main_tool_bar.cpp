@@ -1,11 +1,13 @@
 #include "gui/app/window/main_tool_bar.h"
 
+#include <QLabel>
 #include <QMenu>
 #include <QPushButton>
 #include <QToolButton>
 
 #include "gui/app/window/cluster_menus.h"
 #include "gui/app/window/window_menus.h"
+#include "gui/pages/frame/mode_switch.h"
 #include "gui/pages/frame/state_counts.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
@@ -13,18 +15,22 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kToolBarHeight = 44;
+constexpr int kToolBarHeight = 40;
 
 QToolButton* makeToolButton(QWidget* parent, QAction* action, Qt::ToolButtonStyle style) {
     auto* button = makeWidget<QToolButton>(parent, action->objectName() + QStringLiteral("Button"));
-    button->setProperty("kind", QStringLiteral("tool"));
+    button->setProperty("kind",
+                        QLatin1String(style == Qt::ToolButtonIconOnly ? "tool" : "outlined"));
     button->setDefaultAction(action);
     button->setToolButtonStyle(style);
-    button->setIconSize(style == Qt::ToolButtonIconOnly ? QSize(16, 16) : QSize(20, 16));
+    button->setIconSize({16, 16});
     button->setFocusPolicy(Qt::TabFocus);
     const auto name = [button, action] {
         button->setAccessibleName(action->iconText());
         button->setAccessibleDescription(action->statusTip());
+        // The tooltip shows the same text. A status tip would cover the status bar, and Qt does not
+        // remove it if the action is enabled while the pointer is over the button.
+        button->setStatusTip({});
     };
     QObject::connect(action, &QAction::changed, button, name);
     name();
@@ -32,24 +38,22 @@ QToolButton* makeToolButton(QWidget* parent, QAction* action, Qt::ToolButtonStyl
 }
 
 QWidget* makePollingControls(QWidget* parent, const WindowMenus& menus) {
-    auto* controls = makeWidget<QWidget>(parent, QStringLiteral("pollingControls"));
-    QToolButton* refresh = makeToolButton(controls, menus.refresh, Qt::ToolButtonTextBesideIcon);
+    QToolButton* refresh = makeToolButton(parent, menus.refresh, Qt::ToolButtonTextOnly);
+    refresh->setObjectName(QStringLiteral("pollingControls"));
     auto* settings = makeWidget<QMenu>(refresh, QStringLiteral("pollingMenu"));
+    settings->addAction(menus.pausePolling);
     settings->addMenu(menus.pollInterval);
     settings->addMenu(menus.rateLimit);
     refresh->setMenu(settings);
     refresh->setPopupMode(QToolButton::MenuButtonPopup);
-    makeRowLayout(
-        controls,
-        {refresh, makeToolButton(controls, menus.pausePolling, Qt::ToolButtonTextBesideIcon)},
-        {.margins = {12, 0, 0, 0}, .spacing = 6});
-    return controls;
+    return refresh;
 }
 
 }  // namespace
 
-MainToolBar::MainToolBar(NodeTableModel& nodes, const WindowMenus& menus,
-                         ConnectionController& connections, QWidget* parent)
+MainToolBar::MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
+                         const WindowMenus& menus, ConnectionController& connections,
+                         QWidget* parent)
     : QToolBar(parent) {
     auto* row = makeWidget<QFrame>(this, QStringLiteral("toolRow"));
     setScaledHeight(*row, kToolBarHeight);
@@ -57,21 +61,38 @@ MainToolBar::MainToolBar(NodeTableModel& nodes, const WindowMenus& menus,
     m_cluster = makeButton(row, QStringLiteral("clusterButton"));
     m_cluster->setFont(fontForRole(FontRole::Heading));
     m_cluster->setIconSize({18, 10});
-    m_polling = makePollingControls(row, menus);
-    m_counts = new StateCounts(nodes, row);
-    QToolButton* connectTo = makeToolButton(row, menus.connectTo, Qt::ToolButtonTextBesideIcon);
-    auto* saved = makeWidget<QMenu>(connectTo, QStringLiteral("savedMenu"));
+    auto* saved = makeWidget<QMenu>(m_cluster, QStringLiteral("savedMenu"));
     saved->setToolTipsVisible(true);
     setupProfilesMenu(*saved, connections);
-    connectTo->setMenu(saved);
-    connectTo->setPopupMode(QToolButton::MenuButtonPopup);
-    makeRowLayout(
-        row,
-        {m_cluster, connectTo, makeToolButton(row, menus.disconnect, Qt::ToolButtonTextBesideIcon),
-         m_polling, Stretch{}, m_counts, makeToolButton(row, menus.find, Qt::ToolButtonIconOnly),
-         makeToolButton(row, menus.details, Qt::ToolButtonIconOnly)},
-        {.margins = {12, 0, 12, 0}, .spacing = 6});
+    m_cluster->setMenu(saved);
+    m_production =
+        makeLabel(row, QStringLiteral("productionBadge"), FontRole::TinyStrong, "production");
+    onLanguageChange(*m_production, [this] {
+        m_production->setText(tr("PRODUCTION"));
+        m_production->setToolTip(
+            tr("This profile is marked as production. Sending messages requires confirmation."));
+    });
+    auto* mode = new ModeSwitch(status, row);
+    connect(mode, &ModeSwitch::modeRequested, this, [&menus](AccessMode requested) {
+        menus.accessModes[static_cast<int>(requested)]->trigger();
+    });
+    m_polling = makePollingControls(row, menus);
+    makeRowLayout(row,
+                  {m_cluster,
+                   {m_production, 0, Qt::AlignVCenter},
+                   mode,
+                   m_polling,
+                   makeToolButton(row, menus.disconnect, Qt::ToolButtonTextOnly),
+                   Stretch{},
+                   new StateCounts(nodes, row),
+                   makeToolButton(row, menus.console, Qt::ToolButtonIconOnly),
+                   makeToolButton(row, menus.details, Qt::ToolButtonIconOnly)},
+                  {.margins = {12, 0, 12, 0}, .spacing = 8});
     addWidget(row);
+}
+
+void MainToolBar::setProduction(bool isProduction) {
+    m_production->setVisible(isProduction);
 }
 
 }  // namespace swimscope::gui

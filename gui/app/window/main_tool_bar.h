@@ -1,30 +1,35 @@
 #pragma once
 
+#include <QCoreApplication>
 #include <QToolBar>
 
+class QLabel;
 class QPushButton;
 
 namespace swimscope::gui {
 
 class ConnectionController;
 class NodeTableModel;
-class StateCounts;
+class SessionStatus;
 class WindowMenus;
 
-/// Top tool bar, with the cluster name, the connection and polling buttons and the node counts.
+/// Top tool bar, with the cluster menu, the mode switch, Refresh, Disconnect and the node counts.
 class MainToolBar final : public QToolBar {
+    Q_DECLARE_TR_FUNCTIONS(MainToolBar)
+
 public:
-    MainToolBar(NodeTableModel& nodes, const WindowMenus& menus, ConnectionController& connections,
-                QWidget* parent);
+    MainToolBar(NodeTableModel& nodes, const SessionStatus& status, const WindowMenus& menus,
+                ConnectionController& connections, QWidget* parent);
     QPushButton& clusterButton() const { return *m_cluster; }
-    /// Returns the container of the Refresh and Pause buttons.
+    /// Returns the Refresh button, whose menu has the polling settings.
     QWidget& pollingControls() const { return *m_polling; }
-    StateCounts& counts() const { return *m_counts; }
+    /// Shows or hides the badge that marks a production cluster.
+    void setProduction(bool isProduction);
 
 private:
     QPushButton* m_cluster;
+    QLabel* m_production;
     QWidget* m_polling;
-    StateCounts* m_counts;
 };
 
 }  // namespace swimscope::gui

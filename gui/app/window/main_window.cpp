@@ -6,7 +6,6 @@
 #include <QDateTime>
 #include <QDockWidget>
 #include <QMenu>
-#include <QPushButton>
 #include <QTimer>
 
 #include "gui/app/controllers/polling_controller.h"
@@ -16,12 +15,10 @@
 #include "gui/app/window/cluster_menus.h"
 #include "gui/app/window/help_dialogs.h"
 #include "gui/app/window/help_window.h"
-#include "gui/app/window/main_tool_bar.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/pages/connect/welcome_page.h"
 #include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/findings/findings_page.h"
-#include "gui/pages/frame/connection_banner.h"
 #include "gui/pages/frame/failure_banner.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
@@ -102,20 +99,21 @@ void MainWindow::connectSession() {
 /// Connects the actions that start, switch, retry or end a session, or change its access mode.
 void MainWindow::connectSessionActions() {
     const WelcomePage* welcome = m_widgets.welcome;
-    connect(welcome, &WelcomePage::observeRequested, this, [this](const QString& seed) {
-        ConnectionSettings settings;
-        settings.mode = AccessMode::Observe;
-        settings.seeds = QStringList{seed};
-        m_widgets.welcome->setError(startSession(settings));
-    });
+    connect(welcome, &WelcomePage::sessionRequested, this,
+            [this](const QString& seed, AccessMode mode) {
+                ClusterProfile cluster;
+                cluster.settings.mode = mode;
+                cluster.settings.seeds = QStringList{seed};
+                if (mode != AccessMode::Join || confirmJoin(ConfirmationContext(cluster), this)) {
+                    m_widgets.welcome->setError(startSession(cluster.settings));
+                }
+            });
     connect(welcome, &WelcomePage::connectRequested, this, [this] { m_connections.openDialog(); });
     connect(welcome, &WelcomePage::recentClusterRequested, &m_connections,
             &ConnectionController::startRecentCluster);
     connect(welcome, &WelcomePage::demoRequested, this, &MainWindow::startDemo);
     connect(m_menus.openDemo, &QAction::triggered, this, [this] { startDemo(kDemoNodes); });
     connect(m_menus.connectTo, &QAction::triggered, this, [this] { m_connections.openDialog(); });
-    connect(&m_widgets.toolBar->clusterButton(), &QPushButton::clicked, &m_connections,
-            &ConnectionController::editCurrentConnection);
     setupRecentMenu(*m_menus.recent, m_connections);
     connect(&m_connections.recents(), &RecentClusters::changed, this,
             &MainWindow::updateRecentClusters);
@@ -291,7 +289,6 @@ void MainWindow::tick() {
     }
     SessionPages& pages = *m_widgets.pages;
     pages.selectionSummary().tick(clock);
-    m_widgets.banner->tick();
     m_widgets.status->refresh();
     pages.memberViews().tick(now);
     pages.connectivity().tick(now);

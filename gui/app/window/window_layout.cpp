@@ -15,7 +15,6 @@
 #include "gui/pages/frame/console_view.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
-#include "gui/pages/frame/state_counts.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_page.h"
 #include "gui/pages/nodes/selection_summary.h"
@@ -63,12 +62,8 @@ void WindowLayout::connectDocks() {
         m_menus.details->setChecked(m_widgets.detailsDock->isVisible());
         updateSelectionSummary();
     });
-    connect(m_widgets.consoleDock, &QDockWidget::visibilityChanged, this, [this] {
-        m_menus.console->setChecked(m_widgets.consoleDock->isVisible());
-        m_widgets.pages->setConsoleOpen(m_widgets.consoleDock->isVisible());
-    });
-    connect(m_widgets.pages, &SessionPages::consoleRequested, this,
-            [this] { setConsoleVisible(true); });
+    connect(m_widgets.consoleDock, &QDockWidget::visibilityChanged, this,
+            [this] { m_menus.console->setChecked(m_widgets.consoleDock->isVisible()); });
     const auto showDetails = [this] { setDetailsVisible(true); };
     SessionPages& pages = *m_widgets.pages;
     connect(&pages.selectionSummary(), &SelectionSummary::detailsRequested, this, showDetails);
@@ -113,7 +108,6 @@ void WindowLayout::fitToWidth() {
         return;
     }
     m_widgets.sideBar->setCompact(compact);
-    m_widgets.toolBar->counts().setCompact(compact);
     updateDocks();
 }
 
@@ -152,7 +146,6 @@ void WindowLayout::setProjectorMode(bool on) {
     ThemeNotifier::instance().setHighContrast(on);
     m_window.menuBar()->setVisible(!on);
     m_window.statusBar()->setVisible(!on);
-    m_widgets.pages->setFooterHidden(on);
     if (m_widgets.lab != nullptr) {
         m_widgets.lab->setPresentationMode(on);
     }

@@ -217,7 +217,6 @@ void WindowMenus::retranslate() {
     for (const auto& [action, text] : m_texts) {
         action->setText(tr(text));
     }
-    connectTo->setIconText(tr("Connect"));
     disconnect->setIconText(tr("Disconnect"));
     undo->setText(undo->text() + QStringLiteral("\tCtrl+Z"));
     redo->setText(redo->text() + QStringLiteral("\tCtrl+Shift+Z"));

@@ -45,7 +45,7 @@ QDockWidget* makeDock(QMainWindow& window, Qt::DockWidgetArea area, const QStrin
 
 WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge, const WindowMenus& menus,
                              ConnectionController& connections) {
-    toolBar = new MainToolBar(bridge.nodes(), menus, connections, &window);
+    toolBar = new MainToolBar(bridge.nodes(), bridge.status(), menus, connections, &window);
     addFixedToolBar(window, Qt::TopToolBarArea, toolBar, QStringLiteral("mainToolBar"));
     makeWindowBars(window, bridge);
     makeCentralWidget(window, bridge);
@@ -57,10 +57,9 @@ void WindowWidgets::makeWindowBars(QMainWindow& window, SessionBridge& bridge) {
     window.addToolBarBreak(Qt::TopToolBarArea);
     bannerBar = new QToolBar(&window);
     addFixedToolBar(window, Qt::TopToolBarArea, bannerBar, QStringLiteral("stripBar"));
-    banner = new ConnectionBanner(bridge.status(), bannerBar);
-    banner->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     auto* container = makeWidget<QWidget>(bannerBar, QStringLiteral("modeBars"));
     container->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    banner = new ConnectionBanner(bridge.status(), container);
     headline = new HeadlineBar(bridge.findings(), container);
     makeColumnLayout(container, {banner, headline});
     bannerBar->addWidget(container);
@@ -69,7 +68,7 @@ void WindowWidgets::makeWindowBars(QMainWindow& window, SessionBridge& bridge) {
     sideBar = new SideBar(sideToolBar);
     sideBar->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Expanding);
     sideToolBar->addWidget(sideBar);
-    status = new StatusLine(bridge.status(), bridge.nodes(), &window);
+    status = new StatusLine(bridge.status(), &window);
     QStatusBar& statusBar = *window.statusBar();
     statusBar.setObjectName(QStringLiteral("statusBar"));
     statusBar.setSizeGripEnabled(false);
@@ -104,17 +103,16 @@ void WindowWidgets::makeDocks(QMainWindow& window, SessionBridge& bridge) {
     detailsDock = makeDock(window, Qt::RightDockWidgetArea, QStringLiteral("detailsDock"));
     detailsDock->setAllowedAreas(Qt::LeftDockWidgetArea | Qt::RightDockWidgetArea);
     details = new NodeDetailsView(bridge.nodes(), detailsDock);
-    details->setMinimumWidth(300);
     detailsDock->setWidget(details);
     new DockTitleBar(detailsDock);
     consoleDock = makeDock(window, Qt::BottomDockWidgetArea, QStringLiteral("consoleDock"));
     console = new ConsoleView(bridge.console(), consoleDock);
-    console->setMinimumHeight(120);
+    console->setMinimumHeight(96);
     consoleDock->setWidget(console);
     new DockTitleBar(consoleDock);
     consoleDock->hide();
     window.resizeDocks({detailsDock}, {332}, Qt::Horizontal);
-    window.resizeDocks({consoleDock}, {220}, Qt::Vertical);
+    window.resizeDocks({consoleDock}, {180}, Qt::Vertical);
 }
 
 void WindowWidgets::retranslate() {

@@ -107,6 +107,8 @@ public:
     /// Returns the number of records in this state, ignoring the filter. The counts add up to
     /// totalCount().
     int countByState(MemberState state) const;
+    /// Like countByState(), but counts a disputed node under its verdict.
+    int countByVerdict(MemberState state) const;
     const NodeRecord* record(const QString& name) const;
     int findRow(const QString& name) const;
     /// Returns the state that each polled observer reports for the node, with dissenting observers
@@ -169,6 +171,7 @@ private:
     std::optional<qint64> m_labTime;
     struct Counts {
         std::array<int, kMemberStates.size()> states{};
+        std::array<int, kMemberStates.size()> verdicts{};
         /// The columns for which hasColumnData() is true.
         QSet<int> populatedColumns;
     };

@@ -21,7 +21,7 @@ struct DeadNodes {
 DeadNodes findDeadNodes(const std::vector<std::string>& nodes,
                         const diagnosis::ClusterStatus& status);
 
-/// One-sentence summary of the cluster, shown below the connection banner, in the window title and
+/// One-sentence summary of the cluster, shown below the tool bar, in the window title and
 /// in the tray. Text is translated on each call. Copies share the underlying status.
 class ClusterHeadline {
     Q_DECLARE_TR_FUNCTIONS(ClusterHeadline)

@@ -9,7 +9,7 @@
 
 namespace swimscope::gui {
 
-/// Metrics of a session for the connection banner and the status bar. Times are in milliseconds
+/// Metrics of a session for the status bar. Times are in milliseconds
 /// since the epoch.
 class SessionMetrics {
 public:

@@ -159,13 +159,16 @@ QWidget* WelcomePage::makeObserveCard() {
     QLabel* title = makeLabel(card, QStringLiteral("observeTitle"), FontRole::Title);
     QLabel* text = makeParagraph(card, QStringLiteral("observeText"), FontRole::Body, "secondary");
     onLanguageChange(*card, [title, text] {
-        title->setText(tr("Observe a cluster"));
-        text->setText(tr("Monitor a cluster without joining it."));
+        title->setText(tr("Connect to a cluster"));
+        text->setText(
+            tr("Observe a cluster without becoming a member, or join it to send messages."));
     });
     m_seed = makeWidget<QLineEdit>(card, QStringLiteral("welcomeSeed"));
     m_seed->setMinimumHeight(32);
     m_observeButton = makeButton(card, QStringLiteral("welcomeObserve"), "primary");
     m_observeButton->setMinimumHeight(32);
+    m_joinButton = makeButton(card, QStringLiteral("welcomeJoin"));
+    m_joinButton->setMinimumHeight(32);
     m_error = makeParagraph(card, QStringLiteral("welcomeProblem"), FontRole::Small, "error");
     m_error->hide();
     m_recentTitle = makeLabel(card, QStringLiteral("recentTitle"), FontRole::Small, "secondary");
@@ -177,7 +180,8 @@ QWidget* WelcomePage::makeObserveCard() {
     m_recentTitle->setBuddy(m_recent);
     m_noRecent = makeParagraph(card, QStringLiteral("noRecent"), FontRole::Small, "hint");
     m_more = makeButton(card, QStringLiteral("welcomeMore"), "link");
-    auto* line = makeRowLayout(nullptr, {{m_seed, 1}, m_observeButton}, {.spacing = 8});
+    auto* line =
+        makeRowLayout(nullptr, {{m_seed, 1}, m_observeButton, m_joinButton}, {.spacing = 8});
     makeColumnLayout(card,
                      {makeTitleRow(makeCardIcon(card, QStringLiteral("observe")), title),
                       text,
@@ -190,8 +194,11 @@ QWidget* WelcomePage::makeObserveCard() {
                       {m_more, 0, Qt::AlignLeft},
                       Stretch{}},
                      {.margins = {20, 16, 20, 16}, .spacing = 8});
-    connect(m_observeButton, &QPushButton::clicked, this, &WelcomePage::requestObserve);
-    connect(m_seed, &QLineEdit::returnPressed, this, &WelcomePage::requestObserve);
+    const auto observe = [this] { requestSession(AccessMode::Observe); };
+    connect(m_observeButton, &QPushButton::clicked, this, observe);
+    connect(m_joinButton, &QPushButton::clicked, this,
+            [this] { requestSession(AccessMode::Join); });
+    connect(m_seed, &QLineEdit::returnPressed, this, observe);
     connect(m_seed, &QLineEdit::textEdited, this, [this] { setError({}); });
     connect(m_more, &QPushButton::clicked, this, &WelcomePage::connectRequested);
     connect(m_recent, &QListWidget::itemClicked, this,
@@ -201,12 +208,12 @@ QWidget* WelcomePage::makeObserveCard() {
     return card;
 }
 
-void WelcomePage::requestObserve() {
+void WelcomePage::requestSession(AccessMode mode) {
     const QString seed = m_seed->text().trimmed();
     if (seed.isEmpty()) {
         return setError(tr("Enter the address of any node in the cluster"));
     }
-    Q_EMIT observeRequested(seed);
+    Q_EMIT sessionRequested(seed, mode);
 }
 
 void WelcomePage::setError(const QString& message) {
@@ -340,10 +347,12 @@ void WelcomePage::setLessons(const QStringList& titles) {
 
 void WelcomePage::retranslate() {
     setAccessibleName(tr("Welcome"));
-    m_seed->setPlaceholderText(tr("host:port, e.g. 10.0.1.50:7946"));
+    m_seed->setPlaceholderText(tr("e.g. 10.0.1.50:7946"));
     m_seed->setAccessibleName(tr("Address of any node"));
     m_observeButton->setText(tr("Observe"));
     m_observeButton->setAccessibleName(tr("Observe the cluster at this address"));
+    m_joinButton->setText(tr("Join…"));
+    m_joinButton->setAccessibleName(tr("Join the cluster at this address"));
     m_noRecent->setText(tr("No recent clusters. Try the demo cluster, which runs on this host."));
     m_more->setText(tr("More connection options…"));
     m_more->setAccessibleName(tr("More connection options"));

@@ -14,8 +14,8 @@ class QPushButton;
 
 namespace swimscope::gui {
 
-/// The start page. From here the user can observe a cluster, reopen a recent one, or start the lab
-/// or the demo, which need no cluster.
+/// The start page. From here the user can connect to a cluster, reopen a recent one, or start the
+/// lab or the demo, which need no cluster.
 class WelcomePage final : public QWidget {
     Q_OBJECT
 
@@ -29,8 +29,8 @@ public:
     void setError(const QString& message);
 
 Q_SIGNALS:
-    /// Emitted to start observing a cluster through `seed` right away.
-    void observeRequested(const QString& seed);
+    /// Emitted to observe or join a cluster through `seed`. The receiver must confirm a join.
+    void sessionRequested(const QString& seed, AccessMode mode);
     /// Emitted to open the connection dialog, which offers all other options.
     void connectRequested();
     void recentClusterRequested(const RecentCluster& recent);
@@ -49,13 +49,14 @@ private:
     QWidget* makeDemoRow();
     void populateRecentList();
     void openRecentCluster(int row);
-    void requestObserve();
+    void requestSession(AccessMode mode);
     void retranslate();
 
     QList<RecentCluster> m_recents;
     qint64 m_now = 0;
     QLineEdit* m_seed;
     QPushButton* m_observeButton;
+    QPushButton* m_joinButton;
     QLabel* m_error;
     QLabel* m_recentTitle;
     QListWidget* m_recent;

@@ -18,7 +18,6 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kHeadlineHeight = 32;
-constexpr int kHeadlineEdge = 6;
 constexpr int kHeadlineMarkLeft = 20;
 constexpr int kHeadlineMark = 16;
 constexpr int kHeadlineTextLeft = 46;
@@ -30,30 +29,32 @@ using Target = diagnosis::Headline::Page;
 
 struct HeadlineColors {
     QColor background;
-    QColor edge;
     QColor text;
+    QColor secondaryText;
 };
 
-/// Returns the colors for a headline level. Only warning and critical levels have a tinted
-/// background.
+/// Returns the colors for a headline level. Only the critical level has a saturated background.
 HeadlineColors headlineColors(Level level) {
     const Theme& t = theme();
     switch (level) {
         case Level::Critical:
-            return {t.errorB, t.danger, t.text};
+            return {t.danger, t.onAccent, t.onAccent};
         case Level::Warning:
-            return {t.warnB, t.warnF, t.text};
+            return {t.warnB, t.text, t.text2};
         case Level::Info:
-            return {t.window, t.info, t.text};
+            return {t.infoB, t.text, t.text2};
         case Level::Healthy:
+            return {t.okB, t.ok, t.text2};
         case Level::Unknown:
             break;
     }
-    return {t.window, t.window, t.text2};
+    return {t.window, t.text2, t.text2};
 }
 
 QFont headlineFont(Level level) {
-    return fontForRole(level == Level::Healthy ? FontRole::Body : FontRole::BodyStrong);
+    return fontForRole(level == Level::Critical  ? FontRole::Heading
+                       : level == Level::Healthy ? FontRole::Body
+                                                 : FontRole::BodyStrong);
 }
 
 QString targetIconName(Target target) {
@@ -125,6 +126,7 @@ void HeadlineBar::refresh() {
     setAccessibleDescription(tr("Open the %1 page").arg(targetPageName()));
     setToolTip(
         TextFormat::toolTip(fullText.trimmed() + QLatin1Char('\n') + accessibleDescription()));
+    setStyleProperty(*m_acknowledge, "onDanger", headline.level() == Level::Critical);
     placeAcknowledgeButton();
     fitHeight();
     update();
@@ -182,12 +184,20 @@ void HeadlineBar::paintEvent(QPaintEvent*) {
     const HeadlineColors colors = headlineColors(headline.level());
     QPainter painter(this);
     painter.fillRect(rect(), colors.background);
-    painter.fillRect(QRect(0, 0, kHeadlineEdge, height()), colors.edge);
-    painter.fillRect(QRect(0, height() - 1, width(), 1), theme().border);
-    paintGlyph(painter,
-               QRectF(kHeadlineMarkLeft, (scaled(kHeadlineHeight) - kHeadlineMark) / 2.0,
-                      kHeadlineMark, kHeadlineMark),
-               severityGlyph(headline.level()));
+    const bool isCritical = headline.level() == Level::Critical;
+    const QRectF mark(kHeadlineMarkLeft, (scaled(kHeadlineHeight) - kHeadlineMark) / 2.0,
+                      kHeadlineMark, kHeadlineMark);
+    if (isCritical) {
+        // The red glyph needs a contrasting background.
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(colors.text);
+        painter.drawEllipse(mark.adjusted(-2, -2, 2, 2));
+        painter.setBrush(Qt::NoBrush);
+    } else {
+        painter.fillRect(QRect(0, height() - 1, width(), 1), theme().border);
+    }
+    paintGlyph(painter, mark, severityGlyph(headline.level()));
 
     const QStringList textLines = elidedLines();
     const QFontMetrics metrics(headlineFont(headline.level()));
@@ -204,20 +214,21 @@ void HeadlineBar::paintEvent(QPaintEvent*) {
     }
     const QFont body = fontForRole(FontRole::Body);
     painter.setFont(body);
-    painter.setPen(theme().text2);
-    painter.drawText(QRect(available.left() + widest + 8, top, width(), metrics.height()),
+    painter.setPen(colors.secondaryText);
+    painter.drawText(QRect(available.left() + widest + 12, top, width(), metrics.height()),
                      Qt::AlignLeft | Qt::AlignVCenter, headline.timeText());
 
     const int nameWidth = QFontMetrics(body).horizontalAdvance(targetPageName());
     const QRect target(width() - kHeadlineRight - nameWidth, 0, nameWidth, scaled(kHeadlineHeight));
-    const QColor link = underMouse() || hasFocus() ? theme().link : theme().text2;
+    const QColor link =
+        !isCritical && (underMouse() || hasFocus()) ? theme().link : colors.secondaryText;
     painter.setPen(link);
     painter.drawText(target, Qt::AlignVCenter | Qt::AlignLeft, targetPageName());
     painter.drawPixmap(target.left() - kHeadlineMark - 6, (target.height() - kHeadlineMark) / 2,
                        iconPixmap(targetIconName(headline.targetPage()), link, kHeadlineMark,
                                   devicePixelRatioF()));
     if (hasFocus()) {
-        painter.setPen(QPen(theme().focus, 2));
+        painter.setPen(QPen(isCritical ? colors.text : theme().focus, 2));
         painter.drawRect(rect().adjusted(1, 1, -1, -1));
     }
 }

@@ -18,7 +18,7 @@ PollingBanner::PollingBanner(const SessionStatus& status, QWidget* parent)
     m_text = makeParagraph(this, QStringLiteral("pollingText"));
     m_action = makeButton(this, QStringLiteral("pollingAction"));
     makeRowLayout(this, {new GlyphLabel(Glyph::Warning, 16, this), {m_text, 1}, m_action},
-                  {.margins = {12, 6, 8, 6}, .spacing = 8});
+                  {.margins = {12, 3, 8, 3}, .spacing = 8});
     connect(m_action, &QPushButton::clicked, this, [this] {
         m_status.metrics().isPaused() ? Q_EMIT resumeRequested() : Q_EMIT includeSkippedRequested();
     });

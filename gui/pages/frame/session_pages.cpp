@@ -1,8 +1,6 @@
 #include "gui/pages/frame/session_pages.h"
 
-#include <QFrame>
 #include <QListView>
-#include <QPushButton>
 #include <QStackedWidget>
 #include <QTableView>
 
@@ -27,14 +25,11 @@
 #include "gui/pages/nodes/selection_summary.h"
 #include "gui/pages/overview/overview_page.h"
 #include "gui/pages/row_menu.h"
-#include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/matrix_view.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
-
-constexpr int kConsoleBarHeight = 30;
 
 /// Focuses the first visible child of type `View`. Returns false if there is none.
 template <typename View>
@@ -83,25 +78,8 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(
                             new NoticeBanner(models.status, this),
                             polling,
                             {m_stack, 1},
-                            m_selectionSummary,
-                            makeConsoleBar()});
-    onLanguageChange(*this, [this] { retranslate(); });
-}
-
-QWidget* SessionPages::makeConsoleBar() {
-    m_consoleBar = makePanel(this, QStringLiteral("consoleBar"), "chrome");
-    setScaledHeight(*m_consoleBar, kConsoleBarHeight);
-    m_consoleButton = makeButton(m_consoleBar, QStringLiteral("openConsole"), "flat");
-    m_consoleButton->setFont(fontForRole(FontRole::Small));
-    m_consoleChevron = makeButton(m_consoleBar, QStringLiteral("openConsoleChevron"), "flat",
-                                  QStringLiteral("chevron-up"));
-    m_consoleChevron->setIconSize({16, 16});
-    m_consoleChevron->setFocusPolicy(Qt::NoFocus);
-    makeRowLayout(m_consoleBar, {m_consoleButton, Stretch{}, m_consoleChevron},
-                  {.margins = {4, 1, 4, 1}, .spacing = kInheritedSpacing});
-    connect(m_consoleButton, &QPushButton::clicked, this, &SessionPages::consoleRequested);
-    connect(m_consoleChevron, &QPushButton::clicked, this, &SessionPages::consoleRequested);
-    return m_consoleBar;
+                            m_selectionSummary});
+    onLanguageChange(*this, [this] { m_stack->setAccessibleName(tr("Pages")); });
 }
 
 OverviewPage& SessionPages::overview() {
@@ -124,6 +102,8 @@ void SessionPages::focusCurrentPage() {
     const QWidget& page = *m_stack->currentWidget();
     if (&page == m_messages) {
         m_messages->composer().focusPayload();
+    } else if (page.focusProxy() != nullptr) {
+        page.focusProxy()->setFocus();
     } else if (!focusFirstVisible<MatrixView>(page) && !focusFirstVisible<QListView>(page)) {
         focusFirstVisible<QTableView>(page);
     }
@@ -135,25 +115,6 @@ QWidget* SessionPages::currentPage() const {
 
 TablePage* SessionPages::currentTablePage() const {
     return dynamic_cast<TablePage*>(m_stack->currentWidget());
-}
-
-void SessionPages::setFooterHidden(bool hidden) {
-    m_footerHidden = hidden;
-    setConsoleOpen(m_consoleIsOpen);
-}
-
-void SessionPages::setConsoleOpen(bool open) {
-    m_consoleIsOpen = open;
-    m_consoleBar->setVisible(!open && !m_footerHidden);
-}
-
-void SessionPages::retranslate() {
-    m_stack->setAccessibleName(tr("Pages"));
-    m_consoleButton->setText(tr("Console"));
-    m_consoleButton->setToolTip(tr("Open the console (Ctrl+`)"));
-    m_consoleButton->setAccessibleName(tr("Open the console"));
-    m_consoleChevron->setToolTip(m_consoleButton->toolTip());
-    m_consoleChevron->setAccessibleName(tr("Open the console"));
 }
 
 }  // namespace swimscope::gui

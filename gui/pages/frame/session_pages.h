@@ -2,7 +2,6 @@
 
 #include <QWidget>
 
-class QPushButton;
 class QStackedWidget;
 
 namespace swimscope::gui {
@@ -41,8 +40,8 @@ struct PageModels {
     HistoryModel& history;
 };
 
-/// Central area of the window during a session: the banners, the current page, the summary of the
-/// selected node and the bar that opens the console.
+/// Central area of the window during a session: the banners, the current page and the summary of
+/// the selected node.
 class SessionPages final : public QWidget {
     Q_OBJECT
 
@@ -70,22 +69,15 @@ public:
     QWidget* currentPage() const;
     /// Returns the current page, or null if it is not a TablePage.
     TablePage* currentTablePage() const;
-    /// Hides or shows the console bar below the page.
-    void setFooterHidden(bool hidden);
     /// Gives keyboard focus to the main widget of the current page.
     void focusCurrentPage();
-    void setConsoleOpen(bool open);
 
 Q_SIGNALS:
-    void consoleRequested();
     /// Forwarded from the PollingBanner.
     void resumeRequested();
     void includeSkippedRequested();
 
 private:
-    QWidget* makeConsoleBar();
-    void retranslate();
-
     NodesPage* m_nodes;
     MemberViewsPage* m_memberViews;
     ConnectivityPage* m_connectivity;
@@ -96,11 +88,6 @@ private:
     FailureBanner* m_failureBanner;
     QStackedWidget* m_stack;
     SelectionSummary* m_selectionSummary;
-    bool m_footerHidden = false;
-    bool m_consoleIsOpen = false;
-    QWidget* m_consoleBar;
-    QPushButton* m_consoleButton;
-    QPushButton* m_consoleChevron;
 };
 
 }  // namespace swimscope::gui

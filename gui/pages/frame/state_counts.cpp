@@ -13,6 +13,7 @@ namespace swimscope::gui {
 namespace {
 
 constexpr int kCountGlyphSize = 14;
+constexpr int kCountsHeight = 28;
 constexpr int kGap = 6;
 constexpr int kItemSpacing = 12;
 
@@ -21,22 +22,22 @@ constexpr int kItemSpacing = 12;
 StateCounts::StateCounts(const NodeTableModel& model, QWidget* parent)
     : QWidget(parent), m_model(model) {
     setObjectName(QStringLiteral("stateCounts"));
-    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
+    setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
     connect(&model, &NodeTableModel::countsChanged, this, &StateCounts::refresh);
     connect(&model, &QAbstractItemModel::modelReset, this, &StateCounts::refresh);
     onLanguageChange(*this, [this] { refresh(); });
 }
 
-void StateCounts::setCompact(bool compact) {
-    m_compact = compact;
-    refresh();
+int StateCounts::count(MemberState state) const {
+    return state == MemberState::Disputed ? m_model.countByState(state)
+                                          : m_model.countByVerdict(state);
 }
 
 std::vector<MemberState> StateCounts::visibleStates() const {
     std::vector<MemberState> states(kMemberStates.begin(), kMemberStates.end());
     std::erase_if(states, [this](MemberState state) {
         const bool rare = state == MemberState::Disputed || state == MemberState::Unknown;
-        return rare && m_model.countByState(state) == 0;
+        return rare && count(state) == 0;
     });
     return states;
 }
@@ -50,7 +51,7 @@ QString StateCounts::summaryText() const {
     QStringList parts;
     for (const MemberState state : visibleStates()) {
         parts << QStringLiteral("%1 %2")
-                     .arg(m_model.countByState(state))
+                     .arg(count(state))
                      .arg(TextFormat::stateLabel(state, m_model.callsDeadNodesFailed()));
     }
     if (const QString when = staleSinceText(); !when.isEmpty()) {
@@ -60,18 +61,25 @@ QString StateCounts::summaryText() const {
 }
 
 QSize StateCounts::sizeHint() const {
+    return {contentWidth(/*withNames=*/true), kCountsHeight};
+}
+
+QSize StateCounts::minimumSizeHint() const {
+    return {contentWidth(/*withNames=*/false), kCountsHeight};
+}
+
+int StateCounts::contentWidth(bool withNames) const {
     const QFontMetrics strong(fontForRole(FontRole::Heading));
     const QFontMetrics body(fontForRole(FontRole::Body));
     int width = kGap;
     for (const MemberState state : visibleStates()) {
-        width += kCountGlyphSize + kGap +
-                 strong.horizontalAdvance(QString::number(m_model.countByState(state)));
-        width += m_compact ? 0
-                           : 4 + body.horizontalAdvance(
-                                     TextFormat::stateLabel(state, m_model.callsDeadNodesFailed()));
+        width += kCountGlyphSize + kGap + strong.horizontalAdvance(QString::number(count(state)));
+        width += !withNames ? 0
+                            : 4 + body.horizontalAdvance(TextFormat::stateLabel(
+                                      state, m_model.callsDeadNodesFailed()));
         width += kItemSpacing;
     }
-    return {width + body.horizontalAdvance(staleSinceText()), 28};
+    return width + body.horizontalAdvance(staleSinceText());
 }
 
 void StateCounts::paintEvent(QPaintEvent*) {
@@ -80,7 +88,8 @@ void StateCounts::paintEvent(QPaintEvent*) {
     const QFont body = fontForRole(FontRole::Body);
     const QString when = staleSinceText();
     const bool stale = !when.isEmpty();
-    int left = 0;
+    const bool withNames = sizeHint().width() <= width();
+    int left = qMax(0, width() - contentWidth(withNames));
     const auto draw = [&](const QString& text, const QFont& font, const QColor& color) {
         painter.setFont(font);
         painter.setPen(color);
@@ -89,14 +98,14 @@ void StateCounts::paintEvent(QPaintEvent*) {
         left += width;
     };
     for (const MemberState state : visibleStates()) {
-        const int count = m_model.countByState(state);
+        const int nodes = count(state);
         paintGlyph(
             painter,
             QRectF(left, (height() - kCountGlyphSize) / 2.0, kCountGlyphSize, kCountGlyphSize),
             severityGlyph(state), stale);
         left += kCountGlyphSize + kGap;
-        draw(QString::number(count), strong, count > 0 && !stale ? theme().text : theme().text3);
-        if (!m_compact) {
+        draw(QString::number(nodes), strong, nodes > 0 && !stale ? theme().text : theme().text3);
+        if (withNames) {
             left += 4;
             draw(TextFormat::stateLabel(state, m_model.callsDeadNodesFailed()), body,
                  stale ? theme().text3 : theme().text2);

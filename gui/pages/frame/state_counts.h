@@ -10,18 +10,19 @@ namespace swimscope::gui {
 class NodeTableModel;
 
 /// Toolbar widget that shows the number of nodes in each state with glyphs, such as "21 alive 1
-/// suspect 1 dead 1 left". Compact mode omits the state names. Disputed and unknown appear only if
-/// their count is not zero. While the connection is lost, the glyphs are gray and the time of the
-/// last data is shown.
+/// suspect 1 dead 1 left". The state names are omitted if they do not fit. A disputed node also
+/// counts under its verdict, so a node that responds is alive even in a partition. Disputed and
+/// unknown appear only if their count is not zero. While the connection is lost, the glyphs are
+/// gray and the time of the last data is shown.
 class StateCounts final : public QWidget {
     Q_OBJECT
 
 public:
     explicit StateCounts(const NodeTableModel& model, QWidget* parent = nullptr);
-    void setCompact(bool compact);
     /// Returns the text for the tooltip and screen readers.
     QString summaryText() const;
     QSize sizeHint() const override;
+    QSize minimumSizeHint() const override;
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -32,10 +33,11 @@ private:
     /// Returns a text such as "as of 10:42:05" while the connection is lost, and an empty string
     /// otherwise.
     QString staleSinceText() const;
+    int count(MemberState state) const;
+    int contentWidth(bool withNames) const;
     void refresh();
 
     const NodeTableModel& m_model;
-    bool m_compact = false;
 };
 
 }  // namespace swimscope::gui

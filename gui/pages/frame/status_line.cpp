@@ -3,11 +3,12 @@
 #include <QLabel>
 #include <QLocale>
 #include <QTimer>
+#include <QToolButton>
+#include <algorithm>
 
 #include "engine/diagnosis/formatting.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
-#include "gui/models/nodes/node_table_model.h"
 #include "gui/models/status/session_status.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
@@ -17,43 +18,55 @@ namespace {
 
 constexpr int kStatusHeight = 23;
 constexpr int kMaxApplicationWidth = 400;
+constexpr int kMaxLocalNameWidth = 240;
 constexpr int kMessageTimeoutMs = 10'000;
 
 using Phase = SessionStatus::Phase;
 
-QFrame* makeDivider(QWidget* parent) {
-    QFrame* line = makeHairline(parent);
-    line->setFixedSize(1, 14);
-    return line;
-}
-
 }  // namespace
 
-StatusLine::StatusLine(const SessionStatus& status, const NodeTableModel& nodes, QWidget* parent)
-    : QWidget(parent), m_status(status), m_nodes(nodes) {
+StatusLine::StatusLine(const SessionStatus& status, QWidget* parent)
+    : QWidget(parent), m_status(status) {
     setObjectName(QStringLiteral("statusLine"));
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     setScaledHeight(*this, kStatusHeight);
     const auto label = [this](const char* name) {
         return makeLabel(this, QLatin1String(name), FontRole::Small, "secondary");
     };
     m_connection = label("statusLocalNode");
-    m_count = label("statusCount");
+    m_health = label("statusHealth");
     m_traffic = label("statusFlow");
     m_dropCountLabel = label("statusLost");
     m_cluster = label("statusCluster");
-    auto* row = makeRowLayout(this, {m_connection}, {.margins = {12, 0, 12, 0}, .spacing = 12});
-    for (QLabel* item : {m_count, m_traffic}) {
-        row->addWidget(makeDivider(this));
-        row->addWidget(item);
+    m_sendToggle = makeWidget<QToolButton>(this, QStringLiteral("sendingPill"));
+    m_sendToggle->setProperty("kind", QStringLiteral("pill"));
+    m_sendToggle->setCheckable(true);
+    m_sendToggle->setFont(fontForRole(FontRole::Small));
+    m_sendToggle->setFocusPolicy(Qt::TabFocus);
+    auto* row = makeRowLayout(this, {m_connection}, {.margins = {12, 0, 12, 0}, .spacing = 8});
+    for (QLabel* item : {m_health, m_traffic, m_dropCountLabel}) {
+        item->setProperty("role", QStringLiteral("statusItem"));
+        item->setIndent(0);
+        row->addWidget(item, 0, Qt::AlignVCenter);
     }
-    m_dropCountDivider = makeDivider(this);
-    row->addWidget(m_dropCountDivider);
-    row->addWidget(m_dropCountLabel);
     row->addStretch(1);
     row->addWidget(m_cluster);
+    row->addWidget(m_sendToggle);
+    connect(m_sendToggle, &QToolButton::toggled, this, [this](bool allowed) {
+        refresh();
+        Q_EMIT sendingAllowedChanged(allowed);
+    });
     connect(&status, &SessionStatus::changed, this, &StatusLine::refresh);
-    connect(&nodes, &NodeTableModel::countsChanged, this, &StatusLine::refresh);
     onLanguageChange(*this, [this] { refresh(); });
+    onWidgetEvents(*this, {QEvent::Resize}, [this] { fitItems(); });
+}
+
+bool StatusLine::isSendingAllowed() const {
+    return m_sendToggle->isChecked();
+}
+
+void StatusLine::setSendingAllowed(bool allowed) {
+    m_sendToggle->setChecked(allowed);
 }
 
 void StatusLine::setProgress(const QString& text) {
@@ -79,21 +92,23 @@ QString StatusLine::connectionText() const {
                    ? tr("Simulation, combined view")
                    : tr("Simulation, view from %1").arg(m_status.nodeName());
     }
+    const QString name =
+        elideMiddle(m_status.nodeName(), m_connection->font(), scaled(kMaxLocalNameWidth));
     switch (m_status.phase()) {
         case Phase::Offline:
             return tr("Not connected");
         case Phase::Ended:
             return tr("Disconnected");
         case Phase::Observing:
-            return m_status.metrics().isPaused() ? tr("Polling paused")
-                   : m_status.metrics().connectionLostSince() > 0
-                       ? tr("No nodes responding")
-                       : tr("Polling %n node(s)", nullptr, m_status.metrics().observerCount());
         case Phase::Starting:
-            if (m_status.isObserving()) {
-                return tr("Waiting for a response");
+            if (!m_status.isObserving()) {
+                return tr("Joining as %1").arg(name);
             }
-            return tr("Joining as %1").arg(m_status.nodeName());
+            return m_status.connectionState().mode == AccessMode::Observe
+                       ? tr("Not a cluster member")
+                   : m_status.connectionState().isTcpFallback
+                       ? tr("Not a cluster member, TCP only (no response over UDP)")
+                       : tr("Not a cluster member, TCP only");
         case Phase::Leaving:
             return tr("Leaving");
         case Phase::Joined:
@@ -102,9 +117,56 @@ QString StatusLine::connectionText() const {
     if (m_status.nodeName().isEmpty()) {
         return tr("Combined view");
     }
-    return m_status.isMember()
-               ? tr("Joined as %1 (%2)").arg(m_status.nodeName(), m_status.address())
-               : nonMemberText();
+    return m_status.isMember() ? tr("Joined as %1 (%2)").arg(name, m_status.address())
+                               : nonMemberText();
+}
+
+QString StatusLine::connectionToolTip() const {
+    const events::ConnectionState& state = m_status.connectionState();
+    if (m_status.phase() == Phase::Observing) {
+        return state.mode == AccessMode::Observe
+                   ? tr("Swimscope polls and pings the nodes. Pings may slightly slow the "
+                        "cluster's gossip.")
+                   : tr("Swimscope polls the nodes and pings a node only if its poll fails.");
+    }
+    if (!m_status.isMember() || m_status.isLabView()) {
+        return {};
+    }
+    const QString since = TextFormat::shortTime(m_status.connectionStateStartTime());
+    return TextFormat::toolTip(
+        tr("Joined as %1 (%2) at %3").arg(m_status.nodeName(), m_status.address(), since) +
+        QLatin1Char('\n') + translateCapitalized(state.text));
+}
+
+QString StatusLine::observeHealthText() const {
+    const SessionMetrics& metrics = m_status.metrics();
+    if (const auto measured = static_cast<int>(m_status.connectionState().measuredNodes);
+        measured > 0) {
+        return tr("Measuring connectivity of %n node(s)", nullptr, measured);
+    }
+    if (metrics.isPaused()) {
+        return tr("Polling paused");
+    }
+    if (metrics.connectionLostSince() > 0) {
+        return tr("No response since %1").arg(TextFormat::shortTime(metrics.connectionLostSince()));
+    }
+    if (metrics.observerCount() == 0) {
+        return tr("Waiting for a response");
+    }
+    const qint64 age = std::max<qint64>(0, m_status.referenceTime() - metrics.lastPollTime());
+    return tr("%n member view(s), last poll %1 ago", nullptr, metrics.observerCount())
+        .arg(TextFormat::duration(age));
+}
+
+QString StatusLine::memberHealthText() const {
+    const events::ConnectionState& state = m_status.connectionState();
+    if (const std::uint32_t score = m_status.metrics().healthScore(); score > 0) {
+        return tr("Local health degraded (score %1)").arg(score);
+    }
+    return state.listedBy < state.observerCount ? tr("Listed by %1 of %2 nodes")
+                                                      .arg(TextFormat::number(state.listedBy),
+                                                           TextFormat::number(state.observerCount))
+                                                : tr("Local health OK");
 }
 
 /// Returns the status text for a local node that is running but is not a cluster member.
@@ -172,38 +234,71 @@ QString StatusLine::trafficText() const {
 }
 
 void StatusLine::refresh() {
-    const bool known = m_status.phase() != Phase::Offline;
+    const Phase phase = m_status.phase();
+    const SessionMetrics& metrics = m_status.metrics();
+    const bool known = phase != Phase::Offline;
+    const bool isRunning = known && phase != Phase::Ended;
+    const bool isMember = m_status.isMember() && !m_status.isLabView();
     const QLocale locale;
     m_connection->setText(connectionText());
-    m_count->setText(tr("%n node(s)", nullptr, m_nodes.totalCount()));
-    m_traffic->setText(trafficText());
-    m_dropCountLabel->setText(
-        tr("Dropped %1, rejected %2")
-            .arg(locale.toString(qulonglong(m_status.metrics().droppedEventCount())),
-                 locale.toString(qulonglong(m_status.metrics().rejectedPacketCount()))));
+    m_connection->setToolTip(connectionToolTip());
+    setTextOrHide(*m_health, isMember                              ? memberHealthText()
+                             : isRunning && m_status.isObserving() ? observeHealthText()
+                                                                   : QString());
+    m_health->setToolTip(
+        isMember
+            ? tr("The health score of the local node rises above 0 when its probes are "
+                 "acknowledged late or not at all.")
+            : tr("Number of nodes whose member list is current, and time since the latest poll"));
+    m_traffic->setText(isRunning ? trafficText() : QString());
+    m_dropCountLabel->setText(tr("Dropped %1, rejected %2")
+                                  .arg(locale.toString(qulonglong(metrics.droppedEventCount())),
+                                       locale.toString(qulonglong(metrics.rejectedPacketCount()))));
     m_dropCountLabel->setToolTip(
         tr("Number of events dropped before they could be displayed and number of incoming packets "
            "rejected"));
-    m_cluster->setText(clusterText());
+    m_cluster->setText(known ? clusterText() : QString());
     m_cluster->setToolTip(m_status.cluster().pools.empty()
                               ? QString()
                               : TextFormat::toolTip(describePools(m_status.cluster().pools)));
-    const auto& polling = m_status.metrics().pollingState();
+    const auto& polling = metrics.pollingState();
     m_traffic->setToolTip(
         polling ? tr("All TCP and UDP traffic of Swimscope. Polls and probes are limited to %1/s.")
                       .arg(TextFormat::byteSize(static_cast<qint64>(polling->rateLimit)))
                 : QString());
-    const SessionMetrics& metrics = m_status.metrics();
-    const bool hasDrops = known && metrics.droppedEventCount() + metrics.rejectedPacketCount() > 0;
-    for (QLabel* label : {m_count, m_traffic, m_dropCountLabel, m_cluster}) {
-        label->setVisible(label == m_dropCountLabel ? hasDrops : known);
+    m_dropCountLabel->setVisible(known &&
+                                 metrics.droppedEventCount() + metrics.rejectedPacketCount() > 0);
+    for (QLabel* label : {m_connection, m_health, m_traffic, m_dropCountLabel, m_cluster}) {
         label->setAccessibleName(label->text());
     }
-    m_connection->setAccessibleName(m_connection->text());
-    for (auto* line : findChildren<QFrame*>(QStringLiteral("hairline"))) {
-        line->setVisible(line == m_dropCountDivider ? hasDrops : known);
-    }
     setAccessibleName(tr("Status"));
+    refreshSendToggle();
+    fitItems();
+}
+
+void StatusLine::refreshSendToggle() {
+    m_sendToggle->setVisible(m_status.isMember() && !m_status.isLabView());
+    m_sendToggle->setText(isSendingAllowed() ? tr("Sending allowed") : tr("Allow sending"));
+    m_sendToggle->setAccessibleName(m_sendToggle->text());
+    m_sendToggle->setToolTip(
+        isSendingAllowed() ? tr("Message sending is unlocked. Click to lock it.")
+                           : tr("Message sending is locked. Click to unlock it for this session."));
+}
+
+void StatusLine::fitItems() {
+    const auto widthOf = [this](const QWidget* item) {
+        return item->sizeHint().width() + layout()->spacing();
+    };
+    const QMargins margins = layout()->contentsMargins();
+    int spare = width() - margins.left() - margins.right();
+    for (const QWidget* item : findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
+        spare -= item == m_cluster || item == m_traffic || item->isHidden() ? 0 : widthOf(item);
+    }
+    for (QLabel* item : {m_cluster, m_traffic}) {
+        const bool isShown = !item->text().isEmpty() && widthOf(item) <= spare;
+        item->setVisible(isShown);
+        spare -= isShown ? widthOf(item) : 0;
+    }
 }
 
 }  // namespace swimscope::gui

@@ -3,39 +3,51 @@
 #include <QLabel>
 #include <QWidget>
 
+class QToolButton;
+
 namespace swimscope::gui {
 
-class NodeTableModel;
 class SessionStatus;
 
-/// Contents of the status bar: the connection state, the node count, traffic rates, any dropped and
-/// rejected counts, and the cluster's application, pool and datacenter.
+/// Contents of the status bar: the connection state and its health, traffic rates, any dropped and
+/// rejected counts, the lock for sending, and the cluster's application, pool and datacenter. In a
+/// narrow window, the traffic rates and then the application are hidden instead of elided.
 class StatusLine final : public QWidget {
     Q_OBJECT
 
 public:
-    StatusLine(const SessionStatus& status, const NodeTableModel& nodes, QWidget* parent = nullptr);
+    explicit StatusLine(const SessionStatus& status, QWidget* parent = nullptr);
     /// Shows a progress message in place of the connection state. An empty string removes it.
     void setProgress(const QString& text);
     /// Like setProgress(), but removes the message after ten seconds.
     void showTemporaryMessage(const QString& message);
     /// Updates all texts, including the traffic rates.
     void refresh();
+    bool isSendingAllowed() const;
+    void setSendingAllowed(bool allowed);
+
+Q_SIGNALS:
+    void sendingAllowedChanged(bool allowed);
 
 private:
+    void refreshSendToggle();
+    /// Hides the least important items until the other items fit.
+    void fitItems();
     QString connectionText() const;
+    QString connectionToolTip() const;
     QString nonMemberText() const;
+    QString observeHealthText() const;
+    QString memberHealthText() const;
     QString applicationText() const;
     QString clusterText() const;
     QString trafficText() const;
 
     const SessionStatus& m_status;
-    const NodeTableModel& m_nodes;
     QLabel* m_connection;
-    QLabel* m_count;
+    QLabel* m_health;
     QLabel* m_traffic;
     QLabel* m_dropCountLabel;
-    QFrame* m_dropCountDivider;
+    QToolButton* m_sendToggle;
     QLabel* m_cluster;
     QString m_progress;
 };

@@ -36,7 +36,7 @@ public:
     void setTarget(const QString& node, const QString& event = {});
     void setPayload(const QByteArray& payload);
     /// Enables or disables sending. `reason` explains why sending is disabled: either it is locked
-    /// in the connection banner, or there is no session. `unlockLabel` is the text of the button
+    /// in the status bar, or there is no session. `unlockLabel` is the text of the button
     /// that enables sending. An empty label hides the button.
     void setSendingAllowed(bool allowed, const QString& reason, const QString& unlockLabel = {});
     /// Sets the payload size limits without and with the envelope (Swimscope's optional message

@@ -68,12 +68,6 @@ struct Theme {
     QColor ok;
     QColor okB;
     QColor danger;
-    QColor observeB;
-    QColor observeBd;
-    QColor observeT;
-    QColor joinB;
-    QColor joinBd;
-    QColor joinT;
     QColor simB;
     QColor simBd;
     QColor simT;

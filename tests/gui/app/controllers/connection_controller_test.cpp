@@ -56,8 +56,7 @@ class ConnectionControllerTest : public QObject {
                 }
             }
         });
-        auto* button = m_fixture->window->findChild<QAbstractButton*>(QLatin1String(open));
-        button != nullptr ? button->click() : m_fixture->action(open).trigger();
+        m_fixture->action(open).trigger();
         QVERIFY(acted);
     }
 
@@ -149,7 +148,7 @@ private Q_SLOTS:
         QVERIFY2(failureText().contains(address), qPrintable(failureText()));
         QCOMPARE(m_fixture->window->windowTitle(),
                  QStringLiteral("prod-eu (production) - Swimscope"));
-        QVERIFY(m_fixture->find<QLabel>("stripProduction").isVisible());
+        QVERIFY(m_fixture->find<QLabel>("productionBadge").isVisible());
         QCOMPARE(findUnnamedWidgets(*m_fixture->window).join('\n'), QString());
 
         startPeer(address, {QByteArray(32, 'k')});
@@ -205,13 +204,13 @@ private Q_SLOTS:
             QCOMPARE(fresh.id + fresh.name + fresh.settings.seeds.join(','), QString());
             QVERIFY(fresh.settings.keys.isEmpty());
         });
-        // The cluster button opens the dialog for the current connection instead of a new one.
+        Q_EMIT m_fixture->find<QMenu>("savedMenu").aboutToShow();
         withConnectionDialog(
             [](ConnectionDialog& dialog) {
                 QCOMPARE(dialog.profile().name, QStringLiteral("lab"));
                 QCOMPARE(dialog.profile().settings.keys.size(), 1);
             },
-            "clusterButton");
+            "actionEditConnection");
     }
 
     void startsProfileWithExplicitKeys() {

@@ -93,7 +93,8 @@ private Q_SLOTS:
         m_fixture->action("pollIntervalMenu1000").trigger();
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->bridge->status().metrics().observerCount(), 3,
                                   kTimeoutMs);
-        QCOMPARE(m_fixture->find<QLabel>("stripMode").text(), QStringLiteral("OBSERVE (TCP ONLY)"));
+        QCOMPARE(m_fixture->find<QLabel>("statusLocalNode").text(),
+                 QStringLiteral("Not a cluster member, TCP only"));
         QVERIFY(!m_fixture->find<QPushButton>("sendButton").isEnabled());
         const QString summary = ScreenshotTour::summary(*m_fixture->bridge);
         QVERIFY2(summary.contains("bytes/s") && !summary.contains("packets/s"),

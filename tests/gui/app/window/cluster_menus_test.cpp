@@ -66,7 +66,7 @@ private Q_SLOTS:
 
     void listsClustersWithAccessMode() {
         QVERIFY(!m_fixture->find<QMenu>("recentMenu").menuAction()->isEnabled());
-        QCOMPARE(menuEntries("savedMenu").size(), 3);
+        QCOMPARE(menuEntries("savedMenu").size(), 4);
         save("blue", AccessMode::ObserveTcp);
         save("prod-eu", AccessMode::Join, true);
         const QStringList both{"blue: Observe (TCP only)", "prod-eu (production): Join"};

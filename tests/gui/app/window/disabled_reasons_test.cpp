@@ -87,6 +87,12 @@ private Q_SLOTS:
         checkEveryPage();
     }
 
+    void toolBarButtonsDoNotCoverTheStatusBar() {
+        const auto& button = m_fixture->find<QAbstractButton>("actionDisconnectButton");
+        QCOMPARE(button.toolTip(), QStringLiteral("Not connected"));
+        QCOMPARE(button.statusTip(), QString());
+    }
+
     void inTheDemo() {
         QCOMPARE(m_fixture->startDemo(2), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 3, kTimeoutMs);

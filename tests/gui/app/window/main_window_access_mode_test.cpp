@@ -6,8 +6,8 @@
 #include <functional>
 
 #include "gui/app/window/main_window.h"
-#include "gui/pages/frame/connection_banner.h"
 #include "gui/pages/frame/side_bar.h"
+#include "gui/pages/frame/status_line.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "tests/gui/support/addresses.h"
 #include "tests/gui/support/event_builder.h"
@@ -100,7 +100,24 @@ private Q_SLOTS:
         QTest::keyClicks(&seed, closedAddress(22));
         QTest::keyClick(&seed, Qt::Key_Return);
         QVERIFY(m_fixture->bridge->isRunning());
-        QCOMPARE(m_fixture->find<QLabel>("stripMode").text(), QStringLiteral("OBSERVE"));
+        QVERIFY(m_fixture->find<QAbstractButton>("modeSwitch0").isChecked());
+    }
+
+    void joinButtonsRequireConfirmation() {
+        int questions = 0;
+        const auto cancel = [&questions](QWidget& dialog) {
+            ++questions;
+            press(dialog, "confirmCancel");
+        };
+        QTest::keyClicks(&m_fixture->find<QLineEdit>("welcomeSeed"), closedAddress(22));
+        onNextDialog(cancel);
+        press(*m_fixture->window, "welcomeJoin");
+        QVERIFY(!m_fixture->bridge->isRunning());
+        press(*m_fixture->window, "welcomeObserve");
+        onNextDialog(cancel);
+        press(*m_fixture->window, "modeSwitch1");
+        QCOMPARE(questions, 2);
+        QVERIFY(!m_fixture->find<QAbstractButton>("modeSwitch1").isChecked());
     }
 
     void unlockInObserveModeOffersJoin() {
@@ -209,7 +226,7 @@ private Q_SLOTS:
     void blocksBroadcastWithoutPeers() {
         startWithoutPeers(false);
         QTRY_COMPARE_WITH_TIMEOUT(kind(), Kind::Alone, kTimeoutMs);
-        press(m_fixture->find<ConnectionBanner>("connectionBanner"), "sendingPill");
+        press(m_fixture->find<StatusLine>("statusLine"), "sendingPill");
         m_fixture->window->showView(SideBar::Messages);
         m_fixture->find<QAbstractButton>("toAllNodes").click();
         const auto& send = m_fixture->find<QPushButton>("sendButton");
@@ -222,18 +239,18 @@ private Q_SLOTS:
 
     void sendingToProductionRequiresConfirmation() {
         startWithPeer(true);
-        auto& strip = m_fixture->find<ConnectionBanner>("connectionBanner");
+        auto& line = m_fixture->find<StatusLine>("statusLine");
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmCancel"); });
-        press(strip, "sendingPill");
-        QVERIFY(!strip.isSendingAllowed());
+        press(line, "sendingPill");
+        QVERIFY(!line.isSendingAllowed());
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmDo"); });
         press(*m_fixture->window, "unlockButton");
-        QVERIFY(strip.isSendingAllowed());
+        QVERIFY(line.isSendingAllowed());
     }
 
     void consoleBroadcastRequiresConfirmation() {
         startWithPeer(false);
-        press(m_fixture->find<ConnectionBanner>("connectionBanner"), "sendingPill");
+        press(m_fixture->find<StatusLine>("statusLine"), "sendingPill");
         onNextDialog([](QWidget& dialog) { press(dialog, "confirmCancel"); });
         type("broadcast hello");
         QCOMPARE(m_fixture->bridge->messages().rowCount(), 0);

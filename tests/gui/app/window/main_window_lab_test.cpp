@@ -9,9 +9,9 @@
 #include <QtTest>
 
 #include "gui/lab/lab_page.h"
-#include "gui/pages/frame/connection_banner.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
+#include "gui/pages/frame/status_line.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
 #include "tests/gui/support/test_program.h"
@@ -19,10 +19,10 @@
 
 namespace {
 
-using swimscope::gui::ConnectionBanner;
 using swimscope::gui::LabModel;
 using swimscope::gui::SessionPages;
 using swimscope::gui::SideBar;
+using swimscope::gui::StatusLine;
 using swimscope::gui::theme;
 using swimscope::gui::Zoom;
 using swimscope::gui::test::kTimeoutMs;
@@ -48,11 +48,16 @@ private Q_SLOTS:
         openThreeNodeLab();
         QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), int(SideBar::Lab));
         QCOMPARE(m_fixture->find<QLabel>("stripMode").text(), QStringLiteral("SIMULATION"));
-        QVERIFY(m_fixture->find<QLabel>("stripHealth").text().contains(QStringLiteral("seed 1")));
+        QVERIFY(m_fixture->find<QLabel>("stripLab").text().contains(QStringLiteral("seed 1")));
         const auto& sideBar = m_fixture->find<SideBar>("sideBar");
         QVERIFY(sideBar.isAvailable(SideBar::Lab));
         QVERIFY(!sideBar.isAvailable(SideBar::Connectivity));
-        QVERIFY(m_fixture->find<ConnectionBanner>("connectionBanner").isSendingAllowed());
+        QVERIFY(m_fixture->find<StatusLine>("statusLine").isSendingAllowed());
+    }
+
+    void mapHasTheFocusWhenALabOpens() {
+        openThreeNodeLab();
+        QCOMPARE(m_fixture->window->focusWidget(), &m_fixture->find<QWidget>("labMap"));
     }
 
     void listsLessonsOnWelcomeScreenAndInMenu() {
@@ -121,7 +126,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->window->isFullScreen());
         QVERIFY(!m_fixture->window->menuBar()->isVisible());
         QVERIFY(!m_fixture->find<SideBar>("sideBar").isVisible());
-        QVERIFY(m_fixture->find<ConnectionBanner>("connectionBanner").isVisible());
+        QVERIFY(m_fixture->find<QWidget>("connectionBanner").isVisible());
         QVERIFY(!m_fixture->find<QWidget>("selectionSummary").isVisible());
         QVERIFY(!m_fixture->find<QToolButton>("mapShape0").isVisible());
         QCOMPARE(Zoom::instance().percent(), 150);

@@ -6,9 +6,9 @@
 #include <QTableView>
 
 #include "gui/pages/connect/welcome_page.h"
-#include "gui/pages/frame/connection_banner.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/side_bar.h"
+#include "gui/pages/frame/status_line.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
@@ -51,7 +51,7 @@ private Q_SLOTS:
         QVERIFY(table.isVisible());
         QCOMPARE(table.model()->rowCount(), 4);
         QVERIFY(window().windowTitle().contains("Demo"));
-        QVERIFY(m_fixture->find<ConnectionBanner>("connectionBanner").isSendingAllowed());
+        QVERIFY(m_fixture->find<StatusLine>("statusLine").isSendingAllowed());
         QTRY_VERIFY_WITH_TIMEOUT(!table.selectedNode().isEmpty(), kTimeoutMs);
         for (int number = 0; number < SideBar::ViewCount; ++number) {
             window().showView(number);

@@ -28,7 +28,7 @@ private Q_SLOTS:
     }
 
     void observesEnteredAddress() {
-        QSignalSpy requested(m_view.get(), &WelcomePage::observeRequested);
+        QSignalSpy requested(m_view.get(), &WelcomePage::sessionRequested);
         QSignalSpy dialog(m_view.get(), &WelcomePage::connectRequested);
         auto* seed = m_view->findChild<QLineEdit*>("welcomeSeed");
         auto* problem = m_view->findChild<QLabel*>("welcomeProblem");
@@ -40,6 +40,9 @@ private Q_SLOTS:
         QTest::keyClick(seed, Qt::Key_Return);
         QCOMPARE(requested.count(), 1);
         QCOMPARE(requested.at(0).at(0).toString(), QStringLiteral("10.0.0.1:7946"));
+        QCOMPARE(requested.at(0).at(1).value<AccessMode>(), AccessMode::Observe);
+        m_view->findChild<QPushButton*>("welcomeJoin")->click();
+        QCOMPARE(requested.at(1).at(1).value<AccessMode>(), AccessMode::Join);
         m_view->findChild<QPushButton*>("welcomeMore")->click();
         QCOMPARE(dialog.count(), 1);
     }

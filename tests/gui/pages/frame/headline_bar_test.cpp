@@ -4,6 +4,7 @@
 #include <QSignalSpy>
 
 #include "gui/models/status/findings_model.h"
+#include "gui/widgets/style/theme.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/status_builder.h"
@@ -55,6 +56,16 @@ private Q_SLOTS:
         applyStatus(StatusBuilder().headline(Severity::Info, base::phrase("sample headline")));
         QVERIFY(critical != warning);
         QVERIFY(warning != gray());
+    }
+
+    void onlyACriticalHeadlineIsSaturated() {
+        const auto background = [this] { return grabImage(*m_bar).pixelColor(4, 4); };
+        applyStatus(StatusBuilder().healthy());
+        QCOMPARE(background(), theme().okB);
+        applyStatus(StatusBuilder().headline(Severity::Warning, base::phrase("sample headline")));
+        QCOMPARE(background(), theme().warnB);
+        applyStatus(StatusBuilder().headline(Severity::Critical, base::phrase("sample headline")));
+        QCOMPARE(background(), theme().danger);
     }
 
     void offersToAcknowledgeTheDeadNodes() {

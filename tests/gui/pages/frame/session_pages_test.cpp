@@ -1,8 +1,5 @@
 #include "gui/pages/frame/session_pages.h"
 
-#include <QPushButton>
-#include <QSignalSpy>
-
 #include "gui/models/connectivity/connectivity_model.h"
 #include "gui/models/history/history_model.h"
 #include "gui/models/lab/lab_model.h"
@@ -59,19 +56,6 @@ private Q_SLOTS:
         pages.setCurrentIndex(SideBar::Messages);
         QCOMPARE(pages.currentIndex(), int(SideBar::Messages));
         QVERIFY(pages.messages().isVisible());
-    }
-
-    void offersTheConsoleWhileItIsClosed() {
-        SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_events, m_messages,
-                            m_status, m_lab, m_history});
-        QSignalSpy requested(&pages, &SessionPages::consoleRequested);
-        pages.findChild<QPushButton*>("openConsole")->click();
-        QCOMPARE(requested.count(), 1);
-        auto* bar = pages.findChild<QWidget*>("consoleBar");
-        pages.setConsoleOpen(true);
-        QVERIFY(bar->isHidden());
-        pages.setConsoleOpen(false);
-        QVERIFY(!bar->isHidden());
     }
 
     void hasAccessibleNames() {

@@ -1,8 +1,9 @@
 #include "gui/pages/frame/status_line.h"
 
 #include <QLabel>
+#include <QSignalSpy>
+#include <QToolButton>
 
-#include "gui/models/nodes/node_table_model.h"
 #include "gui/models/status/session_status.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/member_view_builder.h"
@@ -18,7 +19,6 @@ class StatusLineTest : public QObject {
     Q_OBJECT
 
     SessionStatus m_status;
-    NodeTableModel m_nodes;
     std::unique_ptr<StatusLine> m_line;
 
     QLabel& label(const char* name) { return *m_line->findChild<QLabel*>(name); }
@@ -32,7 +32,10 @@ class StatusLineTest : public QObject {
     }
 
 private Q_SLOTS:
-    void initTestCase() { m_line = std::make_unique<StatusLine>(m_status, m_nodes); }
+    void initTestCase() {
+        m_line = std::make_unique<StatusLine>(m_status);
+        m_line->resize(1024, m_line->height());
+    }
 
     void isShortWhileOffline() {
         QCOMPARE(label("statusLocalNode").text(), QStringLiteral("Not connected"));
@@ -45,8 +48,7 @@ private Q_SLOTS:
         EventBuilder builder;
         m_status.apply(builder.started("scope").take());
         connectionTextFor(events::ConnectionState::Kind::Joined);
-        m_nodes.apply(builder.joined("a").joined("b").take());
-        QVERIFY(label("statusCount").text().startsWith("2"));
+        QCOMPARE(label("statusHealth").text(), QStringLiteral("Local health OK"));
         QVERIFY(!label("statusFlow").isHidden());
         QVERIFY(label("statusCluster").text().contains("Plain memberlist"));
         QVERIFY(label("statusCluster").text().contains("not encrypted"));
@@ -75,11 +77,55 @@ private Q_SLOTS:
         m_status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::ObserveTcp));
         EventBuilder builder;
         m_status.apply(addPollRound(builder, {MemberViewBuilder("a").add("a")}).take());
-        QVERIFY(label("statusLocalNode").text().startsWith("Polling 1 node"));
+        QCOMPARE(label("statusLocalNode").text(), QStringLiteral("Not a cluster member, TCP only"));
+        QVERIFY(label("statusHealth").text().startsWith("1 member view"));
         StatusBuilder lost;
         lost.connectionLost(builder.instant());
         m_status.apply(builder.after(1000).add(events::StatusUpdated{lost}).take());
-        QCOMPARE(label("statusLocalNode").text(), QStringLiteral("No nodes responding"));
+        QVERIFY(label("statusHealth").text().startsWith("No response since"));
+    }
+
+    void showsTcpFallbackAndMeasurement() {
+        m_status.setStarting(sessionSettings({}, AccessMode::Observe));
+        events::ConnectionState state;
+        state.mode = AccessMode::ObserveTcp;
+        state.isTcpFallback = true;
+        state.measuredNodes = 6;
+        m_status.apply(EventBuilder().add(state).take());
+        QVERIFY(label("statusLocalNode").text().contains("no response over UDP"));
+        QVERIFY(label("statusHealth").text().contains("connectivity of 6 node"));
+    }
+
+    void showsThatSomePeersDoNotListTheLocalNode() {
+        events::ConnectionState state;
+        state.mode = AccessMode::Join;
+        state.kind = events::ConnectionState::Kind::Joined;
+        state.listedBy = 3;
+        state.observerCount = 4;
+        m_status.apply(EventBuilder().add(state).take());
+        QCOMPARE(label("statusHealth").text(), QStringLiteral("Listed by 3 of 4 nodes"));
+    }
+
+    void locksAndAllowsSending() {
+        auto& toggle = *m_line->findChild<QToolButton*>("sendingPill");
+        m_status.setStarting(sessionSettings("scope"));
+        QVERIFY(toggle.isHidden());
+        connectionTextFor(events::ConnectionState::Kind::Joined);
+        QVERIFY(!toggle.isHidden() && !m_line->isSendingAllowed());
+        QSignalSpy changed(m_line.get(), &StatusLine::sendingAllowedChanged);
+        toggle.click();
+        QVERIFY(m_line->isSendingAllowed());
+        QCOMPARE(changed.count(), 1);
+        QCOMPARE(toggle.accessibleName(), QStringLiteral("Sending allowed"));
+    }
+
+    void hidesItemsThatDoNotFit() {
+        m_line->resize(360, m_line->height());
+        m_line->refresh();
+        QVERIFY(label("statusCluster").isHidden() && !label("statusHealth").isHidden());
+        m_line->resize(1024, m_line->height());
+        m_line->refresh();
+        QVERIFY(!label("statusCluster").isHidden());
     }
 
     void namesTheApplicationPoolAndDatacenter() {

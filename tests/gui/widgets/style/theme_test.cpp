@@ -50,7 +50,8 @@ private Q_SLOTS:
         verifyContrast(t, "link", &Theme::link, "surface", &Theme::surface);
         verifyContrast(t, "error", &Theme::error, "surface", &Theme::surface);
         verifyContrast(t, "tooltipText", &Theme::tooltipText, "tooltip", &Theme::tooltip);
-        verifyContrast(t, "joinT", &Theme::joinT, "joinB", &Theme::joinB);
+        verifyContrast(t, "onAccent", &Theme::onAccent, "danger", &Theme::danger);
+        verifyContrast(t, "ok", &Theme::ok, "okB", &Theme::okB);
         verifyContrast(t, "repT", &Theme::repT, "repB", &Theme::repB);
     }
 
