@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "engine/diagnosis/archive/state_layout.h"
 #include "engine/diagnosis/coverage.h"
 #include "engine/diagnosis/headline.h"
 #include "engine/diagnosis/limits.h"
@@ -269,6 +270,25 @@ std::vector<SavedMember> Analyzer::saveMembers() const {
 
 bool Analyzer::isUdpUnavailable() const {
     return m_impl->store.reachability.isUdpUnavailable();
+}
+
+base::Bytes Analyzer::saveState() const {
+    return Archive::save(*m_impl);
+}
+
+base::Status Analyzer::loadState(base::BytesView state) {
+    auto loaded = std::make_unique<Impl>();
+    switch (Archive::load(state, *loaded)) {
+        case Archive::LoadResult::OtherLayout:
+            return base::Error{
+                base::phrase("Cannot load the analyzer state: it was saved by another version")};
+        case Archive::LoadResult::Malformed:
+            return base::Error{base::phrase("Cannot load the analyzer state: the data is damaged")};
+        case Archive::LoadResult::Loaded:
+            break;
+    }
+    m_impl = std::move(loaded);
+    return {};
 }
 
 }  // namespace swimscope::diagnosis

@@ -5,9 +5,10 @@
 #include "engine/sim/script/script.h"
 #include "engine/sim/timeline/run_text.h"
 #include "tests/fuzz/fuzz_security.h"
+#include "tests/support/loaded_state.h"
 
 /// Fuzzes the text parsers for lab scripts, saved runs, state files, keys and console commands.
-/// Each must succeed or return an error message.
+/// Also fuzzes the analyzer's saved state. Each must succeed or return an error message.
 namespace swimscope::fuzz {
 namespace {
 
@@ -33,5 +34,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         const auto reparsed = diagnosis::parseStateFile(diagnosis::serializeStateFile(*members));
         fuzz::require(reparsed && reparsed->size() == members->size());
     }
+    // The input follows the current layout hash, so that a seed outlasts small layout changes.
+    static const base::Bytes kEmptyState = diagnosis::Analyzer().saveState();
+    base::Bytes state(kEmptyState.begin(), kEmptyState.begin() + test::kLayoutHashBytes);
+    state.insert(state.end(), data, data + size);
+    fuzz::requireValueOrError(test::loadAndExercise(state));
     return 0;
 }

@@ -13,6 +13,8 @@
 
 namespace swimscope::diagnosis {
 
+class Archive;
+
 /// Tracks findings across evaluations. It preserves their start times, sorts them and keeps the
 /// resolved ones.
 ///
@@ -41,6 +43,8 @@ public:
     std::vector<Change> takeChanges() { return std::exchange(m_changes, {}); }
 
 private:
+    friend void transfer(Archive&, FindingTracker&);
+
     using Key = std::pair<CauseCode, std::string>;
 
     struct History {

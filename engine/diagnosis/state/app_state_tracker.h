@@ -12,6 +12,8 @@
 
 namespace swimscope::diagnosis {
 
+class Archive;
+
 /// Information about a member that is derived from its application state.
 struct AppStateInfo {
     /// "Alertmanager" or "Grafana". These products cannot be identified from node metadata.
@@ -43,6 +45,8 @@ public:
     const AppStateMap& infos() const { return m_infos; }
 
 private:
+    friend void transfer(Archive&, AppStateTracker&);
+
     AppStateInfo decodeState(const poller::MemberView& view,
                              std::optional<apps::WallTime> wallTime);
 

@@ -15,6 +15,8 @@
 
 namespace swimscope::diagnosis {
 
+class Archive;
+
 /// Numbers of directed links between live nodes.
 struct LinkCoverage {
     /// Links with a conclusive result that is at most kLinkRetention old.
@@ -102,6 +104,8 @@ public:
     LinkCoverage coverage(std::size_t possible) const;
 
 private:
+    friend void transfer(Archive&, LinkTracker&);
+
     Links m_links;
     /// At most kMaxTracked entries.
     std::map<std::string, apps::Coordinate> m_coordinates;

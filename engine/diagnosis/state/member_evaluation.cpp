@@ -136,8 +136,8 @@ void updateIdentity(const poller::ViewRow* newest, RowUpdate& update) {
     // identity is unchanged. Decode it again if it includes hash ring data, which can change
     // independently. Also decode it again for a node run by Swimscope, because another node may
     // have taken that name.
-    if (before && before->identity() == update.identity && before->ringTags()->empty() &&
-        !before->isSwimscopeNode()) {
+    if (before && before->wasEverListed() && before->identity() == update.identity &&
+        before->ringTags()->empty() && !before->isSwimscopeNode()) {
         now.role = before->role();
         return;
     }

@@ -8,6 +8,8 @@
 
 namespace swimscope::diagnosis {
 
+class Archive;
+
 /// Tracks how often the nodes are polled, based on the poller's progress events.
 class PollCadence {
 public:
@@ -58,6 +60,8 @@ public:
     }
 
 private:
+    friend void transfer(Archive&, PollCadence&);
+
     static constexpr base::Duration kSlack = std::chrono::seconds(5);
 
     bool m_hasCompletedRound = false;

@@ -9,6 +9,8 @@
 
 namespace swimscope::diagnosis {
 
+class Archive;
+
 /// The measurements of one node's failure detector.
 struct ProbeTiming {
     /// The recent delays between an indirect probe request and its nack, oldest first.
@@ -36,6 +38,8 @@ public:
     const std::map<std::string, ProbeTiming>& all() const { return m_timings; }
 
 private:
+    friend void transfer(Archive&, ProbeTimingTracker&);
+
     ProbeTiming* recordNack(const std::string& node, std::optional<base::Duration> delay);
 
     std::map<std::string, ProbeTiming> m_timings;

@@ -8,6 +8,8 @@
 
 namespace swimscope::diagnosis {
 
+class Archive;
+
 /// Stores the endpoint check of each address that accepts connections but returns no member list. A
 /// result expires when the address returns a member list or stops accepting connections.
 class ProtocolCheckTracker {
@@ -29,6 +31,8 @@ public:
     const Entry* find(const base::Endpoint& address) const;
 
 private:
+    friend void transfer(Archive&, ProtocolCheckTracker&);
+
     /// At most kMaxTracked entries.
     std::map<base::Endpoint, Entry> m_entries;
 };

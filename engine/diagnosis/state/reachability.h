@@ -16,6 +16,8 @@
 
 namespace swimscope::diagnosis {
 
+class Archive;
+
 /// Tracks how well this host reaches one node, for both member list fetches and pings.
 struct Reachability {
     /// The address at which the node was last polled.
@@ -165,6 +167,8 @@ public:
     const std::map<std::string, Reachability, std::less<>>& all() const { return m_members; }
 
 private:
+    friend void transfer(Archive&, ReachabilityTracker&);
+
     Reachability* findOrAdd(const std::string& member);
     /// Returns true if `ip` is in the same subnet (/24 for IPv4, /64 for IPv6) as a node that has
     /// responded at its advertised address.

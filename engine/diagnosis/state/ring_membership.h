@@ -12,6 +12,8 @@
 
 namespace swimscope::diagnosis {
 
+class Archive;
+
 /// Maps member names to their entries in the hash rings of Loki, Mimir, Tempo and Cortex. The
 /// entries are tags, for example "collectors/ring" with the value "ACTIVE", and "zone".
 class RingMembership {
@@ -29,6 +31,8 @@ public:
     const apps::Tags& memberTags(std::string_view member) const;
 
 private:
+    friend void transfer(Archive&, RingMembership&);
+
     std::map<std::string, apps::Tags, std::less<>> m_tags;
 };
 

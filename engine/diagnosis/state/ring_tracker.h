@@ -13,6 +13,8 @@
 
 namespace swimscope::diagnosis {
 
+class Archive;
+
 /// Merges the dskit hash rings of all responses, as dskit does, and measures the heartbeats. Every
 /// result is as of the latest response. Heartbeats are compared with the median clock of the live
 /// instances, so the clock of this host decides only a tie.
@@ -66,6 +68,8 @@ public:
     std::set<std::string> takeForgottenNodes() { return std::exchange(m_forgotten, {}); }
 
 private:
+    friend void transfer(Archive&, RingTracker&);
+
     void merge(const poller::MemberView& view, const apps::RingState::Ring& reported,
                base::Duration sinceLastResponse);
     std::optional<base::Duration> estimateClockOffset(std::optional<apps::WallTime> wallTime) const;

@@ -31,6 +31,8 @@ struct ViewCell {
     /// True if the observer's first member list already had this entry, so it may be older than
     /// `since`.
     bool isStartTimeEstimated = false;
+
+    bool operator==(const ViewCell&) const = default;
 };
 
 /// Counts the states that the responding observers report for a member, excluding the member's own
@@ -216,6 +218,8 @@ public:
     void computeSummaries() const;
 
 private:
+    friend class SavedMatrix;
+
     struct Column {
         poller::MemberViewRef view;
         /// When the observer's first view was received.

@@ -5,6 +5,7 @@
 
 #include "engine/diagnosis/analyzer.h"
 #include "tests/support/analyzed_cluster.h"
+#include "tests/support/restored_analyzer.h"
 
 namespace swimscope::diagnosis {
 namespace {
@@ -19,20 +20,6 @@ struct RecordedCall {
     std::vector<Change> changes = {};
 };
 
-/// Returns a copy that shares no object with `input`, like an input that was read from a file.
-Input copyDeeply(Input input) {
-    if (auto* fetched = std::get_if<poller::FetchSucceeded>(&input)) {
-        auto view = std::make_shared<poller::MemberView>(*fetched->view);
-        for (poller::ViewRow& row : view->rows.edit()) {
-            row.identity =
-                wire::Identity::create(row.name(), row.identity->address(), row.identity->meta(),
-                                       row.identity->versionBytes());
-        }
-        fetched->view = std::move(view);
-    }
-    return input;
-}
-
 /// Records a node failure that the user acknowledges, a partition and a resume from suspend.
 std::vector<RecordedCall> recordIncident(std::uint64_t seed) {
     test::AnalyzedCluster analysis(test::convergedCluster(7, seed));
@@ -41,7 +28,7 @@ std::vector<RecordedCall> recordIncident(std::uint64_t seed) {
     std::vector<RecordedCall> calls;
     const auto apply = [&](const Input& input) {
         live.apply(cluster.now(), input);
-        calls.push_back({cluster.now(), copyDeeply(input)});
+        calls.push_back({cluster.now(), test::copyDeeply(input)});
     };
     const auto run = [&](base::Duration duration) {
         for (const base::Instant end = cluster.now() + duration; cluster.now() < end;) {
@@ -72,23 +59,6 @@ std::vector<RecordedCall> recordIncident(std::uint64_t seed) {
     return calls;
 }
 
-void expectSameStatus(const ClusterStatus& replayed, const ClusterStatus& live) {
-    EXPECT_EQ(replayed.at, live.at);
-    EXPECT_EQ(replayed.connectionLostSince, live.connectionLostSince);
-    EXPECT_EQ(replayed.counts, live.counts);
-    EXPECT_EQ(replayed.partitions, live.partitions);
-    EXPECT_EQ(replayed.findings, live.findings);
-    EXPECT_EQ(replayed.resolvedFindings, live.resolvedFindings);
-    EXPECT_EQ(replayed.headline, live.headline);
-    EXPECT_EQ(replayed.matrix.observers(), live.matrix.observers());
-    ASSERT_EQ(replayed.members.size(), live.members.size());
-    for (std::size_t row = 0; row < live.members.size(); ++row) {
-        EXPECT_EQ(replayed.members[row].name(), live.members[row].name());
-        EXPECT_EQ(*replayed.members[row].evaluation(), *live.members[row].evaluation());
-        EXPECT_EQ(replayed.matrix.tally(row), live.matrix.tally(row));
-    }
-}
-
 TEST(AnalyzerReplay, RecordedInputsReproduceEveryStatus) {
     for (const std::uint64_t seed : {1, 2, 3}) {
         SCOPED_TRACE("seed " + std::to_string(seed));
@@ -103,7 +73,7 @@ TEST(AnalyzerReplay, RecordedInputsReproduceEveryStatus) {
                 replay.apply(call.at, *call.input);
                 continue;
             }
-            expectSameStatus(*replay.evaluate(call.at), *call.status);
+            test::expectSameStatus(*replay.evaluate(call.at), *call.status);
             EXPECT_EQ(replay.takeChanges(), call.changes);
             ASSERT_FALSE(HasFailure())
                 << "at " << base::toSeconds(call.at - base::Instant{}) << " s";
